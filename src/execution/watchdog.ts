@@ -8,7 +8,7 @@
  * The thread also ends everything when the command that started the worker is gone.
  *
  * The limit is in CPU time, so that a busy machine is no disadvantage. Code that waits without using CPU time is also
- * ended, but later. Waiting for a processor that others use does not count.
+ * ended, but later. Waiting for a processor that others use does not count, nor does a pause of the whole command.
  */
 import { writeSync } from 'node:fs';
 import { type Debugger, Session } from 'node:inspector';
@@ -25,7 +25,7 @@ const { progress, stepCpuMs, cpuS, isIsolated, parentPid } = workerData as {
   parentPid: number;
 };
 
-const CHECKS_PER_LIMIT = 10;
+const CHECK_MS = stepCpuMs / 10;
 /** Time for the main thread to report its place in the code. Inside one long built-in function the thread cannot. */
 const PAUSE_MS = 1_000;
 
@@ -44,11 +44,14 @@ interface Standstill {
   cpuMs: number;
 }
 
+/** Real time, counted in checks: a clock would go on after Ctrl-Z, or while a laptop sleeps. */
+let awakeMs = 0;
 let since: Standstill | undefined;
 /** The present run, and the CPU time of this process when it was first seen. */
 let run = { number: 0, fromCpuMs: 0 };
 
 const timer = setInterval(() => {
+  awakeMs += CHECK_MS;
   const now = look();
   if (!isIsolated && now !== undefined && isOutOfCpuTime(now)) {
     clearInterval(timer);
@@ -69,7 +72,7 @@ const timer = setInterval(() => {
   }
   Atomics.store(progress, PROGRESS.endedChildPid, now.childPid);
   process.kill(now.childPid, 'SIGKILL');
-}, stepCpuMs / CHECKS_PER_LIMIT);
+}, CHECK_MS);
 
 // The main thread learns only between two runs that the command is gone, and a submission can make a run endless.
 setInterval(() => {
@@ -85,7 +88,7 @@ function look(): Standstill | undefined {
   const childPid = Atomics.load(progress, PROGRESS.childPid);
   if (isIsolated && childPid === 0) return undefined;
   const cpuMs = childPid === 0 ? ownCpuTimeMs() : cpuTimeMs(childPid);
-  const atMs = performance.now() - queuedTimeMs(childPid === 0 ? process.pid : childPid);
+  const atMs = awakeMs - queuedTimeMs(childPid === 0 ? process.pid : childPid);
   return { events: progress[PROGRESS.events]!, childPid, atMs, cpuMs };
 }
 

@@ -15,6 +15,7 @@ export class ProgramFailed extends Error {
 }
 
 const SAID_CHARS_MAX = 600;
+const TIME_CHECKS = 10;
 
 /**
  * Runs a program in a jail to its end.
@@ -48,10 +49,14 @@ export function runProgram(jail: Jail, program: JailedProgram & RunLimits, input
   // It may end before it has read everything: how it ended tells more.
   child.stdin.on('error', () => {});
   child.stdin.end(input);
-  const patience = setTimeout(() => end(`took longer than ${realMs / 1_000} s`), realMs);
+  // A single timer would be due at once after Ctrl-Z, or when a laptop wakes up.
+  let checks = 0;
+  const patience = setInterval(() => {
+    if (++checks === TIME_CHECKS) end(`took longer than ${realMs / 1_000} s`);
+  }, realMs / TIME_CHECKS);
   return new Promise((resolve, reject) => {
     const settle = (failure: string | undefined) => {
-      clearTimeout(patience);
+      clearInterval(patience);
       if (failure === undefined) resolve(Buffer.concat(output));
       else reject(new ProgramFailed(failure));
     };
