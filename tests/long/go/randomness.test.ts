@@ -8,6 +8,7 @@ import { findHandOut, type HandOut } from '../../../src/submission/go/hand-out.t
 import { loadGo } from '../../../src/submission/go/load-go.ts';
 import { findToolchain, minorVersion } from '../../../src/submission/go/toolchain.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
+import { changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 const SERVERS = [0, 1, 2];
@@ -65,3 +66,28 @@ describe.skipIf(!hasGo())('each server has random numbers of its own, however it
     },
   );
 });
+
+test.skipIf(!hasGo())(
+  'a select chooses the same cases when the run notes places in the code, as labs explain does',
+  () => {
+    const src = changedReference({
+      'raft/election.go': ['return electionTimeoutMin +', 'return chosen() + electionTimeoutMin +'],
+      'raft/chosen.go': `package raft
+
+import "time"
+
+func chosen() time.Duration {
+	ready := make(chan bool)
+	close(ready)
+	select {
+	case <-ready:
+		return 0
+	case <-ready:
+		return 9 * time.Millisecond
+	}
+}
+`,
+    });
+    expect(resultIn(src, ['raft/election/many-elections', '--check-determinism']).failure).toBeNull();
+  },
+);
