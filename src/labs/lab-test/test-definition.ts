@@ -15,11 +15,22 @@ export interface TestDefinition {
   isExtra?: boolean;
   /** Faults besides an unreliable network, for people to read. */
   faults?: readonly string[];
+  limits?: LabTest['limits'];
 }
 
 /** Makes the part of a test that is the same in every lab. */
 export function describeTest(definition: TestDefinition): Omit<LabTest, 'entry' | 'prepare'> {
-  const { name, title, goName, property, hint, isUnreliable = false, isExtra = false, faults = [] } = definition;
+  const {
+    name,
+    title,
+    goName,
+    property,
+    hint,
+    limits,
+    isUnreliable = false,
+    isExtra = false,
+    faults = [],
+  } = definition;
   return {
     name,
     id: name,
@@ -27,6 +38,7 @@ export function describeTest(definition: TestDefinition): Omit<LabTest, 'entry' 
     ...(goName === undefined ? {} : { goName }),
     property,
     ...(hint === undefined ? {} : { hint }),
+    ...(limits === undefined ? {} : { limits }),
     faults: isUnreliable ? ['unreliable network', ...faults] : faults,
     isExtra,
   };

@@ -8,7 +8,7 @@ import { hasGo } from '../../go/has-go.ts';
 const SEEDS = process.env.LABS_HABIT_SEEDS;
 
 /** Habits of public solutions, written anew as changes of the reference, with the tests that come closest to them. */
-const HABITS: [habit: string, lab: string, tests: string[], changes: Changes][] = [
+const HABITS: [habit: string, lab: string, tests: string[], changes: Changes, seeds?: number][] = [
   [
     'a worker tries a call again, with longer and longer pauses',
     'mapreduce',
@@ -41,7 +41,7 @@ func callAgain(method string, args, reply any) bool {
         `% task.NReduce
 		os.Stat("stop")
 		os.Stat(intermediateName(task.Number, reduce))
-		if time.Since(began) > taskTimeout {
+		if ${SEEDS === undefined} && time.Since(began) > taskTimeout { // Other tests of the lab hold workers up.
 			panic("this task has gone to another worker")
 		}
 `,
@@ -81,7 +81,7 @@ func callAgain(method string, args, reply any) bool {
   [
     'election timeouts are those of the paper, drawn anew every 10 ms, and only heartbeats repair a log',
     'raft',
-    ['log/stale-campaigner', 'election/split-votes'],
+    ['log/stale-campaigner', 'election/split-votes', 'snapshots/snapshot-install-unreliable'],
     {
       'raft/election.go': [
         '400 * time',
@@ -103,6 +103,7 @@ func callAgain(method string, args, reply any) bool {
       ],
       'raft/raft.go': ['rf.replicate(peer)', '_ = peer'],
     },
+    3,
   ],
   [
     'a context ends a call after 200 ms',
@@ -196,9 +197,9 @@ type config struct{ net *labrpc.OnlyInTheCourse }
 ];
 
 describe.skipIf(!hasGo())('correct habits of public solutions pass', () => {
-  test.each(HABITS)('%s', (_habit, lab, tests, changes) => {
+  test.each(HABITS)('%s', (_habit, lab, tests, changes, seeds = 1) => {
     const names = SEEDS === undefined ? tests.map((name) => `${lab}/${name}`) : [lab];
-    const command = [packagePath('bin', 'labs.js'), 'test', ...names, '--seeds', SEEDS ?? '1', '--jobs', '1'];
+    const command = [packagePath('bin', 'labs.js'), 'test', ...names, '--seeds', SEEDS ?? `${seeds}`, '--jobs', '1'];
     const cwd = changedReference(changes);
     const { status, stdout, stderr } = spawnSync(process.execPath, command, { cwd, encoding: 'utf8' });
     expect(status, stdout + stderr).toBe(0);

@@ -2,7 +2,7 @@ import { applyOrder } from '../../servers/properties.ts';
 import { defineRaftTest } from '../define-raft-test.ts';
 import { longConflict } from '../endings/long-conflict.ts';
 import { SNAPSHOT_INTERVAL } from '../snapshot-service.ts';
-import { ROUNDS, snapshotRounds } from './snapshot-rounds.ts';
+import { ROUNDS, ROUNDS_LIMITS, snapshotRounds } from './snapshot-rounds.ts';
 
 /** The server has gone on by then, with other snapshots. */
 const LATE_MS = [0, 3_000] as const;
@@ -12,6 +12,7 @@ export const lateSnapshots = defineRaftTest({
   title: 'old snapshots that arrive again do not take a server back',
   property: applyOrder,
   servers: 3,
+  limits: ROUNDS_LIMITS,
   takesSnapshots: true,
   isExtra: true,
   faults: ['a server disconnected while the others take snapshots', 'requests arrive again up to 3 s later'],
