@@ -54,11 +54,12 @@ function isDeeper(value: unknown, depth: number): boolean {
 /** JSON with the long numbers that {@link parseMessage} has read. */
 export function writeExactly(value: unknown): string {
   const json = JSON.stringify(value ?? null);
-  return json.includes('\\') ? json.replace(/"\\u0001(-?\d+)"/g, '$1') : json;
+  return json.includes('\\') ? json.replace(/"\\u0001(-?\d{16,})"/g, '$1') : json;
 }
 
 /** A text that is equal for equal values, whatever the order of their fields. */
 export function identityOf(value: unknown): string {
+  if (Number.isFinite(value)) return String(value);
   if (Array.isArray(value)) return `[${value.map(identityOf)}]`;
   if (!isObject(value)) return JSON.stringify(value ?? null);
   const names = Object.keys(value).sort();

@@ -74,7 +74,8 @@ export class Router {
     if (!this.#byName.has(message.src)) this.#log(message.src, 'sends', line);
     this.#log(message.dest, 'gets', line);
     // Long numbers are exact only in the line.
-    const taken = this.#world.call(node, methodOf(message.body), [/\d{16}/.test(line) ? line : message]);
+    const argument = /\d{16}/.test(line) ? JSON.stringify(line) : line;
+    const taken = this.#world.callWithJson(node, methodOf(message.body), `[${argument}]`);
     const early = this.#early.get(node) ?? [];
     this.#early.delete(node);
     for (const waiting of early) void this.deliver(node, waiting);

@@ -87,7 +87,8 @@ async function poll(client: Client, position: Offsets): Promise<Offsets | undefi
   const exchange = await client.request({ type: 'poll', offsets: { ...position } });
   let last: Offsets | undefined;
   for (const { key, offset } of polledIn(exchange)) {
-    last = { ...last, [key]: offset };
+    last ??= {};
+    last[key] = offset;
     position[key] = Math.max(position[key] ?? 0, offset + 1);
   }
   return last;

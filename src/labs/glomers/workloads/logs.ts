@@ -19,9 +19,11 @@ export function polledIn(exchange: Exchange): Entry[] {
   const { request, reply, status } = exchange;
   if (request.type !== 'poll' || status !== 'ok') return [];
   const msgs = reply.msgs as Record<string, [number, unknown][] | null> | null;
-  return Object.keys(request.offsets as Offsets).flatMap((key) =>
-    (msgs?.[key] ?? []).map(([offset, msg]) => ({ key, offset, msg, exchange })),
-  );
+  const entries: Entry[] = [];
+  for (const key of Object.keys(request.offsets as Offsets)) {
+    for (const pair of msgs?.[key] ?? []) entries.push({ key, offset: pair[0], msg: pair[1], exchange });
+  }
+  return entries;
 }
 
 /** The logs as the replies of a history show them. */
