@@ -3,13 +3,14 @@ import { expect, test } from 'vitest';
 import { VmHost } from '../../src/harness/nodes/vm-host.ts';
 import type { Flags } from '../../src/labs/glomers/flags.ts';
 import { typedTest, typedTestCalled } from '../../src/labs/glomers/typed-test.ts';
+import type { LabTest } from '../../src/labs/lab-test/lab-test.ts';
 import { runTest } from '../../src/labs/lab-test/run-test.ts';
+import type { TestRun } from '../../src/labs/lab-test/test-run.ts';
+import { definedTest } from '../../src/labs/registry.ts';
 import { bundleSubmission } from '../../src/submission/typescript/bundle.ts';
-import { folderWith } from '../cli/labs.ts';
+import { folderWith, labs } from '../cli/labs.ts';
 
-/** The message of a script's failure, or its status. */
-async function verdictOn(script: string, flags: Flags): Promise<string> {
-  const labTest = typedTest({ 'node-count': 1, 'time-limit': 2, rate: 30, ...flags });
+async function runScript(script: string, labTest: LabTest): Promise<TestRun> {
   const root = folderWith({ 'main.js': script });
   const { code } = await bundleSubmission({
     entry: labTest.entry,
@@ -18,7 +19,15 @@ async function verdictOn(script: string, flags: Flags): Promise<string> {
     replacements: {},
   });
   const host = new VmHost({ code, fileName: 'main.js' });
-  const { status, failure } = await runTest(labTest, { seed: 1, host }).finally(() => host.close());
+  return runTest(labTest, { seed: 1, host }).finally(() => host.close());
+}
+
+/** The message of a script's failure, or its status. */
+async function verdictOn(script: string, flags: Flags): Promise<string> {
+  const { status, failure } = await runScript(
+    script,
+    typedTest({ 'node-count': 1, 'time-limit': 2, rate: 30, ...flags }),
+  );
   return failure?.message ?? status;
 }
 
@@ -102,3 +111,23 @@ test('the name of a typed test holds its flags, and a wrong flag is named', () =
   );
   expect(() => typedTest({ nemesis: 'kill' })).toThrow("--nemesis cannot be 'kill'");
 });
+
+test('a run ends early when the nodes have sent far more messages than the target allows', async () => {
+  const script = `${ANSWER} process.stdin.on('data', (line) => {
+    const { dest, body: { type } } = JSON.parse(line);
+    if (type !== 'gossip') console.log(answer(line, () => type === 'read' ? { messages: [] } : {}));
+    if (type === 'init') setInterval(() => console.log(JSON.stringify({ src: dest, dest: 'n0', body: { type: 'gossip' } })), 1);
+  });`;
+  const { failure, virtualMs } = await runScript(script, definedTest('broadcast/fast/targets'));
+  expect(failure?.message).toBe('the nodes send too many messages');
+  expect(virtualMs).toBeLessThan(2_000);
+});
+
+test.runIf(process.platform === 'linux')(
+  'an import that works only where case does not matter is explained',
+  async () => {
+    const cwd = folderWith({ 'main.ts': "import './types.ts'; process.stdin.resume();", 'Types.ts': '' });
+    const { stderr } = await labs(['maelstrom', 'test', '-w', 'echo', '--bin', 'main.ts'], { cwd });
+    expect(stderr).toMatch(/there is no file types\.ts.*upper and lower case matter/s);
+  },
+);

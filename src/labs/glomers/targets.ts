@@ -41,6 +41,9 @@ export interface Measured extends Targets {
 const LATE_SHARE_MAX = 0.6;
 const COST_FACTOR_MAX = 1.05;
 
+export const FEWER_MESSAGES =
+  'replies count as messages, too: collect values for a while and send them in one message, and let each value reach a node by one way only';
+
 /** @param slowest the steps that show the message with the greatest latency. */
 export function expectTargets(figures: Measured, targets: Targets, slowest: readonly Evidence[]): void {
   const { messagesPerOp, latenciesMs, maximumMs } = figures;
@@ -52,7 +55,7 @@ export function expectTargets(figures: Measured, targets: Targets, slowest: read
     expected: `less than ${tellFigures(targets)}`,
     actual: tellFigures(figures),
     hint: isCostly
-      ? 'replies count as messages, too: collect values for a while and send them in one message, and let each value reach a node by one way only'
+      ? FEWER_MESSAGES
       : 'every hop and every wait for a batch adds to the latency: this test offers the grid, so build a topology with fewer hops from node_ids',
     evidence: isCostly ? slowest.slice(0, 1) : slowest,
   });

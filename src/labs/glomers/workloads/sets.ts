@@ -5,6 +5,7 @@ import { PropertyViolated } from '../../lab-test/failure.ts';
 import type { Client } from '../client.ts';
 import { type Exchange, inOrder, shown, shownClash, succeeded } from '../exchange.ts';
 import { expectAnswers } from '../expect-answers.ts';
+import { expectNoFlood } from '../expect-no-flood.ts';
 import { nothingInvented, reachesAll } from '../properties.ts';
 import { LIST } from '../reply-form.ts';
 import { expectTargets, type Measured, meets, TARGETS, type Targets, tellFigures } from '../targets.ts';
@@ -67,6 +68,7 @@ class GrowingSet implements WorkloadRun {
 
   operate(client: Client): Promise<unknown> {
     const { add, value } = this.#names;
+    if (this.#targets !== undefined) expectNoFlood(this.#scene, this.#targets);
     if (this.#turns.length === 0) this.#turns = this.#scene.random.shuffled(TURNS);
     return client.request(this.#turns.pop() ? { type: add, [value]: this.#added++ } : { type: 'read' });
   }
@@ -126,6 +128,7 @@ class GrowingSet implements WorkloadRun {
   async #keepReading(clients: readonly Client[], ms: number): Promise<void> {
     const { world, random, settings } = this.#scene;
     for (const endMs = world.nowMs + ms; world.nowMs < endMs; ) {
+      if (this.#targets !== undefined) expectNoFlood(this.#scene, this.#targets);
       await Promise.all([random.pick(clients).request({ type: 'read' }), world.sleep(2_000 / settings.rate)]);
     }
   }

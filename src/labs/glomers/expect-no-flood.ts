@@ -1,0 +1,25 @@
+import { showNumber } from '../../base/show-number.ts';
+import { evidence } from '../lab-test/evidence.ts';
+import { PropertyViolated } from '../lab-test/failure.ts';
+import { efficientBroadcast } from './properties.ts';
+import { FEWER_MESSAGES, type Targets, tellCost } from './targets.ts';
+import { tellTime } from './words.ts';
+import type { Scene } from './workload.ts';
+
+/** Passing every value to all neighbours in the grid stays below this, so that such a program learns all its figures. */
+const FLOOD_PER_OP = 75;
+
+/** Ends a run that can no longer meet its target. Some programs send so much that the rest would take minutes. */
+export function expectNoFlood({ world, router, settings, operations }: Scene, targets: Targets): void {
+  const { serverMessages, sent } = router;
+  if (serverMessages < (FLOOD_PER_OP * settings.rate * settings.timeLimitMs) / 1_000) return;
+  const last = sent?.at(-1);
+  throw new PropertyViolated(efficientBroadcast, {
+    message: 'the nodes send too many messages',
+    expected: `less than ${tellCost(targets.messagesPerOp)}`,
+    actual: `${tellCost(serverMessages / Math.max(1, operations))} after ${tellTime(world.nowMs)}, when the test gave up`,
+    hint: FEWER_MESSAGES,
+    evidence:
+      last === undefined ? [] : [evidence('consequence', last, `sends one of ${showNumber(serverMessages)} messages`)],
+  });
+}
