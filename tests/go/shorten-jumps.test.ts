@@ -9,19 +9,28 @@ const sized = (content: number[]): number[] => [...encoded(content.length), ...c
 const constant = (value: number): number[] => [0x41, (value & 0x7f) | 0x80, value >> 7];
 const jump = (to: number, depth: number): number[] => [...constant(to), ...bytes('2100 0c'), ...encoded(depth)];
 
-/** A function `f(piece, fuel)` in Go's form. Each piece jumps to its target while there is fuel. It returns a hash of its way. */
-function moduleWith(targets: readonly number[]): Buffer {
-  const pieces = targets.flatMap((target, at) => [
-    // end; hash = hash * 31 + at; if (--fuel > 0) jump
-    ...[...bytes('0b 2002 411f 6c'), ...constant(at), ...bytes('6a 2102')],
-    ...[...bytes('2001 4101 6b 2201 4100 4a 0440'), ...jump(target, targets.length - at), 0x0b],
+interface Piece {
+  target: number;
+  /** The piece ends as after a call, so the function can go on at the next one. */
+  calls: boolean;
+}
+
+/** A function `f(piece, fuel)` in Go's form. A piece jumps if a bit of the fuel says so. The result is a hash of the way. */
+function moduleWith(pieces: readonly Piece[], moreCode = ''): Buffer {
+  const count = pieces.length;
+  const code = pieces.flatMap(({ target, calls }, at) => [
+    // end; hash = hash * 31 + at; if ((fuel >>>= 1) & 1) jump
+    ...[...bytes(`0b ${moreCode} 2002 411f 6c`), ...constant(at), ...bytes('6a 2102')],
+    ...[...bytes('2001 4101 76 2201 4101 71 0440'), ...jump(target % count, count - at), 0x0b],
+    // if (fuel == 2) unwind
+    ...(calls ? [...bytes('2001 4102 46 0d'), ...encoded(count - at)] : []),
   ]);
-  const table = [targets.length - 1, ...targets.keys()].flatMap((number) => [...encoded(number)]);
+  const table = [count - 1, ...pieces.keys()].flatMap((number) => [...encoded(number)]);
   const body = [
-    ...bytes(`01017f 0340 ${'0240'.repeat(targets.length)} 2000 0e`),
+    ...bytes(`01017f 0240 0340 ${'0240'.repeat(count)} 2000 0e`),
     ...table,
-    ...pieces,
-    ...bytes('0b 2002 0b'),
+    ...code,
+    ...bytes('0b0b 2002 0b'),
   ];
   return Buffer.from([
     ...bytes('0061736d01000000 01070160027f7f017f 03020100 07050101660000 0a'),
@@ -29,22 +38,37 @@ function moduleWith(targets: readonly number[]): Buffer {
   ]);
 }
 
-function waysOf(file: Buffer): number[] {
+function waysOf(file: Buffer, entries: readonly number[], fuels: readonly number[]): number[] {
   const { f } = instantiate(compileModule(file), () => () => {}) as { f(piece: number, fuel: number): number };
-  return Array.from({ length: 200 }, (_, piece) => f(piece, 20));
+  return entries.flatMap((piece) => fuels.map((fuel) => f(piece, fuel)));
 }
 
-test('a jump forward leaves its blocks directly, and a jump backward still goes to the loop', () => {
-  const shortened = shortenJumps(moduleWith([2, 0, 1]));
-  const jumps = [jump(2, 3), jump(2, 2), jump(0, 2)];
-  expect(jumps.map((code) => shortened.includes(Buffer.from(code)))).toEqual([false, true, true]);
+const FORWARD_AND_BACK = [2, 0, 1].map((target) => ({ target, calls: false }));
+const FIRST_JUMP = Buffer.from(jump(2, 3));
+
+test('no jump goes through the table any more', () => {
+  const file = moduleWith(FORWARD_AND_BACK);
+  expect([file, shortenJumps(file)].map((each) => each.includes(FIRST_JUMP))).toEqual([true, false]);
 });
 
-test('a function takes the same way as before, at whichever piece it goes on', () => {
-  const targets = fc.array(fc.nat(200), { minLength: 1, maxLength: 200, size: 'max' });
+test.each([
+  ['reads the number of its piece', '2000 1a'],
+  ['has an unknown instruction', 'd0701a'],
+])('a function that %s stays as it is', (_what, code) => {
+  expect(shortenJumps(moduleWith(FORWARD_AND_BACK, code)).includes(FIRST_JUMP)).toBe(true);
+});
+
+test('a function takes the same way as before, after whichever call it goes on', () => {
+  const pieces = fc.array(fc.record({ target: fc.nat(200), calls: fc.boolean() }), {
+    minLength: 1,
+    maxLength: 200,
+    size: 'max',
+  });
   fc.assert(
-    fc.property(targets.map(moduleWith), (file) => {
-      expect(waysOf(shortenJumps(file))).toEqual(waysOf(file));
+    fc.property(pieces, fc.array(fc.integer(), { minLength: 10 }), (all, fuels) => {
+      const entries = [...all.keys()].filter((at) => all[at - 1]?.calls ?? true);
+      const file = moduleWith(all);
+      expect(waysOf(shortenJumps(file), entries, fuels)).toEqual(waysOf(file, entries, fuels));
     }),
     { numRuns: 30 },
   );

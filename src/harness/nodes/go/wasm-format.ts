@@ -1,7 +1,7 @@
 import { known } from '../../../base/assert.ts';
 
 /** The parts of a WebAssembly file that matter here, by their numbers in the format. */
-export const SECTION = { global: 6, export: 7, code: 10, data: 11 } as const;
+export const SECTION = { custom: 0, import: 2, global: 6, export: 7, code: 10, data: 11 } as const;
 const HEADER_BYTES = 8;
 /** A loop copies so many bytes in less time than it takes to make a view of them. */
 const LOOP_BYTES_MAX = 64;
@@ -9,14 +9,19 @@ const LOOP_BYTES_MAX = 64;
 /** Rewrites a module section by section. `change` returns the new content, or undefined to leave the section out. */
 export function mapSections(
   file: Uint8Array,
-  change: (id: number, content: Uint8Array) => Uint8Array | undefined,
+  change: (
+    id: number,
+    content: Uint8Array,
+    addBefore: (id: number, content: Uint8Array) => void,
+  ) => Uint8Array | undefined,
 ): Buffer {
   const reader = new Reader(file, 0);
   const parts = [reader.take(HEADER_BYTES)];
+  const add = (id: number, content: Uint8Array) => parts.push(Buffer.of(id), encoded(content.length), content);
   while (reader.at < file.length) {
     const id = reader.byte();
-    const content = change(id, reader.take(reader.number()));
-    if (content !== undefined) parts.push(Buffer.of(id), encoded(content.length), content);
+    const content = change(id, reader.take(reader.number()), add);
+    if (content !== undefined) add(id, content);
   }
   return Buffer.concat(parts);
 }
@@ -64,5 +69,56 @@ export class Reader {
   take(length: number): Uint8Array {
     this.at += length;
     return this.#file.subarray(this.at - length, this.at);
+  }
+}
+
+export class Writer {
+  at = 0;
+  #buffer = new Uint8Array(1 << 16);
+
+  get bytes(): Uint8Array {
+    return this.#buffer.subarray(0, this.at);
+  }
+
+  byte(value: number): void {
+    if (this.at === this.#buffer.length) this.#grow(1);
+    this.#buffer[this.at++] = value;
+  }
+
+  /** Writes a number that is not negative. Where the format expects a sign, that takes one bit more. */
+  number(value: number, hasSign = false): void {
+    let rest = value;
+    for (; rest >= (hasSign ? 0x40 : 0x80); rest >>>= 7) this.byte((rest & 0x7f) | 0x80);
+    this.byte(rest);
+  }
+
+  instruction(op: number, operand: number): void {
+    this.byte(op);
+    this.number(operand);
+  }
+
+  copy(source: Uint8Array, start = 0, end = source.length): void {
+    const length = end - start;
+    if (this.at + length > this.#buffer.length) this.#grow(length);
+    const buffer = this.#buffer;
+    const { at } = this;
+    if (length > LOOP_BYTES_MAX) buffer.set(source.subarray(start, end), at);
+    else for (let i = 0; i < length; i++) buffer[at + i] = source[start + i]!;
+    this.at += length;
+  }
+
+  /** Puts the number of the bytes that `write` writes before them, always in four bytes. */
+  sized(write: () => void): void {
+    const start = this.at;
+    for (const more of [0x80, 0x80, 0x80, 0]) this.byte(more);
+    write();
+    const size = this.at - start - 4;
+    for (let i = 0; i < 4; i++) this.#buffer[start + i]! |= (size >> (7 * i)) & 0x7f;
+  }
+
+  #grow(bytes: number): void {
+    const larger = new Uint8Array(2 * (this.at + bytes));
+    larger.set(this.#buffer);
+    this.#buffer = larger;
   }
 }

@@ -1,0 +1,187 @@
+import { type Branch, type GoFunction, skipsBarrier } from './go-function.ts';
+import type { Writer } from './wasm-format.ts';
+import { OP } from './wasm-instructions.ts';
+
+const NO_RESULT = 0x40;
+
+/** Pieces that follow each other: a single one, a loop, or all. */
+interface Span {
+  first: number;
+  last: number;
+  isLoop: boolean;
+}
+
+/** Says whether the condition at a position of the output usually holds. */
+export interface Hint {
+  at: number;
+  isLikely: boolean;
+}
+
+/**
+ * Writes a function of Go anew. A jump forward leaves its blocks directly, and a jump backward has a loop of its own.
+ * Tables remain for the ways into the middle of the function or of a loop. The local variable 0 has Go's value for
+ * those, and zero for the way to the first piece.
+ */
+export class FunctionWriter {
+  readonly #function: GoFunction;
+  readonly #out: Writer;
+  readonly #hints: Hint[] = [];
+  /** Piece → the first piece that jumps to it; -1 for an entry. */
+  readonly #firstSource: number[];
+  /** Piece → the last piece of the loop that begins with it; -1 if none does. */
+  readonly #loopEnd: number[];
+  readonly #firstPanic: number;
+  /** Piece → the block or the loop that leads there from where the writer is, and the piece at which that arrives. */
+  readonly #ways: { level: number; first: number }[];
+  /** Number of blocks and loops that the writer has open. */
+  #level = 0;
+
+  constructor(read: GoFunction, out: Writer) {
+    const { pieces, table } = read;
+    const firstSource = pieces.map(({ isEntry }) => (isEntry ? -1 : pieces.length));
+    const loopEnd = pieces.map(() => -1);
+    pieces.forEach(({ branches }, from) => {
+      for (const { kind, operand } of branches) {
+        if (kind !== 'jump') continue;
+        const to = table[operand]!;
+        if (to <= from) loopEnd[to] = from;
+        else firstSource[to] = Math.min(firstSource[to]!, from);
+      }
+    });
+    // A loop must contain all loops that begin in it.
+    for (let first = pieces.length - 1; first >= 0; first--) {
+      for (let at = first + 1; at <= loopEnd[first]!; at++) loopEnd[first] = Math.max(loopEnd[first]!, loopEnd[at]!);
+    }
+    this.#function = read;
+    this.#out = out;
+    this.#firstSource = firstSource;
+    this.#loopEnd = loopEnd;
+    this.#firstPanic = pieces.findLastIndex(({ leadsOn }) => leadsOn) + 1;
+    this.#ways = new Array(pieces.length);
+  }
+
+  write(): Hint[] {
+    const { body, start, pieces } = this.#function;
+    if (body[start - 2] === OP.loop && body[start - 1] === NO_RESULT) {
+      this.#out.copy(body, 0, start - 2);
+      this.#out.instruction(OP.block, NO_RESULT);
+    } else this.#out.copy(body, 0, start);
+    this.#span({ first: 0, last: pieces.length - 1, isLoop: false });
+    this.#out.copy(body, pieces[pieces.length - 1]!.end);
+    return this.#hints;
+  }
+
+  #span(span: Span): void {
+    const loop = span.isLoop ? { level: this.#open(OP.loop), first: span.first } : undefined;
+    const parts = this.#partsOf(span);
+    for (const { first, last } of parts.toReversed()) {
+      const way = { level: this.#open(OP.block), first };
+      for (let at = first; at <= last; at++) this.#ways[at] = way;
+    }
+    this.#table(span);
+    if (loop !== undefined) this.#ways[span.first] = loop;
+    for (const part of parts) {
+      if (part.isLoop) this.#aim(0);
+      this.#close();
+      if (part.isLoop) this.#span(part);
+      else this.#piece(part.first);
+    }
+    if (span.isLoop) this.#close();
+  }
+
+  #partsOf(span: Span): Span[] {
+    const parts: Span[] = [];
+    for (let first = span.first; first <= span.last; ) {
+      const isLoop = this.#loopEnd[first]! >= 0 && !(span.isLoop && first === span.first);
+      const last = isLoop ? this.#loopEnd[first]! : first;
+      parts.push({ first, last, isLoop });
+      first = last + 1;
+    }
+    return parts;
+  }
+
+  /** Leads from outside of a span to a piece in it. A piece that nobody should ask for ends the program. */
+  #table({ first, last }: Span): void {
+    const out = this.#out;
+    const { table } = this.#function;
+    const isEntered = (piece: number) => piece === first || this.#firstSource[piece]! < first;
+    let lastEntered = last;
+    while (!isEntered(lastEntered)) lastEntered--;
+    if (lastEntered === first) return;
+    const [least, most] = [table.indexOf(first), table.lastIndexOf(last)];
+    out.instruction(OP.localGet, 0);
+    out.byte(OP.i32Eqz);
+    this.#hint(true);
+    out.instruction(OP.brIf, 0);
+    this.#open(OP.block);
+    out.instruction(OP.localGet, 0);
+    this.#constant(least);
+    out.byte(OP.i32Sub);
+    out.instruction(OP.brTable, most - least);
+    for (let value = least; value <= most; value++) {
+      const piece = table[value]!;
+      out.number(isEntered(piece) ? this.#level - this.#ways[piece]!.level : 0);
+    }
+    this.#close();
+    out.byte(OP.unreachable);
+  }
+
+  #piece(index: number): void {
+    const { body, pieces } = this.#function;
+    const { start, end, branches } = pieces[index]!;
+    let at = start;
+    for (let i = 0; i < branches.length; i++) {
+      const branch = branches[i]!;
+      this.#out.copy(body, at, branch.start);
+      at = branch.end;
+      if (branch.kind === 'jump') this.#jump(branch, branches[i + 1]);
+      else this.#hint(false);
+      if (branch.kind === 'unwind') this.#unwind(branch);
+    }
+    this.#out.copy(body, at, end);
+  }
+
+  #jump(jump: Branch, otherwise: Branch | undefined): void {
+    const { start, ifAt, operand, depth } = jump;
+    const isLikely = this.#isPanic(otherwise) || skipsBarrier(this.#function, jump);
+    if (ifAt >= 0 && isLikely !== this.#isPanic(jump)) this.#hint(isLikely, start - ifAt);
+    const to = this.#function.table[operand]!;
+    const { level, first } = this.#ways[to]!;
+    if (this.#loopEnd[first]! >= 0) this.#aim(first === to ? 0 : operand);
+    this.#out.instruction(OP.br, this.#level + depth - level);
+  }
+
+  #isPanic(branch: Branch | undefined): boolean {
+    return branch?.kind === 'jump' && this.#function.table[branch.operand]! >= this.#firstPanic;
+  }
+
+  #unwind({ depth, operand }: Branch): void {
+    this.#out.instruction(OP.brIf, this.#level + depth + operand);
+    // Within an `if`, only the calls for a nil pointer and for more stack can unwind, and they always do.
+    if (depth > 0) this.#out.byte(OP.unreachable);
+  }
+
+  #hint(isLikely: boolean, bytesAgo = 0): void {
+    this.#hints.push({ at: this.#out.at - bytesAgo, isLikely });
+  }
+
+  #aim(value: number): void {
+    this.#constant(value);
+    this.#out.instruction(OP.localSet, 0);
+  }
+
+  #constant(value: number): void {
+    this.#out.byte(OP.i32Const);
+    this.#out.number(value, true);
+  }
+
+  #open(op: number): number {
+    this.#out.instruction(op, NO_RESULT);
+    return ++this.#level;
+  }
+
+  #close(): void {
+    this.#out.byte(OP.end);
+    this.#level--;
+  }
+}
