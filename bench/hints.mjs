@@ -1,6 +1,6 @@
 // Does labs explain show the cause of students' mistakes in Go, and does its hint name the right rule?
 // MISTAKES=pattern chooses some of them by their names.
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -20,6 +20,7 @@ import { SINCE_2025, UNTIL_2024 } from './student-mistakes.mjs';
 
 const SEEDS = 12;
 const PATIENCE_S = 5;
+const SCREEN_LINES = 24;
 
 export async function run() {
   const folder = mkdtempSync(join(tmpdir(), 'labs-hints-'));
@@ -30,7 +31,7 @@ export async function run() {
     cpSync(packagePath('reference', 'go'), older, { recursive: true });
     execFileSync(process.execPath, [packagePath('scripts', 'go-since-2025.mjs'), newer]);
     for (const [mistake, handOut] of all.filter(([{ name }]) => name.match(process.env.MISTAKES ?? ''))) {
-      const verdict = await judge(mistake, await build(mistake, handOut));
+      const verdict = await withMistake(mistake, handOut, () => judge(mistake, handOut));
       if (verdict === undefined) console.log(`${mistake.name}: ${mistake.test} passes with ${SEEDS} seeds`);
       else verdicts.push(verdict);
     }
@@ -39,29 +40,46 @@ export async function run() {
   }
   const count = (holds) => verdicts.filter(holds).length;
   console.log(
-    `cause shown in ${count(({ isShown }) => isShown)} of ${verdicts.length} failures, within ${PATIENCE_S} s of CPU time in ${count(({ isShown, seconds }) => isShown && seconds <= PATIENCE_S)}`,
+    `cause shown in ${count(({ isShown }) => isShown)} of ${verdicts.length} failures, within ${PATIENCE_S} s in ${count(({ isShown, seconds }) => isShown && seconds <= PATIENCE_S)}`,
   );
   console.log(
     `rule in the hint: ${['right', 'wrong', 'none'].map((word) => `${count(({ rule }) => rule === word)} ${word}`).join(', ')}`,
   );
 }
 
-async function build({ test, patches }, handOut) {
-  const { entry } = definedTest(test);
+async function withMistake({ patches }, handOut, work) {
   const originals = new Map(patches.map(({ file }) => [file, readFileSync(join(handOut, file), 'utf8')]));
   for (const [file, text] of originals) writeFileSync(join(handOut, file), applyPatches(text, file, patches));
-  const { bundleFiles } = await findSubmission(handOut, { ...loadConfig(packagePath()), entries: {} }).load(
-    [entry],
-    {},
-  );
+  const result = await work();
   for (const [file, text] of originals) writeFileSync(join(handOut, file), text);
-  return readBundle(bundleFiles[entry.name]);
+  return result;
 }
 
-/** Judges the story of the first seed that fails. The time is that from the built program to the rows of the story. */
-async function judge(mistake, bundle) {
+async function build({ test }, handOut) {
+  const { entry } = definedTest(test);
+  const submission = findSubmission(handOut, { ...loadConfig(packagePath()), entries: {} });
+  return readBundle((await submission.load([entry], {})).bundleFiles[entry.name]);
+}
+
+/** The real time from the start of `labs explain` until its first screen has the cause. Infinite if that never happens. */
+async function secondsUntil(cause, token, cwd) {
+  const startMs = performance.now();
+  const command = [packagePath('bin', 'labs.js'), 'explain', token];
+  const child = spawn(process.execPath, command, { cwd, stdio: ['ignore', 'pipe', 'inherit'] });
+  let output = '';
+  for await (const text of child.stdout.setEncoding('utf8')) {
+    output += text;
+    if (!cause.test(output.split('\n', SCREEN_LINES).join(' ').replace(/ +/g, ' '))) continue;
+    child.kill('SIGINT');
+    return (performance.now() - startMs) / 1_000;
+  }
+  return Number.POSITIVE_INFINITY;
+}
+
+/** Judges the story of the first seed that fails. The program is built already, as after `labs test`. */
+async function judge(mistake, handOut) {
+  const bundle = await build(mistake, handOut);
   for (let seed = 1; seed <= SEEDS; seed++) {
-    const before = process.cpuUsage();
     const { run, findings } = await observedRun(definedTest(mistake.test), 'record', () => ({
       seed,
       host: hostFor(bundle),
@@ -70,8 +88,7 @@ async function judge(mistake, bundle) {
     if (failure === null) continue;
     const story = new Story(new RecordedRun(findings.record), failure);
     const marked = keyRows(story).filter(({ exhibit }) => story.exhibits[exhibit]?.role === 'mistake');
-    const { user, system } = process.cpuUsage(before);
-    const seconds = (user + system) / 1e6;
+    const seconds = await secondsUntil(mistake.cause, `${mistake.test}@${seed}`, handOut);
     // A program that is stuck says the cause itself, with its place.
     const told = failure.stack === '' ? marked.map((row) => wordsOf(story, row).text).join('\n') : failure.message;
     const advice = hintFromStory(story, failure).replace(/^at .* ms, .*\n?/, '');
