@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { expect, test } from 'vitest';
 import { VmHost } from '../../src/harness/nodes/vm-host.ts';
 import type { Flags } from '../../src/labs/glomers/flags.ts';
@@ -7,6 +7,7 @@ import type { LabTest } from '../../src/labs/lab-test/lab-test.ts';
 import { runTest } from '../../src/labs/lab-test/run-test.ts';
 import type { TestRun } from '../../src/labs/lab-test/test-run.ts';
 import { definedTest } from '../../src/labs/registry.ts';
+import { paths } from '../../src/sdk/programs/maelstrom/paths.ts';
 import { bundleSubmission } from '../../src/submission/typescript/bundle.ts';
 import { folderWith, labs } from '../cli/labs.ts';
 
@@ -75,11 +76,65 @@ test.each([
     'body.type === "read" ? { value: count } : (count += body.delta) % 2 ? {} : { type: "error", code: 11 }',
     'no node reads the sum of the additions',
   ],
+  [
+    'g-counter',
+    'body.type === "read" ? (performance.now() > 5000 ? { value: count } : { type: "error", code: 11 }) : (count += body.delta, {})',
+    'passed',
+  ],
+  [
+    'g-counter',
+    'body.type === "read" ? { value: 0 } : { type: "error", code: 11 }',
+    'n0 sent an error in reply to add',
+  ],
   ['kafka', `${LOG} { offset: ++count }`, 'no poll ever returned a confirmed message'],
   ['kafka', `${LOG} { offset: --count }`, 'a later message of a client got a lower offset'],
 ])('%s with the reply %s: %s', async (workload, fields, expected) => {
   const script = `${ANSWER} let count = 0; process.stdin.on('data', (line) => console.log(answer(line, (body) => (${fields}))));`;
   expect(await verdictOn(script, { workload })).toBe(expected);
+});
+
+test('a script may keep a log in a file', async () => {
+  const script = `${ANSWER} const [fs, os, path] = [require('fs'), require('os'), require('node:path')];
+    for (const folder of [os.homedir(), os.tmpdir(), process.env.HOME, process.cwd(), __dirname]) {
+      const file = path.resolve(folder.trim(), 'logs', 'node.log');
+      if (!fs.existsSync(path.dirname(file))) fs.mkdirSync(path.dirname(file));
+      fs.writeSync(fs.openSync(file, 'a'), 'started\\n');
+    }
+    process.stdin.on('data', (line) => console.log(answer(line)));`;
+  expect(await verdictOn(script, { workload: 'echo' })).toBe('passed');
+});
+
+test('the paths of a script are those of Node', () => {
+  for (const parts of [['/a', 'b/../c.log'], ['..', '..', 'a'], ['/', '..', 'a'], ['', './a//b'], ['a', '/b'], ['a']]) {
+    const path = posix.join(...parts);
+    expect([paths.join(...parts), paths.resolve(...parts), paths.dirname(path), paths.basename(path)]).toEqual([
+      path,
+      posix.resolve('/', ...parts),
+      posix.dirname(path),
+      posix.basename(path),
+    ]);
+  }
+});
+
+test('the first partition begins with the test, as in Maelstrom', async () => {
+  // This node greets the others once, and gossips only to those that have greeted it.
+  const script = `${ANSWER} const [values, peers] = [new Set(), new Set()];
+    process.stdin.on('data', (line) => {
+      const { src, dest, body } = JSON.parse(line);
+      const send = (to, type, all) => console.log(JSON.stringify({ src: dest, dest: to, body: { type, all } }));
+      if (body.type === 'init') {
+        setTimeout(() => body.node_ids.forEach((node) => send(node, 'hello', [])), 300);
+        setInterval(() => peers.forEach((node) => send(node, 'gossip', [...values])), 300);
+      }
+      for (const value of body.all ?? (body.type === 'broadcast' ? [body.message] : [])) values.add(value);
+      if (body.type === 'hello') peers.add(src);
+      if (!body.all) console.log(answer(line, () => (body.type === 'read' ? { messages: [...values] } : {})));
+    });`;
+  const flags = { workload: 'broadcast', 'node-count': 2, 'time-limit': 20, rate: 2 };
+  expect(await verdictOn(script, flags)).toBe('passed');
+  expect(await verdictOn(script, { ...flags, nemesis: 'partition' })).toMatchInlineSnapshot(
+    `"message 0 never reached n0"`,
+  );
 });
 
 test('a script gets its arguments', async () => {

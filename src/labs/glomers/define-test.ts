@@ -62,8 +62,10 @@ function prepare(world: World, { forms, begin }: Workload, settings: Settings): 
       await Promise.all([runClients(scene, workload), partitionNodes(world, faults, settings)]);
       workload.judge?.();
       expectAnswers(scene.history, settings.availability);
-      expectEachTypeAnswered(scene.history);
+      expectEachTypeAnswered(scene.history.filter(({ request }) => request.type !== 'read'));
       if (isHealed(world)) await workload.finish?.(router.nodes.map((node) => new Client(scene, node)));
+      // Final reads count, as in Maelstrom: a program may answer no read while its nodes are cut off.
+      expectEachTypeAnswered(scene.history);
     },
     judge: () => workload.judge?.(),
     stats() {

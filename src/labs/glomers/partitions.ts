@@ -7,6 +7,8 @@ import type { Settings } from './settings.ts';
 
 /** Fewer nodes in a ring would all hear each other. */
 const RING_NODES_MIN = 4;
+/** The most of a test's time that one partition takes. */
+const LONGEST_SHARE = 3 / 4;
 
 /** Partitions the nodes again and again, or once, until the time limit. In the end the network is whole. */
 export async function partitionNodes(world: World, faults: FaultInjector, settings: Settings): Promise<void> {
@@ -15,14 +17,19 @@ export async function partitionNodes(world: World, faults: FaultInjector, settin
   const random = world.stream('partitions');
   const drawMs = () => (hasLastingPartition ? timeLimitMs : random.between(0, 2 * nemesisIntervalMs));
   const endMs = world.nowMs + timeLimitMs;
-  // A test with partitions has at least one.
-  for (let pauseMs = Math.min(drawMs(), timeLimitMs / 4); world.nowMs + pauseMs < endMs; pauseMs = drawMs()) {
+  // The first partition begins at once, as in Maelstrom, unless it lasts until the end.
+  const longestMs = LONGEST_SHARE * timeLimitMs;
+  for (
+    let pauseMs = hasLastingPartition ? timeLimitMs - longestMs : 0;
+    world.nowMs + pauseMs < endMs;
+    pauseMs = drawMs()
+  ) {
     await world.sleep(pauseMs);
     const nodes = random.shuffled(world.nodes.map(({ id }) => id));
     const isRing = !hasLastingPartition && nodes.length >= RING_NODES_MIN && random.chance(1 / 4);
     const { begin, end } = isRing ? ring(nodes) : split(nodes, random);
     for (const fault of begin) faults.inject(fault);
-    await world.sleep(Math.min(drawMs(), Math.max(0, endMs - world.nowMs)));
+    await world.sleep(Math.min(drawMs(), longestMs, Math.max(0, endMs - world.nowMs)));
     for (const fault of end) faults.inject(fault);
   }
 }

@@ -18,6 +18,8 @@ const PIPE_MS = [0.05, 0.5] as const;
 /** Limit of the lines between nodes that are kept to explain a loss. */
 const KEPT_CHARS_MAX = 40_000_000;
 const LOGGED_CHARS_MAX = 10_000;
+/** Some programs open a log in the home of their user. */
+const ENVIRONMENT = { HOME: '/home/node', USER: 'node' };
 
 /** A message from one node to another. */
 export interface Sent extends Sighting {
@@ -56,7 +58,7 @@ export class Router {
     this.#random = world.stream('pipes');
     this.#services = makeServices(world.stream('services'));
     this.nodes = settings.nodes.map((name, i) =>
-      world.addNode({ name, program: STANDALONE, options: { pid: 100 + i, args: settings.args } }),
+      world.addNode({ name, program: STANDALONE, options: { pid: 100 + i, args: settings.args, env: ENVIRONMENT } }),
     );
     this.#byName = new Map(this.nodes.map((node) => [node.spec.name, node]));
     this.#early = new Map(this.nodes.map((node) => [node, []]));

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"math/rand"
 	"os"
+	"os/user"
 	"time"
 )
 
@@ -24,6 +25,13 @@ func main() {
 		panic("the epoch of the ids has not begun")
 	}
 	fmt.Fprintf(os.Stderr, "arguments %q\n", os.Args[1:])
+	me, err := user.Current()
+	if err != nil {
+		panic(err)
+	}
+	if _, err := os.Create(me.HomeDir + "/node.log"); err != nil {
+		panic(err)
+	}
 	prefix := rand.Int63()
 	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
 		var got struct {

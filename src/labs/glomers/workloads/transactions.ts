@@ -36,7 +36,15 @@ function transactions(write: Write): Workload {
             expectLegal(level.check(operations), history, { property: isolated, ...words });
           }
         },
-        finish: async (clients) => (settings.isReplicated ? expectReplicated(scene, clients) : undefined),
+        async finish(clients) {
+          if (!settings.isReplicated) return;
+          // By chance, all nodes may have written all keys themselves. After a partition, a write might repair a loss.
+          const unused = Math.max(0, ...pool.written.keys()) + 1;
+          for (const [at, client] of settings.hasPartitions ? [] : clients.entries()) {
+            await client.request({ type: 'txn', txn: [[write, unused + at, 1]] });
+          }
+          await expectReplicated(scene, clients);
+        },
       };
     },
   };

@@ -1,15 +1,17 @@
 import { bufferOf, NodeBuffer } from './buffer.ts';
 import { Emitter, once } from './emitter.ts';
+import { paths } from './paths.ts';
 import { type Input, Output } from './streams.ts';
 
-export interface Streams {
+export interface ProcessParts {
+  env: Record<string, string>;
   stdin: Input;
   stdout: Output;
   stderr: Output;
 }
 
 /** The modules of Node as far as standalone programs get them, by name. Files can be written, and stay empty. */
-export function nodeModules(process: Streams): Record<string, unknown> {
+export function nodeModules(process: ProcessParts): Record<string, unknown> {
   const readline = { createInterface: () => process.stdin.lines() };
   const write = (file: unknown, text: unknown) => void (file === 1 ? process.stdout : process.stderr).write(text);
   return {
@@ -29,8 +31,13 @@ export function nodeModules(process: Streams): Record<string, unknown> {
       writeFileSync: write,
       appendFileSync: write,
       createWriteStream: () => new Output(3, console.error),
+      openSync: () => 3,
+      closeSync: () => {},
+      existsSync: () => false,
+      mkdirSync: () => {},
     },
-    os: { EOL: '\n', hostname: () => 'localhost' },
+    os: { EOL: '\n', hostname: () => 'localhost', homedir: () => process.env.HOME, tmpdir: () => '/tmp' },
+    path: paths,
     perf_hooks: { performance },
     process,
     readline,

@@ -1,8 +1,8 @@
-import { type Streams, sleep } from './node-modules.ts';
+import { type ProcessParts, sleep } from './node-modules.ts';
 import type { Output } from './streams.ts';
 
-/** The standard streams as Deno and Bun offer them. */
-export function otherRuntimes({ stdin, stdout, stderr }: Streams): Record<'Deno' | 'Bun', object> {
+/** The standard streams and the environment as Deno and Bun offer them. */
+export function otherRuntimes({ stdin, stdout, stderr, env }: ProcessParts): Record<'Deno' | 'Bun', object> {
   const chunks = stdin[Symbol.asyncIterator]();
   const readable = {
     [Symbol.asyncIterator]: () => ({ next: () => chunks.next() }),
@@ -10,12 +10,12 @@ export function otherRuntimes({ stdin, stdout, stderr }: Streams): Record<'Deno'
   };
   const outputs = { stdout: fileOf(stdout), stderr: fileOf(stderr) };
   return {
-    Deno: { ...outputs, stdin: { readable }, env: new Map() },
+    Deno: { ...outputs, stdin: { readable }, env: new Map(Object.entries(env)) },
     Bun: {
       ...outputs,
       stdin: { stream: () => readable },
       write: (file: OutputFile, chunk: Chunk) => file.write(chunk),
-      env: {},
+      env,
       sleep,
     },
   };
