@@ -24,7 +24,7 @@ test('a fault that is not told by the name of its only node has a line of its ow
   const texts = [
     ['let no RPC of server 1 reach server 2', [1]],
     ['let no RPC of server 3 reach server 2', [3]],
-    ['set latencyMs [5,9] from server 1, server 2', [1, 2]],
+    ['set a latency of 5 to 9 ms, on the way from server 1, server 2', [1, 2]],
     ['make the network reliable', []],
     ['make the network reliable', []],
   ] as const;
