@@ -49,7 +49,9 @@ export class Client {
       });
     });
     world.scheduler.scheduleTask(router.pipeMs(), async () => {
-      await router.deliver(node, { src: client, dest: node.spec.name, body: { ...request, msg_id: id } });
+      // A spread that gets another field takes several times as long.
+      const body = Object.assign({}, request, { msg_id: id });
+      await router.deliver(node, { src: client, dest: node.spec.name, body });
       exchange.takenIn = world.event;
     });
     await within(world, timeoutMs, replied);

@@ -132,7 +132,8 @@ export class Router {
     this.serverMessages += 2;
     this.usedServices.add(dest);
     scheduler.scheduleTask(this.#delayMs(name, dest), () => {
-      const reply = { src: dest, dest: name, body: { ...service(body, name), in_reply_to: body.msg_id ?? null } };
+      const reply = { src: dest, dest: name, body: service(body, name) };
+      reply.body.in_reply_to = body.msg_id ?? null;
       scheduler.scheduleTask(this.#delayMs(dest, name), () => void this.deliver(node, reply));
     });
   }

@@ -1,7 +1,7 @@
 import type { RandomStream } from '../../base/random.ts';
 import { type Body, ERROR, identityOf, writeExactly } from './message.ts';
 
-/** A part of the network that the harness plays itself. Partitions never cut a service off. */
+/** A part of the network that the harness plays itself. Partitions never cut a service off. Each reply is a new object. */
 export type Service = (request: Body, client: string) => Body;
 
 /** The services of a test, by the names under which nodes write to them. @see Maelstrom's services.md */

@@ -14,3 +14,11 @@ export const GO_NODES_BYTES = 64 * NODE_BYTES;
  * which V8 counts as that much garbage.
  */
 export const MEMORY_SIZES = [8 * MB, 16 * MB, 24 * MB, 40 * MB, 48 * MB, NODE_BYTES] as const;
+
+/** Memory beyond these sizes grows in such steps. Go's own are so small that V8 would collect garbage all the time. */
+const LARGE_STEP_BYTES = 32 * MB;
+
+/** The size to which a memory grows that needs so many bytes. */
+export function memorySizeFor(bytes: number): number {
+  return MEMORY_SIZES.find((size) => size >= bytes) ?? Math.ceil(bytes / LARGE_STEP_BYTES) * LARGE_STEP_BYTES;
+}

@@ -5,6 +5,7 @@ package node
 
 import (
 	"bytes"
+	"log"
 	"os"
 	"syscall"
 	"syscall/js"
@@ -37,7 +38,15 @@ func init() {
 	syscall.LabsFiles = s
 	os.Stdout = os.NewFile(outputFD, "/dev/stdout")
 	js.LabsEvent = s.handle
+	// Maelstrom's library logs every message twice. The simulator shows the time of each line itself.
+	log.SetFlags(0)
+	log.SetOutput(standardError{})
 }
+
+// standardError writes without the locks and checks of a file.
+type standardError struct{}
+
+func (standardError) Write(b []byte) (int, error) { return syscall.Write(2, b) }
 
 // handle puts a message into the input. That never blocks, so it needs no goroutine, as the RPCs of the labs do.
 func (s *streams) handle() bool {
@@ -90,12 +99,33 @@ func (s *streams) Write(fd int, b []byte) (int, error) {
 			s.output.Write(rest)
 			return len(b), nil
 		}
-		s.output.Write(rest[:end])
-		line := s.output.String()
-		s.output.Reset()
-		s.node.Observe("line", Quote(line))
+		line := rest[:end]
+		if s.output.Len() > 0 {
+			s.output.Write(line)
+			line = s.output.Bytes()
+			s.output.Reset()
+		}
+		s.node.effect('O').text("line", '\t')
+		s.node.out = appendQuoted(s.node.out, line)
+		s.node.text("", '\n')
 		rest = rest[end+1:]
 	}
+}
+
+// appendQuoted adds what Quote makes of a line. For a line in plain ASCII it needs no memory of its own.
+func appendQuoted(out, line []byte) []byte {
+	start := len(out)
+	out = append(out, '"')
+	for _, c := range line {
+		if c < ' ' || c > '~' {
+			return append(out[:start], Quote(string(line))...)
+		}
+		if c == '"' || c == '\\' {
+			out = append(out, '\\')
+		}
+		out = append(out, c)
+	}
+	return append(out, '"')
 }
 
 // Files, such as logs, can be opened and written, and stay empty.
