@@ -1,4 +1,5 @@
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, symlinkSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -17,6 +18,7 @@ export function setup(): void {
   symlinkSync(packages, join(folder, 'cache', 'labs', 'go-packages'));
 }
 
-export function teardown(): void {
-  rmSync(folder, { recursive: true, force: true });
+/** Removing so many files takes long, and vitest must hear from its workers meanwhile. */
+export async function teardown(): Promise<void> {
+  await rm(folder, { recursive: true, force: true });
 }
