@@ -38,11 +38,8 @@ function transactions(write: Write): Workload {
         },
         async finish(clients) {
           if (!settings.isReplicated) return;
-          // By chance, all nodes may have written all keys themselves. After a partition, a write might repair a loss.
-          const unused = Math.max(0, ...pool.written.keys()) + 1;
-          for (const [at, client] of settings.hasPartitions ? [] : clients.entries()) {
-            await client.request({ type: 'txn', txn: [[write, unused + at, 1]] });
-          }
+          // After a partition, another write might repair a loss.
+          if (!settings.hasPartitions) await writeOwnKeys(clients, write, pool);
           await expectReplicated(scene, clients);
         },
       };
@@ -105,6 +102,12 @@ function expectOwnWrites(exchange: Exchange): void {
       evidence: shownClash([exchange]),
     });
   }
+}
+
+/** Gives each node a key that only it writes. By chance, all nodes may have written all other keys themselves. */
+async function writeOwnKeys(clients: readonly Client[], write: Write, pool: KeyPool): Promise<void> {
+  const unused = Math.max(0, ...pool.written.keys()) + 1;
+  for (const [at, client] of clients.entries()) await client.request({ type: 'txn', txn: [[write, unused + at, 1]] });
 }
 
 /** Every node must end with some value for each written key. The challenges do not say which write wins. */
