@@ -50,6 +50,8 @@ const TABLE_START = [OP.localGet, 0, OP.brTable];
 const JUMP_MIDDLE = [OP.localSet, 0, OP.br];
 /** A call begins with making room for its return address. */
 const CALL_START = [OP.localGet, 1, OP.i32Const, 8, OP.i32Sub];
+/** A call through a pointer keeps the function's number in the local variable 0 while it pushes its argument. */
+const KEPT_CALLEE = [OP.localSet, 0, OP.i32Const, 0];
 /** i64.load32_u, and four instructions that compare with zero: Go asks whether it is not collecting garbage. */
 const NO_COLLECTION = [0x35, 2, 0, 0x50, 0xad, 0x50, 0x45];
 
@@ -102,8 +104,8 @@ function readPiece(body: Uint8Array, start: number, later: number, values: numbe
   for (let at = start, end = 0; at < body.length; at = end) {
     const op = body[at]!;
     end = skip(body, at);
-    // The writer changes the values of the local variable 0, so nothing but the table may read it.
-    if (op === OP.localGet && body[at + 1] === 0) return undefined;
+    // The writer changes the values of the local variable 0, so nothing may rely on those that jumps leave there.
+    if (op === OP.localGet && body[at + 1] === 0 && !has(body, at - KEPT_CALLEE.length, KEPT_CALLEE)) return undefined;
     if (op > OP.call && op !== OP.i32Const) continue;
     if (op >= OP.block && op <= OP.if) {
       depth++;
