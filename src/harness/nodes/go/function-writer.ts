@@ -1,4 +1,5 @@
-import { type Branch, type GoFunction, skipsBarrier } from './go-function.ts';
+import { type Branch, CALL, type GoFunction, returnAddressOf, skipsBarrier } from './go-function.ts';
+import { copyShorter } from './shorter-code.ts';
 import type { Writer } from './wasm-format.ts';
 import { OP } from './wasm-instructions.ts';
 
@@ -20,7 +21,7 @@ export interface Hint {
 /**
  * Writes a function of Go anew. A jump forward leaves its blocks directly, and a jump backward has a loop of its own.
  * Tables remain for the ways into the middle of the function or of a loop. The local variable 0 has Go's value for
- * those, and zero for the way to the first piece.
+ * those, and zero for the way to the first piece. All guards that call the same function share one call, at the end.
  */
 export class FunctionWriter {
   readonly #function: GoFunction;
@@ -33,6 +34,8 @@ export class FunctionWriter {
   readonly #firstPanic: number;
   /** Piece → the block or the loop that leads there from where the writer is, and the piece at which that arrives. */
   readonly #ways: { level: number; first: number }[];
+  /** Number of a function that guards call → the level of the block behind which that call is. */
+  readonly #guardLevels = new Map<number, number>();
   /** Number of blocks and loops that the writer has open. */
   #level = 0;
 
@@ -66,7 +69,13 @@ export class FunctionWriter {
       this.#out.copy(body, 0, start - 2);
       this.#out.instruction(OP.block, NO_RESULT);
     } else this.#out.copy(body, 0, start);
+    for (const { branches } of pieces) {
+      for (const { kind, operand } of branches) {
+        if (kind === 'guard' && !this.#guardLevels.has(operand)) this.#guardLevels.set(operand, this.#open(OP.block));
+      }
+    }
     this.#span({ first: 0, last: pieces.length - 1, isLoop: false });
+    for (const callee of [...this.#guardLevels.keys()].reverse()) this.#guardCall(callee);
     this.#out.copy(body, pieces[pieces.length - 1]!.end);
     return this.#hints;
   }
@@ -132,19 +141,20 @@ export class FunctionWriter {
     let at = start;
     for (let i = 0; i < branches.length; i++) {
       const branch = branches[i]!;
-      this.#out.copy(body, at, branch.start);
+      copyShorter(body, at, branch.ifAt < 0 ? branch.start : branch.ifAt, this.#out);
       at = branch.end;
       if (branch.kind === 'jump') this.#jump(branch, branches[i + 1]);
-      else this.#hint(false);
-      if (branch.kind === 'unwind') this.#unwind(branch);
+      else if (branch.kind === 'guard') this.#guard(branch);
+      else this.#unwind(branch);
     }
-    this.#out.copy(body, at, end);
+    copyShorter(body, at, end, this.#out);
   }
 
   #jump(jump: Branch, otherwise: Branch | undefined): void {
     const { start, ifAt, operand, depth } = jump;
     const isLikely = this.#isPanic(otherwise) || skipsBarrier(this.#function, jump);
-    if (ifAt >= 0 && isLikely !== this.#isPanic(jump)) this.#hint(isLikely, start - ifAt);
+    if (ifAt >= 0 && isLikely !== this.#isPanic(jump)) this.#hint(isLikely);
+    if (ifAt >= 0) this.#out.copy(this.#function.body, ifAt, start);
     const to = this.#function.table[operand]!;
     const { level, first } = this.#ways[to]!;
     if (this.#loopEnd[first]! >= 0) this.#aim(first === to ? 0 : operand);
@@ -156,13 +166,31 @@ export class FunctionWriter {
   }
 
   #unwind({ depth, operand }: Branch): void {
+    this.#hint(false);
     this.#out.instruction(OP.brIf, this.#level + depth + operand);
-    // Within an `if`, only the calls for a nil pointer and for more stack can unwind, and they always do.
-    if (depth > 0) this.#out.byte(OP.unreachable);
   }
 
-  #hint(isLikely: boolean, bytesAgo = 0): void {
-    this.#hints.push({ at: this.#out.at - bytesAgo, isLikely });
+  /** Leaves the return address in the local variable 0, and goes to the shared call. */
+  #guard(guard: Branch): void {
+    this.#hint(false);
+    this.#open(OP.if);
+    this.#aim(returnAddressOf(this.#function, guard));
+    this.#out.instruction(OP.br, this.#level + guard.depth - this.#guardLevels.get(guard.operand)!);
+    this.#close();
+  }
+
+  #guardCall(callee: number): void {
+    const out = this.#out;
+    // Go never runs past the last piece of a function.
+    out.byte(OP.unreachable);
+    this.#close();
+    for (const byte of [...CALL.push, OP.localGet, 0, OP.i64ExtendUnsigned, ...CALL.enter]) out.byte(byte);
+    out.number(callee);
+    out.byte(OP.return);
+  }
+
+  #hint(isLikely: boolean): void {
+    this.#hints.push({ at: this.#out.at, isLikely });
   }
 
   #aim(value: number): void {

@@ -1,5 +1,5 @@
 import { Reader } from './wasm-format.ts';
-import { OP, skip } from './wasm-instructions.ts';
+import { has, numberAt, OP, skip } from './wasm-instructions.ts';
 
 /**
  * A function as Go's compiler writes it. A goroutine must be able to go on in the middle of a function. So every
@@ -34,7 +34,8 @@ export interface Branch {
    * - `jump` goes to another piece, by the value `operand`.
    * - `unwind` follows a call, and leaves the function if the goroutine has to wait. `operand` counts the blocks
    *   around all pieces.
-   * - `guard` is an `if` with a call in it: for a nil pointer, or for a stack that must grow.
+   * - `guard` is a whole `if` that calls the function `operand`: for a nil pointer, or for a stack that must grow. Such
+   *   a call always unwinds.
    */
   kind: 'jump' | 'unwind' | 'guard';
   start: number;
@@ -42,7 +43,7 @@ export interface Branch {
   /** Number of the piece's own blocks around the branch. */
   depth: number;
   operand: number;
-  /** Position of the innermost `if` around a jump; -1 if there is none. */
+  /** Position of the innermost `if` around a jump, or of a guard's own; -1 if there is none. */
   ifAt: number;
 }
 
@@ -50,6 +51,12 @@ const TABLE_START = [OP.localGet, 0, OP.brTable];
 const JUMP_MIDDLE = [OP.localSet, 0, OP.br];
 /** A call begins with making room for its return address. */
 const CALL_START = [OP.localGet, 1, OP.i32Const, 8, OP.i32Sub];
+/** The parts of a call: before its return address, between that and the function's number, and up to its unwinding. */
+export const CALL = {
+  push: [...CALL_START, OP.localTee, 1, OP.globalSet, 0, OP.localGet, 1],
+  enter: [OP.i64Store, 3, 0, OP.i32Const, 0, OP.call],
+  leave: [OP.globalGet, 0, OP.localSet, 1, OP.brIf],
+} as const;
 /** A call through a pointer keeps the function's number in the local variable 0 while it pushes its argument. */
 const KEPT_CALLEE = [OP.localSet, 0, OP.i32Const, 0];
 /** i64.load32_u, and four instructions that compare with zero: Go asks whether it is not collecting garbage. */
@@ -58,6 +65,11 @@ const NO_COLLECTION = [0x35, 2, 0, 0x50, 0xad, 0x50, 0x45];
 /** Does this jump lead past the extra work that a write has during a garbage collection? */
 export function skipsBarrier({ body }: GoFunction, { ifAt }: Branch): boolean {
   return has(body, ifAt - NO_COLLECTION.length, NO_COLLECTION);
+}
+
+/** The address to which the call of a guard returns. */
+export function returnAddressOf({ body }: GoFunction, { ifAt }: Branch): number {
+  return numberAt(body, ifAt + 2 + CALL.push.length + 1);
 }
 
 /** Returns undefined for a function of another form. */
@@ -107,17 +119,19 @@ function readPiece(body: Uint8Array, start: number, later: number, values: numbe
     // The writer changes the values of the local variable 0, so nothing may rely on those that jumps leave there.
     if (op === OP.localGet && body[at + 1] === 0 && !has(body, at - KEPT_CALLEE.length, KEPT_CALLEE)) return undefined;
     if (op > OP.call && op !== OP.i32Const) continue;
-    if (op >= OP.block && op <= OP.if) {
+    const guard = op === OP.if ? readGuard(body, at, depth) : undefined;
+    if (guard !== undefined) {
+      branches.push(guard);
+      end = guard.end;
+      ifAt = -1;
+    } else if (op >= OP.block && op <= OP.if) {
       depth++;
       ifAt = op === OP.if ? at : -1;
     } else if (op === OP.end) {
       if (depth-- === 0) return { start, end: at, branches, isEntry: false, leadsOn };
       ifAt = -1;
     } else if (op === OP.return) leadsOn = true;
-    else if (op === OP.call && ifAt >= 0) {
-      branches.push({ kind: 'guard', start: ifAt, end: ifAt, depth, operand: 0, ifAt });
-      ifAt = -1;
-    } else if (op === OP.i32Const && values > 0 && has(body, end, JUMP_MIDDLE)) {
+    else if (op === OP.i32Const && values > 0 && has(body, end, JUMP_MIDDLE)) {
       if (numberAt(body, end + 3) !== depth + later) return undefined;
       end = skip(body, end + 2);
       branches.push({
@@ -140,6 +154,19 @@ function readPiece(body: Uint8Array, start: number, later: number, values: numbe
   return undefined;
 }
 
+function readGuard(body: Uint8Array, start: number, depth: number): Branch | undefined {
+  const address = start + 2 + CALL.push.length;
+  if (!has(body, start + 2, CALL.push) || body[address] !== OP.i64Const) return undefined;
+  const enter = skip(body, address);
+  if (!has(body, enter, CALL.enter) || numberAt(body, address + 1) >= 2 ** 31) return undefined;
+  const call = enter + CALL.enter.length - 1;
+  const leave = skip(body, call);
+  if (!has(body, leave, CALL.leave)) return undefined;
+  const last = skip(body, leave + CALL.leave.length - 1);
+  if (body[last] !== OP.end) return undefined;
+  return { kind: 'guard', start, end: last + 1, depth, operand: numberAt(body, call + 1), ifAt: start };
+}
+
 function endsWithCall({ branches }: Piece): boolean {
   return branches.some(({ kind, depth }) => kind === 'unwind' && depth === 0);
 }
@@ -148,13 +175,4 @@ function beginsWithCall(body: Uint8Array, start: number): boolean {
   let at = start;
   while (body[at] === OP.nop) at++;
   return has(body, at, CALL_START);
-}
-
-function has(body: Uint8Array, at: number, bytes: readonly number[]): boolean {
-  for (let i = 0; i < bytes.length; i++) if (body[at + i] !== bytes[i]) return false;
-  return true;
-}
-
-function numberAt(body: Uint8Array, at: number): number {
-  return body[at]! < 0x80 ? body[at]! : new Reader(body, at).number();
 }

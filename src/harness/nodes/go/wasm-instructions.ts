@@ -1,3 +1,5 @@
+import { Reader } from './wasm-format.ts';
+
 export const OP = {
   unreachable: 0x00,
   nop: 0x01,
@@ -12,12 +14,23 @@ export const OP = {
   call: 0x10,
   localGet: 0x20,
   localSet: 0x21,
+  localTee: 0x22,
   globalGet: 0x23,
+  globalSet: 0x24,
+  firstLoad: 0x28,
+  firstStore: 0x36,
+  i64Store: 0x37,
+  lastStore: 0x3e,
   i32Const: 0x41,
+  i64Const: 0x42,
   f32Const: 0x43,
   f64Const: 0x44,
   i32Eqz: 0x45,
+  i64Eqz: 0x50,
   i32Sub: 0x6b,
+  i64Add: 0x7c,
+  i32Wrap: 0xa7,
+  i64ExtendUnsigned: 0xad,
   prefix: 0xfc,
 } as const;
 
@@ -52,4 +65,46 @@ export function skip(body: Uint8Array, start: number): number {
   if (numbers < 0) return body.length;
   while (numbers > 0 && at < body.length) if (body[at++]! < 0x80) numbers--;
   return at;
+}
+
+/** Opcodes from, to, and how many values each takes. These instructions all give one value. */
+const INPUT_RANGES = [
+  [0x1b, 0x1b, 3],
+  [0x20, 0x20, 0],
+  [0x22, 0x22, 1],
+  [0x23, 0x23, 0],
+  [0x28, 0x35, 1],
+  [0x41, 0x44, 0],
+  [0x45, 0x45, 1],
+  [0x46, 0x4f, 2],
+  [0x50, 0x50, 1],
+  [0x51, 0x66, 2],
+  [0x67, 0x69, 1],
+  [0x6a, 0x78, 2],
+  [0x79, 0x7b, 1],
+  [0x7c, 0x8a, 2],
+  [0xa7, 0xc4, 1],
+] as const;
+const INPUTS = new Int8Array(256).fill(-1);
+for (const [from, to, count] of INPUT_RANGES) INPUTS.fill(count, from, to + 1);
+
+/** The position of the load or store that takes the value from before `start` as its address; -1 if none is seen to. */
+export function accessOf(body: Uint8Array, start: number): number {
+  for (let at = start, valuesAbove = 0; at < body.length; at = skip(body, at)) {
+    const op = body[at]!;
+    if (op >= OP.firstLoad && op <= OP.lastStore && valuesAbove === Number(op >= OP.firstStore)) return at;
+    const inputs = INPUTS[op]!;
+    if (inputs < 0 || inputs > valuesAbove) break;
+    valuesAbove += 1 - inputs;
+  }
+  return -1;
+}
+
+export function has(body: Uint8Array, at: number, bytes: readonly number[]): boolean {
+  for (let i = 0; i < bytes.length; i++) if (body[at + i] !== bytes[i]) return false;
+  return true;
+}
+
+export function numberAt(body: Uint8Array, at: number): number {
+  return body[at]! < 0x80 ? body[at]! : new Reader(body, at).number();
 }
