@@ -47,21 +47,42 @@ export class TimeHeap<T> {
   /** Removes and returns the earliest item. */
   pop(): T | undefined {
     if (this.#size === 0) return undefined;
+    const top = this.#items[0];
+    const last = --this.#size;
+    const item = known(this.#items.pop(), 'item for the last of the times');
+    if (last > 0) this.#sink(0, this.#times[last]!, this.#sequences[last]!, item);
+    return top;
+  }
+
+  /** Removes all items that are not wanted. The others keep their order. */
+  keepOnly(isWanted: (item: T) => boolean): void {
     const times = this.#times;
     const sequences = this.#sequences;
     const items = this.#items;
-    const top = items[0];
-    const last = --this.#size;
-    const time = times[last]!;
-    const sequence = sequences[last]!;
-    const item = known(items.pop(), 'item for the last of the times');
-    if (last === 0) return top;
-    let hole = 0;
+    let size = 0;
+    items.forEach((item, slot) => {
+      if (!isWanted(item)) return;
+      times[size] = times[slot]!;
+      sequences[size] = sequences[slot]!;
+      items[size++] = item;
+    });
+    items.length = size;
+    this.#size = size;
+    for (let slot = (size >> 1) - 1; slot >= 0; slot--) this.#sink(slot, times[slot]!, sequences[slot]!, items[slot]!);
+  }
+
+  /** Puts an item into a slot, or as far below it as the item belongs. */
+  #sink(slot: number, time: number, sequence: number, item: T): void {
+    const times = this.#times;
+    const sequences = this.#sequences;
+    const items = this.#items;
+    const size = this.#size;
+    let hole = slot;
     for (;;) {
       let child = 2 * hole + 1;
-      if (child >= last) break;
+      if (child >= size) break;
       const right = child + 1;
-      if (right < last && this.#isBefore(right, times[child]!, sequences[child]!)) child = right;
+      if (right < size && this.#isBefore(right, times[child]!, sequences[child]!)) child = right;
       if (!this.#isBefore(child, time, sequence)) break;
       times[hole] = times[child]!;
       sequences[hole] = sequences[child]!;
@@ -71,7 +92,6 @@ export class TimeHeap<T> {
     times[hole] = time;
     sequences[hole] = sequence;
     items[hole] = item;
-    return top;
   }
 
   #isBefore(slot: number, time: number, sequence: number): boolean {

@@ -45,6 +45,7 @@ describe.skipIf(!hasGo())('Gossip Glomers in Go', () => {
     const flags = '-w broadcast --node-count 2 --time-limit 2 --log-net-send --log-net-recv --jobs 1'.split(' ');
     const { stdout, exitCode } = await labs(['maelstrom', 'test', ...flags, '--', '--seeds=1,2', 'ä +@'], { cwd });
     expect(stdout).toContain('arguments ["--seeds=1,2" "ä +@"]');
+    expect(stdout).toMatch(/gets: .*"arguments":\["--seeds=1,2","ä \+@"\]/);
     for (const verb of ['sends', 'gets']) {
       for (const type of ['init', 'init_ok', 'gossip']) expect(stdout).toMatch(new RegExp(`${verb}: .*"${type}"`));
     }

@@ -1,3 +1,4 @@
+import { inAscii } from '../../base/in-ascii.ts';
 import type { RandomStream } from '../../base/random.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { ONE_WAY } from '../../harness/network/rpc.ts';
@@ -121,6 +122,7 @@ export class Router {
     this.sent?.push({ event, node, to, atMs: nowMs, line, isLost: !isEnabled || isCut });
     const delayMs = this.#delayMs(node.spec.name, to.spec.name);
     network.updateLink(node.id, to.id, { latencyMs: [delayMs, delayMs] });
+    // The arguments of an RPC reach a Go program with one byte for each character.
     const args = inAscii(line);
     this.#bounces.count(message, args);
     network.send(node, ONE_WAY, to, methodOf(message.body), args);
@@ -168,9 +170,4 @@ export class Router {
 
 function methodOf({ type }: Body): string {
   return typeof type === 'string' && /^[\w-]{1,60}$/.test(type) ? type : 'message';
-}
-
-/** The arguments of an RPC reach a Go program with one byte for each character. */
-function inAscii(line: string): string {
-  return line.replace(/[\u0080-\uffff]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }

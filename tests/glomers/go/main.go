@@ -43,6 +43,7 @@ func main() {
 		switch got.Body["type"] {
 		case "init":
 			self, nodes = got.Dest, got.Body["node_ids"].([]any)
+			reply["arguments"] = os.Args[1:]
 		case "topology":
 		case "echo":
 			reply["echo"] = got.Body["echo"]

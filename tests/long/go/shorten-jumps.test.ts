@@ -2,8 +2,10 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { readFunction } from '../../../src/harness/nodes/go/go-function.ts';
 import { shortenJumps } from '../../../src/harness/nodes/go/shorten-jumps.ts';
+import { mapSections, Reader, SECTION } from '../../../src/harness/nodes/go/wasm-format.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 const RUN_MODULE = `
@@ -14,15 +16,43 @@ const RUN_MODULE = `
   WebAssembly.instantiate(fs.readFileSync(file), go.importObject).then(({ instance }) => go.run(instance));
 `;
 
-// These tests wait for channels and timers, recover from panics, grow their stacks and collect garbage.
-test.skipIf(!hasGo())('Go’s own tests of the package context pass with direct jumps', () => {
-  const root = execFileSync('go', ['env', 'GOROOT'], { encoding: 'utf8' }).trim();
-  const glue = ['lib', 'misc'].map((folder) => join(root, folder, 'wasm', 'wasm_exec.js')).find(existsSync) ?? '';
-  const file = join(mkdtempSync(join(tmpdir(), 'labs-jumps-')), 'context.wasm');
+/** The tests of a package of Go's library, as the compiler makes them. */
+function compiledTests(name: string): string {
+  const file = join(mkdtempSync(join(tmpdir(), 'labs-jumps-')), 'tests.wasm');
   const env = { ...process.env, GOOS: 'js', GOARCH: 'wasm' };
-  execFileSync('go', ['test', '-c', '-vet=off', '-o', file, 'context'], { env, cwd: tmpdir() });
-  writeFileSync(file, shortenJumps(readFileSync(file)));
-  const { status, stdout, stderr } = spawnSync(process.execPath, ['-e', RUN_MODULE, glue, file], { encoding: 'utf8' });
-  expect(status, stdout + stderr).toBe(0);
-  expect(stdout).toContain('--- PASS: TestInvalidDerivedFail');
+  execFileSync('go', ['test', '-c', '-vet=off', '-o', file, name], { env, cwd: tmpdir() });
+  return file;
+}
+
+describe.skipIf(!hasGo())('with what Go’s compiler makes', () => {
+  // These tests wait for channels and timers, recover from panics and nil pointers, grow stacks and collect garbage.
+  test.each([
+    ['context', 'TestInvalidDerivedFail'],
+    ['fmt', 'TestPanics'],
+  ])('Go’s own tests of the package %s pass after the rewrite', (name, oneOfThem) => {
+    const root = execFileSync('go', ['env', 'GOROOT'], { encoding: 'utf8' }).trim();
+    const glue = ['lib', 'misc'].map((folder) => join(root, folder, 'wasm', 'wasm_exec.js')).find(existsSync) ?? '';
+    const file = compiledTests(name);
+    writeFileSync(file, shortenJumps(readFileSync(file)));
+    const { status, stdout, stderr } = spawnSync(process.execPath, ['-e', RUN_MODULE, glue, file], {
+      encoding: 'utf8',
+    });
+    expect(status, stdout + stderr).toBe(0);
+    expect(stdout).toContain(`--- PASS: ${oneOfThem}`);
+  });
+
+  test('nearly all code has a form that the rewrite knows, and most of it has guards', () => {
+    const bodies: Uint8Array[] = [];
+    mapSections(readFileSync(compiledTests('context')), (id, content) => {
+      const reader = new Reader(content, 0);
+      for (let left = id === SECTION.code ? reader.number() : 0; left > 0; left--)
+        bodies.push(reader.take(reader.number()));
+      return content;
+    });
+    const sizeOf = (some: Uint8Array[]) => some.reduce((sum, { length }) => sum + length, 0);
+    const shareOf = (isMeant: (body: Uint8Array) => unknown) => sizeOf(bodies.filter(isMeant)) / sizeOf(bodies);
+    const branchesOf = (body: Uint8Array) => readFunction(body)?.pieces.flatMap(({ branches }) => branches);
+    expect(shareOf(readFunction)).toBeGreaterThan(0.98);
+    expect(shareOf((body) => branchesOf(body)?.some(({ kind }) => kind === 'guard'))).toBeGreaterThan(0.8);
+  });
 });

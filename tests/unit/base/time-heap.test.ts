@@ -5,6 +5,11 @@ import { checkProperty } from '../../property.ts';
 
 // There are few different times, so that many items share one.
 const time = fc.oneof(fc.integer({ min: 0, max: 5 }), fc.double({ min: 0, max: 1e9, noNaN: true }));
+const anyStep = fc.oneof(
+  { arbitrary: time, weight: 20 },
+  { arbitrary: fc.constant('pop' as const), weight: 10 },
+  { arbitrary: fc.constant('remove' as const), weight: 1 },
+);
 
 function popAll<T>(heap: TimeHeap<T>): T[] {
   const popped: T[] = [];
@@ -25,13 +30,17 @@ checkProperty(
 );
 
 checkProperty(
-  'what leaves is the first of a stable sort, however pushes and pops alternate',
-  fc.property(fc.array(fc.oneof(time, fc.constant('pop' as const)), { maxLength: 300 }), (steps) => {
+  'what leaves is the first of a stable sort, however pushes, pops and removals alternate',
+  fc.property(fc.array(anyStep, { maxLength: 300, size: 'max' }), (steps) => {
     const heap = new TimeHeap<number>();
-    const model: { at: number; item: number }[] = [];
+    let model: { at: number; item: number }[] = [];
     for (const [item, step] of steps.entries()) {
       if (step === 'pop') {
         expect(heap.pop()).toBe(model.shift()?.item);
+      } else if (step === 'remove') {
+        const isWanted = (each: number) => (each + item) % 3 !== 0;
+        heap.keepOnly(isWanted);
+        model = model.filter((each) => isWanted(each.item));
       } else {
         heap.push(step, item);
         const later = model.findIndex(({ at }) => at > step);

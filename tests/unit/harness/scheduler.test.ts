@@ -72,6 +72,12 @@ test('a cancelled task does not run, and does not move the clock', () => {
   expect(scheduler.nowMs).toBe(2);
 });
 
+test('the tasks between many cancelled ones all run, in their order', () => {
+  const scheduler = new Scheduler(1);
+  for (let ms = 1_000; ms > 0; ms--) scheduler.scheduleTask(ms, () => {}).isCancelled = ms % 250 !== 0;
+  expect(runAll(scheduler)).toEqual([250, 500, 750, 1_000]);
+});
+
 test('an event reaches the incarnation that it was scheduled for, and no later one', () => {
   const scheduler = new Scheduler(1);
   const node = runningNode();

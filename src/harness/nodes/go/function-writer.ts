@@ -1,3 +1,4 @@
+import { known } from '../../../base/assert.ts';
 import { type Branch, CALL, type GoFunction, returnAddressOf, skipsBarrier } from './go-function.ts';
 import { copyShorter } from './shorter-code.ts';
 import type { Writer } from './wasm-format.ts';
@@ -175,7 +176,8 @@ export class FunctionWriter {
     this.#hint(false);
     this.#open(OP.if);
     this.#aim(returnAddressOf(this.#function, guard));
-    this.#out.instruction(OP.br, this.#level + guard.depth - this.#guardLevels.get(guard.operand)!);
+    const level = known(this.#guardLevels.get(guard.operand), 'block for the call of a guard');
+    this.#out.instruction(OP.br, this.#level + guard.depth - level);
     this.#close();
   }
 

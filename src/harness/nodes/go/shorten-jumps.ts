@@ -8,8 +8,9 @@ const HINTS_NAME = Buffer.from('metadata.code.branch_hint');
  * Makes a module of Go quicker, and changes nothing of what it computes.
  *
  * Go sends every jump through one table. Processors predict such jumps badly, and V8 can keep few values in registers
- * if any piece of code may follow any other. Here the jumps become direct. Hints tell V8 which branches are rare, so
- * that it keeps their code apart: the rest then fits better into the processor's caches.
+ * if any piece of code may follow any other. Here the jumps become direct, and the code between them shorter. Hints
+ * tell V8 which branches are rare, so that it keeps their code apart: the rest then fits better into the processor's
+ * caches.
  *
  * @see WebAssembly's proposal "Branch Hinting"
  */
