@@ -93,6 +93,17 @@ test('a script is built with the files that it imports from above its folder', a
   expect(inputs).toContain(join(folder, 'lib', 'index.js'));
 });
 
+test('a script for Deno gets the packages that are installed, and advice on the others', async () => {
+  const build = (name: string) => {
+    const files = { 'echo.js': `import '${name}'; ${LIBRARY}`, 'node_modules/@a/b/c.js': '' };
+    return findSubmission(join(folderWith(files), 'echo.js')).load([entryFor('echo', '1')]);
+  };
+  expect((await build('npm:@a/b@^1.2/c.js')).inputs).toContainEqual(expect.stringMatching(/@a.b.c\.js$/));
+  await expect(build('npm:absent@1')).rejects.toThrow('install it with `npm install`');
+  await expect(build('jsr:@std/async')).rejects.toThrow('copy the module into your folder');
+  await expect(build(`npm:${process.execPath}`)).rejects.toThrow("lies outside the submission's folder");
+});
+
 test('a script that is named is the program, even before it reads its input', () => {
   const folder = folderWith({ 'echo.js': 'throw new Error();' });
   expect(findSubmission(join(folder, 'echo.js')).courseId).toBe('gossip-glomers');

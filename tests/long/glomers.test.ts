@@ -52,6 +52,18 @@ describe.skipIf(!hasGo())('Gossip Glomers in Go', () => {
     expect(exitCode).toBe(0);
   });
 
+  test.each([
+    ['one message without end is told where', 'for id := 0; ; id++', '0', /by the thousand.*main\.go:\d+/s],
+    ['thousands of different messages passes', 'for id := 0; id < 2000; id++', 'id', /1 passed/],
+  ])('a program that sends %s', async (_what, loop, value, expected) => {
+    const sends = `${loop} { send(self, fields{"type": "gossip", "msg_id": id, "message": ${value}}) }`;
+    const code = readFileSync(join(IN_GO, 'main.go'), 'utf8').replace('case "init":', `$& self = got.Dest; ${sends};`);
+    const { stdout } = await labs(['test', '1'], {
+      cwd: folderWith({ 'echo/main.go': code, 'go.mod': 'module m\ngo 1.19' }),
+    });
+    expect(stdout).toMatch(expected);
+  });
+
   test.skipIf(!HAS_JAIL)('a class is graded in the jail, with several modules, a workspace, and scripts', async () => {
     const library = readFileSync(join(IN_GO, 'main.go'), 'utf8')
       .replace('package main', 'package node')

@@ -23,6 +23,7 @@ type streams struct {
 	more chan struct{}
 	// The beginning of a line that has no end yet.
 	output bytes.Buffer
+	floods floods
 }
 
 // Size of the stack with which a goroutine begins.
@@ -50,6 +51,7 @@ func (standardError) Write(b []byte) (int, error) { return syscall.Write(2, b) }
 
 // handle puts a message into the input. That never blocks, so it needs no goroutine, as the RPCs of the labs do.
 func (s *streams) handle() bool {
+	s.floods = floods{}
 	kind, line := box.kind, in[box.c:box.c+box.d]
 	if kind != eventRPC && kind != eventCall {
 		return handle()
@@ -105,6 +107,7 @@ func (s *streams) Write(fd int, b []byte) (int, error) {
 			line = s.output.Bytes()
 			s.output.Reset()
 		}
+		s.floods.count(line)
 		s.node.effect('O').text("line", '\t')
 		s.node.out = appendQuoted(s.node.out, line)
 		s.node.text("", '\n')

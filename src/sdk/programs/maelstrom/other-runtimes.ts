@@ -1,13 +1,10 @@
 import { type ProcessParts, sleep } from './node-modules.ts';
 import type { Output } from './streams.ts';
+import { Readable } from './web-streams.ts';
 
 /** The standard streams and the environment as Deno and Bun offer them. */
 export function otherRuntimes({ stdin, stdout, stderr, env }: ProcessParts): Record<'Deno' | 'Bun', object> {
-  const chunks = stdin[Symbol.asyncIterator]();
-  const readable = {
-    [Symbol.asyncIterator]: () => ({ next: () => chunks.next() }),
-    getReader: () => ({ read: () => chunks.next(), releaseLock() {} }),
-  };
+  const readable = new Readable(stdin[Symbol.asyncIterator]());
   const outputs = { stdout: fileOf(stdout), stderr: fileOf(stderr) };
   return {
     Deno: { ...outputs, stdin: { readable }, env: new Map(Object.entries(env)) },
