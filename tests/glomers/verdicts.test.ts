@@ -46,7 +46,7 @@ test.each([
   "process.stdin.setEncoding('utf8').on('data', (text) => console.log(answer(text.trim())));",
   'for await (const chunk of Deno.stdin.readable) console.log(answer(new TextDecoder().decode(chunk)));',
   "import { TextLineStream } from 'jsr:@std/streams@^1/text-line-stream'; import { JsonParseStream } from '@std/json'; for await (const got of Deno.stdin.readable.pipeThrough(new TextDecoderStream()).pipeThrough(new TextLineStream()).pipeThrough(new JsonParseStream())) console.log(answer(JSON.stringify(got)));",
-  'await Bun.stdin.stream().pipeThrough(new TextDecoderStream()).pipeThrough(new TransformStream({ transform: (text, to) => to.enqueue(answer(text)) })).pipeTo(new WritableStream({ write: console.log }));',
+  'await Bun.stdin.stream().pipeThrough(new TextDecoderStream()).pipeThrough(new TransformStream({ transform: (text, to) => to.enqueue(answer(text)) })).pipeTo(new WritableStream({ write: (line) => console.log(line) }));',
   "for await (const line of console) await Bun.write(Bun.stdout, answer(line) + '\\n');",
 ])('a script may read and write as it does in Node, Deno or Bun: %s', async (script) => {
   expect(await verdictOn(ANSWER + script, { workload: 'echo' })).toBe('passed');

@@ -43,7 +43,7 @@ export interface Branch {
   /** Number of the piece's own blocks around the branch. */
   depth: number;
   operand: number;
-  /** Position of the innermost `if` around a jump, or of a guard's own; -1 if there is none. */
+  /** Position of the innermost `if` around a jump; -1 if there is none. */
   ifAt: number;
 }
 
@@ -68,8 +68,8 @@ export function skipsBarrier({ body }: GoFunction, { ifAt }: Branch): boolean {
 }
 
 /** The address to which the call of a guard returns. */
-export function returnAddressOf({ body }: GoFunction, { ifAt }: Branch): number {
-  return numberAt(body, ifAt + 2 + CALL.push.length + 1);
+export function returnAddressOf({ body }: GoFunction, { start }: Branch): number {
+  return numberAt(body, start + 2 + CALL.push.length + 1);
 }
 
 /** Returns undefined for a function of another form. */
@@ -164,7 +164,7 @@ function readGuard(body: Uint8Array, start: number, depth: number): Branch | und
   if (!has(body, leave, CALL.leave)) return undefined;
   const last = skip(body, leave + CALL.leave.length - 1);
   if (body[last] !== OP.end) return undefined;
-  return { kind: 'guard', start, end: last + 1, depth, operand: numberAt(body, call + 1), ifAt: start };
+  return { kind: 'guard', start, end: last + 1, depth, operand: numberAt(body, call + 1), ifAt: -1 };
 }
 
 function endsWithCall({ branches }: Piece): boolean {

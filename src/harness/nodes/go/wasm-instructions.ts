@@ -34,8 +34,15 @@ export const OP = {
   prefix: 0xfc,
 } as const;
 
-/** Opcodes from, to, and how many numbers follow each. */
-const OPERAND_RANGES = [
+/** A table with a count for each opcode of the ranges, and -1 for all others. */
+function byOpcode(ranges: readonly (readonly [from: number, to: number, count: number])[]): Int8Array {
+  const counts = new Int8Array(256).fill(-1);
+  for (const [from, to, count] of ranges) counts.fill(count, from, to + 1);
+  return counts;
+}
+
+/** Count of the numbers that follow an opcode. */
+const OPERANDS = byOpcode([
   [0x00, 0x01, 0],
   [0x02, 0x04, 1],
   [0x05, 0x05, 0],
@@ -49,9 +56,7 @@ const OPERAND_RANGES = [
   [0x28, 0x3e, 2],
   [0x3f, 0x42, 1],
   [0x45, 0xc4, 0],
-] as const;
-const OPERANDS = new Int8Array(256).fill(-1);
-for (const [from, to, count] of OPERAND_RANGES) OPERANDS.fill(count, from, to + 1);
+]);
 /** The same for the byte after the prefix: conversions of floats, and operations on ranges of memory. */
 const PREFIXED_OPERANDS = [0, 0, 0, 0, 0, 0, 0, 0, 2, 1, 2, 1];
 
@@ -67,8 +72,8 @@ export function skip(body: Uint8Array, start: number): number {
   return at;
 }
 
-/** Opcodes from, to, and how many values each takes. These instructions all give one value. */
-const INPUT_RANGES = [
+/** Count of the values that an instruction takes. These instructions all give one value. */
+const INPUTS = byOpcode([
   [0x1b, 0x1b, 3],
   [0x20, 0x20, 0],
   [0x22, 0x22, 1],
@@ -84,11 +89,9 @@ const INPUT_RANGES = [
   [0x79, 0x7b, 1],
   [0x7c, 0x8a, 2],
   [0xa7, 0xc4, 1],
-] as const;
-const INPUTS = new Int8Array(256).fill(-1);
-for (const [from, to, count] of INPUT_RANGES) INPUTS.fill(count, from, to + 1);
+]);
 
-/** The position of the load or store that takes the value from before `start` as its address; -1 if none is seen to. */
+/** The position of the load or store that takes the value from before `start` as its address; -1 if none is found. */
 export function accessOf(body: Uint8Array, start: number): number {
   for (let at = start, valuesAbove = 0; at < body.length; at = skip(body, at)) {
     const op = body[at]!;
