@@ -2,7 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { packagePath } from '../../src/base/package-path.ts';
-import { folderWith, labs, raftModule, stable } from './labs.ts';
+import { labs } from './in-process.ts';
+import { folderWith, raftModule, stable } from './labs.ts';
 
 /** Exit code and standard error; standard output must stay empty. */
 async function refusal(...args: string[]): Promise<string> {

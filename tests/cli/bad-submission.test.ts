@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { folderWith, IDLE_RAFT, labs, raftModule, stable } from './labs.ts';
+import { labs } from './in-process.ts';
+import { folderWith, IDLE_RAFT, raftModule, stable } from './labs.ts';
 
 /** A config with a short limit for code that does not return. */
 const IMPATIENT = join(

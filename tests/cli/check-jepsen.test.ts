@@ -2,7 +2,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { checkFile } from '../../src/cli/check/run-check.ts';
-import { folderWith, labs } from './labs.ts';
+import { labs } from './in-process.ts';
+import { folderWith } from './labs.ts';
 
 function judge(content: string | Buffer, options: Parameters<typeof checkFile>[1] = {}) {
   const path = join(folderWith({}), 'history');

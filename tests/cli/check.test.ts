@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { packagePath } from '../../src/base/package-path.ts';
-import { folderWith, labs } from './labs.ts';
+import { labs } from './in-process.ts';
+import { folderWith } from './labs.ts';
 
 const STALE = `# c2 reads what c1 has overwritten
 {"client":"c1","call":0,"return":2,"op":"write","key":"x","value":1}

@@ -10,7 +10,8 @@ import { makeProgram } from '../../src/cli/main.ts';
 import { fromGoTest } from '../../src/cli/test/go-flags.ts';
 import { planFor } from '../../src/cli/test/run-tests.ts';
 import { testCommand } from '../../src/cli/test/test-command.ts';
-import { folderWith, IDLE_RAFT, labs, raftModule } from './labs.ts';
+import { labs } from './in-process.ts';
+import { folderWith, IDLE_RAFT, raftModule } from './labs.ts';
 
 /** The ids of the runs that `labs test` plans for these arguments. */
 function planned(words: readonly string[], submission = packagePath('reference', 'labs'), course = '2026'): string[] {

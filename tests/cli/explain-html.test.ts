@@ -5,7 +5,8 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { hasChromium, launchChromium } from '../chromium.ts';
 import { buggyReference, votesTwice } from '../scenario/search/buggy.ts';
-import { type CliRun, folderWith, labs } from './labs.ts';
+import { labs } from './in-process.ts';
+import { type CliRun, folderWith } from './labs.ts';
 
 const TOKEN = '2A/many-elections@1';
 const MESSAGE = 'server 6 voted for two candidates in term 2';

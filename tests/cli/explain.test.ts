@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { buggyReference, votesTwice } from '../scenario/search/buggy.ts';
-import { labs } from './labs.ts';
+import { labs } from './in-process.ts';
 
 test('labs explain tells two votes in one term, and the line of code that gave the second', async () => {
   const cwd = buggyReference(votesTwice);

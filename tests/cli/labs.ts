@@ -29,7 +29,7 @@ export function startLabs(args: readonly string[], { cwd = packagePath(), node, 
 }
 
 /** Runs the command line until it ends. */
-export function labs(args: readonly string[], options: StartOptions & { killAfterMs?: number } = {}): Promise<CliRun> {
+export function labs(args: readonly string[], options: StartOptions = {}): Promise<CliRun> {
   const child = startLabs(args, options);
   let stdout = '';
   let stderr = '';
@@ -39,7 +39,6 @@ export function labs(args: readonly string[], options: StartOptions & { killAfte
   child.stderr.on('data', (text) => {
     stderr += text;
   });
-  if (options.killAfterMs !== undefined) setTimeout(() => child.kill('SIGINT'), options.killAfterMs);
   return new Promise((resolve) => {
     child.on('close', (exitCode) => resolve({ exitCode, stdout, stderr }));
   });

@@ -2,9 +2,10 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { packagePath } from '../../src/base/package-path.ts';
-import { folderWith, labs } from './labs.ts';
+import { labs } from './in-process.ts';
+import { folderWith } from './labs.ts';
 
 const QUESTION = '17/photo-and-list';
 
@@ -64,7 +65,7 @@ test('--ask reveals one thing for each Enter', async () => {
     ['see the photo?', 'because'],
     ['because', 'without that rule'],
   ] as const) {
-    await vi.waitUntil(() => printed.includes(shown), { timeout: 60_000 });
+    await expect.poll(() => printed).toContain(shown);
     expect(printed).not.toContain(hidden);
     child.stdin.write('\n');
   }

@@ -6,7 +6,7 @@ import { packagePath } from '../../src/base/package-path.ts';
 import { makeProgram } from '../../src/cli/main.ts';
 import { findJail } from '../../src/harness/nodes/jail/find-jail.ts';
 import { oldData } from '../old-data.ts';
-import { labs } from './labs.ts';
+import { labs } from './in-process.ts';
 
 const REFERENCE = packagePath('reference', 'labs');
 

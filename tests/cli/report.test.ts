@@ -2,7 +2,8 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { randomClass } from '../unit/pages/random-class.ts';
-import { type CliRun, folderWith, labs, stable } from './labs.ts';
+import { labs } from './in-process.ts';
+import { type CliRun, folderWith, stable } from './labs.ts';
 
 const document = randomClass({ seed: 1, submissions: 3, parts: ['2A'] });
 

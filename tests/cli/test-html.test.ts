@@ -2,7 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { buggyReference, votesTwice } from '../scenario/search/buggy.ts';
-import { folderWith, labs } from './labs.ts';
+import { labs } from './in-process.ts';
+import { folderWith } from './labs.ts';
 
 test('labs test --html writes a page for each test that failed, once', async () => {
   const folder = join(folderWith({}), 'pages');

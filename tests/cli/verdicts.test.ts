@@ -3,7 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { buggyReference, votesTwice } from '../scenario/search/buggy.ts';
-import { folderWith, labs, stable } from './labs.ts';
+import { labs } from './in-process.ts';
+import { folderWith, stable } from './labs.ts';
 
 describe('labs test', () => {
   it('passes the reference in 2A and 2B and exits 0', async () => {

@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { packagePath } from '../../src/base/package-path.ts';
-import { folderWith, folderWithLabs, labs, stable } from './labs.ts';
+import { labs } from './in-process.ts';
+import { folderWith, folderWithLabs, stable } from './labs.ts';
 
 function freshFolder(): string {
   return mkdtempSync(join(tmpdir(), 'labs-test-'));

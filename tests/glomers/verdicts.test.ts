@@ -9,7 +9,8 @@ import type { TestRun } from '../../src/labs/lab-test/test-run.ts';
 import { definedTest } from '../../src/labs/registry.ts';
 import { paths } from '../../src/sdk/programs/maelstrom/paths.ts';
 import { bundleSubmission } from '../../src/submission/typescript/bundle.ts';
-import { folderWith, labs } from '../cli/labs.ts';
+import { labs } from '../cli/in-process.ts';
+import { folderWith } from '../cli/labs.ts';
 
 async function runScript(script: string, labTest: LabTest): Promise<TestRun> {
   const root = folderWith({ 'main.js': script });
