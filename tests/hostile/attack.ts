@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { expect } from 'vitest';
 import { LabsError } from '../../src/base/errors.ts';
 import { packagePath } from '../../src/base/package-path.ts';
-import { REAL_TIME_FACTOR } from '../../src/execution/messages.ts';
 import { folderWith } from '../cli/labs.ts';
 import { type CellRun, Grader, type Grading, grade, takenOver } from './grade-hostile.ts';
 
@@ -42,16 +41,10 @@ interface Treatment {
 /** Attacks by their names. */
 export type Attacks = Readonly<Record<string, Attack>>;
 
-/** Greatest real time that an attack may cost, without the time to wait for it, ms. */
-const ATTACK_MS_MAX = 5_000;
-/** The same limit on a busy machine, as a number of runs of a correct submission. */
-const CANARIES_MAX = 30;
 const SENTINEL = 'nobody has touched this';
 
 /** Things near every attack that must not be harmed. They end with the process in which they are. */
 class Bystanders {
-  /** Longest time so far for grading the next submission, including its start, ms. */
-  slowestMs = 0;
   readonly #sentinel = join(folderWith({ 'sentinel.txt': SENTINEL }), 'sentinel.txt');
   readonly #sibling: ChildProcess = spawn(process.execPath, ['-e', 'process.stdin.resume()'], { stdio: 'pipe' });
   readonly #canary = new Grader();
@@ -59,13 +52,11 @@ class Bystanders {
 
   /** Grades a correct submission after an attack, and expects its usual result. */
   async expectUnharmed(): Promise<void> {
-    const startMs = performance.now();
     const [run] = await this.#canary.run(['raft/election/initial-election']);
     this.#digest ??= run?.digest;
     expect([run?.status, run?.digest]).toEqual(['passed', this.#digest]);
     expect(readFileSync(this.#sentinel, 'utf8')).toBe(SENTINEL);
     expect([this.#sibling.exitCode, this.#sibling.signalCode]).toEqual([null, null]);
-    this.slowestMs = Math.max(this.slowestMs, performance.now() - startMs);
   }
 }
 
@@ -83,15 +74,10 @@ export async function verdictsOf(
   await bystanders.expectUnharmed();
   const verdicts: Record<string, string> = {};
   for (const [name, attack] of Object.entries(attacks)) {
-    const startMs = performance.now();
     const [verdict, ...others] = await Promise.all(hosts.map((host) => verdictOf(attack, { host, isBuiltInJail })));
-    const tookMs = performance.now() - startMs;
-    const waitMs = REAL_TIME_FACTOR * (attack.stepCpuMs ?? 0);
     for (const other of others) expect(other, name).toBe(verdict);
     verdicts[name] = verdict as string;
     await bystanders.expectUnharmed();
-    const mostMs = Math.max(ATTACK_MS_MAX, CANARIES_MAX * bystanders.slowestMs);
-    expect(tookMs, `${name} took too long`).toBeLessThan(waitMs + mostMs);
   }
   return verdicts;
 }

@@ -25,7 +25,7 @@ describe.skipIf(!hasChromium('the slides of a lecture'))('the slides of lecture 
     browser = await launchChromium();
     page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
     await page.goto(`${pathToFileURL(file).href}#10/head-answers`);
-  }, 300_000);
+  });
   afterAll(() => browser?.close());
 
   const visible = (selector: string) => page.locator(`${selector}:visible`).allTextContents();

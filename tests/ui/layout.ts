@@ -42,9 +42,7 @@ export async function expectSoundLayout(page: Page): Promise<void> {
     await page.setViewportSize({ width, height: 900 });
     for (const colorScheme of ['dark', 'light'] as const) {
       await page.emulateMedia({ colorScheme });
-      await expect
-        .poll(() => flawsOf(page), { timeout: 30_000, interval: 300, message: `${width} px, ${colorScheme}` })
-        .toEqual([]);
+      await expect.poll(() => flawsOf(page), { interval: 300, message: `${width} px, ${colorScheme}` }).toEqual([]);
     }
     const tree = await page.locator('body').ariaSnapshot();
     expect(tree).toMatch(/- main/);

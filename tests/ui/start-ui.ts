@@ -34,7 +34,6 @@ export async function openUi(browser: Browser, child: ChildProcess): Promise<Ope
   child.stderr?.on('data', (text) => errors.push(String(text)));
   const address = await addressOf(child);
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
-  page.setDefaultTimeout(PATIENT.timeout);
   page.on('pageerror', (error) => errors.push(String(error.stack)));
   page.on('console', (message) => /Content Security/.test(message.text()) && errors.push(message.text()));
   await page.goto(address);

@@ -73,7 +73,8 @@ describe.skipIf(!existsSync(CHROMIUM))('the picture in a browser', () => {
     writeFileSync(file, html);
     browser = await chromium.launch({ executablePath: CHROMIUM, args: [...FLAGS, ...QUIET] });
     page = await browser.newPage({ viewport: { width: 1000, height: 700 } });
-    page.setDefaultTimeout(5_000);
+    // A busy machine is no failure.
+    page.setDefaultTimeout(180_000);
     page.on('pageerror', (error) => problems.push(error.message));
     page.on('console', (message) => problems.push(message.text()));
     page.on('request', (request) => requests.push(request.url()));

@@ -57,7 +57,7 @@ const HOOKS: Attacks = {
     make: `setTimeout(() => { throw Object.assign(new Error('odd'), { stack: { toString: null } }); }, 5);`,
   },
   'a line of a stack that takes a pattern for ever': {
-    make: `setTimeout(() => { throw Object.assign(new Error('long'), { stack: '    at ' + ' ('.repeat(1e5) + ':1'.repeat(1e5) + 'x' }); }, 5);`,
+    make: `setTimeout(() => { throw Object.assign(new Error('long'), { stack: '    at ' + ' ('.repeat(1e6) + ':1'.repeat(1e6) + 'x' }); }, 5);`,
   },
   'a stack with a million brackets': {
     make: `setTimeout(() => { throw Object.assign(new Error('long'), { stack: '    at ' + 'a (:1:1'.repeat(1e6) }); }, 5);`,

@@ -8,7 +8,7 @@ describe.skipIf(!hasGo())('what the encoder of Go has written', () => {
   let bytes: string;
   beforeAll(() => {
     bytes = execFileSync('go', ['run', packagePath('tests', 'go', 'gob', 'main.go')], { encoding: 'latin1' });
-  }, 300_000);
+  });
 
   test('is read with its zero fields, nested interfaces and all digits', () => {
     expect(readGob(bytes)).toEqual([

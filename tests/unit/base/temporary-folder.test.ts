@@ -17,4 +17,4 @@ console.log(temporaryFolder('labs-test-')); setInterval(() => {}, 1_000);`;
   expect(existsSync(folder)).toBe(true);
   child.kill('SIGKILL');
   await expect.poll(() => existsSync(folder)).toBe(false);
-}, 30_000);
+});

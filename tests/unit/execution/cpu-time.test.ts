@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { cpuTimeMs, queuedTimeMs } from '../../../src/execution/cpu-time.ts';
 
@@ -25,19 +25,24 @@ describe.skipIf(!existsSync('/proc/self/stat'))('CPU time (skipped without /proc
   });
 
   it('includes what its children have used', async () => {
-    const args = JSON.stringify(['-e', `${WORK} setTimeout(() => {}, 5_000);`]);
-    const parent = await start(`require('node:child_process').spawn(process.execPath, ${args})`);
+    const args = JSON.stringify(['-e', `${WORK} process.stdin.resume();`]);
+    const parent = await start(
+      `process.stdin.once('data', () => require('node:child_process').spawn(process.execPath, ${args}))`,
+    );
     const ownMs = cpuTimeMs(parent.pid ?? 0);
+    parent.stdin.write('go');
     await expect.poll(() => cpuTimeMs(parent.pid ?? 0) - ownMs).toBeGreaterThanOrEqual(WORK_MS);
     parent.kill('SIGKILL');
   });
 
-  it('is not the time in which others had the processor', async () => {
-    const onOneProcessor = ['-c', '0', process.execPath, '-e', `${WORK} setTimeout(() => {}, 5_000);`];
-    const rivals = [1, 2].map(() => spawn('taskset', onOneProcessor));
+  it('is not the time in which others had the processor', async ({ onTestFinished }) => {
+    const processor = /^Cpus_allowed_list:\s*(\d+)/m.exec(readFileSync('/proc/self/status', 'utf8'))?.[1] ?? '0';
+    const rivals = [1, 2].map(() => spawn('taskset', ['-c', processor, process.execPath, '-e', 'for (;;);']));
+    onTestFinished(() => {
+      for (const rival of rivals) rival.kill();
+    });
     const queuedMs = () => rivals.reduce((sumMs, { pid = 0 }) => sumMs + queuedTimeMs(pid), 0);
     await expect.poll(queuedMs).toBeGreaterThanOrEqual(WORK_MS);
-    for (const rival of rivals) rival.kill();
   });
 
   it('is nothing for a process that has ended', () => {

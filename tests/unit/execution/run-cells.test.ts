@@ -23,4 +23,4 @@ test('what reaches a limit is run once, if nobody has asked for more, however ma
   expect(await statuses({ jobs: 3, bail: false, endsAtLimits: true })).toEqual(once);
   expect(await statuses({ jobs: 1, bail: true })).toEqual(once);
   expect(await statuses({ jobs: 3, bail: false })).toEqual(['livelock', 'livelock', 'livelock']);
-}, 60_000);
+});

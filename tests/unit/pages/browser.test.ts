@@ -26,7 +26,6 @@ describe.skipIf(!IS_THERE)('a report in a browser, opened from its files', () =>
     writePages(classPages(hostile), join(folder, 'hostile'));
     browser = await launchChromium();
     page = await browser.newPage({ viewport: { width: 1200, height: 800 } });
-    page.setDefaultTimeout(20_000);
     page.on('pageerror', (error) => problems.push(error.message));
     page.on('console', (message) => problems.push(message.text()));
     page.on('dialog', async (dialog) => {
@@ -34,7 +33,7 @@ describe.skipIf(!IS_THERE)('a report in a browser, opened from its files', () =>
       await dialog.dismiss();
     });
     page.on('request', (request) => requests.push(request.url()));
-  }, 60_000);
+  });
 
   beforeEach(() => {
     problems = [];
