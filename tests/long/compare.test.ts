@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { ComparedSystem } from '../../src/compare/comparison.ts';
 import type { Proportion } from '../../src/compare/proportions.ts';
 import { folderWith, IDLE_RAFT, labs, raftModule } from '../cli/labs.ts';
-import { runUnderPlan } from '../scenario/baselines/run-under-plan.ts';
+import { runUnderPlan } from './baselines/run-under-plan.ts';
 
 interface Comparison {
   systems: ComparedSystem[];

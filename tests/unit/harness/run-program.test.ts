@@ -55,11 +55,12 @@ describe.skipIf(missing.length > 0)('a program in a jail', () => {
   it.skipIf(!hasGo())('may be the toolchain of Go, with its cache', async () => {
     const folder = folderWith({
       'code/go.mod': 'module x\n',
-      'code/main.go': 'package main\nfunc main() {}\n',
+      // A program would need Go's runtime, which takes long to compile.
+      'code/x.go': 'package x\nfunc F() {}\n',
       'out/log': '',
     });
     const [root = '', cache = ''] = execFileSync('go', ['env', 'GOROOT', 'GOCACHE'], { encoding: 'utf8' }).split('\n');
-    const out = join(folder, 'out', 'main.wasm');
+    const out = join(folder, 'out', 'x.a');
     const program: JailedProgram = {
       command: [join(root, 'bin', 'go'), 'build', '-o', out, '.'],
       environment: { GOROOT: root, GOCACHE: cache, GOOS: 'js', GOARCH: 'wasm', HOME: '/', GOTOOLCHAIN: 'local' },

@@ -1,7 +1,8 @@
 import { describe, test } from 'vitest';
-import { expectUnnoticed, SEEN_AS_ONE } from '../scenario/baselines/random-faults.ts';
+import { expectUnnoticed, SEEN_AS_ONE } from './random-faults.ts';
 
-const SEEDS = Array.from({ length: 100 }, (_, i) => 6863 + i);
+/** With the first seed, a server misses that it was given up and taken back. */
+const SEEDS = Array.from({ length: 101 }, (_, i) => 6862 + i);
 
 describe.each(SEEN_AS_ONE.map((each) => [each.system.id, each] as const))(
   'clients of %s notice nothing of a hundred schedules of faults',

@@ -3,8 +3,8 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { packagePath } from '../../src/base/package-path.ts';
-import { hasGo } from './has-go.ts';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { hasGo } from '../../go/has-go.ts';
 
 /** Each Go server has memory from its start, and the largest tests have 27 beside their clients. */
 test.skipIf(!hasGo())('a jail has room for the servers of the largest test', () => {

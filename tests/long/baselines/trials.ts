@@ -1,5 +1,4 @@
 import { expect } from 'vitest';
-import { known } from '../../../src/base/assert.ts';
 import { FAULT_PLANS } from '../../../src/compare/faults/registry.ts';
 import type { System } from '../../../src/compare/system.ts';
 import { blockstack } from '../../../src/compare/systems/blockstack.ts';
@@ -95,13 +94,9 @@ export const TRIALS: readonly Trial[] = [
   },
 ];
 
-/** The ids of the fault plans that a system bears: the one for every run of the tests, and those for the long run. */
-export function plansBorneBy({ bears }: System): { usual: string; others: readonly string[] } {
-  const [none, usual, ...more] = FAULT_PLANS.filter(({ kind }) => kind === undefined || bears.includes(kind));
-  return {
-    usual: known(usual, 'fault that it bears').id,
-    others: [known(none, 'plan without faults'), ...more].map(({ id }) => id),
-  };
+/** The ids of the plan without faults, and of the fault plans that a system bears. */
+export function plansBorneBy({ bears }: System): string[] {
+  return FAULT_PLANS.filter(({ kind }) => kind === undefined || bears.includes(kind)).map(({ id }) => id);
 }
 
 export async function expectKept(trial: Trial, faults: string): Promise<void> {

@@ -1,6 +1,6 @@
 import { test } from 'vitest';
-import { SYSTEM_BUGS } from '../../reference/planted-bugs/systems/index.ts';
-import { expectFound, expectKeptWithout, FIRST_OF_SYSTEM } from '../scenario/baselines/planted-bug.ts';
+import { SYSTEM_BUGS } from '../../../reference/planted-bugs/systems/index.ts';
+import { expectFound, expectKeptWithout, FIRST_OF_SYSTEM } from './planted-bug.ts';
 
 for (const bug of SYSTEM_BUGS) {
   test(`${bug.id} ${bug.name}: the checker finds that ${bug.system} breaks its promise`, async () => {
