@@ -253,7 +253,7 @@ describe.skipIf(!HAS_JAIL)('a class with names and secrets', () => {
     expect(heldOut.every(({ seed, failure }) => seed === 0 && failure?.replay === '')).toBe(true);
   });
 
-  it('grades what platforms hand over, in both languages, and names in the end what it has passed over', async () => {
+  it('grades what platforms hand over, and names in the end what it has passed over', async () => {
     const home = workplace();
     const hand = join(home, 'hand-in');
     mkdirSync(join(hand, 'linked'), { recursive: true });
@@ -266,10 +266,6 @@ describe.skipIf(!HAS_JAIL)('a class with names and secrets', () => {
     mkdirSync(moodle);
     execFileSync('tar', ['-czf', join(moodle, 'lab2.tgz'), '-C', join(home, 'class'), 'correct-1']);
     writeFileSync(join(moodle, 'old.7z'), '7z');
-    if (hasGo()) {
-      cpSync(packagePath('reference', 'go'), join(hand, 'gopher', 'lab2'), { recursive: true });
-      cpSync(packagePath('reference', 'go', 'src', 'raft'), join(hand, 'no-module', 'raft'), { recursive: true });
-    }
     const { exitCode, stdout, stderr } = await labs(['grade', 'hand-in', '--out', 'run'], { cwd: home });
     expect(exitCode).toBe(4);
     const passedOver = 'warning: ignored: hand-in/notes.txt is neither a folder nor an archive\n';
@@ -284,12 +280,22 @@ describe.skipIf(!HAS_JAIL)('a class with names and secrets', () => {
     const document = grades(home);
     expect(gradeOf(document, 'packed').score).toBe(3);
     expect(gradeOf(document, '98766')).toMatchObject({ score: 3, student: { name: 'Ann Lee' } });
-    if (hasGo()) expect(['gopher', 'no-module'].map((id) => gradeOf(document, id).score)).toEqual([3, 3]);
     expect(gradeOf(document, 'linked')).toMatchObject({
       score: null,
       question: 'no module of a lab was found, only raft.ts (a link)',
     });
     expect(gradeOf(document, 'torn').problem).toMatch(/^torn\.zip/);
+  });
+
+  it.skipIf(!hasGo())('grades Go in a folder of any name, and without its module', async () => {
+    const home = workplace();
+    const hand = join(home, 'hand-in');
+    cpSync(packagePath('reference', 'go'), join(hand, 'gopher', 'lab2'), { recursive: true });
+    cpSync(packagePath('reference', 'go', 'src', 'raft'), join(hand, 'no-module', 'raft'), { recursive: true });
+    cpSync(join(home, 'class', 'correct-1'), join(hand, 'typescript'), { recursive: true });
+    const { exitCode, stderr } = await labs(['grade', 'hand-in', '--out', 'run'], { cwd: home });
+    expect(exitCode, stderr).toBe(0);
+    expect(['gopher', 'no-module', 'typescript'].map((id) => gradeOf(grades(home), id).score)).toEqual([3, 3, 3]);
   });
 });
 

@@ -1,0 +1,35 @@
+import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Reporter } from 'vitest/node';
+
+const runs = (program: string, ...args: string[]) => spawnSync(program, args).status === 0;
+const isInstalled = (part: string) => existsSync(join(import.meta.dirname, part, 'node_modules'));
+
+/** Tools that some tests need, and how to tell that they are there. */
+const TOOLS: Readonly<Record<string, () => boolean>> = {
+  Go: () => runs('go', 'version'),
+  'Chromium (CHROMIUM_PATH names it)': () => existsSync(process.env.CHROMIUM_PATH ?? '/usr/bin/chromium'),
+  'bubblewrap that may make namespaces': () => runs('bwrap', '--unshare-all', '--ro-bind', '/', '/', 'true'),
+};
+const TOOLS_OF_LONG_TESTS: typeof TOOLS = {
+  ...Object.fromEntries(['redis-server', 'make', 'zsh', 'fish'].map((name) => [name, () => runs(name, '--version')])),
+  'Node 24 (npm ci --prefix tests/node-24)': () => isInstalled('node-24'),
+  'the Solidity compiler (npm ci --prefix tests/solc)': () => isInstalled('solc'),
+  'other versions of Go (LABS_TEST_GOROOTS names them)': () => Boolean(process.env.LABS_TEST_GOROOTS),
+};
+
+/** Ends a run that has skipped tests with their files, and with the tools that this machine lacks. */
+export const missingTools: Reporter = {
+  onTestRunEnd(modules) {
+    const files = modules
+      .filter(({ children }) => [...children.allTests('skipped')].length > 0)
+      .map(({ relativeModuleId }) => relativeModuleId);
+    if (files.length === 0) return;
+    const tools = { ...TOOLS, ...(files.some((file) => file.startsWith('tests/long/')) ? TOOLS_OF_LONG_TESTS : {}) };
+    const missing = Object.keys(tools).filter((name) => !tools[name]?.());
+    if (missing.length === 0) return;
+    console.log(`Tests were skipped in:\n  ${files.sort().join('\n  ')}`);
+    console.log(`This machine lacks:\n  ${missing.join('\n  ')}`);
+  },
+};
