@@ -10,6 +10,7 @@ import { packagePath } from '../dist/base/package-path.js';
 import { gradescopeAutograder } from '../dist/class/autograders/autograder.js';
 import { writeFiles } from '../dist/class/autograders/write-files.js';
 import { memoryBytes, processTree } from './process-tree.mjs';
+import { sized } from './sized.mjs';
 
 const SAMPLE_MS = 500;
 const TICKS_PER_S = 100;
@@ -28,7 +29,11 @@ const sum = (numbers) => numbers.reduce((total, each) => total + each, 0);
 
 async function measure(reference, parts) {
   const root = mkdtempSync(join(tmpdir(), 'labs-bench-'));
-  const config = JSON.stringify({ version: 1, course: '2022', seeds: Number(process.env.SEEDS) || undefined });
+  const config = JSON.stringify({
+    version: 1,
+    course: '2022',
+    seeds: Number(process.env.SEEDS) || sized(undefined, 1),
+  });
   writeFiles(join(root, 'source'), gradescopeAutograder({ config, parts, tool: Buffer.alloc(0), nodeVersion: '' }));
   cpSync(packagePath('reference', reference), join(root, 'submission'), { recursive: true });
   symlinkSync(packagePath('bin', 'labs.js'), join(root, 'labs'));
@@ -58,5 +63,6 @@ async function measure(reference, parts) {
 
 export async function run() {
   const parts = (process.env.PARTS ?? '2A').split(' ');
-  for (const reference of ['labs', 'go']) console.log(`reference/${reference}: ${await measure(reference, parts)}`);
+  for (const reference of sized(['labs', 'go'], ['labs']))
+    console.log(`reference/${reference}: ${await measure(reference, parts)}`);
 }

@@ -1,7 +1,8 @@
 // Consistency levels on long histories of a store with one copy: CPU time by level and kind of history.
 import { LEVELS } from '../dist/checker/registry.js';
+import { sized } from './sized.mjs';
 
-const OPERATIONS = 50_000;
+const OPERATIONS = sized(50_000, 100);
 const CLIENTS = 25;
 
 /** A small linear congruential generator, which makes the same histories every time. */

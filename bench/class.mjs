@@ -6,11 +6,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
+import { sized } from './sized.mjs';
 
 const LABS = fileURLToPath(new URL('../bin/labs.js', import.meta.url));
 const REFERENCE = fileURLToPath(new URL('../reference/labs', import.meta.url));
 const SIZE = 50;
-const PARTS = ['2A', '2B', '2C', '2D'];
+const PARTS = sized(['2A', '2B', '2C', '2D'], ['2A']);
 
 /** Loads `tests/class.ts`, which the tests use as well. */
 async function loadClass() {
@@ -22,7 +23,7 @@ async function loadClass() {
 export async function run() {
   const { brokenMembers, correctMembers, hostileMembers, misjudged, buggyMembers, writeClass } = await loadClass();
   const others = [...buggyMembers(REFERENCE, PARTS), ...brokenMembers(), ...hostileMembers()];
-  const members = [...others, ...correctMembers(REFERENCE, SIZE - others.length)];
+  const members = sized([...others, ...correctMembers(REFERENCE, SIZE - others.length)], others.slice(0, 1));
   const folder = mkdtempSync(join(tmpdir(), 'labs-bench-'));
   writeClass(members, join(folder, 'submissions'));
   const out = join(folder, 'run');

@@ -8,6 +8,7 @@ import { Story } from '../dist/failures/story/story.js';
 import { VmHost } from '../dist/harness/nodes/vm-host.js';
 import { observedRun } from '../dist/labs/lab-test/observed-run/observed-run.js';
 import { definedTest } from '../dist/labs/registry.js';
+import { sized } from './sized.mjs';
 import { codeOf, findWrongStep } from './wrong-step.mjs';
 
 /** Further runs: the failure is noticed late, or by another test than the bug's own. */
@@ -60,7 +61,7 @@ export async function run() {
   const bugs = (await loadLabBugs()).filter(({ part, control }) => part !== 'shardkv' && control === undefined);
   const own = bugs.map((bug) => [bug, bug.scenario, 1]);
   const more = MORE_RUNS.map(([bugId, id, seed]) => [bugs.find((bug) => bug.id === bugId), id, seed]);
-  for (const [bug, id, seed] of [...own, ...more]) {
+  for (const [bug, id, seed] of sized([...own, ...more], more.slice(0, 1))) {
     const test = definedTest(id);
     const buggy = await codeOf(bug, test);
     const before = process.cpuUsage();

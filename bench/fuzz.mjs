@@ -8,12 +8,13 @@ import { WAYS } from '../dist/failures/fuzz/next-cell.js';
 import { findCourse, UNNAMED_COURSE } from '../dist/labs/courses/registry.js';
 import { definedTest } from '../dist/labs/registry.js';
 import { codeWith, plantedBugs } from './planted-bug.mjs';
+import { sized } from './sized.mjs';
 
 /** Bugs that need a rare order of messages. */
-const BUGS = ['R19', 'R21', 'R32', 'K04'];
+const BUGS = sized(['R19', 'R21', 'R32', 'K04'], ['R19']);
 const COURSE = findCourse(UNNAMED_COURSE);
 const SEED = 1;
-const MAX_EVENTS = 150_000;
+const MAX_EVENTS = sized(150_000, 1);
 
 async function search(code, part, ways) {
   const { runs, failedRuns } = await fuzz({
@@ -23,7 +24,7 @@ async function search(code, part, ways) {
     seed: SEED,
     ways,
     maxEvents: MAX_EVENTS,
-    jobs: 2,
+    jobs: sized(2, 1),
     corpusPath: join(mkdtempSync(join(tmpdir(), 'labs-bench-')), 'fuzz.jsonl'),
     signal: new AbortController().signal,
   });

@@ -8,6 +8,7 @@ import { entryFor } from '../dist/labs/glomers/define-test.js';
 import { findSubmission } from '../dist/submission/find-submission.js';
 import { candidatesFor } from '../dist/submission/glomers/choose-program.js';
 import { findPrograms } from '../dist/submission/glomers/find-programs.js';
+import { sized } from './sized.mjs';
 
 const WIDE_AREA = '--node-count 25 --time-limit 20 --rate 100 --latency 100';
 const BUSY = '--concurrency 2n --time-limit 20 --rate 1000';
@@ -41,7 +42,7 @@ function measure(args) {
 
 export async function run() {
   const folder = resolve(process.env.LABS_BENCH_SOLUTIONS ?? packagePath('reference', 'labs', 'glomers'));
-  const parts = process.env.LABS_BENCH_PARTS?.split(',');
+  const parts = process.env.LABS_BENCH_PARTS?.split(',') ?? sized(undefined, ['1']);
   for (const { id, workload } of CHALLENGES.filter(({ id }) => parts?.includes(id) ?? true)) {
     const entry = entryFor(workload, id);
     const file = candidatesFor(entry, findPrograms(folder))[0]?.file;

@@ -9,6 +9,7 @@ import { findCourse } from '../dist/labs/courses/registry.js';
 import { runTest } from '../dist/labs/lab-test/run-test.js';
 import { findSubmission } from '../dist/submission/find-submission.js';
 import { readBundle } from '../dist/submission/read-bundle.js';
+import { sized } from './sized.mjs';
 
 async function cpuSeconds(reference, tests) {
   const entries = [...new Set(tests.map(({ entry }) => entry))];
@@ -30,7 +31,7 @@ async function cpuSeconds(reference, tests) {
 
 export async function run() {
   for (const flag of SHORT_LIVED_CODE) setFlagsFromString(flag);
-  const every = Number(process.env.LABS_BENCH_EVERY ?? 1);
+  const every = Number(process.env.LABS_BENCH_EVERY ?? sized(1, Number.POSITIVE_INFINITY));
   const tests = findCourse('2022').tests.filter((_, index) => index % every === 0);
   const [go, typeScript] = [await cpuSeconds('go', tests), await cpuSeconds('labs', tests)];
   const ratio = (go / typeScript).toFixed(1);

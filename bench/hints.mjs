@@ -16,8 +16,10 @@ import { definedTest } from '../dist/labs/registry.js';
 import { findSubmission } from '../dist/submission/find-submission.js';
 import { readBundle } from '../dist/submission/read-bundle.js';
 import { applyPatches } from '../dist/submission/source-patch.js';
+import { sized } from './sized.mjs';
 import { SINCE_2025, UNTIL_2024 } from './student-mistakes.mjs';
 
+const MISTAKES = process.env.MISTAKES ?? sized('', `^${UNTIL_2024[0].name}$`);
 const SEEDS = 12;
 const PATIENCE_S = 5;
 const SCREEN_LINES = 24;
@@ -30,7 +32,7 @@ export async function run() {
   try {
     cpSync(packagePath('reference', 'go'), older, { recursive: true });
     execFileSync(process.execPath, [packagePath('scripts', 'go-since-2025.mjs'), newer]);
-    for (const [mistake, handOut] of all.filter(([{ name }]) => name.match(process.env.MISTAKES ?? ''))) {
+    for (const [mistake, handOut] of all.filter(([{ name }]) => name.match(MISTAKES))) {
       const verdict = await withMistake(mistake, handOut, () => judge(mistake, handOut));
       if (verdict === undefined) console.log(`${mistake.name}: ${mistake.test} passes with ${SEEDS} seeds`);
       else verdicts.push(verdict);

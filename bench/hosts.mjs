@@ -5,12 +5,17 @@ import { findIsolation } from '../dist/execution/isolation.js';
 import { planCells } from '../dist/execution/plan.js';
 import { runCells } from '../dist/execution/run-cells.js';
 import { findSubmission } from '../dist/submission/find-submission.js';
-
-const PARTS = ['all'];
+import { sized } from './sized.mjs';
 
 export async function run() {
   const config = loadConfig(process.cwd());
-  const cells = planCells({ parts: PARTS, pattern: undefined, seed: 1, seeds: 1 });
+  const cells = planCells({
+    course: config.course,
+    parts: ['all'],
+    pattern: sized(undefined, 'initial-election'),
+    seed: 1,
+    seeds: 1,
+  });
   const entries = [...new Set(cells.map(({ test }) => test.entry))];
   const submission = await findSubmission(config.submissionFolder, config).load(entries);
   const { limits } = config;

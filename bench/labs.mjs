@@ -3,12 +3,14 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { memoryBytes, processTree } from './process-tree.mjs';
+import { sized } from './sized.mjs';
 
 const LABS = fileURLToPath(new URL('../bin/labs.js', import.meta.url));
 const SAMPLE_MS = 20;
 
-const ALL = ['test', 'all', '--jobs', '1', '--reporter', 'json'];
-const COMMANDS = [['--help'], ['test', '2A', '2B', '--jobs', '1'], ALL];
+const ONE = ['2A/initial-election', '--seeds', '1'];
+const ALL = ['test', ...sized(['all'], ONE), '--jobs', '1', '--reporter', 'json'];
+const COMMANDS = sized([['--help'], ['test', '2A', '2B', '--jobs', '1'], ALL], [ALL]);
 
 /** Memory of a process and its descendants, bytes; 0 where /proc does not exist. */
 function treeMemoryBytes(root) {

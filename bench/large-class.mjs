@@ -13,6 +13,7 @@ import { writeGrades } from '../dist/class/run/write-grades.js';
 import { loadConfig } from '../dist/config/load-config.js';
 import { EMPTY_RUN } from '../dist/execution/cell-run.js';
 import { unbuiltRun } from '../dist/execution/submission-fault.js';
+import { sized } from './sized.mjs';
 
 const PASSED = { ...EMPTY_RUN, status: 'passed', failure: null };
 const FAILED = {
@@ -33,6 +34,7 @@ function resultsOf(spec, size) {
 /** The CPU time of the page's thread for opening and for sorting, s. */
 async function inBrowser(browser, path) {
   const page = await browser.newPage();
+  page.setDefaultTimeout(0);
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
   const used = async () => {
@@ -49,7 +51,7 @@ export async function run() {
   const home = mkdtempSync(join(tmpdir(), 'labs-bench-'));
   const spec = makeSpec({ config: loadConfig(home), parts: ['raft'], host: 'process', secret: undefined });
   const browser = await chromium.launch({ executablePath: process.env.CHROMIUM_PATH ?? '/usr/bin/chromium' });
-  for (const size of [150, 1_500]) {
+  for (const size of sized([150, 1_500], [3])) {
     const folder = RunFolder.prepare(join(home, String(size)), spec);
     const results = resultsOf(spec, size);
     const start = process.cpuUsage();

@@ -1,28 +1,13 @@
-// npm run bench [name…] measures every figure in the documentation. The words after `reported-bugs` choose its bugs.
-const BENCHES = [
-  'vm-host',
-  'process-host',
-  'labs',
-  'checkers',
-  'class',
-  'large-class',
-  'autograder',
-  'shrink',
-  'explain',
-  'hints',
-  'fuzz',
-  'hosts',
-  'go',
-  'glomers',
-  'ui',
-  'reported-bugs',
-];
+// npm run bench -- [--smallest] [name…] measures every figure in the documentation. The words after `reported-bugs` or
+// `system-bugs` choose its bugs.
+import { BENCHMARKS } from './benchmarks.mjs';
 
-const names = process.argv.slice(2);
-const bugs = names.includes('reported-bugs') ? names.splice(names.indexOf('reported-bugs') + 1) : [];
-for (const name of names.length > 0 ? names : BENCHES) {
-  if (!BENCHES.includes(name)) {
-    console.error(`there is no benchmark '${name}'; known: ${BENCHES.join(', ')}`);
+const names = process.argv.slice(2).filter((word) => word !== '--smallest');
+const last = names.findIndex((name) => name.endsWith('-bugs'));
+const bugs = last < 0 ? [] : names.splice(last + 1);
+for (const name of names.length > 0 ? names : BENCHMARKS) {
+  if (!BENCHMARKS.includes(name)) {
+    console.error(`there is no benchmark '${name}'; known: ${BENCHMARKS.join(', ')}`);
     process.exit(2);
   }
   console.log(`# ${name}`);

@@ -8,10 +8,11 @@ import { ChildPool } from '../dist/harness/nodes/process/child-pool.js';
 import { ProcessHost } from '../dist/harness/nodes/process/process-host.js';
 import { REQUEST as ASK } from '../dist/harness/nodes/process/request.js';
 import { BUNDLE, pingPong } from './ping-pong.mjs';
+import { sized } from './sized.mjs';
 
-const EVENTS = 200_000;
-const ROUNDS = 3;
-const STARTS = 10;
+const EVENTS = sized(200_000, 1_000);
+const ROUNDS = sized(3, 1);
+const STARTS = sized(10, 1);
 
 const watch = { begin() {}, end() {}, hasEnded: () => false, stepCpuMs: 5_000 };
 const median = (values) => [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)];

@@ -4,6 +4,7 @@ import { packagePath } from '../dist/base/package-path.js';
 import { definedTests, PARTS } from '../dist/labs/registry.js';
 import { firstFailure } from '../scripts/first-failure.mjs';
 import { codeWith } from './planted-bug.mjs';
+import { sized } from './sized.mjs';
 
 const BUGS = readdirSync(packagePath('reference', 'reported-bugs')).flatMap((file) =>
   JSON.parse(readFileSync(packagePath('reference', 'reported-bugs', file), 'utf8')),
@@ -29,7 +30,7 @@ async function caughtBy({ part, patches }) {
 }
 
 export async function run(words) {
-  const bugs = new Set(words.length > 0 ? words.flatMap(bugsCalled) : BUGS);
+  const bugs = new Set(words.length > 0 ? words.flatMap(bugsCalled) : sized(BUGS, BUGS.slice(0, 1)));
   let caught = 0;
   for (const bug of bugs) {
     const failure = await caughtBy(bug);

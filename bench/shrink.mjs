@@ -5,8 +5,9 @@ import { shrink } from '../dist/failures/shrink/shrink.js';
 import { countFaults, formatMs, storyOf } from '../dist/failures/shrink/story.js';
 import { definedTest } from '../dist/labs/registry.js';
 import { plantedBugs, runnerWith } from './planted-bug.mjs';
+import { sized } from './sized.mjs';
 
-const BUGS = ['R02', 'R06', 'R19', 'R21', 'R32', 'K01', 'K03', 'C10', 'S06', 'M01'];
+const BUGS = sized(['R02', 'R06', 'R19', 'R21', 'R32', 'K01', 'K03', 'C10', 'S06', 'M01'], ['R02']);
 const SEED = 1;
 
 export async function run() {

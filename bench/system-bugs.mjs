@@ -1,4 +1,4 @@
-// Measures how many bugs the stock commands catch: `node bench/system-bugs.mjs [number…]`, after a build. Unlike the planted
+// Measures how many bugs the stock commands catch: `npm run bench -- system-bugs [number…]`. Unlike the planted
 // bugs of `labs compare --plant`, those of system-bugs.json have no plan that is tuned to them. `3:power-cut:lecture`
 // tries only these two on bug 3, which saves time.
 import { readFileSync } from 'node:fs';
@@ -9,6 +9,7 @@ import { bundleSystem } from '../dist/compare/bundle-system.js';
 import { planOf } from '../dist/compare/run-plan.js';
 import { playQuestion } from '../dist/lectures/play-question.js';
 import { LECTURES } from '../dist/lectures/registry.js';
+import { sized } from './sized.mjs';
 
 /** System → its lecture, and its workloads. */
 const STOCK = {
@@ -72,15 +73,23 @@ function failureOf(system, plan, patches) {
   );
 }
 
-const bugs = JSON.parse(readFileSync(new URL('system-bugs.json', import.meta.url), 'utf8'));
-const wanted = process.argv.length > 2 ? process.argv.slice(2) : bugs.map((_, i) => `${i + 1}`);
-for (const [number, ...checks] of wanted.map((each) => each.split(':'))) {
-  const bug = bugs[number - 1];
-  // A patch that no longer fits must not count as a bug that was caught.
-  await bundleSystem(findSystem(bug.system).programs.module, bug.patches);
-  let caught;
-  for (const check of checks.length > 0 ? checks : ['lecture', 'all']) {
-    caught ??= await (check === 'lecture' ? byLecture(bug) : byComparison(bug, check));
+export async function run(words) {
+  const bugs = JSON.parse(readFileSync(new URL('system-bugs.json', import.meta.url), 'utf8'));
+  const wanted =
+    words.length > 0
+      ? words
+      : sized(
+          bugs.map((_, i) => `${i + 1}`),
+          ['1'],
+        );
+  for (const [number, ...checks] of wanted.map((each) => each.split(':'))) {
+    const bug = bugs[number - 1];
+    // A patch that no longer fits must not count as a bug that was caught.
+    await bundleSystem(findSystem(bug.system).programs.module, bug.patches);
+    let caught;
+    for (const check of checks.length > 0 ? checks : ['lecture', 'all']) {
+      caught ??= await (check === 'lecture' ? byLecture(bug) : byComparison(bug, check));
+    }
+    console.log(`${number} ${bug.system}: ${bug.bug}: ${caught ?? 'MISSED'}`);
   }
-  console.log(`${number} ${bug.system}: ${bug.bug}: ${caught ?? 'MISSED'}`);
 }

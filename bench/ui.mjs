@@ -11,19 +11,20 @@ import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { packagePath } from '../dist/base/package-path.js';
 import { memoryBytes, processTree } from './process-tree.mjs';
+import { sized } from './sized.mjs';
 
 const LANGUAGES = [
   { name: 'TypeScript', reference: 'labs', file: 'raft/leader.ts', line: (number) => `globalThis.saved = ${number};` },
   { name: 'Go', reference: 'go', file: 'src/raft/raft.go', line: (number) => `func init() { println(${number}) }` },
 ];
 const IN_VIEW = { test: '2A/initial-election', seed: 1 };
-const SAVES = 5;
+const SAVES = sized(5, 2);
 /** Times for which the other tests run: between two saves, and at the end. */
-const BETWEEN_MS = 700;
-const WORK_MS = 8_000;
+const BETWEEN_MS = sized(700, 0);
+const WORK_MS = sized(8_000, 0);
 
 export async function run() {
-  for (const language of LANGUAGES) {
+  for (const language of sized(LANGUAGES, LANGUAGES.slice(0, 1))) {
     if (language.name === 'Go' && spawnSync('go', ['version']).status !== 0) {
       console.log('Go: skipped, there is no go command');
       continue;
@@ -59,7 +60,8 @@ async function measure(child, file, line) {
   }, 200).unref();
   const [saves, undos] = [[], []];
   for (let count = 0; count < SAVES; count++) saves.push(await save(page, file, `${original}${line(first + count)}\n`));
-  for (const back of [2, 1, 2]) undos.push(await save(page, file, `${original}${line(first + SAVES - back)}\n`));
+  for (const back of sized([2, 1, 2], [2]))
+    undos.push(await save(page, file, `${original}${line(first + SAVES - back)}\n`));
   if (page.state.status.change.restored === 0) throw new Error('an undone change was run again');
   await sleep(WORK_MS);
   clearInterval(sampling);

@@ -7,9 +7,10 @@ import { EVENT } from '../dist/harness/nodes/protocol.js';
 import { VmHost } from '../dist/harness/nodes/vm-host.js';
 import { Scheduler } from '../dist/harness/simulation/scheduler.js';
 import { BUNDLE, pingPong, REPLY, REQUEST, TIMEOUT_MS } from './ping-pong.mjs';
+import { sized } from './sized.mjs';
 
-const EVENTS = 400_000;
-const ROUNDS = 5;
+const EVENTS = sized(400_000, 1_000);
+const ROUNDS = sized(5, 1);
 
 async function rate() {
   const host = new VmHost(BUNDLE);

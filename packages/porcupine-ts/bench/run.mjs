@@ -1,7 +1,8 @@
-// npm run bench -w porcupine-ts [-- compare cold million shrink] [--histories DIR] [--porcupine DIR]
+// npm run bench -w porcupine-ts [-- compare cold million shrink] [--histories DIR] [--porcupine DIR] [--smallest]
 //
 // --histories   recorded histories: DIR/kv/*.txt, DIR/etcd/*.log
 // --porcupine   Porcupine's Go sources, measured beside this package where `go` is installed
+// --smallest    the smallest cases alone, to see that everything still runs
 //
 // All times are processor time, so that a busy machine disturbs them little; compare figures of one run only.
 import { spawnSync } from 'node:child_process';
@@ -42,12 +43,17 @@ const ELSEWHERE = {
   'etcd_092.log': 0.1,
 };
 
-const { values: options, positionals: chosen } = parseArgs({
-  options: { histories: { type: 'string' }, porcupine: { type: 'string' } },
+const {
+  values: { smallest, ...options },
+  positionals: chosen,
+} = parseArgs({
+  options: { histories: { type: 'string' }, porcupine: { type: 'string' }, smallest: { type: 'boolean' } },
   allowPositionals: true,
 });
 for (const [name, folder] of Object.entries(options))
   if (!existsSync(folder)) throw new Error(`--${name}: there is no folder ${folder}`);
+
+const sized = (cases, least = 1) => (smallest ? cases.slice(0, least) : cases);
 
 function syntheticCases() {
   const shapes = {
@@ -56,7 +62,7 @@ function syntheticCases() {
     '50 clients, 20,000 operations': { clients: 50, operations: 20_000, keys: 10 },
     '50 clients, one key, 3,500 operations': { clients: 50, operations: 3_500, keys: 1, putShare: 0.005 },
   };
-  return Object.entries(shapes).map(([name, shape]) => ({ name, model: kvModel, operations: kvHistory(shape) }));
+  return sized(Object.entries(shapes)).map(([name, shape]) => ({ name, model: kvModel, operations: kvHistory(shape) }));
 }
 
 function recordedCases() {
@@ -139,7 +145,7 @@ function million() {
   const points = [];
   const first = kvHistory({ operations: 31_250, clients: 50, keys: 100 });
   for (let i = 0; i < 5; i++) checkOperations(kvModel, first);
-  for (const operations of [31_250, 62_500, 125_000, 250_000, 500_000, 1_000_000]) {
+  for (const operations of sized([31_250, 62_500, 125_000, 250_000, 500_000, 1_000_000], 2)) {
     const history = kvHistory({ operations, clients: 50, keys: 100 });
     const start = processorTime();
     const { outcome } = checkOperations(kvModel, history);
@@ -154,7 +160,7 @@ function million() {
 
 function shrinking() {
   const rows = [['a stale get among', 'ms to the witness', 'operations left']];
-  for (const operations of [500, 2_000, 10_000]) {
+  for (const operations of sized([500, 2_000, 10_000])) {
     const history = withStaleGet(kvHistory({ operations, clients: 20, keys: 5 }));
     const { median } = measure(() => shrink(kvModel, history), { warm: 1, runs: 5 });
     rows.push([`${operations.toLocaleString('en')} operations`, ms(median), shrink(kvModel, history).length]);

@@ -6,7 +6,6 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { VmHost } from '../../../src/harness/nodes/vm-host.ts';
-import type { RunRecord } from '../../../src/labs/lab-test/observed-run/run-record.ts';
 import { RunRecorder } from '../../../src/labs/lab-test/observed-run/run-recorder.ts';
 import { runTest } from '../../../src/labs/lab-test/run-test.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
@@ -34,23 +33,6 @@ const DECISIVE: Readonly<Record<string, string>> = {
   S05: 'applies adopt(configuration 2)',
 };
 
-/** A record in which the same happens again and again, until there are so many events. */
-function repeated(record: RunRecord, events: number): RunRecord {
-  const rounds = Array.from({ length: Math.ceil(events / record.steps.length) }, (_, round) => round);
-  const perRound = record.steps.at(-1)!.event;
-  const later = <Thing extends { event: number; atMs: number }>(thing: Thing, round: number): Thing => ({
-    ...thing,
-    event: thing.event + round * perRound,
-    atMs: thing.atMs + round * record.endMs,
-  });
-  return {
-    ...record,
-    endMs: record.endMs * rounds.length,
-    steps: rounds.flatMap((round) => record.steps.map((step) => later(step, round))),
-    faults: rounds.flatMap((round) => record.faults.map((fault) => later(fault, round))),
-  };
-}
-
 const FOLDER = packagePath('reference', 'labs');
 
 /** Runs a planted bug in its directed test. */
@@ -77,62 +59,40 @@ async function explainedRun(id: string): Promise<ExplainedRun> {
 }
 
 describe.skipIf(!hasChromium('the pages of runs'))('the page of a run', () => {
-  const folder = folderWith({});
+  const file = join(folderWith({}), 'run.html');
+  const url = pathToFileURL(file).href;
   let browser: Browser;
+  // One tab for all pages: a new one costs more than a page.
+  let page: Page;
+  let noticed: string[] = [];
   beforeAll(async () => {
     browser = await launchChromium();
-  });
-  afterAll(() => browser.close());
-
-  async function open(run: ExplainedRun): Promise<{ page: Page; noticed: string[] }> {
-    const file = join(folder, 'run.html');
-    writeFileSync(file, renderRunPage(run));
-    const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
-    const noticed: string[] = [];
+    page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
     page.on('console', (message) => noticed.push(message.text()));
     page.on('pageerror', (error) => noticed.push(error.message));
     page.on('dialog', (dialog) => noticed.push(dialog.message()));
-    page.on('request', (request) => noticed.push(request.url()));
-    const url = pathToFileURL(file).href;
+    page.on('request', (request) => request.url() === url || noticed.push(request.url()));
+  });
+  afterAll(() => browser.close());
+
+  async function open(run: ExplainedRun): Promise<void> {
+    writeFileSync(file, renderRunPage(run));
+    await page.goto('about:blank');
+    noticed = [];
     await page.goto(url);
     await page.locator('.row').first().waitFor();
-    return { page, noticed: noticed.filter((text) => text !== url) };
   }
 
   test.each(Object.entries(DECISIVE))('of %s opens at the decisive event', async (id, decisive) => {
-    const { page, noticed } = await open(await explainedRun(id));
+    await open(await explainedRun(id));
     const marked = page.locator('.exhibits button[aria-pressed="true"] strong').last();
     expect((await marked.innerText()).toLowerCase()).toContain(decisive.toLowerCase());
     expect(await page.locator('.panel .grip strong .pin').count()).toBe(1);
     expect(noticed).toEqual([]);
-    await page.close();
-  });
-
-  async function secondsToOpen(file: string): Promise<number> {
-    const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
-    const metrics = await page.context().newCDPSession(page);
-    // The machine may be busy with other things: only the page's own thread counts.
-    await metrics.send('Performance.enable', { timeDomain: 'threadTicks' });
-    await page.goto(pathToFileURL(file).href);
-    await page.locator('.row').first().waitFor();
-    const { metrics: list } = await metrics.send('Performance.getMetrics');
-    await page.close();
-    return list.find(({ name }) => name === 'TaskDuration')?.value ?? 0;
-  }
-
-  test('opens with 100,000 events in less than a second of computing', async () => {
-    const run = await explainedRun('R12');
-    const long = { ...run, record: repeated(run.record, 100_000) };
-    writeFileSync(join(folder, 'long.html'), renderRunPage(long));
-    const times: number[] = [];
-    while (times.length < 3) times.push(await secondsToOpen(join(folder, 'long.html')));
-    const [, median] = times.toSorted((a, b) => a - b);
-    expect(median).toBeGreaterThan(0.01);
-    expect(median).toBeLessThan(1);
   });
 
   test('has names and roles for those who do not see it, and enough contrast by day and night', async () => {
-    const { page } = await open(await explainedRun('R01'));
+    await open(await explainedRun('R01'));
     expect(await page.getByRole('main').ariaSnapshot()).toMatchInlineSnapshot(`
       "- main:
         - paragraph: raft/election/two-candidates@1 a server that two candidates ask in one term votes for one of them
@@ -203,7 +163,6 @@ describe.skipIf(!hasChromium('the pages of runs'))('the page of a run', () => {
       await page.emulateMedia({ colorScheme });
       expect(await page.evaluate(faintTexts('.app')), colorScheme).toEqual([]);
     }
-    await page.close();
   });
 
   test('names, messages, values and printed lines stay text', async () => {
@@ -214,7 +173,7 @@ describe.skipIf(!hasChromium('the pages of runs'))('the page of a run', () => {
     const texts = record.texts.map((text) =>
       text.replace(/^\{/, () => `{${JSON.stringify(hostile)}:${JSON.stringify(hostile)},`),
     );
-    const { page, noticed } = await open({
+    await open({
       ...run,
       token: name,
       title: hostile,

@@ -1,0 +1,21 @@
+/** Each has a file with its name, which exports `run`. */
+export const BENCHMARKS = [
+  'vm-host',
+  'process-host',
+  'labs',
+  'checkers',
+  'class',
+  'large-class',
+  'run-page',
+  'autograder',
+  'shrink',
+  'explain',
+  'hints',
+  'fuzz',
+  'hosts',
+  'go',
+  'glomers',
+  'ui',
+  'reported-bugs',
+  'system-bugs',
+];

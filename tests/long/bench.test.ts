@@ -1,0 +1,56 @@
+import { execFile } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import { promisify } from 'node:util';
+import { expect, test } from 'vitest';
+import { BENCHMARKS } from '../../bench/benchmarks.mjs';
+import { packagePath } from '../../src/base/package-path.ts';
+import { hasChromium } from '../chromium.ts';
+import { hasGo } from '../go/has-go.ts';
+import { HAS_JAIL } from './desk.ts';
+
+const hasBrowser = hasChromium('benchmarks');
+
+/** Benchmark → the form of its result, and whether this machine has what it needs. */
+const RESULTS: Record<string, [result: RegExp, canRun?: boolean]> = {
+  'vm-host': [/vm host: [\d,]+ events per second/],
+  'process-host': [/start of a child: \d+ ms/, process.platform === 'linux'],
+  labs: [/exit 0\n {2}1 tests/],
+  checkers: [/lists, stale +serializability +\d+ ms {2}ok/],
+  class: [/1 submissions, 0 misjudged, exit 0/, HAS_JAIL],
+  'large-class': [/3 students: .* sorts in \d/, hasBrowser],
+  'run-page': [/100,000 events opens in \d/, hasBrowser],
+  autograder: [/reference\/labs: ([1-9]\d*) of \1 points/, HAS_JAIL],
+  shrink: [/R02 .*: \d+ faults/],
+  explain: [/shown in 1 of 1 runs/],
+  hints: [/cause shown in 1 of 1 failures/, hasGo()],
+  fuzz: [/all in turn \d+ of [1-9]/],
+  hosts: [/0 failed.*0 failed.*the same digests/s],
+  go: [/^# go\n1 tests: Go \d/, hasGo()],
+  glomers: [/labs test [\d.]+ s, fly.io's command [\d.]+ s$/m],
+  ui: [/TypeScript: first verdict \d/],
+  'reported-bugs': [/caught: 1 of 1/],
+  'system-bugs': [/^1 .*: labs (lecture|compare) /m],
+};
+
+async function outputOf(script: string, ...args: string[]): Promise<string> {
+  const options = { cwd: packagePath() };
+  return (await promisify(execFile)(process.execPath, [script, '--smallest', ...args], options)).stdout;
+}
+
+test('every benchmark is in the list, and is started here', () => {
+  const files = readdirSync(packagePath('bench')).filter((name) =>
+    /^export async function run\(/m.test(readFileSync(packagePath('bench', name), 'utf8')),
+  );
+  expect(BENCHMARKS.map((name) => `${name}.mjs`).sort()).toEqual(files.sort());
+  expect(Object.keys(RESULTS)).toEqual(BENCHMARKS);
+});
+
+for (const [name, [result, canRun = true]] of Object.entries(RESULTS)) {
+  test.runIf(canRun)(`the benchmark ${name} works in its smallest size`, async () => {
+    expect(await outputOf('bench/main.mjs', name)).toMatch(result);
+  });
+}
+
+test('the benchmarks of porcupine-ts work in their smallest size', async () => {
+  expect(await outputOf('packages/porcupine-ts/bench/run.mjs')).toMatch(/warm.*cold.*growth.*shrinking/s);
+});
