@@ -1,0 +1,99 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { findHandOut } from '../../../src/submission/go/hand-out.ts';
+import { GO_SOURCES, makeOverlay } from '../../../src/submission/go/overlay.ts';
+import { preparationTool } from '../../../src/submission/go/preparation-tool.ts';
+import { findToolchain } from '../../../src/submission/go/toolchain.ts';
+import { folderWith } from '../../cli/labs.ts';
+import { hasGo } from '../../go/has-go.ts';
+
+function until2024(): string {
+  const folder = folderWith({});
+  for (const name of ['go', 'go-2024']) cpSync(packagePath('reference', name), folder, { recursive: true });
+  return join(folder, 'src');
+}
+
+function since2025(): string {
+  const folder = folderWith({});
+  execFileSync(process.execPath, [packagePath('scripts', 'go-since-2025.mjs'), folder]);
+  return join(folder, 'src');
+}
+
+/** The controller of this solution may keep its configuration in the replicated service. */
+function withReplicatedConfiguration(): string {
+  const src = since2025();
+  writeFileSync(join(src, 'shardkv1/shardctrler/more.go'), 'package shardctrler\n\nimport _ "6.824/kvraft1"\n');
+  return src;
+}
+
+function standalone(): string {
+  return folderWith({ 'go.mod': 'module 6.824\n\ngo 1.19\n', 'echo/main.go': 'package main\n\nfunc main() {}\n' });
+}
+
+function go(cwd: string, args: readonly string[], env = {}) {
+  const options = { cwd, env: { ...findToolchain().environment, ...env }, encoding: 'utf8' } as const;
+  const { status, stdout, stderr } = spawnSync('go', args, options);
+  return { status, output: stdout + stderr };
+}
+
+/** Tells the files of `src/sdk/go` apart after an overlay has changed names in them. */
+const keyOf = (path: string) =>
+  `${basename(path).replace(/^labs_/, '')} ${readFileSync(path, 'utf8').split('\n').length}`;
+
+describe.skipIf(!hasGo())('go vet', () => {
+  test.each([
+    ['the reference until 2024', until2024],
+    ['the reference since 2025', since2025],
+    ['the tool that prepares submissions', () => join(GO_SOURCES, 'prepare')],
+  ])('finds nothing in %s', (_, folderOf) => {
+    expect(go(folderOf(), ['vet', './...'])).toEqual({ status: 0, output: '' });
+  });
+
+  const vetted = new Set<string>();
+
+  // These files are packages only inside a submission, so each lab's overlay is written into a copy of the reference.
+  test.each([
+    ...['mapreduce', 'kvappend', 'raft', 'kvraft', 'shardctrler', 'shardkv'].map((lab) => [lab, until2024]),
+    ...['raft', 'kvsrv', 'lock', 'rsm', 'kvraft1', 'shardkv1'].map((lab) => [lab, since2025]),
+    ['shardkv1', withReplicatedConfiguration],
+    ['echo', standalone],
+  ])('finds nothing in the program of %s (%$)', (entry, write) => {
+    const root = write();
+    const program = { main: entry, otherMains: [], localModules: {} };
+    const handOut = findHandOut(root) ?? { root, moduleFolder: root, standalone: program };
+    const [toolchain, workFolder] = [findToolchain(), folderWith({})];
+    const request = { handOut, entry, toolchain, workFolder, module: '6.824', extras: [] };
+    const { replace } = makeOverlay({ ...request, preparationTool: preparationTool(toolchain) });
+
+    const packages = new Set<string>();
+    for (const [path, source] of Object.entries(replace).filter(([path]) => path.startsWith(handOut.root))) {
+      delete replace[path];
+      mkdirSync(dirname(path), { recursive: true });
+      if (source === '') rmSync(path);
+      else cpSync(source, path);
+      if (!basename(path).startsWith('labs_')) continue;
+      packages.add(dirname(path));
+      vetted.add(keyOf(path));
+    }
+    // The reference's own tests need the packages that the overlay has replaced.
+    for (const folder of packages) {
+      for (const name of readdirSync(folder)) if (name.endsWith('_test.go')) rmSync(join(folder, name));
+    }
+    const overlay = join(workFolder, 'library.json');
+    writeFileSync(overlay, JSON.stringify({ Replace: replace }));
+
+    // With the flags of a submission's build, whose compiled library then serves here, too.
+    const args = ['vet', '-trimpath', '-overlay', overlay, ...packages];
+    expect(go(root, args, { GOOS: 'js', GOARCH: 'wasm' })).toEqual({ status: 0, output: '' });
+  });
+
+  test('has seen every file of src/sdk/go in one of these programs', () => {
+    const files = readdirSync(GO_SOURCES, { recursive: true, encoding: 'utf8' }).filter(
+      (path) => path.endsWith('.go') && !path.startsWith('prepare/'),
+    );
+    expect(files.filter((path) => !vetted.has(keyOf(join(GO_SOURCES, path))))).toEqual([]);
+  });
+});
