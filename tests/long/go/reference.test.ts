@@ -48,7 +48,8 @@ describe.skipIf(!hasGo())('the Go reference', () => {
     const root = copyOfReference();
     const cache = execFileSync('go', ['env', 'GOCACHE'], { encoding: 'utf8' }).trim();
     const settings = { GOGC: '20', GOFLAGS: '-race', GODEBUG: 'randautoseed=0', TZ: 'Asia/Tokyo', LC_ALL: 'C' };
-    const env = { PATH: process.env.PATH, HOME: root, GOCACHE: cache, ...settings };
+    const { PATH, XDG_CACHE_HOME } = process.env;
+    const env = { PATH, XDG_CACHE_HOME, HOME: root, GOCACHE: cache, ...settings };
     expect(runIn({ root, env }, '.', '2B', '--test', 'agree', '--host', 'process')).toEqual(here);
   });
 
