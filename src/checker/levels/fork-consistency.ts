@@ -1,6 +1,7 @@
 import { describeOperation, describeValue } from '../describe.ts';
-import { type History, HistoryError, isCompleted, type Operation, sessionsOf, type Value } from '../history.ts';
+import { type History, HistoryError, isCompleted, type Operation, type Value } from '../history.ts';
 import type { Level } from '../level.ts';
+import { successors } from '../order/session-order.ts';
 import { refuseLists } from '../refuse.ts';
 import type { Illegal, Verdict } from '../verdict.ts';
 
@@ -26,7 +27,14 @@ type Vector = Readonly<Record<string, number>>;
 function decideForks(history: History): Verdict {
   const places = inOrder(history);
   const byVector = new Map<string, number>();
-  for (const place of places) byVector.set(textOf(vectorOf(history, place)), place);
+  /** An operation that did not return, and whose vector was signed again. */
+  let twin: number | undefined;
+  for (const place of places) {
+    const text = textOf(vectorOf(history, place));
+    const other = byVector.get(text);
+    if (other !== undefined) twin ??= [other, place].find((each) => !isCompleted(history[each]!));
+    if (other === undefined || isCompleted(history[place]!)) byVector.set(text, place);
+  }
   const before = new Map<number, number | undefined>();
   for (const place of places) {
     const vector = vectorOf(history, place);
@@ -36,7 +44,11 @@ function decideForks(history: History): Verdict {
     if (textOf(previous) !== '' && parent === undefined) return joined(history, place, places);
     before.set(place, parent);
   }
-  return ownOperations(history, before) ?? readsAlong(history, places, before) ?? summary(history, places, before);
+  const violation = alongLines(history, before);
+  if (violation === undefined) return summary(history, places, before);
+  if (twin === undefined) return violation;
+  const reason = `${told(history, twin)} has the vector of another operation: nobody can tell which of them others saw`;
+  return { outcome: 'unknown', reason };
 }
 
 function inOrder(history: History): number[] {
@@ -105,46 +117,37 @@ function illegal(anomaly: string, reason: string, culprits: readonly number[]): 
   return { outcome: 'illegal', anomaly, reason, culprits, witness: culprits };
 }
 
-/** The violation when a client's own operations do not lie on one line, each behind the one before. */
-function ownOperations(history: History, before: ReadonlyMap<number, number | undefined>): Illegal | undefined {
-  for (const places of sessionsOf(history).values()) {
-    const own = places.filter((place) => before.has(place) && isCompleted(history[place]!));
-    for (const [at, place] of own.entries()) {
-      const last = own[at - 1];
-      if (last === undefined) continue;
-      const isNew = textOf(vectorOf(history, last)) !== textOf(vectorOf(history, place));
-      if (isNew && isAtMost(vectorOf(history, last), vectorOf(history, place))) continue;
+/** Walks through the tree of lines, with the operations and the writes of the line so far. */
+function alongLines(history: History, before: ReadonlyMap<number, number | undefined>): Illegal | undefined {
+  const after = new Map<number | undefined, number[]>();
+  for (const [place, parent] of before) if (after.get(parent)?.push(place) === undefined) after.set(parent, [place]);
+  const lastOwn = new Map(successors(history, history.map(isCompleted)).map(([last, place]) => [place, last]));
+  const line = new Set<number>();
+  const writes = new Map<string, { place: number; value: Value }[]>();
+  // An operation stays on the agenda while its branches are walked.
+  const agenda = after.get(undefined) ?? [];
+  for (let place = agenda.at(-1); place !== undefined; place = agenda.at(-1)) {
+    const { accesses } = history[place]!;
+    if (line.delete(place)) {
+      for (const { op, key } of accesses) if (op === 'write') writes.get(key)?.pop();
+      agenda.pop();
+      continue;
+    }
+    const last = lastOwn.get(place);
+    if (last !== undefined && !line.has(last)) {
       const reason = `${told(history, place)} does not follow the client’s last operation, ${told(history, last)}: it was shown an older state`;
       return illegal('rollback', reason, [last, place]);
     }
-  }
-  return undefined;
-}
-
-/** The violation when a read does not show the last write of its line. */
-function readsAlong(
-  history: History,
-  places: readonly number[],
-  before: ReadonlyMap<number, number | undefined>,
-): Illegal | undefined {
-  const lastWrite = (from: number | undefined, key: string): { place: number; value: Value } | undefined => {
-    for (let place = from; place !== undefined; place = before.get(place)) {
-      const write = history[place]!.accesses.findLast((access) => access.op === 'write' && access.key === key);
-      if (write !== undefined) return { place, value: write.value as Value };
+    for (const { op, key, value } of accesses) {
+      if (op === 'write' && writes.get(key)?.push({ place, value }) === undefined) writes.set(key, [{ place, value }]);
+      if (op !== 'read' || value === undefined || !isCompleted(history[place]!)) continue;
+      const write = writes.get(key)?.at(-1) ?? { place, value: null };
+      if (write.value === value) continue;
+      const reason = `${told(history, place)} should have read ${key} = ${describeValue(write.value)}, the last write of its line`;
+      return illegal('stale-read', reason, [...new Set([write.place, place])]);
     }
-    return undefined;
-  };
-  for (const place of places) {
-    const own = new Map<string, Value>();
-    for (const access of history[place]!.accesses) {
-      if (access.op === 'write') own.set(access.key, access.value);
-      if (access.op !== 'read' || access.value === undefined) continue;
-      const write = lastWrite(before.get(place), access.key);
-      const expected = own.get(access.key) ?? write?.value ?? null;
-      if (expected === access.value) continue;
-      const reason = `${told(history, place)} should have read ${access.key} = ${describeValue(expected)}, the last write of its line`;
-      return illegal('stale-read', reason, write === undefined ? [place] : [write.place, place]);
-    }
+    line.add(place);
+    for (const next of after.get(place) ?? []) agenda.push(next);
   }
   return undefined;
 }

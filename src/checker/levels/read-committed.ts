@@ -7,5 +7,5 @@ export const readCommitted: Level = {
   promise: 'nobody reads an aborted or intermediate write, and information never flows in a circle',
   source: 'Adya 1999, PL-2',
   takes: ['registers', 'lists', 'transactions'],
-  check: (history, options) => decideFlow(history, { allowsDirtyReads: false }, options),
+  check: (history) => decideFlow(history, { allowsDirtyReads: false, session: false, realtime: 'none' }),
 };

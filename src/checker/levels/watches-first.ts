@@ -1,4 +1,5 @@
 import { describeOperation, describeValue } from '../describe.ts';
+import { firstIndex } from '../first-index.ts';
 import { type Access, type History, isCompleted, sessionsOf, type Value } from '../history.ts';
 import type { Level } from '../level.ts';
 import type { Illegal, Verdict } from '../verdict.ts';
@@ -25,68 +26,96 @@ interface Watch {
 
 /**
  * Only real time tells here what was written after a change: a write that was called when the other had returned. So an
- * illegal history is certainly wrong, and of concurrent writes nothing is said.
+ * illegal history is certainly wrong, and of concurrent writes nothing is said. A read of a value that several
+ * operations write is taken to show the write that speaks for the history.
  */
 function decideWatches(history: History): Verdict {
-  const writers = writersOf(history);
+  const writes = writesByKey(history);
   for (const session of sessionsOf(history).values()) {
     const watches = new Map<string, Watch>();
-    for (const place of session.filter((each) => isCompleted(history[each]!))) {
-      const { accesses, notified = [] } = history[place]!;
-      for (const key of notified) watches.delete(key);
-      const reads = accesses.filter((access) => access.op === 'read');
-      for (const read of reads) {
-        const problem = problemOf(history, writers, watches, place, read);
+    for (const place of session) {
+      const operation = history[place]!;
+      for (const key of operation.notified ?? []) watches.delete(key);
+      const reads = operation.accesses.filter((access) => access.op === 'read');
+      const seen = isCompleted(operation) ? reads.filter(({ value }) => value !== undefined) : [];
+      for (const read of seen) {
+        const problem = problemOf(history, writes.get(read.key)?.firstOf(read.value), watches, place, read);
         if (problem !== undefined) return problem;
       }
-      for (const { key, value, watch } of reads) {
-        if (watch) watches.set(key, { place, value, change: changeAfter(history, writers.get(key), value) });
+      for (const { key, value, watch } of seen) {
+        if (!watch || watches.has(key)) continue;
+        watches.set(key, { place, value, change: writes.get(key)?.changeAfter(value, operation.returnAt!) });
       }
     }
   }
   return { outcome: 'ok' };
 }
 
-/** For every key and value the place of the operation that wrote it. */
-type Writers = ReadonlyMap<string, ReadonlyMap<Value, number>>;
-
-function writersOf(history: History): Writers {
-  const writers = new Map<string, Map<Value, number>>();
-  for (const [place, { accesses, aborted }] of history.entries()) {
-    for (const access of aborted ? [] : accesses) {
-      if (access.op !== 'write') continue;
-      const ofKey = writers.get(access.key) ?? new Map<Value, number>();
-      writers.set(access.key, ofKey.set(access.value, place));
+function writesByKey(history: History): Map<string, KeyWrites> {
+  const byKey = new Map<string, KeyWrites>();
+  for (const place of [...history.keys()].sort((a, b) => history[a]!.callAt - history[b]!.callAt)) {
+    const { accesses, aborted } = history[place]!;
+    for (const { op, key, value } of aborted ? [] : accesses) {
+      if (op !== 'write') continue;
+      const writes = byKey.get(key) ?? new KeyWrites(history);
+      byKey.set(key, writes.add(place, value));
     }
   }
-  return writers;
+  return byKey;
 }
 
-function changeAfter(
-  history: History,
-  writers: ReadonlyMap<Value, number> | undefined,
-  value: Read['value'],
-): number | undefined {
-  if (writers === undefined || value === undefined) return undefined;
-  const writer = writers.get(value as Value);
-  const writtenAt = writer === undefined ? Number.NEGATIVE_INFINITY : (history[writer]!.returnAt ?? Infinity);
-  const returnOf = (place: number) => history[place]!.returnAt ?? Infinity;
-  return [...writers.values()]
-    .filter((place) => place !== writer && history[place]!.callAt > writtenAt && returnOf(place) < Infinity)
-    .sort((a, b) => returnOf(a) - returnOf(b))[0];
+/** The writes of one key. They are added in the order of their calls. */
+class KeyWrites {
+  readonly #history: History;
+  /** Value → its writers, without those that returned before an earlier one. */
+  readonly #lastToReturn = new Map<Read['value'], number[]>();
+  /** The writers that returned before all later ones. */
+  readonly #firstToReturn: number[] = [];
+
+  constructor(history: History) {
+    this.#history = history;
+  }
+
+  add(place: number, value: Value): this {
+    const same = this.#lastToReturn.get(value);
+    if (same === undefined) this.#lastToReturn.set(value, [place]);
+    else if (this.#returnOf(place) > this.#returnOf(same[same.length - 1]!)) same.push(place);
+    const first = this.#firstToReturn;
+    while (first.length > 0 && this.#returnOf(first[first.length - 1]!) > this.#returnOf(place)) first.pop();
+    if (this.#returnOf(place) < Infinity) first.push(place);
+    return this;
+  }
+
+  firstOf(value: Read['value']): number | undefined {
+    return this.#lastToReturn.get(value)?.[0];
+  }
+
+  /** The first write to return of those that certainly replaced a value, which a read had returned at `readAt`. */
+  changeAfter(value: Read['value'], readAt: number): number | undefined {
+    const calledAfter = (at: number) => (place: number) => this.#history[place]!.callAt > at;
+    const same = this.#lastToReturn.get(value) ?? [];
+    const writer = same[firstIndex(same, calledAfter(readAt)) - 1];
+    const writtenAt = writer === undefined ? -Infinity : this.#returnOf(writer);
+    return this.#firstToReturn[firstIndex(this.#firstToReturn, calledAfter(writtenAt))];
+  }
+
+  #returnOf(place: number): number {
+    return this.#history[place]!.returnAt ?? Infinity;
+  }
 }
 
 function problemOf(
   history: History,
-  writers: Writers,
+  writer: number | undefined,
   watches: ReadonlyMap<string, Watch>,
   place: number,
   { key, value }: Read,
 ): Illegal | undefined {
-  const writer = writers.get(key)?.get(value as Value);
   if (writer === undefined) return undefined;
+  // A null may be the value before any write.
+  const writtenAt = value === null ? -Infinity : history[writer]!.callAt;
   for (const [watched, watch] of watches) {
-    const isLater = watch.change !== undefined && history[watch.change]!.returnAt! < history[writer]!.callAt;
+    const isLater = watch.change !== undefined && history[watch.change]!.returnAt! < writtenAt;
     const change = key === watched && value !== watch.value ? writer : isLater ? watch.change! : undefined;
     if (change === undefined) continue;
     const reason = `since ${describeOperation(history[watch.place]!)} the client watched ${watched}, but before it was told of ${describeOperation(history[change]!)} it saw ${key} = ${describeValue(value)} in ${describeOperation(history[place]!)}`;

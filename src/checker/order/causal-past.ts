@@ -1,3 +1,4 @@
+import { firstIndex } from '../first-index.ts';
 import { sessionsOf } from '../history.ts';
 import type { Observations } from './observations.ts';
 import { successors } from './session-order.ts';
@@ -140,16 +141,4 @@ export class ThreadWrites {
     }
     return found;
   }
-}
-
-/** The first index from which a condition holds; the length if it never does. */
-function firstIndex(places: readonly number[], holdsFrom: (place: number) => boolean): number {
-  let low = 0;
-  let high = places.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (holdsFrom(places[middle]!)) high = middle;
-    else low = middle + 1;
-  }
-  return low;
 }

@@ -1,15 +1,22 @@
-import { known } from '../../base/assert.ts';
-import { describeValue, labels } from '../describe.ts';
-import { components } from '../graph/components.ts';
-import { EDGE, Graph } from '../graph/graph.ts';
-import { PathFinder } from '../graph/shortest-path.ts';
-import { type History, sessionsOf } from '../history.ts';
+import { labels } from '../describe.ts';
+import { type History, isCompleted, sessionsOf } from '../history.ts';
 import type { Illegal, Verdict } from '../verdict.ts';
 import { ambiguousRead } from './ambiguous-read.ts';
 import { isVerdict, type Observations, observe } from './observations.ts';
-import { NONE } from './versions.ts';
+import { VersionOrder } from './version-order.ts';
+import { keyNamed, NONE, versionOf } from './versions.ts';
 
-export type SessionGuarantee = 'read-your-writes' | 'monotonic-reads' | 'monotonic-writes' | 'writes-follow-reads';
+type Event = readonly [kind: 'read' | 'write', node: number];
+
+/** A guarantee → two kinds of events. At one client, the second never has an older version than the first. */
+const ORDERED = {
+  'read-your-writes': ['write', 'read'],
+  'monotonic-reads': ['read', 'read'],
+  'monotonic-writes': ['write', 'write'],
+  'writes-follow-reads': ['read', 'write'],
+} as const;
+
+export type SessionGuarantee = keyof typeof ORDERED;
 
 /**
  * Judges, key by key, whether the versions have an order in which each client sees what a session guarantee promises.
@@ -20,126 +27,58 @@ export type SessionGuarantee = 'read-your-writes' | 'monotonic-reads' | 'monoton
 export function decideSession(history: History, guarantee: SessionGuarantee): Verdict {
   const observed = observe(history);
   if (isVerdict(observed)) return observed;
-  const repeated = ambiguousRead(observed);
-  if (repeated !== undefined) return repeated;
+  const problem = dirtyWrite(observed) ?? ambiguousRead(observed);
+  if (problem !== undefined) return problem;
   const order = new VersionOrder(observed);
+  const [first, second] = ORDERED[guarantee];
   for (const places of sessionsOf(history).values()) {
-    const session = new Session(order, guarantee);
+    /** Key → the node that stands for the client's events of the first kind so far. */
+    const pasts = new Map<number, number>();
     for (const place of places) {
-      if (!observed.isEffective[place]) continue;
-      for (const version of observed.reads[place]!) session.onRead(place, version);
-      if (history[place]!.returnAt === undefined) continue;
-      for (const version of observed.writes[place]!) session.onWrite(place, version);
-    }
-  }
-  return order.circle(guarantee) ?? { outcome: 'ok' };
-}
-
-interface Event {
-  readonly place: number;
-  readonly version: number;
-}
-
-/** The reads and writes of one client so far, by key. */
-class Session {
-  readonly #order: VersionOrder;
-  readonly #guarantee: SessionGuarantee;
-  readonly #reads = new Map<number, Event[]>();
-  readonly #writes = new Map<number, Event[]>();
-
-  constructor(order: VersionOrder, guarantee: SessionGuarantee) {
-    this.#order = order;
-    this.#guarantee = guarantee;
-  }
-
-  onRead(place: number, version: number): void {
-    const key = this.#order.keyOf(version);
-    const event = { place, version };
-    if (this.#guarantee === 'read-your-writes') this.#order.add(this.#writes.get(key) ?? [], event);
-    if (this.#guarantee === 'monotonic-reads') this.#order.add((this.#reads.get(key) ?? []).slice(-1), event);
-    remember(this.#reads, key, event);
-  }
-
-  onWrite(place: number, version: number): void {
-    const key = this.#order.keyOf(version);
-    const event = { place, version };
-    if (this.#guarantee === 'monotonic-writes') this.#order.add((this.#writes.get(key) ?? []).slice(-1), event);
-    if (this.#guarantee === 'writes-follow-reads') this.#order.add(this.#reads.get(key) ?? [], event);
-    remember(this.#writes, key, event);
-  }
-}
-
-function remember(events: Map<number, Event[]>, key: number, event: Event): void {
-  const earlier = events.get(key);
-  if (earlier === undefined) events.set(key, [event]);
-  else if (!earlier.some(({ version }) => version === event.version) || earlier.at(-1)?.version !== event.version) {
-    earlier.push(event);
-  }
-}
-
-/** A graph of versions: an edge leads from an older version of a key to a newer one, with the reason. */
-class VersionOrder {
-  readonly #observed: Observations;
-  readonly #graph: Graph;
-
-  constructor(observed: Observations) {
-    const { versions, nextOf, lastSeenOf } = observed;
-    this.#observed = observed;
-    this.#graph = new Graph(versions.keyOf.length);
-    for (let version = versions.keys.length; version < versions.keyOf.length; version++) {
-      const key = versions.keyOf[version]!;
-      const isPlaced = nextOf[version] !== NONE || lastSeenOf[key] === version;
-      if (!versions.isList[key]) this.#graph.addEdge(key, version, EDGE.ww);
-      else if (!isPlaced) this.#graph.addEdge(lastSeenOf[key]!, version, EDGE.ww);
-    }
-    for (const [version, next] of nextOf.entries()) if (next !== NONE) this.#graph.addEdge(version, next, EDGE.ww);
-  }
-
-  keyOf(version: number): number {
-    return this.#observed.versions.keyOf[version]!;
-  }
-
-  add(older: readonly Event[], newer: Event): void {
-    for (const { place, version } of older) {
-      if (version !== newer.version) {
-        this.#graph.addEdge(version, newer.version, EDGE.session, place, newer.place);
+      for (const [kind, node] of eventsOf(observed, order, place)) {
+        const key = order.keyOf(node);
+        const past = pasts.get(key);
+        if (kind === second && past !== undefined) order.follow(past, node, place);
+        // A pending write comes after what the client did before, but may take effect after what it does next.
+        if (kind === first && isCompleted(history[place]!)) pasts.set(key, order.remember(past, node, place));
       }
     }
   }
+  return order.cycle(guarantee, { isStrict: second === 'write' }) ?? { outcome: 'ok' };
+}
 
-  circle(guarantee: SessionGuarantee): Illegal | undefined {
-    const found = components(this.#graph);
-    const start = found.componentOf.findIndex((component) => found.sizeOf[component]! > 1);
-    if (start === -1) return undefined;
-    const { kind, first, second } = this.#graph;
-    const finder = new PathFinder(this.#graph, found, () => true);
-    const cycle = known(finder.find(start, start), 'circle in a component of several nodes');
-    const told = cycle.filter((edge) => kind[edge] === EDGE.session);
-    const culprits = [...new Set(told.flatMap((edge) => [first[edge]!, second[edge]!]))];
-    const { history } = this.#observed;
-    return {
-      outcome: 'illegal',
-      anomaly: guarantee,
-      reason: cycle.map((edge) => this.#tell(edge)).join('; '),
-      culprits,
-      witness: [...culprits].sort((a, b) => history[a]!.callAt - history[b]!.callAt || a - b),
-    };
+/** The reads and writes of an operation, with their nodes. A read after its own write counts as a read of its result. */
+function eventsOf({ history, versions, writes }: Observations, order: VersionOrder, place: number): Event[] {
+  const events: Event[] = [];
+  const ownWrites = new Map<number, number>();
+  const readAgain = new Set<number>();
+  for (const { op, key: name, value } of isCompleted(history[place]!) ? history[place]!.accesses : []) {
+    const key = keyNamed(versions, name);
+    const own = ownWrites.get(key) ?? 0;
+    if (op !== 'read') ownWrites.set(key, own + 1);
+    if (op !== 'read' || value === undefined) continue;
+    if (own > 0) readAgain.add(key);
+    if (own > 0 && !Array.isArray(value)) continue;
+    const last = Array.isArray(value) ? value.at(-1 - own) : value;
+    events.push(['read', last === undefined ? key : versionOf(versions, key, last)]);
   }
+  for (const version of writes[place]!) {
+    const node = order.nodeOfWrite(version);
+    events.push(['write', node]);
+    if (readAgain.has(versions.keyOf[version]!)) events.push(['read', node]);
+  }
+  return events;
+}
 
-  #tell(edge: number): string {
-    const { versions, history } = this.#observed;
-    const { from, to, kind, first, second } = this.#graph;
-    const isInitial = from[edge]! < versions.keys.length;
-    const name = versions.keys[this.keyOf(from[edge]!)];
-    const told = (version: number) =>
-      version < versions.keys.length ? 'its first value' : describeValue(versions.valueAt[version]);
-    if (kind[edge] === EDGE.ww) {
-      return isInitial
-        ? `nothing of ${name} is older than its first value`
-        : `reads of ${name} show ${told(to[edge]!)} after ${told(from[edge]!)}`;
-    }
-    const label = labels(history);
-    const newer = `${told(to[edge]!)} is newer than ${told(from[edge]!)}`;
-    return `${label(first[edge]!)} was followed by ${label(second[edge]!)} at the same client, so that of ${name} ${newer}`;
-  }
+/** The appends of one transaction to one list make one version, so nothing may stand between them. */
+function dirtyWrite({ history, versions, nextOf }: Observations): Illegal | undefined {
+  const { writerOf, isIntermediate, keyOf, keys } = versions;
+  const version = nextOf.findIndex(
+    (next, at) => next !== NONE && isIntermediate[at]! && writerOf[next] !== writerOf[at],
+  );
+  if (version === NONE) return undefined;
+  const culprits = [writerOf[version]!, writerOf[nextOf[version]!]!];
+  const [first, second] = culprits.map(labels(history));
+  const reason = `${second} appended to ${keys[keyOf[version]!]} between two appends of ${first}`;
+  return { outcome: 'illegal', anomaly: 'G0', reason, culprits, witness: culprits.toSorted((a, b) => a - b) };
 }

@@ -78,9 +78,15 @@ export class DependencyGraph {
   }
 
   /** Adds that `reader` read a version that `writer` replaced, directly or in steps. */
-  addAntiDependency(reader: number, writer: number, version: number, replacement: number): void {
+  addAntiDependency(
+    reader: number,
+    writer: number,
+    version: number,
+    replacement: number,
+    kind: EdgeKind = EDGE.rw,
+  ): void {
     if (writer < 0 || reader === writer) return;
-    this.graph.addEdge(this.begin(reader), this.commit(writer), EDGE.rw, version, replacement);
+    this.graph.addEdge(this.begin(reader), this.commit(writer), kind, version, replacement);
   }
 }
 

@@ -18,33 +18,60 @@ export function knownDependencies(observed: Observations, rules: Rules, maxMemor
     for (const place of history.keys())
       dependencies.graph.addEdge(dependencies.begin(place), dependencies.commit(place), EDGE.pass);
   }
-  for (const [version, readers] of dependencies.readersOf.entries()) {
-    for (const reader of readers) dependencies.addDependency(versions.writerOf[version]!, reader, EDGE.wr, version);
-  }
+  addReads(dependencies);
   const unobserved = unobservedVersions(observed);
   for (const key of versions.keys.keys()) {
-    if (versions.isList[key]) orderList(dependencies, key, unobserved[key]!);
+    if (versions.isList[key]) orderList(dependencies, key, unobserved[key]!, replace);
     else orderRegister(dependencies, key, unobserved[key]!);
   }
-  if (rules.session) addSessionOrder(dependencies);
-  if (rules.realtime !== 'none') addRealTime(dependencies, rules.realtime);
+  addRules(dependencies);
   const registers = dependencies.registers();
   if (rules.session) addWritesByCause(dependencies, registers, maxMemoryBytes);
   if (rules.realtime !== 'none') addWritesInTime(dependencies, registers, rules.realtime);
   return dependencies;
 }
 
-function orderList(dependencies: DependencyGraph, key: number, unobserved: readonly number[]): void {
+/** Adds the dependencies that hold even if a read may show any old value: all but the anti-dependencies. */
+export function flowDependencies(dependencies: DependencyGraph): DependencyGraph {
+  const { observed } = dependencies;
+  addReads(dependencies);
+  for (const [key, unobserved] of unobservedVersions(observed).entries()) {
+    if (observed.versions.isList[key]) orderList(dependencies, key, unobserved);
+  }
+  addRules(dependencies);
+  return dependencies;
+}
+
+function addReads(dependencies: DependencyGraph): void {
+  const { writerOf } = dependencies.observed.versions;
+  for (const [version, readers] of dependencies.readersOf.entries()) {
+    for (const reader of readers) dependencies.addDependency(writerOf[version]!, reader, EDGE.wr, version);
+  }
+}
+
+function addRules(dependencies: DependencyGraph): void {
+  const { session, realtime } = dependencies.rules;
+  if (session) addSessionOrder(dependencies);
+  if (realtime !== 'none') addRealTime(dependencies, realtime);
+}
+
+/** Appends that no read shows come after all that reads show. */
+function orderList(
+  dependencies: DependencyGraph,
+  key: number,
+  unobserved: readonly number[],
+  onReplace?: typeof replace,
+): void {
   const { nextOf, versions } = dependencies.observed;
+  const follow = (version: number, replacements: readonly number[]): void => {
+    for (const later of replacements) {
+      dependencies.addDependency(versions.writerOf[version]!, versions.writerOf[later]!, EDGE.ww, version, later);
+    }
+    onReplace?.(dependencies, version, replacements);
+  };
   let version = key;
-  for (let next = nextOf[version]!; next !== NONE; next = nextOf[version]!) {
-    replace(dependencies, version, [next]);
-    version = next;
-  }
-  replace(dependencies, version, unobserved);
-  for (const later of unobserved) {
-    dependencies.addDependency(versions.writerOf[version]!, versions.writerOf[later]!, EDGE.ww, version, later);
-  }
+  for (; nextOf[version] !== NONE; version = nextOf[version]!) follow(version, [nextOf[version]!]);
+  follow(version, unobserved);
 }
 
 /** The value before the first write comes first; whoever reads a version and writes the key makes the next one. */
@@ -62,14 +89,10 @@ function orderRegister(dependencies: DependencyGraph, key: number, made: readonl
   }
 }
 
-/** Every replacement comes after the version and after its readers. */
+/** Every replacement comes after the readers of the version. */
 function replace(dependencies: DependencyGraph, version: number, replacements: readonly number[]): void {
-  const { writerOf, isList, keyOf } = dependencies.observed.versions;
+  const { writerOf } = dependencies.observed.versions;
   const readers = dependencies.readersOf[version]!;
-  if (isList[keyOf[version]!] && replacements.length === 1) {
-    const [next] = replacements as [number];
-    dependencies.addDependency(writerOf[version]!, writerOf[next]!, EDGE.ww, version, next);
-  }
   if (readers.length * replacements.length <= EDGES_WORTH_A_NODE * (readers.length + replacements.length)) {
     for (const next of replacements) {
       for (const reader of readers) dependencies.addAntiDependency(reader, writerOf[next]!, version, next);

@@ -1,7 +1,7 @@
 import { describeValue, labels } from '../describe.ts';
 import { type Access, type History, isCompleted } from '../history.ts';
 import type { Illegal, Unknown } from '../verdict.ts';
-import { ReadResolver } from './resolve-reads.ts';
+import { ReadResolver, type Visibility } from './resolve-reads.ts';
 import { keyNamed, type Versions, versionOf, versionsOf } from './versions.ts';
 
 /**
@@ -31,10 +31,11 @@ export interface Observations {
  * be told and matters from the start.
  * @throws HistoryError for a key that is used both as a register and as a list.
  */
-export function observe(history: History): Observations | Illegal | Unknown {
+export function observe(history: History, visibility: Visibility = 'isolated'): Observations | Illegal | Unknown {
   const versions = versionsOf(history);
-  if (versions.commonAppend !== undefined) return appendedTwice(history, versions.commonAppend);
-  const resolver = new ReadResolver(history, versions);
+  const repeated = appendedTwice(history, versions, visibility);
+  if (repeated !== undefined) return repeated;
+  const resolver = new ReadResolver(history, versions, visibility);
   const reads: (readonly number[])[] = [];
   for (const [place, operation] of history.entries()) {
     const seen = isCompleted(operation) ? resolver.readsOf(place) : [];
@@ -55,14 +56,18 @@ export function isVerdict(observed: Observations | Illegal | Unknown): observed 
   return 'outcome' in observed;
 }
 
-function appendedTwice(history: History, [first, second]: readonly [number, number]): Unknown {
-  const label = labels(history);
-  const common = history[second]!.accesses.find(
-    ({ op, key, value }) => op === 'append' && history[first]!.accesses.some((a) => a.key === key && a.value === value),
-  );
-  const what = `${describeValue(common?.value)} to ${common?.key}`;
-  const reason = `${label(first)} and ${label(second)} append ${what}: reads cannot tell them apart; give every append a value of its own`;
-  return { outcome: 'unknown', reason };
+function appendedTwice(history: History, versions: Versions, visibility: Visibility): Unknown | undefined {
+  for (const [version, writes] of versions.repeated) {
+    const key = versions.keyOf[version]!;
+    if (!versions.isList[key]) continue;
+    const [first, second] = writes.filter(({ place }) => visibility === 'uncommitted' || !history[place]!.aborted);
+    if (first === undefined || second === undefined) continue;
+    const label = labels(history);
+    const what = `${describeValue(versions.valueAt[version])} to ${versions.keys[key]}`;
+    const reason = `${label(first.place)} and ${label(second.place)} append ${what}: reads cannot tell them apart; give every append a value of its own`;
+    return { outcome: 'unknown', reason };
+  }
+  return undefined;
 }
 
 function versionsMadeBy(accesses: readonly Access[], versions: Versions): number[] {

@@ -23,8 +23,16 @@ export interface Versions {
   readonly writerOf: readonly number[];
   /** For each version, whether its own operation replaces it. */
   readonly isIntermediate: readonly boolean[];
-  /** Places of two operations that append the same value to one list, if there are any. */
-  readonly commonAppend: readonly [number, number] | undefined;
+  /** For each version of a list, the one that its operation had appended just before, or {@link NONE}. */
+  readonly ownBefore: readonly number[];
+  /** All writes of each version that has more than one, aborted ones too. */
+  readonly repeated: ReadonlyMap<number, readonly Write[]>;
+}
+
+/** One write or append of an operation. */
+export interface Write {
+  readonly place: number;
+  readonly isIntermediate: boolean;
 }
 
 /** The number of a key that the history names. */
@@ -45,46 +53,50 @@ export function versionsOf(history: History): Versions {
   const valueAt: Value[] = keys.map(() => null);
   const writerOf = keys.map(() => NONE);
   const isIntermediate = keys.map(() => false);
-  let commonAppend: [number, number] | undefined;
+  const ownBefore = keys.map(() => NONE);
+  const repeated = new Map<number, Write[]>();
   for (const [key, ids] of idOf.entries()) if (!isList[key]) ids.set(null, key);
+  const isAborted = (place: number) => place >= 0 && history[place]!.aborted === true;
 
-  const make = (place: number, key: number, value: Value, intermediate: boolean): void => {
+  const make = (key: number, value: Value, write: Write, before: number): number => {
     const version = idOf[key]!.get(value);
     if (version === undefined) {
       idOf[key]!.set(value, writerOf.length);
       keyOf.push(key);
       valueAt.push(value);
-      writerOf.push(place);
-      isIntermediate.push(intermediate);
-      return;
+      isIntermediate.push(write.isIntermediate);
+      ownBefore.push(before);
+      return writerOf.push(write.place) - 1;
     }
     const writer = writerOf[version]!;
-    const isAborted = (other: number) => other >= 0 && history[other]!.aborted === true;
-    if (isAborted(place) || intermediate) return;
-    if (isIntermediate[version] || isAborted(writer)) {
-      writerOf[version] = place;
-      isIntermediate[version] = false;
-      return;
+    if (!repeated.has(version)) {
+      repeated.set(version, writer === NONE ? [] : [{ place: writer, isIntermediate: isIntermediate[version]! }]);
     }
-    if (isList[key]) commonAppend ??= [writer, place];
-    writerOf[version] = AMBIGUOUS;
+    repeated.get(version)?.push(write);
+    // A read is taken to show the write that it may legally show.
+    if (isAborted(write.place) || (write.isIntermediate && !isAborted(writer))) return version;
+    writerOf[version] = isIntermediate[version] || isAborted(writer) ? write.place : AMBIGUOUS;
+    isIntermediate[version] = write.isIntermediate;
+    ownBefore[version] = before;
+    return version;
   };
 
+  const lastWriteAt = new Int32Array(keys.length);
+  const lastMade = new Int32Array(keys.length);
   for (const [place, { accesses }] of history.entries()) {
+    for (const [at, { op, key: name }] of accesses.entries()) {
+      if (op === 'read') continue;
+      const key = keyNamed({ keyIds }, name);
+      lastWriteAt[key] = at;
+      lastMade[key] = NONE;
+    }
     for (const [at, access] of accesses.entries()) {
       if (access.op === 'read') continue;
-      make(place, keyNamed({ keyIds }, access.key), access.value, isReplacedLater(accesses, at, access.key));
+      const key = keyNamed({ keyIds }, access.key);
+      lastMade[key] = make(key, access.value, { place, isIntermediate: at < lastWriteAt[key]! }, lastMade[key]!);
     }
   }
-  return { keys, keyIds, isList, idOf, keyOf, valueAt, writerOf, isIntermediate, commonAppend };
-}
-
-function isReplacedLater(accesses: readonly Access[], at: number, key: string): boolean {
-  for (let later = at + 1; later < accesses.length; later++) {
-    const { op, key: other } = accesses[later]!;
-    if (op !== 'read' && other === key) return true;
-  }
-  return false;
+  return { keys, keyIds, isList, idOf, keyOf, valueAt, writerOf, isIntermediate, ownBefore, repeated };
 }
 
 function keysOf(history: History): { keys: string[]; keyIds: Map<string, number>; isList: boolean[] } {

@@ -62,8 +62,7 @@ function orderBlocks(dependencies: DependencyGraph, a: Block, b: Block): void {
   const isPlain = (history[a.writer]!.returnAt ?? Number.POSITIVE_INFINITY) < history[b.writer]!.callAt;
   if (!isPlain) dependencies.addDependency(a.writer, b.writer, EDGE.inTime, a.version, b.version);
   for (const reader of dependencies.readersOf[a.version]!) {
-    if (isPlain) dependencies.addAntiDependency(reader, b.writer, a.version, b.version);
-    else dependencies.addDependency(reader, b.writer, EDGE.inTime, a.version, b.version);
+    dependencies.addAntiDependency(reader, b.writer, a.version, b.version, isPlain ? EDGE.rw : EDGE.inTime);
   }
 }
 
