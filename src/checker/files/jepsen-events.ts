@@ -1,13 +1,14 @@
-import { parseEDNString } from 'edn-data';
-import { ParseError } from 'porcupine-ts';
+import { LineReader, ParseError } from 'porcupine-ts';
 import type { ClientId } from '../history.ts';
-import { outerMaps } from './outer-maps.ts';
+import { nameOf, parseEdn } from './edn.ts';
+import { OuterMaps } from './outer-maps.ts';
 
 /** One entry of a history of Jepsen. */
 export interface JepsenEvent {
   line: number;
   type: (typeof TYPES)[number];
-  process: ClientId;
+  /** Elle's examples name none. */
+  process: ClientId | undefined;
   /** The name of the operation: `read`, `cas`, `txn`. */
   f: string;
   value: unknown;
@@ -24,7 +25,7 @@ const EVENT = 'an event of Jepsen, such as {:type :invoke, :f :read, :process 0,
 const COLUMNS = /^(?:.{0,200}?\bjepsen\.(?:util|print)(?::| -)? )? *(\d+|:[\w-]+)[ \t]+:(\w+)[ \t]+:(\S+)[ \t]*(.*)$/m;
 
 /** The beginning of a file of maps, after its comments. */
-const MAPS = /^(?:\s|[[(]|(?:;|\/\/|#[ \t])[^\n]*\n)*(?:#[a-z][\w./$-]*\s*)?[{]/i;
+const MAPS = /^(?:[\s,[(]|#_|(?:;|\/\/|#[ \t])[^\n]*\n)*(?:#[a-z][\w./$-]*\s*)?[{]/i;
 
 /** True for the beginning of a text that {@link jepsenEvents} reads. */
 export function looksLikeJepsen(start: string): boolean {
@@ -34,67 +35,73 @@ export function looksLikeJepsen(start: string): boolean {
   return /^\s*:/.test(first) || (/"(type|process)"\s*:/.test(first) && !/"(client|call|input|output)"\s*:/.test(first));
 }
 
+/** Takes a text in pieces. Both methods throw a ParseError with the line and what was expected there. */
+export interface TextSink {
+  push(chunk: string): void;
+  end(): void;
+}
+
 /**
  * Reads the clients' events from maps in EDN, objects in JSON, history.txt or jepsen.log.
  *
- * @throws ParseError with the line and what was expected there.
+ * @param start the beginning of the text, which tells its form.
  */
-export function jepsenEvents(source: string): JepsenEvent[] {
-  const events = MAPS.test(source) ? eventsOfMaps(source) : eventsOfColumns(source);
-  return events.filter(({ process }) => process !== 'nemesis');
+export function jepsenEvents(start: string, onEvent: (event: JepsenEvent) => void): TextSink {
+  if (!MAPS.test(start)) return eventsOfColumns(start, onEvent);
+  return new OuterMaps(EVENT, (text, line) => {
+    let event: JepsenEvent;
+    try {
+      event = asEvent(parse(text, line), line, text);
+    } catch (error) {
+      // The nemesis may hold any object of Java, in a form that nothing reads.
+      if (/:process[\s,]+:nemesis\b/.test(text)) return;
+      throw error;
+    }
+    if (event.process !== 'nemesis') onEvent(event);
+  });
 }
 
-function eventsOfMaps(source: string): JepsenEvent[] {
-  return Array.from(outerMaps(source, EVENT), ({ line, text }) => asEvent(parse(text, line), line, text));
-}
-
-function eventsOfColumns(source: string): JepsenEvent[] {
-  const events: JepsenEvent[] = [];
-  const isLog = /^.{0,40}\bINFO\b.{0,200}\bjepsen\./m.test(source);
+function eventsOfColumns(start: string, onEvent: (event: JepsenEvent) => void): TextSink {
+  const isLog = /^.{0,40}\bINFO\b.{0,200}\bjepsen\./m.test(start);
   /** The error in the last column may go on for many lines. */
   let isInError = false;
-  for (const [at, text] of source.split(/\r?\n/).entries()) {
+  return new LineReader((text, line) => {
     const [, who, type, f, rest = ''] = COLUMNS.exec(text) ?? [];
     if (who === undefined) {
-      if (isLog || isInError || /^\s*(;|$)/.test(text)) continue;
-      throw new ParseError(at + 1, 'a process, a type, an operation and a value, such as 0 :invoke :write 3', text);
+      if (isLog || isInError || /^\s*(;|$)/.test(text)) return;
+      throw new ParseError(line, 'a process, a type, an operation and a value, such as 0 :invoke :write 3', text);
     }
     const [column = '', error] = rest.split('\t');
     isInError = error !== undefined || who === ':nemesis';
-    if (who === ':nemesis') continue;
-    const process = who.startsWith(':') ? who.slice(1) : Number(who);
-    const value = type === 'invoke' || type === 'ok' ? parse(column || 'nil', at + 1) : null;
-    events.push(asEvent({ type, f, process, value }, at + 1, text));
-  }
-  return events;
+    if (who === ':nemesis') return;
+    const process = who.startsWith(':') ? who : Number(who);
+    const value = type === 'invoke' || type === 'ok' ? parse(column || 'nil', line) : null;
+    onEvent(asEvent({ type, f: `:${f}`, process, value }, line, text));
+  });
 }
 
 function parse(text: string, line: number): unknown {
-  const exact = withExactNumbers(text);
   try {
-    if (/^[{]\s*"[^"]*"\s*:/.test(exact)) return JSON.parse(exact);
-    const plain = { keywordAs: 'string', symbolAs: 'string', listAs: 'array', setAs: 'array' } as const;
-    return parseEDNString(exact, { mapAs: 'object', ...plain });
+    return /^[{]\s*"[^"]*"\s*:/.test(text) ? JSON.parse(withExactNumbers(text)) : parseEdn(text);
   } catch {
     throw new ParseError(line, EVENT, text);
   }
 }
 
 /** Puts integers into quotes if a JavaScript number would round them, and so make different values equal. */
-function withExactNumbers(text: string): string {
-  if (!/\d{16}|\dN/.test(text)) return text;
-  return text.replaceAll(/"[^"\\]*(?:\\.[^"\\]*)*"|(?<![\w.-])(-?\d+)N?(?![\w.])/g, (token, digits?: string) => {
-    if (digits === undefined) return token;
-    return Number.isSafeInteger(Number(digits)) ? digits : `"${digits}"`;
-  });
+function withExactNumbers(json: string): string {
+  if (!/\d{16}/.test(json)) return json;
+  return json.replaceAll(/"[^"\\]*(?:\\.[^"\\]*)*"|(?<![\w.-])(-?\d+)(?![\w.])/g, (token, digits?: string) =>
+    digits === undefined || Number.isSafeInteger(Number(digits)) ? token : `"${digits}"`,
+  );
 }
 
 function asEvent(map: unknown, line: number, text: string): JepsenEvent {
-  // Elle's examples name neither the operation nor, at times, a process.
-  const { type: given, f, process = 0, value = null, 'final?': final } = (map ?? {}) as Record<string, unknown>;
-  const type = TYPES.find((known) => known === given);
-  if (type === undefined || (typeof process !== 'number' && typeof process !== 'string')) {
+  // Elle's examples name no operation.
+  const { type: given, f, process, value = null, 'final?': final } = map as Record<string, unknown>;
+  const type = TYPES[TYPES.indexOf(nameOf(given) as JepsenEvent['type'])];
+  if (type === undefined || (process !== undefined && typeof process !== 'number' && typeof process !== 'string')) {
     throw new ParseError(line, EVENT, text);
   }
-  return { line, type, process, f: String(f ?? 'txn'), value, isFinal: final === true };
+  return { line, type, process: nameOf(process), f: String(nameOf(f ?? 'txn')), value, isFinal: final === true };
 }

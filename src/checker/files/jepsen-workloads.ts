@@ -1,24 +1,27 @@
 import { type Operation as ModelOperation, ParseError } from 'porcupine-ts';
 import type { Access, Operation, Value } from '../history.ts';
-import { asValue, isPair, isTransaction, type JepsenHistory, type JepsenOperation, type Step } from './jepsen.ts';
+import { EdnSet, nameOf } from './edn.ts';
+import { refuseForeignReads } from './foreign-workloads.ts';
+import type { JepsenHistory, JepsenOperation } from './jepsen.ts';
+import { asValue, isPair, isTransaction, type Step } from './jepsen-values.ts';
 import type { Lined } from './json-lines.ts';
 
 /** The input of an operation on an object, and the output that its `ok` says. */
 type AsCall = (operation: JepsenOperation) => [input: object, output?: unknown];
 
-const write: AsCall = ({ value }) => [{ op: 'write', value }];
+const write: AsCall = ({ value }) => [{ op: 'write', value: asValue(value) }];
 
 /** Id of an object → Jepsen's names of its operations. The first object that has all names of a history is its default. */
 const CALLS: Readonly<Record<string, Readonly<Record<string, AsCall>>>> = {
   'cas-register': {
-    read: ({ value }) => [{ op: 'read' }, { value }],
+    read: ({ value }) => [{ op: 'read' }, { value: asValue(value) }],
     write,
     cas(operation) {
       const [from, to] = swapOf(operation);
-      return [{ op: 'cas', from, to }, { swapped: true }];
+      return [{ op: 'cas', from: asValue(from), to: asValue(to) }, { swapped: true }];
     },
   },
-  register: { read: ({ value }) => [{ op: 'read' }, value], write },
+  register: { read: ({ value }) => [{ op: 'read' }, asValue(value)], write },
   // Knossos' mutex has no owner, since a client gets another process number after each timeout.
   lock: {
     acquire: () => [{ op: 'acquire', holder: 'a client' }, true],
@@ -39,6 +42,7 @@ export function subjectOfJepsen(history: JepsenHistory): string {
   if (history.some(({ f }) => f === 'txn') || history.every(({ value }) => isTransaction(value))) {
     return 'strict-serializability';
   }
+  refuseForeignReads(history);
   let fitting = Object.entries(CALLS);
   for (const { f, line } of history) {
     fitting = fitting.filter(([, calls]) => Object.hasOwn(calls, f));
@@ -63,20 +67,37 @@ export function asObjectOperations(history: JepsenHistory, object: string): Line
       const [input, output] = calls.get(f)?.(operation) ?? [];
       if (input === undefined) throw new ParseError(line, `an operation of a ${object}`, `:${f}`);
       const seen = returnAt === undefined ? undefined : output;
-      return { line, operation: { clientId, callAt, returnAt, input: { ...input, key }, output: seen } };
+      return {
+        line,
+        operation: {
+          clientId,
+          callAt,
+          returnAt,
+          input: key === undefined ? input : Object.assign(input, { key }),
+          output: seen,
+        },
+      };
     });
 }
 
 /** The accesses of transactions, and of plain reads and writes, for consistency levels. */
 export function asAccesses(history: JepsenHistory): Lined<Operation>[] {
-  const steps = history.map(stepsOf);
-  const keysOf = (...ops: string[]) => new Set(steps.flat().flatMap(([op, key]) => (ops.includes(op) ? [key] : [])));
-  const [lists, registers] = [keysOf('append'), keysOf('w', 'write')];
+  const [lists, registers, readAsLists] = [new Set<unknown>(), new Set<unknown>(), new Set<unknown>()];
+  const keys = new Map<unknown, string>();
+  for (const operation of history) {
+    for (const [op, key, value] of stepsOf(operation)) {
+      if (!keys.has(key)) keys.set(key, String(key));
+      if (op === 'append') lists.add(key);
+      else if (op === 'w' || op === 'write') registers.add(key);
+      else if (Array.isArray(value)) readAsLists.add(key);
+    }
+  }
   // A list to which nobody appends may be read both as nil and as [].
-  for (const [, key, value] of steps.flat()) if (Array.isArray(value) && !registers.has(key)) lists.add(key);
-  return history.map(({ line, process, callAt, returnAt, aborted }, at) => {
-    const isSeen = returnAt !== undefined;
-    const accesses = steps[at]!.map((step) => asAccess(step, { lists, isSeen, line }));
+  for (const key of readAsLists) if (!registers.has(key)) lists.add(key);
+  return history.map((operation) => {
+    const { line, process, callAt, returnAt, aborted } = operation;
+    const around = { keys, lists, isSeen: returnAt !== undefined, line };
+    const accesses = stepsOf(operation).map((step) => asAccess(step, around));
     return { line, operation: { client: process, accesses, callAt, returnAt, aborted } };
   });
 }
@@ -99,7 +120,11 @@ export function withInitial(history: JepsenHistory, value: Value): JepsenHistory
 function stepsOf(operation: JepsenOperation): Step[] {
   const { f, key, value, line } = operation;
   if (isTransaction(value) && (f === 'txn' || value.length > 0)) {
-    return value.map(([op, name, own]) => [op, `${key === undefined ? '' : `${key}/`}${asValue(name)}`, own]);
+    return value.map(([op, name, own]) => [
+      nameOf(op),
+      `${key === undefined ? '' : `${key}/`}${nameOf(asValue(name))}`,
+      own,
+    ]);
   }
   if (f === 'txn') throw new ParseError(line, 'a transaction, such as [[:r 1 nil] [:w 1 2]]', JSON.stringify(value));
   if (f !== 'cas') return [[f, key ?? 'x', value]];
@@ -116,6 +141,8 @@ function swapOf({ value, line }: JepsenOperation): [from: unknown, to: unknown] 
 }
 
 interface Surroundings {
+  /** Each key once, so that all accesses share its text. */
+  keys: ReadonlyMap<unknown, string>;
   /** The keys that are appended to. Before that they are read as `nil`. */
   lists: ReadonlySet<unknown>;
   /** Did the client see what it read? */
@@ -123,14 +150,17 @@ interface Surroundings {
   line: number;
 }
 
-function asAccess([op, name, value]: Step, { lists, isSeen, line }: Surroundings): Access {
-  const key = String(name);
+function asAccess([op, name, value]: Step, { keys, lists, isSeen, line }: Surroundings): Access {
+  const key = keys.get(name) ?? String(name);
   switch (op) {
     case 'r':
     case 'read': {
       if (!isSeen) return { op: 'read', key };
       const list = value ?? [];
-      return { op: 'read', key, value: lists.has(key) && Array.isArray(list) ? list.map(asValue) : asValue(value) };
+      if (!lists.has(key) || !Array.isArray(list)) return { op: 'read', key, value: asValue(value) };
+      if (list instanceof EdnSet)
+        throw new ParseError(line, `a list as the value of ${key}`, 'a set, which has no order');
+      return { op: 'read', key, value: list.some((element) => typeof element === 'object') ? list.map(asValue) : list };
     }
     case 'w':
     case 'write':

@@ -1,9 +1,15 @@
 import { ParseError } from 'porcupine-ts';
-import type { ClientId, Value } from '../history.ts';
-import { type JepsenEvent, jepsenEvents } from './jepsen-events.ts';
+import { describeValue } from '../describe.ts';
+import type { ClientId } from '../history.ts';
+import { nameOf } from './edn.ts';
+import { refuseForeignEvent } from './foreign-workloads.ts';
+import { isAnswer } from './is-answer.ts';
+import { type JepsenEvent, jepsenEvents, type TextSink } from './jepsen-events.ts';
+import { asValue, isPair, isTransaction } from './jepsen-values.ts';
 
 /** A client's operation in a test of Jepsen: an event of type `invoke`, and the one that ended it. */
-export interface JepsenOperation extends Omit<JepsenEvent, 'type'> {
+export interface JepsenOperation extends Omit<JepsenEvent, 'type' | 'process'> {
+  process: ClientId;
   /** The key that `jepsen.independent` has put before the value; undefined in a history of one object. */
   key: string | undefined;
   /** The value of the `ok`, or else that of the invocation. */
@@ -18,69 +24,133 @@ export interface JepsenOperation extends Omit<JepsenEvent, 'type'> {
 
 export type JepsenHistory = readonly JepsenOperation[];
 
-/** Reads the clients' operations from any text that Jepsen writes. @throws ParseError with the line and what was expected there. */
-export function parseJepsen(source: string): JepsenOperation[] {
-  const events = jepsenEvents(source);
-  const calls = events.filter(({ type }) => type === 'invoke');
-  if (calls.length === 0) return withoutCalls(events);
-  const hasKeys = calls.every(hasKey) && calls.some(({ f }) => !['write', 'add', 'enqueue'].includes(f));
-  const operations: JepsenOperation[] = [];
-  const open = new Map<ClientId, JepsenOperation>();
-  let at = 0;
-  for (const event of events) {
-    const { type, line, process } = event;
-    // Places are line numbers as long as no line has several events.
-    at = Math.max(at + 1, line);
-    if (type === 'invoke') {
-      const operation = { ...event, ...keyed(event, hasKeys), callAt: at, returnAt: undefined, aborted: false };
-      open.set(process, operation);
-      operations.push(operation);
-      continue;
-    }
-    const called = open.get(process);
-    open.delete(process);
-    if (type === 'info') continue;
-    if (called === undefined) throw new ParseError(line, `an :invoke of process ${process} first`, `:${type}`);
-    if (type === 'ok') Object.assign(called, keyed(event, hasKeys), { returnAt: at });
-    else called.aborted = true;
+/** Operations whose value may be a pair although it has no key. */
+const TAKE_PAIRS = ['write', 'add', 'enqueue'];
+
+/** Reads the clients' operations from any text that Jepsen writes, piece by piece. */
+export class JepsenParser {
+  readonly #events: TextSink;
+  readonly #operations: JepsenOperation[] = [];
+  /** The operations that have no completion yet. Without processes, each name of an operation stands for one. */
+  readonly #open = new Map<ClientId, JepsenOperation>();
+  /** The completions before the first invocation. */
+  readonly #uncalled: JepsenEvent[] = [];
+  #at = 0;
+  #mayHaveKeys = true;
+  #needsKeys = false;
+  #hasBareRead = false;
+
+  /** @param start the beginning of the text, which tells its form. */
+  constructor(start: string) {
+    this.#events = jepsenEvents(start, (event) => {
+      refuseForeignEvent(event);
+      // Places are line numbers as long as no line has several events.
+      this.#at = Math.max(this.#at + 1, event.line);
+      if (event.type === 'invoke') this.#onInvocation(event);
+      else if (this.#operations.length === 0) this.#uncalled.push(event);
+      else this.#onCompletion(event);
+    });
   }
-  return operations;
+
+  /** @throws ParseError with the line and what was expected there. */
+  push(chunk: string): void {
+    this.#events.push(chunk);
+  }
+
+  end(): JepsenOperation[] {
+    this.#events.end();
+    const operations = this.#operations;
+    if (operations.length === 0) return withoutCalls(this.#uncalled);
+    const hasKeys = this.#hasBareRead ? readsHaveKeys(operations) : this.#needsKeys && !isOneSet(operations);
+    if (this.#mayHaveKeys && hasKeys) for (const operation of operations) takeKey(operation);
+    return operations;
+  }
+
+  #onInvocation(event: JepsenEvent): void {
+    for (const early of this.#uncalled.splice(0)) this.#onCompletion(early);
+    const { line, process = 0, f, value, isFinal } = event;
+    const open = this.#open.get(event.process ?? f);
+    if (open !== undefined) throw mismatch(open, event);
+    if (f === 'read' && value === null) this.#hasBareRead = true;
+    else {
+      this.#mayHaveKeys &&= isPair(value) && !isTransaction(value) && (f !== 'cas' || isPair(value[1]));
+      this.#needsKeys ||= !TAKE_PAIRS.includes(f);
+    }
+    const operation = {
+      line,
+      process,
+      f,
+      key: undefined,
+      value,
+      callAt: this.#at,
+      returnAt: undefined,
+      aborted: false,
+      isFinal,
+    };
+    this.#open.set(event.process ?? f, operation);
+    this.#operations.push(operation);
+  }
+
+  #onCompletion(event: JepsenEvent): void {
+    const { type, line, process, f, value } = event;
+    const called = this.#open.get(process ?? f);
+    if (called === undefined) {
+      if (type === 'info') return;
+      throw new ParseError(line, `an :invoke of process ${process ?? 0} first`, `:${type}`);
+    }
+    if (!isAnswer(called, event)) throw mismatch(called, event);
+    this.#open.delete(process ?? f);
+    called.aborted = type === 'fail';
+    if (type !== 'ok') return;
+    called.returnAt = this.#at;
+    called.isFinal ||= event.isFinal;
+    if (value !== null || f === 'read' || f === 'dequeue') called.value = value;
+  }
+}
+
+function mismatch(called: JepsenOperation, { line, type, f, value }: JepsenEvent): ParseError {
+  const told = (what: unknown) =>
+    describeValue(what).replaceAll('"', '').replaceAll(',', ' ').replaceAll('null', 'nil');
+  const invocation = `line ${called.line}, :invoke :${called.f} ${told(called.value)}`;
+  return new ParseError(line, `the completion of ${invocation}`, `:${type} :${f} ${told(value)}`);
 }
 
 /** Elle also takes completions alone. An operation may then have begun at any time after the last one of its process. */
 function withoutCalls(events: readonly JepsenEvent[]): JepsenOperation[] {
   const freeAt = new Map<ClientId, number>();
-  return events.map(({ type, ...event }, at) => {
-    const callAt = freeAt.get(event.process) ?? 0;
-    freeAt.set(event.process, at + 1);
-    return { ...event, key: undefined, callAt, returnAt: type === 'ok' ? at : undefined, aborted: type === 'fail' };
+  return events.map(({ type, line, process = 0, f, value, isFinal }, at) => {
+    const callAt = freeAt.get(process) ?? 0;
+    freeAt.set(process, at + 1);
+    const returnAt = type === 'ok' ? at : undefined;
+    return { line, process, f, key: undefined, value, callAt, returnAt, aborted: type === 'fail', isFinal };
   });
 }
 
-/** True for an invocation whose value is `[k v]`, as `jepsen.independent` makes it. */
-function hasKey({ f, value }: JepsenEvent): boolean {
-  if (!isPair(value) || isTransaction(value)) return false;
-  return f !== 'cas' || isPair(value[1]);
+/** The values that were read, if the history is one of sets. */
+function readsOfSets(history: JepsenHistory): unknown[] {
+  if (!history.some(({ f }) => f === 'add')) return [];
+  return history.flatMap(({ f, returnAt, value }) => (f === 'read' && returnAt !== undefined ? [value] : []));
 }
 
-function keyed({ value, line }: JepsenEvent, hasKeys: boolean): Pick<JepsenOperation, 'key' | 'value'> {
-  if (!hasKeys) return { key: undefined, value };
+/** True for sets whose reads are called without a key, and return `[k #{…}]`. */
+function readsHaveKeys(history: JepsenHistory): boolean {
+  const reads = readsOfSets(history);
+  return (
+    reads.length > 0 && reads.every((value) => isPair(value) && Array.isArray(value[1]) && !Array.isArray(value[0]))
+  );
+}
+
+/** True for a set whose reads return no keys. Jepsen's checkers then take each `[k v]` for an element. */
+function isOneSet(history: JepsenHistory): boolean {
+  const reads = readsOfSets(history);
+  return reads.length > 0 && reads.every((value) => Array.isArray(value) && !isPair(value));
+}
+
+/** Splits `[k v]`, as `jepsen.independent` makes it. */
+function takeKey(operation: JepsenOperation): void {
+  const { value, line, returnAt } = operation;
+  if (value === null && returnAt === undefined) return;
   if (!isPair(value)) throw new ParseError(line, '[key value], as the invocations have it', JSON.stringify(value));
-  return { key: String(asValue(value[0])), value: value[1] };
-}
-
-export function isPair(value: unknown): value is [unknown, unknown] {
-  return Array.isArray(value) && value.length === 2;
-}
-
-/** `[:append 9 1]`, `[:r 8 [1 2]]`, `[:w 8 3]`. */
-export type Step = readonly [op: string, key: unknown, value?: unknown];
-
-export function isTransaction(value: unknown): value is Step[] {
-  return Array.isArray(value) && value.every((step) => Array.isArray(step) && typeof step[0] === 'string');
-}
-
-/** A value that `===` can compare: collections become their text. */
-export function asValue(value: unknown): Value {
-  return typeof value === 'object' && value !== null ? JSON.stringify(value) : ((value ?? null) as Value);
+  operation.key = String(nameOf(asValue(value[0])));
+  operation.value = value[1];
 }

@@ -1,5 +1,5 @@
 import { Command, Option } from 'commander';
-import type { CheckFileOptions } from './run-check.ts';
+import type { CheckFileOptions } from './report.ts';
 
 /** `labs check FILE --model NAME` */
 export function checkCommand(): Command {
@@ -11,6 +11,8 @@ export function checkCommand(): Command {
       '--initial <value>',
       'the value of registers before their first write, in a history of Jepsen (default: nil)',
     )
+    .option('--total-amount <n>', 'the money in a bank of Jepsen (default: the sum of the first read)')
+    .option('--allow-negative-balances', 'let the accounts of a bank be overdrawn')
     .option('--list', 'show all levels, objects and formats')
     .option('--format <name>', 'jsonl, edn, porcupine or jepsen (default: recognized from the file)')
     .addOption(new Option('--reporter <name>', 'format of the output: text or json').default('text'))

@@ -1,8 +1,12 @@
 import { LabsError } from '../../base/errors.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import { checkEventual, eventualObjectOf } from '../../checker/files/eventual-objects.ts';
+import { canonicalText } from '../../checker/files/edn.ts';
 import type { JepsenHistory } from '../../checker/files/jepsen.ts';
 import { asAccesses, asObjectOperations, subjectOfJepsen, withInitial } from '../../checker/files/jepsen-workloads.ts';
+import { checkWorkload } from '../../checker/files/workloads/check-workload.ts';
+import { eventualSet } from '../../checker/files/workloads/eventual-set.ts';
+import { JEPSEN_WORKLOADS } from '../../checker/files/workloads/registry.ts';
+import type { WorkloadOptions } from '../../checker/files/workloads/workload.ts';
 import type { Value } from '../../checker/history.ts';
 import { linearizability } from '../../checker/levels/linearizability.ts';
 import type { CheckOptions } from '../../checker/verdict.ts';
@@ -11,18 +15,16 @@ import { type OpenedFile, readJepsen } from './read-history.ts';
 import { findSubject, isLevel, isSharedObject, type Subject } from './subjects.ts';
 
 /** The question about a file, as far as the user has put it. */
-export interface CheckRequest {
+export interface CheckRequest extends WorkloadOptions {
   named: Subject | undefined;
   /** The value of all registers before their first write. */
   initial: Value | undefined;
-  budgets: Required<CheckOptions>;
+  budgets: CheckOptions;
 }
 
 /** Judges a history of Jepsen. @throws ParseError for an operation that does not fit the subject. */
-export async function checkJepsen(
-  file: OpenedFile,
-  { named, initial, budgets }: CheckRequest,
-): Promise<[Subject, CheckedFile]> {
+export async function checkJepsen(file: OpenedFile, request: CheckRequest): Promise<[Subject, CheckedFile]> {
+  const { named, initial } = request;
   const recorded = await readJepsen(file);
   const subject = subjectOf(recorded, named);
   // Under a level that ignores real time, the writes that stand for the initial value could come last.
@@ -31,8 +33,8 @@ export async function checkJepsen(
       hint: 'it is for registers that are checked for linearizability or strict serializability',
     });
   }
-  const history = initial === undefined ? recorded : withInitial(recorded, initial);
-  const checked = judge(file, history, subject, budgets);
+  const history = initial === undefined ? recorded : withInitial(recorded, asInHistory(initial, recorded));
+  const checked = judge(file, history, subject, request);
   const remarks = subject.id.endsWith('register') && checked.anomaly === 'stale-read' ? aboutNil(checked) : [];
   if (checked.anomaly === 'phantom' && initial === undefined && subject.id.endsWith('register')) {
     remarks.push('registers begin with nil here; --initial VALUE names another value');
@@ -42,25 +44,35 @@ export async function checkJepsen(
 }
 
 function subjectOf(history: JepsenHistory, named: Subject | undefined): Subject {
+  // Jepsen's set only grows, and promises no order.
+  if (named?.id === 'set') return eventualSet;
   if (named !== undefined && named !== linearizability) return named;
-  const eventual = eventualObjectOf(history);
-  return eventual === undefined ? findSubject(subjectOfJepsen(history)) : (named ?? eventual);
+  const workload = JEPSEN_WORKLOADS.find(({ recognizes }) => recognizes(history));
+  return workload === undefined ? findSubject(subjectOfJepsen(history)) : (named ?? workload);
+}
+
+/** `--initial empty` also means the keyword `:empty`. */
+function asInHistory(initial: Value, history: JepsenHistory): Value {
+  const keyword = `:${initial}`;
+  return typeof initial === 'string' && history.some(({ value }) => [value].flat(2).includes(keyword))
+    ? keyword
+    : initial;
 }
 
 function judge(
   file: OpenedFile,
   history: JepsenHistory,
   subject: Subject,
-  budgets: Required<CheckOptions>,
+  { budgets, ...options }: CheckRequest,
 ): CheckedFile {
   if (isLevel(subject)) return checkLevel(file, subject, asAccesses(history), budgets);
   if (isSharedObject(subject)) {
     const model = { ...subject.model, partitionKey: (input: unknown) => (input as { key?: string }).key ?? '' };
     return checkObject(file, model, asObjectOperations(history, subject.id), budgets);
   }
-  return toldVerdict(checkEventual(subject, history), history.length, (place) => {
+  return toldVerdict(checkWorkload(subject, history, options), history.length, (place) => {
     const { line, f, value, process } = history[place]!;
-    return { line, operation: `${f} ${shownLine(JSON.stringify(value), 80)} by client ${process}` };
+    return { line, operation: `${f} ${shownLine(canonicalText(value), 80)} by client ${process}` };
   });
 }
 

@@ -15,9 +15,12 @@ import { objectLineParser } from '../../checker/files/object-lines.ts';
 import { type Operation as Accesses, HistoryError } from '../../checker/history.ts';
 import type { Level } from '../../checker/level.ts';
 import { accessModel, asModelOperations, linearizability } from '../../checker/levels/linearizability.ts';
-import type { CheckOptions, Verdict } from '../../checker/verdict.ts';
+import { budgetsOf, type CheckOptions, type Verdict } from '../../checker/verdict.ts';
 import { type OpenedFile, readJsonLines, readOperations } from './read-history.ts';
 import { isLevel, isSharedObject, type Subject } from './subjects.ts';
+
+const STEPS_PER_OPERATION = 100;
+const BYTES_PER_OPERATION = 1_000;
 
 /** An operation of a file, as the report shows it. */
 interface ToldOperation {
@@ -37,11 +40,7 @@ export interface CheckedFile {
 }
 
 /** Judges a file in any format but `edn`. @throws LabsError when the format does not match the question. */
-export async function checkSubject(
-  file: OpenedFile,
-  subject: Subject,
-  budgets: Required<CheckOptions>,
-): Promise<CheckedFile> {
+export async function checkSubject(file: OpenedFile, subject: Subject, budgets: CheckOptions): Promise<CheckedFile> {
   if (isSharedObject(subject)) {
     const lined =
       file.format === 'jsonl'
@@ -62,7 +61,7 @@ export function checkLevel(
   file: OpenedFile,
   level: Level,
   lined: readonly Lined<Accesses>[],
-  budgets: Required<CheckOptions>,
+  budgets: CheckOptions,
 ): CheckedFile {
   const lines = lined.map(({ line }) => line);
   const history = lined.map(({ operation }) => operation);
@@ -77,8 +76,17 @@ export function checkLevel(
       );
     }
     const tell = (place: number) => ({ line: lines[place]!, operation: describeOperation(history[place]!) });
-    return toldVerdict(level.check(history, budgets), history.length, tell);
+    return toldVerdict(level.check(history, budgetsFor(history.length, budgets)), history.length, tell);
   });
+}
+
+/** The budgets that the user has not set grow with the history, so that its length alone never exhausts them. */
+function budgetsFor(operations: number, { maxSteps, maxMemoryBytes }: CheckOptions): ReturnType<typeof budgetsOf> {
+  const usual = budgetsOf({});
+  return {
+    maxSteps: maxSteps ?? Math.max(usual.maxSteps, STEPS_PER_OPERATION * operations),
+    maxMemoryBytes: maxMemoryBytes ?? Math.max(usual.maxMemoryBytes, BYTES_PER_OPERATION * operations),
+  };
 }
 
 export function toldVerdict(verdict: Verdict, operations: number, tell: (place: number) => ToldOperation): CheckedFile {
@@ -96,7 +104,7 @@ export function checkObject(
   file: OpenedFile,
   model: Model<unknown, unknown, unknown>,
   lined: readonly Lined<Operation<unknown, unknown>>[],
-  budgets: Required<CheckOptions>,
+  budgets: CheckOptions,
 ): CheckedFile {
   const lines = lined.map(({ line }) => line);
   const operations = lined.map(({ operation }) => operation);
@@ -107,9 +115,9 @@ function checkModel<State, Input, Output>(
   model: Model<State, Input, Output>,
   operations: readonly Operation<Input, Output>[],
   lines: readonly number[],
-  budgets: Required<CheckOptions>,
+  budgets: CheckOptions,
 ): CheckedFile {
-  const verdict = checkOperations(model, operations, budgets);
+  const verdict = checkOperations(model, operations, budgetsFor(operations.length, budgets));
   return {
     operations: operations.length,
     outcome: verdict.outcome,

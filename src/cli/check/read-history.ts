@@ -1,16 +1,19 @@
-import { createReadStream, existsSync } from 'node:fs';
+import { createReadStream, existsSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
 import { type HistoryParser, jepsenEtcdParser, porcupineKvParser } from 'porcupine-ts';
 import { encodingOf } from '../../base/encoding-of.ts';
 import { LabsError } from '../../base/errors.ts';
+import { showNumber } from '../../base/show-number.ts';
 import { suggest } from '../../base/suggest.ts';
-import { type JepsenHistory, parseJepsen } from '../../checker/files/jepsen.ts';
+import { type JepsenHistory, JepsenParser } from '../../checker/files/jepsen.ts';
 import { looksLikeJepsen } from '../../checker/files/jepsen-events.ts';
 import { JsonLinesParser, type JsonObject, type Lined, parseLine } from '../../checker/files/json-lines.ts';
-import { outerMaps } from '../../checker/files/outer-maps.ts';
+import { OuterMaps } from '../../checker/files/outer-maps.ts';
 
 const CHUNK_BYTES = 2 ** 20;
+/** The largest history. Its check takes several times as much memory. */
+const BYTES_MAX = 1_200_000_000;
 
 /** The known formats of files. A format may be fixed to the history of one kind of object. */
 export const FORMATS = {
@@ -69,13 +72,34 @@ async function* resumed(start: string, rest: AsyncIterable<string>): AsyncGenera
   yield* rest;
 }
 
+/** The size of the history at a path. It is infinite for a pipe, and 0 if there is no history. */
+export function bytesAt(path: string): number {
+  if (path === '-') return Number.POSITIVE_INFINITY;
+  try {
+    const stats = statSync(historyAt(path));
+    return stats.isFile() || stats.isDirectory() ? stats.size : Number.POSITIVE_INFINITY;
+  } catch {
+    return 0;
+  }
+}
+
+/** The text of a file in pieces. The first is long enough to tell the format, however slowly a pipe delivers it. */
 async function* chunksOf(file: string, name: string): AsyncGenerator<string> {
+  const size = bytesAt(file);
+  if (size > BYTES_MAX && Number.isFinite(size)) throw tooLarge(`${name} has ${showNumber(size)} bytes`);
   const stream = file === '-' ? process.stdin : createReadStream(file, { highWaterMark: CHUNK_BYTES });
   let decoder: StringDecoder | undefined;
+  let bytes = 0;
+  let text = '';
   try {
     for await (const chunk of stream) {
+      bytes += chunk.length;
+      if (bytes > BYTES_MAX) break;
       decoder ??= new StringDecoder(encodingOf(chunk));
-      yield decoder.write(chunk);
+      text += decoder.write(chunk);
+      if (bytes < CHUNK_BYTES) continue;
+      yield text;
+      text = '';
     }
   } catch (cause) {
     throw new LabsError('unreadable-file', `cannot read ${name}: ${(cause as Error).message}`, {
@@ -83,11 +107,19 @@ async function* chunksOf(file: string, name: string): AsyncGenerator<string> {
       cause,
     });
   }
+  if (bytes > BYTES_MAX) throw tooLarge(`${name} goes on`);
+  yield text;
+}
+
+function tooLarge(received: string): LabsError {
+  return new LabsError('history-too-large', `${received}, and labs reads at most ${showNumber(BYTES_MAX)} bytes`, {
+    hint: 'record a shorter test, or check the history of each independent key on its own',
+  });
 }
 
 function detect(start: string, name: string): FormatName {
   const text = start.trimStart();
-  if (/^[{]:.*:f :(get|put|append)\b/.test(text)) return 'porcupine';
+  if (/^[{]:process \d+, :type :\w+, :f :(get|put|append), :key /.test(text)) return 'porcupine';
   if (/^INFO\s+jepsen/m.test(text.slice(0, 100_000))) return 'jepsen';
   if (looksLikeJepsen(text)) return 'edn';
   if (/^[[{#]/.test(text)) return 'jsonl';
@@ -104,22 +136,20 @@ export async function readJsonLines<Operation>(
   parse: (line: JsonObject) => Operation,
 ): Promise<Lined<Operation>[]> {
   if (!file.start.trimStart().startsWith('[')) return await drain(file, new JsonLinesParser(parse));
-  return await readWhole(file, (source) =>
-    Array.from(outerMaps(source, 'a JSON object'), ({ line, text }) => ({
-      line,
-      operation: parseLine(text, line, parse),
-    })),
-  );
+  const operations: Lined<Operation>[] = [];
+  const maps = new OuterMaps('a JSON object', (text, line) => {
+    operations.push({ line, operation: parseLine(text, line, parse) });
+  });
+  const end = (): Lined<Operation>[] => {
+    maps.end();
+    return operations;
+  };
+  return await drain(file, { push: (chunk) => maps.push(chunk), end });
 }
 
 /** Reads the operations of a test of Jepsen. */
 export function readJepsen(file: OpenedFile): Promise<JepsenHistory> {
-  return readWhole(file, parseJepsen);
-}
-
-function readWhole<Operation>(file: OpenedFile, parse: (source: string) => Operation[]): Promise<Operation[]> {
-  const chunks: string[] = [];
-  return drain(file, { push: (chunk) => chunks.push(chunk), end: () => parse(chunks.join('')) });
+  return drain(file, new JepsenParser(file.start));
 }
 
 /** Reads the operations of a text format. Its times are line numbers. */
@@ -135,7 +165,7 @@ async function drain<Operation>(
   for await (const chunk of chunks) parser.push(chunk);
   const operations = parser.end();
   if (operations.length > 0) return operations;
-  throw new LabsError('empty-history', `${name} holds no operations`, {
+  throw new LabsError('empty-history', `${name} holds no operations of clients`, {
     hint: 'a history has at least one operation: if the file has some, choose its format with --format',
   });
 }

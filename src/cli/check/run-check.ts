@@ -5,29 +5,23 @@ import { EXIT } from '../../base/exit-code.ts';
 import { ERROR_MAX, shownText } from '../../base/shown-text.ts';
 import { suggest } from '../../base/suggest.ts';
 import { wrapText } from '../../base/wrap-text.ts';
-import { EVENTUAL_OBJECTS } from '../../checker/files/eventual-objects.ts';
+import { bank } from '../../checker/files/workloads/bank.ts';
+import { JEPSEN_WORKLOADS } from '../../checker/files/workloads/registry.ts';
 import { OBJECTS } from '../../checker/objects.ts';
 import { LEVELS } from '../../checker/registry.ts';
-import { budgetsOf, type CheckOptions } from '../../checker/verdict.ts';
+import type { CheckOptions } from '../../checker/verdict.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
 import { parseCount } from '../parse-count.ts';
 import { windowColumns } from '../window-columns.ts';
+import { checkInThread } from './check-in-thread.ts';
 import { type CheckRequest, checkJepsen } from './check-jepsen.ts';
 import { type CheckedFile, checkSubject } from './check-subject.ts';
-import { FORMATS, type OpenedFile, openHistory } from './read-history.ts';
+import { bytesAt, FORMATS, type OpenedFile, openHistory } from './read-history.ts';
+import type { CheckFileOptions, Report } from './report.ts';
 import { findSubject, isSharedObject, type Subject } from './subjects.ts';
 
-/** The options as commander delivers them: text, or a boolean for a flag. */
-export interface CheckFileOptions {
-  model?: string;
-  initial?: string;
-  list?: boolean;
-  format?: string;
-  reporter: string;
-  html?: string;
-  maxSteps?: string;
-  maxMemory?: string;
-}
+/** A smaller history fits into any heap. */
+const THREAD_BYTES_MIN = 8 * 2 ** 20;
 
 const EXIT_OF = { ok: EXIT.passed, illegal: EXIT.failed, unknown: EXIT.inconclusive } as const;
 
@@ -48,12 +42,17 @@ export async function runCheck(file: string | undefined, options: CheckFileOptio
     });
   }
   if (options.html !== undefined) checkOutput(options.html);
+  const report = await (bytesAt(file) < THREAD_BYTES_MIN ? reportOn(file, options) : checkInThread({ file, options }));
+  process.stdout.write(options.reporter === 'json' ? asJson(report) : asText(report));
+  return EXIT_OF[report.outcome];
+}
+
+/** Judges a history, and draws it if that is asked for. @throws LabsError for a file that cannot be judged. */
+export async function reportOn(file: string, options: CheckFileOptions): Promise<Report> {
   const { opened, subject, checked } = await checkFile(file, options);
   if (options.html !== undefined) writePicture(options.html, opened, subject, checked);
-  process.stdout.write(
-    options.reporter === 'json' ? asJson(opened, subject, checked) : asText(opened, subject, checked),
-  );
-  return EXIT_OF[checked.outcome];
+  const { draw: _, ...verdict } = checked;
+  return { ...verdict, name: opened.name, format: opened.format, model: subject.id };
 }
 
 /** Reads a history and judges it. @throws LabsError for a file that cannot be judged. */
@@ -61,16 +60,22 @@ export async function checkFile(
   file: string,
   options: Omit<CheckFileOptions, 'reporter'>,
 ): Promise<{ opened: OpenedFile; subject: Subject; checked: CheckedFile }> {
-  const { model, initial } = options;
+  const { model, initial, totalAmount, allowNegativeBalances } = options;
   const request: CheckRequest = {
     budgets: parseBudgets(options),
     named: model === undefined ? undefined : findSubject(model),
     initial: initial !== undefined && /^-?\d+(\.\d+)?$/.test(initial) ? Number(initial) : initial,
+    totalAmount:
+      totalAmount === undefined ? undefined : parseCount('--total-amount', totalAmount, Number.MAX_SAFE_INTEGER),
+    allowNegativeBalances,
   };
   const opened = await openHistory(file, options.format);
   try {
     const [subject, checked] = await (opened.format === 'edn' ? checkJepsen : checkOther)(opened, request);
-    return { opened, subject, checked };
+    if (subject === bank || (totalAmount ?? allowNegativeBalances) === undefined) return { opened, subject, checked };
+    throw new LabsError('bad-option', `${opened.name} is checked as ${subject.id}, not as a bank`, {
+      hint: 'leave out --total-amount and --allow-negative-balances',
+    });
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
     throw new LabsError('bad-history', `${opened.name}, ${error.message}`, {
@@ -115,14 +120,11 @@ function refuseOtherObject({ format, name }: OpenedFile, subject: Subject): void
   });
 }
 
-function parseBudgets({
-  maxSteps,
-  maxMemory,
-}: Pick<CheckFileOptions, 'maxSteps' | 'maxMemory'>): Required<CheckOptions> {
-  return budgetsOf({
+function parseBudgets({ maxSteps, maxMemory }: Pick<CheckFileOptions, 'maxSteps' | 'maxMemory'>): CheckOptions {
+  return {
     maxSteps: maxSteps === undefined ? undefined : parseCount('--max-steps', maxSteps, 1_000_000_000_000),
     maxMemoryBytes: maxMemory === undefined ? undefined : parseCount('--max-memory', maxMemory, 1_048_576) * 2 ** 20,
-  });
+  };
 }
 
 function writePicture(path: string, { name }: OpenedFile, subject: Subject, { draw }: CheckedFile): void {
@@ -134,8 +136,8 @@ function writePicture(path: string, { name }: OpenedFile, subject: Subject, { dr
   writeOutput(path, draw(`${name}: ${subject.title}`));
 }
 
-function asText({ name }: OpenedFile, subject: Subject, checked: CheckedFile): string {
-  const { outcome, anomaly, reason, witness, operations } = checked;
+function asText({ name, model, outcome, anomaly, reason, witness, operations }: Report): string {
+  const subject = findSubject(model);
   const size = `${operations} operation${operations === 1 ? '' : 's'}`;
   const promise = isSharedObject(subject) ? `linearizability of a ${subject.id}` : subject.id;
   const colour = { ok: chalk.green, illegal: chalk.red, unknown: chalk.yellow }[outcome];
@@ -152,14 +154,14 @@ function indented(title: string, lines: readonly string[]): string {
   return wrapText(`  ${title.padEnd(8)} `, lines.map((line) => shownText(line, ERROR_MAX)).join('\n'), windowColumns());
 }
 
-function asJson(opened: OpenedFile, subject: Subject, checked: CheckedFile): string {
-  const { outcome, operations, anomaly = null, reason = null, witness } = checked;
+function asJson(report: Report): string {
+  const { name, format, model, outcome, operations, anomaly = null, reason = null, witness } = report;
   const document = {
     version: 1,
     tool: 'labs',
-    file: opened.name,
-    format: opened.format,
-    model: subject.id,
+    file: name,
+    format,
+    model,
     operations,
     outcome,
     anomaly,
@@ -170,9 +172,12 @@ function asJson(opened: OpenedFile, subject: Subject, checked: CheckedFile): str
 }
 
 function listSubjects(): string {
-  const levels = LEVELS.map(({ id, promise, takes }) => `  ${id.padEnd(24)} ${promise} [${takes.join(', ')}]`);
-  const objects = OBJECTS.map(({ id, title, example }) => `  ${id.padEnd(24)} ${title}\n${' '.repeat(27)}${example}`);
-  const formats = Object.entries(FORMATS).map(([format, { title }]) => `  ${format.padEnd(24)} ${title}`);
+  const width = Math.max(...LEVELS.map(({ id }) => id.length));
+  const levels = LEVELS.map(({ id, promise, takes }) => `  ${id.padEnd(width)} ${promise} [${takes.join(', ')}]`);
+  const objects = OBJECTS.map(
+    ({ id, title, example }) => `  ${id.padEnd(width)} ${title}\n${' '.repeat(width + 3)}${example}`,
+  );
+  const formats = Object.entries(FORMATS).map(([format, { title }]) => `  ${format.padEnd(width)} ${title}`);
   return [
     'consistency levels [what their histories may hold]',
     ...levels,
@@ -180,8 +185,8 @@ function listSubjects(): string {
     'objects, checked for linearizability [input → output]',
     ...objects,
     '',
-    'objects of Jepsen and Maelstrom that promise no order',
-    ...EVENTUAL_OBJECTS.map(({ id, title }) => `  ${id.padEnd(24)} ${title}`),
+    'workloads of Jepsen and Maelstrom with a check of their own',
+    ...JEPSEN_WORKLOADS.map(({ id, title }) => `  ${id.padEnd(width)} ${title}`),
     '',
     'formats',
     ...formats,

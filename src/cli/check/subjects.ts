@@ -1,21 +1,25 @@
 import { LabsError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
-import { EVENTUAL_OBJECTS, type EventualObject } from '../../checker/files/eventual-objects.ts';
+import { JEPSEN_WORKLOADS } from '../../checker/files/workloads/registry.ts';
+import type { JepsenWorkload } from '../../checker/files/workloads/workload.ts';
 import type { Level } from '../../checker/level.ts';
 import { OBJECTS, type SharedObject } from '../../checker/objects.ts';
 import { LEVELS } from '../../checker/registry.ts';
 
 /** Something that `--model` can name. */
-export type Subject = Level | SharedObject | EventualObject;
+export type Subject = Level | SharedObject | JepsenWorkload;
 
-export const SUBJECTS: readonly Subject[] = [...LEVELS, ...OBJECTS, ...EVENTUAL_OBJECTS];
+export const SUBJECTS: readonly Subject[] = [...LEVELS, ...OBJECTS, ...JEPSEN_WORKLOADS];
 
-/** Names in Knossos and Elle → ours. */
+/** Names in Jepsen, Knossos and Elle → ours. */
 const ALIASES: ReadonlyMap<string, string> = new Map([
   ['linearizable', 'linearizability'],
   ['serializable', 'serializability'],
   ['strict-serializable', 'strict-serializability'],
   ['strong-serializable', 'strict-serializability'],
+  ['strong-session-serializable', 'strong-session-serializability'],
+  ['multi-register', 'strict-serializability'],
+  ['set-full', 'eventual-set'],
   ['list-append', 'strict-serializability'],
   ['rw-register', 'strict-serializability'],
   ['mutex', 'lock'],

@@ -24,6 +24,11 @@ export class ProcessLog<Input, Output> {
     return open === undefined ? undefined : this.#inputs[open]!;
   }
 
+  /** The time of the process's open call. */
+  openAt(process: number): number | undefined {
+    return this.#callAt[this.#openOf.get(process) ?? -1];
+  }
+
   call(clientId: number, input: Input, callAt: number): void {
     this.#openOf.set(clientId, this.#inputs.length);
     this.#clientIds.push(clientId);

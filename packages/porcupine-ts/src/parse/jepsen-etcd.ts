@@ -29,7 +29,18 @@ export function jepsenEtcdParser(): HistoryParser<Input, Output> {
       log.call(process, parseInput(op, rest.trim(), line, text), line);
       return;
     }
-    if (open?.op !== op) throw new ParseError(line, `a call :${op} of process ${process} before its :${type}`, text);
+    if (open === undefined) throw new ParseError(line, `a call :${op} of process ${process} before its :${type}`, text);
+    const repeats = op !== 'read' && (type === 'ok' || CAS.test(rest.trim()));
+    if (
+      open.op !== op ||
+      (repeats && JSON.stringify(parseInput(op, rest.trim(), line, text)) !== JSON.stringify(open))
+    ) {
+      throw new ParseError(
+        line,
+        `the end of process ${process}'s open :${open.op} (line ${log.openAt(process)})`,
+        text,
+      );
+    }
     if (type === 'info') log.abandon(process);
     else log.return(process, parseOutput(type, open, rest.trim(), line, text), line);
   });

@@ -30,7 +30,11 @@ export function porcupineKvParser(): HistoryParser<KvInput, KvOutput> {
     }
     if (open === undefined) throw new ParseError(line, `a call of process ${process} before its :ok`, text);
     if (open.op !== op || open.key !== key || (open.op !== 'get' && open.value !== value)) {
-      throw new ParseError(line, `the :ok of process ${process}'s open :${open.op}`, text);
+      throw new ParseError(
+        line,
+        `the :ok of process ${process}'s open :${open.op} (line ${log.openAt(process)})`,
+        text,
+      );
     }
     if (op === 'get' && value === undefined) throw new ParseError(line, 'a quoted value for the :ok of a :get', text);
     log.return(process, op === 'get' ? value : undefined, line);

@@ -1,4 +1,4 @@
-import { eventualCounter } from '../../../checker/files/eventual-objects.ts';
+import { eventualCounter } from '../../../checker/files/workloads/eventual-counter.ts';
 import { PropertyViolated } from '../../lab-test/failure.ts';
 import { type Exchange, shownClash, succeeded } from '../exchange.ts';
 import { expectAnswers } from '../expect-answers.ts';

@@ -1,4 +1,4 @@
-import type { EventualObject } from '../../../checker/files/eventual-objects.ts';
+import type { JepsenWorkload } from '../../../checker/files/workloads/workload.ts';
 import type { Exchange } from '../exchange.ts';
 
 export interface Observed {
@@ -18,7 +18,7 @@ export interface Anomaly {
 }
 
 /** Judges the requests of a run with the checker that `labs check` uses for Maelstrom's files. */
-export function findAnomaly(object: EventualObject, observed: Observed): Anomaly | undefined {
+export function findAnomaly(object: JepsenWorkload, observed: Observed): Anomaly | undefined {
   const { history, finals = [], valueIn, mayRefusedCount = false } = observed;
   const exchanges = history.filter(({ request }) => object.names.includes(String(request.type)));
   const finding = object.judge(

@@ -1,6 +1,6 @@
 import { known } from '../../../base/assert.ts';
-import { eventualSet } from '../../../checker/files/eventual-objects.ts';
-import { asValue } from '../../../checker/files/jepsen.ts';
+import { asValue } from '../../../checker/files/jepsen-values.ts';
+import { eventualSet } from '../../../checker/files/workloads/eventual-set.ts';
 import { PropertyViolated } from '../../lab-test/failure.ts';
 import type { Client } from '../client.ts';
 import { type Exchange, inOrder, shown, shownClash, succeeded } from '../exchange.ts';

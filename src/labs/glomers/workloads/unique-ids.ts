@@ -1,4 +1,4 @@
-import { idGenerator } from '../../../checker/files/eventual-objects.ts';
+import { idGenerator } from '../../../checker/files/workloads/unique-ids.ts';
 import { PropertyViolated } from '../../lab-test/failure.ts';
 import { type Exchange, shownClash } from '../exchange.ts';
 import { identityOf, LONG_NUMBER } from '../message.ts';

@@ -1,0 +1,83 @@
+// `labs check` on files of Jepsen, each ten times as large as the one before: CPU time and peak memory.
+// LABS_MEGABYTES sets the largest size.
+import { spawnSync } from 'node:child_process';
+import { closeSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { RandomStream } from '../dist/base/random.js';
+
+const LARGEST_MB = Number(process.env.LABS_MEGABYTES ?? 100);
+const CLIENTS = 10;
+/** Jepsen takes a new key after some writes, so that lists stay short. */
+const WRITES_PER_KEY = 32;
+const USAGE = `data:text/javascript,process.on('exit', () => console.error(JSON.stringify(process.resourceUsage())))`;
+
+/** A workload → a function that draws an operation, and gives its name, its value, and the value of its `ok`. */
+const WORKLOADS = {
+  'list-append'(random) {
+    const lists = Array.from({ length: 10 }, (_, key) => ({ key, values: [] }));
+    const step = () => {
+      const list = random.pick(lists);
+      if (list.values.length === WRITES_PER_KEY) Object.assign(list, { key: list.key + lists.length, values: [] });
+      if (random.chance(0.5)) return [`[:r ${list.key} nil]`, `[:r ${list.key} [${list.values.join(' ')}]]`];
+      const append = `[:append ${list.key} ${list.values.push(list.values.length + 1)}]`;
+      return [append, append];
+    };
+    return () => {
+      const steps = Array.from({ length: random.int(1, 4) }, step);
+      return ['txn', ...[0, 1].map((at) => `[${steps.map((texts) => texts[at]).join(' ')}]`)];
+    };
+  },
+  'cas-register'(random) {
+    let [count, value] = [0, 'nil'];
+    return () => {
+      const key = Math.floor(count / 200);
+      if (count++ % 200 === 0) value = 'nil';
+      if (random.chance(0.5)) return ['read', `[${key} nil]`, `[${key} ${value}]`];
+      const old = value;
+      value = `${random.int(0, 4)}`;
+      const [f, text] = old !== 'nil' && random.chance(0.5) ? ['cas', `[${old} ${value}]`] : ['write', value];
+      return [f, `[${key} ${text}]`, `[${key} ${text}]`];
+    };
+  },
+};
+
+function writeHistory(path, workload, bytes) {
+  const random = new RandomStream(1, 'history');
+  const draw = workload(random);
+  const file = openSync(path, 'w');
+  const open = new Map();
+  let index = 0;
+  for (let written = 0; written < bytes; ) {
+    let text = '';
+    while (text.length < 100_000) {
+      const process = random.int(0, CLIENTS - 1);
+      const isCall = !open.has(process);
+      const [f, called, returned] = open.get(process) ?? draw();
+      if (!open.delete(process)) open.set(process, [f, called, returned]);
+      const event = `:type :${isCall ? 'invoke' : 'ok'}, :process ${process}, :f :${f}, :value ${isCall ? called : returned}`;
+      text += `{:index ${index}, :time ${1_000_003 * index++}, ${event}}\n`;
+    }
+    written += writeSync(file, text);
+  }
+  closeSync(file);
+}
+
+export async function run() {
+  const folder = mkdtempSync(join(tmpdir(), 'labs-bench-'));
+  const path = join(folder, 'history.edn');
+  try {
+    for (const [name, workload] of Object.entries(WORKLOADS)) {
+      for (const megabytes of [LARGEST_MB / 10, LARGEST_MB]) {
+        writeHistory(path, workload, megabytes * 1e6);
+        const command = ['--import', USAGE, 'bin/labs.js', 'check', path];
+        const { stdout, stderr } = spawnSync(process.execPath, command, { encoding: 'utf8' });
+        const { userCPUTime, systemCPUTime, maxRSS } = JSON.parse(stderr.trim().split('\n').at(-1) ?? '');
+        const cost = `${((userCPUTime + systemCPUTime) / 1e6).toFixed(1)} s of CPU, ${Math.round(maxRSS / 1_000)} MB`;
+        console.log(`${name}, ${megabytes} MB: ${cost}; ${stdout.replace(`${path}, `, '').trim() || stderr}`);
+      }
+    }
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}

@@ -1,0 +1,21 @@
+import type { CheckedFile } from './check-subject.ts';
+import type { OpenedFile } from './read-history.ts';
+
+/** The options as commander delivers them: text, or a boolean for a flag. */
+export interface CheckFileOptions {
+  model?: string;
+  initial?: string;
+  totalAmount?: string;
+  allowNegativeBalances?: boolean;
+  list?: boolean;
+  format?: string;
+  reporter: string;
+  html?: string;
+  maxSteps?: string;
+  maxMemory?: string;
+}
+
+/** The result of a check as plain data. */
+export interface Report extends Omit<CheckedFile, 'draw'>, Pick<OpenedFile, 'name' | 'format'> {
+  model: string;
+}
