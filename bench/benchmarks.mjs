@@ -4,6 +4,7 @@ export const BENCHMARKS = [
   'process-host',
   'labs',
   'checkers',
+  'large-histories',
   'class',
   'large-class',
   'run-page',

@@ -5,8 +5,9 @@ import { closeSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { RandomStream } from '../dist/base/random.js';
+import { sized } from './sized.mjs';
 
-const LARGEST_MB = Number(process.env.LABS_MEGABYTES ?? 100);
+const LARGEST_MB = Number(process.env.LABS_MEGABYTES ?? sized(100, 0.1));
 const CLIENTS = 10;
 /** Jepsen takes a new key after some writes, so that lists stay short. */
 const WRITES_PER_KEY = 32;

@@ -1,28 +1,12 @@
-import { join, posix } from 'node:path';
+import { posix } from 'node:path';
 import { expect, test } from 'vitest';
-import { VmHost } from '../../src/harness/nodes/vm-host.ts';
 import type { Flags } from '../../src/labs/glomers/flags.ts';
 import { typedTest, typedTestCalled } from '../../src/labs/glomers/typed-test.ts';
-import type { LabTest } from '../../src/labs/lab-test/lab-test.ts';
-import { runTest } from '../../src/labs/lab-test/run-test.ts';
-import type { TestRun } from '../../src/labs/lab-test/test-run.ts';
 import { definedTest } from '../../src/labs/registry.ts';
 import { paths } from '../../src/sdk/programs/maelstrom/paths.ts';
-import { bundleSubmission } from '../../src/submission/typescript/bundle.ts';
 import { labs } from '../cli/in-process.ts';
 import { folderWith } from '../cli/labs.ts';
-
-async function runScript(script: string, labTest: LabTest): Promise<TestRun> {
-  const root = folderWith({ 'main.js': script });
-  const { code } = await bundleSubmission({
-    entry: labTest.entry,
-    entryPath: join(root, 'main.js'),
-    root,
-    replacements: {},
-  });
-  const host = new VmHost({ code, fileName: 'main.js' });
-  return runTest(labTest, { seed: 1, host }).finally(() => host.close());
-}
+import { runScript } from './run-script.ts';
 
 /** The message of a script's failure, or its status. */
 async function verdictOn(script: string, flags: Flags): Promise<string> {

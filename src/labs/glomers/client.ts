@@ -55,6 +55,7 @@ export class Client {
       exchange.takenIn = world.event;
     });
     await within(world, timeoutMs, replied);
+    if (exchange.repliedIn === undefined) router.expectLineEnded(node, callAt + timeoutMs / 2);
     router.clients.set(client, () => {});
     exchange.returnAt = world.nowMs;
     if (exchange.status === 'open') this.#name = undefined;

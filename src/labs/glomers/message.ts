@@ -20,29 +20,51 @@ export const DEFINITE_ERRORS: readonly unknown[] = [1, 10, 11, 12, 14, 20, 21, 2
 /** Fields that every body may have besides its content. */
 export const ENVELOPE: readonly string[] = ['type', 'msg_id', 'in_reply_to'];
 
-/** Begins a text that stands for a whole number with more digits than a number of JavaScript holds. */
+/**
+ * Begins a text that stands for a number which JavaScript would change: a whole number with more digits than it holds,
+ * or `1.0`, which for Maelstrom is not `1`.
+ */
 export const LONG_NUMBER = '\u0001';
 
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 /** Lists and objects within each other. Deeper ones would overflow the stack of whoever compares or writes them. */
 const DEPTH_MAX = 200;
 
-/** Reads a line; undefined when it is no message. Numbers may have 64 bits, as ids made of the time do. */
+/** Finds all numbers that need {@link LONG_NUMBER}, and a few others. */
+const ODD_NUMBER = /\d{16}|[:,[]\s*-?\d+(?:\.0|(?:\.\d+)?[eE])/;
+
+/** Reads a line; undefined when it is no message. */
 export function parseMessage(line: string): Message | undefined {
-  let value: unknown;
-  try {
-    value = JSON.parse(line);
-    if (/\d{16}/.test(line)) value = JSON.parse(line.replace(STRING_OR_NUMBER, markLongNumber));
-  } catch {
-    return undefined;
-  }
-  if (!isObject(value) || (line.length > 2 * DEPTH_MAX && isDeeper(value, DEPTH_MAX))) return undefined;
-  const { src, dest, body } = value;
+  return messageOf(parseLine(line));
+}
+
+export function messageOf({ src, dest, body }: Record<string, unknown> = {}): Message | undefined {
   return typeof src === 'string' && typeof dest === 'string' && isObject(body) ? { src, dest, body } : undefined;
 }
 
+/** Reads a line of JSON; undefined when it is no object. Numbers may have 64 bits, as ids made of the time do. */
+export function parseLine(line: string): Record<string, unknown> | undefined {
+  let value: unknown;
+  try {
+    value = JSON.parse(line);
+    if (ODD_NUMBER.test(line)) value = JSON.parse(line.replace(STRING_OR_NUMBER, markLongNumber));
+  } catch {
+    return undefined;
+  }
+  return isObject(value) && !(line.length > 2 * DEPTH_MAX && isDeeper(value, DEPTH_MAX)) ? value : undefined;
+}
+
 function markLongNumber(token: string): string {
-  return /^-?\d+$/.test(token) && !Number.isSafeInteger(Number(token)) ? JSON.stringify(LONG_NUMBER + token) : token;
+  const isExact = Number.isSafeInteger(Number(token));
+  if (/^-?\d+$/.test(token)) return isExact ? token : JSON.stringify(LONG_NUMBER + token);
+  return isExact ? JSON.stringify(`${LONG_NUMBER}${Number(token)}.0`) : token;
+}
+
+/** True for an integer as Maelstrom reads it. */
+export function isInteger(value: unknown): boolean {
+  return (
+    Number.isSafeInteger(value) || (typeof value === 'string' && value.startsWith(LONG_NUMBER) && !value.includes('.'))
+  );
 }
 
 function isDeeper(value: unknown, depth: number): boolean {
@@ -51,10 +73,10 @@ function isDeeper(value: unknown, depth: number): boolean {
   return depth === 0 || items.some((item) => typeof item === 'object' && isDeeper(item, depth - 1));
 }
 
-/** JSON with the long numbers that {@link parseMessage} has read. */
+/** JSON with the long numbers that {@link parseLine} has read. */
 export function writeExactly(value: unknown): string {
   const json = JSON.stringify(value ?? null);
-  return json.includes('\\') ? json.replace(/"\\u0001(-?\d{16,})"/g, '$1') : json;
+  return json.includes('\\') ? json.replace(/"\\u0001(-?\d{16,}|-?\d+\.0)"/g, '$1') : json;
 }
 
 /** A text that is equal for equal values, whatever the order of their fields. */

@@ -1,6 +1,6 @@
 import { PropertyViolated } from '../lab-test/failure.ts';
 import { type Exchange, shown } from './exchange.ts';
-import { type Body, ENVELOPE } from './message.ts';
+import { type Body, ENVELOPE, isInteger } from './message.ts';
 import { wellFormed } from './properties.ts';
 import { tellBody, tellValue, typeOf } from './words.ts';
 
@@ -38,6 +38,9 @@ export function expectForm(exchange: Exchange, forms: ReplyForms): void {
   for (const [name, { is, fits }] of fields) {
     if (!(name in reply)) refuse(`lacks the field ${name}`, 'send empty values, too; in Go, omitempty leaves them out');
     if (!fits(reply[name], request)) refuse(`has a wrong field ${name}`, `${name} must be ${is}`);
+  }
+  if (form !== undefined && reply.msg_id !== undefined && !isInteger(reply.msg_id)) {
+    refuse('has a wrong field msg_id', `msg_id must be a whole number or absent, but is ${tellValue(reply.msg_id)}`);
   }
   const extra = form && Object.keys(reply).find((name) => !ENVELOPE.includes(name) && !Object.hasOwn(form, name));
   if (extra !== undefined) refuse(`has a field too many: ${tellValue(extra)}`);

@@ -6,13 +6,14 @@ import { STANDALONE } from '../../harness/nodes/protocol.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import { evidence, type Sighting } from '../lab-test/evidence.ts';
-import { type FailureDetails, PropertyViolated } from '../lab-test/failure.ts';
+import { PropertyViolated } from '../lab-test/failure.ts';
 import { Bounces } from './bounces.ts';
-import { type Body, type Message, parseMessage, writeExactly } from './message.ts';
+import { type Body, type Message, writeExactly } from './message.ts';
 import { wellFormed } from './properties.ts';
+import { type Malformed, NO_LINE_END, readMessage } from './read-message.ts';
 import { makeServices, type Service } from './services.ts';
 import type { Settings } from './settings.ts';
-import { tellValue, typeOf } from './words.ts';
+import { tellTime, tellValue, typeOf } from './words.ts';
 
 /** Time that a line takes from one process to another when the network takes none. */
 const PIPE_MS = [0.05, 0.5] as const;
@@ -50,6 +51,8 @@ export class Router {
   /** Messages that wait for a node which has not got `init` yet. */
   readonly #early: Map<SimNode, Message[]>;
   readonly #bounces: Bounces;
+  /** A node → the step since which its standard output has a line without an end. */
+  readonly #unended = new Map<SimNode, { event: number; atMs: number }>();
   #keptChars = 0;
 
   constructor(world: World, settings: Settings) {
@@ -63,7 +66,12 @@ export class Router {
     );
     this.#byName = new Map(this.nodes.map((node) => [node.spec.name, node]));
     this.#early = new Map(this.nodes.map((node) => [node, []]));
-    world.observers.add({ onObserve: (node, _topic, json) => this.#route(node, JSON.parse(json)) });
+    world.observers.add({
+      onObserve: (node, topic, json) => {
+        if (topic === 'unended') this.#unended.set(node, { event: world.event, atMs: world.nowMs });
+        else this.#route(node, JSON.parse(json));
+      },
+    });
     if (settings.logs.gets) world.observers.add({ onArrival: ({ to, args }) => this.#log(to.spec.name, 'gets', args) });
   }
 
@@ -85,37 +93,51 @@ export class Router {
     return taken;
   }
 
+  /** @throws PropertyViolated if a node began a line before a time, and has not ended it. */
+  expectLineEnded(node: SimNode, beforeMs: number): void {
+    const begun = this.#unended.get(node);
+    if (begun === undefined || begun.atMs > beforeMs) return;
+    const actual = `text at ${tellTime(begun.atMs)}, and no line end until ${tellTime(this.#world.nowMs)}`;
+    throw this.#malformed(node, { ...NO_LINE_END, actual }, begun.event);
+  }
+
   #route(node: SimNode, written: unknown): void {
-    const line = typeof written === 'string' ? written : '';
-    const message = parseMessage(line);
-    if (message === undefined) {
-      throw this.#malformed(node, 'a line that is no message', {
-        expected: 'one JSON object on each line, with src, dest and body',
-        actual: shownLine(line, 200) || 'an empty line',
-        hint: 'standard output is for messages alone: write logs to standard error, and send nothing before init',
-      });
-    }
-    const { dest, body } = message;
+    this.#unended.delete(node);
+    const text = typeof written === 'string' ? written : '';
+    const message = readMessage(text);
+    if ('what' in message) throw this.#malformed(node, message);
+    const { src, dest, body } = message;
+    // The receiver gets an id of the network's in place of the sender's.
+    const line = message.id === undefined ? text : writeExactly({ src, dest, body });
     const [other, service, client] = [this.#byName.get(dest), this.#services.get(dest), this.clients.get(dest)];
-    this.#log(node.spec.name, 'sends', line);
+    this.#log(node.spec.name, 'sends', text);
+    // A node may pass a request on under the name of its client.
+    if (!this.#exists(src)) throw this.#unknownName(node, 'from a sender', `${typeOf(body)} from ${tellValue(src)}`);
     if (service !== undefined || client !== undefined) this.#log(dest, 'gets', line);
     if (other !== undefined) this.#send(node, other, message, line);
     else if (service !== undefined) this.#ask(node, service, message);
     else if (client !== undefined) client(body, node);
-    else {
-      throw this.#malformed(node, 'a message to a receiver that does not exist', {
-        expected: `a node (${tellValue(this.#settings.nodes)}), a client, or one of ${[...this.#services.keys()].join(', ')}`,
-        actual: `${typeOf(body)} to ${tellValue(dest)}`,
-        hint: 'take the names of the nodes from node_ids in the message init',
-      });
-    }
+    else throw this.#unknownName(node, 'to a receiver', `${typeOf(body)} to ${tellValue(dest)}`);
+  }
+
+  #exists(name: string): boolean {
+    return this.#byName.has(name) || this.clients.has(name) || this.#services.has(name);
+  }
+
+  #unknownName(node: SimNode, role: string, actual: string): PropertyViolated {
+    return this.#malformed(node, {
+      what: `a message ${role} that does not exist`,
+      expected: `a node (${tellValue(this.#settings.nodes)}), a client, or one of ${[...this.#services.keys()].join(', ')}`,
+      actual,
+      hint: 'take the names of the nodes from node_id and node_ids in the message init',
+    });
   }
 
   #send(node: SimNode, to: SimNode, message: Message, line: string): void {
     const { network, event, nowMs } = this.#world;
     this.serverMessages++;
     const early = this.#early.get(to);
-    if (early !== undefined) return void early.push(message);
+    if (early !== undefined) return void early.push({ src: message.src, dest: message.dest, body: message.body });
     const { isEnabled, isCut } = network.link(node.id, to.id);
     this.#keptChars += line.length;
     if (this.#keptChars > KEPT_CHARS_MAX) this.sent = undefined;
@@ -128,15 +150,19 @@ export class Router {
     network.send(node, ONE_WAY, to, methodOf(message.body), args);
   }
 
-  #ask(node: SimNode, service: Service, { dest, body }: Message): void {
+  #ask(node: SimNode, service: Service, { src, dest, body }: Message): void {
     const { scheduler } = this.#world;
     const { name } = node.spec;
     this.serverMessages += 2;
     this.usedServices.add(dest);
     scheduler.scheduleTask(this.#delayMs(name, dest), () => {
-      const reply = { src: dest, dest: name, body: service(body, name) };
+      const reply = { src: dest, dest: src, body: service(body, src) };
       reply.body.in_reply_to = body.msg_id ?? null;
-      scheduler.scheduleTask(this.#delayMs(dest, name), () => void this.deliver(node, reply));
+      scheduler.scheduleTask(this.#delayMs(dest, src), () => {
+        const asker = this.#byName.get(src);
+        if (asker !== undefined) void this.deliver(asker, reply);
+        else this.clients.get(src)?.(reply.body, node);
+      });
     });
   }
 
@@ -159,11 +185,11 @@ export class Router {
     if (this.#settings.logs[moment]) this.#world.log(name, moment, shownLine(line, LOGGED_CHARS_MAX));
   }
 
-  #malformed(node: SimNode, what: string, details: Omit<FailureDetails, 'message'>): PropertyViolated {
+  #malformed(node: SimNode, { what, ...details }: Malformed, event = this.#world.event): PropertyViolated {
     return new PropertyViolated(wellFormed, {
       message: `${node.spec.name} wrote ${what}`,
       ...details,
-      evidence: [evidence('mistake', { event: this.#world.event, node }, `writes ${what}`)],
+      evidence: [evidence('mistake', { event, node }, `writes ${what}`)],
     });
   }
 }

@@ -2,11 +2,8 @@ import { unescape as decode } from 'node:querystring';
 import { LabsError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
 import type { Level } from '../../checker/level.ts';
-import { readCommitted } from '../../checker/levels/read-committed.ts';
-import { readUncommitted } from '../../checker/levels/read-uncommitted.ts';
-import { serializability } from '../../checker/levels/serializability.ts';
-import { snapshotIsolation } from '../../checker/levels/snapshot-isolation.ts';
 import { strictSerializability } from '../../checker/levels/strict-serializability.ts';
+import { LEVELS } from '../../checker/registry.ts';
 import { FLAGS, type Flag, type FlagHelp, type Flags } from './flags.ts';
 import type { Targets } from './targets.ts';
 import { TOPOLOGIES } from './topologies.ts';
@@ -49,13 +46,14 @@ const NODES_MAX = 100;
 const ARGUMENT_CHARS_MAX = 200;
 const DISTRIBUTIONS = ['constant', 'uniform', 'exponential'] as const;
 
-/** Maelstrom's names of consistency models. */
-const MODELS = {
-  'read-uncommitted': readUncommitted,
-  'read-committed': readCommitted,
-  'snapshot-isolation': snapshotIsolation,
-  serializable: serializability,
-  'strict-serializable': strictSerializability,
+/** The levels of isolation, by the names that Elle has for them. */
+const MODELS: Readonly<Record<string, Level>> = {
+  ...Object.fromEntries(
+    LEVELS.filter(({ id }) => /(committed|isolation|serializability|repeatable-read)$/.test(id)).map((level) => [
+      level.id.replace('serializability', 'serializable'),
+      level,
+    ]),
+  ),
   'strong-serializable': strictSerializability,
 };
 
@@ -85,7 +83,7 @@ export function readSettings(flags: Flags): Settings {
     availability: parseNumber('availability', availability, { least: 0, most: 1 }),
     levels: text('consistency-models')
       .split(',')
-      .map((name) => MODELS[parseChoice('consistency-models', name, namesOf(MODELS))]),
+      .map((name) => MODELS[parseChoice('consistency-models', name, namesOf(MODELS))]!),
     keyCount: count('key-count'),
     maxTxnLength: count('max-txn-length'),
     maxWritesPerKey: count('max-writes-per-key', 1_000_000),

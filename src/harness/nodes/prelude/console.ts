@@ -107,7 +107,7 @@ const ABSENT = { Atomics: {}, FinalizationRegistry: class {}, SharedArrayBuffer:
 let inspector: Inspector | undefined;
 
 /** Node's own formatting, extracted from Node. */
-function library(): Inspector {
+export function library(): Inspector {
   if (inspector !== undefined) return inspector;
   // A program may have defined some of the absent globals itself. It gets them back.
   const before = Object.getOwnPropertyDescriptors(globalThis) as PropertyDescriptorMap;

@@ -1,8 +1,10 @@
+import { PropertyViolated } from '../../lab-test/failure.ts';
 import type { Client } from '../client.ts';
-import type { Exchange } from '../exchange.ts';
+import { type Exchange, shownClash, succeeded } from '../exchange.ts';
 import { isObject } from '../message.ts';
-import { oneLog } from '../properties.ts';
+import { oneLog, wellFormed } from '../properties.ts';
 import { type FieldForm, INTEGER } from '../reply-form.ts';
+import { tellBody } from '../words.ts';
 import { RECOVERY_STEPS_MS, type Workload } from '../workload.ts';
 import { KeyPool } from './key-pool.ts';
 import { Logs, type Offsets, polledIn } from './logs.ts';
@@ -67,6 +69,7 @@ export const kafka: Workload = {
       },
       judge: () => new Logs(history).expectOrder(),
       async finish(clients) {
+        expectSomeOffsets(history);
         let keys = [...pool.written.keys()].map(String);
         for (const [step, pauseMs] of RECOVERY_STEPS_MS.entries()) {
           await world.sleep(pauseMs);
@@ -81,6 +84,20 @@ export const kafka: Workload = {
     };
   },
 };
+
+/** Maelstrom takes null for an empty list, but not for an empty map: the request fails. One of each type must succeed. */
+function expectSomeOffsets(history: readonly Exchange[]): void {
+  const lists = succeeded(history, 'list_committed_offsets');
+  const last = lists.at(-1);
+  if (last === undefined || lists.some(({ reply }) => reply.offsets !== null)) return;
+  throw new PropertyViolated(wellFormed, {
+    message: 'every reply to list_committed_offsets has null as its offsets',
+    expected: 'an object, which may be empty',
+    actual: tellBody(last.reply),
+    hint: 'in Go, a map that was never made becomes null: use map[string]int{}',
+    evidence: shownClash([last]),
+  });
+}
 
 /** Polls, and moves the position behind the messages. Returns the last offset of each key; undefined: nothing came. */
 async function poll(client: Client, position: Offsets): Promise<Offsets | undefined> {

@@ -7,6 +7,7 @@ import (
 	"bytes"
 	"log"
 	"os"
+	"strconv"
 	"syscall"
 	"syscall/js"
 	_ "unsafe"
@@ -24,7 +25,14 @@ type streams struct {
 	// The beginning of a line that has no end yet.
 	output bytes.Buffer
 	floods floods
+	// The place in this step's effects of the notice that a line has no end; 0: there is none.
+	noticeEnd int
+	// The number of messages that the node has got.
+	messages int
 }
+
+// An effect that tells the router of a line without an end. It is taken back if the end follows at once.
+const unendedNotice = "Ounended\tnull"
 
 // Size of the stack with which a goroutine begins.
 //
@@ -51,7 +59,7 @@ func (standardError) Write(b []byte) (int, error) { return syscall.Write(2, b) }
 
 // handle puts a message into the input. That never blocks, so it needs no goroutine, as the RPCs of the labs do.
 func (s *streams) handle() bool {
-	s.floods = floods{}
+	s.floods, s.noticeEnd = floods{}, 0
 	kind, line := box.kind, in[box.c:box.c+box.d]
 	if kind != eventRPC && kind != eventCall {
 		return handle()
@@ -63,7 +71,13 @@ func (s *streams) handle() bool {
 	if kind == eventCall {
 		code, line = 'V', lineIn(line)
 	}
-	s.input.Write(line)
+	// Maelstrom gives each message a number of its own, in front of the other fields. There are at most 100 nodes.
+	var digits [20]byte
+	s.input.WriteString(`{"id":`)
+	s.input.Write(strconv.AppendInt(digits[:0], int64(100*s.messages+s.node.ID()), 10))
+	s.input.WriteByte(',')
+	s.input.Write(line[bytes.IndexByte(line, '{')+1:])
+	s.messages++
 	s.input.WriteByte('\n')
 	select {
 	case s.more <- struct{}{}:
@@ -98,9 +112,16 @@ func (s *streams) Write(fd int, b []byte) (int, error) {
 	for rest := b; ; {
 		end := bytes.IndexByte(rest, '\n')
 		if end < 0 {
+			if len(rest) > 0 && s.output.Len() == 0 {
+				s.noticeEnd = len(s.node.text(unendedNotice, '\n').out)
+			}
 			s.output.Write(rest)
 			return len(b), nil
 		}
+		if s.noticeEnd > 0 && s.noticeEnd == len(s.node.out) {
+			s.node.out = s.node.out[:s.noticeEnd-len(unendedNotice)-1]
+		}
+		s.noticeEnd = 0
 		line := rest[:end]
 		if s.output.Len() > 0 {
 			s.output.Write(line)

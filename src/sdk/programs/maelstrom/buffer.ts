@@ -1,40 +1,11 @@
-interface Encoding {
-  encode(text: string): Uint8Array;
-  decode(bytes: Uint8Array): string;
-}
+import { encodingCalled, latin1 } from './encodings.ts';
 
-const utf8: Encoding = {
-  encode: (text) => new TextEncoder().encode(text),
-  decode: (bytes) => new TextDecoder().decode(bytes),
-};
-const latin1: Encoding = {
-  encode: (text) => Uint8Array.from(text.split(''), (unit) => unit.charCodeAt(0)),
-  decode: (bytes) => Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''),
-};
-const hex: Encoding = {
-  encode: (text) => Uint8Array.from(text.match(/[\da-f]{2}/giy) ?? [], (pair) => Number.parseInt(pair, 16)),
-  decode: (bytes) => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join(''),
-};
-const base64: Encoding = {
-  encode: (text) => latin1.encode(atob(text.replaceAll('-', '+').replaceAll('_', '/'))),
-  decode: (bytes) => btoa(latin1.decode(bytes)),
-};
-const base64url: Encoding = {
-  encode: base64.encode,
-  decode: (bytes) => base64.decode(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', ''),
-};
-const ENCODINGS: Record<string, Encoding> = { utf8, latin1, binary: latin1, ascii: latin1, hex, base64, base64url };
-
-function encodingCalled(name = 'utf8'): Encoding {
-  const encoding = ENCODINGS[name.toLowerCase().replace('-', '')];
-  if (encoding === undefined)
-    throw new TypeError(`labs has no encoding '${name}': use ${Object.keys(ENCODINGS).join(', ')}`);
-  return encoding;
-}
+type Source = string | ArrayLike<number> | ArrayBuffer | { data: number[] };
+type Part = number | string | Uint8Array;
 
 class Bytes extends Uint8Array {
-  override toString(encoding?: string, start?: number, end?: number): string {
-    return encodingCalled(encoding).decode(this.subarray(start, end));
+  override toString(encoding?: string, start = 0, end = this.length): string {
+    return encodingCalled(encoding).decode(this.subarray(Math.max(start, 0), Math.max(end, 0)));
   }
 
   toJSON(): object {
@@ -45,12 +16,34 @@ class Bytes extends Uint8Array {
     return this.subarray(start, end);
   }
 
-  override indexOf(sought: number | string | Uint8Array, start = 0): number {
-    if (typeof sought === 'number') return super.indexOf(sought, start);
+  override indexOf(sought: Part, start = 0): number {
+    if (typeof sought === 'number') return super.indexOf(sought & 0xff, start);
     return latin1.decode(this).indexOf(latin1.decode(bufferOf(sought)), start < 0 ? this.length + start : start);
   }
 
-  override includes(sought: number | string | Uint8Array, start?: number): boolean {
+  override lastIndexOf(sought: Part, start = this.length): number {
+    if (typeof sought === 'number') return super.lastIndexOf(sought & 0xff, start);
+    const from = start < 0 ? this.length + start : start;
+    return from < 0 ? -1 : latin1.decode(this).lastIndexOf(latin1.decode(bufferOf(sought)), from);
+  }
+
+  override fill(value: Part, ...rest: (number | string | undefined)[]): this {
+    const [start = 0, end = this.length] = rest.filter((each) => typeof each === 'number');
+    if (typeof value === 'number') return super.fill(value, start, end);
+    const pattern = bufferOf(
+      value,
+      rest.find((each) => typeof each === 'string'),
+    );
+    for (let at = start; at < end; at++) this[at] = pattern[(at - start) % pattern.length] ?? 0;
+    return this;
+  }
+
+  compare(other: Uint8Array): number {
+    const [a, b] = [latin1.decode(this), latin1.decode(other)];
+    return Number(a > b) - Number(a < b);
+  }
+
+  override includes(sought: Part, start?: number): boolean {
     return this.indexOf(sought, start) >= 0;
   }
 
@@ -65,11 +58,13 @@ class Bytes extends Uint8Array {
   }
 
   write(text: string, ...rest: (number | string)[]): number {
-    const [at, length] = rest.filter((each) => typeof each === 'number');
-    return bufferOf(
-      text,
-      rest.find((each) => typeof each === 'string'),
-    ).copy(this, at, 0, length);
+    const [at = 0, length = this.length] = rest.filter((each) => typeof each === 'number');
+    const encoding = rest.find((each) => typeof each === 'string');
+    const bytes = bufferOf(text, encoding);
+    let end = Math.min(length, this.length - at);
+    // A character is written whole or not at all.
+    if (encodingCalled(encoding) === encodingCalled('utf8')) while ((bytes[end] ?? 0) >> 6 === 2) end--;
+    return bytes.copy(this, at, 0, end);
   }
 }
 
@@ -88,6 +83,7 @@ function addInteger(name: string): void {
   }
   function write(this: Bytes, value: number | bigint, at = 0, size = fixedSize): number {
     const bits = typeof value === 'bigint' ? value : BigInt(Math.trunc(value));
+    if ((typeof value === 'bigint') !== (size === 8)) throw new TypeError(`${name} takes no ${typeof value}`);
     if (wrap(8 * size, bits) !== bits) throw new RangeError(`${value} is out of range for ${name}`);
     const part = partOf(this, at, size);
     for (let index = 0; index < size; index++) part[index] = Number((bits >> shift(index, size)) & 0xffn);
@@ -103,13 +99,13 @@ for (const int of ['Int', 'UInt', 'Uint']) {
 }
 
 /** `Buffer.from` */
-export function bufferOf(
-  source: string | ArrayLike<number> | ArrayBuffer,
-  how?: string | number,
-  length?: number,
-): Bytes {
+export function bufferOf(source: Source, how?: string | number, length?: number): Bytes {
   if (source instanceof ArrayBuffer) return new Bytes(source, Number(how ?? 0), length);
-  return new Bytes(typeof source === 'string' ? encodingCalled(how?.toString()).encode(source) : source);
+  if (typeof source === 'string')
+    return new Bytes(encodingCalled(typeof how === 'string' ? how : 'utf8').encode(source));
+  const bytes = typeof source === 'object' && 'data' in source ? source.data : source;
+  if (bytes?.length === undefined) throw new TypeError(`a Buffer cannot be made from a value of type ${typeof source}`);
+  return new Bytes(bytes);
 }
 
 function concat(parts: readonly Uint8Array[], length = parts.reduce((sum, part) => sum + part.length, 0)): Bytes {
@@ -119,12 +115,13 @@ function concat(parts: readonly Uint8Array[], length = parts.reduce((sum, part) 
   return whole;
 }
 
-const alloc = (length: number, byte = 0): Bytes => new Bytes(length).fill(byte);
+const alloc = (length: number, fill: Part = 0, encoding?: string): Bytes => new Bytes(length).fill(fill, encoding);
 
 /** The part of Node's `Buffer` with which programs split their input and make ids. */
 export const NodeBuffer = Object.assign(Bytes, {
   from: bufferOf,
   concat,
+  compare: (a: Uint8Array, b: Uint8Array) => bufferOf(a).compare(b),
   alloc,
   allocUnsafe: alloc,
   isBuffer: (value: unknown) => value instanceof Bytes,

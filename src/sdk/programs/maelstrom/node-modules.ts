@@ -1,3 +1,5 @@
+import type { NodeRuntime } from '../../runtime.ts';
+import { assert, isDeepStrictEqual } from './assert.ts';
 import { bufferOf, NodeBuffer } from './buffer.ts';
 import { Emitter, once } from './emitter.ts';
 import { paths } from './paths.ts';
@@ -11,18 +13,21 @@ export interface ProcessParts {
 }
 
 /** The modules of Node as far as standalone programs get them, by name. Files can be written, and stay empty. */
-export function nodeModules(process: ProcessParts): Record<string, unknown> {
+export function nodeModules(
+  process: ProcessParts,
+  inspector: Required<NodeRuntime>['inspector'],
+): Record<string, unknown> {
   const readline = { createInterface: () => process.stdin.lines() };
   const write = (file: unknown, text: unknown) => void (file === 1 ? process.stdout : process.stderr).write(text);
   return {
     assert,
-    'assert/strict': assert,
+    'assert/strict': assert.strict,
     buffer: { Buffer: NodeBuffer },
     console,
     crypto: {
       webcrypto: crypto,
       randomUUID: () => crypto.randomUUID(),
-      randomInt: (a: number, b = 0) => Math.min(a, b) + Math.floor(Math.random() * Math.abs(b - a)),
+      randomInt,
       randomBytes: (length: number) => bufferOf(crypto.getRandomValues(new Uint8Array(length))),
     },
     events: Object.assign(Emitter, { EventEmitter: Emitter, once }),
@@ -43,26 +48,28 @@ export function nodeModules(process: ProcessParts): Record<string, unknown> {
     readline,
     'readline/promises': readline,
     timers: { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval },
-    'timers/promises': { setTimeout: sleep },
-    util: { format, inspect: format, promisify, TextDecoder, TextEncoder },
+    'timers/promises': {
+      setTimeout: sleep,
+      setImmediate: (value: unknown) => new Promise((resolve) => setImmediate(resolve, value)),
+    },
+    util: {
+      format: (...args: unknown[]) => inspector().format(...args),
+      inspect: (value: unknown, options?: object) => inspector().inspect(value, options),
+      isDeepStrictEqual,
+      promisify,
+      TextDecoder,
+      TextEncoder,
+    },
   };
 }
 
-/** The arguments of `console.log` as one text. Objects are JSON. */
-export function format(...args: unknown[]): string {
-  const show = (value: unknown) => (typeof value === 'object' ? JSON.stringify(value) : String(value));
-  const [first = '', ...rest] = args;
-  const head = show(first).replace(/%[sdij]/g, (mark) => (rest.length > 0 ? show(rest.shift()) : mark));
-  return [head, ...rest.map(show)].join(' ');
+function randomInt(first: number, second?: number): number {
+  const [least, bound] = second === undefined ? [0, first] : [first, second];
+  if (!Number.isSafeInteger(least) || !Number.isSafeInteger(bound) || bound <= least || bound - least >= 2 ** 48) {
+    throw new RangeError(`randomInt needs whole numbers with 0 < max - min < 2 ** 48, but got ${least} and ${bound}`);
+  }
+  return least + Math.floor(Math.random() * (bound - least));
 }
-
-function ok(condition: unknown, message = 'assertion failed'): void {
-  if (!condition) throw new Error(message);
-}
-
-const equal = (a: unknown, b: unknown, message?: string) => ok(a === b, message);
-const notEqual = (a: unknown, b: unknown, message?: string) => ok(a !== b, message);
-const assert = Object.assign(ok, { ok, strict: ok, equal, strictEqual: equal, notEqual, notStrictEqual: notEqual });
 
 export function sleep(ms: number, value?: unknown): Promise<unknown> {
   return new Promise((resolve) => setTimeout(resolve, ms, value));
@@ -70,8 +77,9 @@ export function sleep(ms: number, value?: unknown): Promise<unknown> {
 
 function promisify(action: (...args: unknown[]) => void): unknown {
   if (Object.is(action, setTimeout)) return sleep;
-  return (...args: unknown[]) =>
-    new Promise((resolve, reject) => {
-      action(...args, (error: unknown, value: unknown) => (error ? reject(error) : resolve(value)));
+  return function (this: unknown, ...args: unknown[]) {
+    return new Promise((resolve, reject) => {
+      action.call(this, ...args, (error: unknown, value: unknown) => (error ? reject(error) : resolve(value)));
     });
+  };
 }

@@ -4,10 +4,19 @@ export const paths = {
   join,
   resolve: (...parts: string[]): string => {
     const lastAbsolute = parts.findLastIndex((part) => part.startsWith('/'));
-    return join('/', ...parts.slice(Math.max(0, lastAbsolute)));
+    return join('/', ...parts.slice(Math.max(0, lastAbsolute))).replace(/(?<=.)\/$/, '');
   },
-  dirname: (path: string): string => join(path, '..'),
-  basename: (path: string): string => path.split('/').findLast((name) => name !== '') ?? '',
+  dirname(path: string): string {
+    const end = path.replace(/\/+$/, '').lastIndexOf('/');
+    if (end < 1) return path.startsWith('/') ? '/' : '.';
+    return end === 1 && path.startsWith('/') ? '//' : path.slice(0, end);
+  },
+  basename(path: string, suffix = ''): string {
+    const name = path.split('/').findLast((each) => each !== '') ?? '';
+    return name.endsWith(suffix) && (name !== suffix || path === suffix)
+      ? name.slice(0, name.length - suffix.length)
+      : name;
+  },
 };
 
 function join(...parts: string[]): string {
@@ -18,5 +27,6 @@ function join(...parts: string[]): string {
     if (name === '..' && (names.length > 0 ? names.at(-1) !== '..' : root !== '')) names.pop();
     else names.push(name);
   }
-  return root + names.join('/') || '.';
+  const joined = root + names.join('/') || '.';
+  return path.endsWith('/') && joined !== '/' ? `${joined}/` : joined;
 }

@@ -16,6 +16,8 @@ const CHARACTER = new RegExp(
   'g',
 );
 
+const BEGUN_CHARACTER = /(?:[\xc2-\xf4]|[\xe0-\xf4][\x80-\xbf]|[\xf0-\xf4][\x80-\xbf]{2})$/;
+
 interface DecoderOptions {
   fatal?: boolean;
   ignoreBOM?: boolean;
@@ -26,6 +28,9 @@ export class TextDecoder {
   readonly encoding = 'utf-8';
   readonly fatal: boolean;
   readonly ignoreBOM: boolean;
+  /** The bytes of a character that the next piece of a stream completes. */
+  #held = '';
+  #hasBegun = false;
 
   constructor(label = 'utf-8', { fatal = false, ignoreBOM = false }: DecoderOptions = {}) {
     if (!/^\s*utf-?8\s*$/i.test(label)) throw new RangeError(`TextDecoder reads UTF-8 only, not ${label}`);
@@ -34,9 +39,12 @@ export class TextDecoder {
   }
 
   decode(input: ArrayBuffer | ArrayBufferView = new Uint8Array(), options?: { stream?: boolean }): string {
-    if (options?.stream) throw new TypeError('TextDecoder reads whole texts only: join the pieces of a stream first');
-    const text = this.#decodeBinary(binaryOf(input));
-    return text.startsWith('\ufeff') && !this.ignoreBOM ? text.slice(1) : text;
+    const binary = this.#held + binaryOf(input);
+    this.#held = options?.stream ? (BEGUN_CHARACTER.exec(binary.slice(-3))?.[0] ?? '') : '';
+    const text = this.#decodeBinary(binary.slice(0, binary.length - this.#held.length));
+    const hasMark = !this.#hasBegun && text.startsWith('\ufeff') && !this.ignoreBOM;
+    this.#hasBegun = options?.stream === true && (this.#hasBegun || text !== '');
+    return hasMark ? text.slice(1) : text;
   }
 
   #decodeBinary(binary: string): string {
