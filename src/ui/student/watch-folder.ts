@@ -19,7 +19,9 @@ export function watchFolder(paths: readonly string[], onSave: (file: string, atM
   };
   const watcher = watch([...paths], {
     ignoreInitial: true,
-    ignored: (path) => !paths.includes(path) && FOREIGN.test(path),
+    // Each watched file is an open file on macOS, and a folder may hold thousands of logs.
+    ignored: (path, stats) =>
+      !paths.includes(path) && (FOREIGN.test(path) || (stats?.isFile() === true && !SOURCE.test(path))),
   });
   watcher.on('error', (error) => console.error(`note: some saves may go unnoticed: ${error}`));
   return watcher.on('all', (_, file) => {
