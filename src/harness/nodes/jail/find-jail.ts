@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { packagePath } from '../../../base/package-path.ts';
 import { READY } from '../process/request.ts';
 import { type ChildLimits, childCommand, type Jail, type JailParts } from './jail.ts';
@@ -24,6 +25,8 @@ const TRIAL_LIMITS: ChildLimits = { memoryMb: 128, cpuS: 10 };
 const TRIAL_MS = 20_000;
 /** The frame is a length, a number and two empty texts. */
 const READY_FRAME_BYTES = 16;
+const NOT_INSTALLED = 'it is not installed';
+const APPARMOR_SETTING = 'apparmor_restrict_unprivileged_userns';
 
 let found: FoundJail | undefined;
 
@@ -61,12 +64,12 @@ function attempt(jail: Jail): string | undefined {
     killSignal: 'SIGKILL',
   });
   if (error !== undefined) {
-    return (error as NodeJS.ErrnoException).code === 'ENOENT' ? 'it is not installed' : error.message;
+    return (error as NodeJS.ErrnoException).code === 'ENOENT' ? NOT_INSTALLED : error.message;
   }
   if (status === 0 && stdout.length === READY_FRAME_BYTES && stdout.readUInt32LE(4) === READY) return undefined;
   const said = stderr.toString('utf8').trim().split('\n')[0] ?? '';
   // prlimit starts bubblewrap, so it is prlimit that misses it.
-  if (status === 127 && said.startsWith('prlimit:')) return 'it is not installed';
+  if (status === 127 && said.startsWith('prlimit:')) return NOT_INSTALLED;
   return said === '' ? `a child ended with ${signal ?? `exit code ${status}`}` : said.slice(0, 200);
 }
 
@@ -84,11 +87,41 @@ function withoutBubblewrap(reason: string): MissingPart {
     part: 'bubblewrap',
     reason,
     consequence: 'code that gets out of its context is held by Node’s permission flags alone',
-    remedy:
-      reason === 'it is not installed'
-        ? 'install bubblewrap (Debian, Ubuntu: apt-get install bubblewrap; Fedora: dnf install bubblewrap)'
-        : 'run on Linux where unprivileged user namespaces are allowed; in a container, allow them (docs/jail.md)',
+    remedy: bubblewrapRemedy({
+      isInstalled: reason !== NOT_INSTALLED,
+      version: spawnSync('bwrap', ['--version'], { encoding: 'utf8', timeout: TRIAL_MS }).stdout ?? '',
+      isRestricted: isRestrictedByAppArmor(),
+    }),
   };
+}
+
+/** The facts about a machine on which bubblewrap does not work. */
+interface Machine {
+  isInstalled: boolean;
+  /** The output of `bwrap --version`. */
+  version: string;
+  /** True if AppArmor forbids user namespaces to programs without a profile, as it does since Ubuntu 23.10. */
+  isRestricted: boolean;
+}
+
+export function bubblewrapRemedy({ isInstalled, version, isRestricted }: Machine): string {
+  const allow = `AppArmor forbids bubblewrap its namespaces: run \`sudo sysctl -w kernel.${APPARMOR_SETTING}=0\`, or give bwrap a profile (docs/jail.md)`;
+  if (!isInstalled) {
+    const install = 'install bubblewrap (Debian, Ubuntu: apt-get install bubblewrap; Fedora: dnf install bubblewrap)';
+    return isRestricted ? `${install}; ${allow}` : install;
+  }
+  // --clearenv came with 0.5.
+  if (/ 0\.[0-4]\./.test(version)) return `install bubblewrap 0.5 or newer: this is ${version.trim()}`;
+  if (isRestricted) return allow;
+  return 'run on Linux where unprivileged user namespaces are allowed; in a container, allow them (docs/jail.md)';
+}
+
+function isRestrictedByAppArmor(): boolean {
+  try {
+    return readFileSync(`/proc/sys/kernel/${APPARMOR_SETTING}`, 'utf8').trim() === '1';
+  } catch {
+    return false;
+  }
 }
 
 function withoutLimits(reason: string): MissingPart {

@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { bubblewrapRemedy } from '../../../src/harness/nodes/jail/find-jail.ts';
+
+test.each([
+  [
+    'Ubuntu 24.04',
+    true,
+    'bubblewrap 0.9.0\n',
+    true,
+    /^AppArmor .*sysctl -w kernel\.apparmor_restrict_unprivileged_userns=0/,
+  ],
+  ['Ubuntu 24.04 without bubblewrap', false, '', true, /^install bubblewrap .*; AppArmor/],
+  ['Ubuntu 20.04', true, 'bubblewrap 0.4.0\n', false, /^install bubblewrap 0\.5 or newer: this is bubblewrap 0\.4\.0$/],
+  ['a container', true, 'bubblewrap 0.11.0\n', false, /in a container, allow them/],
+])('the advice on bubblewrap fits %s', (_, isInstalled, version, isRestricted, advice) => {
+  expect(bubblewrapRemedy({ isInstalled, version, isRestricted })).toMatch(advice);
+});
