@@ -1,5 +1,5 @@
 import type { History, Operation } from '../../../../src/checker/history.ts';
-import { permutations, someChoice } from './choices.ts';
+import { someChoice, someOrder } from './choices.ts';
 import { afterWrites, bySession, committedSets, readsFrom } from './executions.ts';
 import { readsOf, sourcesOf, writesOf } from './versions.ts';
 
@@ -18,16 +18,14 @@ export function isCausal(history: History, model: 'CC' | 'CCv'): boolean {
     return someChoice(writers, (chosen) => {
       const causes = (a: Operation, b: Operation) =>
         bySession(a, b) || (a !== b && reads.some(({ by }, at) => by === b && chosen[at] === a));
-      const orders = permutations(committed).filter((order) =>
-        order.every((later, at) => order.slice(0, at).every((earlier) => !causes(later, earlier))),
-      );
+      if (!someOrder(committed, causes, () => true)) return false;
       const isPast = (a: Operation, b: Operation): boolean =>
         causes(a, b) || committed.some((between) => causes(between, b) && isPast(a, between));
       const explains = (order: readonly Operation[], operation: Operation) =>
         readsFrom(order.filter((other) => isPast(other, operation)).reduce(afterWrites, {}), operation);
       return model === 'CC'
-        ? committed.every((operation) => orders.some((order) => explains(order, operation)))
-        : orders.some((order) => committed.every((operation) => explains(order, operation)));
+        ? committed.every((operation) => someOrder(committed, causes, (order) => explains(order, operation)))
+        : someOrder(committed, causes, (order) => committed.every((operation) => explains(order, operation)));
     });
   });
 }

@@ -1,7 +1,16 @@
-/** Every order of some items. */
-export function permutations<Item>(items: readonly Item[]): Item[][] {
-  if (items.length === 0) return [[]];
-  return items.flatMap((first, at) => permutations(items.toSpliced(at, 1)).map((rest) => [first, ...rest]));
+/** Tells whether a condition holds for some order of the items in which none stands behind one that it precedes. */
+export function someOrder<Item>(
+  items: readonly Item[],
+  precedes: (before: Item, after: Item) => boolean,
+  holds: (order: readonly Item[]) => boolean,
+  order: readonly Item[] = [],
+): boolean {
+  if (items.length === 0) return holds(order);
+  return items.some(
+    (next, at) =>
+      !items.some((other) => precedes(other, next)) &&
+      someOrder(items.toSpliced(at, 1), precedes, holds, [...order, next]),
+  );
 }
 
 export function subsets<Item>(items: readonly Item[]): Item[][] {

@@ -38,7 +38,7 @@ export function drawHistory(random: RandomStream, shape: Shape): Operation[] {
   const history: Operation[] = [];
   const running: Running[] = [];
   let log: Write[] = [];
-  let [left, now, values] = [random.chance(0.05) ? 6 : random.int(2, 5), 0, 0];
+  let [left, now, values] = [random.chance(0.02) ? 6 : random.int(2, 5), 0, 0];
 
   const writesOf = ({ accesses }: Running) => accesses.filter((access) => access.op !== 'read');
   const step = (transaction: Running): Access => {

@@ -23,7 +23,9 @@ export function committedSets(history: History): Operation[][] {
 export type Store = Readonly<Record<string, readonly Value[]>>;
 
 export function shows(value: unknown, held: readonly Value[] = []): boolean {
-  return Array.isArray(value) ? JSON.stringify(value) === JSON.stringify(held) : value === (held.at(-1) ?? null);
+  return Array.isArray(value)
+    ? value.length === held.length && value.every((each, at) => each === held[at])
+    : value === (held.at(-1) ?? null);
 }
 
 export function afterWrites(store: Store, { accesses }: Pick<Operation, 'accesses'>): Store {

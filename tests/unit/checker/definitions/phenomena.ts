@@ -1,6 +1,6 @@
 import type { History, Operation, Value } from '../../../../src/checker/history.ts';
-import { permutations, someChoice } from './choices.ts';
-import { committedSets, type Precedes } from './executions.ts';
+import { someChoice, someOrder } from './choices.ts';
+import { afterWrites, committedSets, type Precedes } from './executions.ts';
 import { isOverwritten, isPrefix, readsOf, type Step, sourcesOf, writesOf } from './versions.ts';
 
 /**
@@ -26,7 +26,7 @@ export function isFreeOf(phenomenon: 'G0' | 'G1', history: History, precedes: Pr
         !isOverwritten(read) || !isCommitted(write) || isOverwritten(write) || isClean(write);
       return sourcesOf(read, read.value, writes).some(phenomenon === 'G1' ? isClean : fits);
     }
-    const appended = writesOf(order).flatMap(({ key, value }) => (key === read.key ? [value] : []));
+    const appended = order.reduce(afterWrites, {})[read.key] ?? [];
     const sources = (read.value as Value[]).map((value) => sourcesOf(read, value, writes));
     return someChoice(sources, (shown) => {
       const committed = shown.filter(isCommitted).map(({ value }) => value);
@@ -36,10 +36,6 @@ export function isFreeOf(phenomenon: 'G0' | 'G1', history: History, precedes: Pr
   }
 
   return committedSets(history).some((committed) =>
-    permutations(committed).some(
-      (order) =>
-        order.every((before, at) => order.slice(0, at).every((other) => !precedes(before, other))) &&
-        reads.every((read) => explains(order, read)),
-    ),
+    someOrder(committed, precedes, (order) => reads.every((read) => explains(order, read))),
   );
 }

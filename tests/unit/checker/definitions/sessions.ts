@@ -1,6 +1,6 @@
 import type { History, Operation } from '../../../../src/checker/history.ts';
-import { permutations, someChoice } from './choices.ts';
-import { afterWrites, bySession, committedSets, shows } from './executions.ts';
+import { someChoice, someOrder } from './choices.ts';
+import { afterWrites, byNothing, bySession, committedSets, shows } from './executions.ts';
 import { isPrefix, readsOf, type Step, writesOf } from './versions.ts';
 
 type Kind = 'read' | 'write';
@@ -16,7 +16,7 @@ export function keepsGuarantee(history: History, first: Kind, second: Kind): boo
     keys.every((key) => {
       const reads = readsOf(committed).filter((read) => read.key === key);
       const writes = writesOf(committed).filter((write) => write.key === key);
-      return permutations([...new Set(writes.map(({ by }) => by))]).some((order) =>
+      return someOrder([...new Set(writes.map(({ by }) => by))], byNothing, (order) =>
         someChoice(
           reads.map((read) => agesOf(read, order)),
           (ages) => {

@@ -11,7 +11,10 @@ export interface Step {
 }
 
 function stepsOf(history: History): Step[] {
-  return history.flatMap((by) => by.accesses.map(({ op, key, value }, at) => ({ by, at, op, key, value })));
+  const steps: Step[] = [];
+  for (const by of history)
+    for (const [at, { op, key, value }] of by.accesses.entries()) steps.push({ by, at, op, key, value });
+  return steps;
 }
 
 export function writesOf(history: History): Step[] {
