@@ -70,13 +70,12 @@ const noTime = {
     `expected a date, a time and its offset, such as 2026-10-01T23:59:00-04:00, but got '${input}'`,
 };
 
+const deadline = z.string().regex(TIME, noTime).overwrite(inIsoForm).refine(isIsoTime, noTime);
+
 const latePolicy = z.strictObject({
-  deadline: z
-    .string()
-    .regex(TIME, noTime)
-    .overwrite(inIsoForm)
-    .refine(isIsoTime, noTime)
-    .describe('Deadline with its time zone: 2026-10-01T23:59:00-04:00.'),
+  deadline: deadline
+    .optional()
+    .describe('Deadline with its time zone: 2026-10-01T23:59:00-04:00. With `assignments`, each has its own instead.'),
   timeZone: z
     .string()
     .refine(isTimeZone, 'expected the name of a time zone, such as America/New_York')
@@ -102,6 +101,25 @@ const latePolicy = z.strictObject({
     .optional()
     .describe('Days after which a late submission gets no points; absent: no limit.'),
 });
+
+const { graceMinutes, penaltyPerDay, maxDays } = latePolicy.shape;
+
+const assignment = z.strictObject({
+  title: z.string().min(1).optional().describe('Name in the gradebook; by default the id.'),
+  parts: z.array(z.string()).min(1).describe('Parts or labs to grade, with the tests and points of `parts`.'),
+  deadline: deadline.describe('Deadline with its time zone: 2026-10-01T23:59:00-04:00.'),
+  latePolicy: z
+    .strictObject({
+      graceMinutes: graceMinutes.unwrap().optional(),
+      penaltyPerDay: penaltyPerDay.unwrap().optional(),
+      maxDays,
+    })
+    .optional()
+    .describe('Values that differ from `grade.latePolicy`.'),
+});
+
+/** An id is the name of a folder beside the term's own files. */
+const assignmentId = z.string().regex(/^(?!(?:report|history|lock)$)[a-z\d][a-z\d_-]{0,63}$/);
 
 const grade = z.strictObject({
   parts: z.array(z.string()).min(1).optional().describe('Parts to grade; by default all that have points here.'),
@@ -170,6 +188,15 @@ export const configSchema = z.strictObject({
     .describe('Settings of `labs ci`.'),
   parts: z.record(z.string(), part).default({}).describe('Part → its points; absent parts have the course’s points.'),
   grade: grade.prefault({}).describe('Settings of `labs grade`.'),
+  assignments: z
+    .record(assignmentId, assignment, {
+      error: ({ code }) =>
+        code === 'invalid_key'
+          ? 'expected an id of small letters, digits, - and _, such as lab3, but not report, history or lock'
+          : undefined,
+    })
+    .optional()
+    .describe('Id → an assignment of the term. All of them share the late days of `grade.latePolicy`.'),
 });
 
 export type Config = z.infer<typeof configSchema>;

@@ -169,7 +169,7 @@ describe.skipIf(!HAS_JAIL)('labs grade', () => {
       "error: run holds a run with other settings:
         seeds: [1], now [1,2]
         rule.kind: "all", now "proportional"
-      hint:  \`labs regrade RUN --recount\` applies them to the results so far; --fresh starts again in a new folder
+      hint:  --keep-policy goes on with the run’s own settings; \`labs regrade RUN --recount\` applies the new ones to everybody; --fresh starts again in a new folder
       "
     `);
   });

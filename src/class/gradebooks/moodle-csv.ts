@@ -1,4 +1,5 @@
 import { LabsError } from '../../base/errors.ts';
+import { groupBy } from '../../base/group-by.ts';
 import type { SubmissionGrade } from '../grades/class-document.ts';
 import { type CsvOptions, csvText, rounded } from './csv-text.ts';
 import { feedbackOf } from './feedback.ts';
@@ -17,7 +18,30 @@ const KEY_COLUMNS = { email: 'Email address', id: 'ID number' } as const;
  *
  * @throws LabsError when a student with a score has no such key, or shares it.
  */
-export function moodleCsv({ submissions }: Gradebook, { by, hasBom }: MoodleRequest): string {
+export function moodleCsv(gradebook: Gradebook, { by, hasBom }: MoodleRequest): string {
+  return csvText([KEY_COLUMNS[by], 'Grade', 'Feedback comments'], rowsOf(gradebook, by), { hasBom });
+}
+
+/** The same for several assignments, each with its two columns. A student who lacks one of the scores is left out. */
+export function moodleTermCsv(
+  gradebooks: readonly (Gradebook & { title: string | undefined })[],
+  { by, hasBom }: MoodleRequest,
+): { text: string; leftOut: string[] } {
+  const rows = gradebooks.flatMap((gradebook) => rowsOf(gradebook, by));
+  const students = [...groupBy(rows, ([key]) => key.toLowerCase()).values()].map((own) => ({
+    key: own[0]?.[0] ?? '',
+    cells: own.flatMap(([, ...cells]) => cells),
+    hasAll: own.length === gradebooks.length,
+  }));
+  const header = [KEY_COLUMNS[by], ...gradebooks.flatMap(({ title = '' }) => [title, `${title} (Feedback)`])];
+  const complete = students.filter(({ hasAll }) => hasAll).map(({ key, cells }) => [key, ...cells]);
+  return {
+    text: csvText(header, complete, { hasBom }),
+    leftOut: students.filter(({ hasAll }) => !hasAll).map(({ key }) => key),
+  };
+}
+
+function rowsOf({ submissions }: Gradebook, by: MoodleRequest['by']): [key: string, score: number, feedback: string][] {
   const scored = submissions.filter((grade) => whyNoMark(grade) === undefined);
   const nameless = scored.filter((entry) => keyOf(entry, by) === '');
   if (nameless.length > 0) {
@@ -36,8 +60,7 @@ export function moodleCsv({ submissions }: Gradebook, { by, hasBom }: MoodleRequ
       hint: 'correct the roster, and give it to `labs grade` again',
     });
   }
-  const rows = scored.map((entry) => [keyOf(entry, by), rounded(entry.score ?? 0), feedbackOf(entry)]);
-  return csvText([KEY_COLUMNS[by], 'Grade', 'Feedback comments'], rows, { hasBom });
+  return scored.map((entry) => [keyOf(entry, by), rounded(entry.score ?? 0), feedbackOf(entry)]);
 }
 
 /** The number in the name of Moodle's folders belongs to one assignment. It may be somebody else's ID number. */

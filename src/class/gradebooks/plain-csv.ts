@@ -25,7 +25,7 @@ const COLUMNS = [
  * yet is blank.
  */
 export function plainCsv({ run, submissions }: Gradebook, options: CsvOptions): string {
-  const assignment = run.parts.join(' ');
+  const assignment = run.assignment ?? run.parts.join(' ');
   const row = (entry: SubmissionGrade) => [
     assignment,
     entry.id,

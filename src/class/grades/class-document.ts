@@ -63,6 +63,7 @@ const run = z.object({
   specDigest: text.describe(
     'SHA-256 of all that decides a grade besides the code: tests, seeds, points, rule, limits.',
   ),
+  assignment: text.exactOptional().describe('Id of the assignment of a term; absent for a run that stands alone.'),
   parts: z.array(text),
   seeds: z.array(number).describe('The seeds that students know.'),
   heldOutSeeds: count.describe('Number of further seeds of each test, derived from the course’s secret.'),

@@ -45,7 +45,7 @@ export function compareClasses(before: ClassDocument, after: ClassDocument): Cla
 }
 
 /** The tests whose earned or possible points differ. A test that one run lacks earns nothing there. */
-function changeOf(before: SubmissionGrade, after: SubmissionGrade): GradeChange {
+export function changeOf(before: SubmissionGrade, after: SubmissionGrade): GradeChange {
   const earnings = (grade: SubmissionGrade) => new Map(grade.tests.map(({ id, earned }) => [id, earned]));
   const [was, is] = [earnings(before), earnings(after)];
   const ids = [...new Set([...was.keys(), ...is.keys()])];

@@ -1,6 +1,6 @@
 import { DateTime } from 'luxon';
 import type { LatePolicy } from '../record/grade-spec.ts';
-import type { ClassEntry, Extension } from '../record/journal-record.ts';
+import type { Extension } from '../record/journal-record.ts';
 import type { LateDecision } from './class-document.ts';
 
 const HOUR_MS = 3_600_000;
@@ -37,18 +37,13 @@ export function decideLateness(policy: LatePolicy, submittedAtMs: number, extens
   return { lateByMs, lateDaysUsed, lateDaysLeft, factor, explanation: sentences.join('; ') };
 }
 
-/** The reason for which the policy cannot be applied to a submission; undefined if it can. */
-export function lateQuestion({ submittedAtMs, upload, replacedAtMs }: ClassEntry): string | undefined {
-  if (submittedAtMs !== null || upload?.isLate === false) return undefined;
-  const remedy = 'give its submitted_at in a roster';
-  if (upload?.isLate) return `Canvas marks the submission as late, but its time is unknown: ${remedy}`;
-  if (replacedAtMs === undefined) return undefined;
-  return `the submission replaces one of ${new Date(replacedAtMs).toISOString()}, and its own time is unknown: ${remedy}`;
-}
-
 /** A question if the policy has no time zone, and summer time in a zone with the deadline's offset would change the decision. */
-export function summerTimeQuestion(policy: LatePolicy, { submittedAtMs, extension }: ClassEntry): string | undefined {
-  if (submittedAtMs === null || policy.timeZone !== undefined || policy.deadline.endsWith('Z')) return undefined;
+export function summerTimeQuestion(
+  policy: LatePolicy,
+  submittedAtMs: number,
+  extension: Extension | null,
+): string | undefined {
+  if (policy.timeZone !== undefined || policy.deadline.endsWith('Z')) return undefined;
   const cost = (timeZone: string | undefined, shiftMs = 0) => {
     const { factor, lateDaysUsed } = decideLateness({ ...policy, timeZone }, submittedAtMs + shiftMs, extension);
     return `${factor} ${lateDaysUsed}`;
@@ -70,7 +65,8 @@ function inZone({ timeZone = 'utc' }: LatePolicy, ms: number): DateTime {
   return DateTime.fromMillis(ms, { zone: timeZone });
 }
 
-function deadlineOf(policy: LatePolicy, extension: Extension | null): number {
+/** The student's deadline in Unix time. */
+export function deadlineOf(policy: LatePolicy, extension: Extension | null): number {
   return (
     extension?.deadlineMs ??
     inZone(policy, Date.parse(policy.deadline))

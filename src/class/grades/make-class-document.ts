@@ -17,6 +17,7 @@ export function makeClassDocument(spec: GradeSpec, results: ClassResults): Class
       course: spec.course,
       labsVersion: spec.labsVersion,
       specDigest: specDigest(spec),
+      ...(spec.assignment !== undefined && { assignment: spec.assignment }),
       parts: spec.parts.map(({ id }) => id),
       seeds: spec.seeds,
       heldOutSeeds: Object.values(spec.heldOut.seeds)[0]?.length ?? 0,

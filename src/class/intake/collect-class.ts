@@ -1,6 +1,8 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
+import { groupBy } from '../../base/group-by.ts';
+import { timeWarnings } from '../grades/time-warnings.ts';
 import { type Extensions, withExtensions } from '../people/extensions.ts';
 import { joinRosters } from '../people/join-rosters.ts';
 import { Register } from '../people/register.ts';
@@ -11,8 +13,9 @@ import { findOwners, hasPath, type Owner } from './find-owners.ts';
 import { findSubmissions } from './find-submissions.ts';
 import type { FoundSubmission } from './found-submission.ts';
 import { openPossibleDownloads } from './possible-downloads.ts';
-import { timeOf, timeWarnings } from './submission-time.ts';
+import { withTime } from './submission-time.ts';
 import { type TakenFiles, type TakeOptions, takeFiles } from './take-files.ts';
+import { uploadOrder } from './upload-order.ts';
 
 export interface CollectOptions extends TakeOptions {
   paths: readonly string[];
@@ -21,6 +24,8 @@ export interface CollectOptions extends TakeOptions {
   extensions: readonly Extensions[];
   /** The class as the run knows it from earlier starts. */
   before: readonly ClassEntry[];
+  /** Those of `before` whose time also holds for code that has changed. */
+  keepingTime?: readonly ClassEntry[];
   policy: LatePolicy | null;
 }
 
@@ -38,9 +43,10 @@ const UNCLEAR = 'it is unclear which submission is this student’s';
  * Finds out who handed in what, and keeps a copy of it. The class only grows: students, code, times and extensions of
  * earlier starts stay until newer ones replace them. A submission that cannot be read affects no other.
  *
+ * @param take reads one submission.
  * @throws LabsError when the paths or the rosters make no sense.
  */
-export async function collectClass(options: CollectOptions): Promise<CollectedClass> {
+export async function collectClass(options: CollectOptions, take = takeFiles): Promise<CollectedClass> {
   const warnings = new Set<string>();
   const warn = (warning: string) => void warnings.add(warning);
   const scratch = resolve(options.codeFolder, '.intake');
@@ -53,13 +59,17 @@ export async function collectClass(options: CollectOptions): Promise<CollectedCl
     const found = await findSubmissions(options.paths, { jail: options.jail, scratch, isStudent, warn });
     const { owners, strays } = findOwners(members, openPossibleDownloads(members, found, warn), warn);
     for (const { id } of strays) warn(`${id} is not graded, because the roster does not have this name`);
-    const taken = new Map<FoundSubmission, TakenFiles>();
+    // The members of a group in Gradescope's export share their uploads.
+    const taken = new Map<FoundSubmission['uploads'], TakenFiles>();
     // One member's time is that of the whole group, as far as it has handed in together.
     const workOf = ({ id, sources: [source], student: { group }, earlier }: Owner) =>
       source ?? (group && earlier?.digest ? `${group} ${earlier.digest}` : id);
-    const times = new Map(
-      owners.flatMap((owner) => (owner.submittedAtMs === null ? [] : [[workOf(owner), owner.submittedAtMs] as const])),
-    );
+    const together = groupBy(owners, workOf);
+    const statedFor = (owner: Owner) => {
+      const team = [owner, ...(together.get(workOf(owner)) ?? []).toReversed()];
+      const first = (key: 'time' | 'platformTime') => team.find((each) => each[key])?.[key] ?? owner[key];
+      return owner.time || owner.platformTime ? owner : { time: first('time'), platformTime: first('platformTime') };
+    };
     let entries: ClassEntry[] = [];
     for (const owner of owners) {
       // A roster may have shown that the submission in doubt is somebody else's.
@@ -71,18 +81,17 @@ export async function collectClass(options: CollectOptions): Promise<CollectedCl
       ) {
         owner.earlier = { ...owner.earlier, isMissing: true };
       }
-      const source = newSource(owner, warn);
-      const files = source && (taken.get(source) ?? (await takeFiles(source, options, scratch)));
-      if (source !== undefined && files !== undefined) taken.set(source, files);
-      const entry = entryOf(owner, owner.isUnclear ? { question: UNCLEAR } : files, strays.length);
-      const statedMs = owner.submittedAtMs ?? times.get(workOf(owner)) ?? null;
-      entries.push({
-        ...entry,
-        ...timeOf(entry, { earlier: owner.earlier, source, statedMs, policy: options.policy }),
-      });
+      const { source, question } = newSource(owner, warn);
+      const files = source && (taken.get(source.uploads) ?? (await take(source, options, scratch)));
+      if (source !== undefined && files !== undefined) taken.set(source.uploads, files);
+      const { earlier } = owner;
+      const keepsTime = earlier !== undefined && (options.keepingTime?.includes(earlier) ?? false);
+      const entry = entryOf(owner, question === undefined ? files : { question }, strays.length);
+      const timed = withTime(entry, { earlier, source, stated: statedFor(owner), keepsTime, policy: options.policy });
+      entries.push(withPlatformDeadline(timed, owner));
     }
     if (entries.every(({ isMissing }) => isMissing)) throw noneFound(members[0]?.id ?? '', strays);
-    for (const extensions of options.extensions) entries = withExtensions(entries, extensions, warn);
+    entries = withExtensions(entries, options.extensions, warn);
     entries.sort((a, b) => (a.id < b.id ? -1 : 1));
     return { entries, warnings: [...warnings, ...timeWarnings(entries, options.policy)] };
   } finally {
@@ -90,23 +99,46 @@ export async function collectClass(options: CollectOptions): Promise<CollectedCl
   }
 }
 
-/** The submission that has to be read for a student; undefined if there is none, or the run has a newer one. */
+/** The submission that has to be read for a student. There is none if the run has a newer one, or in case of doubt. */
 function newSource(
   { id, path, sources: [source], isUnclear, earlier }: Owner,
   warn: (warning: string) => void,
-): FoundSubmission | undefined {
+): { source?: FoundSubmission | undefined; question?: string } {
   if (path && source === undefined) warn(`the roster gives ${id} the path ${path}, which does not exist`);
-  if (isUnclear) return undefined;
-  if (path || source?.order === undefined || source.order >= (earlier?.upload?.order ?? 0)) return source;
-  warn(`${source.shown} is not read, because the run has a later upload of ${id}`);
-  return undefined;
+  if (isUnclear) return { question: UNCLEAR };
+  const order = path ? 'unrelated' : uploadOrder(source, earlier);
+  if (order === 'older') {
+    warn(`${source?.shown} is not read, because the run has a later upload of ${id}; --forget ${id} drops that one`);
+    return {};
+  }
+  if (order !== 'unclear') return { source };
+  warn(
+    `${source?.shown} is active in this export of Gradescope, but the run has submission_${earlier?.upload?.order} of ${id}; ` +
+      `if this export is the latest, repeat the command with --forget ${id}, and else grade the latest`,
+  );
+  return {
+    question: 'two exports of Gradescope have different active submissions, and it is unclear which one is the later',
+  };
+}
+
+/** The last table of a platform that could show a student's deadline counts. */
+function withPlatformDeadline({ platformDeadline: _, ...entry }: ClassEntry, owner: Owner): ClassEntry {
+  const { earlier, platformDeadline = earlier?.platformDeadline } = owner;
+  return { ...entry, ...(platformDeadline && { platformDeadline }) };
 }
 
 /** @param strays number of submissions that nobody in the roster has: one of them may be the student's. */
 function entryOf(owner: Owner, files: TakenFiles | undefined, strays: number): ClassEntry {
   const { id, student, isListed, path, earlier } = owner;
   const nothing = { digest: '', problem: null, isMissing: false, leftOut: [], submittedAtMs: null };
-  const facts = { id, student, isListed, hasPath: hasPath(owner), extension: earlier?.extension ?? null };
+  const facts = {
+    id,
+    student,
+    isListed,
+    hasPath: hasPath(owner),
+    extension: earlier?.extension ?? null,
+    ...(earlier?.term && { term: earlier.term }),
+  };
   if (files !== undefined && 'digest' in files) return { ...nothing, ...files, ...facts };
   if (earlier !== undefined && !earlier.isMissing) return { ...earlier, ...files, ...facts };
   if (files !== undefined) return { ...nothing, ...files, ...facts };

@@ -3,7 +3,8 @@ import { basename, resolve } from 'node:path';
 import { firstNames } from '../../base/first-names.ts';
 import type { Member } from '../people/join-rosters.ts';
 import { haveOtherNames, keysOf, shownPerson } from '../people/keys.ts';
-import { type Match, Register } from '../people/register.ts';
+import { Register } from '../people/register.ts';
+import { matchClones, type NameMatch } from './clone-names.ts';
 import { submissionAt } from './find-submissions.ts';
 import type { FoundSubmission } from './found-submission.ts';
 
@@ -34,7 +35,11 @@ export function findOwners(
   const taken = new Set(owners.flatMap(({ sources }) => sources.flatMap(pathsOf)));
   const register = new Register(owners);
   const open = found.filter((source) => !pathsOf(source).some((path) => taken.has(path)));
-  const matches = open.map((source) => ({ source, ...matchOf(source, register) }));
+  const clones = matchClones(
+    open.filter(({ platform }) => platform === undefined),
+    owners.filter(({ isListed }) => isListed),
+  );
+  const matches = open.map((source) => ({ source, ...(clones.get(source) ?? matchOf(source, register)) }));
   const hasPlatformIds =
     2 * matches.filter(({ source, match }) => match.kind === 'found' && numberOf(source) === match.person.id).length >
     matches.length;
@@ -99,7 +104,7 @@ function sourcesByPath({ path }: Member, found: readonly FoundSubmission[]): Fou
 }
 
 /** The student whom the name of a submission means, and the members of the group that it means. */
-export function matchOf(source: FoundSubmission, register: Register<Owner>): { match: Match<Owner>; group: Owner[] } {
+export function matchOf(source: FoundSubmission, register: Register<Owner>): NameMatch<Owner> {
   const keys = keysOf(source);
   const { name = '', canvas_name: word } = keys;
   const whole =
@@ -144,7 +149,6 @@ function newOwners(sources: readonly FoundSubmission[], known: readonly Owner[])
         id,
         student,
         path: undefined,
-        submittedAtMs: null,
         isListed: false,
         sources: [source],
         isUnclear: false,

@@ -17,6 +17,8 @@ export interface FoundSubmission extends Person, Pick<PlatformName, 'order' | 'i
   inside?: readonly FoundSubmission[];
   /** True if the submission comes from such a folder. */
   isFromPossibleDownload?: boolean;
+  /** The highest `order` in Gradescope's export, and the times of the student's submissions that are not active. */
+  gradescope?: { exportOrder: number; otherTimes: readonly string[] };
 }
 
 export interface Upload {
@@ -57,8 +59,10 @@ export function joinUploads(places: readonly Place[]): FoundSubmission[] {
 export function asSubmission(all: readonly Place[]): FoundSubmission {
   const newestFirst = all.toSorted((a, b) => (b.platform?.order ?? 0) - (a.platform?.order ?? 0));
   const { name, shown, platform } = known(newestFirst[0], 'place of a submission');
-  // Blackboard hands over every attempt. The last one counts.
-  const places = newestFirst.filter((place) => place.platform?.time === platform?.time);
+  // Blackboard and Autolab hand over every attempt. The last one counts. Canvas numbers each file of one attempt.
+  const places = newestFirst.filter(
+    (place) => platform?.platform === 'Canvas' || place.platform?.order === platform?.order,
+  );
   const uploads = places.map((place) => ({ path: place.path, name: place.platform?.file ?? '' }));
   const twice = uploads.find(
     (upload, i) => upload.name !== '' && uploads.findIndex((other) => other.name === upload.name) !== i,

@@ -1,6 +1,6 @@
 /** The facts in the name of a file or folder that a course platform hands over. */
 export interface PlatformName {
-  platform: 'Canvas' | 'Moodle' | 'Blackboard';
+  platform: 'Canvas' | 'Moodle' | 'Blackboard' | 'Autolab';
   /** The student's id if there is no roster. */
   id: string;
   /** The keys by which the platform names the student. */
@@ -22,13 +22,19 @@ const MOODLE = /^(.+?)_(\d+)_assignsubmission_(?:file|onlinetext)(?:_(.*))?$/ds;
 const CANVAS = /^(.+?)(_LATE|_late)?_(\d+)_(?:(\d{4,})_(.+)|((?:text|link)\.html))$/ds;
 /** `Lab 2_alee_attempt_2026-10-01-20-00-00_lab2.zip`, and a receipt that ends in `.txt`. */
 const BLACKBOARD = /^.+?_([^_]+)_attempt_(\d{4}-\d\d-\d\d)-(\d\d-\d\d-\d\d)(?:_(.+)|\.txt)$/ds;
+/** `ann@example.edu_2_handin.tgz`: address and version. Hand-ins that an old Autolab has stored have the address twice. */
+const AUTOLAB = /^(?<email>[^@\s]+@[^@\s_]+)(?:_\1)?_(?<version>\d+)_(?!assignsubmission_)(?<file>.+)$/ds;
+/** `2_ann@example.edu_lab3_handin.tgz`: Autolab puts the address in front of the last two words. */
+const AUTOLAB_TURNED = /^(?<version>\d{1,3})_(?<email>[^@\s]+@[^@\s_]+)_(?<file>[^_]*[^\d_][^_]*_[^_]+)$/ds;
 
 /**
  * Reads the name of a file or folder as platforms write it; undefined for any other name. A student chooses the end of
  * the name, and may make it look like a platform's. So the reading counts whose number stands first.
  */
 export function platformName(name: string): PlatformName | undefined {
-  const readings = [moodle(name), canvas(name), blackboard(name)].filter((reading) => reading !== undefined);
+  const readings = [moodle(name), canvas(name), blackboard(name), autolab(name)].filter(
+    (reading) => reading !== undefined,
+  );
   return readings.sort(([a], [b]) => a - b)[0]?.[1];
 }
 
@@ -63,6 +69,14 @@ function blackboard(text: string): Reading {
   const [, id = '', day = '', clock = '', file = 'receipt.txt'] = match;
   const when = { time: `${day} ${clock.replaceAll('-', ':')}`, order: Number((day + clock).replaceAll('-', '')) };
   return [endOf(match, 1), { platform: 'Blackboard', id, student: { login: id }, upload: text, file, ...when }];
+}
+
+function autolab(text: string): Reading {
+  const match = AUTOLAB.exec(text) ?? AUTOLAB_TURNED.exec(text);
+  if (match === null) return undefined;
+  const { email = '', version, file = '' } = match.groups ?? {};
+  const facts = { id: email, student: { email }, upload: text, file, order: Number(version) };
+  return [match.indices?.groups?.email?.[1] ?? 0, { platform: 'Autolab', ...facts }];
 }
 
 function endOf({ indices }: RegExpExecArray, group: number): number {

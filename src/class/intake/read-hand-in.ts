@@ -100,7 +100,7 @@ async function findCode(
       throw new LabsError(error.code, error.message.replaceAll(copy, name));
     }
   }
-  if (opened.size > 1) {
+  if (new Set([...opened.values()].map(({ digest }) => digest)).size > 1) {
     throw new LabsError(
       'several-archives',
       `several archives have code, and it is unclear which one to grade: ${[...opened.keys()].join(', ')}`,

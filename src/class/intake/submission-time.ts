@@ -1,78 +1,136 @@
 import { LabsError } from '../../base/errors.ts';
-import { firstNames } from '../../base/first-names.ts';
+import type { RosterEntry } from '../people/roster.ts';
 import type { LatePolicy } from '../record/grade-spec.ts';
-import type { ClassEntry } from '../record/journal-record.ts';
-import { readTime } from '../tables/read-time.ts';
+import type { ClassEntry, StatedTime } from '../record/journal-record.ts';
+import { compareTimes, spanOf, statedTime, timeOfEntry } from '../tables/stated-time.ts';
 import type { FoundSubmission } from './found-submission.ts';
+import { uploadOf, uploadOrder } from './upload-order.ts';
 
 export interface TimeSources {
   earlier: ClassEntry | undefined;
   /** The submission that was read at this start. */
   source: FoundSubmission | undefined;
-  /** The time in today's rosters. */
-  statedMs: number | null;
+  /** The times in today's rosters. */
+  stated: Pick<RosterEntry, 'time' | 'platformTime'>;
+  /** True if the staff says that the time which the run had holds for today's code, too. */
+  keepsTime: boolean;
   policy: LatePolicy | null;
 }
 
-const TOLD_MAX = 10;
+/**
+ * The entry with the time of its code: that of the staff, else of a platform, else of an earlier start. A time belongs to
+ * one version of the code. New code neither inherits it, nor gets it from a roster that is used again.
+ *
+ * @throws LabsError if a late policy needs a download's time, and its zone is unknown.
+ */
+export function withTime(entry: ClassEntry, sources: TimeSources): ClassEntry {
+  const { earlier, source, stated, keepsTime, policy } = sources;
+  const isReplaced = isOtherCode(entry, sources);
+  const replaced = replacedBy(earlier, isReplaced);
+  const ofDownload = downloadTime(sources);
+  const isNew = isReplaced || (uploadOrder(source, earlier) === 'newer' && ofDownload !== undefined);
+  const before = isNew ? undefined : earlier;
+  const kept = (before && timeOfEntry(before)) || (keepsTime ? lastTimeIn(replaced) : undefined);
+  const unlessOutdated = (time: StatedTime | undefined) => {
+    if (!time) return undefined;
+    const owners = replaced.filter(({ times }) => times.some((each) => isSame(time, each, policy)));
+    const isOwn = isSame(time, kept, policy) || owners.some(({ digest }) => digest === entry.digest);
+    return owners.length === 0 || isOwn ? time : undefined;
+  };
+  const [ofStaff, ofTable] = [unlessOutdated(stated.time), unlessOutdated(stated.platformTime)];
+  const isAnswered = ofStaff !== undefined || keepsTime;
+  const { news, ...platform } = platformTimes({ ofTable, ofDownload, before, isAnswered }, sources);
+  const isBlank = !entry.isMissing && (stated.platformTime === '' || before?.submittedAtText === '');
+  const time = ofStaff ?? news ?? kept ?? ofDownload ?? (isBlank ? '' : undefined);
+  const upload = uploadOf(source, earlier, isReplaced && !keepsTime);
+  // Code that never had a time keeps that, too.
+  const hasPast = replaced.length > 0 && !(keepsTime && time === undefined);
+  return {
+    ...withoutTime(entry),
+    ...timeFields(time, policy),
+    ...platform,
+    ...(hasPast && { replaced }),
+    ...(upload && { upload }),
+  };
+}
+
+function isSame(a: StatedTime, b: StatedTime | undefined, policy: LatePolicy | null): boolean {
+  return b !== undefined && compareTimes(a, b, policy) === 0;
+}
+
+function isOtherCode({ digest }: ClassEntry, { earlier, source }: TimeSources): boolean {
+  if (earlier === undefined || [digest, ''].includes(earlier.digest)) return false;
+  // Another version of labs may take other files from the same upload.
+  const isSameUpload = uploadOrder(source, earlier) === 'same' && earlier.question === undefined;
+  return !isSameUpload || (earlier.replaced ?? []).some((old) => old.digest === digest);
+}
+
+interface PlatformSources {
+  ofTable: StatedTime | undefined;
+  ofDownload: StatedTime | undefined;
+  /** The student's entry of the last start, unless its submission has been replaced. */
+  before: ClassEntry | undefined;
+  /** True if the staff has given the time at this start. */
+  isAnswered: boolean;
+}
 
 /**
- * The time of a student's submission: that of a roster, else of the platform, else of an earlier start. New code does
- * not inherit the time of the code that it replaces.
- *
- * @throws LabsError if a late policy needs a platform's time, and its zone is unknown.
+ * A platform's time for the code; `news` is one that the run did not know. A time that moves while the code stays, or that
+ * goes back, shows a table and a download of different days.
  */
-export function timeOf(
-  { digest }: ClassEntry,
-  { earlier, source, statedMs, policy }: TimeSources,
-): Pick<ClassEntry, 'submittedAtMs' | 'replacedAtMs' | 'upload'> {
-  const earlierMs = earlier?.submittedAtMs ?? null;
-  const isSameUpload = source?.order !== undefined && source.order === earlier?.upload?.order;
-  const isReplaced =
-    earlier !== undefined &&
-    ![digest, ''].includes(earlier.digest) &&
-    !(isSameUpload && earlier.question === undefined);
-  const replacedAtMs = (isReplaced ? earlierMs : null) ?? earlier?.replacedAtMs;
-  // Last week's worksheet is easily used with today's download. Plain folders are changed by the staff, who know better.
-  const isOutdated = statedMs === replacedAtMs && (source === undefined || source.platform !== undefined);
-  const submittedAtMs = (isOutdated ? null : statedMs) ?? (isReplaced ? null : earlierMs) ?? platformMs(source, policy);
-  const { order, isLate } = source?.platform === undefined ? (earlier?.upload ?? {}) : source;
-  const upload = { ...(order !== undefined && { order }), ...(isLate !== undefined && { isLate }) };
-  return {
-    submittedAtMs,
-    ...(replacedAtMs !== undefined && { replacedAtMs }),
-    ...(Object.keys(upload).length > 0 && { upload }),
-  };
+function platformTimes(
+  { ofTable, ofDownload, before, isAnswered }: PlatformSources,
+  { earlier, policy }: TimeSources,
+): Pick<ClassEntry, 'platformTime' | 'conflictingTime'> & { news?: StatedTime } {
+  const known = before?.platformTime ?? ofDownload;
+  const isKnown = ofTable === undefined || isSame(ofTable, known, policy) || isSame(ofTable, ofDownload, policy);
+  const last = known ?? earlier?.platformTime;
+  if (!isKnown && known === undefined && !(last !== undefined && compareTimes(ofTable, last, policy) < 0))
+    return { platformTime: ofTable, news: ofTable };
+  const conflictingTime = isKnown ? before?.conflictingTime : ofTable;
+  if (conflictingTime === undefined || last === undefined) return known === undefined ? {} : { platformTime: known };
+  if (isAnswered) return { platformTime: conflictingTime };
+  // A table that agrees again is the later one if the other was of an earlier time, or if its download says so.
+  const agrees = isKnown && ofTable !== undefined && (before === undefined || timeOfEntry(before) !== undefined);
+  const isOver = agrees && (ofDownload !== undefined || compareTimes(conflictingTime, last, policy) < 0);
+  return { platformTime: last, ...(!isOver && { conflictingTime }) };
 }
 
-function platformMs(source: FoundSubmission | undefined, policy: LatePolicy | null): number | null {
-  if (source?.time === undefined) return null;
-  const reading = readTime(source.time, { policy });
-  if ('ms' in reading) return reading.ms;
-  if (policy === null) return null;
-  throw new LabsError('bad-time', `the time of ${source.shown}: ${reading.problem}`, {
+type Replaced = NonNullable<ClassEntry['replaced']>;
+
+function lastTimeIn(replaced: Replaced): StatedTime | undefined {
+  return replaced.findLast(({ times }) => times.length > 0)?.times[0];
+}
+
+function replacedBy(earlier: ClassEntry | undefined, isReplaced: boolean): Replaced {
+  if (earlier === undefined) return [];
+  const { digest, replacedAtMs, platformTime } = earlier;
+  const older = earlier.replaced ?? (replacedAtMs === undefined ? [] : [{ digest: '', times: [replacedAtMs] }]);
+  if (!isReplaced) return older;
+  const own = timeOfEntry(earlier);
+  return [...older, { digest, times: own ? [...new Set([own, platformTime ?? own])] : [] }];
+}
+
+function withoutTime(entry: ClassEntry): ClassEntry {
+  const { submittedAtText, platformTime, conflictingTime, replaced, replacedAtMs, upload, ...rest } = entry;
+  return rest;
+}
+
+function timeFields(
+  time: StatedTime | undefined,
+  policy: LatePolicy | null,
+): Pick<ClassEntry, 'submittedAtMs' | 'submittedAtText'> {
+  if (typeof time !== 'string') return { submittedAtMs: time ?? null };
+  const span = spanOf(time, policy);
+  return { submittedAtMs: 'problem' in span ? null : span.toMs, submittedAtText: time };
+}
+
+function downloadTime({ source, stated, earlier, policy }: TimeSources): StatedTime | undefined {
+  if (source?.time === undefined) return undefined;
+  const span = spanOf(source.time, policy);
+  const hasOther = Boolean(stated.time || stated.platformTime || earlier?.submittedAtMs);
+  if (!('problem' in span) || policy === null || hasOther) return statedTime(source.time);
+  throw new LabsError('bad-time', `the time of ${source.shown}: ${span.problem}`, {
     hint: 'set the time zone of the class, such as "America/New_York", or give the times in a roster',
   });
-}
-
-/** Warnings about times that the late policy lacks, or that a platform contradicts. */
-export function timeWarnings(entries: readonly ClassEntry[], policy: LatePolicy | null): string[] {
-  const about = (what: string, isMeant: (entry: ClassEntry) => boolean) => {
-    const ids = entries.filter((entry) => entry.digest !== '' && isMeant(entry)).map(({ id }) => id);
-    return ids.length === 0 ? [] : [`${what}: ${firstNames(ids, TOLD_MAX).join(', ')}`];
-  };
-  if (policy === null)
-    return about('late in Canvas, but the config has no late policy', ({ upload }) => upload?.isLate === true);
-  return [
-    ...about(
-      'counted as in time, because no roster has their submitted_at',
-      ({ submittedAtMs, upload, replacedAtMs }) =>
-        submittedAtMs === null && upload?.isLate === undefined && replacedAtMs === undefined,
-    ),
-    ...about(
-      'late in Canvas, but counted as in time by their submitted_at',
-      ({ submittedAtMs, upload }) =>
-        upload?.isLate === true && submittedAtMs !== null && submittedAtMs <= Date.parse(policy.deadline),
-    ),
-  ];
 }

@@ -14,7 +14,7 @@ ${more}
 ${fact('Specification', digestMark(run.specDigest))}
 ${fact('Rule', ruleInWords(run.rule))}
 ${fact('Seeds', seedsInWords(run))}
-${fact('Parts', run.parts.join(', '))}
+${fact('Parts', run.parts.join(', '))}${run.assignment === undefined ? undefined : fact('Assignment', run.assignment)}
 ${fact('Graded by', `labs ${run.labsVersion}, ${HOSTS[run.host]}`)}
 </dl>`;
 }

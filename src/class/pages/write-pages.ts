@@ -34,8 +34,11 @@ export function writePages(pages: ReadonlyMap<string, string>, folder: string): 
     }
     replace(target, report, join(fresh, 'old'));
   } catch (cause) {
+    const isFull = ['ENOSPC', 'EDQUOT'].includes((cause as NodeJS.ErrnoException).code ?? '');
     throw new LabsError('bad-output', `cannot write the report to ${folder}: ${(cause as Error).message}`, {
-      hint: 'name a folder that you may write to with --out DIR',
+      hint: isFull
+        ? 'make room on the disk, and repeat the command'
+        : 'name a folder that you may write to with --out DIR',
       cause,
     });
   } finally {

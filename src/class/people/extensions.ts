@@ -1,11 +1,21 @@
 import leven from 'leven';
+import { groupBy } from '../../base/group-by.ts';
 import { suggest } from '../../base/suggest.ts';
 import type { ClassEntry, Extension } from '../record/journal-record.ts';
 import { lettersOf, type Meaning } from '../tables/columns.ts';
-import type { TimeContext } from '../tables/read-time.ts';
+import { readTime, type TimeContext } from '../tables/read-time.ts';
+import { statedTime } from '../tables/stated-time.ts';
 import { numberIn, type Row, Table } from '../tables/table.ts';
 import { keysOf } from './keys.ts';
-import { PERSON_COLUMNS, type PersonRow, peopleIn, requireEachOnce, timeIn, valueIn } from './people-in-table.ts';
+import {
+  PERSON_COLUMNS,
+  type PersonRow,
+  peopleIn,
+  requireEachOnce,
+  rowsFor,
+  type TermRows,
+  valueIn,
+} from './people-in-table.ts';
 import { Register } from './register.ts';
 
 export interface Extensions {
@@ -14,6 +24,8 @@ export interface Extensions {
   /** Lines that say how the file was read. */
   notes: string[];
 }
+
+type Grant = Extensions['entries'][number];
 
 const COLUMNS = ['deadline', 'days', 'late_days_used', 'excused'] as const;
 /** A header with at most this many wrong letters is a typing error, not a column for remarks. */
@@ -27,10 +39,12 @@ const DAYS_MAX = 10_000;
  *
  * @throws LabsError with line and column.
  */
-export function readExtensions(file: string, policy: TimeContext['policy']): Extensions {
+export function readExtensions(file: string, policy: TimeContext['policy'], term?: TermRows): Extensions {
   const table = Table.read(file);
-  const people = peopleIn(table);
-  const unknown = table.header.cells.filter((name, column) => name !== '' && table.meanings[column] === undefined);
+  if (table.kind === 'export of labs') return readLateDays(table);
+  const people = rowsFor(table, peopleIn(table), term);
+  const unused = [undefined, 'status', 'lateness', ...(term === undefined ? ['assignment'] : [])];
+  const unknown = table.header.cells.filter((name, column) => name !== '' && unused.includes(table.meanings[column]));
   const isMeant = (name: string) =>
     /day|late|exten/i.test(name) || COLUMNS.some((known) => leven(lettersOf(name), known) <= TYPING_ERRORS_MAX);
   const grantsNothing = COLUMNS.every((meaning) => table.column(meaning) < 0);
@@ -44,39 +58,88 @@ export function readExtensions(file: string, policy: TimeContext['policy']): Ext
   return { table, entries, notes: table.describe([...PERSON_COLUMNS, ...COLUMNS]) };
 }
 
+function countIn(table: Table, row: Row, meaning: Meaning): number | undefined {
+  const text = valueIn(table, row, meaning);
+  const number = numberIn(text.replace(/ ?days?$/i, ''));
+  if (text !== '' && (number === undefined || number > DAYS_MAX))
+    throw table.wrong(row, meaning, `expected a number of days, but got '${text}'`);
+  return number;
+}
+
+/** A deadline that depends on the late policy is kept as it was read, too. */
+function deadlineIn(table: Table, row: Row, policy: TimeContext['policy']): Extension {
+  const text = valueIn(table, row, 'deadline');
+  if (text === '') return {};
+  const kept = typeof statedTime(text) === 'string' && { deadlineText: text };
+  const reading = readTime(text, { policy, isDeadline: true });
+  if ('problem' in reading) {
+    if (policy !== null) throw table.wrong(row, 'deadline', reading.problem);
+    return { ...kept };
+  }
+  for (const note of reading.notes) table.notes.add(note);
+  return { deadlineMs: reading.ms, ...kept };
+}
+
 function extensionIn(table: Table, row: Row, policy: TimeContext['policy']): Extension {
-  const count = (meaning: Meaning) => {
-    const text = valueIn(table, row, meaning);
-    const number = numberIn(text.replace(/ ?days?$/i, ''));
-    if (text !== '' && (number === undefined || number > DAYS_MAX))
-      throw table.wrong(row, meaning, `expected a number of days, but got '${text}'`);
-    return number;
-  };
-  const deadlineMs = timeIn(table, row, { meaning: 'deadline', policy });
-  const [days, lateDaysUsed] = [count('days'), count('late_days_used')];
-  if (deadlineMs !== undefined && days !== undefined) {
+  const deadline = deadlineIn(table, row, policy);
+  const [days, lateDaysUsed] = [countIn(table, row, 'days'), countIn(table, row, 'late_days_used')];
+  if (Object.keys(deadline).length > 0 && days !== undefined) {
     throw table.wrong(row, 'days', 'this student has a deadline, too: leave one of the two empty');
   }
   return {
-    ...(deadlineMs !== undefined && { deadlineMs }),
+    ...deadline,
     ...(days !== undefined && { days }),
     ...(lateDaysUsed !== undefined && { lateDaysUsed }),
   };
 }
 
+/** The grades that `labs export csv` wrote for earlier assignments, also several below each other. */
+function readLateDays(table: Table): Extensions {
+  const entries = new Map<string, Grant>();
+  const all = peopleIn(table);
+  for (const [assignment, people] of groupBy(all, ({ row }) => valueIn(table, row, 'assignment'))) {
+    requireEachOnce(table, people);
+    for (const person of people) {
+      const days = countIn(table, person.row, 'late_days_used');
+      if (days === undefined && valueIn(table, person.row, 'status') === 'incomplete')
+        table.notes.add(`${person.id} is incomplete in ${assignment}, so no late days are counted for it`);
+      const lateDaysIn = { ...entries.get(person.id)?.extension.lateDaysIn, [assignment]: days ?? 0 };
+      entries.set(person.id, { ...person, extension: { lateDaysIn } });
+    }
+  }
+  return { table, entries: [...entries.values()], notes: table.describe(PERSON_COLUMNS) };
+}
+
 /**
- * Gives extensions to students and groups. A student's own row goes before that of the group. Earlier extensions stay
- * unless the table has a row and a column for them.
+ * Gives extensions to students and groups. Earlier extensions stay unless a table has a row and a column for them. The
+ * late days in the exports of different assignments add up.
  *
- * @throws LabsError for a row that fits several students.
+ * @throws LabsError for a row that fits several students, and for late days that may or may not include each other.
  */
 export function withExtensions(
   entries: readonly ClassEntry[],
-  { table, entries: rows }: Extensions,
+  files: readonly Extensions[],
   warn: (warning: string) => void,
 ): ClassEntry[] {
+  const given = files.map((file) => ({ table: file.table, grants: grantsOf(entries, file, warn) }));
+  return entries.map((entry) => {
+    const own = given.flatMap(({ table, grants }) => {
+      const grant = grants.get(entry);
+      return grant === undefined ? [] : [{ table, ...grant }];
+    });
+    requireDistinctDays(own);
+    return own.reduce(withGrant, entry);
+  });
+}
+
+/** The row of each student. A student's own row goes before that of the group. */
+function grantsOf(
+  entries: readonly ClassEntry[],
+  { table, entries: rows }: Extensions,
+  warn: (warning: string) => void,
+): Map<ClassEntry, Grant> {
   const register = new Register(entries);
-  const given = new Map<ClassEntry, Extensions['entries'][number]>();
+  const given = new Map<ClassEntry, Grant>();
   const matches = register.findEach(rows.map(keysOf));
   for (const [place, each] of rows.entries()) {
     const match = matches[place];
@@ -89,23 +152,50 @@ export function withExtensions(
       );
     }
     const members = match?.kind === 'found' ? [match.person] : register.membersOf(each.id);
-    if (members.length === 0) warn(`${each.id} has an extension, but is not graded`);
+    const what = each.extension.lateDaysIn === undefined ? 'has an extension' : `is in ${table.file}`;
+    if (members.length === 0) warn(`${each.id} ${what}, but is not graded`);
     for (const member of members) if (match?.kind === 'found' || !given.has(member)) given.set(member, each);
   }
+  return given;
+}
+
+function withGrant(
+  entry: ClassEntry,
+  { table, student: { excused }, extension }: Grant & { table: Table },
+): ClassEntry {
   const has = (meaning: Meaning) => table.column(meaning) >= 0;
-  return entries.map((entry) => {
-    const row = given.get(entry);
-    if (row === undefined) return entry;
-    const { lateDaysUsed, ...time } = entry.extension ?? {};
-    const { excused } = row.student;
-    const kept = {
+  const { lateDaysUsed, lateDaysIn, ...time } = entry.extension ?? {};
+  const shares = extension.lateDaysIn && {
+    ...(lateDaysIn ?? (lateDaysUsed ? { '': lateDaysUsed } : {})),
+    ...extension.lateDaysIn,
+  };
+  return {
+    ...entry,
+    student: { ...entry.student, ...(excused && { excused }) },
+    extension: {
       ...(!has('deadline') && !has('days') && time),
-      ...(!has('late_days_used') && lateDaysUsed !== undefined && { lateDaysUsed }),
-    };
-    return {
-      ...entry,
-      student: { ...entry.student, ...(excused && { excused }) },
-      extension: { ...kept, ...row.extension },
-    };
-  });
+      ...(!has('late_days_used') && lateDaysUsed !== undefined && { lateDaysUsed, ...(lateDaysIn && { lateDaysIn }) }),
+      ...extension,
+      ...(shares && { lateDaysIn: shares, lateDaysUsed: Object.values(shares).reduce((sum, days) => sum + days) }),
+    },
+  };
+}
+
+/** A second number of late days may be a correction, a new total, or the days of another assignment. */
+function requireDistinctDays(grants: readonly (Grant & { table: Table })[]): void {
+  const counting = grants.filter(({ table }) => table.column('late_days_used') >= 0);
+  for (const [place, { table, row, id, extension }] of counting.entries()) {
+    const other = counting.slice(0, place).find(({ table: { file }, extension: { lateDaysUsed, lateDaysIn = {} } }) => {
+      const isLost = ([assignment, days]: [string, number]) =>
+        days > 0 && assignment in (extension.lateDaysIn ?? lateDaysIn);
+      return file !== table.file && (Boolean(lateDaysUsed) || Object.entries(lateDaysIn).some(isLost));
+    });
+    if (other === undefined) continue;
+    throw table.wrong(
+      row,
+      'late_days_used',
+      `${other.table.file} has late days of ${id}, too, and it is unclear whether the two add up`,
+      'give one table with each student’s sum, or list the labs under "assignments" in the config: then labs counts the days',
+    );
+  }
 }

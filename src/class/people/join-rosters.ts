@@ -35,7 +35,9 @@ export function joinRosters(
       }
       member.student = { ...member.student, ...entry.student };
       if (entry.path !== undefined) member.path = entry.path ?? member.path ?? null;
-      member.submittedAtMs = entry.submittedAtMs ?? member.submittedAtMs;
+      member.time = entry.time ?? (entry.platformTime ? undefined : member.time);
+      member.platformTime = entry.platformTime || (member.platformTime ?? entry.platformTime);
+      if (entry.platformDeadline !== undefined) member.platformDeadline = entry.platformDeadline;
     }
     const added = pairs.flatMap(([{ id }, member]) => (member === undefined ? [id] : []));
     if (place > 0 && added.length > 0)
@@ -45,7 +47,7 @@ export function joinRosters(
   const hadRoster = before.some(({ isMissing, submittedAtMs }) => isMissing || submittedAtMs !== null);
   for (const [earlier, member] of paired(before, members, 'the run')) {
     const { id, student, isListed = hadRoster } = earlier;
-    if (member === undefined) members.push({ id, student, path: undefined, submittedAtMs: null, isListed, earlier });
+    if (member === undefined) members.push({ id, student, path: undefined, isListed, earlier });
     else Object.assign(member, { id: isListed ? id : member.id, student: { ...student, ...member.student }, earlier });
   }
   const ids = new Map<string, Member>();

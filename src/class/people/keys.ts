@@ -1,7 +1,14 @@
 import { lettersOf } from '../tables/columns.ts';
 
-/** The kinds of keys that belong to one person each. A student without an `id` goes by the first that is known. */
-export const KEY_KINDS = ['canvas_id', 'student_number', 'login', 'email', 'moodle_participant'] as const;
+/** The kinds of keys that belong to one person each. */
+export const KEY_KINDS = [
+  'canvas_id',
+  'student_number',
+  'login',
+  'email',
+  'moodle_participant',
+  'github_username',
+] as const;
 
 /**
  * Everything by which somebody is known: keys of the {@link KEY_KINDS}, the `name`, the `canvas_name` (the name as one

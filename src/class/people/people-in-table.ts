@@ -1,6 +1,7 @@
 import { shownLine } from '../../base/shown-text.ts';
-import { type Meaning, MOODLE_PARTICIPANT } from '../tables/columns.ts';
-import { readTime, type TimeContext } from '../tables/read-time.ts';
+import { suggest } from '../../base/suggest.ts';
+import type { Assignment } from '../../config/assignments.ts';
+import { lettersOf, type Meaning, MOODLE_PARTICIPANT } from '../tables/columns.ts';
 import { answerIn, type Row, type Table } from '../tables/table.ts';
 import { KEY_KINDS, type Person } from './keys.ts';
 
@@ -9,6 +10,14 @@ export interface PersonRow extends Person {
   row: Row;
 }
 
+/** The assignments of a term, and the id of the one that is being graded. */
+export interface TermRows {
+  assignments: readonly Assignment[];
+  current: string;
+}
+
+/** A student without an `id` goes by the first of these that is known. */
+const FALLBACK_IDS = [...KEY_KINDS.filter((kind) => kind !== 'github_username'), 'name', 'github_username'];
 const IDENTIFYING: readonly Meaning[] = ['id', ...KEY_KINDS, 'name', 'last_name'];
 export const PERSON_COLUMNS: readonly Meaning[] = [...IDENTIFYING, 'first_name', 'group', 'section', 'excused'];
 
@@ -39,9 +48,10 @@ export function peopleIn(table: Table): PersonRow[] {
   return table.rows.filter(isPerson).map((row) => personIn(table, row));
 }
 
-/** @throws LabsError if there is nobody, or somebody has two rows. */
+/** @throws LabsError if the table has no rows, or somebody is among these people twice. */
 export function requireEachOnce(table: Table, people: readonly PersonRow[]): void {
-  if (people.length === 0) throw table.wrong(table.header, undefined, 'the table has no rows below its header');
+  if (peopleIn(table).length === 0)
+    throw table.wrong(table.header, undefined, 'the table has no rows below its header');
   const lines = new Map<string, number>();
   for (const { id, row } of people) {
     if (lines.has(id)) throw table.wrong(row, 'id', `'${id}' is already in line ${lines.get(id)}`);
@@ -54,22 +64,22 @@ export function valueIn(table: Table, row: Row, meaning: Meaning): string {
   return table.cell(row, meaning).replace(NOTHING, '');
 }
 
-/** The Unix time in a cell. @throws LabsError for one that cannot be read, if a late policy needs it. */
-export function timeIn(
-  table: Table,
-  row: Row,
-  { meaning, policy }: { meaning: Meaning; policy: TimeContext['policy'] },
-): number | undefined {
-  const text = valueIn(table, row, meaning);
-  if (text === '') return undefined;
-  const reading = readTime(text, { policy, isDeadline: meaning === 'deadline' });
-  if ('problem' in reading) {
-    if (policy !== null) throw table.wrong(row, meaning, reading.problem);
-    table.notes.add('times without a zone are not used, because the config has no late policy');
-    return undefined;
-  }
-  for (const note of reading.notes) table.notes.add(note);
-  return reading.ms;
+/**
+ * The rows that concern an assignment of a term: all of them, unless a column `assignment` names another one.
+ *
+ * @throws LabsError for a row that names none of the term's.
+ */
+export function rowsFor(table: Table, people: readonly PersonRow[], term: TermRows | undefined): PersonRow[] {
+  if (term === undefined || table.kind !== 'table') return [...people];
+  return people.filter(({ row }) => {
+    const name = valueIn(table, row, 'assignment');
+    if (name === '') return true;
+    const isCalled = (key: 'id' | 'title') => (each: Assignment) => lettersOf(each[key]) === lettersOf(name);
+    const meant = term.assignments.find(isCalled('id')) ?? term.assignments.find(isCalled('title'));
+    if (meant !== undefined) return meant.id === term.current;
+    const ids = term.assignments.map(({ id }) => id);
+    throw table.wrong(row, 'assignment', `the config has no assignment '${name}'`, suggest(name, ids));
+  });
 }
 
 function personIn(table: Table, row: Row): PersonRow {
@@ -90,13 +100,15 @@ function personIn(table: Table, row: Row): PersonRow {
     name: name !== '' && name.includes(first) ? name : `${first} ${value('last_name') || name}`.trim(),
     ...Object.fromEntries(KEY_KINDS.map((kind) => [kind, key(kind)])),
     moodle_participant: key('moodle_participant').replace(MOODLE_PARTICIPANT, '$1'),
+    github_username: value('github_username').replace(/^@|^(https?:\/\/)?github\.com\/(?=[^/]+$)/, ''),
     group: value('group'),
     section: value('section'),
     excused: value('excused') && (answerIn(value('excused')) === false ? 'no' : 'yes'),
   };
   const student: Record<string, string> = Object.fromEntries(Object.entries(facts).filter(([, text]) => text !== ''));
-  const id =
-    table.column('id') >= 0 ? key('id') : ([...KEY_KINDS, 'name'].map((kind) => student[kind]).find(Boolean) ?? '');
+  // GitHub Classroom has no identifier for a student who has not linked their account to the roster.
+  const needsId = table.column('id') >= 0 && table.kind !== 'table of GitHub Classroom';
+  const id = key('id') || (needsId ? '' : (FALLBACK_IDS.map((kind) => student[kind]).find(Boolean) ?? ''));
   if (id === '') throw table.wrong(row, 'id', 'the id is missing');
   if (id.length > ID_CHARS_MAX || /\p{Cc}/u.test(id)) {
     throw table.wrong(row, 'id', `an id has at most ${ID_CHARS_MAX} characters, and no control characters`);

@@ -1,14 +1,22 @@
 import { dirname, resolve } from 'node:path';
+import type { ClassEntry, StatedTime } from '../record/journal-record.ts';
 import type { TimeContext } from '../tables/read-time.ts';
+import { spanOf, statedTime } from '../tables/stated-time.ts';
 import { type Row, Table } from '../tables/table.ts';
 import type { Person } from './keys.ts';
-import { PERSON_COLUMNS, peopleIn, requireEachOnce, timeIn, valueIn } from './people-in-table.ts';
+import { PERSON_COLUMNS, peopleIn, requireEachOnce, rowsFor, type TermRows, valueIn } from './people-in-table.ts';
+import { platformDeadlines } from './platform-deadlines.ts';
 
 /** A student of a roster. `student` has all other columns that are not empty. */
 export interface RosterEntry extends Person {
   /** Absolute path of the submission; null for an empty cell, and undefined if the roster has no such column. */
   path: string | null | undefined;
-  submittedAtMs: number | null;
+  /** The time of submission in a table of the staff. */
+  time?: StatedTime | undefined;
+  /** The time of submission in a platform's table; empty if the platform knows no submission. */
+  platformTime?: StatedTime | undefined;
+  /** Null if a platform's table shows that the student has no deadline of their own. */
+  platformDeadline?: ClassEntry['platformDeadline'] | null;
 }
 
 export interface Roster {
@@ -23,21 +31,41 @@ export interface Roster {
  *
  * @throws LabsError with line and column.
  */
-export function readRoster(file: string, policy: TimeContext['policy']): Roster {
+export function readRoster(file: string, policy: TimeContext['policy'], term?: TermRows): Roster {
   const table = Table.read(file);
-  const people = peopleIn(table);
+  const people = rowsFor(table, peopleIn(table), term);
   requireEachOnce(table, people);
+  const deadlines = platformDeadlines(table, policy);
+  // Classroom leaves the column empty for everybody if the assignment has no deadline there.
+  const hasTimes = people.some(({ row }) => valueIn(table, row, 'submitted_at') !== '');
   const entries = people.map(({ id, student, row }): RosterEntry => {
     const path = valueIn(table, row, 'path');
     const noPath = table.column('path') < 0 ? undefined : null;
+    const repository = valueIn(table, row, 'student_repository_name');
+    const time = timeIn(table, row, policy);
     return {
       id,
-      student: { ...otherCells(table, row), ...student },
+      student: { ...otherCells(table, row), ...(repository && { student_repository_name: repository }), ...student },
       path: path === '' ? noPath : resolve(dirname(file), path),
-      submittedAtMs: timeIn(table, row, { meaning: 'submitted_at', policy }) ?? null,
+      ...(table.kind === 'table' ? { time } : { platformTime: time ?? (hasTimes ? '' : undefined) }),
+      platformDeadline: deadlines.get(row),
     };
   });
   return { file, entries, notes: table.describe([...PERSON_COLUMNS, 'submitted_at']) };
+}
+
+/**
+ * The time in a row. Under another header than `submitted_at` the cell may be a remark, so one that cannot be read becomes
+ * a question about its student alone.
+ */
+function timeIn(table: Table, row: Row, policy: TimeContext['policy']): StatedTime | undefined {
+  const text = valueIn(table, row, 'submitted_at');
+  if (text === '') return undefined;
+  const span = spanOf(text, policy);
+  if ('notes' in span) for (const note of span.notes) table.notes.add(note);
+  else if (policy !== null && table.header.cells[table.column('submitted_at')]?.toLowerCase() === 'submitted_at')
+    throw table.wrong(row, 'submitted_at', span.problem);
+  return statedTime(text);
 }
 
 /** Cells that reports keep under their own headers. Those of a platform's export are marks of other assignments. */

@@ -1,5 +1,6 @@
 import { LabsError } from '../../base/errors.ts';
 import { labsVersion } from '../../base/labs-version.ts';
+import { type Assignment, singlePolicy } from '../../config/assignments.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { expandParts } from '../../execution/plan.ts';
 import { EDITION } from '../../harness/variation.ts';
@@ -11,6 +12,7 @@ export interface SpecRequest {
   config: LoadedConfig;
   /** Parts to grade; empty for the parts that the config names. */
   parts: readonly string[];
+  assignment?: Assignment | undefined;
   host: GradeSpec['host'];
   secret: CourseSecret | undefined;
 }
@@ -20,7 +22,7 @@ export interface SpecRequest {
  *
  * @throws LabsError when they contradict each other, or when held-out seeds are asked for without a secret.
  */
-export function makeSpec({ config, parts, host, secret }: SpecRequest): GradeSpec {
+export function makeSpec({ config, parts, assignment, host, secret }: SpecRequest): GradeSpec {
   const { grade, seed, seeds: count = 1 } = config;
   const wanted = expandParts(config.course, parts.length > 0 ? parts : (grade.parts ?? Object.keys(config.parts)));
   const specParts = wanted.map((id) => requirePoints(gradedPart(id, config)));
@@ -49,7 +51,8 @@ export function makeSpec({ config, parts, host, secret }: SpecRequest): GradeSpe
     limits: limitsOf(config, runsOfPart),
     hints: config.hints,
     entries: config.entries,
-    latePolicy: grade.latePolicy ?? null,
+    latePolicy: assignment === undefined ? singlePolicy(config) : assignment.latePolicy,
+    ...(assignment && { assignment: assignment.id }),
   };
 }
 

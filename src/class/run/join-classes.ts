@@ -32,8 +32,12 @@ function joinEntries(a: ClassEntry, b: ClassEntry): ClassEntry {
     });
   };
   agreed('submissions', a.isMissing ? null : a.digest, b.isMissing ? null : b.digest);
+  const submittedAtText = agreed('times', a.submittedAtText || null, b.submittedAtText || null);
+  const platformDeadline = agreed('extensions', a.platformDeadline ?? null, b.platformDeadline ?? null);
   return {
     ...(a.isMissing ? b : a),
+    ...(submittedAtText !== null && { submittedAtText }),
+    ...(platformDeadline !== null && { platformDeadline }),
     student: { ...a.student, ...b.student },
     submittedAtMs: agreed('times', a.submittedAtMs, b.submittedAtMs),
     extension: agreed('extensions', a.extension, b.extension),

@@ -19,6 +19,7 @@ export function changedSettings(saved: GradeSpec, today: GradeSpec): string[] {
     host: spec.host,
     entries: spec.entries,
     latePolicy: spec.latePolicy,
+    assignment: spec.assignment,
   });
   return differencesOf(choicesOf(saved), choicesOf(today));
 }

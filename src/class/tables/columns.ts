@@ -1,6 +1,6 @@
 /** Meaning → the headers that platforms and people give to such a column, besides the meaning itself. */
 const HEADERS = {
-  id: 'Identifier, Identifiant, Identificador',
+  id: 'Identifier, Identifiant, Identificador, Roster identifier',
   canvas_id: 'Canvas User ID',
   moodle_participant: 'Participant',
   student_number:
@@ -9,6 +9,7 @@ const HEADERS = {
     'Username, SIS Login ID, Login ID, NetID, Anmeldename, Benutzername, Nom d’utilisateur, Nombre de usuario, 用户名',
   email:
     'Email address, Mail, E-Mail-Adresse, Adresse de courriel, Courriel, Dirección de correo, Correo electrónico, Correo, 电子邮件地址, 电子邮件, 邮箱',
+  github_username: 'GitHub, GitHub login, GitHub handle, GitHub user',
   name: 'Full name, Student, Student name, Vollständiger Name, Nom complet, Nombre completo, 姓名, 全名',
   first_name: 'Given name, Vorname, Prénom, Nombre',
   last_name: 'Surname, Family name, Nachname, Nom, Nom de famille, Apellido(s)',
@@ -16,8 +17,12 @@ const HEADERS = {
   section: 'Sections',
   excused: '',
   path: '',
+  student_repository_name: '',
+  assignment: '',
+  status: 'Statut, Estado, 状态',
+  lateness: 'Lateness (H:M:S)',
   submitted_at:
-    'Submission time, Submission date, Date submitted, Last modified (submission), Zuletzt geändert (Abgabe), Abgabezeit, Dernière modification (travail remis), Última modificación (entrega), 提交时间',
+    'Submission time, Submission timestamp, Submission date, Date submitted, Last modified (submission), Zuletzt geändert (Abgabe), Abgabezeit, Dernière modification (travail remis), Última modificación (entrega), 提交时间',
   deadline: 'Due, Due date, New deadline, Frist, Date limite, Fecha límite, 截止时间',
   days: 'Extra days, Extension days, Tage, Jours, Días, 天数',
   late_days_used: '',
@@ -40,7 +45,7 @@ const MEANINGS: ReadonlyMap<string, Meaning> = new Map(
 /** The meaning of a header, in any letter case and punctuation; undefined for an unknown one. */
 export function meaningOf(header: string): Meaning | undefined {
   // Gradescope puts the assignment in front.
-  return MEANINGS.get(lettersOf(header).replace(/^.*(?=submissiontime$)/, ''));
+  return MEANINGS.get(lettersOf(header).replace(/^.*(?=(submissiontime|latenesshms)$)/, ''));
 }
 
 /** The letters and digits of a text, in lower case and without accents. */
@@ -56,13 +61,24 @@ export type TableKind =
   | 'export of Canvas'
   | 'worksheet of Moodle'
   | 'export of Gradescope'
-  | 'export of Blackboard';
+  | 'export of Blackboard'
+  | 'table of GitHub Classroom'
+  | 'export of labs';
 
 /** The header of an assignment in Canvas: its name, and its number in parentheses. */
 export const CANVAS_ASSIGNMENT = /^(.*?) ?[(（](\d+)[)）]$/s;
 
 /** `Participant 98766`, in the language of the course. */
 export const MOODLE_PARTICIPANT = /^[\p{L}/* ]+(\d+)$/u;
+
+/** The roster of Autolab has no header. These are its columns. */
+export const AUTOLAB_HEADER =
+  'semester,email,last_name,first_name,school,major,year,grading_policy,course_number,lecture,section'.split(',');
+
+/** True for a row of Autolab's roster. */
+export function isOfAutolab(cells: readonly string[]): boolean {
+  return cells.length === AUTOLAB_HEADER.length && /^\S+@\S+$/.test(cells[1] ?? '');
+}
 
 /** Recognizes the export of a platform, which decides what its column "ID" means. */
 export function recognize(
@@ -81,5 +97,15 @@ export function recognize(
   }
   if (has(/^SID$/i) && has(/Max.Points$/i)) return { kind: 'export of Gradescope', meanings };
   if (has(/^Username$/i) && has(/^Last.Access$|\|\d+$/i)) return { kind: 'export of Blackboard', meanings };
+  if (has(/^(roster.)?identifier$/i) && has(/^github.username$/i) && has(/^(github.id|student.repository.name)$/i)) {
+    // The name is that of the GitHub profile, which may be anything.
+    return {
+      kind: 'table of GitHub Classroom',
+      meanings: meanings.map((each) => (each === 'name' ? undefined : each)),
+    };
+  }
+  if (has(/^student.id$/i) && has(/^late.days.used$/i) && has(/^raw.score$/i)) {
+    return { kind: 'export of labs', meanings: meanings.map((each) => (each === 'student_number' ? 'id' : each)) };
+  }
   return { kind: 'table', meanings };
 }

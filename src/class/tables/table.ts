@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { type CsvError, parse } from 'csv-parse/sync';
 import { LabsError } from '../../base/errors.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import { type Meaning, meaningOf, recognize, type TableKind } from './columns.ts';
+import { AUTOLAB_HEADER, isOfAutolab, type Meaning, meaningOf, recognize, type TableKind } from './columns.ts';
 import { decodeTable } from './decode-table.ts';
 
 export interface Row {
@@ -61,7 +61,12 @@ export class Table {
     this.#title = text.slice(0, text.length - body.length);
     this.#separator = separator;
     this.#all = this.#parse(body, skipped);
-    const [header, ...rows] = this.#all.filter(({ cells }) => cells.some((cell) => cell !== ''));
+    const filled = this.#all.filter(({ cells }) => cells.some((cell) => cell !== ''));
+    if (skipped === 0 && isOfAutolab(filled[0]?.cells ?? [])) {
+      filled.unshift({ line: 0, cells: AUTOLAB_HEADER, raw: '' });
+      this.notes.add('there is no header, so the columns are taken for those of Autolab’s roster');
+    }
+    const [header, ...rows] = filled;
     if (header === undefined)
       throw new LabsError('bad-table', `${file} is empty`, { hint: 'expected a header and rows' });
     this.header = header;

@@ -13,7 +13,7 @@ export function exportCommand(): Command {
 }
 
 const OUT = '--out <file>';
-const RUN = 'folder of a run of `labs grade`, or its grades.json';
+const RUN = 'folder of a run of `labs grade` or of a term, or a run’s grades.json';
 
 function csv(): Command {
   return new Command('csv')
@@ -40,7 +40,7 @@ function canvas(): Command {
     .description('fill the scores into a gradebook that Canvas exported')
     .argument('<run>', RUN)
     .requiredOption('--roster <file>', 'the file that Canvas exported (Gradebook, Export)')
-    .requiredOption('--assignment <name>', 'name or number of the assignment in Canvas')
+    .option('--assignment <name>', 'name or number of the assignment in Canvas (in a term, default: its title)')
     .option('--key <column>', 'find students by this column alone (default: by all ids that the run knows)')
     .option('--by <field>', 'matching field of your grades: id, email, or another column of your roster')
     .option(OUT, 'file to write (default: standard output)')

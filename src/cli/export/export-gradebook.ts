@@ -1,19 +1,20 @@
-import { dirname } from 'node:path';
+import { join } from 'node:path';
+import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { EXIT } from '../../base/exit-code.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { type CanvasRequest, fillCanvasExport } from '../../class/gradebooks/canvas-csv.ts';
 import type { FilledExport } from '../../class/gradebooks/fill-gradebook.ts';
-import { type Gradebook, whyNoMark } from '../../class/gradebooks/gradebook.ts';
-import { moodleCsv } from '../../class/gradebooks/moodle-csv.ts';
+import { whyNoMark } from '../../class/gradebooks/gradebook.ts';
+import { moodleCsv, moodleTermCsv } from '../../class/gradebooks/moodle-csv.ts';
 import { fillMoodleWorksheet } from '../../class/gradebooks/moodle-worksheet.ts';
 import { plainCsv } from '../../class/gradebooks/plain-csv.ts';
-import { classWarnings } from '../../class/grades/class-warnings.ts';
-import { findGrades, readClassDocument } from '../../class/grades/read-class-document.ts';
-import { withNames } from '../../class/run/private-names.ts';
 import { numberIn, Table } from '../../class/tables/table.ts';
+import { termCsv } from '../../class/term/term-csv.ts';
+import { TermFolder } from '../../class/term/term-folder.ts';
 import { tellNotes } from '../grade/tell-notes.ts';
 import { writeOutput } from '../output-file.ts';
+import { readGradebook, readGradebooks } from './read-gradebooks.ts';
 
 interface OutOptions {
   out?: string;
@@ -33,19 +34,24 @@ export interface MoodleOptions extends CsvExportOptions, FillOptions {
   by: 'email' | 'id';
 }
 
-export interface CanvasOptions extends CanvasRequest, FillOptions {
+export interface CanvasOptions extends Omit<CanvasRequest, 'assignment'>, FillOptions {
   roster: string;
+  assignment?: string;
 }
 
 /** `labs export csv` */
-export function exportCsv(run: string, { out, bom }: CsvExportOptions): void {
-  write(plainCsv(readGrades(run), { hasBom: bom ?? false }), out);
+export function exportCsv(run: string, { out, bom: hasBom = false }: CsvExportOptions): void {
+  const term = TermFolder.find(run)?.readDocument();
+  write(term === undefined ? plainCsv(readGradebook(run), { hasBom }) : termCsv(term, { hasBom }), out);
 }
 
 /** `labs export moodle`. Returns the exit code. */
 export function exportMoodle(run: string, options: MoodleOptions): number {
-  const { roster, out, bom, by, dryRun, scale } = options;
-  const gradebook = readWithNames(run);
+  const { roster, out, bom: hasBom = false, by, dryRun, scale } = options;
+  const isTerm = TermFolder.find(run) !== undefined;
+  if (isTerm && roster !== undefined) throw forOneAssignment('a grading worksheet', run);
+  const gradebooks = readGradebooks(run);
+  const gradebook = known(gradebooks[0], 'gradebook');
   if (roster !== undefined) {
     const table = Table.read(roster);
     return deliver(fillMoodleWorksheet(table, gradebook, options), table, options);
@@ -55,7 +61,16 @@ export function exportMoodle(run: string, options: MoodleOptions): number {
       hint: 'name the assignment’s grading worksheet with --roster',
     });
   }
-  write(moodleCsv(gradebook, { by, hasBom: bom ?? false }), out);
+  if (isTerm) {
+    const { text, leftOut } = moodleTermCsv(gradebooks, { by, hasBom });
+    write(text, out);
+    if (leftOut.length > 0)
+      tellNotes('warning', [
+        `left out, because a blank would erase a grade; export each assignment for them: ${leftOut.join(', ')}`,
+      ]);
+    return EXIT.passed;
+  }
+  write(moodleCsv(gradebook, { by, hasBom }), out);
   for (const reason of new Set(gradebook.submissions.flatMap((grade) => whyNoMark(grade) ?? []))) {
     const ids = gradebook.submissions.filter((grade) => whyNoMark(grade) === reason).map(({ id }) => id);
     tellNotes('note', [`left out (${reason}): ${ids.join(', ')}`]);
@@ -63,26 +78,35 @@ export function exportMoodle(run: string, options: MoodleOptions): number {
   return EXIT.passed;
 }
 
-/** `labs export canvas`. Returns the exit code. */
+/** `labs export canvas`. For a term, it fills the column of each graded assignment. Returns the exit code. */
 export function exportCanvas(run: string, options: CanvasOptions): number {
-  const gradebook = readWithNames(run);
+  const isTerm = TermFolder.find(run) !== undefined;
+  if (isTerm && options.assignment !== undefined) throw forOneAssignment('--assignment', run);
+  const gradebooks = readGradebooks(run);
   const table = Table.read(options.roster);
-  return deliver(fillCanvasExport(table, gradebook, options), table, options);
+  const all: FilledExport = { text: '', changes: [], leftAlone: new Map(), questions: [] };
+  for (const gradebook of gradebooks) {
+    const assignment = options.assignment ?? gradebook.title;
+    if (assignment === undefined) {
+      throw new LabsError('bad-option', 'the assignment in Canvas is not named', {
+        hint: 'give its name or its number with --assignment',
+      });
+    }
+    const soFar = all.text === '' ? table : new Table(table.file, all.text);
+    const { text, changes, leftAlone, questions } = fillCanvasExport(soFar, gradebook, { ...options, assignment });
+    const place = isTerm ? `${assignment}: ` : '';
+    all.text = text;
+    all.changes.push(...changes.map((change) => ({ ...change, student: place + change.student })));
+    all.questions.push(...questions.map((question) => place + question));
+    for (const [reason, students] of leftAlone) all.leftAlone.set(place + reason, students);
+  }
+  return deliver(all, table, options);
 }
 
-function readGrades(run: string): Gradebook {
-  const gradebook = readClassDocument(run);
-  tellNotes('warning', classWarnings(gradebook));
-  return gradebook;
-}
-
-/** A platform knows no pseudonyms. */
-function readWithNames(run: string): Gradebook {
-  const gradebook = readGrades(run);
-  return {
-    ...gradebook,
-    submissions: withNames(gradebook.submissions, dirname(findGrades(run))) ?? gradebook.submissions,
-  };
+function forOneAssignment(what: string, term: string): LabsError {
+  return new LabsError('bad-option', `${what} is for one assignment, but ${term} is a whole term`, {
+    hint: `name the run of that assignment: ${join(term, 'ID')}`,
+  });
 }
 
 function deliver(

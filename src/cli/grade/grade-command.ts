@@ -1,7 +1,7 @@
 import { Command, Option } from 'commander';
 import { addConfigOptions } from '../config-options.ts';
 import { explainDisk } from './explain-disk.ts';
-import type { GradeOptions } from './run-grade.ts';
+import type { GradeOptions } from './grade-options.ts';
 
 /** Adds the options of all commands that run a class. */
 export function addGradeOptions(command: Command): Command {
@@ -20,11 +20,14 @@ export function gradeCommand(): Command {
     .description('grade the submissions of a class')
     .argument('[dir...]', 'submissions, folders that contain them, or the zip of a course platform')
     .option('--out <folder>', 'folder for the results; a run in it continues and grows', 'labs-grades')
+    .option('--assignment <id>', 'an assignment of the config; --out is then the folder of the whole term')
+    .option('--keep-policy', 'go on with the run’s own points and late policy, even if the config has changed')
     .option('--fresh', 'start again, in a new folder beside the existing one')
     .option('--parts <parts>', 'parts to grade, separated by commas (default: from the config)')
     .option('--roster <file>', 'CSV file of the students, such as a platform’s export; may be repeated', collect)
     .option('--extensions <file>', 'CSV file of extensions: id, deadline or days, late_days_used, excused', collect)
     .option('--forget <ids>', 'drop what the run knows about these students, separated by commas')
+    .option('--keep-time <ids>', 'the changed code of these students keeps the time of their earlier code')
     .option('--shard <i/n>', 'grade only part i of n, on one of several machines; auto: numbers from the environment')
     .option('--timings <file>', 'timings.json of an earlier run, so that all shards take equally long')
     .option('--anonymous', 'replace names by pseudonyms, except in one private file')

@@ -8,8 +8,10 @@ import { LocalExecutor } from '../../class/executors/local-executor.ts';
 import type { ClassDocument } from '../../class/grades/class-document.ts';
 import { classText } from '../../class/grades/class-text.ts';
 import { classWarnings } from '../../class/grades/class-warnings.ts';
+import { changesText, type GradedClass } from '../../class/grades/mark-changes.ts';
 import type { GradeSpec } from '../../class/record/grade-spec.ts';
 import { type ClassRun, type ClassRunStart, gradeIntoFolder } from '../../class/run/grade-into-folder.ts';
+import { gradedClass } from '../../class/run/graded-class.ts';
 import type { RunFolder } from '../../class/run/run-folder.ts';
 import { requireIsolation } from '../../execution/isolation.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
@@ -17,6 +19,7 @@ import { statusesOf } from '../../report/document.ts';
 import type { ConfigOptions } from '../config-options.ts';
 import { parseJobs } from '../parse-count.ts';
 import { terminalSpinner } from '../spinner.ts';
+import type { Conclusion } from './conclude-run.ts';
 import { createGradeProgress, type GradeProgress } from './grade-progress.ts';
 import { tellNotes } from './tell-notes.ts';
 
@@ -44,9 +47,12 @@ export function hostOf({ strictIsolation }: ClassOptions): GradeSpec['host'] {
 export async function gradeWithProgress({
   folder,
   options,
+  conclude,
   ...run
 }: Pick<ClassRun, 'folder' | 'entries' | 'carried' | 'scrub' | 'timings'> & {
   options: ClassOptions;
+  /** Called with the grades, also those of an interrupted run. Undefined: the run is dropped. */
+  conclude: (after: GradedClass, isComplete: boolean) => Promise<Conclusion | undefined>;
 }): Promise<number> {
   const executor = await executorFor(folder, options);
   const onInterrupt = () => void executor.close();
@@ -65,8 +71,12 @@ export async function gradeWithProgress({
       onResult: (isSettled) => progress?.onResult(isSettled),
     });
     progress?.finish();
-    if (!isComplete) return tellInterrupted(document, folder);
-    return document === undefined ? tellShard(folder) : tellEnd(document, folder, options);
+    if (document === undefined) return isComplete ? tellShard(folder) : tellInterrupted(undefined, folder);
+    const end = await conclude(gradedClass(folder, run.entries, document), isComplete);
+    if (end === undefined) return INTERRUPTED;
+    if (isComplete) return tellEnd(end, options);
+    if (end.changes?.length) console.error(changesText(end.changes));
+    return tellInterrupted(end.document, folder);
   } finally {
     progress?.finish();
     process.off('SIGINT', onInterrupt);
@@ -126,14 +136,16 @@ function tellInterrupted(document: ClassDocument | undefined, folder: RunFolder)
   return INTERRUPTED;
 }
 
+/** Prints the grades, and at the end the marks that have changed. Returns the exit code. */
 export function tellEnd(
-  document: ClassDocument,
-  folder: RunFolder,
+  { document, folder, changes, termFiles, warnings }: Conclusion,
   { reporter }: Pick<ClassOptions, 'reporter'>,
 ): number {
-  if (reporter === 'json') process.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
-  else console.log(`${classText(document, chalk)}\n${shownFiles(folder)}`);
-  tellNotes('warning', classWarnings(document));
+  const isJson = reporter === 'json';
+  if (isJson) process.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
+  else console.log([classText(document, chalk), shownFiles(folder), termFiles ?? []].flat().join('\n'));
+  tellNotes('warning', [...classWarnings(document), ...warnings]);
+  if (changes !== undefined) (isJson ? console.error : console.log)(changesText(changes));
   return exitCodeOfClass(document);
 }
 

@@ -6,6 +6,7 @@ type Groups = Readonly<Record<string, readonly string[]>>;
 const COMMAND_GROUPS: Groups = {
   'Grading a class:': [
     'grade',
+    'term',
     'merge-reports',
     'worker',
     'report',

@@ -6,7 +6,8 @@ export function mergeReportsCommand(): Command {
   return new Command('merge-reports')
     .description('join the results of a class that was graded in shards, or by several people')
     .argument('<run...>', 'folders of the shards or runs')
-    .option('--out <folder>', 'folder for the joined results', 'labs-grades')
+    .option('--out <folder>', 'folder for the joined results; for an assignment, that of the term', 'labs-grades')
+    .option('--config <file>', 'config with the assignments of the term (default: grading.config.json here or above)')
     .option('--allow-missing', 'accept missing shards; their tests are incomplete')
     .addOption(new Option('--reporter <name>', 'what to print').choices(['text', 'json']).default('text'))
     .action(async (runs: string[], options: MergeReportsOptions) => {

@@ -1,21 +1,22 @@
 import { Command, Option } from 'commander';
 import { explainDisk } from '../grade/explain-disk.ts';
 import { addGradeOptions } from '../grade/grade-command.ts';
-import type { RegradeOptions } from './run-regrade.ts';
+import type { RegradeOptions } from './regrade-options.ts';
 
 /** `labs regrade <run>` */
 export function regradeCommand(): Command {
   const command = new Command('regrade')
-    .description('grade a class again with the current config, into a new folder')
-    .argument('<run>', 'folder of the run')
-    .option('--out <folder>', 'folder of the new run (default: beside the old one)')
+    .description('grade a class again, keep the old run, and list the marks that change')
+    .argument('<run>', 'folder of the run; in a term, TERM/ID')
+    .option('--out <folder>', 'folder of the new run (default: beside the old one; in a term, in its place)')
+    .option('--recount', 'apply today’s points, rule and late policy to everybody; alone, it repeats no test')
     .addOption(
-      new Option('--recount', 'repeat no test: only apply today’s points, rule and late policy').conflicts([
-        'only',
-        'students',
-        'where',
-      ]),
+      new Option(
+        '--late-policy <whose>',
+        'the late policy that counts (default: run, or config with --recount)',
+      ).choices(['run', 'config']),
     )
+    .option('--assignment <id>', 'make the new run this assignment of the term in --out')
     .option('--only <parts>', 'only tests of these parts; other results are copied')
     .option('--students <ids>', 'only these students, separated by commas')
     .option('--where <condition>', 'only students to whom this applies: score<max, status=incomplete, …');

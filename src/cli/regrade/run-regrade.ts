@@ -1,52 +1,73 @@
-import { cpSync } from 'node:fs';
-import { resolve } from 'node:path';
-import { makeClassDocument } from '../../class/grades/make-class-document.ts';
+import { cpSync, rmSync } from 'node:fs';
+import { LabsError } from '../../base/errors.ts';
+import { shownPath } from '../../base/shown-path.ts';
+import type { GradedClass } from '../../class/grades/mark-changes.ts';
 import { selectGrades } from '../../class/grades/select-grades.ts';
+import { timeWarnings } from '../../class/grades/time-warnings.ts';
 import { withSlowness } from '../../class/intake/class-code.ts';
 import { findStudent } from '../../class/people/find-student.ts';
 import { findSecret } from '../../class/record/course-secret.ts';
 import { migratedEntry, type UnitRecord } from '../../class/record/journal-record.ts';
 import { makeSpec } from '../../class/record/make-spec.ts';
 import { unitsOf } from '../../class/record/units.ts';
-import { continuedSpec } from '../../class/run/older-spec.ts';
+import { classIn } from '../../class/run/graded-class.ts';
 import { makeAnonymous, withNames } from '../../class/run/private-names.ts';
 import { RunFolder } from '../../class/run/run-folder.ts';
-import { loadConfig } from '../../config/load-config.ts';
+import { TermFolder } from '../../class/term/term-folder.ts';
+import { type Assignment, findAssignment } from '../../config/assignments.ts';
+import { type LoadedConfig, loadConfig } from '../../config/load-config.ts';
 import { expandParts } from '../../execution/plan.ts';
 import { partOf } from '../../labs/lab-test/lab-test.ts';
-import { type ClassOptions, gradeWithProgress, hostOf } from '../grade/grade-with-progress.ts';
+import { type Conclusion, concludeRun, inTerm, type Term } from '../grade/conclude-run.ts';
+import { gradeWithProgress, hostOf } from '../grade/grade-with-progress.ts';
 import { tellNotes } from '../grade/tell-notes.ts';
-
-export interface RegradeOptions extends ClassOptions {
-  out?: string;
-  recount?: boolean;
-  only?: string;
-  students?: string;
-  where?: string;
-}
+import type { RegradeOptions } from './regrade-options.ts';
+import { regradeSpec } from './regrade-spec.ts';
 
 /**
- * `labs regrade` runs the selected submissions again. All others keep their results, and the old run is unchanged.
- * Returns the exit code.
+ * `labs regrade` runs the selected submissions again. All others keep their results, and the old run is unchanged. In a
+ * term, the new run takes the old one's place once it is complete. Returns the exit code.
  */
 export async function runRegrade(path: string, options: RegradeOptions): Promise<number> {
   const old = RunFolder.open(path);
-  const { results } = old.readJournal();
   const config = loadConfig(process.cwd(), { path: options.config, course: options.course ?? old.spec.courseId });
-  const parts = old.spec.parts.map(({ id }) => id);
+  const id = options.assignment ?? old.spec.assignment;
+  const assignment = id === undefined ? undefined : findAssignment(config, id);
+  let folder = options.out === undefined ? TermFolder.of(old) : undefined;
+  if (options.assignment !== undefined) folder ??= TermFolder.prepare(options.out ?? 'labs-grades');
+  const term = folder && { folder, config };
+  return inTerm(term, () => regrade(old, { config, assignment, term }, options));
+}
+
+async function regrade(
+  old: RunFolder,
+  { config, assignment, term }: { config: LoadedConfig; assignment: Assignment | undefined; term: Term | undefined },
+  options: RegradeOptions,
+): Promise<number> {
+  const { results } = old.readJournal();
   const secret = findSecret(options.secretFile);
-  const today = makeSpec({ config, parts, host: hostOf(options), secret });
-  const isPartial = (options.recount ?? options.only ?? options.students ?? options.where) !== undefined;
-  const spec = isPartial ? continuedSpec(old.spec, today) : today;
-  const grades = makeClassDocument(old.spec, results).submissions;
+  const names = assignment?.parts ?? old.spec.parts.map(({ id }) => id);
+  const today = makeSpec({ config, parts: names, assignment, host: hostOf(options), secret });
+  const { spec, warnings } = regradeSpec({ old: old.spec, today, config }, options);
+  const parts = spec.parts.map(({ id }) => id);
+  const graded = classIn(old, results);
+  const grades = graded.document.submissions;
   const students = options.students?.split(',').map((text) => findStudent(grades, text).id);
-  const selected = options.recount ? [] : selectGrades(grades, { students, where: options.where });
+  const isRecount = options.recount && (options.only ?? options.students ?? options.where) === undefined;
+  const selected = isRecount ? [] : selectGrades(grades, { students, where: options.where });
   const wantedParts = options.only === undefined ? parts : expandParts(config.course, [options.only]);
   const wantedCode = new Set(selected.map(({ digest }) => digest));
   const isWanted = (record: Pick<UnitRecord, 'submissionDigest' | 'testId'>) =>
     wantedCode.has(record.submissionDigest) && wantedParts.includes(partOf(record.testId));
 
-  const folder = RunFolder.prepare(options.out ?? path, spec, { isFresh: options.out === undefined });
+  const id = assignment?.id ?? '';
+  const out = term?.folder.draftPath(id) ?? options.out;
+  const folder = RunFolder.prepare(out ?? old.path, spec, { isFresh: out === undefined });
+  if (folder.path === old.path) {
+    throw new LabsError('not-empty', `${out} is the run that is to be graded again`, {
+      hint: 'name a new folder with --out, or leave --out away',
+    });
+  }
   cpSync(old.codeFolder, folder.codeFolder, { recursive: true });
   const entries = withSlowness(results.entries.map(migratedEntry), folder.codeFolder);
   const newKeys = new Map(unitsOf(spec, entries).map((unit) => [cellOf(unit), unit.key]));
@@ -64,12 +85,12 @@ export async function runRegrade(path: string, options: RegradeOptions): Promise
           },
         ];
   });
-  console.error(`${selected.length} of ${grades.length} submissions are graded again; ${resolve(path)} stays as it is`);
-  if (old.spec.latePolicy !== null && spec.latePolicy === null) {
-    tellNotes('warning', [
-      `the run has a late policy, but ${config.path ?? 'the default config'} has none, so lateness costs nothing now; --config names another file`,
-    ]);
-  }
+  const fate = term === undefined ? `${old.path} stays as it is` : `the new run will count as ${id}`;
+  console.error(`${selected.length} of ${grades.length} submissions are graded again; ${fate}`);
+  if (term === undefined && assignment !== undefined)
+    warnings.push(
+      `the new run does not count in a term; \`labs regrade RUN --recount --assignment ${id} --out TERM\` puts it there`,
+    );
   if (old.spec.labsVersion !== spec.labsVersion && selected.length > 0) {
     tellNotes('note', [
       `the run is of labs ${old.spec.labsVersion}; labs ${spec.labsVersion} may judge the same code differently`,
@@ -77,7 +98,32 @@ export async function runRegrade(path: string, options: RegradeOptions): Promise
   }
   const named = withNames(entries, old.path);
   const run = named === undefined ? { entries } : makeAnonymous(named, folder, secret);
-  return gradeWithProgress({ ...run, folder, carried, options });
+  const conclude = async (after: GradedClass, isComplete: boolean) => {
+    const end =
+      term === undefined
+        ? await concludeRun(folder, { before: graded, after, term })
+        : await replaceInTerm(folder, { term, after, isComplete, graded });
+    // The term has its own warnings about the config.
+    const told = [...(term === undefined ? warnings : []), ...timeWarnings(run.entries, spec.latePolicy)];
+    return end && { ...end, warnings: [...end.warnings, ...told] };
+  };
+  return gradeWithProgress({ ...run, folder, carried, options, conclude });
+}
+
+/** Puts a complete run in the place of its assignment's, and drops any other. */
+async function replaceInTerm(
+  draft: RunFolder,
+  { term, graded, after, isComplete }: { term: Term; graded: GradedClass; after: GradedClass; isComplete: boolean },
+): Promise<Conclusion | undefined> {
+  if (!isComplete) {
+    rmSync(draft.path, { recursive: true });
+    console.error('interrupted: no mark has changed');
+    return undefined;
+  }
+  const { run, keptAt } = term.folder.replace(draft.spec.assignment ?? '', draft);
+  if (keptAt !== undefined) console.error(`the old run is now in ${shownPath(keptAt)}`);
+  const replaced = keptAt === undefined ? undefined : RunFolder.find(keptAt);
+  return concludeRun(run, { before: replaced === undefined ? graded : classIn(replaced), after, term });
 }
 
 function cellOf({ submissionDigest, testId, seed }: Pick<UnitRecord, 'submissionDigest' | 'testId' | 'seed'>): string {

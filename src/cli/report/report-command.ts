@@ -4,7 +4,7 @@ import { Command } from 'commander';
 export function reportCommand(): Command {
   return new Command('report')
     .description('write the grades of a class as web pages')
-    .argument('<run>', 'the folder of a run of `labs grade`, or its grades.json')
+    .argument('<run>', 'the folder of a run of `labs grade` or of a term, or a run’s grades.json')
     .option('--out <dir>', 'folder for the pages (default: the folder `report` of the run)')
     .action(async (run: string, options: { out?: string }) => {
       const { runReport } = await import('./run-report.ts');

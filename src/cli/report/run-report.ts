@@ -1,13 +1,23 @@
-import { dirname, join } from 'node:path';
+import { dirname, join, relative, sep } from 'node:path';
 import { EXIT } from '../../base/exit-code.ts';
 import { classWarnings } from '../../class/grades/class-warnings.ts';
 import { findGrades, readClassDocument } from '../../class/grades/read-class-document.ts';
 import { classPages } from '../../class/pages/class-pages.ts';
 import { writePages } from '../../class/pages/write-pages.ts';
+import { TermFolder } from '../../class/term/term-folder.ts';
+import { termPage } from '../../class/term/term-page.ts';
 import { tellNotes } from '../grade/tell-notes.ts';
 
 /** `labs report` writes the pages of a run. Returns the exit code. */
 export function runReport(run: string, options: { out?: string }): number {
+  const term = TermFolder.find(run);
+  if (term !== undefined) {
+    const folder = options.out ?? join(run, 'report');
+    const href = relative(folder, term.path).split(sep).map(encodeURIComponent).join('/');
+    writePages(new Map([['index.html', termPage(term.readDocument(), href)]]), folder);
+    console.log(`${join(folder, 'index.html')}: the term`);
+    return EXIT.passed;
+  }
   const document = readClassDocument(run);
   const folder = options.out ?? join(dirname(findGrades(run)), 'report');
   const pages = classPages(document);

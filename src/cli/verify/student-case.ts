@@ -10,6 +10,7 @@ import { courseOfSpec } from '../../class/record/grade-spec.ts';
 import { type Unit, UnitKeys, unitsOf } from '../../class/record/units.ts';
 import { withNames } from '../../class/run/private-names.ts';
 import type { RunFolder } from '../../class/run/run-folder.ts';
+import { shownTime, timeOfEntry } from '../../class/tables/stated-time.ts';
 import { formatToken } from '../../execution/token.ts';
 import { shellWord } from '../shell-word.ts';
 
@@ -30,10 +31,11 @@ export function studentCase(folder: RunFolder, results: ClassResults, who: strin
   const failed = unitsOf(spec, [entry]).filter(({ key }) => results.verdictOf(key)?.failure);
   const lost = tests.filter((test) => test.earned < test.points);
   const units = lost.flatMap(({ id }) => failed.find(({ testId }) => testId === id) ?? []);
+  const time = timeOfEntry(entry);
   const facts = [
     `${shownPerson(entry)}: ${score === null ? status : `${score} of ${points}`}`,
     entry.digest && `  code       ${code}`,
-    entry.submittedAtMs !== null && `  handed in  ${new Date(entry.submittedAtMs).toISOString()}`,
+    time && `  handed in  ${shownTime(time)}`,
     late && `  lateness   ${late.explanation}`,
     leftOut.length > 0 && `  left out   ${leftOut.join(', ')}`,
     problem && `  problem    ${problem}`,

@@ -3,6 +3,8 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readExtensions } from '../../../../src/class/people/extensions.ts';
 import { readRoster } from '../../../../src/class/people/roster.ts';
+import type { StatedTime } from '../../../../src/class/record/journal-record.ts';
+import { spanOf } from '../../../../src/class/tables/stated-time.ts';
 import { folderWith } from '../../../cli/labs.ts';
 
 const IN_UTC = { deadline: '2026-10-02T03:59:00Z' };
@@ -34,10 +36,10 @@ describe('a roster', () => {
     expect(ann).toEqual({
       id: 'ann',
       path: join(path, '..', 'work', 'ann'),
-      submittedAtMs: Date.UTC(2026, 9, 1, 10),
+      time: Date.UTC(2026, 9, 1, 10),
       student: { name: 'Ann, Lee', email: 'ann@x.edu', section: '2' },
     });
-    expect(bo).toEqual({ id: 'bo', path: null, submittedAtMs: null, student: {} });
+    expect(bo).toEqual({ id: 'bo', path: null, student: {} });
   });
 
   it('is refused with line and column where it makes no sense', () => {
@@ -142,8 +144,9 @@ describe('the forms of a table', () => {
     ['table', 'id,name,Submitted at\n1,Ann Lee,10/1/2026 20:00', {}, EIGHT_PM],
   ])('%s, with a note on its columns', (kind, text, keys, time) => {
     const { entries, notes } = readRoster(file(text), IN_BOSTON);
-    expect(entries.map(({ student, submittedAtMs }) => [student, submittedAtMs])).toEqual([
-      [{ name: 'Ann Lee', ...keys }, time],
+    const spanIn = (stated: StatedTime | undefined) => (stated === undefined ? null : spanOf(stated, IN_BOSTON));
+    expect(entries.map((entry) => [entry.student, spanIn(entry.time ?? entry.platformTime)])).toEqual([
+      [{ name: 'Ann Lee', ...keys }, time && { fromMs: time, toMs: time, notes: expect.anything() }],
     ]);
     expect(notes[0]).toContain(`${kind} with '`);
   });

@@ -1,0 +1,126 @@
+import type { GradeSpec, LatePolicy } from '../record/grade-spec.ts';
+import type { ClassEntry, Extension } from '../record/journal-record.ts';
+import { readTime } from '../tables/read-time.ts';
+import { shownTime, spanOf, timeOfEntry } from '../tables/stated-time.ts';
+import type { LateDecision } from './class-document.ts';
+import { deadlineOf, decideLateness, summerTimeQuestion } from './late-policy.ts';
+
+export interface Lateness {
+  /** Null without a policy or a time. */
+  late: LateDecision | null;
+  /** The reason for which the submission's cost is not certain. */
+  question?: string | undefined;
+  /** The late days that the student has used with this submission and before it, at least and at most. */
+  lateDaysMin: number;
+  lateDaysMax: number;
+}
+
+type Spec = Pick<GradeSpec, 'version' | 'latePolicy' | 'assignment'>;
+
+const REMEDY = 'give its submitted_at in a roster';
+
+/**
+ * Applies a run's late policy to a student. The time, the deadline and the late days of earlier assignments may each be
+ * known only within bounds. That is a question only if the bounds give different results.
+ */
+export function judgeLateness(entry: ClassEntry, spec: Spec): Lateness {
+  const { latePolicy: policy } = spec;
+  const [usedMin, usedMax] = lateDaysBefore(entry, spec);
+  const free = { late: null, lateDaysMin: usedMin, lateDaysMax: usedMax };
+  if (policy === null || entry.isMissing) return free;
+  const isExcused = entry.student.excused === 'yes';
+  const unknown = { ...free, lateDaysMax: isExcused ? usedMax : Math.max(usedMax, policy.lateDays) };
+  const time = timeOfEntry(entry);
+  const doubt = timeDoubt(entry);
+  if (doubt !== undefined) return { ...unknown, question: doubt };
+  // The time of a submission that is in doubt may be that of another one.
+  const isInDoubt = entry.question !== undefined && (entry.digest !== '' || time === undefined);
+  if (time === undefined || time === '') return isInDoubt ? unknown : free;
+  const span = spanOf(time, policy);
+  if ('problem' in span) return { ...unknown, question: `the time cannot be read (${span.problem}): ${REMEDY}` };
+  const deadlines = deadlinesOf(entry, { ...spec, latePolicy: policy });
+  if ('problem' in deadlines) return { ...unknown, question: deadlines.problem };
+  const decide = (ms: number, extension: Extension, lateDaysUsed: number) =>
+    decideLateness(policy, ms, { ...extension, lateDaysUsed });
+  const { certain, possible } = deadlines;
+  const late = decide(span.toMs, certain, usedMin);
+  const [best, worst] = [decide(span.fromMs, possible, usedMin), decide(span.toMs, certain, usedMax)];
+  const differs = ({ factor, lateDaysUsed }: LateDecision) =>
+    factor !== late.factor || lateDaysUsed !== late.lateDaysUsed;
+  const summerTime =
+    spec.version === 1 ? undefined : summerTimeQuestion(policy, span.toMs, { ...certain, lateDaysUsed: usedMin });
+  let question = summerTime;
+  if (differs(decide(span.fromMs, certain, usedMin)))
+    question = `'${time}' has no hour, and the hour matters: ${REMEDY}`;
+  else if (differs(best)) question = deadlines.doubt;
+  else if (worst.factor !== late.factor) {
+    question = `the score depends on the late days of earlier assignments, and ${entry.term?.doubt ?? 'these have not been counted yet'}: settle that, or give late_days_used with --extensions`;
+  }
+  if (isExcused) return { ...free, late, question };
+  if (isInDoubt || summerTime !== undefined) return { ...unknown, late, question };
+  return { late, question, lateDaysMin: usedMin + best.lateDaysUsed, lateDaysMax: usedMax + worst.lateDaysUsed };
+}
+
+/** The staff's `late_days_used` settles a doubt, and never gives back days that the term has counted. */
+function lateDaysBefore({ extension, term }: ClassEntry, { assignment, latePolicy }: Spec): [number, number] {
+  const stated = extension?.lateDaysUsed;
+  if (assignment === undefined) return [stated ?? 0, stated ?? 0];
+  const { lateDaysMin = 0, lateDaysMax = latePolicy?.lateDays ?? 0 } = term ?? {};
+  if (stated === undefined) return [lateDaysMin, lateDaysMax];
+  return [Math.max(stated, lateDaysMin), Math.max(stated, lateDaysMin)];
+}
+
+/** The reason for which an entry's time, or its lack of one, cannot be trusted. */
+function timeDoubt(entry: ClassEntry): string | undefined {
+  const { upload, conflictingTime, replaced, replacedAtMs, term } = entry;
+  const time = timeOfEntry(entry);
+  if (conflictingTime !== undefined) {
+    return `the platform’s table has a submission of ${shownTime(conflictingTime)}, which may be other code: grade the latest download with the latest table, or ${REMEDY}`;
+  }
+  if (term?.sameTimeAs !== undefined) return `the time is that of other code in ${term.sameTimeAs}: ${REMEDY}`;
+  if (time || upload?.isLate === false) return undefined;
+  if (upload?.isLate) return `Canvas marks the submission as late, but its time is unknown: ${REMEDY}`;
+  if (replaced !== undefined || replacedAtMs !== undefined) {
+    const last = replaced?.flatMap(({ times }) => times.slice(0, 1)).at(-1) ?? replacedAtMs;
+    const other = last === undefined ? 'other code' : `one of ${shownTime(last)}`;
+    return `the submission replaces ${other}, and its own time is unknown: ${REMEDY}${last === undefined ? '' : ', or keep the old time with --keep-time'}`;
+  }
+  return time === ''
+    ? `the platform’s table has no time for the submission: download it again, or ${REMEDY}`
+    : undefined;
+}
+
+/** The extension that a student has for certain, and the longest that is possible, with the reason for the difference. */
+type Deadlines = { certain: Extension; possible: Extension; doubt?: string } | { problem: string };
+
+/** Of the staff's deadline and a platform's, the later one counts. In a term, no extension shortens the time. */
+function deadlinesOf({ extension, platformDeadline }: ClassEntry, spec: Spec & { latePolicy: LatePolicy }): Deadlines {
+  const { latePolicy: policy, assignment } = spec;
+  const read = (time: string | number) =>
+    typeof time === 'number' ? { ms: time } : readTime(time, { policy, isDeadline: true });
+  let own = extension ?? {};
+  if (own.deadlineText !== undefined) {
+    const reading = read(own.deadlineText);
+    if ('problem' in reading) return { problem: `the extension cannot be read (${reading.problem}): give it again` };
+    own = { deadlineMs: reading.ms };
+  }
+  const hasOwn = own.deadlineMs !== undefined || own.days !== undefined;
+  if (assignment !== undefined && deadlineOf(policy, own) < deadlineOf(policy, null)) own = {};
+  if (platformDeadline === undefined) return { certain: own, possible: own };
+  const granted = read(platformDeadline.time);
+  const isCertain = 'ms' in granted && platformDeadline.isCertain;
+  const deadlineMs = 'ms' in granted ? granted.ms : LAST_MS;
+  if (deadlineMs <= deadlineOf(policy, own) || (hasOwn && !isCertain)) return { certain: own, possible: own };
+  const cause =
+    'ms' in granted
+      ? 'the platform has a later deadline than the config, perhaps because of an extension'
+      : `the extension in Moodle cannot be read (${granted.problem})`;
+  return {
+    certain: isCertain ? { deadlineMs } : own,
+    possible: { deadlineMs: platformDeadline.isLowerBound && !hasOwn ? LAST_MS : deadlineMs },
+    doubt: `${cause}: give the student’s deadline, or days 0, with --extensions`,
+  };
+}
+
+/** A deadline that no submission misses. */
+const LAST_MS = Date.UTC(9999, 0);

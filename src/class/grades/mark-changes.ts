@@ -1,0 +1,122 @@
+import { isDeepStrictEqual } from 'node:util';
+import { firstNames } from '../../base/first-names.ts';
+import { shownLine } from '../../base/shown-text.ts';
+import { shownPerson } from '../people/keys.ts';
+import type { GradeSpec } from '../record/grade-spec.ts';
+import type { ClassEntry } from '../record/journal-record.ts';
+import { timeOfEntry } from '../tables/stated-time.ts';
+import type { ClassDocument, SubmissionGrade } from './class-document.ts';
+import { changeOf } from './compare-classes.ts';
+import { isUnfinished } from './is-unfinished.ts';
+
+/** A class at one moment. */
+export interface GradedClass {
+  spec: GradeSpec;
+  /** In the order of the document's submissions, and under their own names even in an anonymous run. */
+  entries: readonly ClassEntry[];
+  document: ClassDocument;
+}
+
+export interface MarkChange {
+  assignment: string | undefined;
+  student: string;
+  /** A score, or the reason for which there is none. */
+  before: number | string;
+  after: number | string;
+  reasons: string[];
+}
+
+interface Mark {
+  spec: GradeSpec;
+  entry: ClassEntry;
+  grade: SubmissionGrade;
+}
+
+const TESTS_TOLD_MAX = 3;
+const REASON_CHARS_MAX = 400;
+const ABSENT = 'not in the class';
+
+/** The students whose mark, or whose use of late days, differs between two states of a class. */
+export function markChanges(before: GradedClass, after: GradedClass): MarkChange[] {
+  const [was, is] = [marksOf(before), marksOf(after)];
+  return [...new Set([...is.keys(), ...was.keys()])].flatMap((id): MarkChange[] => {
+    const [old, now] = [was.get(id), is.get(id)];
+    const [from, to] = [shownMark(old), shownMark(now)];
+    const student = shownPerson((now ?? old)?.grade ?? { id, student: {} });
+    const change = { assignment: after.spec.assignment, student, before: from, after: to };
+    if (old === undefined) return [{ ...change, reasons: ['new in the class'] }];
+    if (now === undefined) return [{ ...change, reasons: ['taken out of the run, or known by another id now'] }];
+    // The first verdicts of a run that was interrupted change no mark.
+    if (isUnfinished(old.grade) && old.entry.replaced === undefined) return [];
+    const isSame = from === to && old.grade.points === now.grade.points && daysOf(old) === daysOf(now);
+    return isSame ? [] : [{ ...change, reasons: reasonsFor(old, now) }];
+  });
+}
+
+/** The changes as people read them, lowered scores first. */
+export function changesText(changes: readonly MarkChange[]): string {
+  if (changes.length === 0) return 'no mark has changed';
+  const gain = ({ before, after }: MarkChange) =>
+    typeof before === 'number' && typeof after === 'number' ? Math.sign(after - before) : 2;
+  const lines = changes
+    .toSorted((a, b) => gain(a) - gain(b))
+    .flatMap(({ assignment, student, before, after, reasons }) => [
+      `  ${assignment === undefined ? '' : `${assignment}  `}${shownLine(student)}: ${before} → ${after}`,
+      ...reasons.map((reason) => `      ${shownLine(reason, REASON_CHARS_MAX)}`),
+    ]);
+  return [`${changes.length} ${changes.length === 1 ? 'mark has' : 'marks have'} changed:`, ...lines].join('\n');
+}
+
+function marksOf({ spec, entries, document }: GradedClass): Map<string, Mark> {
+  return new Map(
+    document.submissions.flatMap((grade, place) => {
+      const entry = entries[place];
+      return entry === undefined ? [] : [[entry.id, { spec, entry, grade }] as const];
+    }),
+  );
+}
+
+function shownMark(mark: Mark | undefined): number | string {
+  if (mark === undefined) return ABSENT;
+  return mark.entry.student.excused === 'yes' ? 'excused' : (mark.grade.score ?? mark.grade.status);
+}
+
+function daysOf({ grade: { late, score } }: Mark): number {
+  return score === null ? 0 : (late?.lateDaysUsed ?? 0);
+}
+
+/** The facts behind a mark, each with the words for its change. */
+const CAUSES: readonly (readonly [string, (mark: Mark) => unknown])[] = [
+  ['other code', ({ entry }) => entry.digest],
+  ['another time of submission', ({ entry }) => timeOfEntry(entry)],
+  [
+    'another extension',
+    ({ entry: { extension: own, platformDeadline } }) => [own?.deadlineMs, own?.days, platformDeadline],
+  ],
+  [
+    'other late days in earlier assignments',
+    ({ entry }) => Math.max(entry.extension?.lateDaysUsed ?? 0, entry.term?.lateDaysMin ?? 0),
+  ],
+  ['another answer to "excused"', ({ entry }) => entry.student.excused === 'yes'],
+  ['another late policy', ({ spec }) => spec.latePolicy],
+  ['other points', ({ spec }) => spec.parts.map(({ tests }) => tests.map(({ id, points }) => [id, points]))],
+  ['another rule', ({ spec }) => spec.rule],
+];
+
+function reasonsFor(old: Mark, now: Mark): string[] {
+  const causes = CAUSES.filter(([, factOf]) => !isDeepStrictEqual(factOf(old), factOf(now))).map(([words]) => words);
+  const { late, question, score, points } = now.grade;
+  const areScored = old.grade.score !== null && score !== null;
+  const tests = areScored ? changeOf(old.grade, now.grade).tests : [];
+  const otherwise = old.grade.question === undefined ? 'other results of the tests' : 'the question is settled';
+  const hasOtherCost = (late?.factor ?? 1) !== (old.grade.late?.factor ?? 1) || daysOf(old) !== daysOf(now);
+  return [
+    causes.join(', ') || (question === undefined ? otherwise : 'a question'),
+    points !== old.grade.points && `of ${points} points instead of ${old.grade.points}`,
+    ...firstNames(
+      tests.map(({ id, before, after }) => `${id}: ${before} → ${after}`),
+      TESTS_TOLD_MAX,
+    ),
+    question ?? (hasOtherCost && (late?.explanation ?? 'lateness costs nothing')),
+  ].filter((line) => typeof line === 'string');
+}

@@ -1,0 +1,38 @@
+import { firstNames } from '../../base/first-names.ts';
+import type { LatePolicy } from '../record/grade-spec.ts';
+import type { ClassEntry } from '../record/journal-record.ts';
+import { timeOfEntry } from '../tables/stated-time.ts';
+import { judgeLateness } from './judge-lateness.ts';
+
+const TOLD_MAX = 10;
+
+/** Warnings about times that the late policy lacks, or that a platform contradicts. */
+export function timeWarnings(entries: readonly ClassEntry[], policy: LatePolicy | null): string[] {
+  const about = (what: string, isMeant: (entry: ClassEntry) => boolean) => {
+    const ids = entries.filter((entry) => entry.digest !== '' && isMeant(entry)).map(({ id }) => id);
+    return ids.length === 0 ? [] : [`${what}: ${firstNames(ids, TOLD_MAX).join(', ')}`];
+  };
+  if (policy === null)
+    return about('late in Canvas, but the config has no late policy', ({ upload }) => upload?.isLate === true);
+  const judged = (entry: ClassEntry) => judgeLateness(entry, { version: 2, latePolicy: policy });
+  const deadlineMs = Date.parse(policy.deadline);
+  return [
+    ...about(
+      'counted as in time, because no roster has their submitted_at',
+      (entry) =>
+        timeOfEntry(entry) === undefined && entry.upload?.isLate === undefined && judged(entry).question === undefined,
+    ),
+    ...about(
+      'late in Canvas, but counted as in time by their submitted_at',
+      ({ submittedAtMs, upload }) => upload?.isLate === true && submittedAtMs !== null && submittedAtMs <= deadlineMs,
+    ),
+    ...about(
+      'in time in Canvas, perhaps by an extension there, but counted as late by their submitted_at',
+      (entry) => entry.upload?.isLate === false && Boolean(judged(entry).late?.lateByMs),
+    ),
+    ...about(
+      `their own deadline is earlier than that of the class, ${policy.deadline}`,
+      ({ extension }) => (extension?.deadlineMs ?? deadlineMs) < deadlineMs,
+    ),
+  ];
+}

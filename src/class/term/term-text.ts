@@ -1,0 +1,35 @@
+import { shownLine } from '../../base/shown-text.ts';
+import { shownPerson } from '../people/keys.ts';
+import type { TermDocument } from './term-document.ts';
+
+const NAME_CHARS = 40;
+const QUESTION_CHARS = 300;
+
+/** The marks of a term as people read them: one line per student, then the open questions. */
+export function termText({ assignments, students }: TermDocument): string {
+  const rows = [
+    ['', ...assignments.map(({ id }) => id), 'total', 'late days'],
+    ...students.map((row) => [
+      shownLine(shownPerson(row), NAME_CHARS),
+      ...row.marks.map((mark) => {
+        if (mark === null) return '-';
+        return `${mark.score ?? mark.status}${mark.lateDaysUsed > 0 ? ` (${mark.lateDaysUsed} d)` : ''}`;
+      }),
+      row.score === null ? 'incomplete' : `${row.score} of ${row.points}`,
+      `${row.lateDaysUsed ?? '?'}`,
+    ]),
+  ];
+  const widths = (rows[0] ?? []).map((_, i) => Math.max(...rows.map((cells) => cells[i]?.length ?? 0)));
+  const questions = students.flatMap((row) =>
+    row.marks.flatMap((mark, i) =>
+      mark?.status === 'incomplete'
+        ? `  ${assignments[i]?.id}  ${shownLine(row.id, NAME_CHARS)}: ${shownLine(mark.note || 'not all tests have a verdict', QUESTION_CHARS)}`
+        : [],
+    ),
+  );
+  return [
+    ...rows.map((cells) => `  ${cells.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join('  ')}`.trimEnd()),
+    ...(questions.length === 0 ? [] : ['', 'open marks', ...questions]),
+    '',
+  ].join('\n');
+}

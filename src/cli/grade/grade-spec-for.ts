@@ -1,0 +1,87 @@
+import { LabsError } from '../../base/errors.ts';
+import { firstNames } from '../../base/first-names.ts';
+import type { CourseSecret } from '../../class/record/course-secret.ts';
+import { courseOfSpec, type GradeSpec } from '../../class/record/grade-spec.ts';
+import { makeSpec } from '../../class/record/make-spec.ts';
+import { changedSettings } from '../../class/run/older-spec.ts';
+import { assignmentsOf, findAssignment } from '../../config/assignments.ts';
+import { type LoadedConfig, loadConfig } from '../../config/load-config.ts';
+import type { Submission } from '../../submission/submission.ts';
+import { isExpected } from '../test/choose-tests.ts';
+import type { GradeOptions } from './grade-options.ts';
+import { hostOf } from './grade-with-progress.ts';
+
+export interface SpecSettings {
+  options: GradeOptions;
+  secret: CourseSecret | undefined;
+  /** The spec of the run that goes on. */
+  saved: GradeSpec | undefined;
+  /** Id of the assignment of a term. */
+  assignment: string | undefined;
+  /** The answers of all submissions to a question; absent until they have been read. */
+  askCode?: (ask: (submission: Submission) => boolean) => boolean[];
+}
+
+const TOLD_MAX = 3;
+
+/**
+ * The spec for the first of these courses that has the wanted parts. The command line, the config and an existing run
+ * go before all of them.
+ *
+ * @param courses undefined stands for the default.
+ */
+export function gradeSpecFor(
+  courses: readonly (string | undefined)[],
+  settings: SpecSettings,
+): { spec: GradeSpec; notes: string[] } {
+  const { options, secret, saved } = settings;
+  const errors: unknown[] = [];
+  for (const course of saved === undefined ? courses : [courseOfSpec(saved).id]) {
+    const config = loadConfig(process.cwd(), { path: options.config, course: options.course, courseOf: () => course });
+    const assignment = settings.assignment === undefined ? undefined : findAssignment(config, settings.assignment);
+    const { parts, notes = [] } = assignment === undefined ? partsAlone(config, settings) : { parts: assignment.parts };
+    try {
+      return { spec: makeSpec({ config, parts, assignment, host: hostOf(options), secret }), notes };
+    } catch (error) {
+      if (!(error instanceof LabsError)) throw error;
+      errors.push(error);
+    }
+  }
+  throw errors[0];
+}
+
+/** The parts of a run that is no assignment; empty for those of `grade.parts`. */
+function partsAlone(
+  config: LoadedConfig,
+  { options, saved, askCode }: SpecSettings,
+): { parts: readonly string[]; notes?: string[] } {
+  const ids = assignmentsOf(config).map(({ id }) => id);
+  if (ids.length > 0 && saved === undefined) {
+    throw new LabsError('no-assignment', 'the config has the assignments of a term, but none of them is named', {
+      hint: `add --assignment with one of ${ids.join(', ')}`,
+    });
+  }
+  if (options.parts !== undefined) return { parts: [options.parts] };
+  if (config.grade.parts !== undefined) return { parts: [] };
+  if (saved !== undefined) return { parts: saved.parts.map(({ id }) => id) };
+  const all = Object.keys(config.parts);
+  if (askCode === undefined) return { parts: all };
+  const unexpected = all.filter((part) => {
+    const answers = askCode((submission) => isExpected(part, { config, submission }));
+    return 2 * answers.filter(Boolean).length < answers.length;
+  });
+  return {
+    parts: all.filter((part) => !unexpected.includes(part)),
+    notes: unexpected.map(
+      (part) => `Lab ${part} is not graded, because most submissions have no code for it; --parts all includes it`,
+    ),
+  };
+}
+
+/** A note that says in what a run differs from the config; none if the two agree. */
+export function keptSettings(kept: GradeSpec, today: GradeSpec, remedy: string): string[] {
+  const differences = firstNames(changedSettings(kept, today), TOLD_MAX);
+  return differences.length === 0
+    ? []
+    : [`the run keeps its own settings, and the config has others (${differences.join('; ')}); ${remedy}`];
+}

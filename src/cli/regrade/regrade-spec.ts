@@ -1,0 +1,56 @@
+import { isDeepStrictEqual } from 'node:util';
+import { LabsError } from '../../base/errors.ts';
+import type { GradeSpec } from '../../class/record/grade-spec.ts';
+import { continuedSpec } from '../../class/run/older-spec.ts';
+import type { LoadedConfig } from '../../config/load-config.ts';
+import { keptSettings } from '../grade/grade-spec-for.ts';
+import type { RegradeOptions } from './regrade-options.ts';
+
+/**
+ * The spec of a run that is graded again. The late policy stays that of the old run until somebody asks for another. So do
+ * points, seeds and rule if only some students are named, because the others' marks must stay.
+ *
+ * @param today the spec that the config gives.
+ * @throws LabsError if `--recount` meets a single deadline that may be that of another lab.
+ */
+export function regradeSpec(
+  { old, today, config }: { old: GradeSpec; today: GradeSpec; config: LoadedConfig },
+  options: RegradeOptions,
+): { spec: GradeSpec; warnings: string[] } {
+  const { recount, only, students, where } = options;
+  const wanted = (recount ?? only ?? students ?? where) === undefined ? today : continuedSpec(old, today);
+  const keepsPoints =
+    (students ?? where) !== undefined && (recount ?? options.config ?? options.assignment) === undefined;
+  const { usualSeeds: _, ...rest } = wanted;
+  const { parts, seeds, usualSeeds, heldOut, rule } = old;
+  const spec = {
+    ...(keepsPoints ? { ...rest, parts, seeds, ...(usualSeeds && { usualSeeds }), heldOut, rule } : wanted),
+    latePolicy: (whosePolicy(old, today, config, options) === 'run' ? old : today).latePolicy,
+  };
+  const remedy = isDeepStrictEqual(spec.latePolicy, today.latePolicy) ? '--recount' : '--recount --late-policy config';
+  const isSame = isDeepStrictEqual(spec, wanted) || options.latePolicy === 'run';
+  const warnings = isSame ? [] : keptSettings(spec, wanted, `${remedy} applies those to everybody`);
+  if (old.latePolicy !== null && spec.latePolicy === null)
+    warnings.push(
+      `the run has a late policy, but ${config.path ?? 'the default config'} has none, so lateness costs nothing now`,
+    );
+  // The digest of a spec depends on the order of its keys.
+  return { spec: isDeepStrictEqual(spec, wanted) ? wanted : spec, warnings };
+}
+
+function whosePolicy(
+  old: GradeSpec,
+  today: GradeSpec,
+  config: LoadedConfig,
+  options: RegradeOptions,
+): 'run' | 'config' {
+  if (options.latePolicy !== undefined) return options.latePolicy;
+  if (options.assignment !== undefined) return 'config';
+  if (!options.recount) return 'run';
+  const [was, is] = [old.latePolicy?.deadline, today.latePolicy?.deadline];
+  if (today.assignment !== undefined || was === undefined || Date.parse(was) === Date.parse(is ?? '')) return 'config';
+  if (is === undefined) return options.config !== undefined && config.assignments === undefined ? 'config' : 'run';
+  throw new LabsError('other-deadline', `the run has the deadline ${was}, and the config has ${is}`, {
+    hint: 'if the config has moved on to another lab, add --late-policy run; to move this lab’s deadline, add --late-policy config',
+  });
+}

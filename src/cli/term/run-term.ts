@@ -1,0 +1,40 @@
+import { LabsError } from '../../base/errors.ts';
+import { EXIT } from '../../base/exit-code.ts';
+import { changesText } from '../../class/grades/mark-changes.ts';
+import { courseOfSpec } from '../../class/record/grade-spec.ts';
+import { settleTerm } from '../../class/term/settle-term.ts';
+import { TERM_NAME, TermFolder } from '../../class/term/term-folder.ts';
+import { termText } from '../../class/term/term-text.ts';
+import { assignmentsOf } from '../../config/assignments.ts';
+import { loadConfig } from '../../config/load-config.ts';
+import type { ConfigOptions } from '../config-options.ts';
+import { inTerm, termFiles } from '../grade/conclude-run.ts';
+import { tellNotes } from '../grade/tell-notes.ts';
+import { termWarnings } from './term-warnings.ts';
+
+export interface TermOptions extends ConfigOptions {
+  reporter: string;
+}
+
+/** Runs `labs term` and returns the exit code. */
+export async function runTerm(path: string, options: TermOptions): Promise<number> {
+  const folder = TermFolder.find(path);
+  if (folder === undefined) {
+    throw new LabsError('no-term', `${path} is not the folder of a term: it has no ${TERM_NAME}`, {
+      hint: 'name a folder that `labs grade DIR --assignment ID --out TERM` made',
+    });
+  }
+  const courseOf = () => folder.runs().map(({ spec }) => courseOfSpec(spec).id)[0];
+  const config = loadConfig(process.cwd(), { path: options.config, course: options.course, courseOf });
+  if (assignmentsOf(config).length === 0) {
+    throw new LabsError('bad-config', `${config.path ?? 'the default config'} has no assignments`, {
+      hint: 'name the term’s config with --config',
+    });
+  }
+  const { document, classes, changes } = await inTerm({ folder, config }, () => settleTerm(folder, config));
+  const isJson = options.reporter === 'json';
+  console.log(isJson ? JSON.stringify(document, null, 2) : `${termText(document)}\n${termFiles(folder)}`);
+  tellNotes('warning', termWarnings(classes, config));
+  if (changes.length > 0) (isJson ? console.error : console.log)(changesText(changes));
+  return document.students.some(({ score }) => score === null) ? EXIT.inconclusive : EXIT.passed;
+}

@@ -1,0 +1,38 @@
+import { firstNames } from '../../base/first-names.ts';
+import { differencesOf } from '../../class/grades/differences.ts';
+import type { GradedClass } from '../../class/grades/mark-changes.ts';
+import type { GradeSpec } from '../../class/record/grade-spec.ts';
+import { assignmentsOf } from '../../config/assignments.ts';
+import type { LoadedConfig } from '../../config/load-config.ts';
+import { partsCalled } from '../../execution/plan.ts';
+import { gradedPart } from '../../report/points.ts';
+
+const TOLD_MAX = 3;
+
+/** Warnings about runs that were graded under another policy than the config has now. */
+export function termWarnings(classes: ReadonlyMap<string, GradedClass>, config: LoadedConfig): string[] {
+  const planned = new Map(assignmentsOf(config).map((assignment) => [assignment.id, assignment]));
+  const warnings = [...classes].flatMap(([id, { spec }]) => {
+    const assignment = planned.get(id);
+    if (assignment === undefined)
+      return `${id} is no assignment of the config, but its run still counts; move its folder out of the term’s if it should not`;
+    const ids = assignment.parts
+      .flatMap((names) => names.split(','))
+      .flatMap((name) => partsCalled(config.course, name.trim()));
+    const today = { ...assignment, rule: config.grade.rule, parts: ids.map((part) => gradedPart(part.id, config)) };
+    const differences = differencesOf(policyOf(spec), policyOf(today));
+    return differences.length === 0
+      ? []
+      : `${id} keeps the policy under which it was graded (${firstNames(differences, TOLD_MAX).join('; ')}); \`labs regrade TERM/${id} --recount\` applies the config’s`;
+  });
+  const isFree = config.grade.latePolicy === undefined;
+  return [
+    ...warnings,
+    ...(isFree ? ['the config has deadlines, but no grade.latePolicy, so lateness costs nothing'] : []),
+  ];
+}
+
+function policyOf({ latePolicy, rule, parts }: Pick<GradeSpec, 'latePolicy' | 'rule' | 'parts'>): object {
+  const points = Object.fromEntries(parts.flatMap(({ tests }) => tests.map(({ id, points }) => [id, points])));
+  return { latePolicy, rule, points };
+}
