@@ -7,6 +7,7 @@ export function ciCommand(): Command {
   const command = new Command('ci')
     .description('run the required parts and write reports, for continuous integration')
     .argument('[part...]', 'parts to run (default: ci.parts from the config, or all parts)')
+    .option('--assignment <id>', 'run the parts of an assignment of the config')
     .option('--reports <dir>', 'folder for junit.xml, summary.md and report.json', 'labs-report')
     .option('--find-code', 'look for the code in subfolders and archives too, as `labs grade` does')
     .option('--seed <n>', 'seed of the first run')

@@ -5,6 +5,7 @@ import type { ReportFacts } from '../../report/facts.ts';
 import { github } from '../../report/formats/github.ts';
 import { markdown } from '../../report/formats/markdown.ts';
 import { renderReport } from '../../report/registry.ts';
+import { countVerdicts, outcomesOf } from '../../report/test-outcome.ts';
 
 function isOnGithub(): boolean {
   return process.env.GITHUB_ACTIONS === 'true';
@@ -27,13 +28,24 @@ export async function withoutCommands<T>(isLog: boolean, work: () => Promise<T>)
   }
 }
 
-/** Writes annotations, the step's summary and its outputs. Outside GitHub Actions nothing is written. */
-export function tellGithub(document: ReportDocument, facts: ReportFacts, { isLog }: { isLog: boolean }): void {
+/**
+ * Writes annotations, the step's summary and its outputs. Outside GitHub Actions nothing is written.
+ *
+ * @param gated the part of the document that has to pass.
+ */
+export function tellGithub(
+  { document, gated }: { document: ReportDocument; gated: ReportDocument },
+  facts: ReportFacts,
+  { isLog }: { isLog: boolean },
+): void {
   if (!isOnGithub()) return;
-  if (isLog) process.stdout.write(renderReport(github, document, facts));
+  if (isLog) process.stdout.write(renderReport(github, gated, facts));
   const { GITHUB_STEP_SUMMARY, GITHUB_OUTPUT } = facts.environment;
   if (GITHUB_STEP_SUMMARY) appendFileSync(GITHUB_STEP_SUMMARY, renderReport(markdown, document, facts));
-  const { earned, points, passed, failed } = document.summary;
+  const { earned, points } = document.summary;
+  const { passed } = countVerdicts(outcomesOf(document));
+  const verdicts = countVerdicts(outcomesOf(gated));
+  const failed = verdicts.failed + verdicts.undecided;
   if (GITHUB_OUTPUT) {
     appendFileSync(GITHUB_OUTPUT, `earned=${earned}\npoints=${points}\npassed=${passed}\nfailed=${failed}\n`);
   }

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { exitCodeOf } from '../../base/exit-code.ts';
 import { makeFolder } from '../../base/make-folder.ts';
+import { findAssignment } from '../../config/assignments.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { describeMissing, findIsolation } from '../../execution/isolation.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
@@ -16,6 +17,7 @@ import { executeCells, isolationOf, layersOf } from '../test/execute-cells.ts';
 import { createProgress } from '../test/progress.ts';
 import { planFor, runContext, unbuiltResults } from '../test/run-tests.ts';
 import type { TestOptions } from '../test/test-options.ts';
+import { Gate } from './gate.ts';
 import { tellGithub, withoutCommands } from './github-actions.ts';
 
 /** The options as commander delivers them. */
@@ -23,6 +25,7 @@ export interface CiOptions extends Omit<TestOptions, 'inspect' | 'watch' | 'chec
   /** Folder for the reports. */
   reports: string;
   findCode?: boolean;
+  assignment?: string;
 }
 
 /**
@@ -34,9 +37,14 @@ export async function runCi(parts: readonly string[], options: CiOptions): Promi
   const copy = options.findCode ? await (await import('./find-code.ts')).findCode(given) : undefined;
   const workspace = copy === undefined ? given : openWorkspace({ ...options, submission: copy });
   const { config } = workspace;
-  const isNamed = parts.length > 0 || config.ci.parts !== undefined;
-  const required = requiredParts(parts, config).filter((part) => isNamed || isExpected(part, workspace));
-  const cells = planFor(required, options, workspace);
+  const named = [
+    ...parts,
+    ...(options.assignment === undefined ? [] : findAssignment(config, options.assignment).parts),
+  ];
+  const isNamed = named.length > 0 || config.ci.parts !== undefined;
+  const required = requiredParts(named, config).filter((part) => isNamed || isExpected(part, workspace));
+  const gate = new Gate(required, config);
+  const cells = gate.cellsToRun(planFor(required, options, workspace));
   const reports = planReports({ ...options, report: [...standardReports(options), ...(options.report ?? [])] });
   makeFolder(options.reports, 'name another one with --reports DIR');
   checkFiles(reports);
@@ -51,8 +59,9 @@ export async function runCi(parts: readonly string[], options: CiOptions): Promi
   printReport(document, reports, facts);
   writeReports(document, reports, facts);
   if (isText) console.log(`reports: ${reports.files.map(({ path }) => path).join(', ')}`);
-  tellGithub(document, facts, { isLog: isText });
-  return exitCodeOf(statusesOf(document));
+  const gated = gate.countingPart(document);
+  tellGithub({ document, gated }, facts, { isLog: isText });
+  return exitCodeOf(statusesOf(gated));
 }
 
 function standardReports({ reports }: CiOptions): string[] {

@@ -1,0 +1,53 @@
+import { LabsError } from '../../base/errors.ts';
+import { firstNames } from '../../base/first-names.ts';
+import type { LoadedConfig } from '../../config/load-config.ts';
+import { type Cell, partsCalled, testsCalled } from '../../execution/plan.ts';
+import { partOf } from '../../labs/lab-test/lab-test.ts';
+import type { ReportDocument } from '../../report/document.ts';
+import { tellNotes } from '../grade/tell-notes.ts';
+
+const TOLD_MAX = 5;
+
+/**
+ * Decides which tests have to pass: those that are needed for full points, and those that were named one by one. Tests
+ * that the config leaves out do not run. Challenges and tests without points run, but may fail.
+ */
+export class Gate {
+  readonly #parts: LoadedConfig['parts'];
+  readonly #named: ReadonlySet<string>;
+
+  /** @param names the parts and tests that were asked for. */
+  constructor(names: readonly string[], { course, parts }: LoadedConfig) {
+    this.#parts = parts;
+    const ofTests = names.filter(
+      (name) => /^Test|\w\/\w/.test(name) && partsCalled(course, name.split(',')[0] ?? '').length === 0,
+    );
+    this.#named = new Set(testsCalled(course, ofTests).map(({ id }) => id));
+  }
+
+  /** @throws LabsError if the config leaves out all of these tests. */
+  cellsToRun(cells: readonly Cell[]): Cell[] {
+    const isListed = (id: string) => this.#named.has(id) || this.#parts[partOf(id)]?.tests[id] !== undefined;
+    const leftOut = [...new Set(cells.map(({ test }) => test.id))].filter((id) => !isListed(id));
+    const told = firstNames(leftOut, TOLD_MAX).join(', ');
+    const listed = cells.filter(({ test }) => isListed(test.id));
+    if (listed.length === 0) {
+      throw new LabsError('no-points', `the config leaves out all tests that were asked for: ${told}`, {
+        hint: 'list them under "parts" in the config, or run them with `labs test`',
+      });
+    }
+    if (leftOut.length > 0) tellNotes('note', [`not run, because the config leaves them out: ${told}`]);
+    return listed;
+  }
+
+  /** The document with only the tests that have to pass. */
+  countingPart(document: ReportDocument): ReportDocument {
+    const counts = (id: string) => {
+      const { tests = {}, optional = [], points = 0 } = this.#parts[partOf(id)] ?? {};
+      // A part without any points is one that has to pass as a whole.
+      return this.#named.has(id) || (!optional.includes(id) && (tests[id] !== 0 || points === 0));
+    };
+    const parts = document.parts.map((part) => ({ ...part, tests: part.tests.filter(({ id }) => counts(id)) }));
+    return { ...document, parts };
+  }
+}
