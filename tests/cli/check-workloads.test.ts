@@ -78,6 +78,8 @@ test.each<[string, string, Options?]>([
   ['add [0 1] | read nil → [0 #{1}] | read nil → info', 'ok eventual-set'],
   ['add [0 1] | add [0 2] | read nil → [[0 1] [0 2]]', 'ok eventual-set', { model: 'set' }],
   ['add 1 | add 1', 'ok eventual-counter'],
+  ['add 2 → info | add -1 → info | read nil → 2 | add 1 | read nil → 0 | read nil → 3', 'ok eventual-counter'],
+  ['add 2 → info | read nil → 2 | add 1 | read nil → 4', 'illegal eventual-counter wrong-sum'],
 
   ['enqueue 1 | enqueue 2 | enqueue 3 → info | dequeue nil → 2 | drain nil → [1 2]', 'ok total-queue'],
   ['enqueue 1 | enqueue 1 | drain nil → [1]', 'illegal total-queue lost'],
@@ -97,6 +99,7 @@ test.each([
   'write 1 → 2',
   'cas [1 2] → [1 3]',
   'read [5 nil] → [6 1]',
+  'read [5 nil] → 1',
   'add 1 → 2',
 ])('a completion of another request is refused with both lines: %s', async (text) => {
   expect(await check(history(text))).toMatch(/^2: line 2: expected the completion of line 1, :invoke/);
@@ -129,6 +132,13 @@ test('a list that is read as a set, and options of another workload, are refused
     'which has no order',
   );
   expect(await check(history('write 1'), { totalAmount: '5' })).toContain('as cas-register, not as a bank');
+});
+
+test('a failure may have a remark behind its key', async () => {
+  const text = history('write [5 1] → info | read [5 nil] → [5 1]');
+  expect(await check(text.replace(':info, :f :write, :value [5 1]', ':info, :f :write, :value [5 :timed-out]'))).toBe(
+    'ok cas-register',
+  );
 });
 
 test('the nemesis may say anything, and events may be discarded', async () => {

@@ -10,10 +10,16 @@ type Event = Pick<JepsenEvent, 'f' | 'value'>;
 export function isAnswer(invocation: Event, { type, f, value }: JepsenEvent): boolean {
   const asked = invocation.value;
   if (f !== invocation.f) return false;
-  // A failure may have any remark in place of its value, such as :timed-out.
-  if (type !== 'ok' && (typeof value === 'string' || typeof value !== typeof asked || value === null)) return true;
-  if (type !== 'ok' && Array.isArray(value) !== Array.isArray(asked)) return true;
-  return fits(f, asked, value);
+  if (type !== 'ok' && isRemark(asked, value)) return true;
+  const hasLostKey = f === 'read' && isPair(asked) && asked[1] === null && !Array.isArray(value);
+  return !hasLostKey && fits(f, asked, value);
+}
+
+/** A failure may have a remark in place of its value, such as `:timed-out`. Its key may stand before that. */
+function isRemark(asked: unknown, value: unknown): boolean {
+  if (isPair(asked) && isPair(value) && asked[0] === value[0]) return isRemark(asked[1], value[1]);
+  if (value === null || typeof value === 'string') return true;
+  return typeof value !== typeof asked || Array.isArray(value) !== Array.isArray(asked);
 }
 
 function fits(f: string, asked: unknown, value: unknown): boolean {

@@ -21,13 +21,30 @@ export const eventualCounter: JepsenWorkload = {
     let begun = 0;
     let unsettled: JepsenOperation[] = [];
     let certain = 0;
+    // An addition without an end stays open for all later reads, so the bounds of those are kept.
+    const endless: JepsenOperation[] = [];
+    let [least, most] = [0, 0];
     for (const read of reads) {
       while (begun < adds.length && !isBefore(read, adds[begun]!)) unsettled.push(adds[begun++]!);
-      for (const add of unsettled) if (isBefore(add, read)) certain += numberOf(add);
-      unsettled = unsettled.filter((add) => !isBefore(add, read));
+      for (const add of unsettled) {
+        if (isBefore(add, read)) certain += numberOf(add);
+        if (add.returnAt !== undefined || add.callAt > read.callAt) continue;
+        endless.push(add);
+        [least, most] = [least + Math.min(numberOf(add), 0), most + Math.max(numberOf(add), 0)];
+      }
+      unsettled = unsettled.filter((add) =>
+        add.returnAt === undefined ? add.callAt > read.callAt : !isBefore(add, read),
+      );
       const open = unsettled.filter((add) => !isBefore(read, add)).map(numberOf);
-      if (canAddUp(open, numberOf(read) - certain, read.isFinal ? SUMS_MAX : 0)) continue;
-      const others = open.length === 0 ? '' : ', and no choice among the unacknowledged ones explains the difference';
+      const wanted = numberOf(read) - certain;
+      const isPossible = read.isFinal
+        ? canAddUp([...endless.map(numberOf), ...open], wanted)
+        : least + boundOf(open, Math.min) <= wanted && wanted <= most + boundOf(open, Math.max);
+      if (isPossible) continue;
+      const others =
+        open.length + endless.length === 0
+          ? ''
+          : ', and no choice among the unacknowledged ones explains the difference';
       const reason = `a read shows ${read.value}, but the acknowledged additions make ${certain}${others}`;
       return { anomaly: 'wrong-sum', reason, witness: [read] };
     }
@@ -37,15 +54,18 @@ export const eventualCounter: JepsenWorkload = {
 
 const SUMS_MAX = 100_000;
 
-/** True if some of the amounts have this sum. Beyond `sumsMax` different sums, only the least and the greatest count. */
-function canAddUp(amounts: readonly number[], wanted: number, sumsMax: number): boolean {
-  const bound = (pick: typeof Math.min) => amounts.reduce((sum, amount) => sum + pick(amount, 0), 0);
+/** True if some of the amounts have this sum. Beyond {@link SUMS_MAX} different sums, only the least and the greatest count. */
+function canAddUp(amounts: readonly number[], wanted: number): boolean {
   const sums = new Set([0]);
   for (const amount of amounts) {
-    if (sums.size > sumsMax) return bound(Math.min) <= wanted && wanted <= bound(Math.max);
+    if (sums.size > SUMS_MAX) return boundOf(amounts, Math.min) <= wanted && wanted <= boundOf(amounts, Math.max);
     for (const sum of [...sums]) sums.add(sum + amount);
   }
   return sums.has(wanted);
+}
+
+function boundOf(amounts: readonly number[], pick: typeof Math.min): number {
+  return amounts.reduce((sum, amount) => sum + pick(amount, 0), 0);
 }
 
 function numberOf({ value, line, f }: JepsenOperation): number {
