@@ -1,7 +1,8 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { packagePath } from '../src/base/package-path.ts';
 
 /** Path → content; an object is an archive of these files. */
 export interface Files {
@@ -19,8 +20,21 @@ export function writeFiles(folder: string, files: Files): string {
   return folder;
 }
 
+const HAS_ZIP = spawnSync('zip', ['-v']).error === undefined;
+
+/** Many systems come without `zip`. The library is asynchronous, so it runs in a process of its own. */
+const ZIP_WITH_YAZL = `
+const [, folder, archive] = process.argv;
+const zip = new (require('yazl').ZipFile)();
+for (const name of fs.readdirSync(folder, { recursive: true })) {
+  if (fs.statSync(path.join(folder, name)).isFile()) zip.addFile(path.join(folder, name), name);
+}
+zip.outputStream.pipe(fs.createWriteStream(archive));
+zip.end();`;
+
 function pack(path: string, files: Files): void {
   const inside = writeFiles(mkdtempSync(join(tmpdir(), 'packed-')), files);
-  if (path.endsWith('.zip')) execFileSync('zip', ['-qr', path, '.'], { cwd: inside });
-  else execFileSync('tar', ['-caf', path, '-C', inside, '.']);
+  if (!path.endsWith('.zip')) execFileSync('tar', ['-caf', path, '-C', inside, '.']);
+  else if (HAS_ZIP) execFileSync('zip', ['-qr', path, '.'], { cwd: inside });
+  else execFileSync(process.execPath, ['-e', ZIP_WITH_YAZL, inside, path], { cwd: packagePath() });
 }

@@ -16,6 +16,8 @@ async function testRaft(source: string, ...options: string[]) {
     '2A',
     '--test',
     'initial',
+    '--jobs',
+    '1',
     '--submission',
     folder,
     ...options,

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../src/base/package-path.ts';
+import { findJail } from '../../src/harness/nodes/jail/find-jail.ts';
 import { buggyReference, commitsOldTerms, votesTwice } from '../scenario/search/buggy.ts';
 import { type CliRun, folderWith, startLabs } from './labs.ts';
 
@@ -78,8 +79,8 @@ test.skipIf(process.platform !== 'linux')(
       const host = i === 0 ? 'vm' : 'process';
       const child = startLabs(['test', '2A', '--host', host, '--jobs', '1'], { cwd: submission });
       const pid = child.pid as number;
-      // A worker, and in the jail prlimit's successor with its node.
-      const enough = host === 'vm' ? 1 : 3;
+      // A worker, its child, and the node that bubblewrap starts in that.
+      const enough = host === 'vm' ? 1 : 2 + Number(findJail().jail.hasBubblewrap);
       await expect.poll(() => descendants(pid).length).toBeGreaterThanOrEqual(enough);
       await setTimeout(2_000);
       const started = descendants(pid);

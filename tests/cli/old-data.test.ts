@@ -4,11 +4,12 @@ import type { Command } from 'commander';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../src/base/package-path.ts';
 import { makeProgram } from '../../src/cli/main.ts';
-import { findJail } from '../../src/harness/nodes/jail/find-jail.ts';
 import { oldData } from '../old-data.ts';
 import { labs } from './in-process.ts';
 
 const REFERENCE = packagePath('reference', 'labs');
+
+const VERIFY = ['--jobs', '1', '--allow-weaker-jail'];
 
 const folder = oldData();
 
@@ -36,7 +37,7 @@ describe.each([
 });
 
 test('a journal of 0.1.0 is what its grades, code and runs say', async () => {
-  expect(await run('40df7da', 'verify', 'run', '--cells', '4', '--seed', '1')).toMatch(/^0: ✓ journal/);
+  expect(await run('40df7da', 'verify', 'run', '--cells', '4', '--seed', '1', ...VERIFY)).toMatch(/^0: ✓ journal/);
 });
 
 test('tokens, a corpus and a recorded run mean the runs that they meant', async () => {
@@ -48,13 +49,13 @@ test('tokens, a corpus and a recorded run mean the runs that they meant', async 
 });
 
 describe('0.2.0', () => {
-  const cwd = join(oldData(), 'ac786471');
+  const cwd = join(folder, 'ac786471');
   const BOB = ['--submission', 'run/code/3bf8966a1800c8d9ccd1009a5cee23051fd1ef89a83275e4d2752ce3f78c197e'];
   const runsOf = (report: string) =>
     JSON.parse(report).parts[0].tests.map(({ id, seed, status, digest }) => ({ id, seed, status, digest }));
 
-  test.skipIf(findJail().missing.length > 0)('its class run is verified', async () => {
-    const { exitCode, stdout, stderr } = await labs(['verify', 'run', '--student', 'bob', '--jobs', '1'], { cwd });
+  test('its class run is verified', async () => {
+    const { exitCode, stdout, stderr } = await labs(['verify', 'run', '--student', 'bob', ...VERIFY], { cwd });
     expect(exitCode, stdout + stderr).toBe(0);
   });
 

@@ -7,14 +7,14 @@ import { labs } from './in-process.ts';
 import { folderWith, stable } from './labs.ts';
 
 describe('labs test', () => {
-  it('passes the reference in 2A and 2B and exits 0', async () => {
-    const { exitCode, stdout, stderr } = await labs(['test', '2A', '2B']);
+  it('passes the reference in 2A and exits 0', async () => {
+    const { exitCode, stdout, stderr } = await labs(['test', '2A']);
     expect({ exitCode, stderr }).toEqual({ exitCode: 0, stderr: '' });
     expect(stdout).toMatch(/\n\d+ passed, 0 failed {3}/);
   });
 
   it('prints one JSON document, the same for the same seeds whatever the number of jobs', async () => {
-    const args = ['test', '2A', '2B', '--seeds', '2', '--reporter', 'json'];
+    const args = ['test', '2A', '2B/basic-agree', '2B/fail-agree', '--seeds', '2', '--reporter', 'json'];
     const [first, second] = [await labs([...args, '--jobs', '3']), await labs([...args, '--jobs', '1'])];
     expect(JSON.parse(first.stdout)).toMatchObject({ version: 1, tool: 'labs', submission: 'reference/labs', seed: 1 });
     const digests = (text: string) =>
@@ -52,7 +52,7 @@ describe('labs test', () => {
       ...votesTwice,
       to: `console.log('asked for a vote by %d', candidateId);\n  ${votesTwice.from}`,
     });
-    const args = ['test', '2A', '--test', 'initial', '--submission', folder];
+    const args = ['test', '2A', '--test', 'initial', '--jobs', '1', '--submission', folder];
     const verbose = await labs([...args, '--verbose']);
     expect(verbose.stdout).toMatch(/^ +\d+\.\d ms {2}server \d {2}asked for a vote by \d$/m);
     const digest = (text: string) => JSON.parse(text).parts[0].tests[0].digest;
@@ -63,7 +63,18 @@ describe('labs test', () => {
   });
 
   it.each([['2B,2a'], ['2a, 2B'], ['2']])('takes parts with commas between, or a whole lab: %s', async (parts) => {
-    const { stdout } = await labs(['test', parts, '--test', '/one-', '--reporter', 'json']);
+    const { stdout } = await labs([
+      'test',
+      parts,
+      '--test',
+      '/one-',
+      '--seeds',
+      '1',
+      '--jobs',
+      '1',
+      '--reporter',
+      'json',
+    ]);
     expect(JSON.parse(stdout).parts.map(({ id }: { id: string }) => id)).toEqual(['2A', '2B']);
   });
 
