@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, type TestContext, test } from 'vitest';
 import { GO_BUGS } from '../../reference/planted-bugs/go/index.ts';
 import { LAB_BUGS } from '../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../src/base/assert.ts';
@@ -12,12 +12,17 @@ import { testsOf } from '../../src/labs/courses/course.ts';
 import { findCourse } from '../../src/labs/courses/registry.ts';
 import { partOf } from '../../src/labs/lab-test/lab-test.ts';
 import type { ReportDocument } from '../../src/report/document.ts';
+import { findToolchain } from '../../src/submission/go/toolchain.ts';
 import { applyPatches } from '../../src/submission/source-patch.ts';
 import { folderWith, labs } from '../cli/labs.ts';
 import { hasGo } from '../go/has-go.ts';
 import { gradesIn } from '../hostile/thieves.ts';
+import { DIGESTS } from '../stored-digests.ts';
 
 type Write = (folder: string) => void;
+
+/** The references whose digests are stored. Those of Go depend on its exact version. */
+const STORED = ['labs', 'second-raft', 'go1.26.8'];
 
 function copyOf(...references: string[]): Write {
   return (folder) => {
@@ -41,27 +46,59 @@ function runsOf({ parts }: ReportDocument) {
   );
 }
 
-/** Tests a submission as its student does, grades it in the jail with default limits, and expects the same runs. */
-async function runBothWays(write: Write, names: readonly string[], config: object) {
+/** A class of one student. */
+function classWith(write: Write, config: object): string {
   const folder = folderWith({ 'grading.config.json': JSON.stringify({ version: 1, seeds: 1, ...config }) });
-  const code = join(folder, 'class', 'student');
-  write(code);
-  const { stdout, stderr } = await labs(['test', ...names, '--submission', code, '--jobs', '1', '--reporter', 'json'], {
-    cwd: folder,
-  });
-  expect(stdout, stderr).not.toBe('');
-  const graded = known((await gradesIn(folder)).submissions[0], 'graded submission');
-  expect(runsOf(graded.report)).toEqual(runsOf(JSON.parse(stdout)));
-  return { graded, runs: runsOf(graded.report) };
+  write(join(folder, 'class', 'student'));
+  return folder;
 }
 
-async function expectFullMarks(year: string, names: string, write: Write): Promise<void> {
+/** Grades in the jail, with default limits. */
+async function gradeIn(folder: string) {
+  return known((await gradesIn(folder)).submissions[0], 'graded submission');
+}
+
+/** Tests the submission as its student does, and expects the runs of its grade. */
+async function expectSameRuns(folder: string, names: readonly string[], graded: ReportDocument): Promise<void> {
+  const args = [
+    'test',
+    ...names,
+    '--submission',
+    join(folder, 'class', 'student'),
+    '--jobs',
+    '1',
+    '--reporter',
+    'json',
+  ];
+  const { stdout, stderr } = await labs(args, { cwd: folder });
+  expect(stdout, stderr).not.toBe('');
+  expect(runsOf(graded)).toEqual(runsOf(JSON.parse(stdout)));
+}
+
+/**
+ * Expects full marks, and the digests that `labs test` gave when they were stored. `labs test` runs again only if they
+ * differ, so that `--update` stores nothing on which the two commands disagree.
+ *
+ * @param code the beginning of the file's name.
+ */
+async function expectFullMarks(
+  [year, names, write]: readonly [string, string, Write],
+  code: string,
+  { expect }: TestContext,
+): Promise<void> {
   const course = findCourse(year);
   const parts = expandParts(course, [names]);
-  const { graded, runs } = await runBothWays(write, parts, { course: year, grade: { parts } });
+  const folder = classWith(write, { course: year, grade: { parts } });
+  const { report, earned } = await gradeIn(folder);
+  const runs = runsOf(report);
   expect(runs.filter(({ status }) => status !== 'passed')).toEqual([]);
   expect(runs.length).toBe(parts.flatMap((part) => testsOf(course, part)).length);
-  expect(graded.earned).toBe(graded.report.summary.points);
+  expect(earned).toBe(report.summary.points);
+
+  const digests = runs.map(({ id, digest }) => `${findTest(course, id).name} ${digest}\n`).join('');
+  const path = join(DIGESTS, `${code}-${year}-${names.replaceAll(', ', '-')}.txt`);
+  if (!existsSync(path) || readFileSync(path, 'utf8') !== digests) await expectSameRuns(folder, parts, report);
+  if (STORED.includes(code)) await expect(digests).toMatchFileSnapshot(path);
 }
 
 async function expectSameFailure({ scenario, patches }: LabBug, year: string, reference: string): Promise<void> {
@@ -77,19 +114,25 @@ async function expectSameFailure({ scenario, patches }: LabBug, year: string, re
     parts: { [partOf(id)]: { points: 1, tests: { [id]: 1 } } },
     grade: { parts: [partOf(id)] },
   };
-  expect((await runBothWays(write, [id], config)).graded.earned).toBe(0);
+  const folder = classWith(write, config);
+  const { report, earned } = await gradeIn(folder);
+  await expectSameRuns(folder, [id], report);
+  expect(earned).toBe(0);
 }
 
 // Courses share most parts, so each part runs under the numbers of one of them.
 describe('labs grade and labs test agree in TypeScript', () => {
-  test.concurrent.each([
+  test.concurrent.for([
     ['2020', 'mapreduce, shardctrler'],
     ['2022', 'raft, kvraft'],
     ['2024', 'kvappend, shardkv'],
     ['2026', 'kvsrv, rsm, kvraft1, shardkv1'],
-  ])('the reference has full marks in %s: %s', (year, parts) => expectFullMarks(year, parts, copyOf('labs')));
+  ])('the reference has full marks in %s: %s', ([year, parts], context) =>
+    expectFullMarks([year, parts, copyOf('labs')], 'labs', context),
+  );
 
-  test.concurrent('the second Raft has full marks', () => expectFullMarks('2026', 'raft', copyOf('second-raft')));
+  test.concurrent('the second Raft has full marks', (context) =>
+    expectFullMarks(['2026', 'raft', copyOf('second-raft')], 'second-raft', context));
 
   test.concurrent.each([
     ['M01', '2020'],
@@ -111,7 +154,7 @@ describe('labs grade and labs test agree in TypeScript', () => {
 });
 
 describe.skipIf(!hasGo())('labs grade and labs test agree in Go (skipped without Go)', () => {
-  test.concurrent.each([
+  test.concurrent.for([
     ['2022', '1, 2', copyOf('go')],
     ['2022', '3', copyOf('go')],
     ['2022', '4', copyOf('go')],
@@ -120,7 +163,9 @@ describe.skipIf(!hasGo())('labs grade and labs test agree in Go (skipped without
     ['2026', '2, 3', goSince2025],
     ['2026', '4', goSince2025],
     ['2026', '5', goSince2025],
-  ])('the reference has full marks in %s: %s', expectFullMarks);
+  ])('the reference has full marks in %s: %s', (row, context) =>
+    expectFullMarks(row, findToolchain().version, context),
+  );
 
   test.concurrent.each(GO_BUGS.slice(0, 4))('the bug $id fails in the same way', (bug) =>
     expectSameFailure(bug, '2022', 'go'),

@@ -5,8 +5,8 @@ import { runScenario } from './run-scenario.ts';
 /** The planted bugs of the services, which are everything but MapReduce and Raft. */
 const PLANTED = LAB_BUGS.filter(({ part }) => !/^(mapreduce|raft)\b/.test(part));
 
-/** A quarter of the bugs. `tests/long/selfcheck.test.ts` has them all. */
-for (const bug of PLANTED.filter((_, index) => index % 4 === 0)) {
+/** The first bug of each part. `tests/long/selfcheck.test.ts` has them all. */
+for (const bug of new Map(PLANTED.toReversed().map((each) => [each.part, each])).values()) {
   const { scenario, id, name, expected, control } = bug;
   const title =
     control === undefined
