@@ -36,8 +36,8 @@ export async function run() {
     const part = COURSE.parts.find(({ name }) => name === bug.part).id;
     const code = await codeWith(bug.patches, definedTest(bug.scenario).entry);
     const results = [];
-    for (const way of WAYS) results.push(`${way} ${await search(code, part, [way])}`);
-    results.push(`all in turn ${await search(code, part, WAYS)}`);
+    for (const way of sized(WAYS, WAYS.slice(0, 1))) results.push(`${way} ${await search(code, part, [way])}`);
+    results.push(`all in turn ${await search(code, part, sized(WAYS, WAYS.slice(0, 2)))}`);
     console.log(`${bug.id} ${bug.name} (${bug.part}): ${results.join(', ')}`);
   }
 }
