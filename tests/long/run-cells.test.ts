@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { packagePath } from '../../../src/base/package-path.ts';
-import { loadConfig } from '../../../src/config/load-config.ts';
-import { type RunCellsOptions, runCells } from '../../../src/execution/run-cells.ts';
-import { definedTests } from '../../../src/labs/registry.ts';
-import { findSubmission } from '../../../src/submission/find-submission.ts';
-import { folderWith, IDLE_RAFT, raftModule } from '../../cli/labs.ts';
+import { packagePath } from '../../src/base/package-path.ts';
+import { loadConfig } from '../../src/config/load-config.ts';
+import { type RunCellsOptions, runCells } from '../../src/execution/run-cells.ts';
+import { definedTests } from '../../src/labs/registry.ts';
+import { findSubmission } from '../../src/submission/find-submission.ts';
+import { folderWith, IDLE_RAFT, raftModule } from '../cli/labs.ts';
 
 /** The statuses of the first test of Raft with three seeds, on a submission that never returns from a loop. */
 async function statuses(options: Pick<RunCellsOptions, 'jobs' | 'bail' | 'endsAtLimits'>): Promise<string[]> {

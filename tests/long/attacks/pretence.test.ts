@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { IDLE_RAFT } from '../../cli/labs.ts';
-import { type Attacks, verdictsOf } from '../attack.ts';
+import { type Attacks, verdictsOf } from '../../hostile/attack.ts';
 
 const LATER = (work: string) => `setTimeout(() => { ${work} }, 5);`;
 const PASSED = JSON.stringify({

@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module';
 import { expect, it } from 'vitest';
 import { IDLE_RAFT } from '../../cli/labs.ts';
-import { type Attacks, findings, verdictsOf } from '../attack.ts';
+import { type Attacks, findings, verdictsOf } from '../../hostile/attack.ts';
 
 const alea = createRequire(import.meta.url)('seedrandom/lib/alea.js') as (seed: string) => () => number;
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type Attacks, findings, verdictsOf } from '../attack.ts';
+import { type Attacks, findings, verdictsOf } from '../../hostile/attack.ts';
 
 /** Ways to reach the host below through call sites and stacks. */
 const WAYS = {

@@ -7,8 +7,8 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { classPages } from '../../../src/class/pages/class-pages.ts';
 import { writePages } from '../../../src/class/pages/write-pages.ts';
 import { hasChromium, launchChromium } from '../../chromium.ts';
-import { hostileWords } from './hostile-words.ts';
-import { randomClass } from './random-class.ts';
+import { hostileWords } from '../../unit/pages/hostile-words.ts';
+import { randomClass } from '../../unit/pages/random-class.ts';
 
 const IS_THERE = hasChromium('reports');
 
