@@ -16,6 +16,7 @@ const RESULTS: Record<string, [result: RegExp, canRun?: boolean]> = {
   'process-host': [/start of a child: \d+ ms/, process.platform === 'linux'],
   labs: [/exit 0\n {2}1 tests/],
   checkers: [/lists, stale +serializability +\d+ ms {2}ok/],
+  'large-histories': [/cas-register, 0.1 MB: .*; ok/],
   class: [/1 submissions, 0 misjudged, exit 0/, HAS_JAIL],
   'large-class': [/3 students: .* sorts in \d/, hasBrowser],
   'run-page': [/100,000 events opens in \d/, hasBrowser],
@@ -42,7 +43,7 @@ test('every benchmark is in the list, and is started here', () => {
     /^export async function run\(/m.test(readFileSync(packagePath('bench', name), 'utf8')),
   );
   expect(BENCHMARKS.map((name) => `${name}.mjs`).sort()).toEqual(files.sort());
-  expect(Object.keys(RESULTS)).toEqual(BENCHMARKS);
+  expect(Object.keys(RESULTS).sort()).toEqual(BENCHMARKS.toSorted());
 });
 
 for (const [name, [result, canRun = true]] of Object.entries(RESULTS)) {
