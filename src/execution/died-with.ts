@@ -12,7 +12,7 @@ export function diedWith({ report, isOutOfMemory, description }: WorkerDeath, { 
     return { ...EMPTY_RUN, status, failure, durationMs: death.kind === 'stuck' ? death.stepCpuMs : 1_000 * death.cpuS };
   }
   const [status, failure] = explainDeath(
-    isOutOfMemory ? { kind: 'out-of-memory' } : { kind: 'ended', description },
+    isOutOfMemory ? { kind: 'out-of-memory' } : { kind: 'ended', cause: 'exited', description },
     test,
     where,
   );

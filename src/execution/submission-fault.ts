@@ -1,10 +1,9 @@
 import { LabsError } from '../base/errors.ts';
 import { type CellRun, EMPTY_RUN } from './cell-run.ts';
-import { isMachineFault } from './machine-fault.ts';
 
 /** Codes of the errors that a change of the submission can fix. */
 const FAULTS = new Set([
-  ...['build-error', 'missing-export', 'load-error', 'no-entry', 'empty-submission'],
+  ...['build-error', 'build-limit', 'missing-export', 'load-error', 'no-entry', 'empty-submission'],
   // Of submissions in Go.
   ...[
     'missing-function',
@@ -21,11 +20,14 @@ const OF_ONE_LAB = ['newer-go', 'no-go-lab', 'no-download', 'build-budget'];
 /** Codes of the errors that the staff has to mend: this machine's Go and its modules, or the year of the course. */
 const SET_UP = new Set(['no-go', 'old-go', 'unknown-go', ...OF_ONE_LAB]);
 
+/** Codes of the errors of a machine without processes, threads, memory, disk or time. A submission cannot raise them. */
+const EXHAUSTED = new Set(['machine-exhausted', 'build-stopped']);
+
 const REASON_CHARS_MAX = 4_000;
 
 /** Tells whether an error is the submission's fault, and not that of the command line. */
 export function isSubmissionFault(error: unknown): error is LabsError {
-  return error instanceof LabsError && FAULTS.has(error.code) && unbuiltStatus(error) === 'build-error';
+  return error instanceof LabsError && FAULTS.has(error.code);
 }
 
 /** True for an error that concerns the code of one lab, so that the other labs can still be tested. */
@@ -34,10 +36,9 @@ export function concernsOneLab(error: unknown): error is LabsError {
 }
 
 /** The status of the tests of code that could not be built or loaded. Only `build-error` costs points. */
-export function unbuiltStatus({ code, message }: LabsError): CellRun['status'] {
+export function unbuiltStatus({ code }: LabsError): CellRun['status'] {
   if (SET_UP.has(code)) return 'inconclusive';
-  // The cause follows the first colon.
-  return isMachineFault(message.slice(message.indexOf(': ') + 2)) ? 'harness-error' : 'build-error';
+  return EXHAUSTED.has(code) ? 'harness-error' : 'build-error';
 }
 
 /**

@@ -1,7 +1,7 @@
 import { LabsError } from '../../base/errors.ts';
 
-/** The end of a build that used up the time or memory of its compiler, or crashed it. */
-const RUNAWAY = /^the submission does not (compile|build): the (compiler|bundler) (used|took|gave|ended|crashed)/;
+/** Codes of the errors of a build that used up the time or memory of its compiler, or crashed it. */
+const RUNAWAYS = new Set(['build-limit', 'build-stopped']);
 /** One such lab leaves the other labs of its submission intact. A second one suggests code that they all share. */
 const RUNAWAYS_MAX = 2;
 /** A worker of a queue outlives a class run, so it has to forget. */
@@ -27,7 +27,7 @@ export class BuildBudget {
     try {
       return await build();
     } catch (error) {
-      if (error instanceof LabsError && RUNAWAY.test(error.message))
+      if (error instanceof LabsError && RUNAWAYS.has(error.code))
         this.#runaways.push({ folder, atMs: performance.now() });
       throw error;
     }

@@ -1,9 +1,7 @@
 import { firstNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
-import { PROCESS_ENDED } from '../../labs/lab-test/explain-death.ts';
 import type { TestReport } from '../../report/document.ts';
 import { VERDICTS } from '../../report/points.ts';
-import { RAN_DIFFERENTLY } from '../record/unit-verdict.ts';
 import type { ClassSummary, SubmissionGrade } from './class-document.ts';
 
 type Suspect = ClassSummary['suspects'][number];
@@ -37,7 +35,7 @@ function ranDifferently(grade: SubmissionGrade): string | undefined {
 }
 
 function isUnsteady({ failure }: TestReport): boolean {
-  return failure?.message.includes(RAN_DIFFERENTLY) ?? false;
+  return failure?.cause === 'nondeterministic';
 }
 
 /** Finds code that knows the public seeds: it passes with them and fails with others. */
@@ -50,16 +48,13 @@ function failsHeldOutOnly(grade: SubmissionGrade): string | undefined {
   );
 }
 
-/** The beginning of the text about a process that is gone. A process that broke the protocol has another. */
-const GONE = /^the (worker )?process ended with /;
-
 function interfered(grade: SubmissionGrade): string | undefined {
-  const tests = testsWhere(grade, ({ failure }) => failure?.message === PROCESS_ENDED && !GONE.test(failure.actual));
+  const tests = testsWhere(grade, ({ failure }) => failure?.cause === 'broke-protocol');
   return reason('interfered with the harness: its process sent what is no answer', tests);
 }
 
 function lostItsProcess(grade: SubmissionGrade): string | undefined {
-  const tests = testsWhere(grade, ({ failure }) => failure?.message === PROCESS_ENDED && GONE.test(failure.actual));
+  const tests = testsWhere(grade, ({ failure }) => failure?.cause === 'exited');
   return reason('its process ended for an unknown reason, which may not be the student’s fault', tests);
 }
 

@@ -46,13 +46,13 @@ export function agree(a: UnitRun, b: UnitRun): boolean {
 }
 
 /** Part of the message of a failure that not every run with its seed has. */
-export const RAN_DIFFERENTLY = 'the same code ran differently with the same seed';
+const RAN_DIFFERENTLY = 'the same code ran differently with the same seed';
 
 function unsteady(run: UnitRun, other: UnitRun): UnitRun {
   if (run.failure === null) return run;
   const otherwise = other.status === 'passed' ? 'and passed' : `and ended as ${other.status}`;
   const message = `${run.failure.message} (once; ${RAN_DIFFERENTLY} ${otherwise}: what fails once counts)`;
-  return { ...run, failure: { ...run.failure, message } };
+  return { ...run, failure: { ...run.failure, cause: 'nondeterministic', message } };
 }
 
 function nondeterministic(a: UnitRun, b: UnitRun): UnitRun {
@@ -63,6 +63,7 @@ function nondeterministic(a: UnitRun, b: UnitRun): UnitRun {
     status: 'harness-error',
     failure: {
       kind: 'determinism',
+      cause: 'nondeterministic',
       property: 'nondeterministic',
       statement: 'the same code with the same seed runs the same way every time',
       message: `${RAN_DIFFERENTLY}: ${expected}; ${actual}`,

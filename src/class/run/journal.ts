@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
 import { LabsError } from '../../base/errors.ts';
 import { checkRecord, type JournalRecord } from '../record/journal-record.ts';
+import { migratedFailure } from '../record/migrated-failure.ts';
 
 /** A line of a journal. */
 interface JournalLine {
@@ -137,7 +138,7 @@ function readLine(text: string, seq: number, prev: string, path: string): Pick<J
       cause,
     });
   }
-  if (record.type === 'unit' && record.run.failure !== null) record.run.failure.evidence ??= [];
+  if (record.type === 'unit' && record.run.failure !== null) record.run.failure = migratedFailure(record.run.failure);
   return { hash, record };
 }
 

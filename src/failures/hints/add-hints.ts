@@ -2,6 +2,7 @@ import { runInNewContext } from 'node:vm';
 import type { CellRun } from '../../execution/cell-run.ts';
 import { CellRunner, type CellRunnerOptions } from '../../execution/cell-runner.ts';
 import type { CellResult } from '../../execution/run-cells.ts';
+import { exactlyOnce } from '../../labs/key-value/properties.ts';
 import { signatureOf } from '../../labs/lab-test/signature.ts';
 import { exhibitsOf } from '../story/exhibits.ts';
 import { findersOf } from '../story/mistakes/find-mistake.ts';
@@ -65,5 +66,5 @@ function mayHaveStory({ failure, status, digest, bytes }: CellRun): boolean {
   if (failure === null || failure.stack !== '' || digest === '' || bytes > BYTES_MAX) return false;
   // Code that has reached a limit of the machine would take as long again. Its failure has a hint of its own.
   if (status === 'livelock' || (status === 'timeout' && failure.hint !== '')) return false;
-  return findersOf(failure).length > 0 || failure.property === 'exactly once';
+  return findersOf(failure).length > 0 || failure.property === exactlyOnce.name;
 }

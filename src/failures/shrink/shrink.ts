@@ -1,6 +1,5 @@
 import type { CellRun } from '../../execution/cell-run.ts';
 import { lossId, QUANTITIES, type Variation } from '../../harness/variation.ts';
-import { isInEnding } from '../../labs/lab-test/ending.ts';
 import { signatureOf } from '../../labs/lab-test/signature.ts';
 
 /** Precision with which the search finds the end of the test, ms. */
@@ -192,7 +191,7 @@ class Search {
 
   /** Makes the sizes, pauses and distances smaller that the seed has drawn for the ending of the test. */
   async #lightenWorkload(): Promise<void> {
-    if (this.best.run.failure === null || !isInEnding(this.best.run.failure)) return;
+    if (!this.best.run.failure?.isInEnding) return;
     for (const quantity of QUANTITIES) {
       for (const share of SHARES_TRIED) {
         if (await this.#accepts({ workload: { ...this.best.variation.workload, [quantity]: share } })) break;

@@ -1,4 +1,6 @@
 import { known } from '../../base/assert.ts';
+import { exactlyOnce } from '../../labs/key-value/properties.ts';
+import { minimalTransfer } from '../../labs/shardctrler/properties.ts';
 import { describeStep } from './describe-step.ts';
 import type { Exhibit } from './exhibit.ts';
 import { findDoubledEntry } from './mistakes/doubled-entry.ts';
@@ -50,8 +52,8 @@ function mistakesBehind(
   }
   if (kind === 'liveness') return repetition === undefined ? [] : repeated(run, repetition);
   // Apart from the plans of a controller, what a client has read says nothing about costs.
-  if (kind === 'performance' && property !== 'minimal transfer') return [];
-  if (property !== 'exactly once') return list(changeBehind(run, shown));
+  if (kind === 'performance' && property !== minimalTransfer.name) return [];
+  if (property !== exactlyOnce.name) return list(changeBehind(run, shown));
   const doubled = findDoubledEntry(run, [actual, expected]);
   const forgetful = findForgetfulSnapshot(run, doubled);
   return forgetful === undefined ? doubled : [...withoutMistake(doubled), forgetful];

@@ -66,8 +66,8 @@ function copiesOf(text: string, logs: readonly AppliedLog[]): Evidence[] {
     .slice(0, 2)
     .map(({ index, ...sighting }, copy) =>
       copy === 0
-        ? evidence('before', sighting, `applies ${JSON.stringify(text)} at index ${index}`)
-        : evidence('mistake', sighting, `is given ${JSON.stringify(text)} once more, at index ${index}`),
+        ? { ...evidence('before', sighting, `applies ${JSON.stringify(text)} at index ${index}`), index }
+        : { ...evidence('mistake', sighting, `is given ${JSON.stringify(text)} once more, at index ${index}`), index },
     );
 }
 

@@ -2,9 +2,6 @@ import { known } from '../../base/assert.ts';
 import type { RandomStream } from '../../base/random.ts';
 import type { Quantity } from '../../harness/variation.ts';
 import type { World } from '../../harness/world.ts';
-import type { RunFailure } from './test-run.ts';
-
-const NOTE = 'in the ending of the test, since';
 
 /**
  * The second half of a test. The scenario, which comes first, has the same form with every seed. The ending asks whether
@@ -25,7 +22,7 @@ export class Ending {
 
   /** Begins a stage. @param what a clause for the student, since the title of a test tells its scenario only. */
   stage(what: string): void {
-    this.note = `${NOTE} ${(this.#world.nowMs / 1000).toFixed(1)} s: ${what}`;
+    this.note = `in the ending of the test, since ${(this.#world.nowMs / 1000).toFixed(1)} s: ${what}`;
   }
 
   /** A whole number from a range, in which 1 to 10 is about as likely as 10 to 100. `labs shrink` makes it smaller. */
@@ -46,10 +43,6 @@ export class Ending {
       return known(left.pop(), 'choice of a workload');
     };
   }
-}
-
-export function isInEnding({ actual }: Pick<RunFailure, 'actual'>): boolean {
-  return actual.includes(`\n${NOTE} `);
 }
 
 /** Is it a run of a class that was graded before tests had endings? Such runs keep their traces. */

@@ -7,6 +7,8 @@ export interface Evidence {
   /** Node id; null when the step is nobody's. */
   node: number | null;
   role: 'before' | 'mistake' | 'consequence';
+  /** The log index at which the step applies an operation that is in the log twice. */
+  index?: number;
   /** One sentence that says what was seen, and supposes nothing: `server 2 votes for server 0 in term 2`. */
   text: string;
 }

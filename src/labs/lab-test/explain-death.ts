@@ -1,9 +1,7 @@
 import type { Death } from '../../harness/nodes/process/nodes-died.ts';
+import { STEPS_END } from './failure.ts';
 import type { LabTest } from './lab-test.ts';
 import type { RunFailure, RunStatus } from './test-run.ts';
-
-/** The message for a process that ended without having met a limit, or that broke the protocol. */
-export const PROCESS_ENDED = 'the servers’ process ended';
 
 /** The verdict on a run whose nodes' process died before the end. */
 export function explainDeath(
@@ -18,7 +16,7 @@ export function explainDeath(
         'livelock',
         {
           kind: 'liveness',
-          property: 'steps end',
+          property: STEPS_END,
           statement: 'a server’s code returns from every event',
           message: `a server’s code did not return within ${death.stepCpuMs / 1000} s of CPU time`,
           expected: 'each timer, RPC or call is handled in a few milliseconds',
@@ -58,7 +56,8 @@ export function explainDeath(
         {
           kind: 'crash',
           ...common,
-          message: PROCESS_ENDED,
+          cause: death.cause,
+          message: 'the servers’ process ended',
           actual: death.description,
           hint: 'the process must not be ended from inside',
           ...where,

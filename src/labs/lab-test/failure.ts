@@ -16,6 +16,10 @@ export interface Property {
   hint?: string;
 }
 
+/** Names of the two properties that the harness checks in every test. */
+export const STEPS_END = 'steps end';
+export const NO_UNCAUGHT_ERROR = 'no uncaught error';
+
 export interface FailureDetails {
   /** One sentence that says what went wrong. */
   message: string;

@@ -1,4 +1,5 @@
 import type { InjectedFault } from '../../harness/faults/injector.ts';
+import { END_CAUSES } from '../../harness/nodes/process/nodes-died.ts';
 import type { Loss } from '../../harness/variation.ts';
 import type { Evidence } from './evidence.ts';
 import type { PropertyKind } from './failure.ts';
@@ -14,8 +15,15 @@ export type RunStatus =
   | 'oom'
   | 'harness-error';
 
+/** Causes of a failure that its kind does not tell. `nondeterministic`: another run with the same seed ended differently. */
+export const FAILURE_CAUSES = [...END_CAUSES, 'nondeterministic'] as const;
+
+/** The texts are for people, and may be reworded: whatever decides something reads the other fields. */
 export interface RunFailure {
   kind: PropertyKind | 'crash' | 'determinism' | 'build' | 'harness';
+  cause?: (typeof FAILURE_CAUSES)[number];
+  /** Present if the test failed after its scenario. */
+  isInEnding?: true;
   /** Name of the property that does not hold. */
   property: string;
   /** The property in words, with its source. */

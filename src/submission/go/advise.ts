@@ -1,3 +1,4 @@
+import { NO_UNCAUGHT_ERROR, STEPS_END } from '../../labs/lab-test/failure.ts';
 import type { FailedRun } from '../loaded-submission.ts';
 
 const PAUSE = 'time.Sleep(10 * time.Millisecond) in the loop, a channel or a sync.Cond';
@@ -29,13 +30,13 @@ const PANICS: readonly (readonly [RegExp, string])[] = [
 
 /** Says in the words of Go what failures of all languages say in those of JavaScript. */
 export function advise({ status, failure }: FailedRun): { statement?: string; hint?: string } {
-  if (failure?.property === 'steps end') {
+  if (failure?.property === STEPS_END) {
     return { hint: `look for a loop that neither sleeps nor waits: ${PAUSE} lets others go on` };
   }
   if (status === 'livelock' && failure?.stack === '') {
     return { hint: `look for a loop without a pause, or for messages that answer each other at once: use ${PAUSE}` };
   }
-  if (failure?.property === 'no uncaught error') {
+  if (failure?.property === NO_UNCAUGHT_ERROR) {
     const hint = PANICS.find(([pattern]) => pattern.test(failure.message))?.[1];
     return { statement: 'a server’s program neither panics nor ends by itself', ...(hint && { hint }) };
   }

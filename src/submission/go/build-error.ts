@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { shownPath } from '../../base/shown-path.ts';
+import { unfinishedBuild } from '../unfinished-build.ts';
 import { ownName } from './overlay.ts';
 
 /** Of many errors the first ones are shown. */
@@ -30,6 +31,14 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
 /** Go's words for a machine without threads or disk. A line that names a Go file may quote the submission. */
 const EXHAUSTED =
   /^(?!\s|.*\.go:\d).*(failed to create new OS thread|resource temporarily unavailable|no space left on device)/im;
+
+/** The error for an output of the `go` command that shows a machine without threads or disk. */
+export function exhaustedMachine(output: string): LabsError | undefined {
+  const lack = EXHAUSTED.exec(output)?.[0];
+  if (lack === undefined) return undefined;
+  const message = `does not start or finish: ${lack}`;
+  return unfinishedBuild('compiler', { fault: 'not-started', message }, BREAKS_COMPILERS);
+}
 
 export interface FailedBuild {
   /** The folder of the packages, and what their import paths begin with. */
@@ -66,22 +75,11 @@ export function explainBuildError(build: FailedBuild): LabsError {
       hint: `run \`go mod download\` in ${shownPath(root)}; before you hand in, run \`go mod vendor -e\`, which puts it into your folder`,
     });
   }
-  const lack = EXHAUSTED.exec(output)?.[0];
-  if (lack !== undefined) {
-    return new LabsError(
-      'build-error',
-      `the submission was not compiled: the compiler does not start or finish: ${lack}`,
-      {
-        hint: 'this machine has run out of processes or disk space: make room, or use fewer --jobs',
-      },
-    );
-  }
+  const exhausted = exhaustedMachine(output);
+  if (exhausted !== undefined) return exhausted;
   const end = /^fatal error: .*|\bsignal: .*/m.exec(output)?.[0];
-  if (end !== undefined) {
-    return new LabsError('build-error', `the submission does not compile: the compiler ended with '${end}'`, {
-      hint: BREAKS_COMPILERS,
-    });
-  }
+  if (end !== undefined)
+    return unfinishedBuild('compiler', { fault: 'limit', message: `ended with '${end}'` }, BREAKS_COMPILERS);
   const lines = output
     .split('\n')
     .flatMap((line) => (line === '' || /^(# |go: downloading )/.test(line) ? [] : [withPath(line, build)]));

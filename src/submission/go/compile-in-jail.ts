@@ -2,10 +2,10 @@ import { realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import * as z from 'zod';
-import { LabsError } from '../../base/errors.ts';
 import type { Jail, Mount, ProgramLimits } from '../../harness/nodes/jail/jail.ts';
 import { askScript } from '../../harness/nodes/jail/jailed-script.ts';
 import { ProgramFailed } from '../../harness/nodes/jail/run-program.ts';
+import { unfinishedBuild } from '../unfinished-build.ts';
 import { BREAKS_COMPILERS } from './build-error.ts';
 import type { CompileRequest } from './compile.ts';
 import { GO_SOURCES } from './overlay.ts';
@@ -63,8 +63,6 @@ export async function compileInJail(
     );
   } catch (error) {
     if (!(error instanceof ProgramFailed)) throw error;
-    throw new LabsError('build-error', `the submission does not compile: the compiler ${error.message}`, {
-      hint: BREAKS_COMPILERS,
-    });
+    throw unfinishedBuild('compiler', error, BREAKS_COMPILERS);
   }
 }

@@ -2,11 +2,11 @@ import { existsSync, lstatSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import * as z from 'zod';
-import { LabsError } from '../../base/errors.ts';
 import { packagePath } from '../../base/package-path.ts';
 import type { Jail, Mount } from '../../harness/nodes/jail/jail.ts';
 import { askScript } from '../../harness/nodes/jail/jailed-script.ts';
 import { ProgramFailed } from '../../harness/nodes/jail/run-program.ts';
+import { unfinishedBuild } from '../unfinished-build.ts';
 import type { BuildRequest } from './build.ts';
 import { BREAKS_BUNDLERS, type BuiltBundle } from './bundle.ts';
 
@@ -36,9 +36,7 @@ export async function buildInJail(request: BuildRequest, jail: Jail): Promise<Bu
     return await askScript(jail, script, request, bundleSchema);
   } catch (error) {
     if (!(error instanceof ProgramFailed)) throw error;
-    throw new LabsError('build-error', `the submission does not build: the bundler ${error.message}`, {
-      hint: BREAKS_BUNDLERS,
-    });
+    throw unfinishedBuild('bundler', error, BREAKS_BUNDLERS);
   }
 }
 

@@ -37,8 +37,12 @@ export function findDoubledEntry(run: RecordedRun, told: readonly string[]): Exh
   const what = showCommand(run.value(command));
   const once = known(first.get(command), `first time that ${what} was applied`);
   return [
-    { ...exhibit(run, once, `applies ${what} at index ${once.index}`), role: 'before' },
-    { ...exhibit(run, again, `is given ${what} once more, at index ${again.index}`), role: 'mistake' },
+    { ...exhibit(run, once, `applies ${what} at index ${once.index}`), role: 'before', index: once.index },
+    {
+      ...exhibit(run, again, `is given ${what} once more, at index ${again.index}`),
+      role: 'mistake',
+      index: again.index,
+    },
   ];
 }
 

@@ -1,3 +1,25 @@
+import { durableWrites, freshReads, linearizability, wholeValues } from '../../../labs/key-value/properties.ts';
+import { maybeAfterRetry, oneWriterPerVersion, rightErrors } from '../../../labs/key-value/versioned/properties.ts';
+import { locksAreFree, mutualExclusion } from '../../../labs/kvsrv/properties.ts';
+import {
+  cleanOutput,
+  exitWhenFinished,
+  jobCompletion,
+  oneReducePerKey,
+  reExecution,
+  sequentialEquivalence,
+} from '../../../labs/mapreduce/properties.ts';
+import { commitNeedsMajority, leaderCompleteness, termStability } from '../../../labs/raft/properties.ts';
+import { ownResult, replicasAgree } from '../../../labs/rsm/properties.ts';
+import {
+  applyOrder,
+  electionSafety,
+  leaderNeedsMajority,
+  stateMachineSafety,
+  termMonotonic,
+  voteOnce,
+} from '../../../labs/servers/properties.ts';
+import { freshQueries } from '../../../labs/shardctrler/properties.ts';
 import { speaksMaelstrom } from '../maelstrom-steps.ts';
 import { type Finder, firstOf, type ToldFailure } from './finder.ts';
 import {
@@ -49,33 +71,33 @@ const STANDSTILL = [
 
 /** The name of a property → the mistakes that can break it. A mistake comes before those that it can cause. */
 const FINDERS: Readonly<Record<string, readonly Finder[]>> = {
-  'election safety': ELECTION,
-  'leader needs a majority': ELECTION,
-  'one vote per term': [secondVote],
-  'term monotonicity': [termFalls],
-  'term stability': [deposesItself, needlessElection],
-  'state machine safety': LOG,
-  'commit needs a majority': LOG,
-  'leader completeness': LOG,
-  'apply order': [snapshotOutOfTurn],
-  linearizability: ANSWER,
-  'linearizability of queries': ANSWER,
-  'no stale reads': ANSWER,
-  'acknowledged writes last': ANSWER,
-  'one writer per version': ANSWER,
-  'right errors': ANSWER,
-  'whole values': ANSWER,
-  'ErrMaybe after a retry': [deniedPut],
-  'mutual exclusion': [falseHolder],
-  'a free lock is taken': [waitsForItself],
-  'every submission has its own result': [wrongSubmit],
-  'replicas agree': [wrongCount, wrongSubmit, stuckFollower],
-  'job completion': JOB,
-  're-execution': JOB,
-  'sequential equivalence': [unknownMethod, unreadFiles],
-  'exit when finished': [unknownMethod],
-  'one reduce task per key': [writtenInPlace],
-  'clean output': [writtenInPlace],
+  [electionSafety.name]: ELECTION,
+  [leaderNeedsMajority.name]: ELECTION,
+  [voteOnce.name]: [secondVote],
+  [termMonotonic.name]: [termFalls],
+  [termStability.name]: [deposesItself, needlessElection],
+  [stateMachineSafety.name]: LOG,
+  [commitNeedsMajority.name]: LOG,
+  [leaderCompleteness.name]: LOG,
+  [applyOrder.name]: [snapshotOutOfTurn],
+  [linearizability.name]: ANSWER,
+  [freshQueries.name]: ANSWER,
+  [freshReads.name]: ANSWER,
+  [durableWrites.name]: ANSWER,
+  [oneWriterPerVersion.name]: ANSWER,
+  [rightErrors.name]: ANSWER,
+  [wholeValues.name]: ANSWER,
+  [maybeAfterRetry.name]: [deniedPut],
+  [mutualExclusion.name]: [falseHolder],
+  [locksAreFree.name]: [waitsForItself],
+  [ownResult.name]: [wrongSubmit],
+  [replicasAgree.name]: [wrongCount, wrongSubmit, stuckFollower],
+  [jobCompletion.name]: JOB,
+  [reExecution.name]: JOB,
+  [sequentialEquivalence.name]: [unknownMethod, unreadFiles],
+  [exitWhenFinished.name]: [unknownMethod],
+  [oneReducePerKey.name]: [writtenInPlace],
+  [cleanOutput.name]: [writtenInPlace],
 };
 
 /** Looks for the mistake behind a failure in what the nodes sent, saved and applied. */

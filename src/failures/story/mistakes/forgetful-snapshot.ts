@@ -10,7 +10,7 @@ import type { RecordedRun } from '../recorded-run.ts';
  * @param evidence the two entries, and perhaps a server's answer that shows both.
  */
 export function findForgetfulSnapshot(run: RecordedRun, evidence: readonly Evidence[]): Exhibit | undefined {
-  const [first, second] = evidence.map(({ text }) => Number(/ at index (\d+)$/.exec(text)?.[1]));
+  const [first, second] = evidence.map(({ index }) => index);
   const answer = evidence.at(-1);
   if (!first || !second || answer === undefined || answer.node === null) return undefined;
   const own = run.record.steps.filter((step) => step.node === answer.node && step.event <= answer.event);

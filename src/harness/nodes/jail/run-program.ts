@@ -9,11 +9,25 @@ export interface RunLimits {
   outputBytes: number;
 }
 
-/** A program that did not come to its end, in words that follow "it". */
+/**
+ * Why a program did not come to its end. `not-started`: the machine had no process for it. `stopped`: the machine was too
+ * busy or too full for it, which says nothing about its input. `limit`: it reached a limit of its own, or crashed.
+ */
+export type ProgramFault = 'not-started' | 'stopped' | 'limit';
+
+/** A program that did not come to its end. The message follows the program's name: "the compiler …". */
 export class ProgramFailed extends Error {
   override name = 'ProgramFailed';
+  readonly fault: ProgramFault;
+
+  constructor(fault: ProgramFault, message: string) {
+    super(message);
+    this.fault = fault;
+  }
 }
 
+/** What Node and the C library print when the machine has no thread or disk left. */
+const EXHAUSTED = /thread_create|Resource temporarily unavailable|ENOSPC/;
 const SAID_CHARS_MAX = 600;
 const TIME_CHECKS = 10;
 
@@ -29,9 +43,9 @@ export function runProgram(jail: Jail, program: JailedProgram & RunLimits, input
   const { file, args, env } = programCommand(jail, program);
   // A group of its own, so that whatever it has started ends with it.
   const child = spawn(file, args, { env: { PATH: process.env.PATH, ...env }, detached: true });
-  let reason: string | undefined;
-  const end = (why: string) => {
-    reason ??= why;
+  let reason: ProgramFailed | undefined;
+  const end = (fault: ProgramFault, why: string) => {
+    reason ??= new ProgramFailed(fault, why);
     endGroup(child.pid);
   };
   const output: Buffer[] = [];
@@ -39,7 +53,7 @@ export function runProgram(jail: Jail, program: JailedProgram & RunLimits, input
   child.stdout.on('data', (chunk: Buffer) => {
     length += chunk.length;
     if (length <= outputBytes) output.push(chunk);
-    else end(`gave more than ${outputBytes / 1e6} MB`);
+    else end('limit', `gave more than ${outputBytes / 1e6} MB`);
   });
   let said = '';
   child.stderr.setEncoding('utf8');
@@ -52,21 +66,23 @@ export function runProgram(jail: Jail, program: JailedProgram & RunLimits, input
   // A single timer would be due at once after Ctrl-Z, or when a laptop wakes up.
   let checks = 0;
   const patience = setInterval(() => {
-    if (++checks === TIME_CHECKS) end(`took longer than ${realMs / 1_000} s`);
+    if (++checks === TIME_CHECKS) end('stopped', `took longer than ${realMs / 1_000} s`);
   }, realMs / TIME_CHECKS);
   return new Promise((resolve, reject) => {
-    const settle = (failure: string | undefined) => {
+    const fail = (fault: ProgramFault, message: string) => reject(new ProgramFailed(fault, message));
+    child.once('error', (error) => {
       clearInterval(patience);
-      if (failure === undefined) resolve(Buffer.concat(output));
-      else reject(new ProgramFailed(failure));
-    };
-    child.once('error', (error) => settle(`does not start: ${error.message}`));
+      fail('not-started', `does not start: ${error.message}`);
+    });
     child.once('close', (code, signal) => {
-      if (reason === undefined && code === 0) return settle(undefined);
+      clearInterval(patience);
+      if (reason === undefined && code === 0) return resolve(Buffer.concat(output));
       const how = signal ?? signalBehind(code) ?? `exit code ${code}`;
-      if (how === 'SIGXCPU') return settle(`used more than ${limits.cpuS} s of CPU time`);
-      if (/out of memory|heap limit/i.test(said)) return settle(`used more than ${limits.dataMb} MB of memory`);
-      settle(reason ?? `ended with ${how}${said === '' ? '' : `: ${said.trim()}`}`);
+      if (how === 'SIGXCPU') return fail('limit', `used more than ${limits.cpuS} s of CPU time`);
+      if (/out of memory|heap limit/i.test(said)) return fail('limit', `used more than ${limits.dataMb} MB of memory`);
+      if (reason !== undefined) return reject(reason);
+      const fault = how === 'SIGKILL' || EXHAUSTED.test(said) ? 'stopped' : 'limit';
+      fail(fault, `ended with ${how}${said === '' ? '' : `: ${said.trim()}`}`);
     });
   });
 }

@@ -6,20 +6,25 @@ import { BrokenChannel } from './frames.ts';
 import type { Death } from './nodes-died.ts';
 import { REQUEST } from './request.ts';
 
+/** The error of code that failed while its module was loaded. */
+export interface LoadError extends BundleError {
+  entry: string;
+  /** How the process died; absent: the code threw. */
+  death?: Death;
+}
+
 /** Runs the top level of a submission's bundles in a child of their own; returns the errors. */
-export async function checkBundles(
-  pool: ChildPool,
-  bundles: ReadonlyMap<string, Bundle>,
-): Promise<({ entry: string } & BundleError)[]> {
+export async function checkBundles(pool: ChildPool, bundles: ReadonlyMap<string, Bundle>): Promise<LoadError[]> {
   const child = pool.take();
-  const errors: ({ entry: string } & BundleError)[] = [];
+  const errors: LoadError[] = [];
   for (const [entry, bundle] of bundles) {
     try {
       const notes = check(child, bundle);
       if (notes !== '') errors.push({ entry, ...readBundleError(notes) });
     } catch (error) {
       if (!(error instanceof BrokenChannel)) throw error;
-      return [...errors, { entry, message: inWords(await child.death(error)), stack: '' }];
+      const death = await child.death(error);
+      return [...errors, { entry, message: inWords(death), stack: '', death }];
     }
   }
   child.close();

@@ -1,11 +1,16 @@
+/**
+ * Why a process is gone that has reached no limit. `not-started`: it ended before it got any code of the submission.
+ * `exited`: it ended by itself. `broke-protocol`: it sent something that is no answer.
+ */
+export const END_CAUSES = ['not-started', 'exited', 'broke-protocol'] as const;
+
 /** The way a child process came to its end. */
 export type Death =
   /** The process did not answer, and was ended. */
   | { kind: 'stuck'; stepCpuMs: number }
   | { kind: 'out-of-memory' }
   | { kind: 'out-of-cpu-time'; cpuS: number }
-  /** The process ended by itself, or sent something that is no answer; the description says how. */
-  | { kind: 'ended'; description: string };
+  | { kind: 'ended'; cause: (typeof END_CAUSES)[number]; description: string };
 
 /** The process with the nodes has died, by the submission's doing. */
 export class NodesDied extends Error {

@@ -1,0 +1,26 @@
+import { LabsError } from '../base/errors.ts';
+import type { ProgramFailed, ProgramFault } from '../harness/nodes/jail/run-program.ts';
+
+/** Only `build-limit` costs points (`unbuiltStatus`). */
+const CODES: Readonly<Record<ProgramFault, string>> = {
+  'not-started': 'machine-exhausted',
+  stopped: 'build-stopped',
+  limit: 'build-limit',
+};
+
+const NO_ROOM = 'this machine is short of processes, memory, disk space or time: make room, or use fewer --jobs';
+
+/**
+ * The error of a build whose bundler or compiler did not come to its end.
+ *
+ * @param advice for code that makes this tool reach its limits.
+ */
+export function unfinishedBuild(
+  tool: 'bundler' | 'compiler',
+  { fault, message }: Pick<ProgramFailed, 'fault' | 'message'>,
+  advice: string,
+): LabsError {
+  const verb = tool === 'bundler' ? 'build' : 'compile';
+  const [outcome, hint] = fault === 'limit' ? [`does not ${verb}`, advice] : ['was not built', NO_ROOM];
+  return new LabsError(CODES[fault], `the submission ${outcome}: the ${tool} ${message}`, { hint });
+}
