@@ -1,11 +1,25 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { packagePath } from '../../src/base/package-path.ts';
 import { folderWith, labs } from './labs.ts';
 
-test('labs demo plants a bug, finds it, explains it, and writes the page', async () => {
+test('labs demo plants a bug in a program that passes, and the explanation names the planted line', async () => {
   const cwd = folderWith({});
+  const original = ['--course', 'maelstrom', '--submission', packagePath('templates', 'demo')];
+  expect((await labs(['test', 'maelstrom/lin-kv', ...original], { cwd })).exitCode).toBe(0);
   const { exitCode, stdout, stderr } = await labs(['demo'], { cwd });
+  expect(exitCode, stderr).toBe(0);
+  expect(stdout).toContain('FAIL maelstrom/lin-kv');
+  expect(stdout).toMatch(
+    /^✓ .* write .*\n(.*\n)*✗ .* answers read .*lin-kv\.js:\d+.*\n +if .*request\.type === 'read'/m,
+  );
+  expect(readFileSync(join(cwd, 'labs-demo.html'), 'utf8')).toContain('are not linearizable');
+});
+
+test('labs demo plants a bug in the reference, finds it, explains it, and writes the page', async () => {
+  const cwd = folderWith({});
+  const { exitCode, stdout, stderr } = await labs(['demo', 'R01'], { cwd });
   expect(exitCode, stderr).toBe(0);
   expect(stdout).toContain('- return server.votedFor === null || server.votedFor === candidateId;');
   expect(stdout).toContain('FAIL 3A/two-candidates (1 point): server 2 voted for two candidates in term 2');

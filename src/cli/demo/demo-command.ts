@@ -1,15 +1,14 @@
 import { Command } from 'commander';
+import type { DemoOptions } from './run-demo.ts';
 
 /** `labs demo` */
 export function demoCommand(): Command {
   return new Command('demo')
     .description('put a bug into a correct program, find it, and draw the failing run')
-    .argument(
-      '[bug]',
-      'a bug from docs/selfcheck.md (default: R01; without the reference solutions, one of lecture 10)',
-    )
+    .argument('[bug]', 'a bug from docs/selfcheck.md (default: a stale read in a small primary/backup store)')
     .option('--html <file>', 'file for the page of the run', 'labs-demo.html')
-    .action(async (bug: string | undefined, options: { html: string }) => {
+    .option('--no-open', 'do not start a browser')
+    .action(async (bug: string | undefined, options: DemoOptions) => {
       const { runDemo } = await import('./run-demo.ts');
       process.exitCode = await runDemo(bug, options);
     });

@@ -1,31 +1,59 @@
 import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import chalk from 'chalk';
 import { LabsError } from '../../base/errors.ts';
 import { EXIT } from '../../base/exit-code.ts';
-import { findReference, referencePath } from '../../base/reference-path.ts';
+import { packagePath } from '../../base/package-path.ts';
+import { referencePath } from '../../base/reference-path.ts';
 import { suggest } from '../../base/suggest.ts';
 import { bugsOf } from '../../failures/selfcheck/load-lab-bugs.ts';
 import type { LabBug } from '../../failures/selfcheck/planted-bug.ts';
 import { COURSES } from '../../labs/courses/registry.ts';
 import { applyPatches } from '../../submission/source-patch.ts';
 import { runExplain } from '../explain/run-explain.ts';
-import { checkOutput, tellPage } from '../output-file.ts';
+import { openBrowser } from '../open-browser.ts';
+import { checkOutput } from '../output-file.ts';
 import { runTests } from '../test/run-tests.ts';
 
+/** A correct program, a bug for it, and the test that finds the bug. */
+interface Demo {
+  folder: string;
+  course: string;
+  bug: Pick<LabBug, 'bug' | 'patches' | 'scenario'>;
+}
+
+/** The program is the solution of no lab, so students may see it. */
+const STALE_READ: Demo = {
+  folder: packagePath('templates', 'demo'),
+  course: 'maelstrom',
+  bug: {
+    bug: 'A key/value store has a primary and two backups. The planted bug: a backup answers reads from its own copy.',
+    patches: [
+      { file: 'lin-kv.js', find: 'if (self === primary)', replace: "if (self === primary || request.type === 'read')" },
+    ],
+    scenario: 'maelstrom/lin-kv',
+  },
+};
+
+/** The options as commander delivers them. */
+export interface DemoOptions {
+  html: string;
+  open: boolean;
+}
+
 /**
- * Shows on a broken copy of the reference what a student sees of a failure: `labs test`, `labs explain` and the page of the run.
- * Returns the exit code.
+ * Shows on a broken copy of a correct program what a student sees of a failure: `labs test`, `labs explain` and the page of
+ * the run. Returns the exit code.
  *
- * @throws LabsError when the references are not installed.
+ * @param id of a planted bug of the references. @throws LabsError when these are not installed.
  */
-export async function runDemo(id: string | undefined, { html }: { html: string }): Promise<number> {
+export async function runDemo(id: string | undefined, { html, open }: DemoOptions): Promise<number> {
   checkOutput(html);
-  if (id === undefined && findReference('labs') === undefined) return demonstrateLecture(html);
-  const { bug, course } = await findBug(id ?? 'R01');
+  const { folder, bug, course } = id === undefined ? STALE_READ : await findBug(id);
   // The copy stays, so that the commands that are printed work afterwards.
-  const submission = plant(bug);
+  const submission = plant(folder, bug);
   console.log(`${chalk.bold(bug.bug)}\n`);
   for (const { file, find, replace } of bug.patches) {
     console.log(`  ${file}\n${marked('-', find, chalk.red)}\n${marked('+', replace, chalk.green)}\n`);
@@ -38,33 +66,26 @@ export async function runDemo(id: string | undefined, { html }: { html: string }
   if (status === EXIT.passed) return EXIT.harness;
   console.log(chalk.dim(`\n$ labs explain ${token} ${which} --html ${html}`));
   await runExplain(token, { course, submission, html });
+  if (open && process.stdout.isTTY) await openBrowser(pathToFileURL(html).href);
   return EXIT.passed;
 }
 
-/** The demonstration for people without the solutions of the labs: a system of a lecture without one of its rules. */
-async function demonstrateLecture(html: string): Promise<number> {
-  const { runLecture } = await import('../lecture/run-lecture.ts');
-  const exitCode = await runLecture('10/dirty-read', { withoutRule: true, html });
-  tellPage(html);
-  return exitCode;
-}
-
 /** Finds a planted bug, and the latest course that has its test. */
-async function findBug(id: string): Promise<{ bug: LabBug; course: string }> {
+async function findBug(id: string): Promise<Demo> {
   const ids: string[] = [];
   for (const course of COURSES.toReversed()) {
     const bugs = (await bugsOf(course)).filter(({ control }) => control === undefined);
     const bug = bugs.find((candidate) => candidate.id === id);
-    if (bug !== undefined) return { bug, course: course.id };
+    if (bug !== undefined) return { folder: referencePath('labs'), bug, course: course.id };
     ids.push(...bugs.map((candidate) => candidate.id));
   }
   throw new LabsError('unknown-bug', `there is no planted bug '${id}'`, { hint: suggest(id, [...new Set(ids)]) });
 }
 
-/** A copy of the reference with the bug in it. */
-function plant({ patches }: LabBug): string {
+/** A copy of a folder with the bug in it. */
+function plant(original: string, { patches }: Demo['bug']): string {
   const folder = mkdtempSync(join(tmpdir(), 'labs-demo-'));
-  cpSync(referencePath('labs'), folder, { recursive: true });
+  cpSync(original, folder, { recursive: true });
   for (const file of new Set(patches.map((patch) => patch.file))) {
     const path = join(folder, file);
     writeFileSync(path, applyPatches(readFileSync(path, 'utf8'), file, patches));

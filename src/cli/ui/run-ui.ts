@@ -4,6 +4,7 @@ import { EXIT } from '../../base/exit-code.ts';
 import { type Address, keepAddress, lastAddress, newAddress } from '../../ui/last-address.ts';
 import { PageServer } from '../../ui/page-server.ts';
 import type { Site } from '../../ui/site.ts';
+import { openBrowser } from '../open-browser.ts';
 import { parseCount } from '../parse-count.ts';
 import { openProject, type ProjectOptions } from './open-project.ts';
 
@@ -57,10 +58,4 @@ function listen(server: PageServer, last: Address, port: number | undefined): Pr
   if (port !== undefined) return server.listen(port === last.port ? last : newAddress(port));
   // A program that has taken the port may have learned the secret from a tab that is still open.
   return server.listen(last).catch(() => server.listen(newAddress()));
-}
-
-async function openBrowser(url: string): Promise<void> {
-  const complain = () => console.log(chalk.dim('  No browser could be started. Open the address yourself.'));
-  const { default: open } = await import('open');
-  await open(url).then((child) => child.on('error', complain), complain);
 }

@@ -2,6 +2,9 @@ import type { Verdict } from '../../../checker/verdict.ts';
 import { Inconclusive, type Property, PropertyViolated } from '../../lab-test/failure.ts';
 import { type Exchange, shownClash } from '../exchange.ts';
 
+/** People do not read more requests than this. */
+const WITNESS_MAX = 8;
+
 /** Ends the test unless a checker has found the exchanges legal. */
 export function expectLegal(
   verdict: Verdict,
@@ -10,7 +13,11 @@ export function expectLegal(
 ): void {
   if (verdict.outcome === 'ok') return;
   if (verdict.outcome === 'unknown') throw new Inconclusive(property, verdict.reason);
-  const evidence = shownClash(verdict.culprits.flatMap((place) => exchanges[place] ?? []));
+  const { culprits, witness } = verdict;
+  // A stale read alone proves nothing: the witness has the write that it missed.
+  const isAlone = culprits.length === 1 && witness.length <= WITNESS_MAX;
+  const shown = isAlone ? [...witness.filter((place) => place !== culprits[0]), ...culprits] : culprits;
+  const evidence = shownClash(shown.flatMap((place) => exchanges[place] ?? []));
   throw new PropertyViolated(property, {
     message: `${message} (${verdict.anomaly})`,
     expected,
