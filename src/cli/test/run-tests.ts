@@ -18,6 +18,7 @@ import { chooseTests } from './choose-tests.ts';
 import { executeCells, isolationOf, layersOf } from './execute-cells.ts';
 import { nextSteps } from './next-steps.ts';
 import { createProgress } from './progress.ts';
+import { tellSubject } from './tell-subject.ts';
 import type { TestOptions } from './test-options.ts';
 import type { PlannedRun } from './watch.ts';
 
@@ -77,7 +78,9 @@ async function runPlanned(cells: readonly Cell[], options: TestOptions, workspac
     if (program !== undefined) console.error(`note: the program for ${entry.name} is ${shownPath(program)}`);
   }
   const context = runContext(options, workspace);
-  const progress = await createProgress({ cells, context, isText: reports.reporter.name === 'text' });
+  const isText = reports.reporter.name === 'text';
+  if (isText) tellSubject(workspace);
+  const progress = await createProgress({ cells, context, isText });
   const onResult = (result: CellResult) => progress.onResult(result);
   for (const result of unbuilt.values()) onResult(result);
   const built = cells.filter((cell) => !unbuilt.has(cell));
