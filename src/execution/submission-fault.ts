@@ -16,9 +16,9 @@ const FAULTS = new Set([
   ],
 ]);
 
-const OF_ONE_LAB = ['newer-go', 'no-go-lab', 'no-download', 'build-budget'];
+const OF_ONE_LAB = ['newer-go', 'unknown-go', 'no-go-lab', 'no-download', 'build-budget'];
 /** Codes of the errors that the staff has to mend: this machine's Go and its modules, or the year of the course. */
-const SET_UP = new Set(['no-go', 'old-go', 'unknown-go', ...OF_ONE_LAB]);
+const SET_UP = new Set(['no-go', 'old-go', 'bad-go-setting', ...OF_ONE_LAB]);
 
 /** Codes of the errors of a machine without processes, threads, memory, disk or time. A submission cannot raise them. */
 const EXHAUSTED = new Set(['machine-exhausted', 'build-stopped']);

@@ -28,6 +28,11 @@ else
   labs=$work/node_modules/.bin/labs
 fi
 
+# A job has no network, so only the image can have the pinned Go: as `go`, or beside it under a name such as go1.27.3.
+if [ -n "${GO_VERSION:-}" ] && command -v "go$GO_VERSION" > /dev/null; then
+  export GOTOOLCHAIN=go$GO_VERSION
+fi
+
 cd "$work/submission" || no_verdict 'the autograder cannot read the submission: ask the staff'
 # shellcheck disable=SC2086
 "$labs" ci $LABS_PARTS --config "$here/grading.config.json" --submission . --host process --reports "$work/reports" \

@@ -6,6 +6,7 @@ means that the infrastructure failed, and costs nobody a point.
 """
 
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -33,6 +34,13 @@ def install(folder):
     return str(Path(folder) / "node_modules" / ".bin" / "labs")
 
 
+def environment():
+    """Pins Go, which fetches the named release itself since 1.21. A runner's own Go changes without notice."""
+    version = settings().get("GO_VERSION", "")
+    can_fetch = version != "" and int(re.match(r"1\.(\d+)", version)[1]) >= 21
+    return {**os.environ, "GOTOOLCHAIN": f"go{version}"} if can_fetch else None
+
+
 def main():
     for path in RESULTS.values():
         path.unlink(missing_ok=True)
@@ -41,7 +49,7 @@ def main():
         command = [install(folder), "ci", *settings()["LABS_PARTS"].split(), "--find-code"]
         command += ["--config", str(HERE / "grading.config.json"), "--submission", ".", "--reports", folder]
         command += [word for name, path in reports.items() for word in ("--report", f"{name}={path}")]
-        status = subprocess.run(command, check=False).returncode
+        status = subprocess.run(command, check=False, env=environment()).returncode
         if status not in VERDICTS or not all(path.is_file() for path in reports.values()):
             print(f"labs ended with exit code {status}: no verdict on this submission", file=sys.stderr)
             return status if status > 1 else 3

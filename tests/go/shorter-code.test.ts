@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { copyShorter } from '../../src/harness/nodes/go/shorter-code.ts';
 import { Writer } from '../../src/harness/nodes/go/wasm-format.ts';
+import { copyShorter } from '../../src/submission/go/rewrite/shorter-code.ts';
 
 const plain = (hex: string): string => hex.replaceAll(' ', '');
 

@@ -5,10 +5,11 @@ import { expect, it } from 'vitest';
 import { packagePath } from '../../src/base/package-path.ts';
 import { commonModulesFolder } from '../../src/submission/go/common-modules.ts';
 import { compileInJail, LIMITS } from '../../src/submission/go/compile-in-jail.ts';
+import { minorVersion } from '../../src/submission/go/go-versions.ts';
 import { findHandOut, type HandOut } from '../../src/submission/go/hand-out.ts';
 import { loadGo } from '../../src/submission/go/load-go.ts';
 import { preparationTool } from '../../src/submission/go/preparation-tool.ts';
-import { findToolchain, minorVersion } from '../../src/submission/go/toolchain.ts';
+import { findToolchain } from '../../src/submission/go/toolchain.ts';
 import { folderWith } from '../cli/labs.ts';
 import { hasGo } from '../go/has-go.ts';
 import { HAS_JAIL, JAIL } from '../hostile/grade-hostile.ts';
@@ -131,6 +132,7 @@ it.skipIf(!HAS_JAIL || !hasGo())('code that keeps the compiler busy for ever doe
     entry: 'raft',
     toolchain,
     preparationTool: preparationTool(toolchain),
+    isRewritten: true,
     commonModules: commonModulesFolder(),
   };
   await expect(compileInJail(request, JAIL, { ...LIMITS, cpuS: 3 })).rejects.toThrow(

@@ -9,6 +9,7 @@ import type { Cell } from '../../execution/plan.ts';
 import type { CellResult } from '../../execution/run-cells.ts';
 import { locateViolations } from '../../failures/locate-violations.ts';
 import { makeDocument, type ReportDocument, statusesOf } from '../../report/document.ts';
+import { distrustWorkingDirectory } from '../../submission/go/toolchain.ts';
 import { loadCode, openWorkspace, replayOptions, type Workspace } from '../code-options.ts';
 import { checkFiles, planReports, printReport, reportFacts, writeReports } from '../reports.ts';
 import { requiredParts } from '../required-parts.ts';
@@ -33,6 +34,7 @@ export interface CiOptions extends Omit<TestOptions, 'inspect' | 'watch' | 'chec
  * does not build, the command still ends normally, and the reports show its tests as failed. Returns the exit code.
  */
 export async function runCi(parts: readonly string[], options: CiOptions): Promise<number> {
+  distrustWorkingDirectory();
   const given = openWorkspace(options);
   const copy = options.findCode ? await (await import('./find-code.ts')).findCode(given) : undefined;
   const workspace = copy === undefined ? given : openWorkspace({ ...options, submission: copy });

@@ -10,7 +10,11 @@ import { findJail } from '../../harness/nodes/jail/find-jail.ts';
 import { preludeSource } from '../../harness/nodes/prelude-source.ts';
 import { synchronousDrain } from '../../harness/simulation/drain.ts';
 import { openCache } from '../../submission/cache.ts';
+import { howToGetGo, isTested } from '../../submission/go/go-versions.ts';
+import { findHandOut } from '../../submission/go/hand-out.ts';
+import { probeToolchain } from '../../submission/go/probe.ts';
 import { findToolchain } from '../../submission/go/toolchain.ts';
+import { tellWait } from '../code-options.ts';
 import { windowColumns } from '../window-columns.ts';
 
 interface Check {
@@ -33,7 +37,7 @@ export async function runDoctor(options: { json?: boolean }): Promise<{ text: st
     await bundler(),
     attempt('config', () => loadConfig(process.cwd()).path ?? 'no grading.config.json here: default settings'),
     jail(),
-    go(),
+    await go(),
     machine(),
   ];
   const exitCode = checks.some(({ state }) => state === 'bad') ? EXIT.usage : EXIT.passed;
@@ -47,13 +51,26 @@ export async function runDoctor(options: { json?: boolean }): Promise<{ text: st
   };
 }
 
-/** Only submissions in Go need it. */
-function go(): Check {
+/** Builds and runs a program. Only code in Go needs that to work. */
+async function go(): Promise<Check> {
+  let worksWithoutFiles = false;
   try {
-    return { name: 'go', state: 'good', detail: `${findToolchain().version}, for submissions in Go` };
+    const toolchain = findToolchain();
+    await probeToolchain(toolchain, { usesFiles: true, onWait: tellWait }).catch(async (error: unknown) => {
+      await probeToolchain(toolchain, { usesFiles: false, onWait: tellWait });
+      worksWithoutFiles = true;
+      throw error;
+    });
+    const { version } = toolchain;
+    if (isTested(version)) return { name: 'go', state: 'good', detail: `go${version}, which built and ran a program` };
+    const detail = `go${version} built and ran a program, but is untested and slower; ${howToGetGo(version)}`;
+    return { name: 'go', state: 'poor', detail };
   } catch (error) {
     if (!(error instanceof LabsError)) throw error;
-    return { name: 'go', state: 'poor', detail: `not found, needed only for submissions in Go: ${error.hint}` };
+    const neededBy = worksWithoutFiles ? 'MapReduce and Gossip Glomers in Go' : 'code in Go';
+    const state = worksWithoutFiles || findHandOut('.') === undefined ? 'poor' : 'bad';
+    const detail = `needed only for ${neededBy}; ${error.message.replaceAll(/:?\n+/g, ': ')}; ${error.hint}`;
+    return { name: 'go', state, detail };
   }
 }
 

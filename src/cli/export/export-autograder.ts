@@ -15,6 +15,7 @@ import { writeFiles } from '../../class/autograders/write-files.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
 import { loadConfig } from '../../config/load-config.ts';
 import { expandParts } from '../../execution/plan.ts';
+import { isTested, NEWEST_GO } from '../../submission/go/go-versions.ts';
 import { findToolchain } from '../../submission/go/toolchain.ts';
 import { packTool } from '../pack-tool.ts';
 import { requiredParts } from '../required-parts.ts';
@@ -62,13 +63,15 @@ function autograderParts(names: readonly string[], options: AutograderOptions): 
     parts,
     tool: packTool(),
     nodeVersion: process.versions.node,
-    goVersion: installedGo(),
+    goVersion: pinnedGo(),
   };
 }
 
-function installedGo(): string | undefined {
+/** The installed release, so that the staff sees the same runs. The newest tested one stands in for a later Go. */
+function pinnedGo(): string | undefined {
   try {
-    return findToolchain().version.replace(/^go/, '');
+    const { version } = findToolchain();
+    return isTested(version) ? version : NEWEST_GO;
   } catch (error) {
     if (error instanceof LabsError) return undefined;
     throw error;

@@ -1,9 +1,11 @@
 import { existsSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join, resolve, sep } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { unfinishedBuild } from '../unfinished-build.ts';
+import { howToGetGo, minorVersion, unsupportedGo } from './go-versions.ts';
 import { ownName } from './overlay.ts';
+import type { Toolchain } from './toolchain.ts';
 
 /** Of many errors the first ones are shown. */
 const LINES_MAX = 12;
@@ -46,6 +48,9 @@ export interface FailedBuild {
   module: string;
   /** Name of the lab. */
   entry: string;
+  toolchain: Pick<Toolchain, 'root' | 'version'>;
+  /** The version of Go that `go.mod` asks for. */
+  wantedGo: string;
   /** Packages that the submission imports from outside its module. */
   outside: readonly string[];
   hasSystemFiles: boolean;
@@ -83,6 +88,8 @@ export function explainBuildError(build: FailedBuild): LabsError {
   const lines = output
     .split('\n')
     .flatMap((line) => (line === '' || /^(# |go: downloading )/.test(line) ? [] : [withPath(line, build)]));
+  const mismatch = toolchainMismatch(build, lines);
+  if (mismatch !== undefined) return mismatch;
   const [, one, other] = /found packages (\S+ \(\S+\)) and (\S+ \(\S+\))/.exec(output) ?? [];
   if (one !== undefined) {
     return new LabsError(
@@ -111,6 +118,27 @@ export function explainBuildError(build: FailedBuild): LabsError {
   return new LabsError('build-error', `the submission does not compile\n\n${lines.slice(0, LINES_MAX).join('\n')}`, {
     hint: HINTS.find(([pattern]) => pattern.test(output))?.[1] ?? 'fix the first error; the others may follow from it',
   });
+}
+
+/** The error of a build that may work with another Go. It costs no points. */
+function toolchainMismatch(
+  { toolchain, wantedGo, output }: FailedBuild,
+  lines: readonly string[],
+): LabsError | undefined {
+  const errors = lines.slice(0, LINES_MAX).join('\n');
+  const paths = lines.flatMap((line) => /^(.+?\.go):\d/.exec(line)?.slice(1) ?? []);
+  const library = join(toolchain.root, 'src') + sep;
+  if (paths.length > 0 && paths.every((path) => resolve(path).startsWith(library)))
+    return unsupportedGo(toolchain, `its library does not compile:\n${errors}`);
+  const ofDependency = /^go: .* requires go >= (\S+)/m.exec(output)?.[1];
+  if (ofDependency === undefined && minorVersion(wantedGo) <= minorVersion(toolchain.version)) return undefined;
+  return new LabsError(
+    'newer-go',
+    `the submission asks for Go ${ofDependency ?? wantedGo}, and does not compile with Go ${toolchain.version}\n\n${errors}`,
+    {
+      hint: `fix the first error, unless the code uses something that only the later Go has; ${howToGetGo(toolchain.version)}`,
+    },
+  );
 }
 
 /** A line with the path of the student's file, as seen from the working directory. */

@@ -2,12 +2,12 @@ import { execFile } from 'node:child_process';
 import { lstatSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { LabsError } from '../../base/errors.ts';
 import { writableFolder } from '../cache.ts';
+import { minorVersion } from './go-versions.ts';
 import type { HandOut } from './hand-out.ts';
-import { minorVersion, type Toolchain } from './toolchain.ts';
+import { type Toolchain, withoutAddresses } from './toolchain.ts';
 
 /** Modules that `labs` downloads by itself (docs/go.md). A submission cannot make it ask for any other. */
 const COMMON = new Set([
@@ -50,11 +50,6 @@ export function commonModulesFolder(): string {
   return folder;
 }
 
-/** The value of `GOPROXY` with which Go takes modules from a module cache. */
-export function proxyOf(moduleCache: string): string {
-  return pathToFileURL(join(moduleCache, 'cache', 'download')).href;
-}
-
 /**
  * Fetches the common modules that a hand-out requires, from the user's own module cache or proxy. The `go` command gets
  * their names and versions, and no file of the submission.
@@ -71,7 +66,7 @@ export async function fetchCommonModules({ moduleFolder }: HandOut, toolchain: T
   const minor = Math.min(minorVersion(/^go +(\S+)/m.exec(text)?.[1] ?? '1.16'), PRUNES_MINOR);
   const lines = ['module common', `go 1.${minor}`, ...[...versions].map((pair) => `require ${pair.join(' ')}`)];
   const { environment, proxies } = toolchain;
-  const sources = { GOPROXY: [proxyOf(environment.GOMODCACHE ?? ''), ...proxies].join(), GONOPROXY: 'none' };
+  const sources = { GOPROXY: proxies.join(), GONOPROXY: 'none' };
   const env = { ...process.env, ...environment, ...sources, GOMODCACHE: commonModulesFolder() };
   const cwd = mkdtempSync(join(tmpdir(), 'labs-go-'));
   const go = (...args: string[]) =>
@@ -84,12 +79,14 @@ export async function fetchCommonModules({ moduleFolder }: HandOut, toolchain: T
     return true;
   } catch (cause) {
     const said = (cause as { stderr?: string }).stderr?.trim() || 'the proxy does not answer';
-    // Students read this, and the address of a proxy may hold a token.
-    const reason = said.replaceAll(/\b(https?|file):\/\/[^\s"]*[^\s":]/g, 'the proxy');
-    throw new LabsError('no-download', `a module that go.mod requires cannot be downloaded:\n${reason}`, {
-      hint: 'check its version, the network and GOPROXY; after `go mod vendor -e` a submission needs no download',
-      cause,
-    });
+    throw new LabsError(
+      'no-download',
+      `a module that go.mod requires cannot be downloaded:\n${withoutAddresses(said)}`,
+      {
+        hint: 'check its version, the network and GOPROXY; after `go mod vendor -e` a submission needs no download',
+        cause,
+      },
+    );
   } finally {
     rmSync(cwd, { recursive: true, force: true });
   }

@@ -8,9 +8,11 @@ import { ProgramFailed } from '../../harness/nodes/jail/run-program.ts';
 import { unfinishedBuild } from '../unfinished-build.ts';
 import { BREAKS_COMPILERS } from './build-error.ts';
 import type { CompileRequest } from './compile.ts';
-import { GO_SOURCES } from './overlay.ts';
+import { GO_SOURCES, usesFiles } from './overlay.ts';
 import { standardPackages } from './standard-packages.ts';
 
+/** The name in `dist` of the script that compiles. */
+export const COMPILE_SCRIPT = 'jailed-compile.cjs';
 /** More than a WebAssembly module of a submission has, as Base64. */
 const ANSWER_BYTES_MAX = 100_000_000;
 /** Of each process of the toolchain. */
@@ -29,7 +31,7 @@ export async function compileInJail(
   limits: ProgramLimits = LIMITS,
 ): Promise<Buffer> {
   const { toolchain, handOut, preparationTool, commonModules } = request;
-  const packages = standardPackages(toolchain);
+  const packages = standardPackages(toolchain, usesFiles(handOut, request.entry));
   // Debian keeps the sources elsewhere, behind links.
   const sources = dirname(realpathSync(join(toolchain.root, 'src')));
   const readable = [
@@ -43,7 +45,7 @@ export async function compileInJail(
   ];
   if (handOut.standalone) readable.push(...Object.values(handOut.standalone.localModules));
   const script = {
-    name: 'jailed-compile.cjs',
+    name: COMPILE_SCRIPT,
     // Everything else over the folder for temporary files: it may be in there.
     mounts: [
       { path: tmpdir(), as: 'empty' },

@@ -2,8 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, posix, relative } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
+import { howToGetGo, isLater, minorVersion } from './go-versions.ts';
 import type { HandOut } from './hand-out.ts';
-import { minorVersion, type Toolchain } from './toolchain.ts';
+import type { Toolchain } from './toolchain.ts';
 
 /** The part of a `go.mod` that matters for the build. */
 export interface ModuleFile {
@@ -12,6 +13,10 @@ export interface ModuleFile {
   prefix: string;
   /** The version of the language: `1.15`. */
   language: string;
+  /** The version that the file asks for. It may be later than the toolchain, unlike `language`. */
+  wantedGo: string;
+  /** Path → path of a copy that asks for no later Go than the toolchain. */
+  lowered: Readonly<Record<string, string>>;
   requires: readonly { path: string; version: string }[];
 }
 
@@ -24,6 +29,13 @@ interface GoModJson {
 
 /** Since then a loop's variable is a new one in every turn: code for it means something else to older versions. */
 const NEW_LOOPS_MINOR = 22;
+/** Since then `go.mod` may name a patch release, and Go refuses a module that asks for a later one. */
+const CHECKS_VERSIONS_MINOR = 21;
+
+/** The version in a `go.mod`, or that of a module in `vendor/modules.txt`. */
+const GO_LINE = /^([ \t]*go[ \t]+|## .*\bgo )(1\.\d\w*(?:\.\d+)?)/m;
+/** Directives that an older Go may not know, and that no build needs. */
+const LATER_DIRECTIVES = /^(toolchain|tool|ignore|godebug)[ \t]*(\([^)]*\)|[ \t].*)/gm;
 
 /** The module that a hand-out until 2020 becomes. */
 const OWN_NAME = '6.824';
@@ -33,16 +45,30 @@ const OWN_NAME = '6.824';
  *
  * @throws LabsError when it is malformed, wants a newer language than there is, or replaces modules.
  */
-export function readModuleFile({ root, moduleFolder, standalone }: HandOut, toolchain: Toolchain): ModuleFile {
+export function readModuleFile(
+  { root, moduleFolder, standalone }: HandOut,
+  toolchain: Toolchain,
+  workFolder: string,
+): ModuleFile {
   const path = join(moduleFolder, 'go.mod');
   const installed = minorVersion(toolchain.version);
   if (!existsSync(path)) {
     const language = `1.${Math.min(installed, NEW_LOOPS_MINOR - 1)}`;
-    return { name: OWN_NAME, prefix: OWN_NAME, language, requires: [] };
+    return { name: OWN_NAME, prefix: OWN_NAME, language, wantedGo: language, lowered: {}, requires: [] };
   }
+  const wantedGo = GO_LINE.exec(readFileSync(path, 'utf8'))?.[2] ?? '1.16';
+  if (minorVersion(wantedGo) > installed && installed < NEW_LOOPS_MINOR) {
+    throw new LabsError('newer-go', `${path} asks for Go ${wantedGo}, but Go ${toolchain.version} is installed`, {
+      hint: howToGetGo(toolchain.version),
+    });
+  }
+  const files = [moduleFolder, ...Object.values(standalone?.localModules ?? {})].map((folder) =>
+    join(folder, 'go.mod'),
+  );
+  const lowered = loweredFiles([...files, join(moduleFolder, 'vendor', 'modules.txt')], toolchain, workFolder);
   let content: GoModJson;
   try {
-    const text = execFileSync('go', ['mod', 'edit', '-json', path], {
+    const text = execFileSync('go', ['mod', 'edit', '-json', lowered[path] ?? path], {
       encoding: 'utf8',
       env: toolchain.environment,
       cwd: '/',
@@ -52,15 +78,9 @@ export function readModuleFile({ root, moduleFolder, standalone }: HandOut, tool
   } catch (cause) {
     const { stderr = '' } = cause as { stderr?: string };
     const reason = String(stderr).replace(/^go: errors parsing .*\n/, '');
-    throw new LabsError('bad-go-mod', `${toolchain.version} cannot read ${path}:\n${reason.trim()}`, {
+    throw new LabsError('bad-go-mod', `Go ${toolchain.version} cannot read ${path}:\n${reason.trim()}`, {
       hint: 'correct it, or install the version of Go that wrote it',
       cause,
-    });
-  }
-  const language = content.Go ?? '1.16';
-  if (minorVersion(language) > installed && installed < NEW_LOOPS_MINOR) {
-    throw new LabsError('newer-go', `${path} asks for Go ${language}, but ${toolchain.version} is installed`, {
-      hint: 'install a newer Go: https://go.dev/dl',
     });
   }
   // In a workspace, go.mod need not name the other modules.
@@ -78,10 +98,30 @@ export function readModuleFile({ root, moduleFolder, standalone }: HandOut, tool
   return {
     name,
     prefix: posix.join(name, relative(moduleFolder, root)),
-    // Small differences between newer versions concern no lab.
-    language: minorVersion(language) > installed ? `1.${installed}` : language,
+    language: content.Go ?? '1.16',
+    wantedGo,
+    lowered,
     requires: [...(content.Require ?? []), ...local].map(({ Path, Version }) => ({ path: Path, version: Version })),
   };
+}
+
+/**
+ * Copies those of the files that ask for a later Go than the toolchain, with its version instead. `go mod init` writes
+ * the student's patch release, and small differences between newer versions concern few solutions.
+ */
+function loweredFiles(paths: readonly string[], { version }: Toolchain, workFolder: string): Record<string, string> {
+  const own = minorVersion(version) < CHECKS_VERSIONS_MINOR ? `1.${minorVersion(version)}` : version;
+  const lower = (line: string, before: string, wanted: string) => (isLater(wanted, own) ? before + own : line);
+  return Object.fromEntries(
+    paths.filter(existsSync).flatMap((path, i) => {
+      const text = readFileSync(path, 'utf8');
+      const changed = text.replaceAll(new RegExp(GO_LINE, 'gm'), lower);
+      if (changed === text) return [];
+      const copy = join(workFolder, `lowered-${i}.mod`);
+      writeFileSync(copy, changed.replaceAll(LATER_DIRECTIVES, ''));
+      return [[path, copy]];
+    }),
+  );
 }
 
 /**

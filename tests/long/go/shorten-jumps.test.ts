@@ -3,9 +3,9 @@ import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { readFunction } from '../../../src/harness/nodes/go/go-function.ts';
-import { shortenJumps } from '../../../src/harness/nodes/go/shorten-jumps.ts';
 import { mapSections, Reader, SECTION } from '../../../src/harness/nodes/go/wasm-format.ts';
+import { readFunction } from '../../../src/submission/go/rewrite/go-function.ts';
+import { shortenJumps } from '../../../src/submission/go/rewrite/shorten-jumps.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 const RUN_MODULE = `

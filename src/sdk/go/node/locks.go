@@ -28,7 +28,7 @@ var (
 //go:linkname goroutine runtime.labsGoroutine
 var goroutine func() uint64
 
-// The steps of a lock's use, as sync reports them (src/submission/go/patched-toolchain.ts).
+// The steps of a lock's use, as sync reports them (src/submission/go/patches/patches.ts).
 const (
 	wantsLock = iota
 	hasLock

@@ -14,6 +14,8 @@ function errorOf(output: string): LabsError {
     root: '.',
     module: '6.824',
     entry: 'raft',
+    toolchain: { root: '/go', version: '1.26.8' },
+    wantedGo: '1.15',
     outside: [],
     hasSystemFiles: false,
     replace: {},

@@ -1,7 +1,7 @@
 import { known } from '../../../base/assert.ts';
+import type { Writer } from '../../../harness/nodes/go/wasm-format.ts';
 import { type Branch, CALL, type GoFunction, returnAddressOf, skipsBarrier } from './go-function.ts';
 import { copyShorter } from './shorter-code.ts';
-import type { Writer } from './wasm-format.ts';
 import { OP } from './wasm-instructions.ts';
 
 const NO_RESULT = 0x40;

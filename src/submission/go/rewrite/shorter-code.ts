@@ -1,4 +1,4 @@
-import type { Writer } from './wasm-format.ts';
+import type { Writer } from '../../../harness/nodes/go/wasm-format.ts';
 import { accessOf, has, numberAt, OP, skip } from './wasm-instructions.ts';
 
 /** Go adds a number to its stack pointer, the local variable 1, as to any other pointer: in 64 bits. */

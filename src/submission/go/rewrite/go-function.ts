@@ -1,4 +1,4 @@
-import { Reader } from './wasm-format.ts';
+import { Reader } from '../../../harness/nodes/go/wasm-format.ts';
 import { has, numberAt, OP, skip } from './wasm-instructions.ts';
 
 /**

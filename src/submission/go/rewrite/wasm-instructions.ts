@@ -1,4 +1,4 @@
-import { Reader } from './wasm-format.ts';
+import { Reader } from '../../../harness/nodes/go/wasm-format.ts';
 
 export const OP = {
   unreachable: 0x00,

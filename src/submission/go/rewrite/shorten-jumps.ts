@@ -1,6 +1,6 @@
+import { mapSections, Reader, SECTION, Writer } from '../../../harness/nodes/go/wasm-format.ts';
 import { FunctionWriter } from './function-writer.ts';
 import { readFunction } from './go-function.ts';
-import { mapSections, Reader, SECTION, Writer } from './wasm-format.ts';
 
 const HINTS_NAME = Buffer.from('metadata.code.branch_hint');
 

@@ -1,0 +1,213 @@
+import { type GoLibrary, PatchMismatch } from './go-library.ts';
+
+/** A change of Go's standard library. docs/go-runtime.md lists each of them by its name. */
+export interface Patch {
+  name: string;
+  /** `files`: programs that use files or standard input. `speed`: nothing, since it only saves time. */
+  neededBy: 'all' | 'files' | 'speed';
+  apply(library: GoLibrary): void;
+}
+
+/** In the order in which they are applied. */
+export const PATCHES: readonly Patch[] = [
+  { name: 'events', neededBy: 'all', apply: events },
+  { name: 'memory', neededBy: 'all', apply: memory },
+  { name: 'runtime-seed', neededBy: 'all', apply: runtimeSeed },
+  { name: 'generators', neededBy: 'all', apply: generators },
+  { name: 'stack-walks', neededBy: 'all', apply: stackWalks },
+  { name: 'frame-cache', neededBy: 'speed', apply: frameCache },
+  { name: 'locks', neededBy: 'all', apply: locks },
+  { name: 'exit', neededBy: 'all', apply: exit },
+  { name: 'gob-registry', neededBy: 'all', apply: gobRegistry },
+  { name: 'files', neededBy: 'files', apply: files },
+  { name: 'console', neededBy: 'all', apply: consoleOutput },
+];
+
+/** An event goes to a handler of ours: the original asks JavaScript about ten times for what it is. */
+function events(library: GoLibrary): void {
+  const file = 'syscall/js/func.go';
+  // Up to Go 1.20 it has no result.
+  library.prepend(file, 'handleEvent', ({ hasResult }) =>
+    hasResult ? 'if LabsEvent != nil { return LabsEvent() }' : 'if LabsEvent != nil { LabsEvent(); return }',
+  );
+  library.append(file, 'var LabsEvent func() bool');
+}
+
+/**
+ * An instance may have more memory than its program has asked for, because the host uses instances again. Go shall take
+ * that before it asks for more, as it did up to 1.20. Later versions either remember the size at their start, or always
+ * take new memory behind all that there is.
+ */
+function memory(library: GoLibrary): void {
+  // src/sdk/go/node/mailbox.go links to `reserveEnd` and `bloc`. The linker accepts a link to a variable that is gone.
+  if (/^var reserveEnd uintptr/m.test(library.read('runtime/mem_js.go'))) return;
+  library.find('runtime/mem_sbrk.go', /^var bloc uintptr/m, 'variable bloc');
+  const file = 'runtime/mem_wasm.go';
+  if (/\bblocMax\b/.test(library.read(file))) {
+    library.prepend(file, 'sbrk', () => 'blocMax = uintptr(currentMemory()) * physPageSize');
+  } else {
+    library.prepend(
+      file,
+      'sbrk',
+      ({ parameters: [n] }) => `if labsEnd == 0 { labsEnd = memRound(firstmoduledata.end) }
+	${n} = memRound(${n})
+	missing := int32((labsEnd+${n})/physPageSize) - growMemory(0)
+	isRefused := missing > 0 && growMemory(missing) < 0
+	resetMemoryDataView()
+	if isRefused { return nil }
+	labsEnd += ${n}
+	return unsafe.Pointer(labsEnd - ${n})`,
+    );
+  }
+  library.append(file, 'var labsEnd uintptr');
+}
+
+/** Packages in which a program draws numbers of the runtime, as far as a version of Go has them. */
+const DRAWING = [
+  'hash/maphash/maphash.go',
+  'hash/maphash/maphash_runtime.go',
+  'math/rand/rand.go',
+  'math/rand/v2/rand.go',
+];
+
+/**
+ * All nodes begin with a copy of one runtime, and so with the same random numbers. Since Go 1.22 programs draw from these
+ * unless they call `rand.Seed`, which does nothing in modules since 1.24. So the first number that a program draws gives
+ * the runtime the seed of its node. Until then the runtime stays as it is: the order of maps is drawn there, too, and runs
+ * that draw nothing else must stay what they were.
+ */
+function runtimeSeed(library: GoLibrary): void {
+  // The generators behind `select` differ in number and width between versions.
+  const cheap = [...library.read('runtime/runtime2.go').matchAll(/^\t(cheaprand\w*) +(uint\d+)\b/gm)].map(
+    ([, field, type]) => `; mp.${field} = ${type}(rand())`,
+  );
+  const [file, draw, reseed] =
+    library.read('runtime/rand.go') === ''
+      ? ['runtime/stubs.go', 'fastrand64', 'mp.fastrand = labsSeed']
+      : ['runtime/rand.go', 'rand', `mp.chacha8.Init64([4]uint64{labsSeed})${cheap.join('')}`];
+  const link = new RegExp(`^(//go:linkname \\w+ runtime\\.)${draw}$`, 'm');
+  const drawing = DRAWING.filter((each) => link.test(library.read(each)));
+  if (drawing.length === 0) throw new PatchMismatch(`its math/rand and hash/maphash do not call runtime.${draw}`);
+  for (const each of drawing) library.replace(each, link, `link to runtime.${draw}`, '$1labsRand');
+  library.append(
+    file,
+    `var labsSeed uint64
+
+func labsRand() uint64 {
+	if labsSeed != 0 { mp := getg().m; ${reseed}; labsSeed = 0 }
+	return ${draw}()
+}`,
+  );
+}
+
+/** Clerks go on in copies of one program. A generator that they have all inherited gives each of them other numbers. */
+function generators(library: GoLibrary): void {
+  const file = 'math/rand/rng.go';
+  library.replace(file, /^\t\w+\.vec\[\w+\.feed\] = (\w+)\n/m, 'assignment to vec[feed]', '$&$1 *= LabsFactor\n');
+  library.append(file, '// LabsFactor is odd.\nvar LabsFactor int64 = 1');
+}
+
+/**
+ * Go looks up every frame of a stack that it walks, and draws a place for the result in a small cache. It draws from the
+ * numbers that also decide a `select`, so a run that notes places in the code would be another run. Here nothing is drawn.
+ */
+function stackWalks(library: GoLibrary): void {
+  library.replace('runtime/symtab.go', /^(\t+\w+ :=) (cheap|fast)randn\(.*$/m, 'call of cheaprandn', '$1 0');
+}
+
+/** A larger cache comes before that small one, because such a run walks a stack at every message and every lock. */
+function frameCache(library: GoLibrary): void {
+  const file = 'runtime/symtab.go';
+  library.replace(
+    file,
+    /^func pcvalue\(f funcInfo, off uint32, targetpc uintptr, .*\) \(int32, uintptr\) \{\n/m,
+    'function pcvalue',
+    `$&known := &labsFrames[(uint32(targetpc)^off<<7)*0x9e3779b1>>21]
+	if off != 0 && known.off == off && known.pc == targetpc { return known.value, known.start }\n`,
+  );
+  const remember = 'known.off, known.pc, known.value, known.start = off, targetpc, val, prevpc\n$&';
+  library.replace(file, /^\t+return val, prevpc$/m, 'result of pcvalue', remember);
+  library.append(file, 'var labsFrames [1 << 11]struct { off uint32; value int32; pc, start uintptr }');
+}
+
+/** The steps in the use of a lock, as src/sdk/go/node/locks.go numbers them. */
+const STEP = { wants: 0, has: 1, frees: 2, stopsWaiting: 3 } as const;
+
+/** Locks say who uses them to whoever asks: one that is taken twice is the commonest mistake of beginners. */
+function locks(library: GoLibrary): void {
+  const hook = (method: string, ...steps: number[]) => {
+    const isPlain = method.startsWith('Mutex.');
+    library.prepend(isPlain ? 'sync/mutex.go' : 'sync/rwmutex.go', method, ({ receiver }) => {
+      const calls = steps.map((step) => `LabsLock(${isPlain ? receiver : `&${receiver}.w`}, ${step})`);
+      return `if LabsLock != nil { ${calls.join('; defer ')} }`;
+    });
+  };
+  hook('Mutex.Lock', STEP.wants, STEP.has);
+  hook('Mutex.Unlock', STEP.frees);
+  hook('RWMutex.RLock', STEP.wants, STEP.has);
+  hook('RWMutex.RUnlock', STEP.frees);
+  hook('RWMutex.Lock', STEP.wants, STEP.stopsWaiting);
+  library.append('sync/mutex.go', 'var LabsLock func(lock *Mutex, step int)');
+  library.append('runtime/runtime2.go', 'var labsGoroutine = func() uint64 { return uint64(getg().goid) }');
+}
+
+/** A program that ends itself, as with `log.Fatal`, tells where. */
+function exit(library: GoLibrary): void {
+  library.prepend('os/proc.go', 'Exit', () => 'if LabsExit != nil { LabsExit() }');
+  library.append('os/proc.go', 'var LabsExit func()');
+}
+
+/** src/sdk/go/labgob links to these variables. Without them it would report every type as not registered. */
+function gobRegistry(library: GoLibrary): void {
+  for (const name of ['nameToConcreteType', 'concreteTypeToName'])
+    library.find('encoding/gob/type.go', new RegExp(`\\b${name} +sync\\.Map\\b`), `variable ${name}`);
+}
+
+const FILE_CALLS = 'Open Close Read Pread Write Pwrite Seek ReadDirent Fstat Stat Lstat Unlink Rename'.split(' ');
+
+/**
+ * System calls on files go to `LabsFiles` (src/sdk/go/files, src/sdk/go/maelstrom). Names of temporary files come from
+ * `LabsTemporary`, since all processes begin with the same random numbers.
+ */
+function files(library: GoLibrary): void {
+  const forward = (file: string, name: string) =>
+    name +
+    library.prepend(file, name, ({ parameters }) => `if LabsFiles != nil { return LabsFiles.${name}(${parameters}) }`)
+      .signature;
+  const methods = [
+    forward('syscall/syscall_js.go', 'Getpid'),
+    ...FILE_CALLS.map((name) => forward('syscall/fs_js.go', name)),
+  ];
+  library.append('syscall/fs_js.go', `var LabsFiles interface {\n${methods.join('\n')}\n}`);
+  library.prepend('os/tempfile.go', 'nextRandom', () => 'if LabsTemporary != nil { return LabsTemporary() }');
+  library.append('os/tempfile.go', 'var LabsTemporary func() string');
+}
+
+/**
+ * What a program prints goes to the host at once: the original lets all other goroutines run at every line. Without
+ * `LabsFiles` programs can open and write files, such as their own logs, and find them empty. All folders seem to exist.
+ */
+function consoleOutput(library: GoLibrary): void {
+  const file = 'syscall/fs_js.go';
+  library.prepend(
+    file,
+    'Write',
+    ({ parameters: [fd, b] }) =>
+      `if ${fd} == 1 || ${fd} == 2 { js.CopyBytesToJS(labsConsole, ${b}); return len(${b}), nil }`,
+  );
+  library.replace(file, /^func fsCall\(/m, 'function fsCall', 'func originalCall(');
+  library.append(
+    file,
+    `var labsConsole = js.Global().Get("labsConsole")
+
+func fsCall(name string, args ...interface{}) (js.Value, error) {
+	switch name {
+	case "open": return js.ValueOf(100), nil
+	case "write": return js.ValueOf(args[3]), nil
+	case "close", "mkdir", "chmod", "fchmod", "fsync": return js.Undefined(), nil
+	case "rmdir": return js.Undefined(), ENOTDIR
+	}
+	return js.Undefined(), ENOSYS
+}`,
+  );
+}

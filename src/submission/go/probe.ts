@@ -1,0 +1,96 @@
+import { existsSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { runInNewContext } from 'node:vm';
+import { LabsError } from '../../base/errors.ts';
+import { writeWhole } from '../../base/write-whole.ts';
+import { GoHost } from '../../harness/nodes/go/go-host.ts';
+import type { Jail } from '../../harness/nodes/jail/jail.ts';
+import type { BootConfig, NodeEvent } from '../../harness/nodes/protocol.ts';
+import { SharedFiles } from '../../harness/storage/shared-files.ts';
+import { World } from '../../harness/world.ts';
+import { OWN, writableFolder } from '../cache.ts';
+import { buildDigest, buildModule } from './build-module.ts';
+import { unsupportedGo } from './go-versions.ts';
+import { runGo } from './run-go.ts';
+import type { Toolchain } from './toolchain.ts';
+
+export interface ProbeOptions {
+  /** Do system calls on files have to work, too? */
+  usesFiles: boolean;
+  /** Where the probe is compiled. It is our own code, so it runs in this process. */
+  jail?: Jail | undefined;
+  onWait: (reason: string) => void;
+}
+
+/** Real time for one event, which needs milliseconds. */
+const STEP_MS = 60_000;
+
+const refusals = new Map<string, LabsError>();
+
+/**
+ * Builds and runs a small correct program, unless that has worked before with this toolchain. Whatever fails afterwards
+ * is the submission's fault.
+ *
+ * @throws LabsError when labs does not work with the toolchain.
+ */
+export async function probeToolchain(toolchain: Toolchain, options: ProbeOptions): Promise<void> {
+  const mark = join(writableFolder(), `go-probe-${buildDigest(toolchain, options.usesFiles)}`);
+  if (existsSync(mark)) return;
+  const refusal = refusals.get(mark);
+  if (refusal !== undefined) throw refusal;
+  try {
+    await run(await build(toolchain, options), toolchain);
+  } catch (error) {
+    if (error instanceof LabsError && error.code === 'unknown-go') refusals.set(mark, error);
+    throw error;
+  }
+  writeWhole(mark, '', OWN);
+}
+
+/** True for an error of the compiler that blames the code. For the probe, which is correct, the toolchain is to blame. */
+export function doesNotCompile(error: unknown): error is LabsError {
+  return error instanceof LabsError && ['build-error', 'build-limit', 'missing-function'].includes(error.code);
+}
+
+async function build(toolchain: Toolchain, { usesFiles, jail, onWait }: ProbeOptions): Promise<Buffer> {
+  const root = realpathSync(mkdtempSync(join(tmpdir(), 'labs-probe-')));
+  try {
+    // As a student's module, it gets the defaults of this version.
+    runGo(toolchain, ['mod', 'init', 'probe'], { cwd: root });
+    const handOut = { root, moduleFolder: root, raft: 'raft', controller: 'shardctrler' } as const;
+    return await buildModule({ handOut, entry: usesFiles ? 'probe-files' : 'probe', toolchain }, jail, onWait);
+  } catch (error) {
+    if (!doesNotCompile(error)) throw error;
+    const [first = '', ...details] = error.message.split('\n').filter((line) => line !== '');
+    throw unsupportedGo(
+      toolchain,
+      ['a correct program does not compile:', ...(details.length === 0 ? [first] : details)].join('\n'),
+    );
+  } finally {
+    rmSync(root, { recursive: true, force: true });
+  }
+}
+
+async function run(module: Buffer, toolchain: Toolchain): Promise<void> {
+  const host = new WatchedHost({ code: module.toString('latin1'), fileName: 'probe' });
+  const world = new World({ seed: 1, host });
+  world.observers.add(new SharedFiles(world));
+  for (const name of ['client', 'server']) world.boot(world.addNode({ name, program: 'probe', options: {} }));
+  try {
+    await world.run(() => world.call(world.node(0), 'probe', []));
+  } catch (error) {
+    throw unsupportedGo(toolchain, `a correct program fails in the simulator: ${(error as Error).message}`);
+  }
+}
+
+/** Ends a runtime that never returns. */
+class WatchedHost extends GoHost {
+  override boot(nodeId: number, config: BootConfig): void {
+    runInNewContext('step()', { step: () => super.boot(nodeId, config) }, { timeout: STEP_MS });
+  }
+
+  override deliver(nodeId: number, nowMs: number, event: NodeEvent): void {
+    runInNewContext('step()', { step: () => super.deliver(nodeId, nowMs, event) }, { timeout: STEP_MS });
+  }
+}

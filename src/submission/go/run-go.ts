@@ -1,0 +1,26 @@
+import { execFileSync } from 'node:child_process';
+import { exhaustedMachine } from './build-error.ts';
+import { unsupportedGo } from './go-versions.ts';
+import { FEW_THREADS, type Toolchain } from './toolchain.ts';
+
+const LINES_MAX = 6;
+
+/**
+ * Runs the `go` command on code of ours or of Go itself.
+ *
+ * @throws LabsError that blames the toolchain or the machine, and no submission.
+ */
+export function runGo(
+  toolchain: Toolchain,
+  args: readonly string[],
+  { cwd, env = {} }: { cwd: string; env?: Readonly<Record<string, string>> },
+): void {
+  try {
+    const environment = { ...toolchain.environment, ...FEW_THREADS, ...env };
+    execFileSync('go', args, { cwd, env: environment, stdio: 'pipe', encoding: 'utf8' });
+  } catch (error) {
+    const { stderr, message } = error as Error & { stderr?: string };
+    const lines = (stderr || message).trim().split('\n').slice(0, LINES_MAX);
+    throw exhaustedMachine(stderr ?? '') ?? unsupportedGo(toolchain, [`\`go ${args[0]}\` fails:`, ...lines].join('\n'));
+  }
+}
