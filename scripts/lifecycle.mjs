@@ -23,7 +23,12 @@ const text = readFileSync('package.json', 'utf8');
 
 /** Runs npm in this folder, also during a global installation, whose settings it would inherit. */
 function npm(command) {
-  const local = { npm_config_global: 'false', npm_config_location: 'project', npm_config_dry_run: 'false' };
+  const local = {
+    npm_config_global: 'false',
+    npm_config_location: 'project',
+    npm_config_dry_run: 'false',
+    npm_config_allow_scripts: undefined,
+  };
   // `npm pack` prints the name of the archive, which scripts read.
   execSync(`npm ${command}`, { env: { ...env, ...local }, stdio: ['ignore', process.stderr, process.stderr] });
 }

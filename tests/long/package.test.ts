@@ -122,8 +122,8 @@ describe('the package, installed as the README says', () => {
   it('has what is nobody’s homework: lectures, a demonstration, the checker', () => {
     expect(succeed(documented('labs lecture'))).toContain('the head says old, then the tail says old');
     expect(succeed('labs lecture 7/figure-8')).toContain('S1 executes that of term 2');
-    expect(succeed(documented('labs demo'))).toContain('A replica returns the newest value');
-    expect(readFileSync(join(home, 'labs-demo.html'), 'utf8')).toContain('CRAQ');
+    expect(succeed(documented('labs demo'))).toMatch(/^FAIL .*^✗ [^\n]*lin-kv\.js:\d+/ms);
+    expect(readFileSync(join(home, 'labs-demo.html'), 'utf8')).toContain('are not linearizable');
     expect(succeed(documented('labs check'))).toMatch(/^ok /);
   });
 
@@ -148,6 +148,15 @@ describe('the package, installed as the README says', () => {
     succeed(`git init -q && git add . && git checkout-index --all --prefix=${checkout}/`, workspace);
     succeed('npm install', checkout, process.env.PATH);
     expect(type('node node_modules/labs-6824/bin/labs.js ci --host vm', checkout, process.env.PATH)).toMatch(NO_LEADER);
+  });
+
+  it('prints commands that work where it is installed in a project', () => {
+    const { PATH } = process.env;
+    const commands = printedBy(succeed('npx labs init "my labs"', checkout, PATH));
+    expect(commands).toContain('npx labs test');
+    expect(type(commands, checkout, PATH)).toMatch(NO_LEADER);
+    const { scripts } = JSON.parse(readFileSync(join(checkout, 'node_modules', 'labs-6824', 'package.json'), 'utf8'));
+    expect(scripts).not.toHaveProperty('prepare');
   });
 
   it('gives away porcupine-ts, whose first example prints what its README says', () => {
@@ -195,14 +204,15 @@ describe('the package, installed as the README says', () => {
   });
 });
 
-it('the last commit installs from a git address, and labs init prints commands that work there', () => {
-  const { PATH } = process.env;
-  // The dependencies are in this folder already, which saves a third installation of them.
-  succeed(`npm install "./$(npm pack --silent git+${pathToFileURL(packagePath())})"`, checkout, PATH);
-  expect(existsSync(join(checkout, 'node_modules', 'labs-6824', 'reference', 'labs'))).toBe(false);
-  const commands = printedBy(succeed('npx labs init "my labs"', checkout, PATH));
-  expect(commands).toContain('npx labs test 2A');
-  expect(type(commands, checkout, PATH)).toMatch(NO_LEADER);
+it('the last commit installs from a git address as the manual says, without a warning about its scripts', () => {
+  const command = documented('npm install --global --allow-git', 'docs/install.md');
+  const address = pathToFileURL(packagePath()).href;
+  const output = succeed(`${command.replaceAll('ADDRESS', address)} --loglevel=warn`);
+  expect(output).not.toMatch(/install-scripts.*labs-6824@/);
+  const installed = join(prefix, 'lib', 'node_modules', 'labs-6824');
+  expect(existsSync(join(installed, 'reference', 'labs'))).toBe(false);
+  expect(JSON.parse(readFileSync(join(installed, 'package.json'), 'utf8')).scripts).not.toHaveProperty('prepare');
+  expect(type('labs test -run Initial', join(home, 'my-labs'))).toMatch(NO_LEADER);
 });
 
 function everythingIn(folder: string): string {

@@ -66,7 +66,7 @@ async function doctorOn(env: Record<string, string>, cwd = reference) {
 /** Grades Raft's election for a class of one. */
 async function grade(src: string, env: Record<string, string> = {}) {
   const grade = { seeds: [1], heldOutSeeds: 0 };
-  const parts = { '2A': { tests: { [ELECTION]: 1 } } };
+  const parts = { '2A': { points: 1, tests: { [ELECTION]: 1 } } };
   const cwd = folderWith({ 'grading.config.json': JSON.stringify({ version: 1, course: '2022', grade, parts }) });
   cpSync(src, join(cwd, 'class', 'ann', 'src'), { recursive: true });
   const { stdout, stderr } = await labs(['grade', 'class', '--parts', '2A', '--out', 'run'], { cwd, env });
@@ -123,7 +123,7 @@ describe.skipIf(!hasGo())('a Go that labs does not work with', () => {
     const env = { ...changedGo({ 'encoding/gob/type.go': forgets }), ...withShim(calledVersion('go1.99.0')) };
     const { exitCode, stderr } = await labs(['test', ELECTION], { cwd: reference, env });
     expect(stderr).toMatch(
-      /labs does not work with Go 1\.99\.0.*\na correct program fails in the simulator: .*not registered/,
+      /labs does not work with Go 1\.99\.0.*\na correct program fails in the simulator: .*gob does not encode/,
     );
     expect(exitCode).toBe(2);
   });
@@ -173,7 +173,10 @@ describe.skipIf(!hasGo())('the usual ways to have Go', () => {
     'GOTOOLCHAIN chooses a release, and a distribution’s suffix is no part of an autograder’s pin',
     async () => {
       const cwd = folderWith({ env: 'GOTOOLCHAIN=go1.25.3+auto\n' });
-      const other = withShim(`export GOTOOLCHAIN=local; ${calledVersion('go1.25.3 X:nodwarf5')}`, 'go1.25.3');
+      const other = withShim(
+        `export GOTOOLCHAIN=local GOTOOLCHAIN_INTERNAL_SWITCH_VERSION=; ${calledVersion('go1.25.3 X:nodwarf5')}`,
+        'go1.25.3',
+      );
       const env = { ...other, GOENV: join(cwd, 'env'), GOTOOLCHAIN: '' };
       expect((await labs(['export', 'classroom50', '2A', '--out', 'out'], { cwd, env })).stderr).toBe('');
       expect(readFileSync(join(cwd, 'out', 'labs.env'), 'utf8')).toContain('\nGO_VERSION=1.25.3\n');
