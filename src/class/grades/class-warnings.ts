@@ -1,4 +1,6 @@
 import { firstNames } from '../../base/first-names.ts';
+import { groupBy } from '../../base/group-by.ts';
+import { ERROR_MAX, shownText } from '../../base/shown-text.ts';
 import type { ClassDocument } from './class-document.ts';
 
 const TOLD_MAX = 5;
@@ -25,5 +27,23 @@ export function classWarnings({ run, submissions }: Pick<ClassDocument, 'run' | 
       `no submission could be run for ${run.parts.join(', ')} of ${run.course}: check --course and --parts`,
     );
   }
-  return warnings;
+  return [...warnings, ...setUpWarnings(submissions)];
+}
+
+/** The whole reasons for which code could not be built through no fault of its own, such as a Go that does not work. */
+function setUpWarnings(submissions: ClassDocument['submissions']): string[] {
+  const blocked = submissions.flatMap(({ id, report }) => {
+    const tests = report.parts.flatMap((part) => part.tests);
+    const failure = tests.find(
+      ({ status, failure }) => status === 'inconclusive' && failure?.kind === 'build',
+    )?.failure;
+    return failure ? [{ id, reason: [...new Set([failure.message, failure.actual])].join('\n') }] : [];
+  });
+  return [...groupBy(blocked, ({ reason }) => reason)].slice(0, TOLD_MAX).map(([reason, all]) => {
+    const ids = firstNames(
+      all.map(({ id }) => id),
+      TOLD_MAX,
+    );
+    return `no verdict for ${ids.join(', ')}: ${shownText(reason, ERROR_MAX)}`;
+  });
 }

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { join, resolve, sep } from 'node:path';
+import { join, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { unfinishedBuild } from '../unfinished-build.ts';
@@ -126,9 +126,9 @@ function toolchainMismatch(
   lines: readonly string[],
 ): LabsError | undefined {
   const errors = lines.slice(0, LINES_MAX).join('\n');
-  const paths = lines.flatMap((line) => /^(.+?\.go):\d/.exec(line)?.slice(1) ?? []);
-  const library = join(toolchain.root, 'src') + sep;
-  if (paths.length > 0 && paths.every((path) => resolve(path).startsWith(library)))
+  // A `//line` comment can put an error into any file, but the name of the package is the go command's.
+  const [, failed] = /^# (\S+)/m.exec(output) ?? [];
+  if (failed !== undefined && existsSync(join(toolchain.root, 'src', failed)))
     return unsupportedGo(toolchain, `its library does not compile:\n${errors}`);
   const ofDependency = /^go: .* requires go >= (\S+)/m.exec(output)?.[1];
   if (ofDependency === undefined && minorVersion(wantedGo) <= minorVersion(toolchain.version)) return undefined;

@@ -6,6 +6,7 @@ import { UnitWorker } from '../../../../src/class/executors/unit-worker.ts';
 import { unbuiltStatus } from '../../../../src/execution/submission-fault.ts';
 import { RAFT_ENTRY } from '../../../../src/labs/raft/entry.ts';
 import { explainBuildError } from '../../../../src/submission/go/build-error.ts';
+import { folderWith } from '../../../cli/labs.ts';
 import { SPEC } from '../grades/small-class.ts';
 
 /** The error for an output of the `go` command. */
@@ -14,7 +15,7 @@ function errorOf(output: string): LabsError {
     root: '.',
     module: '6.824',
     entry: 'raft',
-    toolchain: { root: '/go', version: '1.26.8' },
+    toolchain: { root: folderWith({ 'src/runtime/rand.go': '' }), version: '1.26.8' },
     wantedGo: '1.15',
     outside: [],
     hasSystemFiles: false,
@@ -45,6 +46,8 @@ test.each([
   ['6.824/raft: fork/exec compile: resource temporarily unavailable', 'harness-error'],
   ['compile: writing output: write $WORK/b001/_pkg_.a: no space left on device', 'harness-error'],
   ['raft/raft.go:3:1: "no space left on device" (untyped string constant) is not used', 'build-error'],
+  ['# runtime\nruntime/rand.go:349:92: cannot use rand()', 'inconclusive'],
+  ['# 6.824/raft\nruntime/rand.go:1: undefined: x\n# runtime', 'build-error'],
 ])('a compiler that says %j gives %s', (output, status) => {
   expect(unbuiltStatus(errorOf(output))).toBe(status);
 });
