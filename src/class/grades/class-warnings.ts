@@ -1,6 +1,5 @@
 import { firstNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
-import { ERROR_MAX, shownText } from '../../base/shown-text.ts';
 import type { ClassDocument } from './class-document.ts';
 
 const TOLD_MAX = 5;
@@ -44,6 +43,6 @@ function setUpWarnings(submissions: ClassDocument['submissions']): string[] {
       all.map(({ id }) => id),
       TOLD_MAX,
     );
-    return `no verdict for ${ids.join(', ')}: ${shownText(reason, ERROR_MAX)}`;
+    return `no verdict for ${ids.join(', ')}: ${reason}`;
   });
 }
