@@ -10,7 +10,7 @@ export interface RunLimits {
 }
 
 /**
- * Why a program did not come to its end. `not-started`: the machine had no process for it. `stopped`: the machine was too
+ * The reason for a program's early end. `not-started`: the machine had no process for it. `stopped`: the machine was too
  * busy or too full for it, which says nothing about its input. `limit`: it reached a limit of its own, or crashed.
  */
 export type ProgramFault = 'not-started' | 'stopped' | 'limit';
@@ -26,7 +26,7 @@ export class ProgramFailed extends Error {
   }
 }
 
-/** What Node and the C library print when the machine has no thread or disk left. */
+/** The words of Node and the C library when the machine has no thread or disk left. */
 const EXHAUSTED = /thread_create|Resource temporarily unavailable|ENOSPC/;
 const SAID_CHARS_MAX = 600;
 const TIME_CHECKS = 10;

@@ -9,7 +9,7 @@ import { REQUEST } from './request.ts';
 /** The error of code that failed while its module was loaded. */
 export interface LoadError extends BundleError {
   entry: string;
-  /** How the process died; absent: the code threw. */
+  /** The end of the process; absent: the code threw. */
   death?: Death;
 }
 

@@ -1,5 +1,5 @@
 /**
- * Why a process is gone that has reached no limit. `not-started`: it ended before it got any code of the submission.
+ * Causes for the end of a process that has reached no limit. `not-started`: it ended before it got any code of the submission.
  * `exited`: it ended by itself. `broke-protocol`: it sent something that is no answer.
  */
 export const END_CAUSES = ['not-started', 'exited', 'broke-protocol'] as const;
