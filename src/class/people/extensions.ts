@@ -96,8 +96,12 @@ function extensionIn(table: Table, row: Row, policy: TimeContext['policy']): Ext
 /** The grades that `labs export csv` wrote for earlier assignments, also several below each other. */
 function readLateDays(table: Table): Extensions {
   const entries = new Map<string, Grant>();
-  const all = peopleIn(table);
-  for (const [assignment, people] of groupBy(all, ({ row }) => valueIn(table, row, 'assignment'))) {
+  const byAssignment = groupBy(peopleIn(table), ({ row }) => valueIn(table, row, 'assignment'));
+  if (byAssignment.size === 0) requireEachOnce(table, []);
+  table.notes.add(
+    `it has only the late days of ${[...byAssignment.keys()].join(' and ')}; give the export of each earlier lab`,
+  );
+  for (const [assignment, people] of byAssignment) {
     requireEachOnce(table, people);
     for (const person of people) {
       const days = countIn(table, person.row, 'late_days_used');

@@ -47,7 +47,9 @@ export function readRoster(file: string, policy: TimeContext['policy'], term?: T
       id,
       student: { ...otherCells(table, row), ...(repository && { student_repository_name: repository }), ...student },
       path: path === '' ? noPath : resolve(dirname(file), path),
-      ...(table.kind === 'table' ? { time } : { platformTime: time ?? (hasTimes ? '' : undefined) }),
+      ...(table.kind === 'table' || hasOwnHeader(table)
+        ? { time }
+        : { platformTime: time ?? (hasTimes ? '' : undefined) }),
       platformDeadline: deadlines.get(row),
     };
   });
@@ -63,9 +65,13 @@ function timeIn(table: Table, row: Row, policy: TimeContext['policy']): StatedTi
   if (text === '') return undefined;
   const span = spanOf(text, policy);
   if ('notes' in span) for (const note of span.notes) table.notes.add(note);
-  else if (policy !== null && table.header.cells[table.column('submitted_at')]?.toLowerCase() === 'submitted_at')
-    throw table.wrong(row, 'submitted_at', span.problem);
+  else if (policy !== null && hasOwnHeader(table)) throw table.wrong(row, 'submitted_at', span.problem);
   return statedTime(text);
+}
+
+/** True if the times stand under `submitted_at`. No platform writes that, so the staff has added the column. */
+function hasOwnHeader(table: Table): boolean {
+  return table.header.cells[table.column('submitted_at')]?.toLowerCase() === 'submitted_at';
 }
 
 /** Cells that reports keep under their own headers. Those of a platform's export are marks of other assignments. */

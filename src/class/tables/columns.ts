@@ -77,7 +77,8 @@ export const AUTOLAB_HEADER =
 
 /** True for a row of Autolab's roster. */
 export function isOfAutolab(cells: readonly string[]): boolean {
-  return cells.length === AUTOLAB_HEADER.length && /^\S+@\S+$/.test(cells[1] ?? '');
+  const { length } = AUTOLAB_HEADER;
+  return cells.length >= length && cells.slice(length).join('').trim() === '' && /^\s*\S+@\S+\s*$/.test(cells[1] ?? '');
 }
 
 /** Recognizes the export of a platform, which decides what its column "ID" means. */

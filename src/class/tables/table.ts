@@ -62,7 +62,7 @@ export class Table {
     this.#separator = separator;
     this.#all = this.#parse(body, skipped);
     const filled = this.#all.filter(({ cells }) => cells.some((cell) => cell !== ''));
-    if (skipped === 0 && isOfAutolab(filled[0]?.cells ?? [])) {
+    if (isOfAutolab(filled[0]?.cells ?? [])) {
       filled.unshift({ line: 0, cells: AUTOLAB_HEADER, raw: '' });
       this.notes.add('there is no header, so the columns are taken for those of Autolab’s roster');
     }
@@ -172,13 +172,14 @@ export class Table {
   }
 }
 
-/** The header is the line in which some separator shows the most known columns. */
+/** The header is the line in which some separator shows the most known columns. Autolab's first row is the last resort. */
 function findHeader(lines: readonly string[]): { skipped: number; separator: string } {
   let best = { skipped: 0, separator: ',', score: 0 };
   for (const [skipped, line] of lines.slice(0, TITLE_LINES_MAX).entries()) {
     for (const separator of SEPARATORS) {
       const cells = line.split(separator).filter((cell) => !SEPARATORS.some((other) => cell.includes(other)));
-      const score = new Set(cells.flatMap((cell) => meaningOf(cell) ?? [])).size;
+      const score =
+        new Set(cells.flatMap((cell) => meaningOf(cell) ?? [])).size || (isOfAutolab(line.split(separator)) ? 0.5 : 0);
       if (score > best.score) best = { skipped, separator, score };
     }
   }

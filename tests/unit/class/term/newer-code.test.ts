@@ -177,6 +177,9 @@ describe('Autolab', () => {
 
   test('the highest version of each address counts, with Autolab’s roster or without', async () => {
     expect(await marksAfter({ files: FILES }, { rosters: [ROSTER] })).toEqual(['4 4 2 4', '4 4 2 4 -']);
+    expect(await marksAfter({ files: FILES, rosters: [`sep=;\n${ROSTER.replaceAll(',', ';')}`] })).toEqual([
+      '4 4 2 4 -',
+    ]);
   });
 
   test('a version is compared only with Autolab’s own', async () => {
@@ -226,6 +229,11 @@ describe('clones', () => {
   ])('with %s', async (_, code, roster, marks) => {
     expect(await marksAfter({ files: folders(code), rosters: [roster] })).toEqual([marks]);
   });
+});
+
+test('a column of times that the staff has added to a platform’s export goes before the download', async () => {
+  const files = { 'Lab_ann_attempt_2026-10-03-20-00-00_raft.ts': 'good' };
+  expect(await marksAfter({ files, rosters: [`Username,Last Access,submitted_at\nann,,${IN_TIME}`] })).toEqual(['4']);
 });
 
 test('a date without an hour counts unless the hour matters, and a remark concerns its student alone', async () => {

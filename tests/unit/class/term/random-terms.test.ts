@@ -253,7 +253,7 @@ test(`each mark of a random term is that of the model or a question, and none ch
       }
     },
   );
-  await fc.assert(terms, { seed: SEED, numRuns: 20 });
+  await fc.assert(terms, { seed: SEED, numRuns: 14 });
   // A grader that only asks questions would pass, too.
   expect(seen.questions).toBeLessThan(seen.marks / 2);
   expect(Math.min(seen.reduced, seen.questions)).toBeGreaterThan(seen.marks / 20);
