@@ -5,6 +5,7 @@ import { expect, it } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { folderWith, labs } from '../../cli/labs.ts';
 import { type Attack, type Attacks, folderOf, verdictsOf } from '../attack.ts';
+import { HAS_JAIL } from '../grade-hostile.ts';
 
 /** Another student's folder. */
 const OTHER = folderWith({
@@ -118,7 +119,7 @@ const BUNDLES: Attacks = {
   'the URL of the module': imports(`if (import.meta.url !== undefined) throw new Error('at ' + import.meta.url);`),
 };
 
-it('what lies in a folder leads nowhere else, and keeps nobody', async () => {
+it.skipIf(!HAS_JAIL)('what lies in a folder leads nowhere else, and keeps nobody', async () => {
   const verdicts = await verdictsOf(BUNDLES, { isBuiltInJail: true });
   // The places of the project and of the other folder differ between machines.
   const told = JSON.parse(
