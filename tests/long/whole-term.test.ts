@@ -40,6 +40,8 @@ const gradebook = (cells: (student: Student) => string) =>
     (student) => `"${student.last}, Jo",${1000 + student.i},u${student.i},${cells(student)}`,
   );
 const inGradescope = LEADERS.filter(({ late }) => late[2] !== undefined);
+/** Autolab knows no teams. The members of the first one hand in one by one, and all others get their leader's path. */
+const inAutolab = STUDENTS.filter(({ i, team }) => team === 0 || i % 5 === 0);
 
 const TERM = {
   ...CONFIG,
@@ -80,9 +82,13 @@ const FILES: Files = {
       })
       .join('...\n'),
   },
+  'paths.csv': table(
+    'email,path',
+    ({ email, team }) => `${email},${team ? `u${5 * team}@example.edu_2_handin.zip` : ''}`,
+  ),
   'autolab.zip': {
-    ...each(STUDENTS, ({ email }) => [`${email}_1_handin.zip`, buggy]),
-    ...each(STUDENTS, ({ email, zip }) => [`${email}_2_handin.zip`, zip]),
+    ...each(inAutolab, ({ email }) => [`${email}_1_handin.zip`, buggy]),
+    ...each(inAutolab, ({ email, zip }) => [`${email}_2_handin.zip`, zip]),
   },
   ...each(LEADERS, ({ team, zip }) => [`clones/lab5-team-${team}/lab.zip`, zip]),
   'classroom.csv': table(
@@ -105,7 +111,7 @@ describe.skipIf(!HAS_JAIL)('a class of 60 goes through five labs with one config
       'canvas.zip --assignment canvas --roster times.csv',
       'moodle.zip --assignment moodle --roster worksheet.csv',
       'gradescope.zip --assignment gradescope',
-      'autolab.zip --assignment autolab --roster times.csv',
+      'autolab.zip --assignment autolab --roster times.csv --roster paths.csv',
       'clones --assignment clones --roster classroom.csv',
     ]) {
       const { exitCode, stdout, stderr } = await desk.labs(`grade --roster class.csv ${start} --out fall`);
