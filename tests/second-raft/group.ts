@@ -1,10 +1,10 @@
-import type { ApplyMsg } from 'labs/raft';
 import { Log } from '../../reference/second-raft/log.ts';
 import type { Entry, Reply } from '../../reference/second-raft/messages.ts';
 import { restartElectionClock } from '../../reference/second-raft/roles.ts';
 import { encodeState, restoreState } from '../../reference/second-raft/saved.ts';
 import { newServer, type Server } from '../../reference/second-raft/server.ts';
 import { type Input, step } from '../../reference/second-raft/step.ts';
+import type { ApplyMsg } from '../../src/sdk/raft.ts';
 import { type Message, Network } from './network.ts';
 import { Safety } from './safety.ts';
 

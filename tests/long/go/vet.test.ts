@@ -59,6 +59,7 @@ describe.skipIf(!hasGo())('go vet', () => {
     ...['mapreduce', 'kvappend', 'raft', 'kvraft', 'shardctrler', 'shardkv'].map((lab) => [lab, until2024]),
     ...['raft', 'kvsrv', 'lock', 'rsm', 'kvraft1', 'shardkv1'].map((lab) => [lab, since2025]),
     ['shardkv1', withReplicatedConfiguration],
+    ['probe-files', until2024],
     ['echo', standalone],
   ])('finds nothing in the program of %s (%$)', (entry, write) => {
     const root = write();
