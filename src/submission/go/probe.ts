@@ -18,7 +18,7 @@ import type { Toolchain } from './toolchain.ts';
 export interface ProbeOptions {
   /** Do system calls on files have to work, too? */
   usesFiles: boolean;
-  /** Where the probe is compiled. It is our own code, so it runs in this process. */
+  /** The jail that compiles the probe. The probe is our own code, so it runs in this process. */
   jail?: Jail | undefined;
   onWait: (reason: string) => void;
 }

@@ -184,7 +184,7 @@ function files(library: GoLibrary): void {
 }
 
 /**
- * What a program prints goes to the host at once: the original lets all other goroutines run at every line. Without
+ * Printed text goes to the host at once: the original lets all other goroutines run at every line. Without
  * `LabsFiles` programs can open and write files, such as their own logs, and find them empty. All folders seem to exist.
  */
 function consoleOutput(library: GoLibrary): void {
