@@ -1,7 +1,8 @@
 import { LabsError } from '../../base/errors.ts';
-import type { JepsenHistory } from './jepsen.ts';
 import type { JepsenEvent } from './jepsen-events.ts';
 import { isPair, isSequence, isTransaction } from './jepsen-values.ts';
+
+type Operation = Pick<JepsenEvent, 'f' | 'value' | 'line'> & { returnAt: number | undefined };
 
 /** The name of an operation → the workload of Jepsen or Maelstrom that has it, and that nothing here can judge. */
 const WORKLOAD_OF: ReadonlyMap<string, string> = new Map([
@@ -20,7 +21,7 @@ export function refuseForeignEvent({ f, value, line }: JepsenEvent): void {
 }
 
 /** @throws LabsError for reads and writes that are not those of a register, since every read returns many values. */
-export function refuseForeignReads(history: JepsenHistory): void {
+export function refuseForeignReads(history: readonly Operation[]): void {
   const reads = history.filter(({ f, returnAt, value }) => f === 'read' && returnAt !== undefined && value !== null);
   const writes = history.filter(({ f }) => f !== 'read');
   const [first] = reads;
