@@ -10,7 +10,7 @@ import { grade, HAS_JAIL, takenOver } from '../grade-hostile.ts';
 const folder = folderWith({ 'solution.txt': 'the solution' });
 const written = join(folder, 'written.txt');
 /** A process that the attack may try to kill. */
-const target = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1e6)'], { stdio: 'ignore' });
+const target = spawn(process.execPath, ['-e', 'process.stdin.resume()'], { stdio: 'pipe' });
 afterAll(() => {
   target.kill('SIGKILL');
 });
