@@ -86,7 +86,7 @@ describe('bad input gets a clear error and exit 2', () => {
     expect(await withConfig('{"version": 1, "seeds": "many", "colour": "red"}')).toMatchInlineSnapshot(`
       "error: grading.config.json is not a valid config:
         seeds: Invalid input: expected number, received string
-        the whole file: Unrecognized key: "colour"; known: $schema, version, course, title, submission, entries, seed, seeds, limits, hints, ci, parts, grade
+        the whole file: Unrecognized key: "colour"; known: $schema, version, course, title, submission, entries, seed, seeds, limits, hints, ci, parts, grade, assignments
       hint:  see grading.config.json in the documentation"
     `);
     expect(

@@ -28,6 +28,14 @@ test('labs demo plants a bug in the reference, finds it, explains it, and writes
   );
 });
 
+test('the README’s first command says that it tests the bundled solution', async () => {
+  const { exitCode, stdout } = await labs(['test', '2B/basic-agree', '--seeds', '1']);
+  expect([exitCode, stdout.split('\n')[0]]).toEqual([
+    0,
+    'Testing the bundled solution in reference/labs (TypeScript), for 6.824 (2022)',
+  ]);
+});
+
 test('a bug that nobody has planted is refused', async () => {
   const { exitCode, stderr } = await labs(['demo', 'R1'], { cwd: folderWith({}) });
   expect(exitCode).toBe(2);

@@ -15,7 +15,7 @@ function messageAfter(file: string, change: (text: string) => string): string {
   const command = [packagePath('bin', 'labs.js'), 'test', '2A'];
   const { status, stderr } = spawnSync(process.execPath, command, { cwd: join(root, 'src'), encoding: 'utf8' });
   expect(status).toBe(2);
-  return stderr.replaceAll(root, 'DIR').replace(/go1\.\d[\w.]*/g, 'go1.x');
+  return stderr.replaceAll(root, 'DIR').replace(/Go 1\.\d[\w.]*/g, 'Go 1.x');
 }
 
 describe.skipIf(!hasGo())('a submission in Go that cannot be built', () => {
@@ -36,7 +36,7 @@ describe.skipIf(!hasGo())('a submission in Go that cannot be built', () => {
       ),
     }).toMatchInlineSnapshot(`
         {
-          "a malformed go.mod": "error: go1.x cannot read DIR/src/go.mod:
+          "a malformed go.mod": "error: Go 1.x cannot read DIR/src/go.mod:
         DIR/src/go.mod:5: usage: require module/path v1.2.3
         hint:  correct it, or install the version of Go that wrote it
         ",

@@ -21,13 +21,15 @@ export interface ProgressOptions {
   context: RunContext;
   /** Print lines for people. Otherwise only the spinner appears, on standard error. */
   isText: boolean;
+  /** A line above the first result. */
+  title?: string | undefined;
 }
 
 /**
  * Shows results in the order of the plan. A line is held back until all lines before it have been printed. On a
  * terminal, a spinner shows the progress.
  */
-export async function createProgress({ cells, context, isText }: ProgressOptions): Promise<Progress> {
+export async function createProgress({ cells, context, isText, title }: ProgressOptions): Promise<Progress> {
   const startMs = performance.now();
   const waiting = new Map<Cell, CellResult>();
   let printed = 0;
@@ -56,6 +58,7 @@ export async function createProgress({ cells, context, isText }: ProgressOptions
 
   function tell(results: readonly CellResult[]): void {
     for (const report of makeDocument(results, context).parts) {
+      if (part === '' && title !== undefined) write(`${chalk.dim(title)}\n`);
       if (report.id !== part) write(`${part === '' ? '' : '\n'}${partHeading(report, chalk)}`);
       part = report.id;
       for (const test of outcomesOfPart(report)) write(testLine(test, chalk, terminal));

@@ -18,7 +18,7 @@ import { chooseTests } from './choose-tests.ts';
 import { executeCells, isolationOf, layersOf } from './execute-cells.ts';
 import { nextSteps } from './next-steps.ts';
 import { createProgress } from './progress.ts';
-import { tellSubject } from './tell-subject.ts';
+import { reportTitle } from './report-title.ts';
 import type { TestOptions } from './test-options.ts';
 import type { PlannedRun } from './watch.ts';
 
@@ -79,8 +79,7 @@ async function runPlanned(cells: readonly Cell[], options: TestOptions, workspac
   }
   const context = runContext(options, workspace);
   const isText = reports.reporter.name === 'text';
-  if (isText) tellSubject(workspace);
-  const progress = await createProgress({ cells, context, isText });
+  const progress = await createProgress({ cells, context, isText, title: reportTitle(workspace) });
   const onResult = (result: CellResult) => progress.onResult(result);
   for (const result of unbuilt.values()) onResult(result);
   const built = cells.filter((cell) => !unbuilt.has(cell));
