@@ -1,6 +1,6 @@
 import { accessSync, constants, mkdirSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { temporaryFolder } from '../base/temporary-folder.ts';
 
 /** For nobody else: a bundle is somebody's homework. */
@@ -13,7 +13,8 @@ export const OWN = 0o600;
  * @throws when the folder cannot be written.
  */
 export function openCache(): string {
-  const folder = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'labs');
+  // The go command gets paths in it, and runs in another directory.
+  const folder = resolve(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'labs');
   mkdirSync(folder, { recursive: true });
   accessSync(folder, constants.W_OK);
   return folder;
