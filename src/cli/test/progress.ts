@@ -1,4 +1,5 @@
 import chalk from 'chalk';
+import { wrapText } from '../../base/wrap-text.ts';
 import type { Cell } from '../../execution/plan.ts';
 import type { CellResult } from '../../execution/run-cells.ts';
 import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
@@ -58,7 +59,7 @@ export async function createProgress({ cells, context, isText, title }: Progress
 
   function tell(results: readonly CellResult[]): void {
     for (const report of makeDocument(results, context).parts) {
-      if (part === '' && title !== undefined) write(`${chalk.dim(title)}\n`);
+      if (part === '' && title !== undefined) write(`${chalk.dim(wrapText('', title, terminal?.columns))}\n`);
       if (report.id !== part) write(`${part === '' ? '' : '\n'}${partHeading(report, chalk)}`);
       part = report.id;
       for (const test of outcomesOfPart(report)) write(testLine(test, chalk, terminal));
