@@ -164,7 +164,7 @@ describe.skipIf(!hasGo())('labs grade and labs test agree in Go (skipped without
     ['2026', '4', goSince2025],
     ['2026', '5', goSince2025],
   ])('the reference has full marks in %s: %s', (row, context) =>
-    expectFullMarks(row, findToolchain().version, context),
+    expectFullMarks(row, `go${findToolchain().version}`, context),
   );
 
   test.concurrent.each(GO_BUGS.slice(0, 4))('the bug $id fails in the same way', (bug) =>

@@ -18,7 +18,7 @@ const installedGo = hasGo() ? findToolchain().version : undefined;
 for (const [token, status, digest, options] of TOKENS) {
   test(`${token} ${options} is the run that it was in 0.2.0`, async ({ skip }) => {
     const go = /--go (\S+)/.exec(options)?.[1];
-    skip(go !== undefined && installedGo !== `go${go}`, `needs exactly Go ${go}`);
+    skip(go !== undefined && installedGo !== go, `needs exactly Go ${go}`);
     const { stdout, stderr } = await labs(['replay', token, ...options.split(' '), '--reporter', 'json'], { cwd });
     expect(stdout, stderr).not.toBe('');
     expect(JSON.parse(stdout).parts[0].tests[0]).toMatchObject({ status, digest });
