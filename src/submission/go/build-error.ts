@@ -122,13 +122,15 @@ export function explainBuildError(build: FailedBuild): LabsError {
 
 /** The error of a build that may work with another Go. It costs no points. */
 function toolchainMismatch(
-  { toolchain, wantedGo, output }: FailedBuild,
+  { toolchain, wantedGo, module, output }: FailedBuild,
   lines: readonly string[],
 ): LabsError | undefined {
   const errors = lines.slice(0, LINES_MAX).join('\n');
   // A `//line` comment can put an error into any file, but the name of the package is the go command's.
   const [, failed] = /^# (\S+)/m.exec(output) ?? [];
-  if (failed !== undefined && existsSync(join(toolchain.root, 'src', failed)))
+  // A module may have the name of a folder of the library, such as `database`.
+  const isOwn = `${failed}/`.startsWith(`${module}/`);
+  if (failed !== undefined && !isOwn && existsSync(join(toolchain.root, 'src', failed)))
     return unsupportedGo(toolchain, `its library does not compile:\n${errors}`);
   const ofDependency = /^go: .* requires go >= (\S+)/m.exec(output)?.[1];
   if (ofDependency === undefined && minorVersion(wantedGo) <= minorVersion(toolchain.version)) return undefined;

@@ -10,12 +10,12 @@ import { folderWith } from '../../../cli/labs.ts';
 import { SPEC } from '../grades/small-class.ts';
 
 /** The error for an output of the `go` command. */
-function errorOf(output: string): LabsError {
+function errorOf(output: string, module = '6.824'): LabsError {
   return explainBuildError({
     root: '.',
-    module: '6.824',
+    module,
     entry: 'raft',
-    toolchain: { root: folderWith({ 'src/runtime/rand.go': '' }), version: '1.26.8' },
+    toolchain: { root: folderWith({ 'src/runtime/rand.go': '', 'src/database/sql/sql.go': '' }), version: '1.26.8' },
     wantedGo: '1.15',
     outside: [],
     hasSystemFiles: false,
@@ -50,4 +50,8 @@ test.each([
   ['# 6.824/raft\nruntime/rand.go:1: undefined: x\n# runtime', 'build-error'],
 ])('a compiler that says %j gives %s', (output, status) => {
   expect(unbuiltStatus(errorOf(output))).toBe(status);
+});
+
+test('an error in a module that is named like a folder of Go’s library is the submission’s', () => {
+  expect(unbuiltStatus(errorOf('# database\n./main.go:3:1: undefined: x', 'database'))).toBe('build-error');
 });
