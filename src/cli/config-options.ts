@@ -1,7 +1,8 @@
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
+import type { Suite, SuiteChoice } from '../labs/courses/suite.ts';
 
 /** The options that decide the course and its settings, as commander delivers them. */
-export interface ConfigOptions {
+export interface ConfigOptions extends SuiteChoice {
   config?: string;
   course?: string;
 }
@@ -10,4 +11,17 @@ export function addConfigOptions(command: Command): Command {
   return command
     .option('--config <file>', 'config file (default: grading.config.json in this folder or above)')
     .option('--course <year>', 'year of the labs, such as 2026 (default: from the config, or the hand-out)');
+}
+
+const SUITES: Suite[] = ['course', 'extra', 'all'];
+
+/** Adds the options that choose the tests, and the checks that fail them. */
+export function addSuiteOptions(command: Command): Command {
+  return command
+    .addOption(
+      new Option('--suite <name>', 'the course’s tests as its tester judges them, our extra ones, or all').choices(
+        SUITES,
+      ),
+    )
+    .option('--strict', 'let advice and notes fail a test, too');
 }

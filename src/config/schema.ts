@@ -1,5 +1,6 @@
 import * as z from 'zod';
 import { COURSES } from '../labs/courses/registry.ts';
+import { SUITES } from '../labs/courses/suite.ts';
 
 const points = z.number().min(0).max(1000);
 
@@ -104,10 +105,18 @@ const latePolicy = z.strictObject({
 
 const { graceMinutes, penaltyPerDay, maxDays } = latePolicy.shape;
 
+const suite = z
+  .enum(SUITES)
+  .optional()
+  .describe(
+    'Tests that run and count: those of the course as its tester judges them, the extra ones, or (default) all.',
+  );
+
 const assignment = z.strictObject({
   title: z.string().min(1).optional().describe('Name in the gradebook; by default the id.'),
   parts: z.array(z.string()).min(1).describe('Parts or labs to grade, with the tests and points of `parts`.'),
   deadline: deadline.describe('Deadline with its time zone: 2026-10-01T23:59:00-04:00.'),
+  suite,
   latePolicy: z
     .strictObject({
       graceMinutes: graceMinutes.unwrap().optional(),
@@ -169,6 +178,8 @@ export const configSchema = z.strictObject({
     .max(100_000)
     .optional()
     .describe('Number of seeds with which each test runs; by default it depends on the part and the language.'),
+  suite,
+  strict: z.boolean().optional().describe('Advice, and a check that belongs to a later part, fail a test too.'),
   limits: limits.prefault({}),
   hints: z
     .enum(['off', 'rule', 'scenario'])

@@ -4,6 +4,8 @@ import type { TestRun } from '../labs/lab-test/test-run.ts';
 export interface CellRun extends Omit<TestRun, 'status'> {
   /** `build-error`: the submission does not build, so nothing ran. */
   status: TestRun['status'] | 'skipped' | 'build-error';
+  /** The verdict of the course's tester, where that may be another one (`judge-cell.ts`). */
+  courseStatus?: CellRun['status'];
   /** Real time, ms. */
   durationMs: number;
 }

@@ -8,7 +8,8 @@ export function diedWith({ report, isOutOfMemory, description }: WorkerDeath, { 
   const where = { atMs: 0, event: 0, stack: report?.stack ?? '', evidence: [] };
   if (report !== undefined) {
     const { death } = report;
-    const [status, failure] = explainDeath(death, test, where);
+    const [status, explained] = explainDeath(death, test, where);
+    const failure = { ...explained, ...(report.isInEnding && { isInEnding: true as const }) };
     return { ...EMPTY_RUN, status, failure, durationMs: death.kind === 'stuck' ? death.stepCpuMs : 1_000 * death.cpuS };
   }
   const [status, failure] = explainDeath(

@@ -4,7 +4,8 @@ import { suggest } from '../base/suggest.ts';
 import type { Variation } from '../harness/variation.ts';
 import { type Course, type Part, testsOf } from '../labs/courses/course.ts';
 import { COURSES } from '../labs/courses/registry.ts';
-import { type LabTest, partOf } from '../labs/lab-test/lab-test.ts';
+import { isInSuite, type Suite } from '../labs/courses/suite.ts';
+import { goNames, type LabTest, partOf } from '../labs/lab-test/lab-test.ts';
 
 /** One test with one seed. */
 export interface Cell {
@@ -14,6 +15,8 @@ export interface Cell {
   variation?: Variation;
   /** Path of the run's file, as the user wrote it. */
   file?: string;
+  /** True for a run whose printed lines nobody reads. */
+  isSilent?: boolean;
 }
 
 export interface PlanRequest {
@@ -22,6 +25,7 @@ export interface PlanRequest {
   parts: readonly string[];
   /** Text that the id of a test must contain. */
   pattern: string | undefined;
+  suite?: Suite | undefined;
   seed: number;
   /** Number of seeds for each test, or what it follows from. */
   seeds: number | ((part: Part) => number);
@@ -32,8 +36,8 @@ export interface PlanRequest {
  *
  * @throws LabsError for a part or test that does not exist.
  */
-export function planCells({ course, parts, pattern, seed, seeds }: PlanRequest): Cell[] {
-  const tests = testsCalled(course, parts);
+export function planCells({ course, parts, pattern, suite, seed, seeds }: PlanRequest): Cell[] {
+  const tests = ofSuite(testsCalled(course, parts), suite);
   const wanted = pattern === undefined ? tests : tests.filter(({ id }) => matches(id, pattern));
   if (wanted.length === 0) {
     throw new LabsError(
@@ -57,6 +61,14 @@ export function planCells({ course, parts, pattern, seed, seeds }: PlanRequest):
           ),
         );
   return wanted.flatMap((test) => Array.from({ length: length(test) }, (_, i) => ({ test, seed: seed + i })));
+}
+
+/** @throws LabsError if none of the tests is in the suite. */
+function ofSuite(tests: readonly LabTest[], suite: Suite | undefined): LabTest[] {
+  const wanted = tests.filter((test) => isInSuite(test, suite));
+  if (wanted.length > 0 || tests.length === 0) return wanted;
+  const named = tests.length === 1 ? `${tests[0]?.id} is not` : 'none of these tests is';
+  throw new LabsError('unknown-test', `${named} in the suite '${suite}'`, { hint: 'add --suite all' });
 }
 
 /**
@@ -153,12 +165,7 @@ export function findTest({ tests, fuzzTests, makeTest }: Course, id: string): La
   });
 }
 
-/** The names that the hand-outs give to a test. Some of them end with the part. */
-export function goNames({ id, goName }: LabTest): string[] {
-  const [part = '', name = ''] = id.split('/');
-  const words = goName ?? name.replaceAll(/(?:^|-)(rpc|.)/g, (_, start: string) => start.toUpperCase());
-  return [`Test${words}${part}`, `Test${words}`];
-}
+export { goNames };
 
 function plain(name: string): string {
   return name.replaceAll(/[^a-z0-9/]/gi, '').toLowerCase();

@@ -105,7 +105,8 @@ function ownCpuTimeMs(): number {
 
 function locate(death: WatchdogReport['death']): void {
   const end = (stack: string) => {
-    writeSync(WATCHDOG_FD, JSON.stringify({ stack, death } satisfies WatchdogReport));
+    const isInEnding = Atomics.load(progress, PROGRESS.isInEnding) === 1;
+    writeSync(WATCHDOG_FD, JSON.stringify({ stack, death, isInEnding } satisfies WatchdogReport));
     process.kill(process.pid, 'SIGKILL');
   };
   setTimeout(() => end(''), PAUSE_MS);

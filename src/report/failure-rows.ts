@@ -2,15 +2,25 @@ import { showNumber } from '../base/show-number.ts';
 import type { FailureReport } from './document.ts';
 
 /** Names of the rows below a failure's message, in the order that helps most. */
-export type FailureRowName = 'property' | 'expected' | 'actual' | 'where' | 'first bad' | 'replay' | 'layer' | 'hint';
+export type FailureRowName =
+  | 'property'
+  | 'expected'
+  | 'actual'
+  | 'under'
+  | 'where'
+  | 'first bad'
+  | 'replay'
+  | 'layer'
+  | 'hint';
 
 /** The rows below a failure's message. Rows without known content are absent. */
 export function failureRows(failure: FailureReport): (readonly [FailureRowName, string])[] {
-  const { property, kind, statement, expected, actual, stack, event, atMs, replay, layer, hint } = failure;
+  const { property, kind, statement, expected, actual, conditions, stack, event, atMs, replay, layer, hint } = failure;
   const rows: (readonly [FailureRowName, string | undefined])[] = [
     ['property', `${property} (${kind}): ${statement}`],
     ['expected', expected],
     ['actual', actual],
+    ['under', conditions],
     ['where', stack.length > 0 ? stack.join('\n') : undefined],
     ['first bad', event > 0 ? `event ${showNumber(event)}, at ${showNumber(atMs)} ms of virtual time` : undefined],
     ['replay', replay === '' ? undefined : replay],

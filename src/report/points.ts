@@ -2,6 +2,8 @@ import type { LoadedConfig } from '../config/load-config.ts';
 import type { Config } from '../config/schema.ts';
 import type { CellRun } from '../execution/cell-run.ts';
 import { testsOf } from '../labs/courses/course.ts';
+import { isInSuite } from '../labs/courses/suite.ts';
+import type { LabTest } from '../labs/lab-test/lab-test.ts';
 
 export type ScoringRule = Config['grade']['rule'];
 
@@ -22,21 +24,29 @@ export interface GradedTest {
   isOptional: boolean;
 }
 
-/** A part with the points that the config gives it. A part that has no points in the config has no tests here. */
-export function gradedPart(id: string, { course, parts }: Pick<LoadedConfig, 'course' | 'parts'>): GradedPart {
+/**
+ * A part with the tests of the config's suite, and the points that the config gives them. A part that has no points in
+ * the config has no tests here.
+ */
+export function gradedPart(
+  id: string,
+  { course, parts, suite }: Pick<LoadedConfig, 'course' | 'parts' | 'suite'>,
+): GradedPart {
   const part = parts[id];
+  const listed = testsOf(course, id).filter((test) => part?.tests[test.id] !== undefined);
+  const graded = (test: LabTest): GradedTest => ({
+    id: test.id,
+    title: test.title,
+    points: part?.tests[test.id] ?? 0,
+    isOptional: part?.optional.includes(test.id) ?? false,
+  });
+  const leftOut = listed.filter((test) => !isInSuite(test, suite)).map(graded);
+  const less = leftOut.map(({ points, isOptional }) => (isOptional ? 0 : -points));
   return {
     id,
     title: part?.title ?? course.parts.find((each) => each.id === id)?.title ?? id,
-    points: part?.points ?? 0,
-    tests: testsOf(course, id)
-      .filter((test) => part?.tests[test.id] !== undefined)
-      .map((test) => ({
-        id: test.id,
-        title: test.title,
-        points: part?.tests[test.id] ?? 0,
-        isOptional: part?.optional.includes(test.id) ?? false,
-      })),
+    points: less.length === 0 ? (part?.points ?? 0) : sumPoints([part?.points ?? 0, ...less]),
+    tests: listed.filter((test) => isInSuite(test, suite)).map(graded),
   };
 }
 

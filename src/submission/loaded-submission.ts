@@ -20,7 +20,16 @@ export interface LabBundle extends BundleFiles {
 /** A run that may have failed, with texts and a stack trace of the bundle. */
 export interface FailedRun {
   status: string;
-  failure: { property: string; message: string; expected: string; actual: string; stack: string } | null;
+  failure: Failure | null;
+  findings?: readonly Failure[];
+}
+
+interface Failure {
+  property: string;
+  message: string;
+  expected: string;
+  actual: string;
+  stack: string;
 }
 
 /** A submission, bundled for the labs that are going to run. */
@@ -66,13 +75,24 @@ export class LoadedSubmission {
     return map;
   }
 
-  /** The run with its failure as it may be shown: the stack mapped to the student's files, and nothing unprintable. */
+  /**
+   * The run with its failure and its findings as they may be shown: stacks mapped to the student's files, and nothing
+   * unprintable.
+   */
   explainFailure<Run extends FailedRun>(entry: string, run: Run): Run {
-    if (run.failure === null) return run;
-    const { message, expected, actual, stack } = run.failure;
+    const { failure, findings } = run;
+    return {
+      ...run,
+      ...(failure && { failure: { ...this.#shown(entry, failure), ...this.#advise(run) } }),
+      ...(findings && { findings: findings.map((finding) => this.#shown(entry, finding)) }),
+    };
+  }
+
+  #shown(entry: string, failure: Failure): Failure {
+    const { message, expected, actual, stack } = failure;
     const frames = stack === '' ? [] : this.sourceMap(entry).mapStack(stack).frames;
     const shown = (text: string) => shownText(withQuotes(text), ERROR_MAX);
     const texts = { message: shown(message), expected: shown(expected), actual: shown(actual) };
-    return { ...run, failure: { ...run.failure, ...texts, ...this.#advise(run), stack: frames.join('\n') } };
+    return { ...failure, ...texts, stack: frames.join('\n') };
   }
 }

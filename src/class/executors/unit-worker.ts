@@ -32,7 +32,7 @@ export class UnitWorker {
     try {
       this.#runner ??= await this.#start();
       const cell = cellOfSpec(code.spec, { testId, seed });
-      const { run } = await this.#runner.run(cell);
+      const run = await this.#runner.judge(cell);
       return run.events <= HINTED_EVENTS_MAX ? await withHint({ cell, run }, this.#runner) : run;
     } catch (error) {
       code.failure = verdictOnLoading(error, code);

@@ -7,6 +7,7 @@ const ROW_TITLES: Readonly<Record<FailureRowName, string>> = {
   property: 'Property',
   expected: 'Expected',
   actual: 'Actual',
+  under: 'Under',
   where: 'Where',
   'first bad': 'First bad',
   replay: 'Replay',

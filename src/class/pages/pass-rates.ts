@@ -1,7 +1,7 @@
 import { showNumber } from '../../base/show-number.ts';
+import { wilsonInterval } from '../../base/wilson-interval.ts';
 import { html, type Markup } from '../../pages/markup.ts';
 import type { ClassDocument } from '../grades/class-document.ts';
-import { wilsonInterval } from './wilson-interval.ts';
 
 /** The pass rate of each test, hardest first. The table can be sorted by every column. */
 export function passRates({ submissions, summary }: ClassDocument): Markup | undefined {

@@ -25,7 +25,13 @@ export interface SpecRequest {
 export function makeSpec({ config, parts, assignment, host, secret }: SpecRequest): GradeSpec {
   const { grade, seed, seeds: count = 1 } = config;
   const wanted = expandParts(config.course, parts.length > 0 ? parts : (grade.parts ?? Object.keys(config.parts)));
-  const specParts = wanted.map((id) => requirePoints(gradedPart(id, config)));
+  for (const id of wanted) requirePoints(gradedPart(id, { ...config, suite: 'all' }));
+  const specParts = wanted.map((id) => gradedPart(id, config)).filter(({ tests }) => tests.length > 0);
+  if (specParts.length === 0) {
+    throw new LabsError('no-points', `${wanted.join(', ')} has no test in the suite '${config.suite}'`, {
+      hint: 'add --suite all',
+    });
+  }
   const seeds = [...new Set(grade.seeds ?? Array.from({ length: count }, (_, i) => seed + i))];
   requireReachable(grade.rule, seeds.length + grade.heldOutSeeds);
   const runsOfPart = Math.max(...specParts.map(({ tests }) => tests.length)) * (seeds.length + grade.heldOutSeeds);
@@ -41,6 +47,8 @@ export function makeSpec({ config, parts, assignment, host, secret }: SpecReques
     ...savedCourse(config.course),
     labsVersion: labsVersion(),
     edition: EDITION,
+    ...(config.suite !== undefined && config.suite !== 'all' && { suite: config.suite }),
+    ...(config.strict && { strict: true }),
     parts: specParts,
     ...(grade.seeds === undefined && config.seeds === undefined && !countsHeldOut
       ? { seeds: Array.from({ length: usualMax }, (_, i) => seed + i), usualSeeds: Object.fromEntries(usual) }
@@ -56,8 +64,8 @@ export function makeSpec({ config, parts, assignment, host, secret }: SpecReques
   };
 }
 
-function requirePoints(part: GradedPart): GradedPart {
-  if (part.tests.length > 0) return part;
+function requirePoints(part: GradedPart): void {
+  if (part.tests.length > 0) return;
   throw new LabsError('no-points', `part ${part.id} has no points in the config, so there is nothing to grade`, {
     hint: `give its tests points (parts.${part.id}.tests), or leave the part out`,
   });

@@ -11,6 +11,8 @@ export function changedSettings(saved: GradeSpec, today: GradeSpec): string[] {
   const tests = new Set(testsOfSpec(saved).map(({ id }) => id));
   const choicesOf = (spec: GradeSpec) => ({
     courseId: spec.courseId,
+    suite: spec.suite,
+    strict: spec.strict,
     parts: spec.parts.map(({ id }) => id),
     points: Object.fromEntries(testsOfSpec(spec).flatMap(({ id, points }) => (tests.has(id) ? [[id, points]] : []))),
     seeds: today.usualSeeds === undefined ? spec.seeds : spec.seeds[0],

@@ -1,11 +1,11 @@
 import { Command, Option } from 'commander';
-import { addConfigOptions } from '../config-options.ts';
+import { addConfigOptions, addSuiteOptions } from '../config-options.ts';
 import { explainDisk } from './explain-disk.ts';
 import type { GradeOptions } from './grade-options.ts';
 
 /** Adds the options of all commands that run a class. */
 export function addGradeOptions(command: Command): Command {
-  return addConfigOptions(command)
+  return addSuiteOptions(addConfigOptions(command))
     .option('--secret-file <file>', 'the course’s secret (default: the environment’s LABS_COURSE_SECRET)')
     .option('--jobs <j>', 'worker processes (default: one per core)')
     .option('--redis <url>', 'run the tests in `labs worker` processes that share this Redis or Valkey')

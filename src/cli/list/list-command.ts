@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import { addConfigOptions } from '../config-options.ts';
+import { addConfigOptions, addSuiteOptions } from '../config-options.ts';
 import type { ListOptions } from './run-list.ts';
 
 /** `labs list [part]` */
@@ -8,7 +8,7 @@ export function listCommand(): Command {
     .description('list the tests with their points, and what each of them checks')
     .argument('[part...]', 'parts to list (default: all)')
     .option('--json', 'print JSON');
-  return addConfigOptions(command).action(async (parts: string[], options: ListOptions) => {
+  return addSuiteOptions(addConfigOptions(command)).action(async (parts: string[], options: ListOptions) => {
     const { runList } = await import('./run-list.ts');
     process.stdout.write(runList(parts, options));
   });

@@ -19,6 +19,8 @@ interface ListedTest {
   checks: string;
   faults: readonly string[];
   extra: boolean;
+  /** The name in the course's Go suite. */
+  goName?: string;
 }
 
 /** Lists the tests of parts, by default of all parts, as text or JSON. */
@@ -29,6 +31,7 @@ export function runList(parts: readonly string[], options: ListOptions): string 
     course,
     parts: parts.length === 0 ? ['all'] : parts,
     pattern: undefined,
+    suite: config.suite,
     seed: 1,
     seeds: 1,
   });
@@ -43,6 +46,7 @@ export function runList(parts: readonly string[], options: ListOptions): string 
       checks: test.property.statement,
       faults: test.faults,
       extra: test.isExtra,
+      ...(test.courseName !== undefined && { goName: test.courseName }),
     };
   });
   return options.json ? `${JSON.stringify({ version: 1, tests }, null, 2)}\n` : listText(course, tests);
@@ -64,9 +68,12 @@ function listText({ parts }: Course, tests: readonly ListedTest[]): string {
 /** Narrowest window in which the texts stand beside the id of their test, instead of below it. */
 const BESIDE_COLUMNS_MIN = 110;
 
-function testLines({ id, points, title, extra, checks, faults }: ListedTest, columns: number | undefined): string[] {
+function testLines(
+  { id, points, title, extra, goName, checks, faults }: ListedTest,
+  columns: number | undefined,
+): string[] {
   const text = [
-    `${title}${extra ? '  [extra]' : ''}`,
+    `${title}${extra ? '  [extra]' : ''}${goName === undefined ? '' : `  [${goName}]`}`,
     `checks: ${checks}`,
     ...(faults.length > 0 ? [`faults: ${faults.join('; ')}`] : []),
   ].join('\n');

@@ -30,8 +30,13 @@ import { regradeSpec } from './regrade-spec.ts';
  */
 export async function runRegrade(path: string, options: RegradeOptions): Promise<number> {
   const old = RunFolder.open(path);
-  const config = loadConfig(process.cwd(), { path: options.config, course: options.course ?? old.spec.courseId });
   const id = options.assignment ?? old.spec.assignment;
+  const config = loadConfig(process.cwd(), {
+    path: options.config,
+    course: options.course ?? old.spec.courseId,
+    choice: { ...options, assignment: id },
+    savedChoice: old.spec,
+  });
   const assignment = id === undefined ? undefined : findAssignment(config, id);
   let folder = options.out === undefined ? TermFolder.of(old) : undefined;
   if (options.assignment !== undefined) folder ??= TermFolder.prepare(options.out ?? 'labs-grades');

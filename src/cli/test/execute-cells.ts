@@ -44,6 +44,7 @@ export async function executeCells(
     bail: options.bail ?? false,
     // Where nobody has asked for a number of seeds, nobody waits for them either.
     endsAtLimits: options.seeds === undefined && config.seeds === undefined,
+    judges: true,
     limits: config.limits,
     consoleFd,
     isolation,

@@ -3,8 +3,9 @@ import { wrapText } from '../../base/wrap-text.ts';
 import type { Cell } from '../../execution/plan.ts';
 import type { CellResult } from '../../execution/run-cells.ts';
 import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
-import { closingText, type NextStep, partHeading, type Terminal, testLine } from '../../report/formats/text.ts';
+import { closingText, type NextStep, partHeading } from '../../report/formats/text.ts';
 import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
+import { type Terminal, testLine } from '../../report/test-line.ts';
 import { outcomesOfPart } from '../../report/test-outcome.ts';
 import { labsCommand } from '../labs-command.ts';
 import { terminalSpinner } from '../spinner.ts';
@@ -50,8 +51,9 @@ export async function createProgress({ cells, context, isText, title }: Progress
       const isFirst = cells[printed - 1]?.test !== result.cell.test;
       const isLast = cells[++printed]?.test !== result.cell.test;
       if (isFirst || untold.length > 0) untold.push(result);
-      // A failure is told at once.
-      if (untold.length === 0 || !(isLast || result.run.status !== 'passed')) continue;
+      // A failure is told at once, unless another seed may still change the course's verdict.
+      const { status, courseStatus = status } = result.run;
+      if (untold.length === 0 || !(isLast || courseStatus !== 'passed')) continue;
       tell(untold);
       untold = [];
     }
@@ -96,7 +98,7 @@ function terminalFor(cells: readonly Cell[]): Terminal | undefined {
   return {
     columns,
     labs: labsCommand(process.cwd()),
-    tokenWidth: widest(({ test, seed }) => `${test.id}@${seed}`),
+    tokenWidth: widest(({ test, seed }) => test.courseName ?? `${test.id}@${seed}`),
     titleWidth: widest(({ test }) => test.title),
   };
 }

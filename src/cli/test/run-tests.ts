@@ -6,6 +6,7 @@ import type { CellResult } from '../../execution/run-cells.ts';
 import { concernsOneLab, unbuiltRun, unbuiltStatus } from '../../execution/submission-fault.ts';
 import { parseSeed } from '../../execution/token.ts';
 import type { Jail } from '../../harness/nodes/jail/jail.ts';
+import { hasExtraTests } from '../../labs/courses/suite.ts';
 import { makeDocument, type RunContext, statusesOf } from '../../report/document.ts';
 import { gradedPart } from '../../report/points.ts';
 import { outcomesOf } from '../../report/test-outcome.ts';
@@ -45,6 +46,7 @@ export function planFor(parts: readonly string[], options: TestOptions, { config
     course: config.course,
     parts: chooseTests(parts, options.run, { config, submission }),
     pattern: options.test,
+    suite: config.suite,
     seed: options.seed === undefined ? config.seed : parseSeed(options.seed),
     seeds:
       options.seeds === undefined
@@ -147,6 +149,7 @@ export function runContext(options: CodeOptions, { config, submission }: Workspa
       parts: config.course.parts.map(({ id }) => gradedPart(id, config)),
       rule: config.grade.rule,
       hints: config.hints,
+      hasVerdicts: hasExtraTests(config.course),
     },
     submission: shownPath(submission.folder),
     replayOptions: replayOptions(options, submission),

@@ -64,9 +64,11 @@ export async function checkBug(bug: LabBug, options: SelfcheckOptions): Promise<
   const directed = testsOf(course, partOf(bug.scenario)).filter(isScenario);
   const others = partSeeds === 0 ? [] : testsOf(course, bug.part).filter((test) => !isScenario(test));
   const submission = await options.load(bug, [...directed, ...others]);
+  // A bug that only gets advice is found, too.
+  const variation = { checks: 'strict' } as const;
   const cells: Cell[] = [
-    ...seeds.flatMap((seed) => directed.map((test) => ({ test, seed }))),
-    ...seeds.slice(0, partSeeds).flatMap((seed) => others.map((test) => ({ test, seed }))),
+    ...seeds.flatMap((seed) => directed.map((test) => ({ test, seed, variation }))),
+    ...seeds.slice(0, partSeeds).flatMap((seed) => others.map((test) => ({ test, seed, variation }))),
   ];
   const results = await runCells({ submission, cells, jobs: 1, bail: false, limits, consoleFd: undefined });
   const withPart = new Set(seeds.slice(0, partSeeds));

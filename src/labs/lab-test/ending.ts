@@ -10,14 +10,23 @@ import type { World } from '../../harness/world.ts';
 export class Ending {
   readonly #world: World;
   readonly #random: RandomStream;
+  readonly #onBegin: (() => void) | undefined;
+  /** False during the scenario. */
+  hasBegun = false;
   /** The stage that has begun last, as a line of a failure; undefined during the scenario. */
   note: string | undefined;
   /** Are the servers asked for something that the lab does not demand? Then a failure ends the test, which passes. */
   isOptional = false;
 
-  constructor(world: World) {
+  constructor(world: World, onBegin?: () => void) {
     this.#world = world;
     this.#random = world.stream('workload');
+    this.#onBegin = onBegin;
+  }
+
+  begin(): void {
+    this.hasBegun = true;
+    this.#onBegin?.();
   }
 
   /** Begins a stage. @param what a clause for the student, since the title of a test tells its scenario only. */

@@ -36,6 +36,8 @@ export class PropertyViolated extends Error {
   override name = 'PropertyViolated';
   readonly property: Property;
   readonly details: FailureDetails;
+  /** True if the course's tester lacks the check (`checks.ts`). */
+  isBeyondCourse = false;
 
   constructor(property: Property, details: FailureDetails) {
     super(details.message);

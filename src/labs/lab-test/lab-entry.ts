@@ -10,6 +10,8 @@ export interface LabEntry {
    * Is it a service above the submission's own Raft? Then the harness sees what Raft hands to it (`observe-raft.ts`).
    */
   observesRaft?: boolean;
+  /** True if the course runs the lab's processes on one machine, where no message is lost or slow. */
+  isOnOneMachine?: boolean;
   /** Labs that this one builds on, and whose modules run in the same world: the controller, for the sharded service. */
   companions?: readonly LabEntry[];
   /** Present for a whole program that speaks Maelstrom's protocol: it has no exports, and no fixed name. */

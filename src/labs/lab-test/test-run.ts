@@ -3,6 +3,7 @@ import { END_CAUSES } from '../../harness/nodes/process/nodes-died.ts';
 import type { Loss } from '../../harness/variation.ts';
 import type { Evidence } from './evidence.ts';
 import type { PropertyKind } from './failure.ts';
+import type { Finding } from './finding.ts';
 
 /** The outcome of a run inside the simulation. */
 export type RunStatus =
@@ -24,6 +25,10 @@ export interface RunFailure {
   cause?: (typeof FAILURE_CAUSES)[number];
   /** Present if the test failed after its scenario. */
   isInEnding?: true;
+  /** Present if the course's tester lacks the check that failed. */
+  isBeyondCourse?: true;
+  /** The unusual conditions that the test has set up, in words; absent if there were none. */
+  conditions?: string;
   /** Name of the property that does not hold. */
   property: string;
   /** The property in words, with its source. */
@@ -47,6 +52,8 @@ export interface RunFailure {
 export interface TestRun {
   status: RunStatus;
   failure: RunFailure | null;
+  /** Absent if there are none. */
+  findings?: readonly Finding[];
   virtualMs: number;
   events: number;
   rpcs: number;

@@ -1,5 +1,5 @@
 import type { Ending } from '../lab-test/ending.ts';
-import type { LabTest } from '../lab-test/lab-test.ts';
+import { type LabTest, partOf } from '../lab-test/lab-test.ts';
 import { type FaultCounts, faultMinimums, requireMinimum } from '../lab-test/require-minimum.ts';
 import { describeTest, type TestDefinition } from '../lab-test/test-definition.ts';
 import { lagOf } from '../servers/lag.ts';
@@ -9,6 +9,8 @@ import { RaftCluster } from './cluster.ts';
 import { expectCaughtUp } from './endings/expect-caught-up.ts';
 import { RAFT_ENTRY } from './entry.ts';
 import { logCompaction } from './properties.ts';
+
+const BEFORE_PERSISTENCE = ['raft/election', 'raft/log'];
 
 export interface RaftTestDefinition extends TestDefinition {
   servers: number;
@@ -42,6 +44,7 @@ export function defineRaftTest(definition: RaftTestDefinition): LabTest {
         isReliable: !definition.isUnreliable,
         takesSnapshots: definition.takesSnapshots ?? false,
         isServiceSlow: definition.isServiceSlow ?? false,
+        persists: !BEFORE_PERSISTENCE.includes(partOf(definition.name)),
       });
       cluster.log.mindsRepeats = definition.takesSnapshots === true || definition.property === applyOrder;
       cluster.log.skipsOldCommands = definition.takesSnapshots === true && world.variation.skipsOldCommands === true;

@@ -3,6 +3,7 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import type { World } from '../../harness/world.ts';
 import type { RaftState } from '../../sdk/raft.ts';
+import { observingBeyondCourse } from '../lab-test/checks.ts';
 import type { AppliedLog } from './applied-log.ts';
 import { ElectedByMajority } from './invariants/elected-by-majority.ts';
 import { ElectionSafety } from './invariants/election-safety.ts';
@@ -39,10 +40,11 @@ export class GroupWatch implements Observer {
     this.#world = world;
     this.#servers = new Set(servers);
     this.#log = log;
-    this.electionSafety = new ElectionSafety(world);
-    this.#votes = new VoteOnce(world, this.electionSafety);
+    // The course's tester reads no messages, and asks for terms and roles only now and then.
+    this.electionSafety = observingBeyondCourse(world, 'further check', new ElectionSafety(world));
+    this.#votes = observingBeyondCourse(world, 'further check', new VoteOnce(world, this.electionSafety));
     this.refusals = new RefusalLog(world);
-    this.#majorities = new ElectedByMajority(world, servers.length);
+    this.#majorities = observingBeyondCourse(world, 'further check', new ElectedByMajority(world, servers.length));
     world.observers.add(this);
   }
 

@@ -3,6 +3,7 @@ import { relative, sep } from 'node:path';
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
+import { judgeCell, type RunCell } from '../../execution/judge-cell.ts';
 import type { Change } from '../../pages/student-data.ts';
 import { Board, type Lab, type Row, type Slot } from './board.ts';
 import { type LabBuild, labBuild } from './lab-build.ts';
@@ -163,8 +164,9 @@ export class Tester extends EventEmitter {
     const stop = new AbortController();
     this.running.set(slot, stop);
     try {
-      const { run } = await this.workers.run({ build, cell: { test, seed: slot.seed }, signal: stop.signal });
-      this.board.note(slot, build, run);
+      const cell = { test, seed: slot.seed };
+      const runCell: RunCell = async (each) => (await this.workers.run({ build, cell: each, signal: stop.signal })).run;
+      this.board.note(slot, build, await judgeCell(cell, await runCell(cell), runCell));
       if (this.change !== undefined) this.change.firstVerdictMs ??= Date.now() - this.change.atMs;
     } catch (error) {
       if (!stop.signal.aborted) lab.problem = problemOf(error, this.project);

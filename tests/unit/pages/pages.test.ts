@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { shownText } from '../../../src/base/shown-text.ts';
+import { wilsonInterval } from '../../../src/base/wilson-interval.ts';
 import { classPages } from '../../../src/class/pages/class-pages.ts';
 import { failedRun } from '../../../src/class/pages/failed-run.ts';
 import { heatMap } from '../../../src/class/pages/heat-map.ts';
 import { pageNames } from '../../../src/class/pages/page-names.ts';
 import { durationInWords, scoreHead } from '../../../src/class/pages/score-head.ts';
-import { wilsonInterval } from '../../../src/class/pages/wilson-interval.ts';
 import { html } from '../../../src/pages/markup.ts';
 import { checkProperty } from '../../property.ts';
 import { HOSTILE_WORDS, hostileWords } from './hostile-words.ts';

@@ -1,0 +1,60 @@
+import type { Observer } from '../../harness/observer.ts';
+import type { Variation } from '../../harness/variation.ts';
+import type { World } from '../../harness/world.ts';
+import { PropertyViolated } from './failure.ts';
+import type { FindingReason } from './finding.ts';
+
+/** The standing of a check that the course's tester does not make. */
+export type Standing = Exclude<FindingReason, 'data race'>;
+
+/** A violation that did not end the run. */
+export interface Tolerated {
+  violation: PropertyViolated;
+  standing: Standing;
+  atMs: number;
+  event: number;
+}
+
+const tolerated = new WeakMap<World, Map<string, Tolerated>>();
+
+/** The first tolerated violation of each property, in the order of time. */
+export function toleratedIn(world: World): Tolerated[] {
+  return [...(tolerated.get(world)?.values() ?? [])];
+}
+
+/** Tells whether a violation of a check with this standing fails the test. Up to edition 2, every violation did. */
+export function counts(standing: Standing, { checks, edition = Number.POSITIVE_INFINITY }: Variation): boolean {
+  if (checks === 'course') return false;
+  return checks === 'strict' || edition <= 2 || standing === 'further check';
+}
+
+/**
+ * Makes a check that the course's tester lacks. The run goes on after a violation that does not count.
+ *
+ * @throws PropertyViolated if the violation counts.
+ */
+export function beyondCourse(world: World, standing: Standing, check: () => void): void {
+  try {
+    check();
+  } catch (error) {
+    if (!(error instanceof PropertyViolated)) throw error;
+    if (counts(standing, world.variation)) {
+      error.isBeyondCourse = true;
+      throw error;
+    }
+    const known = tolerated.get(world) ?? new Map<string, Tolerated>();
+    tolerated.set(world, known);
+    const { name } = error.property;
+    if (!known.has(name)) known.set(name, { violation: error, standing, atMs: world.nowMs, event: world.event });
+  }
+}
+
+/** Makes everything that an observer's hooks check a check {@link beyondCourse}. @returns the same observer. */
+export function observingBeyondCourse<T extends Observer>(world: World, standing: Standing, observer: T): T {
+  for (const hook of Object.keys(world.observers) as Exclude<keyof Observer, 'device'>[]) {
+    const listener = observer[hook]?.bind(observer) as ((...args: unknown[]) => void) | undefined;
+    if (listener === undefined) continue;
+    Object.assign(observer, { [hook]: (...args: unknown[]) => beyondCourse(world, standing, () => listener(...args)) });
+  }
+  return observer;
+}

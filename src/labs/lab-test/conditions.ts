@@ -1,0 +1,67 @@
+import { showNumber } from '../../base/show-number.ts';
+import type { AnyFault } from '../../harness/faults/registry.ts';
+import type { LabEntry } from './lab-entry.ts';
+import type { RunFailure, TestRun } from './test-run.ts';
+
+/** Something unusual that a test has set up, which the course's tester does not set up on purpose. */
+export interface Condition {
+  kind: AnyFault['kind'];
+  /** A clause: `the clock of server 1 runs at 0.4 times its usual speed`. */
+  text: string;
+  /** True if no run of the course's tester can be like this, however unlucky it is. */
+  isForeign: boolean;
+}
+
+type Run = Pick<TestRun, 'faults' | 'nodes'> & { failure: RunFailure };
+
+/** Real clocks drift, and a busy machine delays timers: a rate within this distance of 1 is nothing unusual. */
+const DRIFT = 0.15;
+
+/**
+ * The unusual conditions of a run that failed. Those that only delay progress count while they last. Those that can
+ * leave a wrong state behind count for the rest of the run.
+ */
+export function conditionsOf({ faults, nodes, failure }: Run, entry: LabEntry): Condition[] {
+  const conditions = new Map<string, Condition>();
+  const name = (node: number) => nodes[node] ?? `node ${node}`;
+  const set = (key: string, { kind }: AnyFault, text: string | false, isForeign = false) => {
+    if (text === false) conditions.delete(key);
+    else conditions.set(key, { kind, text, isForeign });
+  };
+  // Safety must not depend on timing, and no clock causes a deadlock, which has a stack.
+  const isOfTiming = (failure.kind === 'liveness' || failure.kind === 'performance') && failure.stack === '';
+  const isLocal = entry.isOnOneMachine === true;
+  for (const { fault } of faults) {
+    switch (fault.kind) {
+      case 'clock': {
+        const text = `the clock of ${name(fault.node)} runs at ${showNumber(fault.rate, 2)} times its usual speed`;
+        set(`clock ${fault.node}`, fault, Math.abs(fault.rate - 1) > DRIFT && text, isOfTiming);
+        break;
+      }
+      case 'cut':
+        if (isLocal) set('loss', fault, 'messages are lost', true);
+        break;
+      case 'network-mode':
+        if (isLocal) set('unreliable', fault, 'messages are lost', true);
+        break;
+      case 'link-quality': {
+        const { duplicateProbability = 0, holdProbability = 0, latencyMs } = fault.change;
+        if (duplicateProbability > 0) set('copies', fault, 'the network duplicates requests', isLocal);
+        if (holdProbability > 0) set('delays', fault, 'some requests are delayed for a long time', isLocal);
+        if (!('latencyMs' in fault.change)) break;
+        const text = latencyMs !== undefined && `a link has a latency of up to ${showNumber(latencyMs[1])} ms`;
+        set(`latency ${fault.from} ${fault.to}`, fault, text, isLocal);
+        break;
+      }
+      case 'crash-point':
+        set('crash', fault, 'a server may crash between a persist, a send, a reply and an apply');
+        break;
+    }
+  }
+  return [...conditions.values()];
+}
+
+/** The conditions in one line, each of them once. */
+export function describeConditions(conditions: readonly Condition[]): string {
+  return [...new Set(conditions.map(({ text }) => text))].join('; ');
+}

@@ -1,0 +1,20 @@
+import type { RunFailure } from './test-run.ts';
+
+/**
+ * Reasons for which a violation does not fail a test.
+ *
+ * - `further check`: the course's tester lacks the check, and only the course's verdict was asked for.
+ * - `later part`: the check belongs to a later part of the lab.
+ * - `advice`: the check demands more than the hand-out, or the failure needs a fault that the course never has.
+ * - `data race`: the course's grading does not look for data races either.
+ */
+export const FINDING_REASONS = ['further check', 'later part', 'advice', 'data race'] as const;
+
+export type FindingReason = (typeof FINDING_REASONS)[number];
+
+/** A violation that is reported, but fails no test and costs no points. */
+export interface Finding extends RunFailure {
+  reason: FindingReason;
+  /** Equal for findings with one cause. A report shows the first of them, and names the tests of the others. */
+  key: string;
+}

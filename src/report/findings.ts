@@ -1,0 +1,30 @@
+import type { FindingReason } from '../labs/lab-test/finding.ts';
+import type { FindingReport, TestReport } from './document.ts';
+
+/** A finding, with the tests that have met it. */
+export interface MetFinding {
+  finding: FindingReport;
+  /** Ids, beginning with that of the test whose finding is shown. */
+  tests: [string, ...string[]];
+}
+
+/** The label of a finding in reports, and the reason for which it costs no points. */
+export const FINDING_WORDS: Readonly<Record<FindingReason, { label: string; excuse: string }>> = {
+  'further check': { label: 'NOTE', excuse: 'the course’s tester does not check this' },
+  'later part': { label: 'NOTE', excuse: 'a later part of the lab will check this' },
+  advice: { label: 'ADVICE', excuse: 'this asks for more than the hand-out does' },
+  'data race': { label: 'RACE', excuse: 'the course’s grading does not look for data races' },
+};
+
+/** The findings of some runs, each cause once. */
+export function findingsOf(runs: readonly TestReport[]): MetFinding[] {
+  const met = new Map<string, MetFinding>();
+  for (const { id, findings = [] } of runs) {
+    for (const finding of findings) {
+      const known = met.get(finding.key);
+      if (known === undefined) met.set(finding.key, { finding, tests: [id] });
+      else if (!known.tests.includes(id)) known.tests.push(id);
+    }
+  }
+  return [...met.values()];
+}

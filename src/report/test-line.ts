@@ -1,0 +1,97 @@
+import type { ChalkInstance } from 'chalk';
+import { showNumber } from '../base/show-number.ts';
+import type { TestReport } from './document.ts';
+import type { TestOutcome } from './test-outcome.ts';
+
+export const LABELS: Record<TestReport['status'], string> = {
+  passed: 'ok',
+  failed: 'FAIL',
+  timeout: 'TIMEOUT',
+  livelock: 'LIVELOCK',
+  crashed: 'CRASH',
+  oom: 'MEMORY',
+  'build-error': 'BUILD',
+  skipped: 'skipped',
+  inconclusive: 'UNKNOWN',
+  'harness-error': 'ERROR',
+};
+
+/** A terminal in which a person reads the report. */
+export interface Terminal {
+  columns: number;
+  /** The words that start `labs` there. */
+  labs: string;
+  /** Lengths of the longest name or replay token, and of the longest title among the tests. */
+  tokenWidth: number;
+  titleWidth: number;
+}
+
+/** Width of a test's label with the spaces around it. */
+const LABEL_WIDTH = 11;
+/** A title that is cut to fewer characters says nothing. */
+const TITLE_WIDTH_MIN = 16;
+/** A longer name pushes its own title aside, instead of all titles. */
+const NAME_WIDTH_MAX = 32;
+
+/** The cells of a test's line. */
+interface Line {
+  status: TestReport['status'];
+  /** `course`, `extra` or `further`; absent where tests are all of one kind. */
+  kind: string | undefined;
+  name: string;
+  /** Stands for a name that does not fit. */
+  token: string;
+  title: string;
+  /** The figures of a test that passes, or the replay line in a pipe. */
+  tail: string;
+}
+
+/**
+ * The line of a test: how it passed, or how to see its first failure again. A test that only a further check fails has
+ * two: the course's verdict, and the failure.
+ */
+export function testLine(outcome: TestOutcome, paint: ChalkInstance, terminal?: Terminal): string {
+  const { id, seed, suite, goName, title, status, failure, figures } = outcome.shown;
+  const token = failure === null ? id : `${id}@${seed}`;
+  const replay = terminal === undefined && failure !== null ? `  ${failure.replay}` : '';
+  const own = { status, kind: suite, name: goName ?? token, token, title, tail: replay };
+  const lines: Line[] = [];
+  if (failure === null) lines.push({ ...own, tail: figuresOf(outcome) });
+  else if (outcome.isFurtherFailure) {
+    lines.push({ ...own, status: 'passed', name: goName ?? id, token: id, tail: '' });
+    lines.push({ ...own, kind: 'further', name: token, title: failure.property });
+  } else lines.push(goName === undefined || terminal === undefined ? own : { ...own, title: `${token}  ${title}` });
+  const texts = lines.map((line) => lineText(line, paint, terminal));
+  return [...texts, ...(figures === undefined ? [] : [' '.repeat(LABEL_WIDTH) + paint.dim(figures)])].join('\n');
+}
+
+function lineText({ status, kind, name, token, title, tail }: Line, paint: ChalkInstance, terminal?: Terminal): string {
+  const colour = status === 'passed' ? paint.green : status === 'skipped' ? paint.dim : paint.red;
+  const kindCell = kind === undefined ? '' : kind.padEnd(8);
+  const label = `  ${colour(LABELS[status].padEnd(8))} ${paint.dim(kindCell)}`;
+  if (terminal === undefined) {
+    const nameCell = kind === undefined ? '' : `${name.padEnd(NAME_WIDTH_MAX)}  `;
+    return `${label}${nameCell}${title.padEnd(56)}${paint.dim(tail)}`.trimEnd();
+  }
+  const { columns, tokenWidth, titleWidth } = terminal;
+  const left = columns - LABEL_WIDTH - kindCell.length;
+  const nameCell = name.padEnd(Math.min(tokenWidth, NAME_WIDTH_MAX));
+  const room = left - nameCell.length - 2;
+  if (room < TITLE_WIDTH_MIN) return label + (status === 'passed' && name.length <= left ? name : token);
+  const head = `${label}${nameCell}  `;
+  const titleCell = title.padEnd(titleWidth);
+  if (titleCell.length + tail.length <= room) return `${head}${titleCell}${paint.dim(tail)}`.trimEnd();
+  return head + (title.length > room ? `${title.slice(0, room - 1)}…` : title);
+}
+
+/** The number of seeds with which a test passes. A single run has the figures that the Go labs print. */
+function figuresOf({ shown: test, runs, passed }: TestOutcome): string {
+  if (runs > 1) return `  ${passed} of ${runs} seeds`;
+  return [
+    `${(test.virtualMs / 1000).toFixed(1)} s`.padStart(8),
+    `${test.peers} peers`.padStart(9),
+    ` ${showNumber(test.rpcs)} RPCs`.padStart(12),
+    ` ${showNumber(test.bytes)} B`.padStart(13),
+    ` ${showNumber(test.commits)} commits`.padStart(14),
+  ].join('');
+}

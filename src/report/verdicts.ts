@@ -1,0 +1,69 @@
+import { wilsonInterval } from '../base/wilson-interval.ts';
+import type { ReportDocument, TestReport } from './document.ts';
+
+/** The two verdicts of a run of tests. */
+export type Verdicts = NonNullable<ReportDocument['summary']['verdicts']>;
+
+/** The verdicts of some runs; undefined if their course does not tell its own tests from ours. */
+export function verdictsOf(runs: readonly TestReport[]): Verdicts | undefined {
+  if (!runs.some(({ suite }) => suite !== undefined)) return undefined;
+  const ofCourse = byTest(runs.filter(({ suite }) => suite === 'course'));
+  const extra = byTest(runs.filter(({ suite }) => suite === 'extra'));
+  const passing = ofCourse.filter((own) => own.every(passesCourse));
+  return {
+    course: { passed: passing.length, tests: ofCourse.length },
+    extra: {
+      passed: extra.filter((own) => own.every(({ status }) => status === 'passed')).length,
+      tests: extra.length,
+    },
+    furtherFailures: passing.filter((own) => own.some(({ failure }) => failure !== null)).length,
+  };
+}
+
+/** Tells whether the course's tester would pass a run. It has no say on a run that it could not have made. */
+export function passesCourse({ courseStatus }: TestReport): boolean {
+  return courseStatus === undefined || courseStatus === 'passed';
+}
+
+/** `The course’s tests: 10 of 10. Further checks: 9 of 11.` */
+export function verdictsText({ course, extra, furtherFailures }: Verdicts): string {
+  const further = [
+    extra.tests > 0 && `${extra.passed} of ${extra.tests}`,
+    furtherFailures > 0 &&
+      `${furtherFailures} ${furtherFailures === 1 ? 'failure' : 'failures'} within the course’s tests`,
+  ].filter(Boolean);
+  return [
+    course.tests > 0 && `The course’s tests: ${course.passed} of ${course.tests}.`,
+    further.length > 0 && `Further checks: ${further.join(', and ')}.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/** With fewer seeds, the interval of a chance is too wide to say anything. */
+const CHANCE_SEEDS_MIN = 20;
+
+/**
+ * The chance that one run of the course's grader passes, in words. Each seed stands for one run of all its tests.
+ * Undefined for too few seeds.
+ */
+export function chanceText(runs: readonly TestReport[]): string | undefined {
+  const own = runs.filter(({ courseStatus }) => courseStatus !== undefined);
+  const seeds = new Set(own.map(({ seed }) => seed));
+  if (seeds.size < CHANCE_SEEDS_MIN || own.some(({ status }) => status === 'skipped')) return undefined;
+  const passed = seeds.size - new Set(own.filter((run) => !passesCourse(run)).map(({ seed }) => seed)).size;
+  const interval = wilsonInterval(passed, seeds.size);
+  if (interval === undefined) return undefined;
+  const range = `${Math.floor(100 * interval.low)} to ${Math.ceil(100 * interval.high)} %`;
+  return `${passed} of ${seeds.size} seeds pass all of these tests of the course. So one run of them by the course’s grader passes with a chance of ${range}.`;
+}
+
+function byTest(runs: readonly TestReport[]): TestReport[][] {
+  const tests = new Map<string, TestReport[]>();
+  for (const run of runs) {
+    const own = tests.get(run.id);
+    if (own === undefined) tests.set(run.id, [run]);
+    else own.push(run);
+  }
+  return [...tests.values()];
+}
