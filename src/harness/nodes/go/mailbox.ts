@@ -55,4 +55,6 @@ export const HOST_EVENT = {
   trouble: 24,
   /** a: the number of the copy, b: a seed. The program is a copy now, in which the event's node goes on alone. */
   apart: 25,
+  /** Runs the known data races of `src/sdk/go/canary`. */
+  canary: 26,
 } as const;

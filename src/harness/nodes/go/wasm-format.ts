@@ -1,7 +1,17 @@
 import { known } from '../../../base/assert.ts';
 
 /** The parts of a WebAssembly file that matter here, by their numbers in the format. */
-export const SECTION = { custom: 0, import: 2, global: 6, export: 7, code: 10, data: 11 } as const;
+export const SECTION = {
+  custom: 0,
+  type: 1,
+  import: 2,
+  function: 3,
+  global: 6,
+  export: 7,
+  element: 9,
+  code: 10,
+  data: 11,
+} as const;
 const HEADER_BYTES = 8;
 /** A loop copies so many bytes in less time than it takes to make a view of them. */
 const LOOP_BYTES_MAX = 64;
@@ -66,6 +76,12 @@ export class Reader {
     this.at += length;
   }
 
+  /** A name, which follows its length. */
+  text(): string {
+    const { buffer, byteOffset, length } = this.take(this.number());
+    return Buffer.from(buffer, byteOffset, length).toString('latin1');
+  }
+
   take(length: number): Uint8Array {
     this.at += length;
     return this.#file.subarray(this.at - length, this.at);
@@ -90,6 +106,11 @@ export class Writer {
     let rest = value;
     for (; rest >= (hasSign ? 0x40 : 0x80); rest >>>= 7) this.byte((rest & 0x7f) | 0x80);
     this.byte(rest);
+  }
+
+  text(name: string): void {
+    this.number(name.length);
+    this.copy(Buffer.from(name, 'latin1'));
   }
 
   instruction(op: number, operand: number): void {

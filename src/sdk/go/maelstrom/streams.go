@@ -62,8 +62,9 @@ func (s *streams) handle() bool {
 	s.floods, s.noticeEnd = floods{}, 0
 	kind, line := box.kind, in[box.c:box.c+box.d]
 	if kind != eventRPC && kind != eventCall {
-		return handle()
+		return handleMuted()
 	}
+	signal(mute)
 	// The event of a timer only begins a step.
 	box.kind = eventTimer
 	handle()
@@ -84,6 +85,7 @@ func (s *streams) handle() bool {
 	default:
 	}
 	s.node.effect(code).number(int(box.a), '\t').text("null", '\n')
+	signal(unmute)
 	return true
 }
 
@@ -102,6 +104,8 @@ func (s *streams) Read(fd int, b []byte) (int, error) {
 	for s.input.Len() == 0 {
 		<-s.more
 	}
+	// As for Go's own detector, every write to a file happens before the reads that follow.
+	signal(fromNetwork)
 	return s.input.Read(b)
 }
 
@@ -109,6 +113,7 @@ func (s *streams) Write(fd int, b []byte) (int, error) {
 	if fd != outputFD {
 		return len(b), nil
 	}
+	signal(listen)
 	for rest := b; ; {
 		end := bytes.IndexByte(rest, '\n')
 		if end < 0 {

@@ -1,0 +1,28 @@
+/**
+ * The hooks of an instrumented module (`src/submission/go/instrument`): places in its code that can call the host. A
+ * hook is silent until somebody listens to it, and changes nothing in the program either way.
+ *
+ * - `call`: a call that matters to the race detector. The value is unused, and the operand is a `CALLED`.
+ * - `access`: a load or a store is next. The value is its base address, and the operand its site.
+ */
+export const HOOKS = ['call', 'access'] as const;
+export type Hook = (typeof HOOKS)[number];
+
+/**
+ * @param g the address at which Go's runtime keeps the running goroutine.
+ * @param sp the stack pointer. All three addresses arrive with a sign.
+ */
+export type HookListener = (value: number, g: number, sp: number, operand: number) => void;
+
+/** The name under which a module imports a hook. */
+export function importOf(hook: Hook): string {
+  return `labs.${hook}`;
+}
+
+/**
+ * Address of the byte that says whether somebody listens to a hook. Go leaves the first 4 KiB of the memory unused. The
+ * patch `races` of its library reads the switch of `call`.
+ */
+export function switchOf(hook: Hook): number {
+  return 64 + HOOKS.indexOf(hook);
+}

@@ -1,0 +1,52 @@
+/** Calls that the race detector hears of. It finds their arguments on Go's stack. */
+export const CALLED = {
+  /** The empty function `labsRace(signal, goroutine, address, size, caller)`. */
+  signal: 0,
+  memmove: 1,
+  memclr: 2,
+  typedMove: 3,
+  typedClear: 4,
+  atomicLoad: 5,
+  atomicStore: 6,
+  atomicChange: 7,
+  poolGet: 8,
+  poolPut: 9,
+} as const;
+
+/** An atomic operation has its number of bytes above so many bits of its {@link CALLED}. */
+export const CALLED_BITS = 8;
+
+/** The signals of `src/sdk/go/node/races.go`, in its order, and those of the patch `races` of Go's library. */
+export const SIGNAL = {
+  mute: 0,
+  unmute: 1,
+  beginRpc: 2,
+  beginCall: 3,
+  toNetwork: 4,
+  fromNetwork: 5,
+  toTester: 6,
+  fromTester: 7,
+  request: 8,
+  listen: 9,
+
+  read: 20,
+  write: 21,
+  acquire: 22,
+  release: 23,
+  releaseMerge: 24,
+  releaseAcquire: 25,
+  lock: 26,
+  readLock: 27,
+  unlock: 28,
+  /** `race.Disable` and `race.Enable`: the parts of a lock order nothing. */
+  disable: 29,
+  enable: 30,
+  start: 31,
+  end: 32,
+  timer: 33,
+  /** The collector frees the unmarked objects of a span. goroutine: its marks, size: of an object, caller: their number. */
+  sweep: 34,
+} as const;
+
+/** Addresses in the unused first 4 KiB of the memory, at which Go's runtime notes the memory that is its own. */
+export const BOUNDS = { constantsEnd: 128, barrierSwitch: 136, barrierStart: 144, barrierEnd: 152 } as const;
