@@ -52,7 +52,7 @@ export function readListing(output: string, module: string): Listing {
 /** The output of a build that has failed, without the listing of the packages that compile. */
 export function withoutListing(output: string): string {
   return output
-    .replaceAll(/^(\t0x[0-9a-f]+ |\trel \d|\S.* S[A-Z]+ (.* )?size=\d).*\n/gm, '')
+    .replaceAll(/^(\t0x[0-9a-f]+ |\trel \d|.* S[A-Z]+ ([a-z]+ )*size=\d).*\n/gm, '')
     .replaceAll(/^# .*\n(?=# |(?![\s\S]))/gm, '');
 }
 
