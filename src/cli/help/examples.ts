@@ -58,6 +58,8 @@ export const EXAMPLES: readonly Example[] = [
   ['labs lecture 10', 'all questions of a lecture'],
   ['labs lecture 10 --ask', 'think first: Enter shows each answer'],
   ['labs lecture 10/dirty-read --without-rule', 'one question, with its anomaly'],
+  ['labs go test -run 3A', 'in a package: its own tests, as with go test'],
+  ['labs go test ./raft1 -run Figure8 -count 100', 'how often does a test fail?'],
   ['labs maelstrom test -w echo --bin ~/go/bin/maelstrom-echo', 'the first challenge of Gossip Glomers'],
   ['labs doctor', 'run this first when something does not start'],
   ['labs demo --html run.html', 'choose the file of the page'],

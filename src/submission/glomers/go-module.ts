@@ -20,7 +20,7 @@ export function moduleOf(file: string, top: string | undefined): HandOut {
 }
 
 /** The nearest folder from `start` upwards that has a file. */
-function folderWith(name: string, start: string, top: string | undefined): string | undefined {
+export function folderWith(name: string, start: string, top: string | undefined): string | undefined {
   if (existsSync(join(start, name))) return start;
   return start === top || dirname(start) === start ? undefined : folderWith(name, dirname(start), top);
 }
@@ -30,7 +30,7 @@ export function moduleName(folder: string): string | undefined {
 }
 
 /** Name → folder of the modules that `go.work` uses, and of those that `go.mod` replaces by a folder. */
-function localModules(root: string, top: string | undefined): Record<string, string> {
+export function localModules(root: string, top: string | undefined): Record<string, string> {
   const workspace = folderWith('go.work', root, top) ?? root;
   const used = [...readSource(join(workspace, 'go.work')).matchAll(/^(?:use)?[ \t]+([\w.][\w./-]*)/gm)];
   const replaced = [...readSource(join(root, 'go.mod')).matchAll(/^(?:replace)?[ \t]+(\S+)(?: v\S+)? => ([./]\S*)/gm)];

@@ -61,9 +61,10 @@ describe.skipIf(!hasGo())('go vet', () => {
     ['shardkv1', withReplicatedConfiguration],
     ['probe-files', until2024],
     ['echo', standalone],
+    ['go-test', standalone],
   ])('finds nothing in the program of %s (%$)', (entry, write) => {
     const root = write();
-    const program = { main: entry, otherMains: [], localModules: {} };
+    const program = { main: 'echo', otherMains: [], localModules: {}, ...(entry === 'go-test' && { goTest: 'tests' }) };
     const handOut = findHandOut(root) ?? { root, moduleFolder: root, standalone: program };
     const [toolchain, workFolder] = [findToolchain(), folderWith({})];
     const request = { handOut, entry, toolchain, workFolder, module: '6.824', extras: [] };

@@ -6,7 +6,7 @@ const LINES_MAX = 2_000;
 const GOROUTINES_MAX = 6;
 
 /** Packages of ours that stand in for the course's, and Go's own: nobody needs to see them in a stack. */
-const OURS = /(^|\/)(labsnode|labsmain|labsfiles|labsnet|labscanary|labrpc|labgob)\//;
+const OURS = /(^|\/)(labsnode|labsmain|labsfiles|labsnet|labssockets|labsexec|labscanary|labrpc|labgob)\//;
 /** `-trimpath` leaves import path and file name: Go's own packages have no dot in the first part, and are known. */
 const GO_ITSELF =
   /^(runtime|reflect|encoding|sync|time|syscall|internal|fmt|log|os|io|bytes|strings|sort|math|errors|container)\//;

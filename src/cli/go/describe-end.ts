@@ -1,0 +1,51 @@
+import { shownLine } from '../../base/shown-text.ts';
+import type { BinaryEnd } from '../../execution/go-test/binary-runner.ts';
+import { STEP_CPU_MS } from '../../execution/go-test/messages.ts';
+import { studentStack } from '../../harness/nodes/go/describe-panic.ts';
+import type { StackMap } from '../../submission/stack-map.ts';
+
+/** Characters shown of a process's command line. */
+const COMMAND_MAX = 32;
+/** All servers run the same code, so a few complaints say everything. */
+const COMPLAINTS_MAX = 2;
+
+/** The lines with which Go would end a test that does not end by itself, and the place where the test waits. */
+export function describeEnd({ end, goroutines }: BinaryEnd, timeout: string, map: StackMap): string[] {
+  if (end === 'stuck') {
+    return [
+      `labs: code ran for ${STEP_CPU_MS / 1_000} s of CPU time without a pause, and was ended`,
+      '    hint: look for a loop whose counter never reaches its limit, or for a goto',
+    ];
+  }
+  if (typeof end === 'number') return [];
+  const waiting = goroutines.split('\n\n').filter((text) => /^testing\.tRunner\(/m.test(text));
+  return [
+    end === 'timeout' ? `panic: test timed out after ${timeout}` : 'fatal error: all goroutines are asleep - deadlock!',
+    ...waiting.flatMap((text) => {
+      const { frames } = map.mapStack(studentStack(text));
+      return frames.length === 0 ? [] : [text.slice(0, text.indexOf('\n')), ...frames.map(indented)];
+    }),
+  ];
+}
+
+/** The deadlocks and endless loops that the processes of a failed test had. */
+export function describeComplaints({ complaints }: BinaryEnd, map: StackMap): string[] {
+  const placed = complaints.filter(({ kind }) => kind !== 'unplaced');
+  const different = placed.filter(({ message }, at) => placed.findIndex((other) => other.message === message) === at);
+  return different
+    .slice(0, COMPLAINTS_MAX)
+    .flatMap(({ process, message, actual, stack, hint }) => [
+      `labs: ${message}${process === undefined ? '' : ` in the process ${shortCommand(process)}`}`,
+      ...[actual, ...map.mapStack(stack).frames, `hint: ${hint}`].map(indented),
+    ]);
+}
+
+function shortCommand(command: string): string {
+  const line = shownLine(command, 1_000);
+  const end = line.lastIndexOf(' ', COMMAND_MAX);
+  return line.length <= COMMAND_MAX || end < 0 ? line : `${line.slice(0, end)} …`;
+}
+
+function indented(line: string): string {
+  return `    ${line}`;
+}

@@ -1,0 +1,91 @@
+import { FieldReader } from '../../effects/field-reader.ts';
+import { NOTE } from '../../effects/format.ts';
+import { GoClock } from '../go-clock.ts';
+import { GoProgram } from '../go-program.ts';
+import type { InstancePool } from '../instance-pool.ts';
+import { JS_GLOBAL } from '../js-global.ts';
+import { type JsTable, JsValues, table } from '../js-values.ts';
+import type { ProgramImage } from '../program-image.ts';
+
+/** Testers make garbage with every message. Stacks begin with the size that `src/sdk/go/system` sets, and never shrink. */
+const SETTINGS = { GOGC: '300', GODEBUG: 'adaptivestackstart=0,gcshrinkstackoff=1' } as const;
+
+/** The exit code of a Go program that has crashed. */
+const CRASHED = 2;
+
+/** A compiled program, before Go's runtime has started. */
+export interface Executable {
+  pool: InstancePool;
+  first: ProgramImage;
+}
+
+export interface Command {
+  executable: Executable;
+  /** The program's path on the machine. */
+  path: string;
+  args: readonly string[];
+  env: Readonly<Record<string, string>>;
+  folder: string;
+  /** Takes standard output and standard error. */
+  print(text: string): void;
+}
+
+/** No two readings are equal. Testers order the operations of a history by them. */
+class ProcessClock extends GoClock {
+  override isStandalone = true;
+  #readings = 0;
+
+  override readMonotonicNs(): number {
+    return super.readMonotonicNs() + ++this.#readings;
+  }
+}
+
+/** A Go program with a `main` of its own, an exit code, and output that is passed on as it is. */
+export class GoProcess extends GoProgram {
+  readonly command: Command;
+  /** Undefined while it runs. */
+  exitCode: number | undefined;
+  /** The timers that it has set, and not cleared. */
+  readonly armed = new Set<number>();
+
+  /** @param skewNs the time of day at virtual time zero. */
+  constructor(command: Command, seed: string, skewNs: number) {
+    const { executable, folder } = command;
+    const process = table({ ...(JS_GLOBAL.process as JsTable), cwd: () => folder });
+    const values = new JsValues(table({ ...JS_GLOBAL, process }));
+    super(executable.pool, { ...executable.first, values }, seed, new ProcessClock(skewNs));
+    this.command = command;
+  }
+
+  /** Starts Go's runtime. The program's own code begins at the boot. */
+  startRuntime(nowMs: number): void {
+    this.clock.set(nowMs);
+    this.start({ ...this.command.env, ...SETTINGS }, this.command.args);
+  }
+
+  override onConsole(at: number, length: number): void {
+    this.command.print(this.instance.bytes.toString('utf8', at, at + length));
+  }
+
+  override onRuntimeOutput(text: string): void {
+    this.command.print(text);
+  }
+
+  override onExit(code: number): void {
+    this.exitCode = code;
+    super.onExit(code);
+  }
+
+  /** Notices an end that Go's runtime could not announce, such as an overflow of the stack. */
+  noticeCrash(): void {
+    const notes = this.takeNotes();
+    for (const reader = new FieldReader(notes); !reader.isAtEnd && this.exitCode === undefined; ) {
+      const isError = reader.letter() === NOTE.error;
+      reader.integer();
+      const note = reader.rest();
+      if (!isError) continue;
+      this.command.print(`fatal error: ${(JSON.parse(note) as { message: string }).message}\n`);
+      this.exitCode = CRASHED;
+    }
+  }
+}

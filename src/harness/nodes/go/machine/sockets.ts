@@ -1,0 +1,97 @@
+/** Ends a system call: with its data, or with undefined if it has failed. */
+export type Answer = (data: string | undefined) => void;
+
+/** The first port that the machine chooses for a listener that asks for port 0. */
+const FIRST_FREE_PORT = 32_768;
+
+/** A listener, or one end of a connection. */
+interface Socket {
+  owner: object;
+  name: string;
+  /** The things that have arrived: connections for a listener, bytes for a connection. */
+  arrived: string[];
+  waiting: Answer[];
+  isAtEnd: boolean;
+  /** The other end of a connection. */
+  peer?: Socket;
+}
+
+/** The stream sockets of a machine (`src/sdk/go/sockets`). Names are `unix PATH` and `tcp PORT`. */
+export class Sockets {
+  readonly #byHandle = new Map<number, Socket>();
+  readonly #listeners = new Map<string, Socket>();
+  #nextHandle = 1;
+  #nextPort = FIRST_FREE_PORT;
+
+  /** @returns handle and name; undefined when the name is taken. */
+  listen(owner: object, wanted: string): string | undefined {
+    const name = /^tcp 0?$/.test(wanted) ? `tcp ${this.#nextPort++}` : wanted;
+    if (this.#listeners.has(name)) return undefined;
+    const [listener, text] = this.#open(owner, name);
+    this.#listeners.set(name, listener);
+    return text;
+  }
+
+  /** @returns handle and name; undefined when nobody listens. */
+  dial(owner: object, name: string): string | undefined {
+    const listener = this.#listeners.get(name);
+    if (listener === undefined) return undefined;
+    const [near, nearText] = this.#open(owner, name);
+    const [far, farText] = this.#open(listener.owner, name);
+    near.peer = far;
+    far.peer = near;
+    arrive(listener, farText);
+    return nearText;
+  }
+
+  /** Answers with the next connection of a listener, or with all bytes of a connection, as soon as there are any. */
+  take(handle: number, answer: Answer): void {
+    const socket = this.#byHandle.get(handle);
+    if (socket === undefined) answer(undefined);
+    else if (socket.arrived.length > 0)
+      answer(socket.peer ? socket.arrived.splice(0).join('') : socket.arrived.shift());
+    else if (socket.isAtEnd) answer(undefined);
+    else socket.waiting.push(answer);
+  }
+
+  write(handle: number, bytes: string): void {
+    const peer = this.#byHandle.get(handle)?.peer;
+    if (peer !== undefined && !peer.isAtEnd) arrive(peer, bytes);
+  }
+
+  close(handle: number): void {
+    const socket = this.#byHandle.get(handle);
+    if (socket === undefined) return;
+    this.#byHandle.delete(handle);
+    end(socket);
+    if (socket.peer !== undefined) {
+      end(socket.peer);
+      return;
+    }
+    this.#listeners.delete(socket.name);
+    for (const unaccepted of socket.arrived) this.close(Number.parseInt(unaccepted, 10));
+  }
+
+  /** Closes the sockets of a process that has ended. */
+  closeAll(owner: object): void {
+    for (const [handle, socket] of this.#byHandle) if (socket.owner === owner) this.close(handle);
+  }
+
+  #open(owner: object, name: string): [Socket, string] {
+    const socket: Socket = { owner, name, arrived: [], waiting: [], isAtEnd: false };
+    const handle = this.#nextHandle++;
+    this.#byHandle.set(handle, socket);
+    return [socket, `${handle} ${name}`];
+  }
+}
+
+function arrive(socket: Socket, data: string): void {
+  const answer = socket.waiting.shift();
+  if (answer === undefined) socket.arrived.push(data);
+  else answer(data);
+}
+
+function end(socket: Socket): void {
+  socket.isAtEnd = true;
+  for (const answer of socket.waiting.splice(0)) answer(undefined);
+}

@@ -1,0 +1,107 @@
+// Joins the package node under `labs go test`, where a program is a process of a simulated machine
+// (src/harness/nodes/go/machine). The file's name sorts after node.go, so its init runs when the node has booted.
+package node
+
+import (
+	"encoding/gob"
+	"os"
+	"time"
+	_ "unsafe" // go:linkname needs it.
+)
+
+// Result is what the machine answers to a system call: data, or the reason why it has failed.
+type Result = outcome
+
+// Data returns the result's text, and whether the call has succeeded.
+func (r outcome) Data() (string, bool) { return r.value, r.ok }
+
+// Ask makes a system call, and returns the channel on which its result arrives.
+func Ask(operation string, handle int, data string) <-chan Result {
+	id, results := ask()
+	systemCall(id, operation, handle, len(data)).text(data, '\n')
+	return results
+}
+
+// Tell makes a system call without a result.
+func Tell(operation string, handle int, data []byte) {
+	n := systemCall(0, operation, handle, len(data))
+	n.out = append(n.out, data...)
+	n.text("", '\n')
+}
+
+func systemCall(id int, operation string, handle, length int) *Node {
+	return current.effect('F').number(id, '\t').text(operation, '\t').number(handle, '\t').number(length, '\t')
+}
+
+// Size of the stack with which a goroutine begins.
+//
+//go:linkname firstStackBytes runtime.startingStackSize
+var firstStackBytes uint32
+
+// The number of processors: each version of Go knows one of these.
+
+//go:linkname processors runtime.numCPUStartup
+var processors int32
+
+//go:linkname oldProcessors runtime.ncpu
+var oldProcessors int32
+
+func init() {
+	// With one, the course's tester would begin every test with a warning. Goroutines take turns all the same.
+	processors, oldProcessors = 2, 2
+	// Testers start several goroutines for each RPC. To use gob, a stack of 2 KiB would be copied twice.
+	firstStackBytes = 8 << 10
+	delays = uint64(first.seed)
+	gob.LabsEncoded = encoded
+	// The machine looks for deadlocks while the goroutines are still there.
+	os.LabsExit = func() { <-Ask("exit", 0, "") }
+}
+
+var (
+	// The state of the generator that draws the delays of goroutines.
+	delays uint64
+	// Goroutines that have begun since the last whole period.
+	begun, period int64
+	// Bytes that have been encoded, and have not taken time yet.
+	unpaidBytes int
+)
+
+const (
+	periodMs = 100
+	// After so many goroutines in one period, each further one waits a millisecond longer.
+	begunPerDelay = 50
+	delayMsMax    = 3
+	// A real machine encodes a log about five times as fast, and about half as fast with the race detector.
+	bytesPerMs  = 16 << 10
+	encodeMsMax = 20
+)
+
+// Begin is put at the beginning of every function literal that is started as a goroutine. A network in Go starts one for
+// each message, so a client that never pauses gets a bounded number of replies in a virtual second. A goroutine holds
+// no lock there, and keeps no other one waiting.
+func Begin() {
+	if now := box.now / periodMs; now != period {
+		period, begun = now, 0
+	}
+	begun++
+	delays += 0x9e3779b97f4a7c15
+	ms := int64(mix(delays)&1) + begun/begunPerDelay
+	if ms > delayMsMax {
+		ms = delayMsMax
+	}
+	time.Sleep(time.Duration(ms) * time.Millisecond)
+}
+
+// encoded lets long messages take time. A server that saves its whole log at each entry gets slower, as on a real machine.
+func encoded(bytes int) {
+	if bytes < bytesPerMs/4 {
+		return
+	}
+	unpaidBytes += bytes
+	ms := unpaidBytes / bytesPerMs
+	unpaidBytes %= bytesPerMs
+	if ms > encodeMsMax {
+		ms = encodeMsMax
+	}
+	time.Sleep(time.Duration(ms) * time.Millisecond)
+}

@@ -1,0 +1,81 @@
+package plain
+
+import (
+	"bytes"
+	"encoding/gob"
+	"flag"
+	"fmt"
+	"math/rand"
+	"os"
+	"testing"
+	"time"
+)
+
+var name = flag.String("name", "nobody", "a flag of the tests")
+
+func TestSamePass(t *testing.T) {
+	fmt.Println("printed for", *name, os.Getenv("GREETING"))
+	t.Log("logged")
+}
+
+func TestSameSkip(t *testing.T) {
+	if testing.Short() {
+		t.Skip("too long")
+	}
+}
+
+func TestSameFail(t *testing.T) {
+	t.Log("one line\nand another")
+	t.Run("good", func(t *testing.T) { t.Log("hidden") })
+	t.Run("bad", func(t *testing.T) { t.Error("wrong") })
+}
+
+type entry struct {
+	Term    int
+	Command interface{}
+}
+
+// Both types have the same name, and so nearly the same definition.
+func TestSameGob(t *testing.T) {
+	gob.Register(entry{})
+	type entry2 = entry
+	type entry struct{ Command, Term string }
+	for round := 0; round < 2; round++ {
+		var buffer bytes.Buffer
+		encoder := gob.NewEncoder(&buffer)
+		encoder.Encode([]entry2{{1, "x"}, {2, entry2{3, 4}}, {5, "y"}})
+		encoder.Encode(entry{"a", "b"})
+		size := buffer.Len()
+		decoder := gob.NewDecoder(&buffer)
+		var log []entry2
+		var wrong entry2
+		fmt.Println(size, decoder.Decode(&log), log, decoder.Decode(&wrong) != nil)
+	}
+}
+
+func TestFlaky(t *testing.T) {
+	time.Sleep(5 * time.Minute)
+	if number := rand.Intn(1000); number%2 == 0 {
+		t.Fatal("drew", number)
+	}
+}
+
+func TestWork(t *testing.T) {
+	replies := 0
+	for start := time.Now(); time.Since(start) < time.Second; replies++ {
+		reply := make(chan bool)
+		go func() { reply <- true }()
+		<-reply
+	}
+	if replies < 100 || replies > 2000 {
+		t.Fatal(replies, "replies in a second")
+	}
+	if start := time.Now(); time.Since(start) == 0 {
+		t.Fatal("two readings of the clock are equal")
+	}
+}
+
+func TestPanic(t *testing.T) {
+	go func() { panic("in a goroutine") }()
+	time.Sleep(time.Second)
+}

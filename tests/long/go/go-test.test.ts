@@ -1,0 +1,122 @@
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { findToolchain } from '../../../src/submission/go/toolchain.ts';
+import { folderWith, labs } from '../../cli/labs.ts';
+import { hasGo } from '../../go/has-go.ts';
+
+const SRC = packagePath('tests', 'go', 'own-tests', 'src');
+const env = { GREETING: 'hello' };
+
+function goTest(folder: string, line: string) {
+  return labs(['go', 'test', '-jobs', '1', ...line.split(' ')], { cwd: join(SRC, folder), env });
+}
+
+const withoutTimes = (text: string) => text.replaceAll(/\d+\.\d+s/g, 'Ns');
+
+describe.skipIf(!hasGo())('labs go test', () => {
+  test.each([
+    ['plain', '-run Same -short -name Ada'],
+    ['plain', '-v -run=Same -short'],
+    ['plain', '-run SameFail/good -v'],
+    ['plain', '-run Same -failfast'],
+    ['plain', '-run Nothing'],
+    ['.', './plain ./main -run SamePass'],
+    ['.', 'school/plain -run SameF'],
+    ['.', './plain -list Same'],
+  ])('prints in %s what go test %s prints, and has its exit code', async (folder, line) => {
+    const real = spawnSync('go', ['test', '-count=1', '-vet=off', ...line.split(' ')], {
+      cwd: join(SRC, folder),
+      env: { ...findToolchain().environment, ...env },
+      encoding: 'utf8',
+    });
+    const { stdout, exitCode } = await goTest(folder, line);
+    expect(withoutTimes(stdout.replaceAll(/^labs: .*\n/gm, ''))).toBe(withoutTimes(real.stdout));
+    expect(exitCode).toBe(real.status);
+  });
+
+  test('-count says how often a test failed, whatever the number of jobs, and the replay line repeats the failure', async () => {
+    const { stdout } = await goTest('.', './plain -run Flaky|Work -count 12');
+    expect((await goTest('.', './plain -run Flaky|Work -count 12 -jobs 3')).stdout).toBe(stdout);
+    expect(stdout).toMatch(/^labs: TestFlaky failed in ([2-9]|10) of 12 runs$/m);
+    expect(stdout).toContain('labs: TestWork failed in 0 of 12 runs');
+    const [failure] = /drew \d+\n/.exec(stdout) ?? [];
+    const [, replay = ''] = /replay: labs go test (.*)/.exec(stdout) ?? [];
+    expect((await goTest('.', `${replay.replaceAll("'", '')} -v`)).stdout).toContain(failure);
+  });
+
+  test('a panic fails its own test alone, also in JSON', async () => {
+    const { stdout, exitCode } = await goTest('plain', '-run Panic|SamePass -json');
+    const events = stdout.split('\n').flatMap((line) => (line === '' ? [] : [JSON.parse(line)]));
+    expect(events.flatMap(({ Action, Test = '' }) => (Action === 'output' ? [] : `${Action} ${Test}`))).toEqual([
+      ...['start ', 'run TestSamePass', 'pass TestSamePass', 'run TestPanic', 'fail TestPanic', 'fail '],
+    ]);
+    expect(events).toContainEqual(expect.objectContaining({ Test: 'TestPanic', Output: 'panic: in a goroutine\n' }));
+    expect(exitCode).toBe(1);
+  });
+
+  test('servers are processes with variables of their own, and talk through sockets', async () => {
+    const { stdout } = await goTest('counter', '-v -run Processes|Sockets');
+    expect(withoutTimes(stdout)).toMatchInlineSnapshot(`
+      "=== RUN   TestProcesses
+          counter_test.go:38: sums: 1 10 2 0
+          counter_test.go:41: signal: killed EOF
+          counter_test.go:43: after a restart: 1
+          counter_test.go:45: "usage: counterd SOCKET\\n", exit status 3
+          counter_test.go:46: fork/exec /bin/sort: labs go test starts only Go programs whose source is in this module, beside their path
+      --- PASS: TestProcesses (Ns)
+      === RUN   TestSockets
+          counter_test.go:52: listen tcp 127.0.0.1:32768: Address already in use
+          counter_test.go:58: deadline: true
+          counter_test.go:64: [0 10 255] EOF
+      --- PASS: TestSockets (Ns)
+      PASS
+      ok  	school/counter	Ns
+      "
+    `);
+  });
+
+  test('a test that hangs shows where it waits, and which process holds a lock', async () => {
+    const { stdout } = await goTest('counter', '-run Hang -timeout 1h');
+    expect(withoutTimes(stdout).replaceAll(/goroutine \d+/g, 'goroutine N')).toMatchInlineSnapshot(`
+      "panic: test timed out after 1h
+      goroutine N [select]:
+          at counter.add (counter_test.go:29)
+          at counter.TestHang (counter_test.go:70)
+      --- FAIL: TestHang (Ns)
+      labs: a lock is taken twice in the process counterd /tmp/one
+          a goroutine waits for a lock that it has already
+          goroutine N has had the lock since
+          at counter.(*Counter).Add (counter.go:17)
+          at counter.(*Counter).Serve (counter.go:33)
+          goroutine N waits for it
+          at counter.(*Counter).Add (counter.go:17)
+          at counter.(*Counter).Serve (counter.go:33)
+          hint: a lock of Go cannot be taken twice: unlock it before you call a function that locks it, or write that function for callers that have the lock
+      labs: replay: labs go test -run '^TestHang$' -seed 1 -timeout 1h
+      FAIL
+      exit status 1
+      FAIL	school/counter	Ns
+      "
+    `);
+  });
+
+  test('code that does not compile fails with its line', async () => {
+    const cwd = folderWith({ 'src/a/a_test.go': 'package a\n\nvar x int = "text"\n' });
+    const { stdout, stderr, exitCode } = await labs(['go', 'test', './a'], { cwd: join(cwd, 'src') });
+    expect(stderr).toContain('a/a_test.go:3:');
+    expect([stdout, exitCode]).toEqual(['FAIL\ta [build failed]\nFAIL\n', 1]);
+  });
+
+  test.each([
+    ['.', '-v', /no Go files in .*\nhint: +these have tests: \.\/counter \.\/plain\n/],
+    ['.', 'TestFlaky', /import path of a package, but got 'TestFlaky'/],
+    ['plain', '-timeout 5', /-timeout expects a duration such as 90s or 10m, but got '5'/],
+    ['plain', '-cover', /does not have the flag -cover/],
+    ['plain', '-nmae Ada', /do not start:\nflag provided but not defined: -nmae\nhint/],
+    ['plain', '-run (', /invalid regexp/],
+  ])('in %s, %s is refused', async (folder, line, message) => {
+    expect(await goTest(folder, line)).toEqual({ exitCode: 2, stdout: '', stderr: expect.stringMatching(message) });
+  });
+});
