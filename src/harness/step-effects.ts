@@ -1,5 +1,6 @@
 import { shownLine, shownText } from '../base/shown-text.ts';
 import type { Network } from './network/network.ts';
+import type { Complaint } from './nodes/complaint.ts';
 import type { EffectSink } from './nodes/effects/read-effects.ts';
 import { NodeError } from './nodes/node-error.ts';
 import { EVENT, ProtocolViolation } from './nodes/protocol.ts';
@@ -27,6 +28,7 @@ interface ChangedWorld {
   readonly observers: ObserverList;
   readonly scheduler: Scheduler;
   stop(node: SimNode): void;
+  complaintsOf(node: SimNode): Complaint[];
   completeCall(node: SimNode, callId: number, value: string): void;
 }
 
@@ -174,6 +176,7 @@ export class StepEffects implements EffectSink {
     if (observers.onExit === undefined) {
       throw new ProtocolViolation(`the server ended by itself, with exit code ${code}`);
     }
+    if (code !== 0) this.#node.lastWords = this.#world.complaintsOf(this.#node).find(({ kind }) => kind === 'exit');
     this.#world.stop(this.#node);
     observers.onExit(this.#node, code);
     return false;

@@ -27,13 +27,19 @@ export interface PartView {
   tests: readonly string[];
   /** Does the part run again when its code changes? */
   isWatched: boolean;
-  /** The reason why a watched part does not run: `after 2A`, `no code yet`. */
+  /** The reason why a watched part does not run: `after 2A`, `no code yet`, `not begun`. */
   waits: string | undefined;
 }
 
 export interface TestView {
   id: string;
   title: string;
+  /** True for a test of our own. */
+  isExtra: boolean;
+  /** The name in the course's Go suite. */
+  goName: string | undefined;
+  /** True if the test fails, although the course's tester would pass it. */
+  isFurtherFailure: boolean;
   points: number;
   earned: number;
   seeds: readonly SeedView[];
@@ -74,6 +80,25 @@ export interface Status {
   isPaused: boolean;
   /** The failure to look at first. */
   next: CellName | undefined;
+  /** The course's verdict and that of the further checks, in words. */
+  verdicts: string | undefined;
+  findings: readonly FindingView[];
+  /** The place to start in the first lab that is still a stub, in words. */
+  start: string | undefined;
+}
+
+/** A violation that costs no points. */
+export interface FindingView {
+  key: string;
+  label: string;
+  /** The reason for which it costs nothing. */
+  excuse: string;
+  message: string;
+  details: string;
+  hint: string;
+  /** The command that explains it. */
+  command: string;
+  tests: readonly string[];
 }
 
 /** The last save. */

@@ -12,7 +12,7 @@ export interface MetFinding {
 export const FINDING_WORDS: Readonly<Record<FindingReason, { label: string; excuse: string }>> = {
   'further check': { label: 'NOTE', excuse: 'the course’s tester does not check this' },
   'later part': { label: 'NOTE', excuse: 'a later part of the lab will check this' },
-  advice: { label: 'ADVICE', excuse: 'this asks for more than the hand-out does' },
+  advice: { label: 'ADVICE', excuse: 'the course does not ask for this, and its tests never meet it' },
   'data race': { label: 'RACE', excuse: 'the course’s grading does not look for data races' },
 };
 

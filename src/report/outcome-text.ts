@@ -1,6 +1,7 @@
 import { Chalk } from 'chalk';
 import { shownLine } from '../base/shown-text.ts';
-import { failureText } from './formats/text.ts';
+import type { MetFinding } from './findings.ts';
+import { failureText, findingText } from './formats/text.ts';
 import type { TestOutcome } from './test-outcome.ts';
 
 const PLAIN = new Chalk({ level: 0 });
@@ -26,9 +27,30 @@ export function outcomeText(test: TestOutcome): string {
   ].join('\n');
 }
 
+/** A finding with all details. */
+export function plainFindingText(met: MetFinding): string {
+  return findingText(met, PLAIN).trimEnd();
+}
+
+/** The kind of a test in brackets, after a space: the course's name for it, `extra` or `further check`. */
+export function kindOf({ shown: { suite, goName }, isFurtherFailure }: TestOutcome): string {
+  if (suite === undefined) return '';
+  return ` [${isFurtherFailure ? 'further check' : (goName ?? suite)}]`;
+}
+
 /** The innermost place in the submission's files that a failure came from; undefined when none is known. */
-export function placeOf({ shown }: TestOutcome): { file: string; line: number; column?: number } | undefined {
-  for (const frame of shown.failure?.stack ?? []) {
+export function placeOf({ shown }: TestOutcome): Place | undefined {
+  return placeIn(shown.failure?.stack ?? []);
+}
+
+interface Place {
+  file: string;
+  line: number;
+  column?: number;
+}
+
+export function placeIn(stack: readonly string[]): Place | undefined {
+  for (const frame of stack) {
     const [, file, line, column] = /^at (?:.*? \()?([^()\n]+?):(\d+)(?::(\d+))?\)?$/.exec(frame) ?? [];
     // A path is absolute when the file lies outside the working directory. Such a file is not part of the repository.
     if (file === undefined || file.startsWith('/')) continue;

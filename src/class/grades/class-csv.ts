@@ -5,6 +5,7 @@ import type { ClassDocument } from './class-document.ts';
 /** The text of `grades.csv`: one row per student. Every cell is quoted, and a missing score is blank, not zero. */
 export function classCsv({ run, submissions }: ClassDocument): string {
   const isMixed = submissions.some(({ gradedBy }) => gradedBy !== undefined);
+  const hasVerdicts = submissions.some(({ report }) => report.summary.verdicts !== undefined);
   const header = [
     'student_id',
     'name',
@@ -19,10 +20,12 @@ export function classCsv({ run, submissions }: ClassDocument): string {
     'problem',
     'left_out',
     ...(isMixed ? ['graded_by'] : []),
+    ...(hasVerdicts ? ['course_passed', 'course_tests', 'extra_passed', 'extra_tests'] : []),
   ];
   const rows = submissions.map((grade) => {
     const { id, student, status, points, parts, earned, late, score, problem, leftOut } = grade;
     const isKnown = status === 'graded';
+    const tallies = [grade.report.summary.verdicts?.course, grade.report.summary.verdicts?.extra];
     return [
       id,
       student.name ?? '',
@@ -37,6 +40,7 @@ export function classCsv({ run, submissions }: ClassDocument): string {
       problem ?? '',
       leftOut.join(', '),
       ...(isMixed ? [grade.gradedBy?.join(' and ') ?? run.labsVersion] : []),
+      ...(hasVerdicts ? tallies.flatMap((tally) => [isKnown ? (tally?.passed ?? '') : '', tally?.tests ?? '']) : []),
     ].map((cell) => shownText(String(cell)));
   });
   return stringify([header, ...rows], { quoted: true, quoted_empty: true, escape_formulas: true });

@@ -33,7 +33,17 @@ function submissionLine(grade: SubmissionGrade, width: number, paint: ChalkInsta
   const reason =
     problem === null ? '' : `  ${cut(problem, grade.question === undefined ? PROBLEM_CHARS : QUESTION_CHARS)}`;
   const others = leftOut.length === 0 ? '' : `  not graded: ${cut(leftOut.join(', '), PROBLEM_CHARS)}`;
-  return `  ${name}  ${colour(total.padEnd(14))} ${paint.dim(byPart)}${lateness}${paint.dim(reason + others)}`.trimEnd();
+  return `  ${name}  ${colour(total.padEnd(14))} ${paint.dim(byPart + talliesOf(grade))}${lateness}${paint.dim(reason + others)}`.trimEnd();
+}
+
+/** The numbers of the course's tests and of the extra ones that pass. */
+function talliesOf({ status, report }: SubmissionGrade): string {
+  const { verdicts } = report.summary;
+  if (verdicts === undefined || status !== 'graded') return '';
+  return (['course', 'extra'] as const)
+    .filter((suite) => verdicts[suite].tests > 0)
+    .map((suite) => `  ${suite} ${verdicts[suite].passed}/${verdicts[suite].tests}`)
+    .join('');
 }
 
 function summaryLines(summary: ClassSummary, points: number, paint: ChalkInstance): string[] {

@@ -1,16 +1,18 @@
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { html, type Markup } from '../../pages/markup.ts';
+import { verdictsText } from '../../report/verdicts.ts';
 import type { LateDecision, SubmissionGrade } from '../grades/class-document.ts';
 
 /** The student, the score for the gradebook, and the calculation behind it. */
 export function scoreHead(submission: SubmissionGrade): Markup {
   const { id, student, status, late } = submission;
+  const { verdicts } = submission.report.summary;
   const people = [student.name, student.email].filter((text) => text !== undefined && text !== '' && text !== id);
   return html`<h1><bdi>${shownLine(id)}</bdi></h1>
 ${people.length === 0 ? undefined : html`<p class="student">${people.map((text) => html`<bdi>${shownLine(text ?? '')}</bdi> `)}</p>`}
 <p class="score"><span class="status ${status}">${status}</span> ${scoreOf(submission)}</p>
-${late === null ? undefined : lateness(late, submission)}`;
+${verdicts && status === 'graded' ? html`<p class="verdicts">${verdictsText(verdicts)}</p>\n` : undefined}${late === null ? undefined : lateness(late, submission)}`;
 }
 
 function scoreOf({ score, points, status, problem, question, tests }: SubmissionGrade): Markup {

@@ -1,10 +1,10 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
-import { packagePath } from '../../base/package-path.ts';
 import { expandParts, goNames, partsCalled, testsCalled, testsOfPackage } from '../../execution/plan.ts';
 import type { Course } from '../../labs/courses/course.ts';
-import type { LabTest } from '../../labs/lab-test/lab-test.ts';
+import { type LabTest, partOf } from '../../labs/lab-test/lab-test.ts';
+import type { Submission } from '../../submission/submission.ts';
 import { conventionalModule } from '../../submission/typescript/locate.ts';
 import type { Workspace } from '../code-options.ts';
 
@@ -44,32 +44,44 @@ export function isExpected(part: string, { config: { course, entries }, submissi
   return (entries[lab] ?? conventionalModule(submission.folder, lab)) !== undefined;
 }
 
-/** The tests of the Go package in which the user stands, or else of the labs for which there is code. */
+/** The tests of the Go package in which the user stands, or else of the labs that are begun. */
 function presentTests({ config: { course, entries }, submission }: Workspace): LabTest[] {
   const all = testsCalled(course, submission.partsIn(course));
-  if (submission.courseId !== undefined) {
-    const here = testsOfPackage(course, basename(process.cwd()));
-    return here.length > 0 && readdirSync('.').some((name) => name.endsWith('.go')) ? here : all;
-  }
-  const labs = [...new Set(all.map(({ entry }) => entry.name))];
-  const present = labs.filter((lab) => (entries[lab] ?? conventionalModule(submission.folder, lab)) !== undefined);
-  if (present.length === 0) {
+  const isHandOut = submission.courseId !== undefined;
+  const here = isHandOut ? testsOfPackage(course, basename(process.cwd())) : [];
+  if (here.length > 0 && readdirSync('.').some((name) => name.endsWith('.go'))) return here;
+  const present = [...new Set(all.map(({ entry }) => entry))].filter(
+    ({ name }) => isHandOut || (entries[name] ?? conventionalModule(submission.folder, name)) !== undefined,
+  );
+  if (present.length === 0 && !isHandOut) {
     throw new LabsError('no-entry', `there is no code for a lab of ${course.name} in ${submission.folder}`, {
       hint: 'go to your copy of the course’s hand-out, name it with --submission DIR, or start with `labs init my-labs`',
     });
   }
-  const begun = present.filter((lab) => lab in entries || !isStub(submission.folder, lab));
-  if (begun.length > 0) return all.filter(({ entry }) => begun.includes(entry.name));
+  const begun = present.filter((lab) => submission.stubOf?.(lab) === undefined);
+  if (begun.length > 0)
+    return latestFirst(
+      all.filter(({ entry }) => begun.includes(entry)),
+      submission,
+    );
   // `labs init` tells students to begin there.
-  if (present.includes('raft')) return testsCalled(course, ['raft/election']);
-  return all.filter(({ entry }) => entry.name === present[0]);
+  if (!isHandOut && present.some(({ name }) => name === 'raft')) return testsCalled(course, ['raft/election']);
+  return all.filter(({ entry }) => entry === present[0]);
 }
 
-/** True for a module that is still as `labs init` wrote it. */
-function isStub(folder: string, lab: string): boolean {
-  const [own, stub] = [conventionalModule(folder, lab), packagePath('templates', 'workspace', `${lab}.ts`)];
-  const read = (path: string) => readFileSync(path, 'utf8').replaceAll('\r\n', '\n');
-  return own !== undefined && existsSync(stub) && read(own) === read(stub);
+/** A clone or a copy writes all files within this time. */
+const SAME_TIME_MS = 60_000;
+
+/** The tests, beginning with the parts of the lab that the student has changed last. */
+function latestFirst(tests: readonly LabTest[], submission: Submission): LabTest[] {
+  const times = new Map(
+    [...new Set(tests.map(({ entry }) => entry))].map((lab) => [lab, submission.changedAtMs?.(lab) ?? 0]),
+  );
+  const latest = Math.max(...times.values());
+  const parts = new Set(
+    tests.filter(({ entry }) => (times.get(entry) ?? 0) > latest - SAME_TIME_MS).map(({ id }) => partOf(id)),
+  );
+  return [...tests.filter(({ id }) => parts.has(partOf(id))), ...tests.filter(({ id }) => !parts.has(partOf(id)))];
 }
 
 /** The offered tests that a pattern matches as in `go test -run`, or else the part or test that has this very name. */

@@ -51,7 +51,8 @@ export async function executeCells(
     aspect: options.checkDeterminism ? 'determinism' : undefined,
     onResult,
   });
-  if (config.hints === 'off' || results.every(({ run }) => run.failure === null)) return results;
+  if (config.hints === 'off' || results.every(({ run }) => run.failure === null && run.findings === undefined))
+    return results;
   const { addHints } = await import('../../failures/hints/add-hints.ts');
   return addHints(results, { submission, limits: config.limits, consoleFd: undefined, isolation });
 }

@@ -13,7 +13,7 @@ import { windowColumns } from '../window-columns.ts';
 
 export interface Progress {
   onResult(result: CellResult): void;
-  finish(document: ReportDocument, next?: readonly NextStep[]): void;
+  finish(document: ReportDocument, next?: readonly NextStep[], notes?: readonly string[]): void;
   /** Removes the spinner, which would keep the process alive after an error. */
   stop(): void;
 }
@@ -23,6 +23,8 @@ export interface ProgressOptions {
   context: RunContext;
   /** Print lines for people. Otherwise only the spinner appears, on standard error. */
   isText: boolean;
+  /** Unix time at which the work began, with the build; absent: now. */
+  startedAtMs?: number;
   /** A line above the first result. */
   title?: string | undefined;
 }
@@ -31,8 +33,13 @@ export interface ProgressOptions {
  * Shows results in the order of the plan. A line is held back until all lines before it have been printed. On a
  * terminal, a spinner shows the progress.
  */
-export async function createProgress({ cells, context, isText, title }: ProgressOptions): Promise<Progress> {
-  const startMs = performance.now();
+export async function createProgress({
+  cells,
+  context,
+  isText,
+  title,
+  startedAtMs = Date.now(),
+}: ProgressOptions): Promise<Progress> {
   const waiting = new Map<Cell, CellResult>();
   let printed = 0;
   /** The results of the test whose turn it is, until its line is printed. */
@@ -82,10 +89,11 @@ export async function createProgress({ cells, context, isText, title }: Progress
       if (spinner !== undefined) spinner.text = `${done} of ${cells.length} runs`;
     },
     stop: () => spinner?.stop(),
-    finish(document, next = []) {
+    finish(document, next = [], notes = []) {
       spinner?.stop();
-      const seconds = ((performance.now() - startMs) / 1000).toFixed(1);
+      const seconds = ((Date.now() - startedAtMs) / 1000).toFixed(1);
       const closing = closingText(presentable(document, MAX_TEXT_CHARS), chalk, { terminal, next });
+      for (const note of notes) write(`\n${chalk.yellow(wrapText('', note, terminal?.columns))}`);
       write(`\n${closing.trimEnd()}   ${chalk.dim(`${seconds} s`)}`);
     },
   };

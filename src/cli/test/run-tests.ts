@@ -1,8 +1,8 @@
 import { known } from '../../base/assert.ts';
-import { exitCodeOf } from '../../base/exit-code.ts';
+import { EXIT, exitCodeOf } from '../../base/exit-code.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { type Cell, type PlanRequest, planCells } from '../../execution/plan.ts';
-import type { CellResult } from '../../execution/run-cells.ts';
+import { type CellResult, skippedResult } from '../../execution/run-cells.ts';
 import { concernsOneLab, unbuiltRun, unbuiltStatus } from '../../execution/submission-fault.ts';
 import { parseSeed } from '../../execution/token.ts';
 import type { Jail } from '../../harness/nodes/jail/jail.ts';
@@ -18,6 +18,7 @@ import { checkFiles, planReports, printReport, reportFacts, writeReports } from 
 import { chooseTests } from './choose-tests.ts';
 import { executeCells, isolationOf, layersOf } from './execute-cells.ts';
 import { nextSteps } from './next-steps.ts';
+import { type NotBegun, notBegun } from './not-begun.ts';
 import { createProgress } from './progress.ts';
 import { reportTitle } from './report-title.ts';
 import type { TestOptions } from './test-options.ts';
@@ -34,7 +35,12 @@ export async function runTests(parts: readonly string[], options: TestOptions): 
       return runPlanned(wanted, options, workspace);
     });
   }
-  return (await runPlanned(cells, options, workspace)).exitCode;
+  const stubs = notBegun(cells, parts, options, workspace);
+  if (stubs.cells.length < cells.length) return (await runPlanned(cells, options, workspace, stubs)).exitCode;
+  const context = runContext(options, workspace);
+  const document = makeDocument(cells.map(skippedResult), context);
+  (await createProgress({ cells, context, isText: true })).finish(document, [], stubs.notes);
+  return EXIT.failed;
 }
 
 /**
@@ -68,8 +74,15 @@ export async function replay(tokenOrFile: string, options: TestOptions): Promise
   return (await runPlanned([findRun(workspace.config.course, tokenOrFile)], options, workspace)).exitCode;
 }
 
-async function runPlanned(cells: readonly Cell[], options: TestOptions, workspace: Workspace): Promise<PlannedRun> {
+async function runPlanned(
+  planned: readonly Cell[],
+  options: TestOptions,
+  workspace: Workspace,
+  stubs: NotBegun = { cells: [], notes: [] },
+): Promise<PlannedRun> {
   const { config } = workspace;
+  const ofStubs = new Set(stubs.cells);
+  const cells = planned.filter((cell) => !ofStubs.has(cell));
   const reports = planReports(options);
   checkFiles(reports);
   const startedAtMs = Date.now();
@@ -81,7 +94,7 @@ async function runPlanned(cells: readonly Cell[], options: TestOptions, workspac
   }
   const context = runContext(options, workspace);
   const isText = reports.reporter.name === 'text';
-  const progress = await createProgress({ cells, context, isText, title: reportTitle(workspace) });
+  const progress = await createProgress({ cells, context, isText, startedAtMs, title: reportTitle(workspace) });
   const onResult = (result: CellResult) => progress.onResult(result);
   for (const result of unbuilt.values()) onResult(result);
   const built = cells.filter((cell) => !unbuilt.has(cell));
@@ -89,13 +102,13 @@ async function runPlanned(cells: readonly Cell[], options: TestOptions, workspac
   execution.catch(progress.stop);
   const ran = (await execution).values();
   const results = cells.map((cell) => unbuilt.get(cell) ?? known(ran.next().value, 'result for a cell that ran'));
-  const document = makeDocument(results, {
+  const document = makeDocument([...results, ...stubs.cells.map(skippedResult)], {
     ...context,
     layers: await layersOf(results, options, workspace, isolation),
   });
   // Only a replay depends on the version of Go.
   const sameCode = replayOptions(options, { goVersion: undefined });
-  progress.finish(document, options.checkDeterminism ? [] : nextSteps(document, config.course, sameCode));
+  progress.finish(document, options.checkDeterminism ? [] : nextSteps(document, config.course, sameCode), stubs.notes);
   const facts = reportFacts(startedAtMs, config.title, reports);
   printReport(document, reports, facts);
   writeReports(document, reports, facts);

@@ -7,6 +7,7 @@ import { findHandOut } from '../../submission/go/hand-out.ts';
 import type { Project } from '../../ui/student/project.ts';
 import { type CodeOptions, loadCode, openWorkspace, replayOptions, type Workspace } from '../code-options.ts';
 import { parseJobs } from '../parse-count.ts';
+import { whereToStart } from '../test/not-begun.ts';
 import { planFor } from '../test/run-tests.ts';
 
 export interface ProjectOptions extends CodeOptions {
@@ -42,6 +43,10 @@ export function openProject(names: readonly string[], options: ProjectOptions): 
     jobs: jobs === undefined ? jobsBesideEditor(workspace) : parseJobs(jobs),
     editor,
     replayOptions: replayOptions(options, workspace.submission),
+    whereToStart: (lab) =>
+      names.length > 0 && named.some(({ test }) => test.entry === lab)
+        ? undefined
+        : whereToStart(lab, workspace.submission),
     load: (test) => loadCode([{ test, seed: 0 }], options, workspace),
   };
 }

@@ -1,9 +1,11 @@
 import { runInNewContext } from 'node:vm';
+import { known } from '../../base/assert.ts';
 import type { CellRun } from '../../execution/cell-run.ts';
 import { CellRunner, type CellRunnerOptions } from '../../execution/cell-runner.ts';
 import type { CellResult } from '../../execution/run-cells.ts';
 import { exactlyOnce } from '../../labs/key-value/properties.ts';
 import { signatureOf } from '../../labs/lab-test/signature.ts';
+import type { RunFailure } from '../../labs/lab-test/test-run.ts';
 import { exhibitsOf } from '../story/exhibits.ts';
 import { findersOf } from '../story/mistakes/find-mistake.ts';
 import { grouped } from '../story/mistakes/finder.ts';
@@ -26,7 +28,7 @@ export async function addHints(results: readonly CellResult[], options: CellRunn
     results.filter(({ run }) => mayHaveStory(run)),
     ({ cell }) => cell.test.id,
   ).map(([first]) => first);
-  const kinds = grouped(firsts, ({ run }) => (run.failure === null ? '' : signatureOf(run.failure))).map(
+  const kinds = grouped(firsts, ({ run }) => signatureOf(known(endOf(run), 'failure with a story'))).map(
     ([first]) => first,
   );
   const hinted = new Map<CellResult, CellResult>();
@@ -46,24 +48,33 @@ export async function addHints(results: readonly CellResult[], options: CellRunn
 
 /** Repeats a run that failed, and takes its hint from its story. Nothing else changes, however the repetition ends. */
 export async function withHint({ cell, run }: CellResult, runner: CellRunner): Promise<CellRun> {
-  const { failure } = run;
+  const failure = endOf(run);
   // The tests of standalone programs follow the messages themselves.
-  if (failure === null || !mayHaveStory(run) || cell.test.entry.standalone) return run;
+  if (failure === undefined || !mayHaveStory(run) || cell.test.entry.standalone) return run;
   try {
     const { run: again, findings } = await runner.run(cell, 'events');
     if (findings.record === undefined || again.digest !== run.digest) return run;
     const recorded = new RecordedRun(findings.record);
     const find = () => exhibitsOf(recorded, failure, undefined);
     const exhibits: ReturnType<typeof find> = runInNewContext('find()', { find }, { timeout: READING_MS_MAX });
-    return { ...run, failure: { ...failure, hint: hintFromStory({ run: recorded, exhibits }, failure) } };
+    const hint = hintFromStory({ run: recorded, exhibits }, failure);
+    if (run.failure !== null) return { ...run, failure: { ...failure, hint } };
+    return { ...run, findings: (run.findings ?? []).map((each) => (each === failure ? { ...each, hint } : each)) };
   } catch {
     // A submission can send anything, such as values that are nested too deeply to read. Its verdict stands without a hint.
     return run;
   }
 }
 
-function mayHaveStory({ failure, status, digest, bytes }: CellRun): boolean {
-  if (failure === null || failure.stack !== '' || digest === '' || bytes > BYTES_MAX) return false;
+/** The failure that ended a run, also where it has turned out to be advice. */
+function endOf({ failure, findings }: CellRun): RunFailure | undefined {
+  return failure ?? findings?.find(({ conditions }) => conditions !== undefined);
+}
+
+function mayHaveStory(run: CellRun): boolean {
+  const { status, digest, bytes } = run;
+  const failure = endOf(run);
+  if (failure === undefined || failure.stack !== '' || digest === '' || bytes > BYTES_MAX) return false;
   // Code that has reached a limit of the machine would take as long again. Its failure has a hint of its own.
   if (status === 'livelock' || (status === 'timeout' && failure.hint !== '')) return false;
   return findersOf(failure).length > 0 || failure.property === exactlyOnce.name;

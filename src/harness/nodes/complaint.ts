@@ -5,9 +5,9 @@ import { NOTE } from './effects/format.ts';
 export interface Complaint {
   /**
    * `warning`: the program has printed it. `standstill`: the program cannot go on. `unplaced`: the same, but the places in
-   * the code are known only in a run that notes them.
+   * the code are known only in a run that notes them. `exit`: the program has ended itself with an error.
    */
-  kind: 'warning' | 'standstill' | 'unplaced';
+  kind: 'warning' | 'standstill' | 'unplaced' | 'exit';
   /** One sentence, without a name for the node. */
   message: string;
   actual: string;
@@ -39,7 +39,7 @@ export function complaintsIn(notes: string): Complaint[] {
 function readComplaint(json: string): Complaint {
   const { kind, message, actual, hint, stack } = JSON.parse(String(JSON.parse(json)));
   return {
-    kind: kind === 'standstill' || kind === 'unplaced' ? kind : 'warning',
+    kind: kind === 'standstill' || kind === 'unplaced' || kind === 'exit' ? kind : 'warning',
     message: String(message),
     actual: String(actual),
     hint: String(hint),

@@ -2,6 +2,7 @@ import type { Load } from '../machine/load.ts';
 import type { Machine } from '../machine/machine.ts';
 import type { SimEvent } from '../simulation/sim-event.ts';
 import type { Disk } from '../storage/disk.ts';
+import type { Complaint } from './complaint.ts';
 import type { NodeClock } from './node-clock.ts';
 
 /** The definition of a node, apart from the content of its disk. */
@@ -29,6 +30,8 @@ export class SimNode {
   rpcsInProgress = 0;
   /** Absent: the node's clock shows the simulation's time. */
   clock: NodeClock | undefined;
+  /** The last printed line and the stack of a program that has ended itself with an error. */
+  lastWords: Complaint | undefined;
   /** Counts boots; an event for an earlier incarnation is void. */
   incarnation = 0;
   isAlive = false;

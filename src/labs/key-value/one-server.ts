@@ -2,16 +2,18 @@ import type { LinkQuality } from '../../harness/faults/link-quality.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { KvsrvClerkOptions } from '../../sdk/programs/kvsrv-clerk.ts';
+import { observingBeyondCourse } from '../lab-test/checks.ts';
 import type { Property } from '../lab-test/failure.ts';
 import { AnswerLog } from '../servers/answer-log.ts';
 import { Cluster } from '../servers/cluster.ts';
+import { AsksServer } from './asks-server.ts';
 import { type Expectation, expectSoon } from './expect-soon.ts';
 
 export const everyCallReturns: Property = {
   name: 'every call returns',
   kind: 'liveness',
   statement: 'a clerk asks until it has an answer, and then returns (key/value server lab)',
-  hint: 'call() resolves to undefined when a request or its reply is lost: ask again, after a short pause',
+  hint: 'an RPC fails when its request or its reply is lost: send it again, after a short pause',
 };
 
 /** A key/value server on one machine and its clients, whichever operations these have. */
@@ -26,6 +28,7 @@ export abstract class OneServer extends Cluster {
     this.server = world.addNode({ name: 'server', program, options: {} });
     this.answers = new AnswerLog(world, []);
     world.observers.add(this.answers);
+    world.observers.add(observingBeyondCourse(world, 'further check', new AsksServer(world, this.server)));
     world.network.isReliable = isReliable;
     world.boot(this.server);
   }

@@ -3,6 +3,7 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { ClerkOptions } from '../../sdk/programs/clerk.ts';
 import type { KVServerOptions } from '../../sdk/programs/kvserver.ts';
+import { observingBeyondCourse } from '../lab-test/checks.ts';
 import { AnswerLog } from '../servers/answer-log.ts';
 import { idsOf } from '../servers/cluster.ts';
 import { CommitCheck } from '../servers/commit-check.ts';
@@ -45,7 +46,7 @@ export abstract class ServiceGroup<
   constructor(world: World, { servers, isReliable, maxRaftState }: ServiceGroupOptions) {
     super(world, addServers(world, servers, maxRaftState));
     this.maxRaftState = maxRaftState;
-    this.#commits = new CommitCheck(world, [this.log]);
+    this.#commits = observingBeyondCourse(world, 'further check', new CommitCheck(world, [this.log]));
     this.#answers = new AnswerLog(world, [this.log]);
     for (const observer of [this.#commits, this.#answers]) world.observers.add(observer);
     world.network.isReliable = isReliable;

@@ -22,10 +22,16 @@ export function toleratedIn(world: World): Tolerated[] {
   return [...(tolerated.get(world)?.values() ?? [])];
 }
 
+/** True for a run of a class, or from a file, of release 0.2.0 or earlier. */
+export function isBeforeEdition3({ edition = 3 }: Variation): boolean {
+  return edition < 3;
+}
+
 /** Tells whether a violation of a check with this standing fails the test. Up to edition 2, every violation did. */
-export function counts(standing: Standing, { checks, edition = Number.POSITIVE_INFINITY }: Variation): boolean {
+export function counts(standing: Standing, variation: Variation): boolean {
+  const { checks } = variation;
   if (checks === 'course') return false;
-  return checks === 'strict' || edition <= 2 || standing === 'further check';
+  return checks === 'strict' || isBeforeEdition3(variation) || standing === 'further check';
 }
 
 /**

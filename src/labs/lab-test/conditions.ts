@@ -48,9 +48,10 @@ export function conditionsOf({ faults, nodes, failure }: Run, entry: LabEntry): 
         const { duplicateProbability = 0, holdProbability = 0, latencyMs } = fault.change;
         if (duplicateProbability > 0) set('copies', fault, 'the network duplicates requests', isLocal);
         if (holdProbability > 0) set('delays', fault, 'some requests are delayed for a long time', isLocal);
-        if (!('latencyMs' in fault.change)) break;
+        // JSON drops the undefined latency of a repair.
+        if (latencyMs === undefined && duplicateProbability + holdProbability > 0) break;
         const text = latencyMs !== undefined && `a link has a latency of up to ${showNumber(latencyMs[1])} ms`;
-        set(`latency ${fault.from} ${fault.to}`, fault, text, isLocal);
+        for (const from of fault.from) for (const to of fault.to) set(`latency ${from} ${to}`, fault, text, isLocal);
         break;
       }
       case 'crash-point':

@@ -27,6 +27,8 @@ export interface FailureDetails {
   actual: string;
   /** A closer hint than the property's own. */
   hint?: string | undefined;
+  /** Places in the submission's bundle. */
+  stack?: string;
   /** The steps that show the violation, in the order of time, where they are known. */
   evidence?: readonly Evidence[];
 }

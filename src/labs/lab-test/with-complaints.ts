@@ -1,5 +1,6 @@
 import type { Complaint } from '../../harness/nodes/complaint.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import type { HeldUp } from './lab-test.ts';
 import type { RunFailure } from './test-run.ts';
 
 /** Warnings shown of a failure: all servers run the same code. */
@@ -12,8 +13,11 @@ const WARNINGS_MAX = 3;
 export function withComplaints(
   failure: RunFailure,
   complaints: readonly (Complaint & { node: SimNode })[],
+  heldUp: readonly HeldUp[] = [],
 ): RunFailure {
-  const trouble = complaints.find(({ kind }) => kind === 'standstill');
+  const standstills = complaints.filter(({ kind }) => kind === 'standstill');
+  const excuseOf = (node: SimNode) => heldUp.find((held) => held.node === node)?.text;
+  const trouble = standstills.find(({ node }) => excuseOf(node) === undefined);
   if (trouble !== undefined && (failure.kind === 'liveness' || failure.kind === 'crash')) {
     const { node, message, actual, hint, stack } = trouble;
     const effect = failure.kind === 'liveness' ? `\nso ${failure.message}: ${failure.actual}` : '';
@@ -26,6 +30,12 @@ export function withComplaints(
       stack,
     };
   }
+  const [excused] = failure.kind === 'liveness' ? standstills : [];
+  if (excused !== undefined)
+    return {
+      ...failure,
+      actual: `${failure.actual}\n${excuseOf(excused.node)}, and meanwhile, on ${excused.node.spec.name}, ${excused.message}`,
+    };
   const warnings = complaints.filter(({ kind }) => kind === 'warning');
   const first = warnings.find(({ hint }) => hint !== '') ?? warnings[0];
   if (first === undefined || failure.kind === 'crash' || failure.kind === 'harness') return failure;

@@ -54,7 +54,7 @@ export class CrashesAtFiles {
       for (const [name, lines] of output) {
         const finalLines = final.get(name) ?? [];
         if (lines.join('\n') === finalLines.join('\n')) continue;
-        this.#cluster.fail(atomicOutput, {
+        this.#cluster.failBeyondCourse('advice', atomicOutput, {
           message: `an unfinished ${name} was visible after ${worker.spec.name} had crashed`,
           expected: `at ${Math.round(atMs)} ms no ${name}, or all its ${finalLines.length} lines`,
           actual: `${name} had ${lines.length} lines${lines.at(-1) === undefined ? '' : `, one of them '${shortest(lines)}'`}`,

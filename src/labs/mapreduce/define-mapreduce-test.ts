@@ -42,6 +42,11 @@ export function defineMapReduceTest(definition: MapReduceTestDefinition): LabTes
           definition.check?.({ cluster });
           requireMinimum([...work(cluster), ...faultMinimums(cluster.faults, definition.minimumFaults)]);
         },
+        heldUp: () =>
+          cluster.tasks.running.map(({ worker: node, kind }) => ({
+            node,
+            text: `the test’s ${kind} function keeps ${node.spec.name} busy`,
+          })),
         stats: () => ({
           peers: 1 + cluster.workers.length,
           commits: cluster.tasks.calls.filter(({ state }) => state === 'finished').length,

@@ -1,9 +1,11 @@
 import { known } from '../../base/assert.ts';
+import type { Rpc } from '../../harness/network/rpc.ts';
 import { ProtocolViolation } from '../../harness/nodes/protocol.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import type { World } from '../../harness/world.ts';
 import type { TaskKind } from '../../sdk/programs/worker.ts';
+import { beyondCourse } from '../lab-test/checks.ts';
 import { type Evidence, evidence } from '../lab-test/evidence.ts';
 import { PropertyViolated } from '../lab-test/failure.ts';
 import { reduceAfterMaps, runOnce } from './properties.ts';
@@ -35,6 +37,8 @@ export class TaskLog implements Observer {
   readonly #world: World;
   readonly #unmapped: Set<string>;
   readonly #running = new Set<TaskCall>();
+  /** Worker → the arrival of its last request, unless it has used a file since. */
+  readonly #reportedMs = new Map<SimNode, number>();
   readonly #waiting = new Map<(log: this) => boolean, () => void>();
 
   constructor(world: World, fileNames: readonly string[]) {
@@ -84,7 +88,7 @@ export class TaskLog implements Observer {
         this.#begin(worker, 'map', name);
         break;
       case 'reduce-begin':
-        this.#requireMaps(worker, name);
+        beyondCourse(this.#world, 'further check', () => this.#requireMaps(worker, name));
         this.#begin(worker, 'reduce', name);
         break;
       case 'map-end':
@@ -98,6 +102,14 @@ export class TaskLog implements Observer {
     this.#wake();
   }
 
+  onArrival({ from }: Rpc): void {
+    this.#reportedMs.set(from, this.#world.nowMs);
+  }
+
+  onRequest(worker: SimNode): void {
+    this.#reportedMs.delete(worker);
+  }
+
   onStop(worker: SimNode): void {
     for (const call of this.#running) {
       if (call.worker !== worker) continue;
@@ -108,7 +120,9 @@ export class TaskLog implements Observer {
   }
 
   #begin(worker: SimNode, kind: TaskKind, name: string): void {
-    if (this.mustRunOnce) this.#requireFirst(worker, kind, name);
+    // The course's tester counts maps only.
+    if (this.mustRunOnce && kind === 'map') this.#requireFirst(worker, kind, name);
+    else if (this.mustRunOnce) beyondCourse(this.#world, 'further check', () => this.#requireFirst(worker, kind, name));
     const call: TaskCall = {
       worker,
       kind,
@@ -149,7 +163,7 @@ export class TaskLog implements Observer {
   }
 
   #requireFirst(worker: SimNode, kind: TaskKind, name: string): void {
-    const [first] = this.callsOf(kind, name);
+    const first = this.callsOf(kind, name).find((call) => !this.#isAbandoned(call));
     if (first === undefined) return;
     const what = `${kind} of '${name}'`;
     throw new PropertyViolated(runOnce, {
@@ -161,6 +175,13 @@ export class TaskLog implements Observer {
         evidence('mistake', { node: worker, event: this.#world.event }, `begins the ${what} once more`),
       ],
     });
+  }
+
+  /** Tells whether a call's worker has ended before it could report the task. Such a task has to run again. */
+  #isAbandoned({ worker, endMs }: TaskCall): boolean {
+    if (worker.isAlive) return false;
+    const reportedMs = this.#reportedMs.get(worker);
+    return endMs === undefined || reportedMs === undefined || reportedMs < endMs;
   }
 
   #wake(): void {

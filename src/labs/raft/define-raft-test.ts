@@ -1,3 +1,4 @@
+import { beyondCourse } from '../lab-test/checks.ts';
 import type { Ending } from '../lab-test/ending.ts';
 import { type LabTest, partOf } from '../lab-test/lab-test.ts';
 import { type FaultCounts, faultMinimums, requireMinimum } from '../lab-test/require-minimum.ts';
@@ -52,7 +53,7 @@ export function defineRaftTest(definition: RaftTestDefinition): LabTest {
         async run() {
           await definition.run({ cluster });
           const installed = cluster.log.installedBy(...cluster.servers);
-          requireMinimum([
+          const minimums = [
             { what: 'committed commands', least: minimum.commits ?? 0, count: cluster.log.lastIndex },
             { what: 'elected leaders', least: minimum.elections ?? 0, count: cluster.watch.elections },
             { what: 'crashes', least: minimum.crashes ?? 0, count: cluster.watch.crashes },
@@ -63,7 +64,8 @@ export function defineRaftTest(definition: RaftTestDefinition): LabTest {
               ...(installed === 0 && { owedTo: logCompaction }),
             },
             ...faultMinimums(cluster.faults, minimum.faults),
-          ]);
+          ];
+          beyondCourse(world, 'further check', () => requireMinimum(minimums));
         },
         async end(ending) {
           const { lastIndex } = cluster.log;
@@ -77,6 +79,11 @@ export function defineRaftTest(definition: RaftTestDefinition): LabTest {
           await definition.end(cluster, ending);
         },
         lag: () => (cluster.running.length === 0 ? undefined : lagOf(cluster)),
+        // The other servers wait for the entries of one that is held up.
+        heldUp: () =>
+          cluster.service.held.flatMap(({ spec }) =>
+            cluster.servers.map((node) => ({ node, text: `the test has stopped the service of ${spec.name}` })),
+          ),
         stats: () => ({
           peers: servers,
           commits: cluster.log.lastIndex,

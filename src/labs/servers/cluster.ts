@@ -3,6 +3,7 @@ import { FaultInjector } from '../../harness/faults/injector.ts';
 import type { LinkQuality } from '../../harness/faults/link-quality.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
+import { beyondCourse, type Standing } from '../lab-test/checks.ts';
 import { type FailureDetails, Inconclusive, type Property, PropertyViolated } from '../lab-test/failure.ts';
 
 /** Nodes in a world, as a lab test drives them: in virtual time, with faults and a random stream of the test's own. */
@@ -33,6 +34,11 @@ export class Cluster {
       throw new Inconclusive(property, details.message, { ...details, hint });
     }
     throw new PropertyViolated(property, details);
+  }
+
+  /** The same for a check that the course's tester lacks. It returns if that check does not count in this run. */
+  failBeyondCourse(standing: Standing, property: Property, details: FailureDetails): void {
+    beyondCourse(this.world, standing, () => this.fail(property, details));
   }
 
   /** Loses every message from some nodes to others, requests and replies alike. @returns what ends it. */

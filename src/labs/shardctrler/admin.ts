@@ -14,15 +14,15 @@ export class Admin {
   readonly clerk: CtrlerClerk;
   /** Every configuration so far, by number; empty before {@link start}. */
   readonly history: Config[] = [];
-  readonly #countsMoves: boolean;
+  readonly #checkMoves: ((check: () => void) => void) | undefined;
 
   /**
-   * @param countsMoves does a needless move fail the test? The course's tester overlooks most of them, so only tests of
-   * that property should mind.
+   * @param checkMoves makes the check for needless moves. The course's tester overlooks them, so only tests of that
+   * property have it.
    */
-  constructor(clerk: CtrlerClerk, countsMoves: boolean) {
+  constructor(clerk: CtrlerClerk, checkMoves?: (check: () => void) => void) {
     this.clerk = clerk;
-    this.#countsMoves = countsMoves;
+    this.#checkMoves = checkMoves;
   }
 
   get latest(): Config {
@@ -112,7 +112,7 @@ export class Admin {
 
   #add(config: Config): void {
     expectRebalanced(this.latest, config);
-    if (this.#countsMoves) expectLeastMoves(this.latest, config);
+    this.#checkMoves?.(() => expectLeastMoves(this.latest, config));
     this.history.push(config);
   }
 }

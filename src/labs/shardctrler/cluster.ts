@@ -2,6 +2,7 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { ShardCtrlerOptions } from '../../sdk/programs/shardctrler.ts';
 import type { ShardCtrlerClerkOptions } from '../../sdk/programs/shardctrler-clerk.ts';
+import { observingBeyondCourse } from '../lab-test/checks.ts';
 import { AnswerLog } from '../servers/answer-log.ts';
 import { type Cluster, idsOf } from '../servers/cluster.ts';
 import { CommitCheck } from '../servers/commit-check.ts';
@@ -17,7 +18,7 @@ export class CtrlerCluster extends ServerGroup {
   /** @param whole the cluster that the controller serves; absent where the controller is all there is. */
   constructor(world: World, servers: number, whole?: Cluster) {
     super(world, addServers(world, servers), whole && { whole });
-    this.#commits = new CommitCheck(world, [this.log]);
+    this.#commits = observingBeyondCourse(world, 'further check', new CommitCheck(world, [this.log]));
     this.#answers = new AnswerLog(world, [this.log]);
     for (const observer of [this.#commits, this.#answers]) world.observers.add(observer);
   }

@@ -1,3 +1,4 @@
+import { beyondCourse } from '../lab-test/checks.ts';
 import type { Ending } from '../lab-test/ending.ts';
 import type { LabTest } from '../lab-test/lab-test.ts';
 import { type FaultCounts, faultMinimums, requireMinimum } from '../lab-test/require-minimum.ts';
@@ -34,7 +35,8 @@ export function defineShardCtrlerTest(definition: ShardCtrlerTestDefinition): La
     entry: SHARDCTRLER_ENTRY,
     prepare(world) {
       const cluster = new CtrlerCluster(world, SERVERS);
-      const admin = new Admin(cluster.newClerk(), definition.property === minimalTransfer);
+      const further = (check: () => void) => beyondCourse(world, 'further check', check);
+      const admin = new Admin(cluster.newClerk(), definition.property === minimalTransfer ? further : undefined);
       world.network.isReliable = !definition.isUnreliable;
       return {
         async run() {

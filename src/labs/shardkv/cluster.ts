@@ -7,6 +7,7 @@ import type { ShardKVClerkOptions } from '../../sdk/programs/shardkv-clerk.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
 import { expectSoon } from '../key-value/expect-soon.ts';
 import { KvClerk } from '../key-value/kv-clerk.ts';
+import { observingBeyondCourse } from '../lab-test/checks.ts';
 import { AnswerLog } from '../servers/answer-log.ts';
 import { Cluster } from '../servers/cluster.ts';
 import { CommitCheck } from '../servers/commit-check.ts';
@@ -71,11 +72,15 @@ export class ShardKvCluster extends Cluster {
     this.groups = new Map(GIDS.map((gid) => [gid, this.#addGroup(gid)]));
     const groups = [...this.groups.values()];
     const logs = groups.map(({ log }) => log);
-    this.#commits = new CommitCheck(world, logs);
+    this.#commits = observingBeyondCourse(world, 'further check', new CommitCheck(world, logs));
     this.#answers = new AnswerLog(world, logs);
     this.#passages = new PassageWatch(groups);
     const servers = [...this.groups].map(([gid, group]) => [gid, group.servers] as const);
-    this.#owners = new ShardOwners({ now: () => world.nowMs, history: this.history, groups: servers });
+    this.#owners = observingBeyondCourse(
+      world,
+      'further check',
+      new ShardOwners({ now: () => world.nowMs, history: this.history, groups: servers }),
+    );
     for (const observer of [this.#commits, this.#answers, this.#passages, this.#owners]) world.observers.add(observer);
     this.#admin = this.ctrlers.newClerk('admin');
   }

@@ -1,5 +1,6 @@
 import { readWithoutMinorities } from '../key-value/read-without-minorities.ts';
 import { expectSizes } from '../key-value/sizes.ts';
+import { beyondCourse } from '../lab-test/checks.ts';
 import type { Ending } from '../lab-test/ending.ts';
 import type { LabTest } from '../lab-test/lab-test.ts';
 import { type FaultCounts, faultMinimums, requireMinimum } from '../lab-test/require-minimum.ts';
@@ -10,6 +11,9 @@ import { SHARDKV_ENTRY } from './entry.ts';
 
 /** The last entries are applied in this time, and snapshots made, on every server. */
 const REST_MS = 500;
+
+/** The tests in which the course's tester checks sizes. */
+const SIZES_OF_COURSE = ['shardkv/static-shards', 'shardkv/join-leave', 'shardkv/snapshot'];
 
 export interface ShardKvTestDefinition extends TestDefinition {
   /** Absent: no snapshots. */
@@ -45,7 +49,8 @@ export function defineShardKvTest(definition: ShardKvTestDefinition): LabTest {
           await definition.run({ cluster });
           cluster.expectLinearizable();
           await cluster.elapse(REST_MS);
-          expectSizes(cluster);
+          if (SIZES_OF_COURSE.includes(definition.name)) expectSizes(cluster);
+          else beyondCourse(world, 'further check', () => expectSizes(cluster));
           requireMinimum([
             { what: 'completed operations', least: minimum.operations, count: cluster.history.completed },
             ...faultMinimums(cluster.faults, minimum.faults),

@@ -1,7 +1,9 @@
 import type { ReportFacts } from '../facts.ts';
+import { findingsOf } from '../findings.ts';
 import type { ReportFormat } from '../format.ts';
-import { outcomeText } from '../outcome-text.ts';
+import { outcomeText, plainFindingText } from '../outcome-text.ts';
 import { nameOf, outcomesOf, undecidedNote } from '../test-outcome.ts';
+import { verdictsText } from '../verdicts.ts';
 
 const NO_VERDICT = { name: 'No verdict: run the autograder again', score: 0, visibility: 'hidden' } as const;
 
@@ -17,11 +19,14 @@ export const gradescope: ReportFormat = {
   render(document, facts) {
     const outcomes = outcomesOf(document);
     const note = undecidedNote(outcomes);
+    const { verdicts } = document.summary;
     const late = lateness(facts);
     const output = [
       `labs ${facts.labsVersion}, ${facts.course}, seed ${document.seed}`,
+      ...(verdicts === undefined ? [] : [verdictsText(verdicts)]),
       ...(note === undefined ? [] : [note]),
       ...(late === undefined ? [] : [late.text]),
+      ...findingsOf(document.parts.flatMap(({ tests }) => tests)).map((met) => `\n${plainFindingText(met)}`),
     ];
     const results = {
       output: output.join('\n'),
@@ -41,7 +46,7 @@ export const gradescope: ReportFormat = {
           ...(test.verdict === 'passed' ? { status: 'passed' } : {}),
           ...(test.verdict === 'failed' ? { status: 'failed' } : {}),
           output: outcomeText(test),
-          tags: [test.part],
+          tags: [test.part, ...(test.shown.suite === undefined ? [] : [test.shown.suite])],
           visibility: 'visible',
           extra_data: {
             verdict: test.verdict,

@@ -41,7 +41,9 @@ function testCase(test: TestOutcome): string[] {
   const place = placeOf(test);
   const name = `${id.slice(part.length + 1)}: ${title}`;
   const file = place === undefined ? {} : { file: place.file, line: place.line };
-  const facts = { points, earned, runs: test.runs, passed: test.passed, seed: shown.seed, digest: shown.digest };
+  const { seed, digest, suite, goName } = shown;
+  const kind = { ...(suite && { suite }), ...(goName && { goName }) };
+  const facts = { points, earned, runs: test.runs, passed: test.passed, seed, digest, ...kind };
   return [
     `    <testcase ${attributes({ classname: `labs.${part}`, name, ...file, time: seconds(durationMs) })}>`,
     ...properties('      ', facts),

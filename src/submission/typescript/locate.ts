@@ -6,6 +6,9 @@ import type { LabEntry } from '../../labs/lab-test/lab-entry.ts';
 import { fileAt } from '../file-at.ts';
 import { chooseProgram } from '../glomers/choose-program.ts';
 import { findPrograms } from '../glomers/find-programs.ts';
+import { LAB_ENTRIES } from '../lab-entries.ts';
+
+const IN_GO = 'For Go, run labs in your copy of the course’s hand-out, or name that with --submission DIR';
 
 const EXTENSIONS = ['.ts', '.mts', '.js', '.mjs'] as const;
 
@@ -31,10 +34,11 @@ export function locateEntry(folder: string, entry: LabEntry, configured: string 
   if (entry.standalone && configured === undefined) return chooseProgram(entry, findPrograms(root), root).file;
   const path = configured === undefined ? conventionalModule(root, entry.name) : fileAt(join(root, configured));
   if (path !== undefined) return path;
+  const hasCode = LAB_ENTRIES.some(({ name }) => conventionalModule(root, name) !== undefined);
   throw new LabsError('no-entry', `${shownPath(root)} has no module for the lab '${entry.name}'`, {
     hint:
       configured === undefined
-        ? `expected ${entry.name}.ts (or src/${entry.name}.ts, or ${entry.name}/index.ts) that exports ${entry.exports.join(' and ')}; \`labs init\` writes one`
+        ? `expected ${entry.name}.ts (or src/${entry.name}.ts, or ${entry.name}/index.ts) that exports ${entry.exports.join(' and ')}; \`labs init\` writes one${hasCode ? '' : `. ${IN_GO}`}`
         : `grading.config.json names ${configured}, which is not a file`,
   });
 }
@@ -61,7 +65,7 @@ function requireFolder(root: string): void {
   }
   if (readdirSync(root).length === 0) {
     throw new LabsError('empty-submission', `${shownPath(root)} is an empty folder`, {
-      hint: '`labs init DIR` writes a workspace to start from',
+      hint: `\`labs init DIR\` writes a workspace in TypeScript. ${IN_GO}`,
     });
   }
 }

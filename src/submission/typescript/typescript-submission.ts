@@ -1,8 +1,9 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { packagePath } from '../../base/package-path.ts';
 import type { LabEntry } from '../../labs/lab-test/lab-entry.ts';
 import { LAB_ENTRIES } from '../lab-entries.ts';
 import { type LabBundle, LoadedSubmission } from '../loaded-submission.ts';
-import type { LoadOptions, Places, Sign, Submission, SubmissionKind } from '../submission.ts';
+import type { LoadOptions, Places, Sign, Stub, Submission, SubmissionKind } from '../submission.ts';
 import { BundleSourceMap } from './bundle-source-map.ts';
 import { cachedBundle } from './cached-bundle.ts';
 import { conventionalModule, usualPlaces } from './locate.ts';
@@ -36,6 +37,19 @@ export class TypeScriptSubmission implements Submission {
 
   partsIn(): string[] {
     return ['all'];
+  }
+
+  /** A module that is still as `labs init` wrote it. */
+  stubOf({ name }: LabEntry): Stub | undefined {
+    const [path, stub] = [conventionalModule(this.folder, name), packagePath('templates', 'workspace', `${name}.ts`)];
+    if (path === undefined || this.#places.entries?.[name] !== undefined || !existsSync(stub)) return undefined;
+    const read = (file: string) => readFileSync(file, 'utf8').replaceAll('\r\n', '\n');
+    return read(path) === read(stub) ? { path } : undefined;
+  }
+
+  changedAtMs({ name }: LabEntry): number {
+    const path = conventionalModule(this.folder, name);
+    return path === undefined ? 0 : statSync(path).mtimeMs;
   }
 
   async load(

@@ -20,6 +20,8 @@ export interface Lab {
   earlier?: LabBuild | undefined;
   /** `absent`: the folder has no code for this lab. */
   problem?: Problem | 'absent' | undefined;
+  /** Present if the lab is absent because it is still a stub: the place to start, in words. */
+  start?: string | undefined;
   /** Has a file been saved since the last build began? */
   isStale: boolean;
 }

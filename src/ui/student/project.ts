@@ -1,5 +1,6 @@
 import type { LoadedConfig } from '../../config/load-config.ts';
 import type { Cell } from '../../execution/plan.ts';
+import type { LabEntry } from '../../labs/lab-test/lab-entry.ts';
 import type { LabTest } from '../../labs/lab-test/lab-test.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 
@@ -17,6 +18,8 @@ export interface Project {
   /** The scheme of the addresses that open a file in the editor: `vscode`. */
   editor: string;
   replayOptions: readonly string[];
+  /** The place to start in a lab that is still a stub, in words; undefined for any other, and for one that was named. */
+  whereToStart?(lab: LabEntry): string | undefined;
   /** Builds the lab of a test. @throws LabsError when it does not build. */
   load(test: LabTest): Promise<LoadedSubmission>;
 }

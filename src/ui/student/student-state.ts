@@ -3,6 +3,7 @@ import { findReference } from '../../base/reference-path.ts';
 import type { Problem, SeedView, Status, StudentState, TestView } from '../../pages/student-data.ts';
 import { earnedShare, roundPoints, VERDICTS } from '../../report/points.ts';
 import { hasFailed, hasReachedLimit, isCurrent, type Row, type Slot } from './board.ts';
+import { studentVerdicts } from './student-verdicts.ts';
 import type { Tester } from './tester.ts';
 
 /** Everything that the student's page shows. @param problems besides those of the labs. */
@@ -14,7 +15,9 @@ export function studentState(tester: Tester, problems: readonly Problem[]): Stud
     const rows = board.rows.filter(({ part }) => part === id);
     if (rows.length === 0) return [];
     const reason = rows.every(({ lab }) => lab.problem === 'absent')
-      ? 'no code yet'
+      ? rows[0]?.lab.start === undefined
+        ? 'no code yet'
+        : 'not begun'
       : waits.get(id) && `after ${waits.get(id)}`;
     return [{ id, title, tests: rows.map(({ test }) => test.id), isWatched: board.watched.has(id), waits: reason }];
   });
@@ -41,6 +44,7 @@ function statusOf(tester: Tester, others: readonly Problem[]): Status {
   );
   // The parts of a lab build on each other, and so do the tests of a part. The most frequent failure is often a consequence.
   const [next] = rows.flatMap((row) => failedSlotOf(row) ?? []);
+  const stub = board.rows.find(({ lab }) => lab.start !== undefined);
   return {
     building: (building ?? rows.find(({ lab }) => lab.isStale)?.lab)?.entry.name,
     done,
@@ -50,6 +54,8 @@ function statusOf(tester: Tester, others: readonly Problem[]): Status {
     change,
     isPaused,
     next: next && { test: next.row.test.id, seed: next.seed },
+    ...studentVerdicts(rows, tester.project),
+    start: stub && `${stub.part} (${stub.lab.entry.name}) is not begun: ${stub.lab.start}.`,
   };
 }
 
@@ -73,6 +79,10 @@ function testView(row: Row, { project: { config }, running, board, building }: T
   return {
     id: test.id,
     title: test.title,
+    isExtra: test.isExtra,
+    goName: test.courseName,
+    isFurtherFailure:
+      failed !== undefined && slots.filter(hasFailed).every(({ run }) => run?.courseStatus === 'passed'),
     points,
     earned: roundPoints(points * (earnedShare(statuses, config.grade.rule) ?? 0)),
     seeds: slots.map(seedView),

@@ -129,10 +129,14 @@ export class Tester extends EventEmitter {
     lab.isStale = false;
     this.workers.prepare();
     try {
+      lab.start = this.project.whereToStart?.(lab.entry);
+      if (lab.start !== undefined) throw new LabsError('no-entry', lab.start);
       const build = labBuild(await this.project.load(test));
       // Code that is out of date already must not become the code "before the change".
       if (!lab.isStale) this.#adopt(lab, build, change);
     } catch (error) {
+      // The update that has asked for this build ends first.
+      await nextTurn();
       const isAbsent = error instanceof LabsError && error.code === 'no-entry';
       if (!lab.isStale) lab.problem = isAbsent ? 'absent' : problemOf(error, this.project);
     }

@@ -1,3 +1,4 @@
+import { beyondCourse } from '../../lab-test/checks.ts';
 import type { MapReduceCluster } from '../cluster.ts';
 import { defineMapReduceTest } from '../define-mapreduce-test.ts';
 import { reExecution, stableOutput } from '../properties.ts';
@@ -48,17 +49,23 @@ async function untilGivenToAnother(
   const patienceMs = beginMs + REASSIGNED_MS - cluster.world.nowMs;
   await Promise.race([cluster.tasks.until(isGiven), cluster.elapse(patienceMs)]);
   if (isGiven()) return;
+  const isGivenBack = cluster.tasks.callsOf(kind, name).length > 1;
   cluster.fail(reExecution, {
     message: `a ${kind} task of a silent worker was not given to another`,
     expected: `within ${REASSIGNED_MS / 1000} s another worker begins with '${name}'`,
-    actual: `only ${worker.spec.name} had it, since ${Math.round(beginMs)} ms`,
+    actual: `only ${worker.spec.name} had it, since ${Math.round(beginMs)} ms${isGivenBack ? ', and was given it again' : ''}`,
+    ...(isGivenBack && {
+      hint: 'the hand-out asks for a different worker: one that runs several tasks at a time may ask for the task at which it is stuck',
+    }),
   });
 }
 
 /** Expects that the finished output stays as it is, whatever the slow worker does now. */
 async function expectStable(cluster: MapReduceCluster): Promise<void> {
   for (let waitedMs = 0; waitedMs < WATCH_MS; waitedMs += POLL_MS) {
-    cluster.output.expectRight('while a slow worker finished a task that was done already', stableOutput);
+    beyondCourse(cluster.world, 'advice', () =>
+      cluster.output.expectRight('while a slow worker finished a task that was done already', stableOutput),
+    );
     await cluster.elapse(POLL_MS);
   }
 }

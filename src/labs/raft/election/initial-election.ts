@@ -24,7 +24,8 @@ export const initialElection = defineRaftTest({
     const later = await cluster.agreedTerm();
     const laterLeader = await cluster.electedLeader();
     if (later !== term || laterLeader !== leader) {
-      cluster.fail(termStability, {
+      // The course's tester only prints a warning.
+      cluster.failBeyondCourse('further check', termStability, {
         message: 'the leader was replaced although nothing failed',
         expected: `${leader.spec.name} still leads in term ${term} after 2 s`,
         actual: `${laterLeader.spec.name} leads; the term was ${later}`,

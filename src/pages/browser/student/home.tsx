@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks';
 import type { TestView } from '../../student-data.ts';
 import { capital } from '../run/format.ts';
+import { Findings } from './findings.tsx';
 import { Problems } from './status.tsx';
 import type { StudentPage } from './student-page.ts';
 
@@ -30,6 +31,7 @@ export function Home({ page }: { page: StudentPage }) {
         <section class={`next ${first.failure.isOld ? 'old' : ''}`} aria-label="Look at this next">
           <p>
             Next: <code>{first.id}</code> {first.title}
+            {first.isFurtherFailure ? ` · ${first.goName ?? 'the course’s test'} passes: this is a further check` : ''}
           </p>
           <h2>{capital(first.failure.message)}</h2>
           <button type="button" onClick={() => page.openFailure(1)}>
@@ -46,6 +48,7 @@ export function Home({ page }: { page: StudentPage }) {
           isLikeNext={place === 0}
         />
       ))}
+      <Findings findings={page.state.status.findings} />
     </main>
   );
 }
@@ -56,14 +59,18 @@ function NoFailure({ page }: { page: StudentPage }) {
     <main class="home quiet">
       <h2>{title}</h2>
       <p>{text}</p>
+      <Findings findings={page.state.status.findings} />
     </main>
   );
 }
 
 function wordsFor({ state, tests }: StudentPage): [title: string, text: string] {
-  const { done, total, building } = state.status;
+  const { done, total, building, start } = state.status;
+  if (building !== undefined && done === 0)
+    return [`Building ${building}`, 'The tests begin when it is built. The first build of Go code takes longest.'];
   if (done < total || building !== undefined)
     return ['Nothing has failed so far', 'Each square is a run. You can open any of them.'];
+  if (total === 0 && start !== undefined) return ['Nothing to test yet', start];
   if (total === 0) return ['Nothing runs', 'Switch on a part for which you have code.'];
   if (tests.some(({ seeds }) => seeds.some((seed) => seed.state === 'undecided' && !seed.isOld))) {
     return ['Some runs have no verdict', 'Open a brown square to see why.'];

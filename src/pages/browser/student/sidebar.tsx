@@ -12,14 +12,15 @@ export function Sidebar({ page }: { page: StudentPage }) {
   const [isOnlyFailing, setOnlyFailing] = useState(false);
   const { parts, status } = page.state;
   const words = filter.toLowerCase().split(/\s+/);
-  const isListed = ({ id, title, failure }: TestView) =>
+  const isListed = ({ id, title, goName = '', failure }: TestView) =>
     (!isOnlyFailing || failure !== undefined) &&
-    words.every((word) => `${id} ${title} ${failure?.message ?? ''}`.toLowerCase().includes(word));
+    words.every((word) => `${id} ${goName} ${title} ${failure?.message ?? ''}`.toLowerCase().includes(word));
   const failing = page.tests.filter(({ failure }) => failure !== undefined).length;
   return (
     <div class="side">
       <header>
         <Score page={page} />
+        {status.verdicts === undefined ? null : <p class="verdicts">{status.verdicts}</p>}
         <StatusLine page={page} />
         <div class="tools">
           <input

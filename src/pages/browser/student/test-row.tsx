@@ -14,7 +14,7 @@ export const STATE_WORDS: Readonly<Record<SeedView['state'], string>> = {
 };
 
 export function TestRow({ page, test }: { page: StudentPage; test: TestView }) {
-  const { id, title, seeds, failure, points } = test;
+  const { id, title, goName, isExtra, isFurtherFailure, seeds, failure, points } = test;
   const cell = page.cell.value;
   const isHere = cell?.test === id;
   const row = useRef<HTMLLIElement>(null);
@@ -30,12 +30,13 @@ export function TestRow({ page, test }: { page: StudentPage; test: TestView }) {
         type="button"
         class="name"
         tabIndex={-1}
-        title={title}
+        title={goName === undefined ? title : `${goName}: ${title}`}
         aria-label={`${name}: ${STATE_WORDS[state]}`}
         onClick={() => page.open({ test: id, seed: failure?.seed ?? seeds[0]?.seed ?? 1 })}
       >
         <i class={`dot ${state} ${seeds.some(({ isOld }) => isOld) ? 'old' : ''}`} />
         <span>{name}</span>
+        {isExtra || isFurtherFailure ? <em>{isExtra ? 'extra' : 'further check'}</em> : null}
       </button>
       <span class="squares">
         {seeds.map((each) => (

@@ -1,0 +1,48 @@
+import { shownPath } from '../../base/shown-path.ts';
+import { type Cell, partsCalled } from '../../execution/plan.ts';
+import type { LabEntry } from '../../labs/lab-test/lab-entry.ts';
+import { partOf } from '../../labs/lab-test/lab-test.ts';
+import type { Submission } from '../../submission/submission.ts';
+import type { Workspace } from '../code-options.ts';
+import type { TestOptions } from './test-options.ts';
+
+/** The place to start, in words, for a lab whose code is still the stub; undefined for any other. */
+export function whereToStart(entry: LabEntry, submission: Submission): string | undefined {
+  const stub = submission.stubOf?.(entry);
+  if (stub === undefined) return undefined;
+  const file = shownPath(stub.path);
+  return stub.function === undefined
+    ? `${file} is still the stub: start there`
+    : `start with ${stub.function.name}, which is still empty (${file}:${stub.function.line})`;
+}
+
+/** The cells that are not run, because their labs are stubs, and a paragraph about each of these labs. */
+export interface NotBegun {
+  cells: readonly Cell[];
+  notes: readonly string[];
+}
+
+/**
+ * Finds the cells of stubs, whose failures would only say that they are stubs. They run all the same for a user who has
+ * named a test or wants to see printed lines, and for a program that reads a report.
+ */
+export function notBegun(
+  cells: readonly Cell[],
+  names: readonly string[],
+  options: TestOptions,
+  { config, submission }: Workspace,
+): NotBegun {
+  const { run, test, verbose, inspect, html, report, reporter } = options;
+  const isNamed = names.some((name) => /^Test|\w\/\w/.test(name) && partsCalled(config.course, name).length === 0);
+  if (isNamed || reporter !== 'text' || (run ?? test ?? verbose ?? inspect ?? html ?? report) !== undefined)
+    return { cells: [], notes: [] };
+  const stubs = [...new Set(cells.map((cell) => cell.test.entry))].flatMap((entry) => {
+    const start = whereToStart(entry, submission);
+    if (start === undefined) return [];
+    const own = cells.filter((cell) => cell.test.entry === entry);
+    const id = own[0]?.test.id ?? '';
+    const note = `${partOf(id)} (${entry.name}) is not begun: ${start}.\nTo run a test all the same, name it: ${id}`;
+    return [{ own, note }];
+  });
+  return { cells: stubs.flatMap(({ own }) => own), notes: stubs.map(({ note }) => note) };
+}

@@ -1,0 +1,51 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Stub } from '../submission.ts';
+import { folderOf, type HandOut } from './hand-out.ts';
+
+type Place = readonly [file: string, name: string];
+
+const OF_SERVICE: readonly Place[] = [
+  ['client.go', 'Get'],
+  ['server.go', 'Get'],
+];
+
+/** Lab → functions that the hand-out leaves empty, and that students write first. They begin with the first one. */
+const FIRST_FUNCTIONS: Readonly<Record<string, readonly Place[]>> = {
+  mapreduce: [
+    ['worker.go', 'Worker'],
+    ['coordinator.go', 'Done'],
+  ],
+  raft: [
+    ['raft.go', 'RequestVote'],
+    ['raft.go', 'GetState'],
+  ],
+  kvsrv: OF_SERVICE,
+  kvappend: OF_SERVICE,
+  lock: [['lock.go', 'Acquire']],
+  rsm: [['rsm.go', 'Submit']],
+  kvraft: OF_SERVICE,
+  kvraft1: OF_SERVICE,
+  shardctrler: [['server.go', 'Join']],
+  shardkv: [['server.go', 'Get']],
+  shardkv1: [['shardctrler/shardctrler.go', 'InitConfig']],
+};
+
+/** The place to start, if a lab's first functions are all still empty. A function that has moved is not. */
+export function goStub(handOut: HandOut, lab: string): Stub | undefined {
+  const folder = folderOf(handOut, lab);
+  if (folder === undefined) return undefined;
+  const stubs = (FIRST_FUNCTIONS[lab] ?? []).map(([file, name]) =>
+    emptyFunction(join(handOut.root, folder, file), name),
+  );
+  return stubs.includes(undefined) ? undefined : stubs[0];
+}
+
+/** A function is empty if it neither calls, branches nor loops. */
+function emptyFunction(path: string, name: string): Stub | undefined {
+  if (!existsSync(path)) return undefined;
+  const source = readFileSync(path, 'utf8').replaceAll(/\/\/.*/g, '');
+  const match = new RegExp(String.raw`^func (?:\([^)]*\) )?${name}\([^{]*\{([^]*?)^\}`, 'm').exec(source);
+  if (match === null || /[({]/.test(match[1] ?? '')) return undefined;
+  return { path, function: { name, line: source.slice(0, match.index).split('\n').length } };
+}
