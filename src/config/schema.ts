@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { COURSES } from '../labs/courses/registry.ts';
+import { COURSE_IDS } from '../labs/courses/registry.ts';
 import { SUITES } from '../labs/courses/suite.ts';
 
 const points = z.number().min(0).max(1000);
@@ -161,10 +161,7 @@ const grade = z.strictObject({
 export const configSchema = z.strictObject({
   $schema: z.string().optional(),
   version: z.literal(1).describe('Version of this format.'),
-  course: z
-    .enum(COURSES.map(({ id }) => id))
-    .optional()
-    .describe('Year whose labs are taught; by default that of the hand-out in Go.'),
+  course: z.enum(COURSE_IDS).optional().describe('Year whose labs are taught; by default that of the hand-out in Go.'),
   title: z.string().optional().describe('Name of the class, for reports; by default the course’s own.'),
   submission: z.string().default('.').describe('The folder with the code to grade, relative to this file.'),
   entries: z

@@ -15,7 +15,10 @@ function messageAfter(file: string, change: (text: string) => string): string {
   const command = [packagePath('bin', 'labs.js'), 'test', '2A'];
   const { status, stderr } = spawnSync(process.execPath, command, { cwd: join(root, 'src'), encoding: 'utf8' });
   expect(status).toBe(2);
-  return stderr.replaceAll(root, 'DIR').replace(/Go 1\.\d[\w.]*/g, 'Go 1.x');
+  return stderr
+    .replace(/^note: .*\n/, '')
+    .replaceAll(root, 'DIR')
+    .replace(/Go 1\.\d[\w.]*/g, 'Go 1.x');
 }
 
 describe.skipIf(!hasGo())('a submission in Go that cannot be built', () => {
@@ -35,36 +38,37 @@ describe.skipIf(!hasGo())('a submission in Go that cannot be built', () => {
           .concat('func (rf *Raft) GetState() (term int, err error) { term, _ = rf.state(); return term, nil }\n'),
       ),
     }).toMatchInlineSnapshot(`
-        {
-          "a malformed go.mod": "error: Go 1.x cannot read DIR/src/go.mod:
-        DIR/src/go.mod:5: usage: require module/path v1.2.3
-        hint:  correct it, or install the version of Go that wrote it
-        ",
-          "a missing function": "error: the package 'raft' does not have what the course's tester uses:
-          undefined: raft.Make
-        hint:  keep the names, parameters and results of the hand-out
-        ",
-          "a mistake": "error: the submission does not compile
+      {
+        "a malformed go.mod": "error: Go 1.x cannot read DIR/src/go.mod:
+      DIR/src/go.mod:5: usage: require module/path v1.2.3
+      hint:  correct it, or install the version of Go that wrote it
+      ",
+        "a missing function": "error: the package 'raft' differs from MIT’s hand-outs of 2020 to 2026:
+        expected  func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg)
+        found     no function Make
+      hint:  if your hand-out is newer than labs, or from another course, run its own tests: \`labs go test ./raft\`. If you have changed a name, a parameter or a result yourself, change it back
+      ",
+        "a mistake": "error: the submission does not compile
 
-        raft/log.go:117:23: cannot use "one" (untyped string constant) as int value in return statement
-        hint:  fix the first error; the others may follow from it
-        ",
-          "a module that is not here": "error: the package example.org/log is not on this machine
-        hint:  run \`go mod download\` in .; before you hand in, run \`go mod vendor -e\`, which puts it into your folder
-        ",
-          "a replaced module": "error: DIR/src/go.mod replaces the module example.org/log
-        hint:  remove the replace line: a submission is compiled from its own folder alone
-        ",
-          "another module name": "error: '6.824/labgob' is imported, but go.mod calls the module 'my-labs'
-        hint:  write \`module 6.824\` into go.mod, or 'my-labs/labgob' into the imports
-        ",
-          "another signature": "error: the package 'raft' does not have what the course's tester uses:
-          cannot use rf (variable of type *raft.Raft) as raftServer value in return statement: *raft.Raft does not implement raftServer (wrong type for method GetState)
-          		have GetState() (int, error)
-          		want GetState() (int, bool)
-        hint:  keep the names, parameters and results of the hand-out
-        ",
-        }
-      `);
+      raft/log.go:117:23: cannot use "one" (untyped string constant) as int value in return statement
+      hint:  fix the first error; the others may follow from it
+      ",
+        "a module that is not here": "error: the package example.org/log is not on this machine
+      hint:  run \`go mod download\` in .; before you hand in, run \`go mod vendor -e\`, which puts it into your folder
+      ",
+        "a replaced module": "error: DIR/src/go.mod replaces the module example.org/log
+      hint:  remove the replace line: a submission is compiled from its own folder alone
+      ",
+        "another module name": "error: '6.824/labgob' is imported, but go.mod calls the module 'my-labs'
+      hint:  write \`module 6.824\` into go.mod, or 'my-labs/labgob' into the imports
+      ",
+        "another signature": "error: the package 'raft' differs from MIT’s hand-outs of 2020 to 2026:
+        cannot use rf (variable of type *raft.Raft) as raftServer value in return statement: *raft.Raft does not implement raftServer (wrong type for method GetState)
+        		have GetState() (int, error)
+        		want GetState() (int, bool)
+      hint:  if your hand-out is newer than labs, or from another course, run its own tests: \`labs go test ./raft\`. If you have changed a name, a parameter or a result yourself, change it back
+      ",
+      }
+    `);
   });
 });

@@ -44,7 +44,7 @@ async function valuesOf(kind: string | undefined, words: readonly string[]): Pro
     case 'token':
       return namesOf((await courseOf(words)).tests).map((name) => `${name}@`);
     case 'course':
-      return (await import('../../labs/courses/registry.ts')).COURSES.map(({ id }) => id);
+      return (await import('../../labs/courses/registry.ts')).COURSE_IDS;
     case 'question':
       return (await import('../../lectures/registry.ts')).LECTURES.flatMap(({ number, questions }) => [
         `${number}`,

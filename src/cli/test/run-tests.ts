@@ -13,6 +13,7 @@ import { outcomesOf } from '../../report/test-outcome.ts';
 import type { Submission } from '../../submission/submission.ts';
 import { type CodeOptions, loadCode, openWorkspace, replayOptions, type Workspace } from '../code-options.ts';
 import { findRun } from '../find-run.ts';
+import { pointToGoTest, unknownTestNotes } from '../go/point-to-go-test.ts';
 import { parseCount } from '../parse-count.ts';
 import { checkFiles, planReports, printReport, reportFacts, writeReports } from '../reports.ts';
 import { chooseTests } from './choose-tests.ts';
@@ -27,7 +28,16 @@ import type { PlannedRun } from './watch.ts';
 /** `labs test` plans, runs and reports. Returns the exit code. */
 export async function runTests(parts: readonly string[], options: TestOptions): Promise<number> {
   const workspace = openWorkspace(options);
+  return runChosen(parts, options, workspace).catch((error: unknown) => {
+    throw pointToGoTest(error, workspace, options.run === undefined ? parts : [options.run]);
+  });
+}
+
+async function runChosen(parts: readonly string[], options: TestOptions, workspace: Workspace): Promise<number> {
   const cells = planFor(parts, options, workspace);
+  const isAll = parts.includes('all') || (parts.length === 0 && options.run === undefined);
+  const isText = planReports(options).reporter.name === 'text';
+  for (const note of isText ? unknownTestNotes(workspace, cells, isAll) : []) console.error(`note: ${note}`);
   if (options.watch) {
     const { watch } = await import('./watch.ts');
     return watch(workspace.submission.folder, (only) => {

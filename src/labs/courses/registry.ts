@@ -28,13 +28,17 @@ const SAME_LABS = new Map([
   ['2025', '2026'],
 ]);
 
-/** @throws LabsError for a year that has no course of its own. */
+/** Everything that `--course` and the config accept, with the years in order. */
+export const COURSE_IDS: readonly string[] = [...COURSES.map(({ id }) => id), ...SAME_LABS.keys()].sort();
+
+/** @throws LabsError for a course that is not known. */
 export function findCourse(id: string): Course {
-  const course = COURSES.find((each) => each.id === id);
+  const course = COURSES.find((each) => each.id === (SAME_LABS.get(id) ?? id));
   if (course !== undefined) return course;
-  const ids = COURSES.map((each) => each.id);
-  const same = SAME_LABS.get(id);
-  const hint =
-    same === undefined ? suggest(id, ids) : `the labs of ${id} are those of the course ${same}: name that one`;
+  const years = COURSE_IDS.filter((each) => /^\d+$/.test(each));
+  const nearest = id > (years.at(-1) ?? '') ? years.at(-1) : years[0];
+  const hint = /^\d{4}$/.test(id)
+    ? `labs knows ${years[0]} to ${years.at(-1)}: try ${nearest}. \`labs go test\` runs the tests of any hand-out in Go`
+    : suggest(id, COURSE_IDS);
   throw new LabsError('unknown-course', `there is no course '${id}'`, { hint });
 }

@@ -4,6 +4,7 @@ import { LabsError } from '../../base/errors.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { unfinishedBuild } from '../unfinished-build.ts';
 import { howToGetGo, minorVersion, unsupportedGo } from './go-versions.ts';
+import { otherSignature } from './other-signature.ts';
 import { ownName } from './overlay.ts';
 import type { Toolchain } from './toolchain.ts';
 
@@ -26,7 +27,7 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
   ],
   [
     /\bCall\b|labrpc|labgob|tester\./,
-    'labrpc, labgob and the tester’s files are replaced by the originals, as in the course’s own grading: your changes to them do not count',
+    'labrpc, labgob and the tester’s files are replaced by the originals, as in the course’s own grading: your changes to them do not count. If your hand-out is newer than labs, or from another course, `labs go test` runs it as it is',
   ],
 ];
 
@@ -46,8 +47,8 @@ export interface FailedBuild {
   /** The folder of the packages, and what their import paths begin with. */
   root: string;
   module: string;
-  /** Name of the lab. */
-  entry: string;
+  /** The folders of the lab's package and of Raft's, if the lab uses that. */
+  packages: readonly [string, ...string[]];
   toolchain: Pick<Toolchain, 'root' | 'version'>;
   /** The version of Go that `go.mod` asks for. */
   wantedGo: string;
@@ -62,7 +63,7 @@ export interface FailedBuild {
 
 /** The error of a build, with the student's files and lines, and what to do about it. */
 export function explainBuildError(build: FailedBuild): LabsError {
-  const { output, outside, root, entry, module } = build;
+  const { output, outside, root, module } = build;
   const missing =
     /^go: (?:\S+ requires\s+)*(\S+)@\S+: (?:module lookup disabled|reading file:)/m.exec(output)?.[1] ??
     outside.find(
@@ -100,14 +101,11 @@ export function explainBuildError(build: FailedBuild): LabsError {
       },
     );
   }
-  const isOurs = (line: string) => /(^|[/\\])labs_\w+\.go:\d/.test(line);
+  // Our code is in files of its own, and in calls that are put into the student's lines.
+  const isOurs = (line: string) => /(^|[/\\])labs_\w+\.go:\d|\blabs(Observe|Saved)/.test(line);
   if (lines.some(isOurs) && !lines.some((line) => /\.go:\d/.test(line) && !isOurs(line))) {
-    const texts = new Set(lines.map((line) => `  ${line.replace(/^\S*\.go:\d+:\d+: /, '')}`));
-    return new LabsError(
-      'missing-function',
-      `the package '${entry}' does not have what the course's tester uses:\n${[...texts].slice(0, LINES_MAX).join('\n')}`,
-      { hint: 'keep the names, parameters and results of the hand-out' },
-    );
+    const texts = new Set(lines.map((line) => line.replace(/^\S*\.go:\d+:\d+: /, '')));
+    return otherSignature(build.packages, [...texts].slice(0, LINES_MAX));
   }
   const [, dependency] = /^\S*[\\/]mod[\\/](\S+@v[^\\/]+)\S*\.go:\d/m.exec(lines[0] ?? '') ?? [];
   if (dependency !== undefined) {

@@ -1,10 +1,10 @@
-import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { accessSync, constants, existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, posix, relative, resolve, sep } from 'node:path';
 import { LabsError } from '../../../base/errors.ts';
-import { shownPath } from '../../../base/shown-path.ts';
 import { folderWith, localModules, moduleName } from '../../glomers/go-module.ts';
 import type { HandOut } from '../hand-out.ts';
 import { goFiles } from '../overlay.ts';
+import { packageWord } from './package-word.ts';
 
 /** A folder of Go files, in a module or in a tree from before modules. */
 export interface GoPackage {
@@ -19,6 +19,8 @@ export interface GoPackage {
 
 /** Packages with tests that an error names. */
 const SUGGESTED_MAX = 8;
+/** Levels of folders in which tests are looked for: `src/github.com/course/raft` has four. */
+const DEPTH_MAX = 4;
 
 /**
  * The packages that the arguments of `go test` mean: folders, import paths, and either with `/...`.
@@ -30,7 +32,7 @@ export function findPackages(patterns: readonly string[], cwd: string = process.
     const top = folderCalled(pattern.replace(/(^|[\\/])\.\.\.$/, ''), cwd);
     const found = (pattern.endsWith('...') ? [...foldersBelow(top)] : [top]).filter((each) => goFiles(each).length > 0);
     if (found.length > 0) return found;
-    throw new LabsError('no-go-files', `there are no Go files in ${top}`, { hint: suggestPackages(top, cwd) });
+    throw new LabsError('no-go-files', `there are no Go files in ${top}`, { hint: suggestPackages(top) });
   });
   return [...new Set(folders)].map((folder) => {
     const root = rootOf(folder);
@@ -49,23 +51,37 @@ function folderCalled(name: string, cwd: string): string {
   const folder = candidates.find((path) => statSync(path, { throwIfNoEntry: false })?.isDirectory());
   if (folder !== undefined) return realpathSync(folder);
   throw new LabsError('no-go-package', `expected the folder or import path of a package, but got '${name}'`, {
-    hint: `${suggestPackages(cwd, cwd)}; choose tests with -run`,
+    hint: `${suggestPackages(cwd)}; choose tests with -run`,
   });
 }
 
-function suggestPackages(top: string, cwd: string): string {
+function suggestPackages(top: string): string {
   if (hasTests(top)) return 'without an argument, the tests of this folder run';
-  const tested = [...foldersBelow(top, 4)].filter(hasTests).slice(0, SUGGESTED_MAX);
-  const names = tested.map((folder) => shownPath(folder, cwd).replace(/^(?=\w)/, './'));
+  const names = testedFolders(top).slice(0, SUGGESTED_MAX).map(packageWord);
   return names.length === 0 ? 'change to a folder with files named *_test.go' : `these have tests: ${names.join(' ')}`;
+}
+
+/** The packages with tests in a folder, and not far below it. */
+export function testedFolders(top: string): string[] {
+  return [...foldersBelow(top, DEPTH_MAX)].filter(hasTests);
 }
 
 function hasTests(folder: string): boolean {
   return goFiles(folder).some((file) => file.endsWith('_test.go'));
 }
 
+function isReadable(folder: string): boolean {
+  try {
+    accessSync(folder, constants.R_OK);
+    return statSync(folder).isDirectory();
+  } catch {
+    return false;
+  }
+}
+
 /** A folder and those below it that Go looks into. */
 function* foldersBelow(folder: string, depth: number = Number.POSITIVE_INFINITY): Generator<string> {
+  if (!isReadable(folder)) return;
   yield folder;
   if (depth === 0) return;
   const names = readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>

@@ -14,7 +14,7 @@ function errorOf(output: string, module = '6.824'): LabsError {
   return explainBuildError({
     root: '.',
     module,
-    entry: 'raft',
+    packages: ['raft'],
     toolchain: { root: folderWith({ 'src/runtime/rand.go': '', 'src/database/sql/sql.go': '' }), version: '1.26.8' },
     wantedGo: '1.15',
     outside: [],

@@ -1,0 +1,60 @@
+import { readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { LabsError } from '../../base/errors.ts';
+import { shownPath } from '../../base/shown-path.ts';
+import type { Course } from '../../labs/courses/course.ts';
+import { goNames } from '../../labs/lab-test/lab-test.ts';
+import { testedFolders } from './go-test/go-package.ts';
+import { packageWord } from './go-test/package-word.ts';
+import { folderOf, type HandOut, labFolders } from './hand-out.ts';
+import { KNOWN_HAND_OUTS } from './other-signature.ts';
+import { goFiles } from './overlay.ts';
+
+/** Packages of the course that have tests of themselves, which nobody grades. */
+const UNGRADED = ['labgob', 'labrpc', 'shardcfg', 'porcupine'];
+
+/** Lab → the tests of the course that are several tests here, under other names. */
+const DIVIDED: Readonly<Record<string, readonly string[]>> = { shardctrler: ['TestBasic', 'TestMulti'] };
+
+/** The tests in a lab's package that `labs test` has no version of. */
+export interface UnknownTests {
+  lab: string;
+  folder: string;
+  names: string[];
+}
+
+export function unknownTests(handOut: HandOut, { tests }: Course): UnknownTests[] {
+  return [...new Set(tests.map(({ entry }) => entry.name))].flatMap((lab) => {
+    const name = folderOf(handOut, lab);
+    if (name === undefined) return [];
+    const folder = join(handOut.root, name);
+    const ours = tests.filter(({ entry }) => entry.name === lab).map((test) => goNames(test)[1]);
+    const known = new Set([...ours, ...(DIVIDED[lab] ?? []), 'TestMain']);
+    // The number of a part changes from year to year.
+    const names = testsIn(folder).filter((test) => !known.has(test) && !known.has(test.replace(/\d[A-D]?$/, '')));
+    return names.length === 0 ? [] : [{ lab, folder, names }];
+  });
+}
+
+function testsIn(folder: string): string[] {
+  return goFiles(folder)
+    .filter((file) => file.endsWith('_test.go'))
+    .sort()
+    .flatMap((file) => readFileSync(join(folder, file), 'utf8').match(/(?<=^func )Test\w*(?=\()/gm) ?? []);
+}
+
+/** The packages with tests that belong to no lab in a hand-out of this layout. */
+export function unknownPackages(handOut: HandOut): string[] {
+  const known = labFolders(handOut).map((name) => join(handOut.root, name));
+  return testedFolders(handOut.root).filter(
+    (folder) => !known.includes(folder) && !UNGRADED.includes(basename(folder)),
+  );
+}
+
+/** The error for a folder whose packages with tests are not where `labs test` expects a lab. */
+export function unknownLayout(code: string, lacking: string, packages: readonly [string, ...string[]]): LabsError {
+  const names = packages.map((folder) => shownPath(folder)).join(', ');
+  return new LabsError(code, `labs test does not know this layout: ${lacking}, but there are tests in ${names}`, {
+    hint: `labs test knows ${KNOWN_HAND_OUTS}. Any other runs with its own tests: \`labs go test ${packageWord(packages[0])}\``,
+  });
+}
