@@ -23,5 +23,7 @@ export function addSuiteOptions(command: Command): Command {
         SUITES,
       ),
     )
-    .option('--strict', 'let advice and notes fail a test, too');
+    .option('--strict', 'let advice and notes fail a test, too')
+    .option('--race', 'like go test -race: a data race in Go fails a test')
+    .option('--no-race', 'do not look for data races');
 }

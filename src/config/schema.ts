@@ -177,6 +177,12 @@ export const configSchema = z.strictObject({
     .describe('Number of seeds with which each test runs; by default it depends on the part and the language.'),
   suite,
   strict: z.boolean().optional().describe('Advice, and a check that belongs to a later part, fail a test too.'),
+  race: z
+    .boolean()
+    .optional()
+    .describe(
+      'In Go, true: a data race fails a test. false: nobody looks for data races. By default they are reported, and cost nothing.',
+    ),
   limits: limits.prefault({}),
   hints: z
     .enum(['off', 'rule', 'scenario'])

@@ -1,6 +1,7 @@
 import type { Variation } from '../harness/variation.ts';
 import { counts } from '../labs/lab-test/checks.ts';
 import { conditionsOf, describeConditions } from '../labs/lab-test/conditions.ts';
+import { NO_DATA_RACE } from '../labs/lab-test/data-races.ts';
 import type { RunFailure } from '../labs/lab-test/test-run.ts';
 import type { CellRun } from './cell-run.ts';
 import type { Cell } from './plan.ts';
@@ -15,9 +16,11 @@ export type RunCell = (cell: Cell) => Promise<CellRun>;
  */
 export async function judgeCell(cell: Cell, run: CellRun, runCell: RunCell): Promise<CellRun> {
   if (run.failure === null) return run;
+  // A race fails only a run that has passed otherwise, and the course grades without -race.
+  if (run.failure.property === NO_DATA_RACE) return { ...run, courseStatus: 'passed' };
   const variation = { ...cell.test.variation, ...cell.variation };
   const statusWith = async (change: Variation) =>
-    (await runCell({ ...cell, variation: { ...cell.variation, ...change }, isSilent: true })).status;
+    (await runCell({ ...cell, variation: { ...cell.variation, ...change }, isSilent: true, seeksRaces: false })).status;
   const conditions = conditionsOf({ ...run, failure: run.failure }, cell.test.entry);
   const failure: RunFailure = {
     ...run.failure,

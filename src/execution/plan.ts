@@ -17,6 +17,8 @@ export interface Cell {
   file?: string;
   /** True for a run whose printed lines nobody reads. */
   isSilent?: boolean;
+  /** True for a run whose data races are findings. */
+  seeksRaces?: boolean;
 }
 
 export interface PlanRequest {

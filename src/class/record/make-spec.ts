@@ -49,6 +49,7 @@ export function makeSpec({ config, parts, assignment, host, secret }: SpecReques
     edition: EDITION,
     ...(config.suite !== undefined && config.suite !== 'all' && { suite: config.suite }),
     ...(config.strict && { strict: true }),
+    ...(config.race && { race: true }),
     parts: specParts,
     ...(grade.seeds === undefined && config.seeds === undefined && !countsHeldOut
       ? { seeds: Array.from({ length: usualMax }, (_, i) => seed + i), usualSeeds: Object.fromEntries(usual) }

@@ -3,6 +3,7 @@ import { EXIT, exitCodeOf } from '../../base/exit-code.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { type Cell, type PlanRequest, planCells } from '../../execution/plan.ts';
 import { type CellResult, skippedResult } from '../../execution/run-cells.ts';
+import { seekingRaces } from '../../execution/seeking-races.ts';
 import { concernsOneLab, unbuiltRun, unbuiltStatus } from '../../execution/submission-fault.ts';
 import { parseSeed } from '../../execution/token.ts';
 import type { Jail } from '../../harness/nodes/jail/jail.ts';
@@ -58,7 +59,7 @@ async function runChosen(parts: readonly string[], options: TestOptions, workspa
  * count.
  */
 export function planFor(parts: readonly string[], options: TestOptions, { config, submission }: Workspace): Cell[] {
-  return planCells({
+  const cells = planCells({
     course: config.course,
     parts: chooseTests(parts, options.run, { config, submission }),
     pattern: options.test,
@@ -69,6 +70,7 @@ export function planFor(parts: readonly string[], options: TestOptions, { config
         ? (config.seeds ?? usualSeeds(options, submission))
         : parseCount('--seeds', options.seeds, 100_000),
   });
+  return seekingRaces(cells, config.race, submission.goVersion);
 }
 
 /** The number of seeds when nobody has said it. It depends on no clock, so that a command has the same verdict everywhere. */
@@ -81,7 +83,9 @@ function usualSeeds(options: TestOptions, { slowness }: Submission): PlanRequest
 /** `labs replay` runs what a token or a file names. Returns the exit code. */
 export async function replay(tokenOrFile: string, options: TestOptions): Promise<number> {
   const workspace = openWorkspace(options);
-  return (await runPlanned([findRun(workspace.config.course, tokenOrFile)], options, workspace)).exitCode;
+  const { config, submission } = workspace;
+  const cells = seekingRaces([findRun(config.course, tokenOrFile)], config.race, submission.goVersion);
+  return (await runPlanned(cells, options, workspace)).exitCode;
 }
 
 async function runPlanned(

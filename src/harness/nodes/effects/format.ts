@@ -50,6 +50,8 @@ export const NOTE = {
   error: 'E',
   /** position ⇥ stack JSON: the place in the program that the effect at this position comes from */
   place: 'W',
+  /** position ⇥ a data race as JSON (`data-race.ts`) */
+  race: 'D',
 } as const;
 
 /** Limits of one step and one field; beyond them the step is a protocol violation. */

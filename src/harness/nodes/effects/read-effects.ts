@@ -103,8 +103,9 @@ function readNote(letter: string, reader: FieldReader, sink: EffectSink): boolea
       return sink.log(reader.word(), reader.rest());
     case NOTE.error:
       return sink.error(reader.rest());
+    case NOTE.race:
     case NOTE.place:
-      // Places are for readers of the trace: see placesOf.
+      // These have readers of their own: placesOf, racesIn.
       reader.rest();
       return true;
     default:

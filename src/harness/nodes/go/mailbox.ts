@@ -55,6 +55,6 @@ export const HOST_EVENT = {
   trouble: 24,
   /** a: the number of the copy, b: a seed. The program is a copy now, in which the event's node goes on alone. */
   apart: 25,
-  /** Runs the known data races of `src/sdk/go/canary`. */
+  /** a: the number of a case. Runs it in `src/sdk/go/canary`. */
   canary: 26,
 } as const;

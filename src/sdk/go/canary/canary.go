@@ -1,5 +1,5 @@
-// Package canary has three data races. It is compiled like a student's package, and the detector has to find exactly
-// these before it is trusted with a program (src/harness/nodes/go/races/canary.ts).
+// Package canary has known data races. It is compiled like a student's package, and the detector has to find them before
+// it is trusted with a program (src/harness/nodes/go/races/race-watch.ts).
 package canary
 
 import (
@@ -7,27 +7,34 @@ import (
 	"sync/atomic"
 )
 
+// The cases, as the host numbers them.
+const (
+	correct = iota
+	onField
+	onMap
+	onCopy
+)
+
 type shared struct {
-	mu                    sync.Mutex
-	locked, sent, flagged int
-	flag                  int32
-	field                 int
-	table                 map[int]int
-	list                  []int
+	mu                           sync.Mutex
+	locked, sent, flagged, field int
+	flag                         int32
+	table                        map[int]int
+	list                         []int
 }
 
 // Run returns without any event from outside.
-func Run() {
-	s := &shared{table: map[int]int{}, list: make([]int, 4)}
+func Run(race int) {
+	s := &shared{table: map[int]int{0: 0, 1: 1}, list: make([]int, 4)}
 	done := make(chan bool)
-	go s.use(done)
-	go s.use(done)
+	go s.use(race, done)
+	go s.use(race, done)
 	<-done
 	<-done
 	s.sent = s.locked + s.field
 }
 
-func (s *shared) use(done chan bool) {
+func (s *shared) use(race int, done chan bool) {
 	s.mu.Lock()
 	s.locked++
 	s.mu.Unlock()
@@ -37,8 +44,17 @@ func (s *shared) use(done chan bool) {
 	} else {
 		s.flagged = 2
 	}
-	s.field = s.sent
-	s.table[0] = 1
-	copy(s.list, make([]int, s.sent+1))
+	switch race {
+	case correct:
+		s.mu.Lock()
+		s.table[s.sent]++
+		s.mu.Unlock()
+	case onField:
+		s.field++
+	case onMap:
+		delete(s.table, 0)
+	case onCopy:
+		copy(s.list, make([]int, s.sent+1))
+	}
 	done <- true
 }

@@ -1,12 +1,12 @@
-import { type Code, MAP_SECTION, type Site } from '../../../harness/nodes/go/hooks/code-map.ts';
+import { CODE, type Code, type CodeMap, MAP_SECTION, type Site } from '../../../harness/nodes/go/hooks/code-map.ts';
 import { HOOKS, type Hook, importOf, switchOf } from '../../../harness/nodes/go/hooks/hooks.ts';
 import { mapSections, Reader, SECTION, Writer } from '../../../harness/nodes/go/wasm-format.ts';
 import { numberAt, OP, skip } from '../rewrite/wasm-instructions.ts';
 import { FunctionCode, type HookPlan, type Insertion, type ModuleCode } from './function-code.ts';
-import type { Listing } from './listing.ts';
 import { GOROUTINE_GLOBAL, STACK_GLOBAL } from './memory-uses.ts';
 import { readFunctions } from './module-functions.ts';
-import { accessHooks, callHooks } from './race-hooks.ts';
+import { accessHooks, callHooks, wayOf } from './race-hooks.ts';
+import { sourceNames } from './source-names.ts';
 
 /** Hooks at the same position stand in this order. */
 const PLANS: readonly HookPlan[] = [accessHooks, callHooks];
@@ -21,9 +21,13 @@ const TYPES = [FUNCTION_TYPE, 4, I32, I32, I32, I32, 0, FUNCTION_TYPE, 2, I32, I
  *
  * Each hook is an import, and a gate behind Go's functions, which calls the import if its switch is on.
  *
- * @param module the name of the student's module.
+ * @param textOf reads a file of the student by its import path.
  */
-export function instrument(file: Uint8Array, listing: Listing, module: string): Buffer {
+export function instrument(
+  file: Uint8Array,
+  { listing, module }: Pick<ModuleCode, 'listing' | 'module'>,
+  textOf: (file: string) => string,
+): Buffer {
   const { callees, imported, types } = readFunctions(file);
   const numbers: Numbers = {
     moved: (index) => (index < imported ? index : index + HOOKS.length),
@@ -56,7 +60,9 @@ export function instrument(file: Uint8Array, listing: Listing, module: string): 
       const map = new Writer();
       map.text(MAP_SECTION);
       const bodies = Array.from({ length: count }, () => reader.take(reader.number()));
-      map.copy(Buffer.from(JSON.stringify(writeCode(bodies, { module, listing, callees, imported }, numbers, out))));
+      const { files, ...facts } = writeCode(bodies, { module, listing, callees, imported }, numbers, out);
+      const names = sourceNames(new Map([...files].map((path) => [path, textOf(path)])));
+      map.copy(Buffer.from(JSON.stringify({ ...facts, names, hasLines: files.size > 0 } satisfies CodeMap)));
       for (const [index, hook] of HOOKS.entries()) out.sized(() => writeGate(hook, imported + index, out));
       addBefore(SECTION.custom, map.bytes);
     } else return content;
@@ -89,16 +95,19 @@ function moveTable(content: Uint8Array, reader: Reader, { moved }: Numbers, out:
 }
 
 function writeCode(bodies: readonly Uint8Array[], module: ModuleCode, numbers: Numbers, out: Writer) {
-  const map = { sites: [] as Site[], codes: [] as Code[], frames: [] as number[] };
+  const map = { sites: [] as Site[], codes: [] as Code[], frames: [] as number[], ways: [] as number[] };
+  const files = new Set<string>();
   const addSite = (site: Site) => map.sites.push(site) - 1;
   for (const [number, body] of bodies.entries()) {
     const code = new FunctionCode(body, number, module);
     map.codes.push(code.code);
     map.frames.push(code.frameBytes);
+    map.ways.push(wayOf(code));
+    if (code.code === CODE.own) for (const { file } of code.listed.values()) if (code.isOwnFile(file)) files.add(file);
     const insertions = PLANS.flatMap((plan) => plan(code, addSite)).sort((a, b) => a.at - b.at);
     out.sized(() => writeFunction(code, insertions, numbers, out));
   }
-  return map;
+  return { ...map, files };
 }
 
 function writeFunction({ body, calls }: FunctionCode, insertions: readonly Insertion[], numbers: Numbers, out: Writer) {

@@ -1,3 +1,4 @@
+import { WAYS, type Way } from '../../../harness/nodes/data-race.ts';
 import { CALLED, CALLED_BITS } from '../../../harness/nodes/go/races/signals.ts';
 import { numberAt } from '../rewrite/wasm-instructions.ts';
 import type { FunctionCode, HookPlan, Insertion } from './function-code.ts';
@@ -43,6 +44,21 @@ export const accessHooks: HookPlan = (code, addSite) => {
     return [{ at: addressAt, hook: 'access', operand, hasValue: true }];
   });
 };
+
+const WAY_PATTERNS: readonly (readonly [Way, RegExp])[] = [
+  ['rpc', /_(labrpc|labsnet)\./],
+  ['gob', /_labgob\.|^encoding_gob\./],
+  ['map', /^(runtime\.map|internal_runtime_maps\.|maps\.)/],
+  ['channel', /^runtime\.(closechan|chansend|select)/],
+  ['sync', /^(internal_)?sync\./],
+  ['random', /^math_rand/],
+  ['print', /^(fmt|log)\./],
+];
+
+/** The position in {@link WAYS} of the way in which a function uses memory for its caller. */
+export function wayOf({ name }: FunctionCode): number {
+  return WAYS.indexOf(WAY_PATTERNS.find(([, pattern]) => pattern.test(name))?.[0] ?? 'itself');
+}
 
 const rules = new WeakMap<Callee, Rule | null>();
 

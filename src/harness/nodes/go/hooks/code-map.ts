@@ -1,3 +1,4 @@
+import { WAYS, type Way } from '../../data-race.ts';
 import { mapSections, Reader, SECTION } from '../wasm-format.ts';
 
 /** The name of the custom section in which an instrumented module has its {@link CodeMap}. */
@@ -34,11 +35,22 @@ export interface CodeMap {
   codes: readonly Code[];
   /** Bytes of each function's frame, without the return address. */
   frames: readonly number[];
+  /** For each function, its position in {@link WAYS}. */
+  ways: readonly number[];
+  /** Place → the variable that the line writes to, and the lock that it takes, as far as its text tells. */
+  names: Readonly<Record<'written' | 'locked', Readonly<Record<string, string>>>>;
+  /** Does the compiler's listing fit any function of the student? */
+  hasLines: boolean;
 }
 
 /** The number of the function that an address of Go's code is in. Imports do not count. */
 export function functionAt(pc: number): number {
   return (pc >>> 16) - FIRST_FUNCTION;
+}
+
+/** The way in which a line uses memory, if it calls the function with this address. */
+export function wayAt({ ways }: CodeMap, pc: number): Way {
+  return WAYS[ways[functionAt(pc)] ?? 0] ?? 'itself';
 }
 
 export function firstPcOf(functionNumber: number): number {

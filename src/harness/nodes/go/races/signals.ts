@@ -28,6 +28,7 @@ export const SIGNAL = {
   fromTester: 7,
   request: 8,
   listen: 9,
+  beginSampling: 10,
 
   read: 20,
   write: 21,
