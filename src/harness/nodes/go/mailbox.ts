@@ -38,6 +38,8 @@ export const FIELD = {
   isMade: 20,
   /** 1: the node's seed decides the order of its goroutines. */
   drawsOrder: 21,
+  /** Address of the table of the values at which the variables begin. */
+  roots: 22,
 } as const;
 
 export type Field = (typeof FIELD)[keyof typeof FIELD];

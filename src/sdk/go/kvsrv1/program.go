@@ -15,6 +15,7 @@ func LabsStart(n *labsnode.Node, config labsnode.Config) labsnode.Program {
 	switch config.Program {
 	case "kvsrvClerk":
 		clerk := LabsClerk(n, config)
+		n.Watch(clerk)
 		return labsnode.Program{Call: func(method, args string) string { return kvtest.LabsCall(clerk, method, args) }}
 	case "kvsrvCrowd":
 		return labsnode.Program{Call: func(_, args string) string { return labsPutAll(n, config, labsnode.Values(args)[0].(int)) }}

@@ -6,6 +6,8 @@ import (
 	"reflect"
 	"unicode"
 	"unicode/utf8"
+
+	"MODULE/labsnode"
 )
 
 // A service is an object whose methods other processes may call, by name.
@@ -41,6 +43,7 @@ func RegisterName(name string, receiver interface{}) error {
 	if _, isTaken := services[name]; isTaken {
 		return errors.New("rpc: service already defined: " + name)
 	}
+	node.Watch("", receiver)
 	services[name] = service{reflect.ValueOf(receiver), methods}
 	return nil
 }

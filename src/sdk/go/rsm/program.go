@@ -46,6 +46,7 @@ func LabsStart(n *labsnode.Node, config labsnode.Config) labsnode.Program {
 	counter := &labsCounter{}
 	persister := tester.LabsPersister(n, config.State, config.Snapshot)
 	rsm := MakeRSM(labrpc.MakeEnds(n, o.Servers), o.Me, persister, o.MaxRaftState, counter)
+	n.Watch(rsm)
 	program := tester.LabsReplica(rsm.Raft().GetState, rsm.Raft())
 	getState := program.Call
 	program.Call = func(method, args string) string {

@@ -21,6 +21,7 @@ func LabsStart(n *labsnode.Node, config labsnode.Config) labsnode.Program {
 	ends := labrpc.MakeEnds(n, o.Servers)
 	if config.Program == "shardctrlerClerk" {
 		clerk := MakeClerk(ends)
+		n.Watch(clerk)
 		return labsnode.Program{Call: func(method, args string) string { return labsCall(clerk, method, labsnode.Values(args)) }}
 	}
 	sc := StartServer(ends, o.Me, raft.LabsPersister(n, config.State, config.Snapshot))

@@ -34,6 +34,9 @@ func newClerk(n *node.Node, config node.Config) func(method string, values []int
 	var o struct{ Server int }
 	labrpc.Decode(config.Options, &o)
 	clerk := kvsrv.MakeClerk(labrpc.MakeEnds(n, []int{o.Server})[0])
+	if config.Program == "kvappendClerk" {
+		n.Watch(clerk)
+	}
 	return func(method string, values []interface{}) string {
 		key := values[0].(string)
 		switch method {

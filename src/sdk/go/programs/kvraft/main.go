@@ -25,6 +25,7 @@ func start(n *node.Node, config node.Config) node.Program {
 	ends := labrpc.MakeEnds(n, o.Servers)
 	if config.Program == "clerk" {
 		clerk := kvraft.MakeClerk(ends)
+		n.Watch(clerk)
 		operations := labrpc.Clerk{
 			Get:    clerk.Get,
 			Put:    func(key, value string) { clerk.Put(key, value) },

@@ -28,5 +28,6 @@ func start(n *node.Node, config node.Config) node.Program {
 		ids[names[i]] = id
 	}
 	clerk := kvraft.MakeClerk(tester.LabsClnt(n, ids), names)
+	n.Watch(clerk)
 	return node.Program{Call: func(method, args string) string { return kvtest.LabsCall(clerk, method, args) }}
 }

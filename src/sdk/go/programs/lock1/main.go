@@ -19,6 +19,7 @@ func start(n *node.Node, config node.Config) node.Program {
 		name := node.Values(args)[0].(string)
 		if locks[name] == nil {
 			locks[name] = lock.MakeLock(clerk, name)
+			n.Watch(locks[name])
 		}
 		if method == "acquire" {
 			locks[name].Acquire()

@@ -38,6 +38,7 @@ func start(n *node.Node, config node.Config) node.Program {
 	}
 	if config.Program == "shardkvClerk" {
 		clerk := shardkv.MakeClerk(ctrlers, makeEnd)
+		n.Watch(clerk)
 		operations := labrpc.Clerk{
 			Get:    clerk.Get,
 			Put:    func(key, value string) { clerk.Put(key, value) },

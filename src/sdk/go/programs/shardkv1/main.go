@@ -36,8 +36,10 @@ func start(n *node.Node, config node.Config) node.Program {
 	}
 	clnt := tester.LabsClnt(n, names)
 	controller := node.CallFitting(shardctrler.MakeShardCtrler, clnt, configuration)[0].Interface().(*shardctrler.ShardCtrler)
+	n.Watch(controller)
 	if config.Program == "shardClerk" {
 		clerk := shardkv.MakeClerk(clnt, controller)
+		n.Watch(clerk)
 		return node.Program{Call: func(method, args string) string { return kvtest.LabsCall(clerk, method, args) }}
 	}
 	return node.Program{Call: func(method, args string) string { return callController(controller, method, args) }}

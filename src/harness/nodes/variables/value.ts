@@ -1,0 +1,53 @@
+/**
+ * A value of the student's program, in any language. A number, a string or anything else without parts is its text in that
+ * language: `3`, `"x"`, `nil`. This file imports nothing, because the script of a page uses it, too.
+ */
+export type Value = string | Compound;
+
+export interface Compound {
+  kind: 'list' | 'map' | 'struct';
+  /** Names of the fields, or texts of the keys; empty for a list. */
+  keys: readonly string[];
+  items: readonly Value[];
+}
+
+/** Stands for a value that is too deep or too large to read. */
+export const UNREAD = '…';
+
+/** Limits of what is read of one node. */
+export const READ_MAX = { depth: 12, items: 20_000, values: 200_000, stringChars: 120 } as const;
+
+/** The part of a path that leads to an item: `.log`, `[3]`, `["key"]`. Paths begin with the name of a root, without a dot. */
+export function segmentOf({ kind, keys }: Compound, index: number): string {
+  return kind === 'struct' ? `.${keys[index]}` : `[${kind === 'list' ? index : keys[index]}]`;
+}
+
+export function showPath(segments: readonly string[]): string {
+  return segments.join('').replace(/^\./, '');
+}
+
+/** A string in quotes. A long one keeps both ends, because appends change the last. */
+export function quoted(length: number, slice: (from: number, to: number) => string): string {
+  if (length <= READ_MAX.stringChars) return JSON.stringify(slice(0, length));
+  const half = READ_MAX.stringChars / 2;
+  return `${JSON.stringify(`${slice(0, half)}…${slice(length - half, length)}`)} (length ${length})`;
+}
+
+/** A value on one line of about so many characters. A long list shows its end. */
+export function showValue(value: Value, chars: number = 60): string {
+  if (typeof value === 'string') {
+    const half = Math.max(8, Math.floor(chars / 2));
+    return value.length > 2 * half + 1 ? `${value.slice(0, half)}…${value.slice(-half)}` : value;
+  }
+  const { kind, keys, items } = value;
+  const texts: string[] = [];
+  for (let left = chars; texts.length < items.length && left > 0; ) {
+    const index = kind === 'list' ? items.length - 1 - texts.length : texts.length;
+    const text = `${kind === 'list' ? '' : `${keys[index]}: `}${showValue(items[index]!, left)}`;
+    if (texts.length > 0 && text.length > left) break;
+    texts.push(text);
+    left -= text.length + 2;
+  }
+  const rest = texts.length < items.length ? [kind === 'struct' ? '…' : `… ${items.length - texts.length} more`] : [];
+  return kind === 'list' ? `[${[...rest, ...texts.reverse()].join(', ')}]` : `{${[...texts, ...rest].join(', ')}}`;
+}
