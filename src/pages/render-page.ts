@@ -6,7 +6,7 @@ import { pageAsset } from './page-asset.ts';
 export interface PageParts {
   title: string;
   /** Name of the page's style in `browser/`, and of its script if the page has one. */
-  name: 'class-page' | 'submission-page' | 'run-page' | 'chart-page' | 'slides-page';
+  name: 'class-page' | 'submission-page' | 'run-page' | 'chart-page' | 'slides-page' | 'coverage-page';
   body: Markup;
   /** The data for the page's script, as JSON. */
   data?: unknown;

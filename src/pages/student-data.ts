@@ -109,7 +109,6 @@ export interface Change {
   hasEffect: boolean;
   /** Number of verdicts that were known, because the code had been the same before. */
   restored: number;
-  firstVerdictMs?: number;
 }
 
 export interface CellName {

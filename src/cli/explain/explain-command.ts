@@ -1,15 +1,33 @@
 import { Command } from 'commander';
 import { addCodeOptions } from '../test/test-command.ts';
-import type { TestOptions } from '../test/test-options.ts';
+import type { ExplainOptions } from './explain-options.ts';
 
-/** `labs explain TOKEN|FILE` */
+/** `labs explain TOKEN|FILE`, and `labs explain PART --coverage` */
 export function explainCommand(): Command {
   const command = new Command('explain')
-    .description('show the events that led to a failure, or those of a run that passed')
-    .argument('<token>', 'test and seed, from a failure’s replay line; or the file of a shrunk run');
-  command.option('--html <file>', 'also write the whole run as a web page');
-  return addCodeOptions(command).action(async (token: string, options: TestOptions & { html?: string }) => {
-    const { runExplain } = await import('./run-explain.ts');
-    process.exitCode = await runExplain(token, options);
+    .description(
+      'show the events that led to a failure, or those of a run that passed, with your own variables and lines',
+    )
+    .argument(
+      '<token>',
+      'test and seed, from a failure’s replay line; the file of a shrunk run; or a part, for --coverage',
+    )
+    .option('--html <file>', 'also write the whole run as a web page')
+    .option(
+      '--at <event>',
+      'show the statements and the variables of an event; `end`: the last variables of each server',
+    )
+    .option('--var <name>', 'list the changes of a variable on all servers; with --at: show what last wrote it')
+    .option('--line <file:line>', 'list the events in which a line ran')
+    .option('--coverage', 'run the tests of a part, and list the lines that none of them reached')
+    .option('--lcov <file>', 'like --coverage, and write the result in the format of lcov')
+    .option('--coverprofile <file>', 'like --coverage, and write a profile for `go tool cover`')
+    .option('--jobs <n>', 'number of tests that run at the same time for --coverage (default: one per core)');
+  return addCodeOptions(command).action(async (token: string, options: ExplainOptions) => {
+    const isCoverage = options.coverage || options.lcov !== undefined || options.coverprofile !== undefined;
+    const run = isCoverage
+      ? (await import('./run-coverage.ts')).runCoverage
+      : (await import('./run-explain.ts')).runExplain;
+    process.exitCode = await run(token, options);
   });
 }

@@ -24,7 +24,7 @@ export async function executeCells(
   if (options.inspect !== undefined) {
     if (!canInspect) {
       throw new LabsError('bad-option', `--inspect cannot debug a submission in ${language}`, {
-        hint: 'use --verbose to see what your servers print, with virtual time',
+        hint: '`labs explain TOKEN --line FILE:LINE` lists the events that ran a line, and `--at EVENT` shows the variables',
       });
     }
     if (options.checkDeterminism) {

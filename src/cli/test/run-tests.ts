@@ -101,7 +101,12 @@ async function runPlanned(
   checkFiles(reports);
   const startedAtMs = Date.now();
   const isolation = await isolationOf(options, config);
-  const { submission, unbuilt } = await loadLabs(cells, options, workspace, isolation?.jail);
+  const { submission, unbuilt } = await loadLabs(
+    cells,
+    { ...options, looks: options.html !== undefined },
+    workspace,
+    isolation?.jail,
+  );
   for (const entry of submission.entries) {
     const program = workspace.submission.programFor?.(entry);
     if (program !== undefined) console.error(`note: the program for ${entry.name} is ${shownPath(program)}`);

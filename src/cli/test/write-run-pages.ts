@@ -27,7 +27,7 @@ export async function writeRunPages(
   const paths: string[] = [];
   try {
     for (const { cell } of first) {
-      const { run, findings } = await runner.run(cell, 'record');
+      const { run, findings } = await runner.run(cell, 'steps');
       const { failure } = run;
       const { record } = findings;
       if (failure === null || record === undefined) continue;

@@ -47,7 +47,7 @@ export function openProject(names: readonly string[], options: ProjectOptions): 
       names.length > 0 && named.some(({ test }) => test.entry === lab)
         ? undefined
         : whereToStart(lab, workspace.submission),
-    load: (test) => loadCode([{ test, seed: 0 }], options, workspace),
+    load: (test) => loadCode([{ test, seed: 0 }], { ...options, looks: true }, workspace),
   };
 }
 

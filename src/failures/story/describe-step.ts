@@ -125,7 +125,7 @@ function returned(run: RecordedRun, method: string, calledAt: number, value: Jso
 
 function timer(run: RecordedRun, { role, sends = [] }: RecordedStep): Reaction {
   const sent = run.record.messages[sends[0] ?? -1];
-  if (sent === undefined) return { text: 'has a timer run out', isRoutine: true };
+  if (sent === undefined) return { text: 'wakes on a timer', isRoutine: true };
   if (nameOf(sent) === 'RequestVote') {
     const term = role?.term ?? field(run.value(sent.args), 'term');
     return { text: `stands for election in term ${term}` };
@@ -167,8 +167,9 @@ function request(run: RecordedRun, { event, installs, persists }: RecordedStep, 
 
 function candidate(run: RecordedRun, { from }: RecordedMessage, args: Json): string {
   const id = field(args, 'candidateId');
-  // Servers of later labs have other node ids than numbers in their group.
-  return typeof id === 'number' && run.name(id).endsWith(` ${id}`) ? run.name(id) : run.name(from);
+  // The request names the candidate by its number in the sender's group.
+  const named = run.name(from).replace(/\d+$/, String(id));
+  return run.record.nodes.some(({ name }) => name === named) ? named : run.name(from);
 }
 
 function refusal(args: Json, value: Json): string {

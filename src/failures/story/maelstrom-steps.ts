@@ -21,7 +21,7 @@ export function describeLines(
   const got = messageIn(Array.isArray(input) ? input[0] : input);
   const sends = tellSends(run, step);
   const gets = got === undefined ? [] : [`gets ${tellBody(got.body)} from ${got.src}`];
-  const idle = step.told === 'boot' ? 'starts' : step.told === 'timer' ? 'has a timer run out' : 'gets a long message';
+  const idle = step.told === 'boot' ? 'starts' : step.told === 'timer' ? 'wakes on a timer' : 'gets a long message';
   return {
     text: [...gets, ...firstNames(sends, CLAUSES_MAX)].join('; ') || idle,
     label: got === undefined || step.told !== 'rpc' ? '' : typeOf(got.body),
@@ -42,15 +42,4 @@ export function tellSends(run: RecordedRun, step: RecordedStep): string[] {
 
 function messageIn(value: Json): Message | undefined {
   return parseMessage(typeof value === 'string' ? value : JSON.stringify(value));
-}
-
-/** Functions that only carry a message to standard output. */
-const CARRIER = /(^|[ .#_])(send|reply|respond|(sync)?rpc|call|write|print|push)(msg|message)?( \(|$)/i;
-
-/** Of the frames of an effect, or the names of their functions, the one that decided to send. The innermost is first. */
-export function sendingFrame(frames: readonly string[]): number {
-  return Math.max(
-    0,
-    frames.findIndex((frame) => !CARRIER.test(frame)),
-  );
 }

@@ -10,13 +10,20 @@ let source: string | undefined;
  * @throws LabsError when the build has not run.
  */
 export function preludeSource(): string {
-  if (source === undefined) {
-    const path = packagePath('dist', 'prelude.js');
-    try {
-      source = readFileSync(path, 'utf8');
-    } catch (cause) {
-      throw new LabsError('not-built', `cannot read ${path}`, { hint: 'run `npm run build` first', cause });
-    }
-  }
+  source ??= readScript('prelude.js');
   return source;
+}
+
+/** The same for `variables/typescript/instrument-bundle.ts`, with its parser. */
+export function instrumenterSource(): string {
+  return readScript('instrumenter.js');
+}
+
+function readScript(name: string): string {
+  const path = packagePath('dist', name);
+  try {
+    return readFileSync(path, 'utf8');
+  } catch (cause) {
+    throw new LabsError('not-built', `cannot read ${path}`, { hint: 'run `npm run build` first', cause });
+  }
 }

@@ -31,7 +31,7 @@ export function pageOf(
     },
     record,
     beginMs,
-    submission: { folder: packagePath(), inputs: [] },
+    submission: { folder: packagePath() },
     map: { mapStack: () => ({ frames: [], places: [] }) },
   };
 }

@@ -39,6 +39,7 @@ export async function jailedRun(
   const { id, title, entry } = cell.test;
   const submission = await new LabCode(join(folder.codeFolder, unit.submissionDigest), entry, spec).load(
     isolation.jail,
+    true,
   );
   signal.throwIfAborted();
   const runner = new CellRunner({ submission, limits, consoleFd: undefined, isolation });
@@ -46,7 +47,7 @@ export async function jailedRun(
   const {
     run,
     findings: { record },
-  } = await runner.run(cell, 'record').finally(() => runner.close());
+  } = await runner.run(cell, 'steps').finally(() => runner.close());
   if (record === undefined)
     throw new LabsError('nothing-to-show', 'the process ended before it could report its events');
   // A student may look at this screen in office hours.

@@ -93,7 +93,7 @@ export class RunDesk {
       title: cell.test.title,
       failure: run.failure,
       record,
-      submission: { folder, inputs: build.submission.inputs },
+      submission: { folder },
       map: build.submission.sourceMap(cell.test.entry.name),
       texts: build.texts,
       editorFolder: editorLink(project.editor, folder),
@@ -149,7 +149,7 @@ export class RunDesk {
       ...(Object.keys(variation).length === 0 ? {} : { variation: variation as Variation }),
     };
     return this.#tester.lend(1, async () => {
-      const { run, findings } = await this.#tester.workers.run({ build, cell, aspect: 'record', signal });
+      const { run, findings } = await this.#tester.workers.run({ build, cell, aspect: 'steps', signal });
       const slot = row.slots.find((each) => each.seed === seed);
       if (slot !== undefined && cell.variation === undefined && build === row.lab.build)
         this.#tester.board.note(slot, build, run);

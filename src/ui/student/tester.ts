@@ -171,7 +171,6 @@ export class Tester extends EventEmitter {
       const cell = { test, seed: slot.seed };
       const runCell: RunCell = async (each) => (await this.workers.run({ build, cell: each, signal: stop.signal })).run;
       this.board.note(slot, build, await judgeCell(cell, await runCell(cell), runCell));
-      if (this.change !== undefined) this.change.firstVerdictMs ??= Date.now() - this.change.atMs;
     } catch (error) {
       if (!stop.signal.aborted) lab.problem = problemOf(error, this.project);
     }

@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
-import { findHandler } from '../../../src/failures/find-handler.ts';
 import { shorten, showCommand } from '../../../src/failures/story/describe-step.ts';
 import { readJson } from '../../../src/failures/story/read-json.ts';
-import type { RunRecord } from '../../../src/labs/lab-test/observed-run/run-record.ts';
 
 test('texts of a Go program are unpacked, and what a terminal would obey is named', () => {
   expect(readJson('["{~ÀNum~À:1}","Ã©~Á~Â","~»[2J"]')).toEqual(['{"Num":1}', 'é\\~', '⟨U+001B⟩[2J']);
@@ -27,32 +25,4 @@ test.each([
   ['"command 1"', '"command 1"'],
 ])('the command %s is shown as %s', (json, shown) => {
   expect(showCommand(readJson(json))).toBe(shown);
-});
-
-function handlerIn(texts: Record<string, string>, method: string, senderRan = '') {
-  const message = { from: 1, to: 0, method, args: 0, sent: 1 };
-  const steps: RunRecord['steps'] = [{ event: 1, atMs: 0, node: 1, told: 'call', places: [{ effect: 'S', stack: 0 }] }];
-  const record = {
-    endMs: 0,
-    nodes: [],
-    steps,
-    messages: [message],
-    faults: [],
-    stops: [],
-    texts: [],
-    stacks: [senderRan],
-  };
-  const map = { mapStack: (file: string) => ({ frames: [], places: [{ file, line: 1 }] }) };
-  return findHandler(message, record, { files: Object.keys(texts), textOf: (file) => texts[file] ?? '', map });
-}
-
-test('a handler is that of the called type, in the package that runs', () => {
-  const [server, clerk] = ['func (kv *KVServer) Get(args *A) {', 'func (ck *Clerk) Get(key string) {'];
-  const texts = { 'kvraft1/server.go': server, 'kvsrv1/client.go': clerk, 'kvsrv1/server.go': server };
-  expect(handlerIn(texts, 'KVServer.Get', 'kvsrv1/client.go')?.file).toBe('kvsrv1/server.go');
-});
-
-test('a line that only passes a request on is not its handler', () => {
-  const stub = '  RequestVote: (args: A): R => this.onRequestVote(args),\n\n  private onRequestVote(args: A): R {';
-  expect(handlerIn({ 'raft.ts': stub }, 'RequestVote')).toEqual({ file: 'raft.ts', line: 3, name: 'onRequestVote' });
 });

@@ -52,6 +52,8 @@ export const NOTE = {
   place: 'W',
   /** position ⇥ a data race as JSON (`data-race.ts`) */
   race: 'D',
+  /** 0 ⇥ JSON: the student's statements that have run in the step, and what they have changed (`variables/code-note.ts`) */
+  code: 'K',
 } as const;
 
 /** Limits of one step and one field; beyond them the step is a protocol violation. */

@@ -105,7 +105,8 @@ function readNote(letter: string, reader: FieldReader, sink: EffectSink): boolea
       return sink.error(reader.rest());
     case NOTE.race:
     case NOTE.place:
-      // These have readers of their own: placesOf, racesIn.
+    case NOTE.code:
+      // These have readers of their own: placesOf, racesIn, readCodeNote.
       reader.rest();
       return true;
     default:

@@ -1,20 +1,23 @@
 import type { LabTest } from '../lab-test.ts';
 import { type RunOptions, runTest } from '../run-test.ts';
 import type { TestRun } from '../test-run.ts';
+import { CodeRecorder } from './code-recorder.ts';
 import { runTwice } from './determinism.ts';
-import type { RunRecord } from './run-record.ts';
+import type { RecordedCode, RunRecord } from './run-record.ts';
 import { RunRecorder } from './run-recorder.ts';
 import { SituationCounter, type Situations } from './situations.ts';
 
 /**
  * A question about a run besides its verdict: is it the same when it runs again, which events led to its end, how often
- * did something rare happen? `events` is a `record` without printed lines and places in the code.
+ * did something rare happen? `events` is a `record` without printed lines and places in the code, and `steps` is one
+ * with the student's statements and variables. `coverage` asks only for the statements that the run reaches.
  */
-export type Aspect = 'determinism' | 'record' | 'events' | 'situations';
+export type Aspect = 'determinism' | 'record' | 'events' | 'steps' | 'coverage' | 'situations';
 
 /** The answers. Those that nobody asked for are absent. */
 export interface Findings {
   record?: RunRecord;
+  coverage?: RecordedCode | undefined;
   situations?: Situations;
 }
 
@@ -46,11 +49,22 @@ export async function observedRun(
     case 'determinism':
       return { run: await runTwice((more) => runOnce(test, { ...options(), ...more })), findings: {} };
     case 'events':
+    case 'steps':
     case 'record': {
       const recorder = new RunRecorder();
       const less = aspect === 'events' ? { notesPlaces: false, onLog: () => {} } : {};
-      const run = await runOnce(test, { ...options(), ...recorder.options, ...less });
+      const more = aspect === 'steps' ? { look: aspect } : {};
+      const run = await runOnce(test, { ...options(), ...recorder.options, ...less, ...more });
       return { run, findings: { record: recorder.recordOf(run) } };
+    }
+    case 'coverage': {
+      const recorder = new CodeRecorder();
+      const run = await runOnce(test, {
+        ...options(),
+        look: aspect,
+        onTrace: ({ event, notes }) => recorder.add(event, notes),
+      });
+      return { run, findings: { coverage: recorder.code } };
     }
     case 'situations': {
       const counter = new SituationCounter();

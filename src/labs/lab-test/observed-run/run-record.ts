@@ -1,6 +1,9 @@
+import type { Change } from '../../../harness/nodes/variables/changes.ts';
+import type { Site } from '../../../harness/nodes/variables/code-note.ts';
+
 /**
  * A run, event by event, for those who ask what happened in it: the terminal's story and the page of a failure. It is
- * data and imports nothing, because the page's script reads it, too.
+ * data and imports only types, because the page's script reads it, too.
  */
 export interface RunRecord {
   endMs: number;
@@ -18,6 +21,19 @@ export interface RunRecord {
   texts: readonly string[];
   /** Stacks inside the bundle, each once. */
   stacks: readonly string[];
+  /** Absent when nobody has looked at the student's code, or the code could not be instrumented. */
+  code?: RecordedCode | undefined;
+}
+
+/** The student's statements in a run. */
+export interface RecordedCode {
+  sites: readonly Site[];
+  /** The sites that any node has reached. */
+  reached: readonly number[];
+  /** The statements of steps, each sequence once: entries of a `LineLog`, with spaces between them. */
+  paths: readonly string[];
+  /** From this event on, steps have neither statements nor changes, because the record is full. */
+  fullAt?: number | undefined;
 }
 
 export type TextId = number;
@@ -65,6 +81,10 @@ export interface RecordedStep {
   prints?: { level: string; text: string }[];
   /** The stacks that the step's effects come from, by the effect's letter (`effects/format.ts`). The first says most. */
   places?: { effect: string; stack: number }[];
+  /** Position of the step's statements among the paths of the {@link RecordedCode}. */
+  ran?: number;
+  /** The student's variables that have another value after the step. */
+  changes?: readonly Change[];
 }
 
 export interface RecordedMessage {

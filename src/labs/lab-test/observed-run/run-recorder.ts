@@ -10,6 +10,7 @@ import type { TraceEntry } from '../../../harness/trace/trace.ts';
 import type { World } from '../../../harness/world.ts';
 import type { RunOptions } from '../run-test.ts';
 import type { TestRun } from '../test-run.ts';
+import { CodeRecorder } from './code-recorder.ts';
 import { recordedFault } from './recorded-fault.ts';
 import type { RecordedMessage, RecordedStep, RunRecord, TextId } from './run-record.ts';
 
@@ -20,6 +21,8 @@ const ALL_TEXT_CHARS_MAX = 60_000_000;
 const LATE_TEXT_CHARS = 200;
 /** Length of a printed line that is kept. */
 const PRINT_CHARS_MAX = 2_000;
+/** Go's package `log` begins lines with the simulator's date and time. Every view of a record shows the time itself. */
+const LOG_DATE = /^(?:2022\/01\/11 )?00:\d\d:\d\d(?:\.\d{6})? /;
 /** Printed lines that are kept of one step. */
 const PRINTS_MAX = 50;
 /** Stacks that are kept of one step. */
@@ -44,6 +47,7 @@ export class RunRecorder implements Observer {
   readonly #faults: RunRecord['faults'][number][] = [];
   readonly #stops: RunRecord['stops'][number][] = [];
   readonly #texts = new TextTable();
+  readonly #code = new CodeRecorder();
   readonly #stacks = new Map<string, number>();
   /** RPC id → position of the message. */
   readonly #byRpc = new Map<number, number>();
@@ -64,7 +68,8 @@ export class RunRecorder implements Observer {
     onTrace: (entry) => this.#add(entry),
     onLog: ({ level, text }) => {
       const prints = (this.#effects.prints ??= []);
-      if (prints.length < PRINTS_MAX) prints.push({ level, text: shownText(text, PRINT_CHARS_MAX) });
+      if (prints.length < PRINTS_MAX)
+        prints.push({ level, text: shownText(text.replace(LOG_DATE, ''), PRINT_CHARS_MAX) });
     },
   };
 
@@ -92,6 +97,7 @@ export class RunRecorder implements Observer {
       stops: this.#stops,
       texts: this.#texts.list,
       stacks: [...this.#stacks.keys()],
+      code: this.#code.code,
     };
   }
 
@@ -223,7 +229,7 @@ export class RunRecorder implements Observer {
     }
     const places = this.#placesIn(effects, notes);
     if (places.length > 0) step.places = places;
-    this.#steps.push(step);
+    this.#steps.push(Object.assign(step, this.#code.add(event, notes)));
   }
 
   #addCause(step: RecordedStep, { kind, id, detail, method, json }: NodeEvent): void {

@@ -33,7 +33,7 @@ export function RunFrame({ path, title, keys, head, onDrawn }: Props) {
     return () => target?.removeEventListener(RUN_DRAWN, listen);
   });
   return (
-    <div class="frames" ref={box}>
+    <div class={`frames ${drawn === undefined || drawn.path === path ? '' : 'waits'}`} ref={box}>
       {[...new Set([drawn?.path ?? path, path])].map((each) => (
         <iframe key={each} src={each} title={title} class={each === drawn?.path ? 'drawn' : ''} />
       ))}

@@ -6,8 +6,8 @@ const NAME_PX = 12;
 const THIN_PX = 6;
 /** With more servers, those of a group share a name. */
 const NAMED_MAX = 7;
-/** The overview always stays in view, so it may not be higher. */
-const HEIGHT_MAX_PX = 132;
+/** The overview always stays in view, so it leaves out folded lanes if it would be higher. */
+const HEIGHT_MAX_PX = 66;
 
 /** Servers that stand under one name in the overview. */
 export interface LaneGroup {

@@ -4,10 +4,12 @@ import type { Exhibit } from '../../../failures/story/exhibit.ts';
 import type { FaultRow, FoldRow, Row, StepRow } from '../../../failures/story/story.ts';
 import { Arrows } from './arrows.tsx';
 import { FaultMarks, faultWords } from './fault-marks.tsx';
+import { fitText } from './fit-name.ts';
 import { formatMoment, formatSpan, letterOf } from './format.ts';
 import type { Geometry } from './geometry.ts';
 import type { PageState } from './page-state.ts';
 import { Spines } from './spines.tsx';
+import type { Trail } from './trail.ts';
 
 /** Printed lines that a row shows. The panel has the others. */
 export const PRINTS_SHOWN = 3;
@@ -47,7 +49,7 @@ function Fold({ page, row, top, height, geometry }: Props<FoldRow>) {
         page.opened.value = new Set([...page.opened.value, row.id]);
       }}
     >
-      <span class="at">{gapMs >= 20 ? formatSpan(gapMs) : ''}</span>
+      <span class="at">{gapMs >= 20 ? `+${formatSpan(gapMs)}` : ''}</span>
       <svg
         class={`picture ${row.isRoutine ? '' : 'skipped'}`}
         width={geometry.width}
@@ -102,6 +104,8 @@ function Step({ page, row, top, height, geometry }: Props<StepRow>) {
   const exhibit = row.exhibit === undefined ? undefined : story.exhibits[row.exhibit];
   const isSelected = selected.value === row.moment;
   const name = run.name(step.node);
+  const trail = page.trail.value;
+  const noted = trail?.noteOn(step);
   return (
     <button
       type="button"
@@ -117,23 +121,48 @@ function Step({ page, row, top, height, geometry }: Props<StepRow>) {
       </span>
       <svg class="picture" width={geometry.width} height={height} aria-hidden="true">
         <Spines page={page} moment={row.moment} height={height} geometry={geometry} />
-        <Arrows page={page} step={step} isRefusal={isRefusal} geometry={geometry} />
+        {trail?.valueAt === undefined ? (
+          <Arrows page={page} step={step} isRefusal={isRefusal} geometry={geometry} />
+        ) : (
+          <Values page={page} step={step} valueAt={trail.valueAt} geometry={geometry} />
+        )}
       </svg>
-      <span class={`text ${step.prints === undefined ? 'alone' : ''}`}>
+      <span class="text alone">
         <span class="what">
-          <b>{name}</b> {exhibit === undefined ? text : withoutName(exhibit, name)}
+          <b>{name}</b> {noted ? <samp>{noted}</samp> : null}{' '}
+          {exhibit === undefined ? text : withoutName(exhibit, name)}
         </span>
-        {step.prints?.slice(0, PRINTS_SHOWN).map((print, place) => (
-          <code key={place} class={print.level}>
-            {print.text}
-          </code>
-        ))}
       </span>
+      {step.prints === undefined ? null : (
+        <span class="prints">
+          {step.prints.slice(0, PRINTS_SHOWN).map((print, place) => (
+            <code key={place} class={print.level} title={print.text}>
+              {print.text}
+            </code>
+          ))}
+        </span>
+      )}
     </button>
   );
 }
 
-/** The sign of the moment from which on the run fails whatever chance does. */
+interface ValuesProps extends Pick<Props<StepRow>, 'page' | 'geometry'> {
+  step: StepRow['step'];
+  valueAt: NonNullable<Trail['valueAt']>;
+}
+
+/** The value of a followed variable in the lane of each node. */
+function Values({ page: { run, folded }, step, valueAt, geometry }: ValuesProps) {
+  return run.record.nodes.map((_, node) =>
+    folded.value.has(node) ? null : (
+      <text key={node} class={`held ${node === step.node ? 'own' : ''}`} x={geometry.x(node)} y={27}>
+        {fitText(valueAt(node, step.event), geometry.lane - 8, 'bold 12px')}
+      </text>
+    ),
+  );
+}
+
+/** The sign of the moment from which on every continuation of the run fails. */
 function TurnMark({ page: { turn }, row }: { page: PageState; row: Row }) {
   return row.moment === turn?.moment ? <i class="turn" /> : null;
 }

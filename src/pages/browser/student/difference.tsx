@@ -5,10 +5,18 @@ import type { PageState } from '../run/page-state.ts';
 import type { Tab } from './student-page.ts';
 
 /** The sentence that names the first event in which two runs differ. */
-export function Difference({ parting, tabs }: { parting: Parting | null; tabs: readonly [Tab, Tab] }) {
+export function Difference({
+  parting,
+  tabs,
+  isCompared,
+}: {
+  parting: Parting | null;
+  tabs: readonly [Tab, Tab];
+  isCompared: boolean;
+}) {
   const isChange = tabs.every(({ request }) => request.variation === undefined && request.code !== 'reference');
   return (
-    <section class="parting" aria-label="The first difference">
+    <section class={`parting ${isCompared ? '' : 'brief'}`} aria-label="The first difference">
       <p class="until">{sentenceOf(parting, isChange)}</p>
       {parting?.sides.map(({ text }, side) => (
         <p key={side}>

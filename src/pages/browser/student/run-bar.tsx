@@ -1,12 +1,21 @@
+import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { CellName, RunView } from '../../student-data.ts';
-import { isSame, keyOf, type StudentPage, toggle } from './student-page.ts';
+import { titleBeside } from '../run/format.ts';
+import { isSame, keyOf, type StudentPage, type Tab, toggle } from './student-page.ts';
 import { STATE_WORDS } from './test-row.tsx';
 
 const COPIED_MS = 1_200;
 
+interface BarProps {
+  page: StudentPage;
+  cell: CellName;
+  title: string;
+  children: ComponentChildren;
+}
+
 /** The name of the run in view, and what can be done with it. */
-export function RunBar({ page, cell: { test, seed }, title }: { page: StudentPage; cell: CellName; title: string }) {
+export function RunBar({ page, cell: { test, seed }, title, children }: BarProps) {
   return (
     <div class="bar">
       <button
@@ -28,8 +37,9 @@ export function RunBar({ page, cell: { test, seed }, title }: { page: StudentPag
           ›
         </button>
       </span>
+      {children}
       <span class="subject" title={title}>
-        {title}
+        {titleBeside(test, title)}
       </span>
       <span class="acts">
         <Copy text={[`labs replay ${test}@${seed}`, ...page.state.folder.replayOptions].join(' ')} />
@@ -63,39 +73,43 @@ function Copy({ text }: { text: string }) {
 /** The runs that are open. A click shows one, and ⇄ puts it beside the one in view. */
 export function Tabs({ page, views }: { page: StudentPage; views: Readonly<Record<string, RunView>> }) {
   if (page.tabs.length < 2) return null;
+  // In the order of time, as the panes of a comparison.
+  const isEarlier = ({ request }: Tab) => Number(request.code === 'earlier');
   return (
     <nav class="tabs" aria-label="Runs">
-      {page.tabs.map((tab) => {
-        const { state = 'open' } = views[keyOf(tab.request)] ?? {};
-        const isShown = isSame(tab.request, page.shown.request);
-        return (
-          <span
-            key={keyOf(tab.request)}
-            class={`tab ${isShown ? 'shown' : isSame(tab.request, page.beside?.request) ? 'beside' : ''}`}
-          >
-            <button
-              type="button"
-              aria-current={isShown}
-              aria-label={`${tab.label}: ${STATE_WORDS[state]}`}
-              onClick={() => page.show(tab)}
+      {page.tabs
+        .toSorted((a, b) => isEarlier(b) - isEarlier(a))
+        .map((tab) => {
+          const { state = 'open' } = views[keyOf(tab.request)] ?? {};
+          const isShown = isSame(tab.request, page.shown.request);
+          return (
+            <span
+              key={keyOf(tab.request)}
+              class={`tab ${isShown ? 'shown' : isSame(tab.request, page.beside?.request) ? 'beside' : ''}`}
             >
-              <i class={`dot ${state}`} />
-              {tab.label}
-            </button>
-            {isShown ? null : (
               <button
                 type="button"
-                class="swap"
-                title="Put it beside the run in view"
-                aria-label={`Compare with ${tab.label}`}
-                onClick={() => page.compare(tab)}
+                aria-current={isShown}
+                aria-label={`${tab.label}: ${STATE_WORDS[state]}`}
+                onClick={() => page.show(tab)}
               >
-                ⇄
+                <i class={`dot ${state}`} />
+                {tab.label}
               </button>
-            )}
-          </span>
-        );
-      })}
+              {isShown ? null : (
+                <button
+                  type="button"
+                  class="swap"
+                  title="Put it beside the run in view"
+                  aria-label={`Compare with ${tab.label}`}
+                  onClick={() => page.compare(tab)}
+                >
+                  ⇄
+                </button>
+              )}
+            </span>
+          );
+        })}
     </nav>
   );
 }

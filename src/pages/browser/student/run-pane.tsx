@@ -2,7 +2,7 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { CellName, RunRequest, RunView, TestView } from '../../student-data.ts';
 import { RunFrame } from '../live/run-frame.tsx';
 import type { Asked } from '../live/server.ts';
-import { capital } from '../run/format.ts';
+import { asSentences, capital } from '../run/format.ts';
 import type { RunControl } from '../run/run-control.ts';
 import { Difference, moveTogether } from './difference.tsx';
 import { pageKeys } from './keys.ts';
@@ -43,15 +43,18 @@ export function RunPane({ page, cell, test: { build, title } }: { page: StudentP
   const { caveat, failure } = own.answer ?? {};
   return (
     <main class="pane">
-      <RunBar page={page} cell={cell} title={title} />
+      <RunBar page={page} cell={cell} title={title}>
+        <Tabs page={page} views={{ ...views }} />
+      </RunBar>
       {build === undefined ? <Problems problems={status.problems} /> : null}
       {build !== undefined && own.error !== undefined && isSame(own.last?.request, shown.request) ? (
         <p class="warning">{own.error}</p>
       ) : null}
       <WhatIf key={keyOf(cell)} page={page} views={{ ...views }} build={build} />
-      <Tabs page={page} views={{ ...views }} />
       <div aria-live="polite">
-        {other && parting !== undefined ? <Difference parting={parting} tabs={[other, shown]} /> : null}
+        {other && parting !== undefined ? (
+          <Difference parting={parting} tabs={[other, shown]} isCompared={beside !== undefined} />
+        ) : null}
         {caveat === undefined ? null : <p class="warning">{caveat}</p>}
       </div>
       <div class={`stage ${beside === undefined ? '' : 'two'}`}>
@@ -71,7 +74,7 @@ function Advice({ hint, stack }: NonNullable<RunView['failure']>) {
     <div class="advice">
       {hint === '' ? null : (
         <p>
-          <b>Hint</b> {hint}
+          <b>Hint</b> {asSentences(hint)}
         </p>
       )}
       {hasStack ? <Linked pieces={stack} /> : null}
@@ -106,6 +109,7 @@ function Run({ page, tab, asked: { answer, last, error }, onDrawn }: RunProps) {
   };
   return (
     <div class={`run ${isWaiting ? 'waits' : ''}`} aria-busy={isWaiting}>
+      {page.beside === undefined ? null : <h3>{tab.label}</h3>}
       {path === undefined ? (
         <div class="message">
           <h2>{capital(failure?.message ?? '')}</h2>

@@ -36,9 +36,8 @@ function describeWork({ building, done, total, problems: [problem], isPaused }: 
   return problem === undefined ? `Up to date: ${counted(total, 'run')}` : 'Waiting for you to fix an error';
 }
 
-function describeChange({ hasEffect, restored, firstVerdictMs }: Change, { building, problems }: Status): string {
+function describeChange({ hasEffect, restored }: Change, { building, problems }: Status): string {
   if (restored > 0) return `${counted(restored, 'verdict')} known already`;
-  if (hasEffect && firstVerdictMs !== undefined) return `first verdict in ${(firstVerdictMs / 1000).toFixed(1)} s`;
   return hasEffect || building !== undefined || problems.length > 0 ? 'saved' : 'changes no run';
 }
 

@@ -5,11 +5,12 @@ import { numberAt, OP, skip } from '../rewrite/wasm-instructions.ts';
 import { FunctionCode, type HookPlan, type Insertion, type ModuleCode } from './function-code.ts';
 import { GOROUTINE_GLOBAL, STACK_GLOBAL } from './memory-uses.ts';
 import { readFunctions } from './module-functions.ts';
+import { lineHooks, storeHooks } from './own-code-hooks.ts';
 import { accessHooks, callHooks, wayOf } from './race-hooks.ts';
 import { sourceNames } from './source-names.ts';
 
 /** Hooks at the same position stand in this order. */
-const PLANS: readonly HookPlan[] = [accessHooks, callHooks];
+const PLANS: readonly HookPlan[] = [lineHooks, storeHooks, accessHooks, callHooks];
 
 const [FUNCTION_TYPE, I32, NO_RESULT, KIND_FUNCTION] = [0x60, 0x7f, 0x40, 0];
 /** The types of a hook's import (`HookListener`), and of its gate: (value, operand) → value. */

@@ -26,6 +26,8 @@ export interface Site {
   place: string;
   /** Of a load or a store: the number that it adds to the base address, and its bytes. */
   access?: { offset: number; size: number; isWrite: boolean };
+  /** Of a line's hook. `first`: its function begins with the line. `branch`: the code goes one of two ways next. */
+  line?: 'first' | 'later' | 'branch';
 }
 
 /** The facts about an instrumented module that the listeners of its hooks need. */

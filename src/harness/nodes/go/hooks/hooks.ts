@@ -4,8 +4,10 @@
  *
  * - `call`: a call that matters to the race detector. The value is unused, and the operand is a `CALLED`.
  * - `access`: a load or a store is next. The value is its base address, and the operand its site.
+ * - `line`: a line of the student begins or goes on. The operand is its site.
+ * - `store`: as `access`, for the student's own stores. At a site without an access, a call writes through its arguments.
  */
-export const HOOKS = ['call', 'access'] as const;
+export const HOOKS = ['call', 'access', 'line', 'store'] as const;
 export type Hook = (typeof HOOKS)[number];
 
 /**

@@ -67,7 +67,17 @@ export class Cells {
       const value = guarded(read);
       this.#inner = outer;
       const copy = words.slice(at >>> 2, (at + size + 3) >>> 2);
-      cell = { tag, size, at, copy, inner, value, weight: left - this.#valuesLeft, reading: this.#reading, isSame: true };
+      cell = {
+        tag,
+        size,
+        at,
+        copy,
+        inner,
+        value,
+        weight: left - this.#valuesLeft,
+        reading: this.#reading,
+        isSame: true,
+      };
       this.#cells.set(at, cell);
     }
     this.#inner.push(cell);

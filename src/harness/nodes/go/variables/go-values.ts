@@ -200,6 +200,7 @@ export class GoValues {
   #ofLibrary(type: GoType, at: number): Value | undefined {
     const types = this.#types;
     if (type.name === 'sync.Map') return this.#syncMap(type, at);
+    if (type.name === 'bytes.Buffer') return `${types.word(at + 8)} bytes`;
     if (type.name === 'list.List') return this.#linkedList(type, at);
     const inner = type.name.startsWith('atomic.') ? types.field(type, 'v') : undefined;
     if (inner === undefined) return undefined;
@@ -283,7 +284,12 @@ class MapBuilder {
   readonly #places: Place[] = [];
 
   constructor(whole: Place) {
-    this.compound = { kind: 'map', keys: this.#keys, items: this.#items, placeOf: (index) => this.#places[index] ?? whole };
+    this.compound = {
+      kind: 'map',
+      keys: this.#keys,
+      items: this.#items,
+      placeOf: (index) => this.#places[index] ?? whole,
+    };
   }
 
   add(key: Value, item: Value, place: Place): void {

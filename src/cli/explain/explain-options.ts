@@ -1,0 +1,21 @@
+import type { CodeOptions } from '../code-options.ts';
+
+/** The questions about the student's own code in a run. */
+export interface Questions {
+  at?: string;
+  var?: string;
+  line?: string;
+}
+
+/** The options of `labs explain`, as commander delivers them. */
+export interface ExplainOptions extends CodeOptions, Questions {
+  html?: string;
+  coverage?: boolean;
+  lcov?: string;
+  coverprofile?: string;
+  jobs?: string;
+}
+
+export function hasQuestion({ at, var: name, line }: Questions): boolean {
+  return at !== undefined || name !== undefined || line !== undefined;
+}

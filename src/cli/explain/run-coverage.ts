@@ -1,0 +1,118 @@
+import chalk from 'chalk';
+import { LabsError } from '../../base/errors.ts';
+import { EXIT } from '../../base/exit-code.ts';
+import { showNumber } from '../../base/show-number.ts';
+import { shownLine } from '../../base/shown-text.ts';
+import { CellRunner } from '../../execution/cell-runner.ts';
+import { type Cell, planCells } from '../../execution/plan.ts';
+import { WorkerPool } from '../../execution/worker-pool.ts';
+import {
+  asCoverProfile,
+  asLcov,
+  countReached,
+  coverageOf,
+  type FileCoverage,
+  unreachedIn,
+} from '../../failures/own-code/coverage.ts';
+import { findOwnCode } from '../../failures/own-code/find-own-code.ts';
+import { SourceFiles } from '../../failures/own-code/source-files.ts';
+import type { RecordedCode } from '../../labs/lab-test/observed-run/run-record.ts';
+import { loadCode, openWorkspace } from '../code-options.ts';
+import { findRun } from '../find-run.ts';
+import { checkOutput, writeOutput } from '../output-file.ts';
+import { parseJobs } from '../parse-count.ts';
+import { terminalSpinner } from '../spinner.ts';
+import { chooseTests } from '../test/choose-tests.ts';
+import { type ExplainOptions, hasQuestion } from './explain-options.ts';
+import { hanging } from './tell-code.ts';
+
+/** `labs explain PART --coverage` runs each test once, and tells the lines that none has reached. Returns the exit code. */
+export async function runCoverage(part: string, options: ExplainOptions): Promise<number> {
+  const { html, lcov, coverprofile, suite } = options;
+  if (hasQuestion(options)) {
+    throw new LabsError('bad-option', '--coverage is about a part, but --at, --var and --line are about one run', {
+      hint: 'ask one question after the other',
+    });
+  }
+  for (const path of [html, lcov, coverprofile]) if (path !== undefined) checkOutput(path);
+  const jobs = parseJobs(options.jobs);
+  const workspace = openWorkspace(options);
+  const { course, limits } = workspace.config;
+  if (coverprofile !== undefined && !workspace.submission.language.includes('Go')) {
+    throw new LabsError(
+      'bad-option',
+      `--coverprofile is Go's format, but this code is in ${workspace.submission.language}`,
+      {
+        hint: 'use --lcov FILE',
+      },
+    );
+  }
+  const cells = /@|\.json$/.test(part)
+    ? [findRun(course, part)]
+    : planCells({
+        course,
+        parts: chooseTests(part.split(','), undefined, workspace),
+        pattern: undefined,
+        suite,
+        seed: 1,
+        seeds: 1,
+      });
+  const submission = await loadCode(cells, { ...options, looks: true }, workspace);
+  const reached = new Map<string, RecordedCode>();
+  let [done, failed] = [0, 0];
+  const spinner = (await terminalSpinner())?.start(`running ${cells.length} tests`);
+  const startWorker = () => {
+    const runner = new CellRunner({ submission, limits, consoleFd: undefined });
+    return { run: (cell: Cell) => runner.run(cell, 'coverage'), close: () => runner.close() };
+  };
+  await new WorkerPool(jobs)
+    .run([{ tasks: [...cells], startWorker }], ({ test }, { run, findings: { coverage } }) => {
+      if (run.failure !== null) failed++;
+      if (spinner !== undefined) spinner.text = `running test ${++done} of ${cells.length}`;
+      const before = reached.get(test.entry.name)?.reached ?? [];
+      if (coverage)
+        reached.set(test.entry.name, { ...coverage, reached: [...new Set([...before, ...coverage.reached])] });
+    })
+    .finally(() => spinner?.stop());
+  const sources = new SourceFiles(submission.folder);
+  const files = coverageOf(
+    [...reached].map(([entry, code]) => findOwnCode(code, submission.sourceMap(entry), sources)),
+  );
+  if (files.length === 0) {
+    throw new LabsError('nothing-to-show', `no run of ${part} has reported its lines`, {
+      hint: `\`labs test ${part}\` tells why the runs end; \`labs doctor\` tells whether this version of Go is tested`,
+    });
+  }
+  const sum = (count: (file: FileCoverage) => number) => showNumber(files.reduce((all, file) => all + count(file), 0));
+  const summary = `${cells.length === 1 ? '1 test reaches' : `${cells.length} tests reach`} ${sum(countReached)} of ${sum((file) => file.reached.size)} lines`;
+  const caveat = failed === 0 ? '' : `${failed} of the tests failed, and may have ended before they got further.`;
+  console.log(
+    [...files.flatMap(tellFile), chalk.bold(`${part}: ${summary}`), ...(caveat ? [hanging('', caveat)] : [])].join(
+      '\n',
+    ),
+  );
+  const pathOf = (file: string) => sources.pathOf(file);
+  if (lcov !== undefined) writeOutput(lcov, asLcov(files, pathOf));
+  if (coverprofile !== undefined) writeOutput(coverprofile, asCoverProfile(files, pathOf));
+  if (html !== undefined) {
+    const { renderCoveragePage } = await import('../../pages/render-coverage-page.ts');
+    writeOutput(html, renderCoveragePage({ title: `${part}: ${summary}`, caveat, files }));
+  }
+  for (const path of [lcov, coverprofile, html]) if (path !== undefined) console.log(`wrote ${path}`);
+  return EXIT.passed;
+}
+
+function tellFile(coverage: FileCoverage): string[] {
+  const { file, lines, reached } = coverage;
+  const stretches = unreachedIn(coverage);
+  if (stretches.length === 0) return [];
+  const count = countReached(coverage);
+  const head = `${chalk.bold(shownLine(file))}: ${reached.size - count} of ${reached.size} lines never ran`;
+  const rows = stretches.map(({ firstLine, lastLine }) =>
+    hanging(
+      `${(firstLine === lastLine ? `${firstLine}` : `${firstLine}–${lastLine}`).padStart(11)}  `,
+      lines[firstLine - 1] ?? '',
+    ),
+  );
+  return [head, ...(count === 0 ? [] : rows), ''];
+}

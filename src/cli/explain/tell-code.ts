@@ -1,0 +1,136 @@
+import chalk from 'chalk';
+import { showNumber } from '../../base/show-number.ts';
+import { shownLine } from '../../base/shown-text.ts';
+import { wrapText } from '../../base/wrap-text.ts';
+import type { CodeOfRun, Ran } from '../../failures/own-code/code-of-run.ts';
+import { decisionIn } from '../../failures/own-code/decision.ts';
+import type { Statement } from '../../failures/own-code/own-code.ts';
+import { asValue, fieldsOf, type Variable } from '../../failures/own-code/variable.ts';
+import { briefly, describeDifference } from '../../failures/own-code/variable-history.ts';
+import { describeStep } from '../../failures/story/describe-step.ts';
+import type { RecordedRun } from '../../failures/story/recorded-run.ts';
+import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
+import { showPath, showValue } from '../../harness/nodes/variables/value.ts';
+import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import { windowColumns } from '../window-columns.ts';
+
+const STATEMENTS_MAX = 80;
+const CHANGES_MAX = 12;
+/** Changes that stand under a statement of a story. */
+const STORY_CHANGES_MAX = 3;
+const VARIABLES_MAX = 60;
+/** Values are cut as for a window of this width where there is none. */
+const PIPE_COLUMNS = 140;
+
+/** A line of the terminal, wrapped under its beginning. The text may be a student's. */
+export function hanging(start: string, text: string): string {
+  return wrapText(start, shownLine(text, 400), windowColumns());
+}
+
+/** `event 2,620, 21,493.4 ms: server 4 applies index 15`. The number can be copied into `--at`. */
+export function headOf(run: RecordedRun, step: RecordedStep): string {
+  return `event ${step.event}, ${showNumber(step.atMs)} ms: ${run.name(step.node)} ${describeStep(run, step).text}`;
+}
+
+export function placeOf(statement: Statement | undefined): string {
+  return statement === undefined ? '' : shownLine(`${statement.file}:${statement.line}`);
+}
+
+/** The statement that decided a step, with what it led to. */
+export function tellDecision(code: CodeOfRun, step: RecordedStep, indent: string): string[] {
+  const decision = decisionIn(code, step);
+  if (decision === undefined) return [];
+  const { decided, wrote = decided } = decision;
+  const changes = code.variables.differencesIn(step).filter(({ site }) => code.statementAt(site) === wrote.statement);
+  return [
+    ...[...new Set([decided, wrote])].map((ran) =>
+      hanging(
+        indent,
+        `${ran.statement.file === decided.statement.file ? ran.statement.line : placeOf(ran.statement)}: ${wordsOf(code, ran)}`,
+      ),
+    ),
+    ...changes
+      .slice(0, STORY_CHANGES_MAX)
+      .map((change) => chalk.cyan(hanging(`${indent}  `, describeDifference(change)))),
+  ];
+}
+
+function wordsOf(code: CodeOfRun, { statement, outcome }: Ran): string {
+  return `${code.textOf(statement)}${outcome === OUTCOME.none ? '' : outcome === OUTCOME.yes ? ' → yes' : ' → no'}`;
+}
+
+/** The statements of a step in order, each with its changes. */
+export function tellStatements(code: CodeOfRun, step: RecordedStep): string[] {
+  const helpers = code.helpersIn(step);
+  // A statement goes on after each of its calls. Without the calls, its last part stands for all.
+  const all = code
+    .ranIn(step)
+    .filter(({ statement }) => !helpers.has(statement.function))
+    .filter((ran, position, list) => ran.outcome !== OUTCOME.none || list[position + 1]?.statement !== ran.statement);
+  const differences = code.variables.differencesIn(step);
+  const changesBy = (statement: Statement | undefined) =>
+    differences
+      .filter(({ site }) => code.statementAt(site) === statement)
+      .slice(0, CHANGES_MAX)
+      .map((difference) => chalk.cyan(hanging(' '.repeat(10), describeDifference(difference))));
+  // A loop is shown twice: its first round, and the last one that was kept.
+  const isShown = (ran: Ran, position: number) => {
+    const isIt = ({ statement, outcome }: Ran) => statement === ran.statement && outcome === ran.outcome;
+    return all.length <= STATEMENTS_MAX || all.findIndex(isIt) === position || all.findLastIndex(isIt) === position;
+  };
+  const lines: string[] = [];
+  let last: Ran | undefined;
+  for (const [position, ran] of all.entries()) {
+    if (!isShown(ran, position)) continue;
+    const { statement, turn, isAfterGap } = ran;
+    if (isAfterGap || (last !== undefined && all[position - 1] !== last)) lines.push(chalk.dim('        …'));
+    if (last !== undefined && turn !== last.turn) lines.push('');
+    if (statement.function !== last?.statement.function || turn !== last.turn) {
+      lines.push(chalk.dim(hanging('  ', `${statement.file} ${code.code.functions[statement.function]?.name}`)));
+    }
+    lines.push(hanging(`${String(statement.line).padStart(6)}  `, wordsOf(code, ran)));
+    if (all.findLast((other) => other.statement === statement) === ran) lines.push(...changesBy(statement));
+    last = ran;
+  }
+  const others = changesBy(undefined);
+  return [
+    ...(lines.length === 0 ? [chalk.dim('  None of your statements ran.')] : lines),
+    ...(others.length === 0 ? [] : [chalk.dim('  without a line of yours'), ...others]),
+  ];
+}
+
+/** The variables of a node after an event. Those that the event has changed have a mark. */
+export function tellVariables(code: CodeOfRun, node: number, event: number): string[] {
+  const shown = fieldsOf(code.variables.at(node, event)).map(
+    ([path, part]) => [shownLine(showPath(path), 40), part] as const,
+  );
+  const columns = windowColumns() ?? PIPE_COLUMNS;
+  const widest = Math.min(Math.max(0, ...shown.map(([name]) => name.length)), Math.floor(columns / 3));
+  const chars = columns - widest - 20;
+  const lines = shown.slice(0, VARIABLES_MAX).map(([name, variable]) => {
+    const isChanged = variable.writer.event === event;
+    const line = hanging(`${isChanged ? '*' : ' '} ${name.padEnd(widest)}  `, showValue(asValue(variable), chars));
+    return isChanged ? chalk.cyan(line) : line;
+  });
+  return [...lines, ...(shown.length > VARIABLES_MAX ? [`  … and ${shown.length - VARIABLES_MAX} more`] : [])];
+}
+
+/** The last variables of all servers. In a short form they are a line for each server: its numbers, flags and lengths. */
+export function tellLastState(code: CodeOfRun, run: RecordedRun, isShort: boolean): string[] {
+  const end = Number.POSITIVE_INFINITY;
+  return run.record.nodes.flatMap(({ name }, node) => {
+    const { isUp } = run.statusAt(node, end);
+    const root = code.variables.at(node, end);
+    if (!root.parts?.size || (isShort && (!isUp || run.isClient(node)))) return [];
+    if (isShort) return [hanging(`  ${name}  `, plainFields(root).join(', '))];
+    return ['', chalk.bold(`${name}${isUp ? '' : ', when it stopped'}`), ...tellVariables(code, node, end)];
+  });
+}
+
+function plainFields(root: Variable): string[] {
+  return fieldsOf(root).flatMap(([path, variable]) =>
+    /^(→|chan$|at )/.test(variable.text)
+      ? []
+      : [`${showPath(path.slice(path.length > 1 ? 1 : 0))} ${briefly(variable)}`],
+  );
+}

@@ -1,0 +1,105 @@
+import type { Change } from '../../harness/nodes/variables/changes.ts';
+import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
+import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { CodeOfRun, Ran } from './code-of-run.ts';
+import type { Statement } from './own-code.ts';
+
+/** The statement that decided a step, and the one that acted on the decision. */
+export interface Decision {
+  decided: Ran;
+  wrote: Ran | undefined;
+}
+
+/** The last execution of a statement that has changed a field. */
+interface Write {
+  ran: Ran;
+  position: number;
+  field: string;
+  /** Number of the steps of the run in which the statement changes something. */
+  times: number;
+}
+
+/** A time or a timer changes in nearly every step, and decides nothing in it. */
+const OF_TIME = /time|deadline|heartbeat|heard|elapsed|tick/i;
+/** A write is routine in a step if its statement writes so many times as often as another one of the step. */
+const ROUTINE_FACTOR = 3;
+
+/**
+ * The condition that led to a step's main change. A refusal is a decision, too: so it is the condition of a handler's early
+ * return, or the last one of a step without changes. This says where the step took its course, not that the line is wrong.
+ */
+export function decisionIn(code: CodeOfRun, step: RecordedStep): Decision | undefined {
+  const ran = code.ranIn(step);
+  const main = mainWrite(code, ran, writesIn(code, ran, step.changes ?? []));
+  const { turn } = main?.ran ?? ran.find(isCondition) ?? ran.at(-1) ?? {};
+  const own = ran.filter((each) => each.turn === turn);
+  const refusal = step.told === 'rpc' ? earlyReturn(code, own) : undefined;
+  if (refusal !== undefined && ran.indexOf(refusal) > (main?.position ?? -1))
+    return { decided: refusal, wrote: undefined };
+  if (main !== undefined) return decisionFor(ran, main.ran.statement);
+  const decided = own.findLast(isCondition) ?? own.at(-1);
+  return decided && { decided, wrote: undefined };
+}
+
+/** The last execution of a statement, with the condition that led to it. */
+export function decisionFor(ran: readonly Ran[], statement: Statement): Decision | undefined {
+  const position = ran.findLastIndex((each) => each.statement === statement);
+  const wrote = ran[position];
+  return wrote && { decided: ran[guardOf(ran, position)] ?? wrote, wrote };
+}
+
+function isCondition({ outcome }: Ran): boolean {
+  return outcome !== OUTCOME.none;
+}
+
+/** Position of the last condition before a statement, outside of the calls that had returned by then; −1: there is none. */
+function guardOf(ran: readonly Ran[], position: number): number {
+  let { depth, turn } = ran[position]!;
+  for (let before = position - 1; ran[before]?.turn === turn; before--) {
+    if (ran[before]!.depth > depth) continue;
+    depth = ran[before]!.depth;
+    if (isCondition(ran[before]!)) return before;
+  }
+  return -1;
+}
+
+function writesIn(code: CodeOfRun, ran: readonly Ran[], changes: readonly Change[]): Write[] {
+  const writes = new Map<number, Write>();
+  for (const [path, value, site] of changes) {
+    const fields = path.filter((segment) => segment.startsWith('.'));
+    const isOfTime =
+      (typeof value === 'string' && value.startsWith('at ')) || fields.some((field) => OF_TIME.test(field));
+    const position =
+      isOfTime || writes.has(site) ? -1 : ran.findLastIndex(({ statement }) => statement === code.statementAt(site));
+    const field = fields.at(-1)?.slice(1) ?? '';
+    if (position >= 0) writes.set(site, { ran: ran[position]!, position, field, times: code.timesWriting(site) });
+  }
+  return [...writes.values()].sort((a, b) => a.position - b.position);
+}
+
+/**
+ * The last write that sets off another one, as `commitIndex` does in `lastApplied < commitIndex`. Otherwise the last one of the
+ * first goroutine that writes. Routine writes do not count.
+ */
+function mainWrite(code: CodeOfRun, ran: readonly Ran[], writes: readonly Write[]): Write | undefined {
+  const fewest = writes.reduce((least, { times }) => Math.min(least, times), Number.POSITIVE_INFINITY);
+  const notable = writes.filter(({ times }) => times <= ROUTINE_FACTOR * fewest);
+  const guards = notable.map(({ field, position }) => {
+    const guard = guardOf(ran, position);
+    return { field, guard, names: new Set(guard < 0 ? [] : code.textOf(ran[guard]!.statement).match(/#?\w+/g)) };
+  });
+  const setsOff = ({ field, position }: Write) =>
+    guards.some((other) => other.guard > position && other.field !== field && other.names.has(field));
+  return notable.findLast(setsOff) ?? notable.findLast((write) => write.ran.turn === notable[0]?.ran.turn);
+}
+
+/** The condition that has led to a `return` before the end of the first function that has conditions. */
+function earlyReturn(code: CodeOfRun, ran: readonly Ran[]): Ran | undefined {
+  const handler = ran.find(isCondition)?.statement.function;
+  const own = ran.filter(({ statement }) => statement.function === handler);
+  const position = own.findLastIndex(isCondition);
+  const returns = own.slice(position + 1).some(({ statement }) => /\breturn\b/.test(code.textOf(statement)));
+  const lastLine = code.code.functions[handler ?? -1]?.lastLine ?? 0;
+  const isEarly = returns && own.every(({ statement }) => statement.line < lastLine);
+  return isEarly && own[position]?.outcome === OUTCOME.yes ? own[position] : undefined;
+}

@@ -1,0 +1,47 @@
+import { readFileSync, realpathSync, statSync } from 'node:fs';
+import { join, relative } from 'node:path';
+
+/** Longer files are not shown: nobody wrote them by hand. */
+const SOURCE_BYTES_MAX = 400_000;
+
+export interface SourceFile {
+  /** Its path in the submission. */
+  name: string;
+  text: string;
+}
+
+/** Reads the files that places name, as long as they belong to the submission. */
+export class SourceFiles {
+  readonly #folder: string;
+  readonly #built: ReadonlyMap<string, string> | undefined;
+  readonly #files = new Map<string, SourceFile | undefined>();
+
+  /** @param built path → text of a file when it was built. Other files are read now. */
+  constructor(folder: string, built?: ReadonlyMap<string, string>) {
+    this.#folder = realpathSync(folder);
+    this.#built = built;
+  }
+
+  /** The real path of a file with this name. */
+  pathOf(name: string): string {
+    return join(this.#folder, name);
+  }
+
+  /** Undefined for a file that lies elsewhere, as behind a link. */
+  at(path: string): SourceFile | undefined {
+    if (!this.#files.has(path)) this.#files.set(path, this.#read(path));
+    return this.#files.get(path);
+  }
+
+  #read(file: string): SourceFile | undefined {
+    try {
+      const path = realpathSync(file);
+      const name = relative(this.#folder, path);
+      if (name.startsWith('..') || !statSync(path).isFile() || statSync(path).size > SOURCE_BYTES_MAX) return undefined;
+      return { name, text: this.#built?.get(file) ?? readFileSync(path, 'utf8') };
+    } catch {
+      // A file that is gone since the code was built is not shown.
+      return undefined;
+    }
+  }
+}

@@ -1,0 +1,27 @@
+import type { OwnFunction, Statement } from './own-code.ts';
+
+/** The files, functions and statements of an {@link OwnCode}, while it is made. */
+export class StatementTable {
+  readonly sources = new Map<string, string>();
+  readonly functions: OwnFunction[] = [];
+  readonly statements: Statement[] = [];
+  readonly #functions = new Map<string, number>();
+
+  textOf(file: string): string {
+    return this.sources.get(file) ?? '';
+  }
+
+  /** The position of a function. A function that is named again may grow. */
+  functionOf(own: OwnFunction, key: string = `${own.file}:${own.firstLine}`): number {
+    const position = this.#functions.get(key) ?? this.functions.push(own) - 1;
+    this.#functions.set(key, position);
+    const known = this.functions[position]!;
+    known.firstLine = Math.min(known.firstLine, own.firstLine);
+    known.lastLine = Math.max(known.lastLine, own.lastLine);
+    return position;
+  }
+
+  add(file: string, line: number, inFunction: number): number {
+    return this.statements.push({ file, line, function: inFunction, isReached: false }) - 1;
+  }
+}

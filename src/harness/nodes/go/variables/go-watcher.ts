@@ -1,0 +1,134 @@
+import type { Look } from '../../protocol.ts';
+import { type Change, changesBetween } from '../../variables/changes.ts';
+import type { CodeNote, Site } from '../../variables/code-note.ts';
+import { entryOf, LineLog, MARK, OUTCOME } from '../../variables/line-log.ts';
+import type { Compound } from '../../variables/value.ts';
+import type { GoInstance } from '../go-instance.ts';
+import type { CodeMap } from '../hooks/code-map.ts';
+import type { GoCompound } from './go-values.ts';
+import { GoVariables } from './go-variables.ts';
+
+/** Stores that are kept of one step: the last ones. */
+const STORES_MAX = 2_048;
+/** A call of the library may write through so many words of its arguments. */
+const ARGUMENT_WORDS = 3;
+const NOTHING: Compound = { kind: 'struct', keys: [], items: [] };
+
+/** A program, as far as looking at it needs. */
+export interface WatchedProgram {
+  readonly instance: GoInstance;
+  /** Address of its table of roots; 0: it has none. */
+  readonly roots: number;
+}
+
+interface WatchedNode {
+  program: WatchedProgram;
+  variables: GoVariables;
+  before: Compound;
+}
+
+/** Follows the nodes of an instrumented module: the lines of each step, and what they have changed. */
+export class GoWatcher {
+  /** The harness asks for term and role, which is no part of the step. */
+  isSampling = false;
+  readonly #look: Look;
+  readonly #map: CodeMap;
+  /** The lines, which are the sites of a note. Undefined once they have been told. */
+  #sites: Site[] | undefined = [];
+  /** By site of the map: the number of its line; −1: it is not the student's. */
+  readonly #lineOf: Int32Array;
+  readonly #log: LineLog;
+  readonly #nodes = new Map<number, WatchedNode>();
+  #goroutine = 0;
+  #line = -1;
+  /** A ring of the step's stores, with three numbers for each: address, size and line. */
+  readonly #stores = new Uint32Array(3 * STORES_MAX);
+  #storeCount = 0;
+
+  constructor(map: CodeMap, look: Look) {
+    this.#map = map;
+    this.#look = look;
+    const [sites, numbers] = [[] as Site[], new Map<string, number>()];
+    const keyOf = ({ place, line }: CodeMap['sites'][number]) => (line === 'first' ? ` ${place}` : place);
+    for (const site of map.sites) {
+      if (site.line === undefined || numbers.has(keyOf(site))) continue;
+      numbers.set(keyOf(site), sites.length);
+      sites.push({ frame: `    at (${site.place})`, ...(site.line === 'first' && { name: '' }) });
+    }
+    this.#sites = sites;
+    this.#lineOf = Int32Array.from(map.sites, (site) => numbers.get(keyOf(site)) ?? -1);
+    this.#log = new LineLog(sites.length);
+  }
+
+  /** Listens to the hooks of the program in which a node runs from now on. */
+  watch(nodeId: number, program: WatchedProgram): void {
+    const { instance } = program;
+    let sampler: number | undefined;
+    instance.listen('line', (_value, g, _sp, site) => {
+      if (this.isSampling) sampler ??= g;
+      if (g === sampler || this.#look === 'coverage') this.#log.reach(this.#lineOf[site] ?? -1);
+      else if (this.#map.sites[site]?.line === 'branch') this.#log.add(entryOf(this.#line, OUTCOME.either));
+      else this.#onLine(g, this.#lineOf[site] ?? -1);
+    });
+    if (this.#look === 'coverage') return;
+    instance.listen('store', (address, _g, sp, site) => {
+      const { access } = this.#map.sites[site] ?? {};
+      if (access !== undefined) this.#onStore((address >>> 0) + access.offset, access.size, site);
+      else
+        for (let word = 1; word <= ARGUMENT_WORDS; word++)
+          this.#onStore(instance.words[(sp >>> 2) + 2 * word] ?? 0, 1, site);
+    });
+    this.#nodes.set(nodeId, { program, variables: new GoVariables(instance, program.roots, nodeId), before: NOTHING });
+  }
+
+  forget(nodeId: number): void {
+    this.#nodes.delete(nodeId);
+  }
+
+  endStep(nodeId: number): CodeNote {
+    const [sites, ran, firsts] = [this.#sites, this.#log.takeEntries(), this.#log.takeFirsts()];
+    const node = this.#nodes.get(nodeId);
+    const changes = node !== undefined && (ran !== '' || node.before === NOTHING) ? this.#changesOf(node) : [];
+    [this.#sites, this.#goroutine, this.#line, this.#storeCount] = [undefined, 0, -1, 0];
+    return { sites, ran, firsts, changes };
+  }
+
+  #onLine(g: number, line: number): void {
+    if (g !== this.#goroutine && this.#goroutine !== 0) this.#log.add(MARK.switch);
+    else if (line === this.#line) return;
+    this.#goroutine = g;
+    this.#line = line;
+    this.#log.add(entryOf(line));
+  }
+
+  /** A store in inlined code of the library belongs to the student's last line. */
+  #onStore(address: number, size: number, site: number): void {
+    const at = 3 * (this.#storeCount++ % STORES_MAX);
+    const own = this.#lineOf[site]!;
+    this.#stores[at] = address;
+    this.#stores[at + 1] = size;
+    this.#stores[at + 2] = (own < 0 ? this.#line : own) + 1;
+  }
+
+  #changesOf(node: WatchedNode): Change[] {
+    if (node.program.roots === 0) return [];
+    const [before, after] = [node.before, node.variables.read()];
+    node.before = after;
+    return changesBetween(before, after, (container, index, isAround) => {
+      const [at, size] = (container as GoCompound).placeOf(index);
+      const item = container.items[index] as GoCompound | undefined;
+      // The other fields of a struct say nothing about the one that has changed.
+      const inner = isAround && item?.kind === 'struct' && item.items.length > 0 ? item.placeOf(0)[0] : -1;
+      return (inner >= at && inner < at + size) || size === 0 ? undefined : this.#lastWriter(at, size);
+    });
+  }
+
+  #lastWriter(start: number, size: number): number | undefined {
+    const stores = this.#stores;
+    for (let count = this.#storeCount - 1; count >= Math.max(0, this.#storeCount - STORES_MAX); count--) {
+      const at = 3 * (count % STORES_MAX);
+      if (stores[at]! < start + size && stores[at]! + stores[at + 1]! > start) return stores[at + 2]! - 1;
+    }
+    return undefined;
+  }
+}

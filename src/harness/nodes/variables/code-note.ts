@@ -1,0 +1,92 @@
+import { FieldReader } from '../effects/field-reader.ts';
+import { NOTE } from '../effects/format.ts';
+import type { Change } from './changes.ts';
+import { READ_MAX, type Value } from './value.ts';
+
+/** A statement of the student. Its number is its position in the list of a bundle's sites. */
+export interface Site {
+  /** Its place, as a line of a stack in the bundle. */
+  frame: string;
+  /** The site at which its function begins. Absent in Go, whose sites are lines: the source tells their functions. */
+  function?: number;
+  /** The name of the function that begins here. */
+  name?: string;
+}
+
+/** A step in the student's own terms. */
+export interface CodeNote {
+  /** All sites. A host tells them once. */
+  sites?: readonly Site[] | undefined;
+  /** The entries of the {@link LineLog}. */
+  ran: string;
+  /** The sites that the node has reached for the first time. */
+  firsts: string;
+  changes: readonly Change[];
+}
+
+export function codeNote(note: CodeNote): string {
+  const isEmpty = note.sites === undefined && note.ran === '' && note.firsts === '' && note.changes.length === 0;
+  return isEmpty ? '' : `${NOTE.code}0\t${JSON.stringify(note)}\n`;
+}
+
+const SITES_MAX = 200_000;
+const TEXT_CHARS_MAX = 2_000;
+const RAN_CHARS_MAX = 5_000;
+const DEPTH_MAX = 4 * READ_MAX.depth;
+
+/** The note among those of a step, with its length. A node in a jail may say anything, so a malformed note counts as none. */
+export function readCodeNote(notes: string): (CodeNote & { chars: number }) | undefined {
+  try {
+    for (const reader = new FieldReader(notes); !reader.isAtEnd; ) {
+      const isCode = reader.letter() === NOTE.code;
+      reader.integer();
+      const json = reader.rest();
+      if (!isCode) continue;
+      const note: unknown = JSON.parse(json);
+      return isNote(note) ? { ...note, chars: json.length } : undefined;
+    }
+  } catch {
+    // The run's failure tells of notes that cannot be read.
+  }
+  return undefined;
+}
+
+function isNote(note: unknown): note is CodeNote {
+  const { sites = [], ran, firsts, changes } = (note ?? {}) as Record<string, unknown>;
+  return (
+    isListOf(sites, isSite) &&
+    sites.length <= SITES_MAX &&
+    typeof ran === 'string' &&
+    ran.length <= RAN_CHARS_MAX &&
+    typeof firsts === 'string' &&
+    isListOf(changes, isChange)
+  );
+}
+
+function isSite(site: unknown): boolean {
+  const { frame, function: first = 0, name = '' } = (site ?? {}) as Record<string, unknown>;
+  return isText(frame) && Number.isInteger(first) && isText(name);
+}
+
+function isChange(change: unknown): boolean {
+  if (!Array.isArray(change) || change.length !== 3) return false;
+  const [path, value, site] = change as unknown[];
+  const isPath = isListOf(path, isText) && path.length > 0 && path.length <= DEPTH_MAX;
+  return isPath && Number.isInteger(site) && (value === null || isValue(value, path.length));
+}
+
+function isValue(value: unknown, depth: number): value is Value {
+  if (typeof value === 'string') return isText(value);
+  const { kind, keys, items } = (value ?? {}) as Record<string, unknown>;
+  if (depth > DEPTH_MAX || !isListOf(keys, isText) || !isListOf(items, (item) => isValue(item, depth + 1)))
+    return false;
+  return kind === 'list' || ((kind === 'map' || kind === 'struct') && keys.length === items.length);
+}
+
+function isText(text: unknown): boolean {
+  return typeof text === 'string' && text.length <= TEXT_CHARS_MAX;
+}
+
+function isListOf(list: unknown, test: (item: unknown) => boolean): list is unknown[] {
+  return Array.isArray(list) && list.every(test);
+}

@@ -1,0 +1,160 @@
+import { types } from 'node:util';
+import type { Probes } from '../../prelude/probes.ts';
+import { type Compound, quoted, READ_MAX, showValue, UNREAD, type Value } from '../value.ts';
+
+/** A value with parts that knows the object which it shows. */
+export interface JsCompound extends Compound {
+  /** The object, and the key of an item in it. */
+  sourceOf(index: number): readonly [object: unknown, key: unknown];
+}
+
+/** An object, and the value that was read from it and from the objects in it. */
+interface Cell {
+  /** Undefined: nothing to see, such as an object of functions. */
+  value: Value | undefined;
+  inner: Cell[];
+  /** Number of the values in it, with those of the inner cells. */
+  weight: number;
+  isWritten: boolean;
+  /** The last reading that has looked at it. */
+  reading: number;
+}
+
+const KEY_CHARS = 200;
+const NO_KEYS: readonly string[] = [];
+
+/**
+ * Reads values of a node's realm from outside. No code of the submission runs for it: no getter, no `toString`, no trap of a
+ * proxy. A value that nothing has written since the last reading is the same object again.
+ */
+export class JsValues {
+  readonly #probes: Probes;
+  #cells = new WeakMap<object, Cell>();
+  #reading = 0;
+  #valuesLeft = 0;
+  #inner: Cell[] = [];
+  readonly #open: object[] = [];
+  #named: ReadonlyMap<unknown, string> = new Map();
+
+  constructor(probes: Probes) {
+    this.#probes = probes;
+  }
+
+  /** @param object undefined: any object may have been written. */
+  onWritten(object: unknown): void {
+    const cell = this.#cells.get(object as object);
+    if (cell !== undefined) cell.isWritten = true;
+    if (object === undefined) this.#cells = new WeakMap();
+  }
+
+  /** Begins a reading. Inside other values, the named objects are only named. */
+  begin(named: ReadonlyMap<unknown, string>): void {
+    this.#named = named;
+    this.#reading++;
+    this.#inner = [];
+    this.#valuesLeft = READ_MAX.values;
+  }
+
+  /** Has a reading come across the object? */
+  hasRead(object: unknown): boolean {
+    return this.#cells.has(object as object);
+  }
+
+  /** Undefined for a function, and for an object that has nothing but functions. */
+  read(value: unknown): Value | undefined {
+    if (this.#valuesLeft-- <= 0) return UNREAD;
+    if (typeof value === 'function') return undefined;
+    if (typeof value === 'string') return quoted(value.length, (from, to) => value.slice(from, to));
+    if (typeof value === 'symbol') return 'a symbol';
+    if (typeof value !== 'object' || value === null) return showValue(String(value), KEY_CHARS);
+    if (this.#open.length > 0 && this.#named.has(value)) return `→ ${this.#named.get(value)}`;
+    if (this.#open.includes(value)) return '→ the outer object';
+    if (this.#open.length === READ_MAX.depth) return UNREAD;
+    let cell = this.#cells.get(value);
+    if (cell !== undefined && this.#isSame(cell)) {
+      if (cell.weight > this.#valuesLeft) return UNREAD;
+      this.#valuesLeft -= cell.weight;
+    } else {
+      const [outer, left] = [this.#inner, this.#valuesLeft];
+      const inner: Cell[] = (this.#inner = []);
+      this.#open.push(value);
+      const read = this.#readObject(value);
+      this.#open.pop();
+      this.#inner = outer;
+      cell = { value: read, inner, weight: left - this.#valuesLeft, isWritten: false, reading: this.#reading };
+      this.#cells.set(value, cell);
+    }
+    this.#inner.push(cell);
+    return cell.value;
+  }
+
+  #isSame(cell: Cell): boolean {
+    if (cell.reading !== this.#reading) {
+      cell.reading = this.#reading;
+      const { inner } = cell;
+      for (let index = 0; !cell.isWritten && index < inner.length; index++)
+        cell.isWritten = !this.#isSame(inner[index]!);
+    }
+    return !cell.isWritten;
+  }
+
+  #readObject(object: object): Value | JsCompound | undefined {
+    if (types.isProxy(object)) return 'a proxy';
+    if (Array.isArray(object)) return this.#readList(object);
+    if (types.isMap(object)) return this.#readEntries(object, Map.prototype.entries.call(object), true);
+    if (types.isSet(object)) return this.#readEntries(object, Set.prototype.entries.call(object), false);
+    if (types.isPromise(object)) return 'a promise';
+    if (types.isDate(object)) return `Date ${Date.prototype.getTime.call(object)}`;
+    if (types.isArrayBufferView(object) || types.isAnyArrayBuffer(object)) return 'bytes';
+    const names = Object.keys(object);
+    if (names.length > READ_MAX.items) return `${names.length} keys`;
+    const fields = names.map((name): [string, unknown] => [name, dataOf(object, name)]);
+    for (const [privateNames, read] of this.#probes.privates) {
+      const values = read(object) ?? [];
+      for (let index = 0; index < values.length; index++) fields.push([privateNames[index] ?? '', values[index]]);
+    }
+    const shown = fields.flatMap(([name, field]) => {
+      const value = this.read(field);
+      return value === undefined ? [] : [{ name, value }];
+    });
+    if (shown.length === 0 && fields.length > 0) return undefined;
+    const isTable = shown.some(({ name }) => !/^#?[A-Za-z_$][\w$]{0,99}$/.test(name));
+    return {
+      kind: isTable ? 'map' : 'struct',
+      keys: shown.map(({ name }) => (!isTable || /^\d{1,20}$/.test(name) ? name : String(this.read(name)))),
+      items: shown.map(({ value }) => value),
+      sourceOf: (index) => [object, shown[index]?.name],
+    };
+  }
+
+  #readList(list: readonly unknown[]): Value | JsCompound | undefined {
+    const { length } = list;
+    if (length > READ_MAX.items) return `${length} elements`;
+    const items: Value[] = [];
+    let hidden = 0;
+    for (let index = 0; index < length; index++) {
+      const value = this.read(dataOf(list, index));
+      if (value === undefined) hidden++;
+      items.push(value ?? 'a function');
+    }
+    if (hidden === length && length > 0) return undefined;
+    return { kind: 'list', keys: NO_KEYS, items, sourceOf: (index) => [list, index < 0 ? 'length' : index] };
+  }
+
+  #readEntries(object: object, entries: Iterable<[unknown, unknown]>, hasValues: boolean): Value | JsCompound {
+    const sources: unknown[] = [];
+    const [keys, items]: [string[], Value[]] = [[], []];
+    for (const [key, value] of entries) {
+      if (sources.push(key) > READ_MAX.items) return `more than ${READ_MAX.items} keys`;
+      keys.push(showValue(this.read(key) ?? 'a function', KEY_CHARS));
+      items.push(hasValues ? (this.read(value) ?? 'a function') : 'true');
+    }
+    return { kind: 'map', keys, items, sourceOf: (index) => [object, sources[index]] };
+  }
+}
+
+/** The value of a property. That of a getter counts as a function. */
+function dataOf(object: object, key: string | number): unknown {
+  const property = Object.getOwnPropertyDescriptor(object, key);
+  return property?.get ?? property?.value;
+}

@@ -1,0 +1,36 @@
+import { readCodeNote, type Site } from '../../../harness/nodes/variables/code-note.ts';
+import type { RecordedCode, RecordedStep } from './run-record.ts';
+
+/** Limit of the statements and changes of a run together. */
+const CHARS_MAX = 40_000_000;
+
+/** Collects what nodes note of their own code. */
+export class CodeRecorder {
+  #sites: readonly Site[] | undefined;
+  readonly #reached = new Set<number>();
+  readonly #paths = new Map<string, number>();
+  #chars = 0;
+  #fullAt: number | undefined;
+
+  /** Takes the notes of a step, and returns its part of the record. */
+  add(event: number, notes: string): Pick<RecordedStep, 'ran' | 'changes'> | undefined {
+    const note = readCodeNote(notes);
+    if (note === undefined) return undefined;
+    const { sites, ran, firsts, changes, chars } = note;
+    this.#sites ??= sites;
+    for (const site of firsts === '' ? [] : firsts.split(' ').map(Number)) {
+      if (this.#sites?.[site] !== undefined) this.#reached.add(site);
+    }
+    if (this.#chars > CHARS_MAX) this.#fullAt ??= event;
+    if (this.#fullAt !== undefined) return undefined;
+    const path = this.#paths.get(ran) ?? this.#paths.size;
+    this.#chars += (path === this.#paths.size ? ran.length : 0) + (changes.length > 0 ? chars - ran.length : 0);
+    if (ran !== '') this.#paths.set(ran, path);
+    return { ...(ran !== '' && { ran: path }), ...(changes.length > 0 && { changes }) };
+  }
+
+  get code(): RecordedCode | undefined {
+    const [sites, fullAt] = [this.#sites, this.#fullAt];
+    return sites && { sites, reached: [...this.#reached], paths: [...this.#paths.keys()], fullAt };
+  }
+}

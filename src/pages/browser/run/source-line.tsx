@@ -1,0 +1,60 @@
+import type { CodeOfRun } from '../../../failures/own-code/code-of-run.ts';
+import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import type { RunPageData } from '../../run-page-data.ts';
+import type { PageState } from './page-state.ts';
+
+/** The things that every view of the student's code in a step needs. */
+export interface CodeProps {
+  page: PageState;
+  code: CodeOfRun;
+  step: RecordedStep;
+}
+
+/** Comments, strings and words of TypeScript and Go. */
+const TOKEN =
+  /(\/\/.*|\/\*.*?\*\/|^\s*\/?\*[\s*/].*)|('(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|`[^`]*`)|\b(async|await|break|case|class|const|continue|default|defer|else|export|extends|false|for|from|func|function|go|if|import|interface|let|map|new|nil|null|of|package|private|range|readonly|return|select|static|struct|switch|throw|true|type|undefined|var|void|while)\b/g;
+const LINE_CHARS_MAX = 400;
+
+export function Coloured({ text }: { text: string }) {
+  const line = text.slice(0, LINE_CHARS_MAX);
+  const parts = [];
+  let end = 0;
+  for (const match of line.matchAll(TOKEN)) {
+    const [token, comment, string] = match;
+    parts.push(line.slice(end, match.index));
+    parts.push(<span class={comment ? 'comment' : string ? 'string' : 'word'}>{token}</span>);
+    end = match.index + token.length;
+  }
+  return <>{[...parts, line.slice(end)]}</>;
+}
+
+/** `file:line`, as a link to the editor where there is one. */
+export function Place({ file, line, data: { editorFolder } }: { file: string; line: number; data: RunPageData }) {
+  if (editorFolder === undefined) return `${file}:${line}`;
+  const path = file.split(/[/\\]/).map(encodeURIComponent).join('/');
+  return (
+    <a href={`${editorFolder}/${path}:${line}`} target="_top" title="Open in the editor">
+      {file}:{line}
+    </a>
+  );
+}
+
+/** The calls in which the student's code has crashed or is stuck, at the event that ended the run. */
+export function Stack({ data, step }: { data: RunPageData; step: RecordedStep }) {
+  if (step.event !== data.failure?.event || data.errorFrames.length === 0) return null;
+  return (
+    <section class="stack">
+      <h2>Stack</h2>
+      {data.errorFrames.map(({ file, line, text }, place) => (
+        <p key={place} class="quoted">
+          <small>
+            <Place file={file} line={line} data={data} />
+          </small>
+          <code>
+            <Coloured text={text} />
+          </code>
+        </p>
+      ))}
+    </section>
+  );
+}
