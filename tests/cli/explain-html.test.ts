@@ -24,7 +24,7 @@ describe('labs explain --html', () => {
     expect(run.exitCode, run.stderr).toBe(1);
     const page = readFileSync(file, 'utf8');
     expect(page).toContain(`<h1>${MESSAGE}</h1>`);
-    expect(page.length).toBeLessThan(200_000);
+    expect(page.length).toBeLessThan(230_000);
   });
 
   it('says where it cannot write', async () => {
@@ -76,7 +76,9 @@ describe.skipIf(!hasChromium('the page of a run'))('the page of a run', () => {
       votedFor 3 → 4",
       ]
     `);
-    expect(await page.locator('.panel .ran').innerText()).toContain('grantVote');
+    expect(await page.locator('.answer').innerText()).toContain('server.votedFor = candidateId');
+    const { y = 900 } = (await page.locator('.lanes').boundingBox()) ?? {};
+    expect(y).toBeLessThanOrEqual(450);
   });
 
   it('draws a run that passed, and opens at its first election', async () => {

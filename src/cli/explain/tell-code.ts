@@ -40,10 +40,10 @@ export function placeOf(statement: Statement | undefined): string {
 export function tellDecision(code: CodeOfRun, step: RecordedStep, indent: string): string[] {
   const decision = decisionIn(code, step);
   if (decision === undefined) return [];
-  const { decided, wrote = decided } = decision;
+  const { decided, shown, wrote = decided } = decision;
   const changes = code.variables.differencesIn(step).filter(({ site }) => code.statementAt(site) === wrote.statement);
   return [
-    ...[...new Set([decided, wrote])].map((ran) =>
+    ...shown.map((ran) =>
       hanging(
         indent,
         `${ran.statement.file === decided.statement.file ? ran.statement.line : placeOf(ran.statement)}: ${wordsOf(code, ran)}`,
@@ -88,7 +88,10 @@ export function tellStatements(code: CodeOfRun, step: RecordedStep): string[] {
     if (statement.function !== last?.statement.function || turn !== last.turn) {
       lines.push(chalk.dim(hanging('  ', `${statement.file} ${code.code.functions[statement.function]?.name}`)));
     }
-    lines.push(hanging(`${String(statement.line).padStart(6)}  `, wordsOf(code, ran)));
+    // In TypeScript a condition and its statement may share a line.
+    const isSameLine = last?.statement.function === statement.function && last.statement.line === statement.line;
+    if (!isSameLine || ran.outcome !== OUTCOME.none)
+      lines.push(hanging(`${String(statement.line).padStart(6)}  `, wordsOf(code, ran)));
     if (all.findLast((other) => other.statement === statement) === ran) lines.push(...changesBy(statement));
     last = ran;
   }

@@ -4,9 +4,11 @@ import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.t
 import type { CodeOfRun, Ran } from './code-of-run.ts';
 import type { Statement } from './own-code.ts';
 
-/** The statement that decided a step, and the one that acted on the decision. */
 export interface Decision {
+  /** The statement that decided. */
   decided: Ran;
+  /** That one with the condition before it, and with the statement that acted on it, as far as there are any. */
+  shown: readonly Ran[];
   wrote: Ran | undefined;
 }
 
@@ -35,17 +37,24 @@ export function decisionIn(code: CodeOfRun, step: RecordedStep): Decision | unde
   const own = ran.filter((each) => each.turn === turn);
   const refusal = step.told === 'rpc' ? earlyReturn(code, own) : undefined;
   if (refusal !== undefined && ran.indexOf(refusal) > (main?.position ?? -1))
-    return { decided: refusal, wrote: undefined };
+    return { decided: refusal, shown: [refusal], wrote: undefined };
   if (main !== undefined) return decisionFor(ran, main.ran.statement);
   const decided = own.findLast(isCondition) ?? own.at(-1);
-  return decided && { decided, wrote: undefined };
+  return decided && { decided, shown: [decided], wrote: undefined };
 }
 
 /** The last execution of a statement, with the condition that led to it. */
 export function decisionFor(ran: readonly Ran[], statement: Statement): Decision | undefined {
   const position = ran.findLastIndex((each) => each.statement === statement);
   const wrote = ran[position];
-  return wrote && { decided: ran[guardOf(ran, position)] ?? wrote, wrote };
+  if (wrote === undefined) return undefined;
+  const guard = guardOf(ran, position);
+  const chain = [ran[guard < 0 ? -1 : guardOf(ran, guard)], ran[guard], wrote].filter((each) => each !== undefined);
+  const isRepeated = ({ statement }: Ran, place: number) =>
+    chain
+      .slice(0, place)
+      .some((other) => other.statement.file === statement.file && other.statement.line === statement.line);
+  return { decided: ran[guard] ?? wrote, shown: chain.filter((each, place) => !isRepeated(each, place)), wrote };
 }
 
 function isCondition({ outcome }: Ran): boolean {

@@ -64,7 +64,7 @@ export function asValue(variable: Variable): Value {
 }
 
 /** Structs up to this depth are shown field by field. */
-const OPENED_DEPTH = 3;
+const OPENED_DEPTH = 4;
 
 /** The variables as a list: the fields of the roots, and those of the structs in them. */
 export function fieldsOf(variable: Variable, path: readonly string[] = []): [path: readonly string[], Variable][] {

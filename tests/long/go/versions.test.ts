@@ -16,6 +16,7 @@ import { minorVersion, TESTED_GO } from '../../../src/submission/go/go-versions.
 import { findToolchain } from '../../../src/submission/go/toolchain.ts';
 import { folderWith, labs } from '../../cli/labs.ts';
 import { changedReference, resultIn } from '../../go/changed-reference.ts';
+import { expectValuesAsPrinted } from '../../go/go-values.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { HAS_JAIL } from '../../hostile/grade-hostile.ts';
 
@@ -74,16 +75,20 @@ async function grade(src: string, env: Record<string, string> = {}) {
   return { status, score, output: stdout + stderr };
 }
 
-it.skipIf(OTHER_ROOTS.length === 0)('the oldest and the newest Go run Raft, a service and MapReduce', async () => {
-  for (const root of OTHER_ROOTS) {
-    const env = { ...withPath(join(root, 'bin')), GOROOT: root };
-    const version = execFileSync(join(root, 'bin', 'go'), ['env', 'GOVERSION'], { env, encoding: 'utf8' }).trim();
-    expect(await doctorOn(env)).toMatchObject({ state: 'good', detail: expect.stringContaining(version) });
-    const tests = ['1/wc', '2A/re-election', '2C/persist-1', '3B/snapshot-rpc'];
-    const { stdout, stderr } = await labs(['test', ...tests, '--seeds', '1'], { cwd: reference, env });
-    expect(stdout + stderr, version).toContain('4 passed, 0 failed');
-  }
-});
+it.skipIf(OTHER_ROOTS.length === 0)(
+  'the oldest and the newest Go run Raft, a service and MapReduce, and show values',
+  async () => {
+    for (const root of OTHER_ROOTS) {
+      const env = { ...withPath(join(root, 'bin')), GOROOT: root };
+      const version = execFileSync(join(root, 'bin', 'go'), ['env', 'GOVERSION'], { env, encoding: 'utf8' }).trim();
+      expect(await doctorOn(env)).toMatchObject({ state: 'good', detail: expect.stringContaining(version) });
+      const tests = ['1/wc', '2A/re-election', '2C/persist-1', '3B/snapshot-rpc'];
+      const { stdout, stderr } = await labs(['test', ...tests, '--seeds', '1'], { cwd: reference, env });
+      expect(stdout + stderr, version).toContain('4 passed, 0 failed');
+      await expectValuesAsPrinted(env);
+    }
+  },
+);
 
 describe.skipIf(!hasGo())('a Go that labs does not work with', () => {
   it.skipIf(!HAS_JAIL).each([

@@ -75,7 +75,7 @@ describe.skipIf(!hasChromium('a class of 150'))('a class of 150', () => {
     await students().filter({ hasText: MARKUP }).click();
     const run = page.locator('iframe.drawn').contentFrame();
     expect(await run.locator('.head').innerText()).toContain(MARKUP);
-    expect(await run.locator('.code .ran').innerText()).toContain('throw new Error');
+    expect(await run.locator('.code .marked').innerText()).toContain('throw new Error');
     expect([await page.locator('img, .warning').count(), await run.locator('img').count()]).toEqual([0, 0]);
     await expectSoundLayout(page);
   });

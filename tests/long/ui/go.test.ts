@@ -27,7 +27,7 @@ test.skipIf(!hasGo() || !hasChromium('the live page for Go'))(
     await button('See where it goes wrong').click();
     expect(await page.getByRole('region', { name: 'The first difference' }).innerText()).toContain('RequestVote');
     const run = page.locator('iframe.drawn').contentFrame();
-    expect(await run.getByTitle('Open in the editor').getAttribute('href')).toMatch(/raft\/\w+.go:\d+$/);
+    expect(await run.getByTitle('Open in the editor').first().getAttribute('href')).toMatch(/raft\/\w+.go:\d+$/);
     await button('What if').click();
     await button('Smallest run that fails').click();
     await button('smallest: failed').waitFor();

@@ -99,9 +99,16 @@ describe.skipIf(!hasChromium('a day of a student'))('a day of a student', () => 
     expect(await difference()).toMatch(
       /before the change: server \d applies nothing.*now: server \d applies "command \d"/s,
     );
-    expect(await run().getByTitle('Open in the editor').getAttribute('href')).toMatch(/my%20labs\/raft\/\w+.ts:\d+$/);
-    await run().getByRole('button', { name: 'More lines' }).click();
-    await run().locator('.code > span').nth(20).waitFor();
+    expect(await run().getByTitle('Open in the editor').first().getAttribute('href')).toMatch(
+      /my%20labs\/raft\/\w+.ts:\d+$/,
+    );
+    expect(await run().locator('.answer').innerText()).toContain('server.commitIndex = n');
+    // The diagram has half of the window.
+    const [frame, lanes] = [
+      await page.locator('iframe.drawn').boundingBox(),
+      await run().locator('.lanes').boundingBox(),
+    ];
+    expect((frame?.y ?? 0) + (frame?.height ?? 0) - (lanes?.y ?? 900)).toBeGreaterThanOrEqual(450);
     await expectSoundLayout(page);
   });
 

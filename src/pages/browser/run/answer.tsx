@@ -26,9 +26,7 @@ export function Answer({ page, code, step }: CodeProps) {
       </code>
     </p>
   );
-  const quoted = [...new Set([decision?.decided, decision?.wrote])].flatMap((ran) =>
-    ran ? [quote(ran.statement, [ran])] : [],
-  );
+  const quoted = decision?.shown.map((ran) => quote(ran.statement, [ran]));
   if (asked === undefined) {
     return decision === undefined ? null : (
       <section class="answer" aria-label="The statement that decided">

@@ -7,7 +7,7 @@ import { partsOfLines } from './parts-of-lines.ts';
 
 /** Functions of the library that write through one of their first arguments. */
 const WRITES_FOR_CALLER =
-  /^runtime\.(map(assign|delete|clear)|memmove|memclr|typed(memmove|memclr|slicecopy)|closechan|chansend|chanrecv|selectnb)|^(sync_atomic|internal_runtime_atomic)\.(\w+\.)?(Store|Add|And|Or|Swap|CompareAndSwap)|^(sort|slices|container_\w+)\.|[sS]ync\.__(HashTrie)?Map\w*\.(Store|Swap|Delete|LoadOr|LoadAnd|CompareAnd)|\.Decode$|\.Unmarshal$/;
+  /^runtime\.(map(assign|delete|clear)|memmove|memclr|typed(memmove|memclr|slicecopy)|closechan|chansend|chanrecv|selectnb)|^(sync_atomic|internal_runtime_atomic)\.(\w+\.)?(Store|Add|And|Or|Swap|CompareAndSwap)|^(sort|slices|container_\w+)\.|[sS]ync\.__(HashTrie)?Map.*\.(Store|Swap|Delete|LoadOr|LoadAnd|CompareAnd)|\.Decode$|\.Unmarshal$/;
 /** Files of which no store is a variable of the student, also where they are inlined. */
 const HIDDEN = /(^|\/)(labs\w*|sync|runtime)\/[^/]*$|\/labs_[^/]*$/;
 
@@ -59,8 +59,11 @@ export const storeHooks: HookPlan = (code, addSite) => {
       const operand = addSite({ ...code.siteAt(at), access: { offset, size, isWrite: true } });
       return { at: addressAt, hook: 'store', operand, hasValue: true };
     });
-  const calls = code.calls
-    .filter((at) => WRITES_FOR_CALLER.test(code.callees[numberAt(code.body, at + 1)]?.name ?? ''))
-    .map((at): Insertion => ({ at, hook: 'store', operand: addSite(code.siteAt(at)), hasValue: false }));
+  const calls = code.calls.flatMap((at): Insertion[] => {
+    const name = code.callees[numberAt(code.body, at + 1)]?.name ?? '';
+    if (!WRITES_FOR_CALLER.test(name)) return [];
+    const operand = addSite({ ...code.siteAt(at), removes: /^runtime\.map(delete|clear)/.test(name) });
+    return [{ at, hook: 'store', operand, hasValue: false }];
+  });
   return [...stores, ...calls];
 };

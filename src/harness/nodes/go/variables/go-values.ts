@@ -226,7 +226,7 @@ export class GoValues {
     }
     const read = (at: number) =>
       this.#cells.valueAt(at, element.size, element.address, () => this.#content(at + value.offset, false));
-    return { kind: 'list', keys: NO_KEYS, items: addresses.map(read), placeOf: () => NOWHERE };
+    return { kind: 'list', keys: NO_KEYS, items: addresses.map(read), placeOf: () => [root, type.size] };
   }
 
   #syncMap(type: GoType, at: number): Value {

@@ -9,7 +9,9 @@ import type { GoCompound } from './go-values.ts';
 import { GoVariables } from './go-variables.ts';
 
 /** Stores that are kept of one step: the last ones. */
-const STORES_MAX = 2_048;
+const STORES_MAX = 32_768;
+/** Stores that are looked at for all changes of one step. Further changes have no writer. */
+const SEARCHED_MAX = 5_000_000;
 /** A call of the library may write through so many words of its arguments. */
 const ARGUMENT_WORDS = 3;
 const NOTHING: Compound = { kind: 'struct', keys: [], items: [] };
@@ -44,6 +46,7 @@ export class GoWatcher {
   /** A ring of the step's stores, with three numbers for each: address, size and line. */
   readonly #stores = new Uint32Array(3 * STORES_MAX);
   #storeCount = 0;
+  #searched = 0;
 
   constructor(map: CodeMap, look: Look) {
     this.#map = map;
@@ -72,11 +75,11 @@ export class GoWatcher {
     });
     if (this.#look === 'coverage') return;
     instance.listen('store', (address, _g, sp, site) => {
-      const { access } = this.#map.sites[site] ?? {};
+      const { access, removes } = this.#map.sites[site] ?? {};
       if (access !== undefined) this.#onStore((address >>> 0) + access.offset, access.size, site);
-      else
-        for (let word = 1; word <= ARGUMENT_WORDS; word++)
-          this.#onStore(instance.words[(sp >>> 2) + 2 * word] ?? 0, 1, site);
+      for (let word = 1; access === undefined && word <= ARGUMENT_WORDS; word++) {
+        this.#onStore((instance.words[(sp >>> 2) + 2 * word] ?? 0) + (removes ? 1 : 0), 1, site);
+      }
     });
     this.#nodes.set(nodeId, { program, variables: new GoVariables(instance, program.roots, nodeId), before: NOTHING });
   }
@@ -114,8 +117,11 @@ export class GoWatcher {
     if (node.program.roots === 0) return [];
     const [before, after] = [node.before, node.variables.read()];
     node.before = after;
+    this.#searched = 0;
     return changesBetween(before, after, (container, index, isAround) => {
       const [at, size] = (container as GoCompound).placeOf(index);
+      // The removal of a key is noted as a store to the second byte of its map.
+      if (container.kind === 'map' && index < 0 && size > 0) return this.#lastWriter(at + (isAround ? 0 : 1), 1);
       const item = container.items[index] as GoCompound | undefined;
       // The other fields of a struct say nothing about the one that has changed.
       const inner = isAround && item?.kind === 'struct' && item.items.length > 0 ? item.placeOf(0)[0] : -1;
@@ -126,6 +132,7 @@ export class GoWatcher {
   #lastWriter(start: number, size: number): number | undefined {
     const stores = this.#stores;
     for (let count = this.#storeCount - 1; count >= Math.max(0, this.#storeCount - STORES_MAX); count--) {
+      if (++this.#searched > SEARCHED_MAX) break;
       const at = 3 * (count % STORES_MAX);
       if (stores[at]! < start + size && stores[at]! + stores[at + 1]! > start) return stores[at + 2]! - 1;
     }

@@ -1,0 +1,60 @@
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Browser } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { hasChromium, launchChromium } from '../chromium.ts';
+import { labs } from '../cli/in-process.ts';
+import { folderWith } from '../cli/labs.ts';
+import { changedReference } from '../go/changed-reference.ts';
+import { hasGo } from '../go/has-go.ts';
+import { buggyReference } from '../scenario/search/buggy.ts';
+
+describe.skipIf(!hasChromium('variables in the page of a run'))('the page of a run', () => {
+  let browser: Browser;
+  beforeAll(async () => {
+    browser = await launchChromium();
+  });
+  afterAll(() => browser.close());
+
+  /** In both languages a vote is noted for the wrong server, which shows only when the voter is asked again. */
+  async function followVote(cwd: string, root: string, faulty: string): Promise<void> {
+    const file = join(folderWith({}), 'run.html');
+    await labs(['explain', '2A/initial-election@1', '--submission', '.', '--at', 'end', '--html', file], { cwd });
+    const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+    await page.goto(pathToFileURL(file).href);
+    const selected = () => page.locator('[aria-current="true"] .what').innerText();
+    await page.getByRole('button', { name: 'All', exact: true }).click();
+    await page.getByRole('searchbox').fill('confirms');
+    await page.keyboard.press('Enter');
+    const [, voter] = /^(server \d) confirms/.exec(await selected()) ?? [];
+
+    await page.locator(`[data-path="${root}.votedFor"]`).getByRole('button', { name: /^4\d$/ }).click();
+    const [, candidate] = new RegExp(`^${voter} votes for (server \\d)`).exec(await selected()) ?? [];
+    expect(await page.getByRole('region', { name: 'The last writer' }).innerText()).toContain(faulty);
+    expect(await page.locator('.code .marked').innerText()).toContain(faulty);
+    expect(await page.locator('.exchange').innerText()).toMatch(new RegExp(`RequestVote\\s+from ${candidate}`));
+
+    await page.getByRole('button', { name: 'Follow it on all servers' }).click();
+    expect(await page.locator('[aria-current="true"] .held').count()).toBe(3);
+    expect(await page.locator('[aria-current="true"] .held.own').textContent()).toBe(`4${candidate?.at(-1)}`);
+
+    await page.locator('.code .marked').click();
+    expect(await page.locator('.trail').innerText()).toMatch(/^raft\/[\w-]+\.\w+:\d+ runs in 2 events/);
+    await page.getByRole('button', { name: /caused by/ }).click();
+    expect(await selected()).toBe(`${candidate} stands for election in term 1`);
+  }
+
+  test('leads from a wrong value to its line and its message in TypeScript', () => {
+    const to = 'server.votedFor = 40 + candidateId;';
+    return followVote(
+      buggyReference({ file: 'raft/request-vote.ts', from: 'server.votedFor = candidateId;', to }),
+      'server',
+      to,
+    );
+  });
+
+  test.skipIf(!hasGo())('leads from a wrong value to its line and its message in Go', () => {
+    const to = 'rf.votedFor = 40 + args.CandidateId';
+    return followVote(changedReference({ 'raft/election.go': ['rf.votedFor = args.CandidateId', to] }), 'rf', to);
+  });
+});

@@ -1,0 +1,140 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { labs } from '../cli/in-process.ts';
+import { buggyReference, votesTwice } from '../scenario/search/buggy.ts';
+
+const cwd = buggyReference(votesTwice);
+
+async function ask(...options: string[]): Promise<string> {
+  const { stdout, stderr } = await labs(['explain', '2A/many-elections@1', '--submission', '.', ...options], { cwd });
+  return stdout + stderr;
+}
+
+test('--at shows the statements of an event, and the variables after it', async () => {
+  expect((await ask('--at', '65')).split('\n').slice(0, 48).join('\n')).toMatchInlineSnapshot(`
+    "event 65, 940.6 ms: server 6 votes for server 4
+      request    RequestVote {term: 2, candidateId: 4, lastLogIndex: 0, lastLogTerm: 0}
+      reply      {term: 2, voteGranted: true}
+      caused by  event 63, 939.4 ms: server 4 stands for election in term 2
+
+      raft.ts RequestVote
+        24  RequestVote: (args: RequestVoteArgs) => onRequestVote(server, args),
+      raft/request-vote.ts onRequestVote
+        18  if (args.term > server.currentTerm) becomeFollower(server, args.term); → no
+        19  const voteGranted =
+      raft/request-vote.ts isUpToDate
+        32  if (lastLogTerm !== server.log.lastTerm) return lastLogTerm > server.log.lastTerm; → no
+        33  return lastLogIndex >= server.log.lastIndex;
+      raft/request-vote.ts onRequestVote
+        21  if (voteGranted) grantVote(server, args.candidateId); → yes
+      raft/request-vote.ts grantVote
+        38  if (server.votedFor !== candidateId) { → yes
+        39  server.votedFor = candidateId;
+              server.votedFor 3 → 4
+        40  server.persist();
+        42  server.electionTimer.restart();
+      raft/election-timer.ts restart
+        19  this.stop();
+        20  this.timer = setTimeout(this.onTimeout, randomElectionTimeoutMs());
+              server.electionTimer.timer 5 → 6
+      raft/request-vote.ts onRequestVote
+        22  return { term: server.currentTerm, voteGranted };
+
+    server 6 afterwards (* changed)
+      server.currentTerm             2
+    * server.votedFor                4
+      server.log.lastIncludedIndex   0
+      server.log.lastIncludedTerm    0
+      server.log.entries             []
+      server.commitIndex             0
+      server.lastApplied             0
+      server.nextIndex               []
+      server.matchIndex              []
+      server.role                    "follower"
+      server.me                      6
+      server.others                  [0, 1, 2, 3, 4, 5]
+      server.env.me                  6
+      server.stateWriter.written     {text: "", count: 0, first: undefined, last: undefined}
+    * server.electionTimer.timer     6
+      server.heartbeatTimer          undefined
+      server.isReplicationScheduled  false
+      server.pacing                  []
+      server.pendingSnapshot         null"
+  `);
+});
+
+test('--var lists the changes of a variable, and with --at names its last writer and the message behind that', async () => {
+  expect((await ask('--var', 'votedFor')).split('\n').slice(-4).join('\n')).toMatchInlineSnapshot(`
+    "     63     939.4 ms  server 4  2 → 4 [raft/roles.ts:33]
+         64     940.4 ms  server 2  2 → 4 [raft/request-vote.ts:39]
+         65     940.6 ms  server 6  3 → 4 [raft/request-vote.ts:39]
+    "
+  `);
+  expect(await ask('--var', 'server.currentTerm', '--at', '65')).toMatchInlineSnapshot(`
+    "server 6: server.currentTerm after event 65 is 2
+      written in event 46, 843.3 ms: server 6 votes for server 3
+      by         raft/roles.ts:23: server.currentTerm = term;
+      request    RequestVote {term: 2, candidateId: 3, lastLogIndex: 0, lastLogTerm: 0}
+      reply      {term: 2, voteGranted: true}
+      caused by  event 45, 842.1 ms: server 3 stands for election in term 2
+    "
+  `);
+});
+
+test('--line lists the events that ran a line, with the way of its condition', async () => {
+  expect((await ask('--line', 'request-vote.ts:21')).split('\n').slice(0, 6).join('\n')).toMatchInlineSnapshot(`
+    "raft/request-vote.ts:21: if (voteGranted) grantVote(server, args.candidateId);
+    It ran in 11 events
+      event         time
+          9       419 ms  server 0  yes: votes for server 2
+         10     419.7 ms  server 5  yes: votes for server 2
+         11     419.7 ms  server 1  yes: votes for server 2"
+  `);
+});
+
+test('a wrong question is told what there is', async () => {
+  const questions = [
+    ['--at', 'x'],
+    ['--at', '9999'],
+    ['--var', 'votedFro'],
+    ['--line', 'raft.ts'],
+    ['--line', 'raft.ts:1'],
+    ['--coverprofile', 'c.out'],
+  ];
+  const answers: string[] = [];
+  for (const question of questions) answers.push((await ask(...question)).replace(/ known: .*/, '').trim());
+  expect(answers).toMatchInlineSnapshot(`
+    [
+      "error: --at expects the number of an event, or end, but got 'x'
+    hint:  without --at, the last line names an event to begin with",
+      "error: no server acts in an event 9999 of this run
+    hint:  the nearest event is 65, and the last one 65",
+      "error: no server of this run has a variable 'votedFro'
+    hint:  did you mean 'votedFor'?",
+      "error: --line expects FILE:LINE, but got 'raft.ts'
+    hint:  write it as in --line raft.go:120",
+      "error: no statement with code of its own begins at raft.ts:1
+    hint:  the nearest one is in line 20",
+      "error: --coverprofile is Go's format, but this code is in TypeScript
+    hint:  use --lcov FILE",
+    ]
+  `);
+});
+
+test('--coverage tells the lines that no test reaches in the terminal, as lcov and as a page', async () => {
+  const options = ['--submission', '.', '--lcov', 'c.lcov', '--html', 'c.html', '--jobs', '1'];
+  const { stdout } = await labs(['explain', '2A/initial-election', ...options], { cwd });
+  expect(stdout).toMatch(/^raft\/install-snapshot.ts: (\d+) of \1 lines never ran$/m);
+  expect(stdout).toMatch(/^2A\/initial-election: 1 test reaches \d+ of \d+ lines$/m);
+  const lineOf = (text: string) =>
+    readFileSync(join(cwd, 'raft.ts'), 'utf8')
+      .split('\n')
+      .findIndex((line) => line.includes(text)) + 1;
+  const record = readFileSync(join(cwd, 'c.lcov'), 'utf8')
+    .split('SF:')
+    .find((text) => /^.*[/\\]raft\.ts\n/.test(text));
+  expect(record).toContain(`DA:${lineOf('return { term: server.currentTerm')},1\n`);
+  expect(record).toContain(`DA:${lineOf('log.discardThrough')},0\n`);
+  expect(readFileSync(join(cwd, 'c.html'), 'utf8')).toContain('<li class="unreached">  log.discardThrough(');
+});
