@@ -1,6 +1,7 @@
 import { Chalk, type ChalkInstance } from 'chalk';
 import { showNumber } from '../../base/show-number.ts';
 import { wrapText } from '../../base/wrap-text.ts';
+import { NO_DATA_RACE } from '../../labs/lab-test/data-races.ts';
 import { signatureOf } from '../../labs/lab-test/signature.ts';
 import type { FailureReport, PartReport, ReportDocument } from '../document.ts';
 import { failureRows } from '../failure-rows.ts';
@@ -71,7 +72,9 @@ function groupFailures(outcomes: readonly TestOutcome[]): [TestOutcome, ...TestO
     const { status, failure } = outcome.shown;
     if (failure === null) continue;
     const cause = status === 'build-error' ? failure.actual : signatureOf(failure);
-    const key = JSON.stringify([status, cause, failure.stack[0], failure.layer, outcome.isFurtherFailure]);
+    // The first line of a race names a goroutine and a time.
+    const place = failure.stack[failure.property === NO_DATA_RACE ? 1 : 0];
+    const key = JSON.stringify([status, cause, place, failure.layer, outcome.isFurtherFailure]);
     const group = groups.get(key);
     if (group === undefined) groups.set(key, [outcome]);
     else group.push(outcome);

@@ -9,15 +9,20 @@ import type { Callee } from './module-functions.ts';
 const HIDDEN = /(^|\/)(labs_\w+\.go$|(sync|runtime|internal|reflect)\/)/;
 /** The atomic operations inside these order nothing: they tell the detector themselves what they order. */
 const PRIMITIVES =
-  /^(runtime|internal_runtime_\w+)\.|^sync_atomic\.[A-Z]|^(internal_)?sync\.__(Mutex|RWMutex|WaitGroup|[Pp]ool\w*)_/;
-/** Their pools are in nearly every step, and hold nothing that is watched. They would order everything. */
-const BUSY_POOLS = /^(reflect|fmt|log|encoding_gob)\./;
+  /^(runtime|internal_runtime_\w+)\.|^sync_atomic\.([A-Z]|__Value_)|^(internal_)?sync\.__(Mutex|RWMutex|WaitGroup|[Pp]ool\w*)_/;
+/** The functions of `sync.Map`. A call of one counts as a whole, but `Range` may wait between two elements. */
+const SYNC_MAP = '^(?:sync\\.__(?:Map|entry)_|internal_sync\\.__(?:HashTrieMap|entry|indirect)_.*)\\.';
+const [IN_SYNC_MAP, RANGING] = [new RegExp(SYNC_MAP), new RegExp(`${SYNC_MAP}(Range|iter|load$)`)];
+/** Their pools and caches are in nearly every step, and hold nothing that is watched. They would order everything. */
+const BUSY = /^(reflect|fmt|log|encoding_gob)\.|_(labgob|labrpc)\./;
 
 type Rule = readonly [callee: RegExp, called: number, counts: (caller: FunctionCode) => boolean];
 
-const isWatched = (caller: FunctionCode) => caller.isWatched;
-const isNoPrimitive = ({ name }: FunctionCode) => !PRIMITIVES.test(name);
-const isNoBusyPool = ({ name }: FunctionCode) => !BUSY_POOLS.test(name);
+/** labrpc and gob write to buffers all the time. Whoever shares one changes its length, so the stores are enough. */
+const BUFFERS = /^(bytes\.__Buffer_|strings\.__Builder_)/;
+
+const isWatched = (caller: FunctionCode) => caller.isWatched && !BUFFERS.test(caller.name);
+const orders = ({ name }: FunctionCode) => !PRIMITIVES.test(name) && !IN_SYNC_MAP.test(name) && !BUSY.test(name);
 
 const RULES: readonly Rule[] = [
   [/\.labsRace$/, CALLED.signal, () => true],
@@ -25,11 +30,14 @@ const RULES: readonly Rule[] = [
   [/^runtime\.memclr(NoHeap|Has)Pointers$/, CALLED.memclr, isWatched],
   [/^runtime\.typedmemmove$/, CALLED.typedMove, isWatched],
   [/^runtime\.typedmemclr$/, CALLED.typedClear, isWatched],
-  [/^sync_atomic\.Load/, CALLED.atomicLoad, isNoPrimitive],
-  [/^sync_atomic\.Store/, CALLED.atomicStore, isNoPrimitive],
-  [/^sync_atomic\.(Add|And|Or|Swap|CompareAndSwap)/, CALLED.atomicChange, isNoPrimitive],
-  [/^sync\.__Pool_\.Get$/, CALLED.poolGet, isNoBusyPool],
-  [/^sync\.__Pool_\.Put$/, CALLED.poolPut, isNoBusyPool],
+  [/^sync_atomic\.(__Value_\.)?Load/, CALLED.atomicLoad, orders],
+  [/^sync_atomic\.Load/, CALLED.mapLoad, ({ name }) => RANGING.test(name)],
+  [new RegExp(`${SYNC_MAP}Load$`), CALLED.mapLoad, orders],
+  [new RegExp(`${SYNC_MAP}(Load[A-Z]|Store|Swap|Compare|Delete|Clear)`), CALLED.mapChange, orders],
+  [/^sync_atomic\.(__Value_\.)?Store/, CALLED.atomicStore, orders],
+  [/^sync_atomic\.(__Value_\.)?(Add|And|Or|Swap|CompareAndSwap)/, CALLED.atomicChange, orders],
+  [/^sync\.__Pool_\.Get$/, CALLED.poolGet, orders],
+  [/^sync\.__Pool_\.Put$/, CALLED.poolPut, orders],
 ];
 
 /** The loads and stores of the student's functions, and of those that the library runs for them. */
@@ -39,7 +47,7 @@ export const accessHooks: HookPlan = (code, addSite) => {
     const site = code.siteAt(at);
     if (site.place === '' && !code.isCanary && HIDDEN.test(code.listed.get(at)?.file ?? '')) return [];
     // gob writes into buffers from a pool.
-    if (isWrite && code.name.startsWith('encoding_gob')) return [];
+    if (isWrite ? code.name.startsWith('encoding_gob') : BUFFERS.test(code.name)) return [];
     const operand = addSite({ ...site, access: { offset, size, isWrite } });
     return [{ at: addressAt, hook: 'access', operand, hasValue: true }];
   });
@@ -60,20 +68,21 @@ export function wayOf({ name }: FunctionCode): number {
   return WAYS.indexOf(WAY_PATTERNS.find(([, pattern]) => pattern.test(name))?.[0] ?? 'itself');
 }
 
-const rules = new WeakMap<Callee, Rule | null>();
+const rules = new WeakMap<Callee, readonly Rule[]>();
 
 /** Signals, atomic operations, pools, and copies that the runtime makes. */
 export const callHooks: HookPlan = (code) => {
   const insertions: Insertion[] = [];
   for (const at of code.calls) {
     const callee = code.callees[numberAt(code.body, at + 1)]!;
-    let rule = rules.get(callee);
-    if (rule === undefined) {
-      rule = RULES.find(([pattern]) => pattern.test(callee.name)) ?? null;
-      rules.set(callee, rule);
+    let candidates = rules.get(callee);
+    if (candidates === undefined) {
+      candidates = RULES.filter(([pattern]) => pattern.test(callee.name));
+      rules.set(callee, candidates);
     }
-    if (rule === null || !rule[2](code)) continue;
-    const bytes = /(64|Uintptr|Pointer)$/.test(callee.name) ? 8 : 4;
+    const rule = candidates.find(([, , counts]) => counts(code));
+    if (rule === undefined) continue;
+    const bytes = callee.name.includes('Value') ? 0 : /(64|Uintptr|Pointer)$/.test(callee.name) ? 8 : 4;
     insertions.push({ at, hook: 'call', operand: rule[1] | (bytes << CALLED_BITS), hasValue: false });
   }
   return insertions;

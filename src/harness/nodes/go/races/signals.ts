@@ -11,6 +11,9 @@ export const CALLED = {
   atomicChange: 7,
   poolGet: 8,
   poolPut: 9,
+  /** Of a `sync.Map`. */
+  mapLoad: 10,
+  mapChange: 11,
 } as const;
 
 /** An atomic operation has its number of bytes above so many bits of its {@link CALLED}. */
