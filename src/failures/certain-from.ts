@@ -32,11 +32,12 @@ class OverBudget extends Error {}
  * @returns 0 when the run fails without any fault; undefined when the search has found nothing.
  */
 export async function findCertainFrom(
-  { run: { failure, events: length }, faults }: FailedRun,
+  { run: { failure, events: length, holds }, faults }: FailedRun,
   run: RunCalmly,
   runCorrect: RunCalmly,
 ): Promise<number | undefined> {
-  if (failure === null || length * SHORT_MIN > EVENTS_MAX) return undefined;
+  // A calm future would go on holding goroutines. The failure names the hold that it needs instead.
+  if (failure === null || holds !== undefined || length * SHORT_MIN > EVENTS_MAX) return undefined;
   let [runs, events] = [0, 0];
   const isSame = async (runIt: RunCalmly, calm: Calm) => {
     if (++runs > RUNS_MAX || events > EVENTS_MAX) throw new OverBudget();

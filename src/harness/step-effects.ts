@@ -1,7 +1,9 @@
 import { shownLine, shownText } from '../base/shown-text.ts';
+import type { Holds } from './holds.ts';
 import type { Network } from './network/network.ts';
 import type { Complaint } from './nodes/complaint.ts';
 import type { EffectSink } from './nodes/effects/read-effects.ts';
+import { HOLD_LEVEL } from './nodes/hold.ts';
 import { NodeError } from './nodes/node-error.ts';
 import { EVENT, ProtocolViolation } from './nodes/protocol.ts';
 import type { SimNode } from './nodes/sim-node.ts';
@@ -27,6 +29,7 @@ interface ChangedWorld {
   readonly network: Network;
   readonly observers: ObserverList;
   readonly scheduler: Scheduler;
+  readonly holds: Holds;
   stop(node: SimNode): void;
   complaintsOf(node: SimNode): Complaint[];
   completeCall(node: SimNode, callId: number, value: string): void;
@@ -158,6 +161,10 @@ export class StepEffects implements EffectSink {
   }
 
   log(level: string, text: string): boolean {
+    if (level === HOLD_LEVEL) {
+      this.#world.holds.add(this.#node, String(parse(text)));
+      return true;
+    }
     this.#onLog?.(
       this.#node,
       shownLine(level),

@@ -54,6 +54,8 @@ export interface TestView {
 /** One seed of a test: a small square on the page. */
 export interface SeedView {
   seed: number;
+  /** The replay token of a run in which goroutines are held; absent for other runs. */
+  token?: string;
   /** `open`: it has never run. */
   state: Verdict | 'open';
   /** Is the state that of earlier code? */

@@ -14,6 +14,7 @@ export const FINDING_WORDS: Readonly<Record<FindingReason, { label: string; excu
   'later part': { label: 'NOTE', excuse: 'a later part of the lab will check this' },
   advice: { label: 'ADVICE', excuse: 'the course does not ask for this, and its tests never meet it' },
   'data race': { label: 'RACE', excuse: 'the course’s grading does not look for data races' },
+  'after Kill': { label: 'PANIC', excuse: 'the test can go on here, but the course’s tester would end with it' },
 };
 
 /** The findings of some runs, each cause once. */

@@ -51,8 +51,8 @@ interface Line {
  * two: the course's verdict, and the failure.
  */
 export function testLine(outcome: TestOutcome, paint: ChalkInstance, terminal?: Terminal): string {
-  const { id, seed, suite, goName, title, status, failure, figures } = outcome.shown;
-  const token = failure === null ? id : `${id}@${seed}`;
+  const { id, seed, strategy, suite, goName, title, status, failure, figures } = outcome.shown;
+  const token = failure === null ? id : `${id}@${seed}${strategy === undefined ? '' : `~${strategy}`}`;
   const replay = terminal === undefined && failure !== null ? `  ${failure.replay}` : '';
   const own = { status, kind: suite, name: goName ?? token, token, title, tail: replay };
   const lines: Line[] = [];

@@ -24,8 +24,8 @@ export function tellStory(story: Story, code: CodeOfRun | undefined): string[] {
     const indent = ' '.repeat(18 + widest);
     const wrapped = (words: string) => wrapText(indent, words, windowColumns()).slice(indent.length);
     if (row.kind === 'fault') return [`  ${at}  ${' '.repeat(widest)}  ${chalk.yellow(wrapped(told))}`];
-    const role = story.exhibits[row.exhibit ?? -1]?.role;
-    const place = placeOf(code && decisionIn(code, row.step)?.decided.statement);
+    const { role, isHold } = story.exhibits[row.exhibit ?? -1] ?? {};
+    const place = isHold ? '' : placeOf(code && decisionIn(code, row.step)?.decided.statement);
     const words = wrapped(place === '' ? told : `${told}  [${place}]`);
     const line = `${role === undefined ? ' ' : MARKS[role]} ${at}  ${chalk.bold(who.padEnd(widest))}  `;
     if (role !== 'mistake') return [line + words];

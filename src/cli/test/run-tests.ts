@@ -25,6 +25,7 @@ import { createProgress } from './progress.ts';
 import { reportTitle } from './report-title.ts';
 import type { TestOptions } from './test-options.ts';
 import type { PlannedRun } from './watch.ts';
+import { withHoldRuns } from './with-hold-runs.ts';
 
 /** `labs test` plans, runs and reports. Returns the exit code. */
 export async function runTests(parts: readonly string[], options: TestOptions): Promise<number> {
@@ -70,7 +71,7 @@ export function planFor(parts: readonly string[], options: TestOptions, { config
         ? (config.seeds ?? usualSeeds(options, submission))
         : parseCount('--seeds', options.seeds, 100_000),
   });
-  return seekingRaces(cells, config.race, submission.goVersion);
+  return seekingRaces(withHoldRuns(cells, options, { config, submission }), config.race, submission.goVersion);
 }
 
 /** The number of seeds when nobody has said it. It depends on no clock, so that a command has the same verdict everywhere. */

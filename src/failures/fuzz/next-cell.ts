@@ -1,7 +1,8 @@
 import { known } from '../../base/assert.ts';
 import type { RandomStream } from '../../base/random.ts';
 import type { Cell } from '../../execution/plan.ts';
-import { STRATEGIES, type StrategyName } from '../../harness/strategies/registry.ts';
+import type { StrategyName } from '../../harness/strategies/registry.ts';
+import { HOLD_RUNS } from '../../labs/hold-runs.ts';
 import type { LabTest } from '../../labs/lab-test/lab-test.ts';
 import type { Coverage } from './coverage.ts';
 
@@ -16,7 +17,7 @@ const LAST_SEED = 999_999;
 const LAST_SALT = 9_999;
 
 /** The strategies for every language. */
-const NAMES = (Object.keys(STRATEGIES) as StrategyName[]).filter((name) => name !== 'goroutines');
+const NAMES: readonly StrategyName[] = ['priorities', 'delays'];
 
 /**
  * The way in which a run is disturbed: by chance alone, by one of the strategies, or by another order of the messages
@@ -25,6 +26,7 @@ const NAMES = (Object.keys(STRATEGIES) as StrategyName[]).filter((name) => name 
 export type Way = 'plain' | StrategyName | 'guided';
 
 export const WAYS: readonly Way[] = ['plain', ...NAMES, 'guided'];
+export const GO_WAYS: readonly Way[] = [...WAYS, 'goroutines', 'holds'];
 
 export interface NextCellOptions {
   tests: readonly LabTest[];
@@ -53,8 +55,9 @@ export class NextCell {
   choose({ worthwhile }: Coverage): Cell {
     const random = this.#random;
     const way = known(this.#ways[this.#turn++ % this.#ways.length], 'way to choose a cell');
-    const cell = { test: this.#chooseTest(), seed: random.int(0, LAST_SEED) };
-    if (way === 'plain') return cell;
+    const suited = way === 'holds' ? this.#tests.filter(({ name }) => HOLD_RUNS.has(name)) : this.#tests;
+    const cell = { test: this.#chooseTest(suited.length > 0 ? suited : this.#tests), seed: random.int(0, LAST_SEED) };
+    if (way === 'plain' || suited.length === 0) return cell;
     const salt = random.int(0, LAST_SALT);
     const name = way === 'guided' ? random.pick(NAMES) : way;
     const variation = { strategy: { name, salt } };
@@ -63,8 +66,8 @@ export class NextCell {
     return { test, seed, variation };
   }
 
-  #chooseTest(): LabTest {
+  #chooseTest(tests: readonly LabTest[]): LabTest {
     const isScenario = this.#scenarios.length > 0 && this.#random.chance(SCENARIO_SHARE);
-    return this.#random.pick(isScenario ? this.#scenarios : this.#tests);
+    return this.#random.pick(isScenario ? this.#scenarios : tests);
   }
 }

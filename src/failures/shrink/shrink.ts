@@ -1,4 +1,6 @@
 import type { CellRun } from '../../execution/cell-run.ts';
+import { drawsHolds } from '../../harness/holds.ts';
+import type { Hold } from '../../harness/nodes/hold.ts';
 import { lossId, QUANTITIES, type Variation } from '../../harness/variation.ts';
 import { signatureOf } from '../../labs/lab-test/signature.ts';
 
@@ -11,6 +13,8 @@ const SHARES_TRIED = [0, 0.25, 0.5];
 const CLIENTS_TRIED = [1, 2, 3, 5];
 /** Number of other seeds to try. One of them may need less for the same failure. */
 const SEEDS_TRIED = 8;
+/** Number of statements that are tried as the only one at which goroutines are held. */
+const SITES_TRIED = 8;
 
 /** A run of the test that may become the result. */
 export interface Candidate {
@@ -49,7 +53,7 @@ class Enough extends Error {}
 
 /**
  * Makes a failing run smaller while it still fails in the same way: fewer faults (delta debugging), no random losses
- * and delays, fewer servers and clients, a smaller workload, less time.
+ * and delays, fewer servers and clients, a smaller workload, less time, fewer holds of goroutines.
  *
  * @returns undefined when the run does not fail, or when the search was interrupted before the first run ended.
  * @see Zeller & Hildebrandt 2002, Simplifying and Isolating Failure-Inducing Input
@@ -82,6 +86,7 @@ class Search {
   }
 
   async run(): Promise<void> {
+    await this.#narrowHolds();
     await this.#shortenTime();
     await this.#calm();
     await this.#trySeeds();
@@ -95,6 +100,7 @@ class Search {
       await this.#calm();
       await this.#shortenTime();
     }
+    await this.#omitHolds();
   }
 
   #size(): number {
@@ -178,7 +184,8 @@ class Search {
   /** Takes away random influences that the failure does not need. */
   async #calm(): Promise<void> {
     const { variation, run } = this.best;
-    if (variation.strategy !== undefined) await this.#accepts({ strategy: undefined as never });
+    if (variation.strategy !== undefined && !drawsHolds(variation))
+      await this.#accepts({ strategy: undefined as never });
     if (run.losses.length > 0) await this.#accepts({ keptLosses: [] });
     if (!variation.isPunctual) await this.#accepts({ isPunctual: true });
   }
@@ -197,6 +204,32 @@ class Search {
         if (await this.#accepts({ workload: { ...this.best.variation.workload, [quantity]: share } })) break;
       }
     }
+  }
+
+  /**
+   * Looks for one statement at which it is enough to hold goroutines. Holding all of them there survives other changes
+   * of the run, which would move single holds away from their moments.
+   */
+  async #narrowHolds(): Promise<void> {
+    const { holds = [], failure } = this.best.run;
+    if (holds.length === 0 || (await this.#accepts({ holds: [] }))) return;
+    const suspects = [...(failure?.holds ?? []), ...holds.toReversed()].map(({ hold }) => hold);
+    const first = suspects.filter(({ at }, place) => suspects.findIndex((other) => other.at === at) === place);
+    for (const { at, ms, untilMessage = false } of first.slice(0, SITES_TRIED)) {
+      if (await this.#accepts({ holds: [{ at, ms, untilMessage }] })) return;
+    }
+    await this.#omitHolds();
+  }
+
+  async #omitHolds(): Promise<void> {
+    const taken = () => this.best.run.holds?.map(({ hold }) => hold) ?? [];
+    if (taken().length === 0 || !(await this.#accepts({ holds: taken() }))) return;
+    const without = (left: readonly Hold[]) => ({ holds: taken().filter((hold) => !left.includes(hold)) });
+    await this.#thinOut(
+      () => [...new Set(taken().map(({ at }) => at))],
+      (sites) => without(taken().filter(({ at }) => sites.includes(at))),
+    );
+    await this.#thinOut(taken, without);
   }
 
   async #omitFaults(): Promise<void> {

@@ -2,7 +2,7 @@ import type { CellRun } from '../../execution/cell-run.ts';
 import { kindOf } from '../../harness/faults/registry.ts';
 import { type FaultLine, faultLines } from '../story/fault-lines.ts';
 
-/** Number of lost messages that are named one by one. More of them are only counted. */
+/** Number of lost messages, and of holds, that are named one by one. More of them are only counted. */
 const MAX_LOSSES = 6;
 
 /** The disturbances of the servers and the network in a run, one line each, in the order of time. */
@@ -15,12 +15,17 @@ export function storyOf(run: CellRun): string[] {
     const what = direction === 'request' ? `the ${method} of` : `the reply to ${method} of`;
     lines.push({ atMs, text: `lose ${what} ${name(from)} to ${name(to)}` });
   }
+  const { holds = [] } = run;
+  for (const { atMs, hold } of holds.length > MAX_LOSSES ? [] : holds) {
+    lines.push({ atMs, text: `hold a goroutine of ${name(hold.node)} before ${hold.at} for ${formatMs(hold.ms)}` });
+  }
   const numbered = lines
     .sort((a, b) => a.atMs - b.atMs)
     .map(({ atMs, text }, i) => `${i + 1}. ${text} at ${formatMs(atMs)}`);
   if (losses.length > shown.length) {
     numbered.push(`${numbered.length + 1}. the network loses ${losses.length} messages at random`);
   }
+  if (holds.length > MAX_LOSSES) numbered.push(`${numbered.length + 1}. goroutines are held ${holds.length} times`);
   return numbered;
 }
 

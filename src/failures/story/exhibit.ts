@@ -7,4 +7,6 @@ export interface Exhibit extends Evidence {
   isSupposed?: true;
   /** The rule that the step breaks; absent: the run does not show which. */
   rule?: RuleName;
+  /** Is a goroutine held in the step? Then the text names the statement. */
+  isHold?: true;
 }

@@ -1,5 +1,6 @@
 import { known } from '../../base/assert.ts';
 import { exactlyOnce } from '../../labs/key-value/properties.ts';
+import { describeHold } from '../../labs/lab-test/observed-run/blame-hold.ts';
 import { minimalTransfer } from '../../labs/shardctrler/properties.ts';
 import { describeStep } from './describe-step.ts';
 import type { Exhibit } from './exhibit.ts';
@@ -20,6 +21,21 @@ export function exhibitsOf(
   failure: ToldFailure,
   repetition: Repetition | undefined,
 ): readonly Exhibit[] {
+  const proof = proofOf(run, failure, repetition);
+  if (failure.holds === undefined) return proof;
+  const exhibits = new Map(proof.map((each) => [each.event, each]));
+  for (const taken of failure.holds) {
+    const { event, hold } = taken;
+    // A killed server has no steps.
+    if (run.step(event)?.node !== hold.node) continue;
+    const known = exhibits.get(event);
+    const text = `${known === undefined ? run.name(hold.node) : `${known.text}, and`} ${describeHold(taken)}`;
+    exhibits.set(event, { event, node: hold.node, role: 'before', ...known, text, isHold: true });
+  }
+  return inOrder([...exhibits.values()]);
+}
+
+function proofOf(run: RecordedRun, failure: ToldFailure, repetition: Repetition | undefined): readonly Exhibit[] {
   const named = failure.evidence.filter(({ event }) => run.step(event) !== undefined);
   const proven = findMistake(run, failure)?.filter(({ event }) => run.step(event) !== undefined);
   // Of a run that hangs, the checker knows only how it ended.

@@ -1,3 +1,4 @@
+import { drawsHolds } from '../../harness/holds.ts';
 import { linearizability } from '../key-value/properties.ts';
 import { Rush } from '../key-value/rush.ts';
 import { ELECTION_MS } from '../key-value/service-group.ts';
@@ -15,6 +16,8 @@ const ROUNDS = 3;
 const STEPS = 6;
 /** Operations that clients begin together at every step, and before the first and behind the last. */
 const RUSH = 12;
+/** With holds of goroutines, rushes come several times in each step. */
+const RUSH_WITH_HOLDS = 3;
 
 /** Clients that share keys, while the servers are disturbed in ways that the seed chooses. */
 export function swarmTest({ name, maxRaftState }: { name: string; maxRaftState?: number }): LabTest {
@@ -41,7 +44,7 @@ export function swarmTest({ name, maxRaftState }: { name: string; maxRaftState?:
       };
       await workInPeace();
       for (let round = 0; round < ROUNDS; round++) {
-        await swarm.run(STEPS, () => rush.start(RUSH));
+        await swarm.run(STEPS, () => rush.start(drawsHolds(cluster.world.variation) ? RUSH_WITH_HOLDS : RUSH));
         await workInPeace();
       }
       rush.end();

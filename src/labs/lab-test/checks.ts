@@ -5,7 +5,7 @@ import { PropertyViolated } from './failure.ts';
 import type { FindingReason } from './finding.ts';
 
 /** The standing of a check that the course's tester does not make. */
-export type Standing = Exclude<FindingReason, 'data race'>;
+export type Standing = Exclude<FindingReason, 'data race' | 'after Kill'>;
 
 /** A violation that did not end the run. */
 export interface Tolerated {

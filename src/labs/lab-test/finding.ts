@@ -7,8 +7,9 @@ import type { RunFailure } from './test-run.ts';
  * - `later part`: the check belongs to a later part of the lab.
  * - `advice`: the check demands more than the hand-out, or the failure needs a fault that the course never has.
  * - `data race`: the course's grading does not look for data races either.
+ * - `after Kill`: the server had left the run already, so the test could go on.
  */
-export const FINDING_REASONS = ['further check', 'later part', 'advice', 'data race'] as const;
+export const FINDING_REASONS = ['further check', 'later part', 'advice', 'data race', 'after Kill'] as const;
 
 export type FindingReason = (typeof FINDING_REASONS)[number];
 

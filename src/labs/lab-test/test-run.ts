@@ -1,4 +1,5 @@
 import type { InjectedFault } from '../../harness/faults/injector.ts';
+import type { TakenHold } from '../../harness/nodes/hold.ts';
 import { END_CAUSES } from '../../harness/nodes/process/nodes-died.ts';
 import type { Loss } from '../../harness/variation.ts';
 import type { Evidence } from './evidence.ts';
@@ -46,6 +47,8 @@ export interface RunFailure {
   stack: string;
   /** The steps that show the failure, in the order of time; empty where none are known. */
   evidence: readonly Evidence[];
+  /** The holds of goroutines that are known to matter. */
+  holds?: readonly TakenHold[];
 }
 
 /** The result of one run of a test. The same submission, test, seed and variation always give an equal result. */
@@ -66,6 +69,8 @@ export interface TestRun {
   faults: readonly InjectedFault[];
   /** The messages that an unreliable network lost; empty for a run that passed. */
   losses: readonly Loss[];
+  /** The holds of goroutines; absent for a run that passed, or had none. */
+  holds?: readonly TakenHold[];
   /** Names of the nodes, by id. */
   nodes: readonly string[];
 }

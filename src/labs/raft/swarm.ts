@@ -1,3 +1,4 @@
+import { drawsHolds } from '../../harness/holds.ts';
 import type { Property } from '../lab-test/failure.ts';
 import type { LabTest } from '../lab-test/lab-test.ts';
 import { requireMinimum } from '../lab-test/require-minimum.ts';
@@ -11,6 +12,8 @@ const ROUNDS = 2;
 const STEPS = 8;
 /** Commands at every step, and when the group has come to rest. */
 const COMMANDS = 10;
+/** With holds of goroutines, commands come several times in each step. */
+const COMMANDS_WITH_HOLDS = 1;
 
 interface SwarmOptions {
   name: string;
@@ -44,10 +47,11 @@ export function swarmTest(options: SwarmOptions): LabTest {
 async function swarm(cluster: RaftCluster, { hasCrashes = false, hasCommands = false }: SwarmOptions): Promise<void> {
   const { servers, watch } = cluster;
   const disturbances = new Swarm(cluster, { crashes: hasCrashes });
+  const count = drawsHolds(cluster.world.variation) ? COMMANDS_WITH_HOLDS : COMMANDS;
   const propose = () => {
     if (!hasCommands) return;
     for (const server of servers.filter((each) => watch.leads(each))) {
-      for (let i = 0; i < COMMANDS; i++) void cluster.start(server);
+      for (let i = 0; i < count; i++) void cluster.start(server);
     }
   };
   const rest = async (commands: number) => {
@@ -59,7 +63,7 @@ async function swarm(cluster: RaftCluster, { hasCrashes = false, hasCommands = f
   for (let round = 0; round < ROUNDS; round++) {
     await disturbances.run(STEPS, propose);
     cluster.heal();
-    await rest(COMMANDS);
+    await rest(count);
   }
   requireMinimum(disturbances.minimums(ROUNDS * STEPS));
 }

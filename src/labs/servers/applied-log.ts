@@ -89,6 +89,11 @@ export class AppliedLog implements Observer {
     return { index, atMs, event: events?.[index] ?? 0 };
   }
 
+  /** False if it is certain that a server has not got as far as an index. */
+  mayHaveApplied(server: SimNode, index: number): boolean {
+    return this.#applied.get(server)?.last?.some((last) => last >= index) ?? true;
+  }
+
   /** Counts the snapshots of leaders that took these servers forward. */
   installedBy(...servers: readonly SimNode[]): number {
     return servers.reduce((sum, server) => sum + (this.#installed.get(server) ?? 0), 0);

@@ -1,6 +1,7 @@
 import type { RandomStream } from '../../base/random.ts';
 import { FaultInjector } from '../../harness/faults/injector.ts';
 import type { LinkQuality } from '../../harness/faults/link-quality.ts';
+import { drawsHolds } from '../../harness/holds.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import { beyondCourse, type Standing } from '../lab-test/checks.ts';
@@ -28,7 +29,8 @@ export class Cluster {
    * can have three votes now". A strategy of `labs fuzz` changes the timing, so invariants and checkers alone judge safety then.
    */
   fail(property: Property, details: FailureDetails): never {
-    if (property.kind === 'safety' && this.world.variation.strategy !== undefined) {
+    const { variation } = this.world;
+    if (property.kind === 'safety' && variation.strategy !== undefined && !drawsHolds(variation)) {
       const hint =
         'this run delays messages that the test counts on, so correct code may end like this: try the token without its ~ part';
       throw new Inconclusive(property, details.message, { ...details, hint });

@@ -1,3 +1,4 @@
+import { drawsHolds } from '../../harness/holds.ts';
 import type { Rpc } from '../../harness/network/rpc.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
@@ -7,6 +8,7 @@ import { observingBeyondCourse } from '../lab-test/checks.ts';
 import type { AppliedLog } from './applied-log.ts';
 import { ElectedByMajority } from './invariants/elected-by-majority.ts';
 import { ElectionSafety } from './invariants/election-safety.ts';
+import { OneSender } from './invariants/one-sender.ts';
 import { VoteOnce } from './invariants/vote-once.ts';
 import { RefusalLog } from './refusals.ts';
 
@@ -29,6 +31,8 @@ export class GroupWatch implements Observer {
   readonly #votes: VoteOnce;
   readonly refusals: RefusalLog;
   readonly #majorities: ElectedByMajority;
+  /** Only a run with holds has it: the runs of released tokens must end as they did. */
+  readonly #senders: OneSender | undefined;
   readonly #roles = new Map<SimNode, RaftState>();
   readonly #waiting = new Set<Waiting>();
   /** The number of times that a server has crashed, at a crash point or otherwise. */
@@ -45,6 +49,7 @@ export class GroupWatch implements Observer {
     this.#votes = observingBeyondCourse(world, 'further check', new VoteOnce(world, this.electionSafety));
     this.refusals = new RefusalLog(world);
     this.#majorities = observingBeyondCourse(world, 'further check', new ElectedByMajority(world, servers.length));
+    this.#senders = drawsHolds(world.variation) ? new OneSender(world) : undefined;
     world.observers.add(this);
   }
 
@@ -106,7 +111,9 @@ export class GroupWatch implements Observer {
 
   onSend(rpc: Rpc): void {
     this.refusals.onSend(rpc);
-    if (this.#servers.has(rpc.from)) this.#majorities.onSend(rpc);
+    if (!this.#servers.has(rpc.from)) return;
+    this.#majorities.onSend(rpc);
+    this.#senders?.onSend(rpc);
   }
 
   onReply(rpc: Rpc, value: string): void {

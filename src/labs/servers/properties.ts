@@ -6,6 +6,19 @@ export const electionSafety: Property = {
   statement: 'at most one leader is elected in a term (Raft §5.2)',
 };
 
+export const onlyLeadersSend: Property = {
+  name: 'only leaders send entries',
+  kind: 'safety',
+  statement: 'only the leader of a term sends AppendEntries and InstallSnapshot with that term (Raft, Figure 2)',
+  hint: 'check that the server still leads in the critical section that fills in the arguments',
+};
+
+export const serversKeepUp: Property = {
+  name: 'servers keep up',
+  kind: 'liveness',
+  statement: 'every server applies what its leader has committed, and its service takes it (Raft §5.3)',
+};
+
 export const voteOnce: Property = {
   name: 'one vote per term',
   kind: 'safety',

@@ -3,10 +3,13 @@ import type { RandomStream } from '../../base/random.ts';
 import { DISTURBANCE_MS_MIN, type Disturbance, type DisturbedNodes } from '../../harness/faults/fault.ts';
 import type { FaultInjector } from '../../harness/faults/injector.ts';
 import { type AnyFault, FAULT_KINDS } from '../../harness/faults/registry.ts';
+import { drawsHolds } from '../../harness/holds.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { Minimum } from '../lab-test/require-minimum.ts';
 import { idsOf } from './cluster.ts';
+import { LeaderChanges } from './leader-changes.ts';
+import { ServerGroup } from './server-group.ts';
 
 /** The servers to disturb: a group of them, or whatever looks like one. */
 export interface SwarmTarget {
@@ -39,6 +42,8 @@ export class Swarm {
   readonly #random: RandomStream;
   readonly #kinds: readonly (readonly [name: string, draw: Draw])[];
   readonly #ends: (readonly AnyFault[])[] = [];
+  /** In a run with holds of goroutines, these take the place of all other disturbances of a Raft group. */
+  readonly #leaderChanges: LeaderChanges | undefined;
   #begun = 0;
 
   /** @param options.crashes false for servers that do not persist their state. */
@@ -48,10 +53,13 @@ export class Swarm {
     const possible = FAULT_KINDS.filter((kind) => crashes || !kind.crashes);
     const disturbances = possible.flatMap((kind) => Object.entries(kind.disturbances));
     this.#kinds = this.#random.shuffled(disturbances).slice(0, KINDS);
+    const hasHolds = drawsHolds(target.world.variation) && target instanceof ServerGroup;
+    this.#leaderChanges = hasHolds ? new LeaderChanges(target, this.#random, crashes) : undefined;
   }
 
   /** Begins so many disturbances, one after the other. At the end nothing is disturbed any more. */
   async run(steps: number, beforeEach?: () => void): Promise<void> {
+    if (this.#leaderChanges !== undefined) return this.#leaderChanges.run(steps, beforeEach ?? (() => {}));
     for (let step = 0; step < steps; step++) {
       beforeEach?.();
       if (this.#ends.length === AT_ONCE) this.#endOldest();

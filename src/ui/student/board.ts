@@ -2,6 +2,7 @@ import { known } from '../../base/assert.ts';
 import type { CellRun } from '../../execution/cell-run.ts';
 import type { Cell } from '../../execution/plan.ts';
 import { LIMITS } from '../../execution/run-cells.ts';
+import type { Variation } from '../../harness/variation.ts';
 import type { LabEntry } from '../../labs/lab-test/lab-entry.ts';
 import { type LabTest, partOf } from '../../labs/lab-test/lab-test.ts';
 import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
@@ -37,7 +38,9 @@ export interface Row {
 export interface Slot {
   row: Row;
   seed: number;
-  /** Was the seed added on the page? Then it counts for no points. */
+  /** Absent for the run that follows from test and seed alone. */
+  variation?: Variation;
+  /** Was the seed added on the page, or are goroutines held in its run? Then it counts for no points. */
   isExtra: boolean;
   /** The last run, and the code that it ran. It stays until there is a newer one, so that a save does not clear the score. */
   run?: CellRun;
@@ -62,9 +65,9 @@ export class Board {
   constructor(cells: readonly Cell[], chosen: readonly string[] | undefined) {
     this.labs = [...new Set(cells.map(({ test }) => test.entry))].map((entry) => ({ entry, isStale: true }));
     const rows = new Map<LabTest, Row>();
-    for (const { test, seed } of cells) {
+    for (const { test, seed, variation } of cells) {
       const row = rows.get(test) ?? { test, part: partOf(test.id), lab: this.#labOf(test), slots: [] };
-      row.slots.push({ row, seed, isExtra: false });
+      row.slots.push({ row, seed, ...(variation && { variation }), isExtra: variation !== undefined });
       rows.set(test, row);
     }
     this.rows = [...rows.values()];
@@ -104,7 +107,7 @@ export class Board {
   }
 
   note(slot: Slot, build: LabBuild, run: CellRun): void {
-    slot.run = this.#verdicts.set(keyOf(slot, build), { ...run, losses: [], faults: [], nodes: [] });
+    slot.run = this.#verdicts.set(keyOf(slot, build), { ...run, losses: [], holds: [], faults: [], nodes: [] });
     slot.code = build.code;
   }
 
@@ -174,6 +177,11 @@ export function hasFailed({ run }: Slot): boolean {
 /** Has a run of today's code taken too long? The other seeds are skipped then, as in `labs test`. */
 export function hasReachedLimit({ slots }: Row): boolean {
   return slots.some((slot) => slot.run !== undefined && isCurrent(slot) && LIMITS.includes(slot.run.status));
+}
+
+/** The cell that a slot runs. */
+export function cellOf({ row: { test }, seed, variation }: Slot): Cell {
+  return { test, seed, ...(variation && { variation }) };
 }
 
 function keyOf({ row, seed }: Slot, { code }: LabBuild): string {

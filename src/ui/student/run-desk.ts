@@ -20,7 +20,7 @@ import type { RunRequest, RunView } from '../../pages/student-data.ts';
 import { VERDICTS } from '../../report/points.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
 import { keyOf, Recent } from '../recent.ts';
-import { isCurrent, type Row } from './board.ts';
+import { cellOf, isCurrent, type Row } from './board.ts';
 import { type Caveat, caveatOf } from './caveat.ts';
 import { type LabBuild, labBuild } from './lab-build.ts';
 import { editorLink, linked } from './problem.ts';
@@ -89,7 +89,7 @@ export class RunDesk {
     const { project } = this.#tester;
     const { folder } = isReference ? build.submission : project;
     return renderRunPage({
-      token: formatToken(cell.test.id, cell.seed),
+      token: formatToken(cell.test.id, cell.seed, cell.variation?.strategy),
       title: cell.test.title,
       failure: run.failure,
       record,
@@ -143,18 +143,15 @@ export class RunDesk {
     const path = `run/${keyOf(build.id, test, seed, variation)}`;
     const kept = this.#records.get(path);
     if (kept !== undefined) return kept;
-    const cell: Cell = {
-      test: row.test,
-      seed,
-      ...(Object.keys(variation).length === 0 ? {} : { variation: variation as Variation }),
-    };
+    const slot = row.slots.find((each) => each.seed === seed);
+    const isChanged = Object.keys(variation).length > 0;
+    const whole = isChanged ? ({ ...slot?.variation, ...variation } as Variation) : slot?.variation;
+    const cell: Cell = { test: row.test, seed, ...(whole && { variation: whole }) };
     return this.#tester.lend(1, async () => {
       const { run, findings } = await this.#tester.workers.run({ build, cell, aspect: 'steps', signal });
-      const slot = row.slots.find((each) => each.seed === seed);
-      if (slot !== undefined && cell.variation === undefined && build === row.lab.build)
-        this.#tester.board.note(slot, build, run);
+      if (slot !== undefined && !isChanged && build === row.lab.build) this.#tester.board.note(slot, build, run);
       const runReference = async () => (await this.#referenceTrial(cell, signal))?.({});
-      const caveat = cell.variation && (await caveatOf(run, cell.variation, runReference));
+      const caveat = whole && isChanged ? await caveatOf(run, whole, runReference) : undefined;
       return this.#records.set(path, {
         path,
         cell,
@@ -174,9 +171,9 @@ export class RunDesk {
     const { board, project } = this.#tester;
     const hint =
       record === undefined ? failure.hint : hintFromStory(new Story(new RecordedRun(record), failure), failure);
-    const results = board.rows.flatMap(({ test, slots }) =>
+    const results = board.rows.flatMap(({ slots }) =>
       slots.flatMap((slot) =>
-        slot.run !== undefined && isCurrent(slot) ? [{ cell: { test, seed: slot.seed }, run: slot.run }] : [],
+        slot.run !== undefined && isCurrent(slot) ? [{ cell: cellOf(slot), run: slot.run }] : [],
       ),
     );
     return hintFor({ cell, run: { ...run, failure: { ...failure, hint } } }, results, project.config) ?? '';

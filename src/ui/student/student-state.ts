@@ -1,5 +1,6 @@
 import { basename, dirname } from 'node:path';
 import { findReference } from '../../base/reference-path.ts';
+import { formatToken } from '../../execution/token.ts';
 import type { Problem, SeedView, Status, StudentState, TestView } from '../../pages/student-data.ts';
 import { earnedShare, roundPoints, VERDICTS } from '../../report/points.ts';
 import { hasFailed, hasReachedLimit, isCurrent, type Row, type Slot } from './board.ts';
@@ -69,6 +70,7 @@ function testView(row: Row, { project: { config }, running, board, building }: T
     const last = slot.run === undefined ? 'open' : VERDICTS[slot.run.status];
     return {
       seed: slot.seed,
+      ...(slot.variation && { token: formatToken(test.id, slot.seed, slot.variation.strategy) }),
       state: isLimited && !isCurrent(slot) ? 'skipped' : last,
       isOld: isOld(slot),
       isRunning: running.has(slot),

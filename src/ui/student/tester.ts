@@ -5,7 +5,7 @@ import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { judgeCell, type RunCell } from '../../execution/judge-cell.ts';
 import type { Change } from '../../pages/student-data.ts';
-import { Board, type Lab, type Row, type Slot } from './board.ts';
+import { Board, cellOf, type Lab, type Row, type Slot } from './board.ts';
 import { type LabBuild, labBuild } from './lab-build.ts';
 import { problemOf } from './problem.ts';
 import type { Project } from './project.ts';
@@ -163,12 +163,12 @@ export class Tester extends EventEmitter {
   }
 
   async #run(slot: Slot): Promise<void> {
-    const { lab, test } = slot.row;
+    const { lab } = slot.row;
     const build = known(lab.build, 'build of a run that is due');
     const stop = new AbortController();
     this.running.set(slot, stop);
     try {
-      const cell = { test, seed: slot.seed };
+      const cell = cellOf(slot);
       const runCell: RunCell = async (each) => (await this.workers.run({ build, cell: each, signal: stop.signal })).run;
       this.board.note(slot, build, await judgeCell(cell, await runCell(cell), runCell));
     } catch (error) {

@@ -7,7 +7,10 @@ import { oncePerRun } from '../once-per-run.ts';
 import type { RecordedRun } from '../recorded-run.ts';
 
 /** The part of a failure that its story needs. */
-export type ToldFailure = Pick<RunFailure, 'kind' | 'event' | 'evidence' | 'property' | 'expected' | 'actual'>;
+export type ToldFailure = Pick<
+  RunFailure,
+  'kind' | 'event' | 'evidence' | 'property' | 'expected' | 'actual' | 'holds'
+>;
 
 /**
  * Looks for one kind of mistake in a run that failed.

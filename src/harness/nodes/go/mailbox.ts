@@ -1,3 +1,5 @@
+import { RandomStream } from '../../../base/random.ts';
+
 /**
  * The data that a Go program and its host share: a block of eight-byte fields in the module's memory
  * (src/sdk/go/node/mailbox.go), and the kinds of events that pass between the two beside those of the node protocol.
@@ -42,6 +44,9 @@ export const FIELD = {
   roots: 22,
 } as const;
 
+/** Fields of the mailbox have eight bytes, of which the lower four are used. */
+export const WORDS_PER_FIELD = 2;
+
 export type Field = (typeof FIELD)[keyof typeof FIELD];
 
 export const HOST_EVENT = {
@@ -59,4 +64,13 @@ export const HOST_EVENT = {
   apart: 25,
   /** a: the number of a case. Runs it in `src/sdk/go/canary`. */
   canary: 26,
+  /** a: a seed, or 0; c: a list. The holds of the node that boots or goes on alone next. */
+  holds: 30,
+  /** A step of a server that has left the run. The program sets b to 1 if it has something to kill. */
+  kill: 31,
 } as const;
+
+/** A node's seed as Go takes it. */
+export function numberOf(seed: string): number {
+  return new RandomStream(seed, 'boot').int(0, 2 ** 31 - 1);
+}

@@ -1,3 +1,4 @@
+import { drawsHolds } from '../../../harness/holds.ts';
 import { background } from '../../lab-test/background.ts';
 import type { LabTest } from '../../lab-test/lab-test.ts';
 import { requireMinimum } from '../../lab-test/require-minimum.ts';
@@ -9,6 +10,8 @@ import { ownResult } from '../properties.ts';
 
 const CLIENTS = 4;
 const STEPS = 18;
+/** With holds of goroutines, each step lasts until there is a new leader. */
+const STEPS_WITH_HOLDS = 10;
 /** A client looks elsewhere when a server has not answered by then. */
 const PATIENCE_MS = 400;
 const PAUSE_MS = [0, 40] as const;
@@ -28,7 +31,7 @@ function swarmTest({ name, maxRaftState }: { name: string; maxRaftState?: number
       let isOver = false;
       const clients = Array.from({ length: CLIENTS }, (_, id) => background(work(cluster, id, () => isOver)));
       const disturber = new Swarm(cluster);
-      await disturber.run(STEPS);
+      await disturber.run(drawsHolds(cluster.world.variation) ? STEPS_WITH_HOLDS : STEPS);
       cluster.restartAll();
       // Some seeds leave the group hardly time for a leader. So the clients work on for a while.
       for (let i = 0; i < CLIENTS; i++) await cluster.submit();

@@ -16,6 +16,7 @@ interface BarProps {
 
 /** The name of the run in view, and what can be done with it. */
 export function RunBar({ page, cell: { test, seed }, title, children }: BarProps) {
+  const token = page.state[`test ${test}`]?.seeds.find((each) => each.seed === seed)?.token;
   return (
     <div class="bar">
       <button
@@ -33,6 +34,7 @@ export function RunBar({ page, cell: { test, seed }, title, children }: BarProps
           ‹
         </button>
         seed {seed}
+        {token && ', with held goroutines'}
         <button type="button" aria-label="The next seed" onClick={() => page.openSeed(1)}>
           ›
         </button>
@@ -42,7 +44,7 @@ export function RunBar({ page, cell: { test, seed }, title, children }: BarProps
         {titleBeside(test, title)}
       </span>
       <span class="acts">
-        <Copy text={[`labs replay ${test}@${seed}`, ...page.state.folder.replayOptions].join(' ')} />
+        <Copy text={[`labs replay ${token ?? `${test}@${seed}`}`, ...page.state.folder.replayOptions].join(' ')} />
         {page.counterpart === undefined ? null : (
           <button type="button" aria-pressed={page.beside !== undefined} onClick={() => page.compare()}>
             Compare <kbd>c</kbd>

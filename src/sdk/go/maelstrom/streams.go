@@ -68,6 +68,7 @@ func (s *streams) handle() bool {
 	// The event of a timer only begins a step.
 	box.kind = eventTimer
 	handle()
+	endHoldsAtMessage()
 	code := byte('R')
 	if kind == eventCall {
 		code, line = 'V', lineIn(line)

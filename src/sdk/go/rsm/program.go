@@ -48,6 +48,7 @@ func LabsStart(n *labsnode.Node, config labsnode.Config) labsnode.Program {
 	rsm := MakeRSM(labrpc.MakeEnds(n, o.Servers), o.Me, persister, o.MaxRaftState, counter)
 	n.Watch(rsm)
 	program := tester.LabsReplica(rsm.Raft().GetState, rsm.Raft())
+	labsnode.KillsAtEnd(rsm.Raft())
 	getState := program.Call
 	program.Call = func(method, args string) string {
 		switch method {

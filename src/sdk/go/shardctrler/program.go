@@ -25,6 +25,7 @@ func LabsStart(n *labsnode.Node, config labsnode.Config) labsnode.Program {
 		return labsnode.Program{Call: func(method, args string) string { return labsCall(clerk, method, labsnode.Values(args)) }}
 	}
 	sc := StartServer(ends, o.Me, raft.LabsPersister(n, config.State, config.Snapshot))
+	labsnode.KillsAtEnd(sc)
 	rf, services := raft.LabsServices(sc)
 	return labsnode.Program{RPC: labrpc.Serve(services...), State: rf.GetState}
 }

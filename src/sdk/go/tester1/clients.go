@@ -76,6 +76,7 @@ func LabsServices(start interface{}, args ...interface{}) []interface{} {
 	services := make([]interface{}, list.Len())
 	for i := range services {
 		services[i] = list.Index(i).Interface()
+		node.KillsAtEnd(services[i])
 	}
 	return services
 }

@@ -34,6 +34,7 @@ func start(n *node.Node, config node.Config) node.Program {
 		return node.Program{Call: func(method, args string) string { return labrpc.CallClerk(operations, method, args) }}
 	}
 	kv := kvraft.StartKVServer(ends, o.Me, raft.LabsPersister(n, config.State, config.Snapshot), o.MaxRaftState)
+	node.KillsAtEnd(kv)
 	rf, services := raft.LabsServices(kv)
 	return node.Program{
 		RPC:   labrpc.Serve(services...),

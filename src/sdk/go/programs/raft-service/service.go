@@ -33,6 +33,7 @@ func start(n *node.Node, config node.Config) node.Program {
 	// Some solutions apply something before Make returns.
 	go apply(n, &rf, applyCh, o.AwaitApply)
 	rf, snapshot := makeRaft(n, config, o, applyCh)
+	node.KillsAtEnd(rf)
 	return node.Program{
 		RPC:   labrpc.Serve(rf),
 		State: rf.GetState,

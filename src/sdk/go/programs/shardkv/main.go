@@ -48,6 +48,7 @@ func start(n *node.Node, config node.Config) node.Program {
 	}
 	persister := raft.LabsPersister(n, config.State, config.Snapshot)
 	kv := shardkv.StartServer(labrpc.MakeEnds(n, o.Servers), o.Me, persister, o.MaxRaftState, o.Gid, ctrlers, makeEnd)
+	node.KillsAtEnd(kv)
 	rf, services := raft.LabsServices(kv)
 	return node.Program{RPC: labrpc.Serve(services...), State: rf.GetState}
 }

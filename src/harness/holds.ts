@@ -1,0 +1,58 @@
+import { shownLine } from '../base/shown-text.ts';
+import { bootSeed } from './nodes/boot-seed.ts';
+import type { Hold, HoldPlan, TakenHold } from './nodes/hold.ts';
+import { ProtocolViolation } from './nodes/protocol.ts';
+import type { SimNode } from './nodes/sim-node.ts';
+import type { Variation } from './variation.ts';
+
+/** Holds that a run keeps. A program can write any number of such notes. */
+const TAKEN_MAX = 50_000;
+const NOTE = /^(\d{1,9})\t(\d{1,9})\t(\d{1,9})\t([01])\t(\d{1,9})\t([^\t]{1,300})\t([^\t]{0,300})\t([^\t]{0,300})/;
+
+/** Tells whether the seed draws holds, or has drawn those that the variation lists. */
+export function drawsHolds({ strategy }: Variation): boolean {
+  return strategy?.name === 'holds';
+}
+
+/** The holds of a world. */
+export class Holds {
+  /** In the order of time. */
+  readonly taken: TakenHold[] = [];
+  readonly #variation: Variation;
+  readonly #clock: { readonly nowMs: number; readonly event: number };
+
+  constructor(variation: Variation, clock: { readonly nowMs: number; readonly event: number }) {
+    this.#clock = clock;
+    this.#variation = variation;
+  }
+
+  /** The plan of a node that boots; undefined: no goroutine is held. */
+  planFor({ id, incarnation, spec }: SimNode, seed: number | string): HoldPlan | undefined {
+    const { holds, strategy } = this.#variation;
+    if (holds !== undefined) {
+      const isOwn = (hold: Hold) => (hold.node ?? id) === id && (hold.incarnation ?? incarnation) === incarnation;
+      return { list: holds.filter(isOwn) };
+    }
+    if (!drawsHolds(this.#variation)) return undefined;
+    return { seed: bootSeed(`${seed}/holds/${strategy?.salt}/${spec.name}/${incarnation}`) };
+  }
+
+  /** Takes a node's note (`tell` in `src/sdk/go/node/holds.go`). @throws ProtocolViolation for a malformed one. */
+  add({ id, incarnation }: SimNode, note: string): void {
+    const { nowMs, event } = this.#clock;
+    const [, fromMs, skip, ms, until, goroutine, at, after = '', inside = ''] = NOTE.exec(note) ?? [];
+    if (at === undefined) throw new ProtocolViolation(`malformed hold ${JSON.stringify(note.slice(0, 80))}`);
+    if (this.taken.length === TAKEN_MAX) return;
+    const hold = {
+      at: shownLine(at),
+      ms: Number(ms),
+      ...(until === '1' && { untilMessage: true }),
+      node: id,
+      incarnation,
+      fromMs: Number(fromMs),
+      ...(skip !== '0' && { skip: Number(skip) }),
+    };
+    const name = shownLine(inside.slice(inside.lastIndexOf('/') + 1));
+    this.taken.push({ hold, atMs: nowMs, event, goroutine: Number(goroutine), inside: name, after: shownLine(after) });
+  }
+}

@@ -1,0 +1,62 @@
+import { drawsHolds, type Holds } from './holds.ts';
+import { FieldReader } from './nodes/effects/field-reader.ts';
+import { NOTE } from './nodes/effects/format.ts';
+import { HOLD_LEVEL } from './nodes/hold.ts';
+import type { Host } from './nodes/host.ts';
+import { NodeError } from './nodes/node-error.ts';
+import { ProtocolViolation } from './nodes/protocol.ts';
+import type { SimNode } from './nodes/sim-node.ts';
+import type { RaceLog } from './race-log.ts';
+import type { Variation } from './variation.ts';
+
+interface Moment {
+  readonly nowMs: number;
+  readonly event: number;
+}
+
+interface KillingWorld extends Moment {
+  readonly holds: Holds;
+  readonly raceLog: RaceLog | undefined;
+}
+
+/** A server in Go has panicked or ended its program after `Kill`. In the course's tester that ends all tests. */
+export class PanicAfterKill extends NodeError {
+  override name = 'PanicAfterKill';
+  readonly atMs: number;
+  readonly event: number;
+
+  constructor(node: SimNode, { message, stack }: Record<string, unknown>, { nowMs, event }: Moment) {
+    super(node, String(message), String(stack));
+    this.atMs = nowMs;
+    this.event = event;
+  }
+}
+
+/** Tells whether such a panic ends a run. Other runs go on, so their digests and marks are those without `Kill`. */
+export function panicAfterKillFails(variation: Variation): boolean {
+  return variation.checks === 'strict' || drawsHolds(variation);
+}
+
+/**
+ * Calls `Kill` of a node that leaves the run, and lets the node run on for a moment. Nothing of that enters the trace.
+ *
+ * @returns the panic that this has led to, if any.
+ */
+export function kill(node: SimNode, host: Host, world: KillingWorld): PanicAfterKill | undefined {
+  const notes = host.kill?.(node.id, node.clock?.localMs(world.nowMs) ?? world.nowMs) ?? '';
+  try {
+    world.raceLog?.add(node, false, world.event, world.nowMs, notes);
+    for (const reader = new FieldReader(notes); !reader.isAtEnd; ) {
+      const letter = reader.letter();
+      reader.integer();
+      if (letter === NOTE.error) return new PanicAfterKill(node, { ...JSON.parse(reader.rest()) }, world);
+      const isHold = letter === NOTE.log && reader.word() === HOLD_LEVEL;
+      const text = reader.rest();
+      if (isHold) world.holds.add(node, String(JSON.parse(text)));
+    }
+  } catch (error) {
+    if (!(error instanceof ProtocolViolation || error instanceof SyntaxError)) throw error;
+    return new PanicAfterKill(node, { message: error.message, stack: '' }, world);
+  }
+  return undefined;
+}

@@ -1,0 +1,26 @@
+import type { PanicAfterKill } from '../../harness/kills.ts';
+import type { World } from '../../harness/world.ts';
+import type { Finding } from './finding.ts';
+import type { RunFailure } from './test-run.ts';
+
+export function failureAfterKill({ node, message, nodeStack, atMs, event }: PanicAfterKill): RunFailure {
+  return {
+    kind: 'crash',
+    property: 'no panic after Kill',
+    statement: 'a server does not panic after Kill: in the course’s tester, that ends all tests',
+    message: `${node.spec.name} crashed after Kill: ${message}`,
+    expected: 'the goroutines of a killed server end, or run on without harm',
+    actual: message,
+    hint: 'goroutines and handlers run on after Kill: close a channel only in the goroutine that sends on it, and close it once; leave fields as they are',
+    atMs,
+    event,
+    stack: nodeStack,
+    evidence: [],
+  };
+}
+
+export function findingsAfterKill({ panicAfterKill: panic }: World): Finding[] {
+  if (panic === undefined) return [];
+  const [place = ''] = panic.nodeStack.split('\n', 1);
+  return [{ ...failureAfterKill(panic), reason: 'after Kill', key: `after Kill ${panic.message} ${place}` }];
+}

@@ -1,0 +1,79 @@
+import { known } from '../../../base/assert.ts';
+import type { Hold, TakenHold } from '../../../harness/nodes/hold.ts';
+import type { TestRun } from '../test-run.ts';
+
+/** The search for the decisive hold gives up after so many events. */
+const EVENTS_MAX = 250_000;
+/** A failure names all holds of a run that has so few. */
+const NAMED_MAX = 3;
+
+/**
+ * Adds to a failure which goroutine was held where. Of many holds it names the one that makes the difference: the run
+ * fails if it is the last one, and passes if the one before it is. A binary search finds it, since a run with the first
+ * holds only is the same run up to the next one.
+ *
+ * @param runWith runs the same test with these holds only; absent: nothing is run again.
+ */
+export async function blameHold(run: TestRun, runWith?: (holds: Hold[]) => Promise<TestRun>): Promise<TestRun> {
+  const { holds = [], failure } = run;
+  if (holds.length === 0 || failure === null) return run;
+  if (holds.length <= NAMED_MAX) return naming(run, holds, '');
+  const count = runWith && (await countNeeded(holds, runWith));
+  if (count) return naming(run, holds.slice(count - 1, count), '; the run passes without this hold and the later ones');
+  const line =
+    count === 0
+      ? 'the run fails without any hold of a goroutine, too'
+      : `goroutines were held ${holds.length} times; labs shrink finds the holds that matter`;
+  return { ...run, failure: { ...failure, actual: `${failure.actual}\n${line}` } };
+}
+
+async function countNeeded(
+  holds: readonly TakenHold[],
+  runWith: (holds: Hold[]) => Promise<TestRun>,
+): Promise<number | undefined> {
+  let [passes, fails, events] = [-1, holds.length, 0];
+  while (fails - passes > 1) {
+    if (events > EVENTS_MAX) return undefined;
+    // Code that fails anyway is the commonest case.
+    const count = passes < 0 ? 0 : (passes + fails) >> 1;
+    const run = await runWith(holds.slice(0, count).map(({ hold }) => hold));
+    events += run.events;
+    if (run.failure === null) passes = count;
+    else fails = count;
+  }
+  return fails;
+}
+
+function naming(run: TestRun, named: readonly TakenHold[], remark: string): TestRun {
+  const failure = known(run.failure ?? undefined, 'failure of the run');
+  const subject = ({ hold }: TakenHold) => run.nodes[hold.node] ?? `node ${hold.node}`;
+  const lines = named.map((taken) => `at ${Math.round(taken.atMs)} ms ${subject(taken)} ${describeHold(taken)}`);
+  const frames = named.map(
+    ({ hold, goroutine, inside }) => `goroutine ${goroutine} was held\n${frameAt(inside, hold.at)}`,
+  );
+  return {
+    ...run,
+    failure: {
+      ...failure,
+      actual: [failure.actual, ...lines].join('\n') + remark,
+      ...(failure.stack === '' && { hint: HINT }),
+      stack: [failure.stack, ...frames].filter((text) => text !== '').join('\n'),
+      holds: named,
+    },
+  };
+}
+
+/** A site as a frame of a stack. A place there begins with the module's name, which does not matter. */
+function frameAt(inside: string, at: string): string {
+  return `    at ${inside} (module/${at})`;
+}
+
+const HINT =
+  'Go can pause a goroutine before any statement. Look at what other goroutines do during this pause: check and act in one critical section, and register a waiter before the event that wakes it can happen';
+
+/** A clause without its subject, which is the node. */
+export function describeHold({ hold: { at, ms, untilMessage }, goroutine, after }: TakenHold): string {
+  const duration = ms === 0 ? 'while the others run' : `for ${untilMessage ? 'up to ' : ''}${ms} ms`;
+  const since = after === '' || after === at ? '' : `, coming from ${after}`;
+  return `holds goroutine ${goroutine} ${duration} before ${at}${since}`;
+}

@@ -1,0 +1,38 @@
+import type { Rpc } from '../../../harness/network/rpc.ts';
+import type { Observer } from '../../../harness/observer.ts';
+import { type Clock, evidence, type Sighting } from '../../lab-test/evidence.ts';
+import { PropertyViolated } from '../../lab-test/failure.ts';
+import { onlyLeadersSend } from '../properties.ts';
+import { isVoteRequest, messageTerm } from './figure-2.ts';
+
+/**
+ * All AppendEntries and InstallSnapshot requests of a term come from one server of the group. A server breaks this if
+ * it checks that it leads in one critical section, and reads its term in the next.
+ */
+export class OneSender implements Observer {
+  /** Term → its first request. */
+  readonly #first = new Map<number, Sighting>();
+  readonly #clock: Clock;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  onSend(rpc: Rpc): void {
+    const term = isVoteRequest(rpc.method) ? undefined : messageTerm(rpc, rpc.args);
+    if (term === undefined) return;
+    const own = { node: rpc.from, event: this.#clock.event };
+    const first = this.#first.get(term) ?? own;
+    this.#first.set(term, first);
+    if (first.node === own.node) return;
+    throw new PropertyViolated(onlyLeadersSend, {
+      message: `two servers act as the leader of term ${term}`,
+      expected: `only the leader of term ${term} sends entries, heartbeats and snapshots with that term`,
+      actual: `${first.node.spec.name} and ${own.node.spec.name} both do`,
+      evidence: [
+        evidence('before', first, `sends a leader’s request with term ${term}`),
+        evidence('consequence', own, `sends a leader’s request with term ${term}, too`),
+      ],
+    });
+  }
+}

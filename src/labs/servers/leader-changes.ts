@@ -1,0 +1,99 @@
+import type { RandomStream } from '../../base/random.ts';
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { idsOf } from './cluster.ts';
+import { serversKeepUp } from './properties.ts';
+import type { ServerGroup } from './server-group.ts';
+
+/** The longest wait for an election. A group that needs longer is disturbed again all the same. */
+const ELECTION_MS = 2_000;
+/** A server that is behind applies something within this time. Lost calls fail after up to 7 s. */
+const PROGRESS_MS = 15_000;
+/** Requests come so often while a server learns of a later term, which takes up to one heartbeat. */
+const REQUESTS = 3;
+const REQUEST_PAUSE_MS = [0, 60] as const;
+/** Requests are under way when a fault begins. */
+const UNDER_WAY_MS = [0, 15] as const;
+
+/**
+ * The disturbances of a run with holds of goroutines. Most gaps between two critical sections do harm only if the term
+ * changes in them. So leaders change as fast as the group can elect them, and get requests meanwhile.
+ */
+export class LeaderChanges {
+  readonly #group: ServerGroup;
+  readonly #random: RandomStream;
+  readonly #crashes: boolean;
+  /** The last entry that a server has applied as a leader. */
+  #led: { leader: SimNode; term: number | undefined; index: number } | undefined;
+
+  constructor(group: ServerGroup, random: RandomStream, crashes: boolean) {
+    this.#group = group;
+    this.#random = random;
+    this.#crashes = crashes;
+    group.world.observers.add({
+      onApply: (node, index) => {
+        if (node === group.leader) this.#led = { leader: node, term: this.#termOf(node), index };
+      },
+    });
+  }
+
+  /** Changes the leader so many times. @param request gives the servers work. */
+  async run(steps: number, request: () => void): Promise<void> {
+    const group = this.#group;
+    const random = this.#random;
+    for (let step = 0; step < steps; step++) {
+      const isCrash = this.#crashes && random.chance(0.25);
+      // A restart would end a deadlock unnoticed.
+      if (isCrash || random.chance(0.5)) await this.#expectKeptUp();
+      await group.watch.until(() => group.leader !== undefined, ELECTION_MS);
+      const leader = group.leader ?? random.pick(group.servers);
+      request();
+      await group.elapse(random.between(...UNDER_WAY_MS));
+      await this.#depose(leader, { isCrash, request });
+      for (let i = 0; i < REQUESTS; i++) {
+        await group.elapse(random.between(...REQUEST_PAUSE_MS));
+        request();
+      }
+    }
+    await this.#expectKeptUp();
+  }
+
+  /** Takes away the leader, or a follower that then starts an election, until there is a later term. */
+  async #depose(leader: SimNode, { isCrash, request }: { isCrash: boolean; request: () => void }): Promise<void> {
+    const group = this.#group;
+    const { faults, watch } = group;
+    const term = this.#termOf(leader) ?? 0;
+    const absent = isCrash || this.#random.chance(0.6) ? leader : this.#random.pick(group.others(leader));
+    const [node, others] = [absent.id, idsOf(group.others(absent))];
+    faults.inject(isCrash ? { kind: 'crash', node } : { kind: 'isolate', node, from: others });
+    request();
+    await watch.until(() => (this.#termOf(absent === leader ? group.leader : absent) ?? 0) > term, ELECTION_MS);
+    request();
+    await group.elapse(this.#random.between(...REQUEST_PAUSE_MS));
+    faults.inject(isCrash ? { kind: 'restart', node } : { kind: 'reconnect', node, to: others });
+  }
+
+  /** Waits until all servers have applied what the leader has. Another leader may know of less (Raft §5.4.2). */
+  async #expectKeptUp(): Promise<void> {
+    const group = this.#group;
+    if (this.#led === undefined) return;
+    const { leader, term, index } = this.#led;
+    const behind = () =>
+      group.leader === leader && this.#termOf(leader) === term
+        ? group.running.find((server) => !group.log.mayHaveApplied(server, index))
+        : undefined;
+    for (let server = behind(); server !== undefined; server = behind()) {
+      const applied = () => group.log.progressOf(server)?.index;
+      const before = applied();
+      if (await group.watch.until(() => behind() !== server || applied() !== before, PROGRESS_MS)) continue;
+      group.fail(serversKeepUp, {
+        message: `${server.spec.name} has stopped applying entries`,
+        expected: `${server.spec.name} applies up to index ${index}, as ${leader.spec.name} has`,
+        actual: `${server.spec.name} has applied nothing after index ${before} for ${PROGRESS_MS / 1000} s`,
+      });
+    }
+  }
+
+  #termOf(server: SimNode | undefined): number | undefined {
+    return server && this.#group.watch.roleOf(server)?.term;
+  }
+}
