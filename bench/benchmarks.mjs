@@ -15,6 +15,8 @@ export const BENCHMARKS = [
   'fuzz',
   'hosts',
   'go',
+  'go-test',
+  'ports',
   'glomers',
   'ui',
   'reported-bugs',

@@ -1,10 +1,10 @@
 // npm run bench -- [--smallest] [name…] measures every figure in the documentation. The words after `reported-bugs` or
-// `system-bugs` choose its bugs.
+// `system-bugs` choose its bugs, and those after `go-test` or `ports` its folders.
 import { BENCHMARKS } from './benchmarks.mjs';
 
 const names = process.argv.slice(2).filter((word) => word !== '--smallest');
-const last = names.findIndex((name) => name.endsWith('-bugs'));
-const bugs = last < 0 ? [] : names.splice(last + 1);
+const last = names.findIndex((name) => /-bugs$|^(go-test|ports)$/.test(name));
+const words = last < 0 ? [] : names.splice(last + 1);
 for (const name of names.length > 0 ? names : BENCHMARKS) {
   if (!BENCHMARKS.includes(name)) {
     console.error(`there is no benchmark '${name}'; known: ${BENCHMARKS.join(', ')}`);
@@ -12,5 +12,5 @@ for (const name of names.length > 0 ? names : BENCHMARKS) {
   }
   console.log(`# ${name}`);
   const { run } = await import(`./${name}.mjs`);
-  await run(bugs);
+  await run(words);
 }
