@@ -4,6 +4,8 @@ export type Style = 'plain' | 'verbose' | 'json';
 /** Lines of Go's package testing: a test begins or goes on; its result; the first line of a log entry, and a further one. */
 const TURN = /^=== (RUN|PAUSE|CONT|NAME) +(\S*)/;
 const RESULT = /^( *)--- (PASS|FAIL|SKIP): (\S+) \(([\d.]+)s\)$/;
+/** A result follows at once on printed text that has no end of line. */
+const BEFORE_RESULT = /(?<=\S)(?=--- (?:PASS|FAIL|SKIP): \S+ \([\d.]+s\)$)/;
 const LOG = /^ {4}\S+\.go:\d+: /;
 const LOG_GOES_ON = /^ {8}/;
 /** The summary of one binary. A package has one summary for all its tests. */
@@ -39,7 +41,10 @@ export class Transcript {
   add(output: string): string {
     const lines = (this.#unended + output).split('\n');
     this.#unended = lines.pop() ?? '';
-    return lines.map((line) => this.#convert(line)).join('');
+    return lines
+      .flatMap((line) => line.split(BEFORE_RESULT))
+      .map((line) => this.#convert(line))
+      .join('');
   }
 
   /** Ends a line that the binary has left open. */

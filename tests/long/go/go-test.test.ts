@@ -18,12 +18,12 @@ const withoutTimes = (text: string) => text.replaceAll(/\d+\.\d+s/g, 'Ns');
 describe.skipIf(!hasGo())('labs go test', () => {
   test.each([
     ['plain', '-run Same -short -name Ada'],
-    ['plain', '-v -run=Same -short'],
+    ['plain', '-v -run=[Ss]ame -short'],
     ['plain', '-run SameFail/good -v'],
     ['plain', '-run Same -failfast'],
     ['plain', '-run Nothing'],
     ['.', './plain ./main -run SamePass'],
-    ['.', 'school/plain -run SameF'],
+    ['.', 'school/plain -run SameFail'],
     ['.', './plain -list Same'],
   ])('prints in %s what go test %s prints, and has its exit code', async (folder, line) => {
     const real = spawnSync('go', ['test', '-count=1', '-vet=off', ...line.split(' ')], {

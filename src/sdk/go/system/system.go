@@ -5,6 +5,8 @@ package node
 import (
 	"encoding/gob"
 	"os"
+	"syscall"
+	"syscall/js"
 	"time"
 	_ "unsafe" // go:linkname needs it.
 )
@@ -53,6 +55,7 @@ func init() {
 	firstStackBytes = 8 << 10
 	delays = uint64(first.seed)
 	gob.LabsEncoded = encoded
+	syscall.LabsFiles = &machineFiles{host: js.Global().Get("labsFiles")}
 	// The machine looks for deadlocks while the goroutines are still there.
 	os.LabsExit = func() { <-Ask("exit", 0, "") }
 }

@@ -6,6 +6,7 @@ import type { InstancePool } from '../instance-pool.ts';
 import { JS_GLOBAL } from '../js-global.ts';
 import { type JsTable, JsValues, table } from '../js-values.ts';
 import type { ProgramImage } from '../program-image.ts';
+import type { FileSystem } from './file-system.ts';
 
 /** Testers make garbage with every message. Stacks begin with the size that `src/sdk/go/system` sets, and never shrink. */
 const SETTINGS = { GOGC: '300', GODEBUG: 'adaptivestackstart=0,gcshrinkstackoff=1' } as const;
@@ -30,6 +31,13 @@ export interface Command {
   print(text: string): void;
 }
 
+/** The things that all processes of a machine share. */
+export interface Surroundings {
+  /** The time of day at virtual time zero. */
+  skewNs: number;
+  files: FileSystem;
+}
+
 /** No two readings are equal. Testers order the operations of a history by them. */
 class ProcessClock extends GoClock {
   override isStandalone = true;
@@ -48,11 +56,10 @@ export class GoProcess extends GoProgram {
   /** The timers that it has set, and not cleared. */
   readonly armed = new Set<number>();
 
-  /** @param skewNs the time of day at virtual time zero. */
-  constructor(command: Command, seed: string, skewNs: number) {
+  constructor(command: Command, seed: string, { skewNs, files }: Surroundings) {
     const { executable, folder } = command;
     const process = table({ ...(JS_GLOBAL.process as JsTable), cwd: () => folder });
-    const values = new JsValues(table({ ...JS_GLOBAL, process }));
+    const values = new JsValues(table({ ...JS_GLOBAL, process, labsFiles: files.calls }));
     super(executable.pool, { ...executable.first, values }, seed, new ProcessClock(skewNs));
     this.command = command;
   }

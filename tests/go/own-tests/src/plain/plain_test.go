@@ -53,6 +53,26 @@ func TestSameGob(t *testing.T) {
 	}
 }
 
+func TestSameFiles(t *testing.T) {
+	module, err := os.ReadFile("../go.mod")
+	fmt.Printf("%.13s %v\n", module, err)
+	folder := t.TempDir()
+	os.WriteFile(folder+"/a", []byte("one"), 0o600)
+	log, _ := os.OpenFile(folder+"/a", os.O_WRONLY|os.O_APPEND, 0)
+	log.Write([]byte{0, 255})
+	log.Close()
+	os.Rename(folder+"/a", folder+"/ü")
+	_, err = os.Stat(folder + "/a")
+	entries, _ := os.ReadDir(folder)
+	content, _ := os.ReadFile(folder + "/ü")
+	fmt.Println(os.IsNotExist(err), len(entries), entries[0].Name(), content)
+}
+
+func Example_same() {
+	fmt.Println("shown")
+	// Output: shown
+}
+
 func TestFlaky(t *testing.T) {
 	time.Sleep(5 * time.Minute)
 	if number := rand.Intn(1000); number%2 == 0 {
