@@ -38,7 +38,7 @@ function pairsOf(handOut, parts) {
 
 function runBoth(root, pairs, seed, count) {
   if (pairs.length === 0) return;
-  const options = ['--suite', 'course', '--seed', seed, '--seeds', count, '--reporter', 'json'];
+  const options = ['--suite', 'course', '--no-race', '--seed', seed, '--seeds', count, '--reporter', 'json'];
   const { parts } = JSON.parse(labs(root, 'test', ...pairs.map(({ id }) => id), ...options));
   for (const { id, status, courseStatus = status, failure } of parts.flatMap(({ tests }) => tests)) {
     const reason = courseStatus === 'passed' ? undefined : `${courseStatus}: ${failure?.message}`;

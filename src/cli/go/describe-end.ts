@@ -35,15 +35,17 @@ export function describeComplaints({ complaints }: BinaryEnd, map: StackMap): st
   return different
     .slice(0, COMPLAINTS_MAX)
     .flatMap(({ process, message, actual, stack, hint }) => [
-      `labs: ${message}${process === undefined ? '' : ` in the process ${shortCommand(process)}`}`,
+      `labs: ${message}${inProcess(process)}`,
       ...[actual, ...map.mapStack(stack).frames, `hint: ${hint}`].map(indented),
     ]);
 }
 
-function shortCommand(command: string): string {
+/** The words that name a process by the beginning of its command line; none for the test's own. */
+export function inProcess(command: string | undefined): string {
+  if (command === undefined) return '';
   const line = shownLine(command, 1_000);
   const end = line.lastIndexOf(' ', COMMAND_MAX);
-  return line.length <= COMMAND_MAX || end < 0 ? line : `${line.slice(0, end)} …`;
+  return ` in the process ${line.length <= COMMAND_MAX || end < 0 ? line : `${line.slice(0, end)} …`}`;
 }
 
 function indented(line: string): string {

@@ -23,17 +23,20 @@ export function jsonLine(Package: string, Action: string, fields: object = {}): 
 export class Transcript {
   readonly #style: Style;
   readonly #importPath: string;
+  readonly #name: string;
+  /** The test or subtest whose turn it is. */
   #test: string;
   #unended = '';
   /** By test. Without `-v`, Go shows a log only below a failure. */
   readonly #logs = new Map<string, string[]>();
   #isInLog = false;
-  /** Has the binary said how the test has ended? */
-  hasResult = false;
+  /** The lines from the test's result on. A data race may still change the result. */
+  readonly #held: string[] = [];
 
   constructor(style: Style, importPath: string, test: string) {
     this.#style = style;
     this.#importPath = importPath;
+    this.#name = test;
     this.#test = test;
   }
 
@@ -41,15 +44,28 @@ export class Transcript {
   add(output: string): string {
     const lines = (this.#unended + output).split('\n');
     this.#unended = lines.pop() ?? '';
-    return lines
-      .flatMap((line) => line.split(BEFORE_RESULT))
-      .map((line) => this.#convert(line))
-      .join('');
+    let text = '';
+    for (const line of lines.flatMap((each) => each.split(BEFORE_RESULT))) {
+      if (this.#held.length > 0 || RESULT.exec(line)?.[3] === this.#name) this.#held.push(line);
+      else text += this.#convert(line);
+    }
+    return text;
   }
 
-  /** Ends a line that the binary has left open. */
-  endLine(): string {
-    return this.#unended === '' ? '' : this.add('\n');
+  /**
+   * @param before lines to put before the result.
+   * @returns the rest of the text, when the binary has ended.
+   */
+  finish(before: readonly string[], isFailure: boolean, nowMs: number): string {
+    const text = this.#unended === '' ? '' : this.add('\n');
+    const [result, ...after] = this.#held;
+    const failure = result?.replace(/PASS|SKIP/, 'FAIL') ?? `--- FAIL: ${this.#name} (${(nowMs / 1_000).toFixed(2)}s)`;
+    return text + this.convert([...before, ...(isFailure ? [failure, ...after] : this.#held)]);
+  }
+
+  /** The text for lines that are not the binary's. */
+  convert(lines: readonly string[]): string {
+    return lines.map((line) => this.#convert(line)).join('');
   }
 
   #convert(line: string): string {
@@ -57,7 +73,6 @@ export class Transcript {
     const [turn, step = '', next] = TURN.exec(line) ?? [];
     const [result, indent = '', verdict = '', ended = '', seconds] = RESULT.exec(line) ?? [];
     this.#test = next || ended || this.#test;
-    this.hasResult ||= result !== undefined && indent === '';
     if (this.#style === 'verbose') return `${line}\n`;
     if (this.#style === 'json') {
       const event = (action: string, fields = {}) =>

@@ -83,16 +83,16 @@ describe.skipIf(!hasGo())('labs go test', () => {
       "panic: test timed out after 1h
       goroutine N [select]:
           at counter.add (counter_test.go:29)
-          at counter.TestHang (counter_test.go:70)
+          at counter.TestHang (counter_test.go:76)
       --- FAIL: TestHang (Ns)
       labs: a lock is taken twice in the process counterd /tmp/one
           a goroutine waits for a lock that it has already
           goroutine N has had the lock since
-          at counter.(*Counter).Add (counter.go:17)
-          at counter.(*Counter).Serve (counter.go:33)
+          at counter.(*Counter).Add (counter.go:20)
+          at counter.(*Counter).Serve (counter.go:40)
           goroutine N waits for it
-          at counter.(*Counter).Add (counter.go:17)
-          at counter.(*Counter).Serve (counter.go:33)
+          at counter.(*Counter).Add (counter.go:20)
+          at counter.(*Counter).Serve (counter.go:40)
           hint: a lock of Go cannot be taken twice: unlock it before you call a function that locks it, or write that function for callers that have the lock
       labs: replay: labs go test -run '^TestHang$' -seed 1 -timeout 1h
       FAIL
@@ -100,6 +100,33 @@ describe.skipIf(!hasGo())('labs go test', () => {
       FAIL	school/counter	Ns
       "
     `);
+  });
+
+  test('-race reports the race of a server’s process, and none in the tests that have none', async () => {
+    const { stdout, exitCode } = await goTest('counter', '-race -run Race|Processes|Sockets');
+    expect(withoutTimes(stdout).replaceAll(/(oroutine) \d+/g, '$1 N')).toMatchInlineSnapshot(`
+      "==================
+      WARNING: DATA RACE in the process counterd /tmp/one
+      Read of c.connections by goroutine N:
+        counter.(*Counter).Serve()
+            counter.go:30
+
+      Previous write of c.connections by goroutine N:
+        counter.(*Counter).Count()
+            counter.go:30
+        counter.(*Counter).Serve()
+            counter.go:34
+
+      labs: hint: neither goroutine holds a lock. Guard the variable with one, or give each goroutine a copy and send the result over a channel. A variable that a closure captures is shared
+      ==================
+      --- FAIL: TestRace (Ns)
+      labs: replay: labs go test -run '^TestRace$' -seed 1 -race
+      FAIL
+      exit status 1
+      FAIL	school/counter	Ns
+      "
+    `);
+    expect(exitCode).toBe(1);
   });
 
   test('code that does not compile fails with its line', async () => {

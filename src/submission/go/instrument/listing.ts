@@ -15,7 +15,7 @@ export interface ListedInstruction {
 export type Listing = ReadonlyMap<string, readonly (readonly ListedInstruction[])[]>;
 
 /** Our packages in the student's module. The canary is listed, since it stands in for a student's code. */
-const UNLISTED = ['labsnode', 'labsmain', 'labsfiles', 'labsnet', 'labrpc', 'labgob'];
+const UNLISTED = ['labsnode', 'labsmain', 'labsfiles', 'labsnet', 'labssockets', 'labsexec', 'labrpc', 'labgob'];
 
 /** The head of a function, or an instruction that is neither a remark nor the use of a variable of WebAssembly. */
 const LINE =

@@ -10,7 +10,10 @@ import (
 // Every process has a total of its own.
 var total int
 
-type Counter struct{ mu sync.Mutex }
+type Counter struct {
+	mu          sync.Mutex
+	connections int
+}
 
 // Add forgets to release its lock when the amount is negative.
 func (c *Counter) Add(amount int) int {
@@ -23,8 +26,12 @@ func (c *Counter) Add(amount int) int {
 	return total
 }
 
+// Count forgets the lock.
+func (c *Counter) Count() { c.connections++ }
+
 // Serve answers each line of a connection, which is an amount, with the total.
 func (c *Counter) Serve(conn net.Conn) {
+	c.Count()
 	for {
 		var amount int
 		if _, err := fmt.Fscanln(conn, &amount); err != nil {

@@ -64,6 +64,12 @@ func TestSockets(t *testing.T) {
 	t.Log(buffer[:count], err)
 }
 
+func TestRace(t *testing.T) {
+	start(t, "/tmp/one")
+	net.Dial("unix", "/tmp/one")
+	time.Sleep(time.Second)
+}
+
 func TestHang(t *testing.T) {
 	_, client := start(t, "/tmp/one")
 	add(t, client, -1)
