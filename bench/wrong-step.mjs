@@ -32,6 +32,7 @@ export async function runMended(bundle, test, seed, mendedAfter = Number.POSITIV
     return await runTest(test, {
       seed,
       host,
+      variation: { checks: 'strict' },
       onTrace({ event }) {
         if (event >= mendedAfter) for (const realm of realms) realm.isMended = true;
       },

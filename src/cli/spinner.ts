@@ -2,6 +2,7 @@ import type { Ora } from 'ora';
 
 /** The spinner that {@link showBusy} has started. */
 let busy: Ora | undefined;
+let stopwatch: NodeJS.Timeout | undefined;
 
 /**
  * A spinner on standard error, not yet started; undefined when standard error is not a terminal. `ora` is slow to load,
@@ -17,12 +18,19 @@ export async function terminalSpinner(): Promise<Ora | undefined> {
   return ora({ stream: process.stderr, discardStdin: false, hideCursor: false });
 }
 
-/** Shows that a command is at work, below whatever it prints, until it ends or makes a spinner of its own. */
+/** Shows that a command is at work and for how long, below whatever it prints, until it ends or makes a spinner of its own. */
 export async function showBusy(text: string): Promise<void> {
-  busy = (await terminalSpinner())?.start(text);
+  const spinner = (await terminalSpinner())?.start(text);
+  if (spinner === undefined) return;
+  busy = spinner;
+  const startMs = performance.now();
+  stopwatch = setInterval(() => {
+    spinner.suffixText = `${Math.round((performance.now() - startMs) / 1000)} s`;
+  }, 1_000).unref();
 }
 
 export function endBusy(): void {
+  clearInterval(stopwatch);
   busy?.stop();
   busy = undefined;
 }

@@ -43,12 +43,12 @@ describe('bad input gets a clear error and exit 2', () => {
     const empty = folderWith({});
     expect((await refusal('test', '2A', '--submission', empty)).replaceAll(empty, 'DIR')).toMatchInlineSnapshot(`
       "error: DIR is an empty folder
-      hint:  \`labs init DIR\` writes a workspace to start from"
+      hint:  \`labs init DIR\` writes a workspace in TypeScript. For Go, run labs in your copy of the course’s hand-out, or name that with --submission DIR"
     `);
     const other = folderWith({ 'notes.txt': '' });
     expect((await refusal('test', '2A', '--submission', other)).replaceAll(other, 'DIR')).toMatchInlineSnapshot(`
       "error: DIR has no module for the lab 'raft'
-      hint:  expected raft.ts (or src/raft.ts, or raft/index.ts) that exports makeRaft; \`labs init\` writes one"
+      hint:  expected raft.ts (or src/raft.ts, or raft/index.ts) that exports makeRaft; \`labs init\` writes one. For Go, run labs in your copy of the course’s hand-out, or name that with --submission DIR"
     `);
   });
 
@@ -86,7 +86,7 @@ describe('bad input gets a clear error and exit 2', () => {
     expect(await withConfig('{"version": 1, "seeds": "many", "colour": "red"}')).toMatchInlineSnapshot(`
       "error: grading.config.json is not a valid config:
         seeds: Invalid input: expected number, received string
-        the whole file: Unrecognized key: "colour"; known: $schema, version, course, title, submission, entries, seed, seeds, limits, hints, ci, parts, grade, assignments
+        the whole file: Unrecognized key: "colour"; known: $schema, version, course, title, submission, entries, seed, seeds, suite, strict, race, limits, hints, ci, parts, grade, assignments
       hint:  see grading.config.json in the documentation"
     `);
     expect(

@@ -48,7 +48,7 @@ describe('a submission that cannot be loaded is bad input: exit 2', () => {
     const args = ['test', '2A/initial-election', '3A/basic', '3A/speed', '--submission', folder, '--seeds', '1'];
     const { exitCode, stdout, stderr } = await labs(args);
     expect([exitCode, stderr]).toEqual([1, '']);
-    expect(stdout).toMatch(/^ {2}FAIL +initial election /m);
+    expect(stdout).toMatch(/^ {2}FAIL +course +TestInitialElection2A +initial election /m);
     expect(stdout.match(/^ {2}BUILD .*/gm)).toHaveLength(2);
     expect(stdout.match(/Unexpected ";"/g)).toHaveLength(1);
   });
@@ -171,7 +171,7 @@ describe('a submission that misbehaves while it runs fails its test, with the re
     expect(exitCode).toBe(1);
     expect(stdout).toMatchInlineSnapshot(`
       "2A  Raft: leader election
-        CRASH    initial election                                          labs replay 2A/initial-election@1 --submission DIR
+        CRASH    course  TestInitialElection2A             initial election                                          labs replay 2A/initial-election@1 --submission DIR
 
       CRASH 2A/initial-election (2 points): server 0 crashed: RangeError: too far
         property   no uncaught error (crash): a server’s code never throws and never rejects a promise that nobody handles
@@ -185,6 +185,7 @@ describe('a submission that misbehaves while it runs fails its test, with the re
 
       next: labs explain 2A/initial-election@1 --submission DIR   # shows what led to the failure
 
+      The course’s tests: 0 of 1.
       0 passed, 1 failed   0 of 2 points   N s"
     `);
   });
@@ -213,7 +214,7 @@ describe('a submission that misbehaves while it runs fails its test, with the re
     expect(exitCode).toBe(1);
     expect(stdout).toMatchInlineSnapshot(`
       "2A  Raft: leader election
-        LIVELOCK initial election                                          labs replay 2A/initial-election@1 --submission DIR --config CONFIG
+        LIVELOCK course  TestInitialElection2A             initial election                                          labs replay 2A/initial-election@1 --submission DIR --config CONFIG
 
       LIVELOCK 2A/initial-election (2 points): a server’s code did not return within 0.5 s of CPU time
         property   steps end (liveness): a server’s code returns from every event
@@ -223,6 +224,7 @@ describe('a submission that misbehaves while it runs fails its test, with the re
         replay     labs replay 2A/initial-election@1 --submission DIR --config CONFIG
         hint       look for a loop that never awaits, or awaits something already settled: wait with setTimeout or a promise that an event resolves
 
+      The course’s tests: 0 of 1.
       0 passed, 1 failed   0 of 2 points   N s"
     `);
   });

@@ -58,7 +58,7 @@ describe('labs ci', () => {
     const obeyed = commands(stdout);
     expect(obeyed).toHaveLength(1);
     expect(obeyed[0]).toMatch(
-      /^::error file=lab\/raft.ts,line=4,col=11,title=2A\/initial-election and 9 more tests \(13 points\)::server \d crashed: Error: bad ::set-output/,
+      /^::error file=lab\/raft.ts,line=4,col=11,title=2A\/initial-election \[TestInitialElection2A\] and 9 more tests \(13 points\)::server \d crashed: Error: bad ::set-output/,
     );
     expect(readFileSync(env.GITHUB_STEP_SUMMARY, 'utf8')).toBe(
       readFileSync(join(cwd, 'labs-report', 'summary.md'), 'utf8'),
@@ -74,7 +74,7 @@ describe('labs ci', () => {
       env: { ...env, GITHUB_WORKSPACE: cwd },
     });
     expect(commands(stdout)[0]?.split('%0A')[0]).toMatchInlineSnapshot(
-      `"::error file=raft/request-vote.ts,line=40,col=12,title=2A/many-elections and 4 more tests (6 points)::server 6 voted for two candidates in term 2"`,
+      `"::error file=raft/request-vote.ts,line=40,col=12,title=2A/many-elections [TestManyElections2A] and 4 more tests (6 points)::server 6 voted for two candidates in term 2"`,
     );
   });
 
@@ -89,7 +89,9 @@ describe('labs ci', () => {
     expect(statuses).toEqual([['crashed'], ['build-error']]);
     const annotations = commands((await labs(['ci', '3B'], { cwd, env })).stdout);
     expect(annotations).toHaveLength(1);
-    expect(annotations[0]).toMatch(/^::error file=kvraft.ts,line=1,col=17,title=3B\/snapshot-rpc and \d+ more tests /);
+    expect(annotations[0]).toMatch(
+      /^::error file=kvraft.ts,line=1,col=17,title=3B\/snapshot-rpc \[TestSnapshotRPC3B\] and \d+ more tests /,
+    );
     expect(stdout).toContain('hint       fix the first error; the others may follow from it');
   });
 

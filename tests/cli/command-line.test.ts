@@ -92,7 +92,7 @@ test('one mistake is told once, with one next step', async () => {
   expect(stderr).toMatch(/^note: -race has no effect/);
   expect(stdout.match(/^FAIL /gm)).toHaveLength(1);
   expect(stdout).toMatch(/likewise +\d+ more tests fail in this way: 2A\/re-election, /);
-  expect(stdout).toMatch(/\nnext: labs explain 2A\/initial-election@1 .*\n\n0 passed, .*\n$/);
+  expect(stdout).toMatch(/\nnext: labs explain 2A\/initial-election@1 .*\n\nThe course’s tests: .*\n0 passed, .*\n$/);
 });
 
 test('the examples of --help are valid command lines', () => {

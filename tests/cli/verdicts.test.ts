@@ -112,12 +112,12 @@ describe('labs list', () => {
   it('prints text for people', async () => {
     expect(stable((await labs(['list', '2A'])).stdout)).toMatchInlineSnapshot(`
       "2A  Raft: leader election (raft/election, 13 points)
-        2A/initial-election                     2  initial election
+        2A/initial-election                     2  initial election  [TestInitialElection2A]
                                                    checks: connected servers that are a majority elect a leader within about five election timeouts (Raft §5.2)
-        2A/re-election                          2  election after network failure
+        2A/re-election                          2  election after network failure  [TestReElection2A]
                                                    checks: connected servers that are a majority elect a leader within about five election timeouts (Raft §5.2)
                                                    faults: leader disconnected; majority lost
-        2A/many-elections                       2  multiple elections
+        2A/many-elections                       2  multiple elections  [TestManyElections2A]
                                                    checks: connected servers that are a majority elect a leader within about five election timeouts (Raft §5.2)
                                                    faults: three servers disconnected at a time, the leader among them
         2A/split-votes                          1  servers that stood together once do not stand together for ever  [extra]

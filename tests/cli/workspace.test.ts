@@ -51,7 +51,7 @@ describe('labs init', () => {
     expect(exitCode).toBe(1);
     expect(stable(stdout, workspace)).toMatchInlineSnapshot(`
       "2A  Raft: leader election
-        FAIL     initial election                                          labs replay 2A/initial-election@1
+        FAIL     course  TestInitialElection2A             initial election                                          labs replay 2A/initial-election@1
 
       FAIL 2A/initial-election (2 points): no leader was elected
         property   leader election (liveness): connected servers that are a majority elect a leader within about five election timeouts (Raft §5.2)
@@ -65,6 +65,7 @@ describe('labs init', () => {
 
       next: labs explain 2A/initial-election@1   # shows what led to the failure
 
+      The course’s tests: 0 of 1.
       0 passed, 1 failed   0 of 2 points   N s"
     `);
   });

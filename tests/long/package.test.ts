@@ -13,6 +13,7 @@ import { addressOf, PATIENT } from '../ui/start-ui.ts';
 
 const NODE_24 = packagePath('tests', 'node-24', 'node_modules', 'node', 'bin', 'node');
 const ARCHIVE = `labs-6824-${labsVersion()}.tgz`;
+const NOT_BEGUN = /^1: .*\dA \(raft\) is not begun: raft\.ts is still the stub/s;
 const NO_LEADER = /^1: .*FAIL \dA\/initial-election \(2 points\): no leader was elected/s;
 
 /** The user's folder, and the one into which npm installs globally. */
@@ -107,7 +108,9 @@ describe('the package, installed as the README says', () => {
 
   it('leads a student from one printed command to the next', () => {
     expect(printedBy(init)).toMatch(/^ {2}cd my-labs\n {2}labs test 3A /);
-    const report = type(documented('cd my-labs'));
+    const stub = type(documented('cd my-labs'));
+    expect(stub).toMatch(NOT_BEGUN);
+    const report = type(/^next: ([^#]*)/m.exec(stub)[1], workspace);
     expect(report).toMatch(NO_LEADER);
     const [, next] = /^next: ([^#]*)/m.exec(report) ?? [];
     expect(type(`${next} --html run.html`, workspace)).toContain('no leader was elected');
@@ -154,7 +157,7 @@ describe('the package, installed as the README says', () => {
     const { PATH } = process.env;
     const commands = printedBy(succeed('npx labs init "my labs"', checkout, PATH));
     expect(commands).toContain('npx labs test');
-    expect(type(commands, checkout, PATH)).toMatch(NO_LEADER);
+    expect(type(commands, checkout, PATH)).toMatch(NOT_BEGUN);
     const { scripts } = JSON.parse(readFileSync(join(checkout, 'node_modules', 'labs-6824', 'package.json'), 'utf8'));
     expect(scripts).not.toHaveProperty('prepare');
   });

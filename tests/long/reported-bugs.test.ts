@@ -76,7 +76,7 @@ const BUGS = readdirSync(packagePath('reference', 'reported-bugs')).flatMap((fil
 
 for (const { id, patches } of BUGS.filter(({ id }) => !MISSED.includes(id))) {
   test(`${CAUGHT_BY[id]} catches ${id}`, async () => {
-    const { status } = await runReference(definedTest(CAUGHT_BY[id]), patches);
+    const { status } = await runReference(definedTest(CAUGHT_BY[id]), patches, { checks: 'strict' });
     expect(VERDICTS[status]).toBe('failed');
   });
 }

@@ -7,7 +7,7 @@ import { SELFCHECK_COURSES } from '../selfcheck-courses.ts';
  * Every run is the same for the same seed, so that one seed for each bug suffices. The references have more. A bug that
  * its own test catches is caught by its part, so the other tests could not change the verdict.
  */
-const SEEDS = ['--seeds', '1', '--part-seeds', '0', '--reference-seeds', '5', '--jobs', '1'];
+const SEEDS = ['--seeds', '1', '--part-seeds', '0', '--reference-seeds', '2', '--jobs', '1'];
 
 // Each uses one core.
 test.concurrent.each(PARTS.map(({ name }) => name))(

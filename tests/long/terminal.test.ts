@@ -51,7 +51,7 @@ describe.skipIf(process.platform !== 'linux' || pathOf('script') === '')('in a t
 
   test('a wide window has whole titles, and a green part is followed by the next', async () => {
     const text = (await inTerminal('labs test 2A --seeds 1 --jobs 1', { columns: 220 }).screen()).join('\n');
-    expect(text).toMatch(/ok +2A\/initial-election +initial election/);
+    expect(text).toMatch(/ok +course +TestInitialElection2A +initial election/);
     expect(text).not.toContain('…');
     expect(text).toMatch(/next: labs fuzz 2A .*\nor: +labs test 2B /);
   });

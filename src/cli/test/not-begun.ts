@@ -2,8 +2,9 @@ import { shownPath } from '../../base/shown-path.ts';
 import { type Cell, partsCalled } from '../../execution/plan.ts';
 import type { LabEntry } from '../../labs/lab-test/lab-entry.ts';
 import { partOf } from '../../labs/lab-test/lab-test.ts';
+import type { NextStep } from '../../report/formats/text.ts';
 import type { Submission } from '../../submission/submission.ts';
-import type { Workspace } from '../code-options.ts';
+import { replayOptions, type Workspace } from '../code-options.ts';
 import type { TestOptions } from './test-options.ts';
 
 /** The place to start, in words, for a lab whose code is still the stub; undefined for any other. */
@@ -20,7 +21,10 @@ export function whereToStart(entry: LabEntry, submission: Submission): string | 
 export interface NotBegun {
   cells: readonly Cell[];
   notes: readonly string[];
+  next: readonly NextStep[];
 }
+
+export const ALL_BEGUN: NotBegun = { cells: [], notes: [], next: [] };
 
 /**
  * Finds the cells of stubs, whose failures would only say that they are stubs. They run all the same for a user who has
@@ -35,14 +39,21 @@ export function notBegun(
   const { run, test, verbose, inspect, html, report, reporter } = options;
   const isNamed = names.some((name) => /^Test|\w\/\w/.test(name) && partsCalled(config.course, name).length === 0);
   if (isNamed || reporter !== 'text' || (run ?? test ?? verbose ?? inspect ?? html ?? report) !== undefined)
-    return { cells: [], notes: [] };
+    return ALL_BEGUN;
   const stubs = [...new Set(cells.map((cell) => cell.test.entry))].flatMap((entry) => {
     const start = whereToStart(entry, submission);
     if (start === undefined) return [];
     const own = cells.filter((cell) => cell.test.entry === entry);
     const id = own[0]?.test.id ?? '';
-    const note = `${partOf(id)} (${entry.name}) is not begun: ${start}.\nTo run a test all the same, name it: ${id}`;
-    return [{ own, note }];
+    return [{ own, id, note: `${partOf(id)} (${entry.name}) is not begun: ${start}.` }];
   });
-  return { cells: stubs.flatMap(({ own }) => own), notes: stubs.map(({ note }) => note) };
+  const sameCode = replayOptions(options, { goVersion: undefined });
+  return {
+    cells: stubs.flatMap(({ own }) => own),
+    notes: stubs.map(({ note }) => note),
+    next: stubs.slice(0, 1).map(({ id }) => ({
+      command: ['labs test', id, ...sameCode].join(' '),
+      purpose: 'runs the first test all the same',
+    })),
+  };
 }

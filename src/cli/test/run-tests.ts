@@ -17,10 +17,11 @@ import { findRun } from '../find-run.ts';
 import { pointToGoTest, unknownTestNotes } from '../go/point-to-go-test.ts';
 import { parseCount } from '../parse-count.ts';
 import { checkFiles, planReports, printReport, reportFacts, writeReports } from '../reports.ts';
+import { endBusy, showBusy } from '../spinner.ts';
 import { chooseTests } from './choose-tests.ts';
 import { executeCells, isolationOf, layersOf } from './execute-cells.ts';
 import { nextSteps } from './next-steps.ts';
-import { type NotBegun, notBegun } from './not-begun.ts';
+import { ALL_BEGUN, type NotBegun, notBegun } from './not-begun.ts';
 import { createProgress } from './progress.ts';
 import { reportTitle } from './report-title.ts';
 import type { TestOptions } from './test-options.ts';
@@ -51,7 +52,7 @@ async function runChosen(parts: readonly string[], options: TestOptions, workspa
   if (stubs.cells.length < cells.length) return (await runPlanned(cells, options, workspace, stubs)).exitCode;
   const context = runContext(options, workspace);
   const document = makeDocument(cells.map(skippedResult), context);
-  (await createProgress({ cells, context, isText: true })).finish(document, [], stubs.notes);
+  (await createProgress({ cells, context, isText: true })).finish(document, stubs.next, stubs.notes);
   return EXIT.failed;
 }
 
@@ -93,7 +94,7 @@ async function runPlanned(
   planned: readonly Cell[],
   options: TestOptions,
   workspace: Workspace,
-  stubs: NotBegun = { cells: [], notes: [] },
+  stubs: NotBegun = ALL_BEGUN,
 ): Promise<PlannedRun> {
   const { config } = workspace;
   const ofStubs = new Set(stubs.cells);
@@ -102,12 +103,13 @@ async function runPlanned(
   checkFiles(reports);
   const startedAtMs = Date.now();
   const isolation = await isolationOf(options, config);
+  await showBusy(`building ${[...new Set(cells.map(({ test }) => test.entry.name))].join(', ')}`);
   const { submission, unbuilt } = await loadLabs(
     cells,
     { ...options, looks: options.html !== undefined },
     workspace,
     isolation?.jail,
-  );
+  ).finally(endBusy);
   for (const entry of submission.entries) {
     const program = workspace.submission.programFor?.(entry);
     if (program !== undefined) console.error(`note: the program for ${entry.name} is ${shownPath(program)}`);

@@ -15,7 +15,7 @@ export interface ObserveOptions {
 
 /** Runs a planted bug against the tests of its part. */
 export async function runBug(bug: LabBug, { config, seed, jobs }: ObserveOptions): Promise<CellResult[]> {
-  const cells = definedTests(bug.part).map((test) => ({ test, seed }));
+  const cells = definedTests(bug.part).map((test) => ({ test, seed, variation: { checks: 'strict' } as const }));
   const entries = [...new Set(cells.map(({ test }) => test.entry))];
   const submission = await findSubmission(referencePath('labs'), config).load(entries, { patches: bug.patches });
   return runCells({ submission, cells, jobs, bail: false, limits: config.limits, consoleFd: undefined });

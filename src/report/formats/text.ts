@@ -136,7 +136,10 @@ interface Block {
 }
 
 function blockText({ heading, colour, failure, rows }: Block, paint: ChalkInstance, terminal?: Terminal): string {
-  const body = [...failureRows(failure), ...rows].map(([name, value]) => {
+  // Nobody needs to be told that code should not crash.
+  const isObvious = (name: string) =>
+    terminal !== undefined && failure.kind === 'crash' && (name === 'property' || name === 'expected');
+  const body = [...failureRows(failure).filter(([name]) => !isObvious(name)), ...rows].map(([name, value]) => {
     const head = `  ${paint.dim(name.padEnd(10))} `;
     // A command with a line end in it could not be pasted.
     if (name === 'replay') return head + asTyped(value, terminal);
@@ -156,8 +159,10 @@ function nextText(steps: readonly NextStep[], paint: ChalkInstance, terminal: Te
   return lines.join('');
 }
 
+/** A command as it is typed in this terminal. The version of Go matters only on another machine. */
 function asTyped(command: string, terminal: Terminal | undefined): string {
-  return command.replace(/^labs/, (labs) => terminal?.labs ?? labs);
+  if (terminal === undefined) return command;
+  return command.replace(/^labs/, () => terminal.labs).replace(/ --go \S+(?=( --\w+)*$)/, '');
 }
 
 const ALIKE_SHOWN_MAX = 3;

@@ -139,7 +139,7 @@ const BUGS: readonly PlantedBug[] = [
 for (const { bug, patch, at, property, message } of BUGS) {
   test(`a Raft that ${bug} breaks "${property}" in ${at}`, async () => {
     const code = await raftBundle(patch);
-    const { failure } = await runRaft(code, raftTest(at), SEED);
+    const { failure } = await runRaft(code, raftTest(at), SEED, { variation: { checks: 'strict' } });
     expect(failure).toMatchObject({ property, message });
   });
 }

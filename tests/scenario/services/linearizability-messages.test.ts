@@ -55,7 +55,7 @@ test('a lost write: which one, which get lacks it, and where to look', async () 
 test('a shard that changes hands without its duplicate detection: the hint is about shards', async () => {
   expect(await failureOf('S03')).toMatchInlineSnapshot(`
     {
-      "actual": "append("2", "x retried 0 y") by clerk 1 [799.749, 1074.12] took effect more than once: get("2") → "zzx2yx retried 0 yx retried 0 y" by clerk 6 [2994.51, 3002.056] shows it again; of 30 operations these clash:
+      "actual": "append("2", "x retried 0 y") by clerk 1 [799.749, 1074.12] took effect more than once: get("2") → "zzx2yx retried 0 yx retried 0 y" by clerk 6 [2994.51, 3002.056] shows it again; of 24 operations these clash:
       clerk 0: put("2", "zzx2y"), called at 664.947 ms, returned at 730.153 ms
       clerk 1: append("2", "x retried 0 y"), called at 799.749 ms, returned at 1074.12 ms
       clerk 6: get("2") → "zzx2yx retried 0 yx retried 0 y", called at 2994.51 ms, returned at 3002.056 ms",

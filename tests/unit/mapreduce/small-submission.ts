@@ -112,7 +112,7 @@ export async function runLab(
   const runs: Record<string, TestRun> = {};
   for (const test of MAPREDUCE_TESTS.filter(({ id }) => ids.includes(id))) {
     const host = new VmHost(bundle);
-    runs[test.id] = await runTest(test, { seed, host });
+    runs[test.id] = await runTest(test, { seed, host, variation: { checks: 'strict' } });
     host.close();
   }
   return runs;

@@ -61,7 +61,8 @@ export const backup = defineRaftTest({
     const seconds = (cluster.world.nowMs - startMs) / 1000;
     const allowed = CATCH_UP_RPCS + (isFirstEdition(cluster.world) ? Math.floor(OTHER_RPCS_PER_S * seconds) : usual);
     for (const server of lagging.filter((each) => countRequests(each) > allowed)) {
-      cluster.failBeyondCourse('further check', fastBackup, {
+      // The hand-out asks for this optimisation in the part on persistence.
+      cluster.failBeyondCourse('later part', fastBackup, {
         message: `${server.spec.name} came up to date too slowly`,
         expected: `at most ${allowed} different requests to a server whose last ${ENTRIES} entries are wrong`,
         actual: `${countRequests(server)}`,

@@ -1,0 +1,249 @@
+import { cpSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { packagePath } from '../../src/base/package-path.ts';
+import { buggyReference, votesTwice } from '../scenario/search/buggy.ts';
+import { labs } from './in-process.ts';
+import { folderWith, stable } from './labs.ts';
+
+const followerDoesNotPersist = {
+  file: 'raft/append-entries.ts',
+  from: 'if (reconcile(log, args.prevLogIndex, args.entries)) server.persist();',
+  to: 'reconcile(log, args.prevLogIndex, args.entries);',
+};
+
+const timerOnNewTerm = {
+  file: 'raft/roles.ts',
+  from: '  server.votedFor = null;\n',
+  to: '  server.votedFor = null;\n  server.electionTimer.restart();\n',
+};
+
+const writesOutputInPlace = {
+  file: 'mapreduce/run-reduce.ts',
+  from: 'await writeAtomically(env, outputName(number), output);',
+  to: 'await env.files.write(outputName(number), output);',
+};
+
+const slowBackup = {
+  file: 'raft/append-entries.ts',
+  from: 'success: false, ...conflictHint(log, args.prevLogIndex) };',
+  to: 'success: false, xLen: Math.min(log.lastIndex, args.prevLogIndex - 1) };',
+};
+
+function test(folder, ...args) {
+  return labs(['test', ...args, '--seeds', '1', '--jobs', '1', '--course', '2026', '--submission', folder]);
+}
+
+async function report(folder, ...args) {
+  const { stdout, exitCode } = await test(folder, ...args, '--reporter', 'json');
+  const { parts, summary } = JSON.parse(stdout);
+  return { runs: parts.flatMap(({ tests }) => tests), summary, exitCode };
+}
+
+describe('the course’s verdict', () => {
+  it('passes a test that only a further check fails, which still costs its points', async () => {
+    const { stdout, exitCode } = await test(
+      buggyReference(followerDoesNotPersist),
+      '3C/unreliable-agree',
+      '3B/slow-service',
+    );
+    expect(exitCode).toBe(1);
+    expect(stdout).toMatch(
+      /ok +course +TestUnreliableAgree3C .*\n +FAIL +further 3C\/unreliable-agree@1 +persist before/,
+    );
+    expect(stdout).toContain('course     TestUnreliableAgree3C passes: this is a further check');
+    expect(stable(stdout).split('\n').slice(-2)).toEqual([
+      'The course’s tests: 1 of 1. Further checks: 1 of 1, and 1 failure within the course’s tests.',
+      '1 passed, 1 failed   1 of 2 points   N s',
+    ]);
+  });
+
+  it('fails a test in which an invariant notices first what the course’s tester notices later', async () => {
+    const folder = buggyReference(followerDoesNotPersist);
+    const { runs } = await report(folder, '3C/persist-2', '3C/unreliable-agree');
+    expect(runs.map(({ goName, courseStatus, failure }) => [goName, courseStatus, failure.property])).toEqual([
+      ['TestPersist23C', 'failed', 'persist before reply'],
+      ['TestUnreliableAgree3C', 'passed', 'persist before reply'],
+    ]);
+  });
+
+  it('is all that counts with --suite course', async () => {
+    const { runs, summary, exitCode } = await report(buggyReference(slowBackup), '3B', '--suite', 'course');
+    expect(exitCode).toBe(0);
+    expect(summary).toMatchObject({ points: 12, earned: 12, verdicts: { course: { passed: 10, tests: 10 } } });
+    expect(runs.flatMap(({ findings = [] }) => findings)).toMatchObject([
+      { reason: 'later part', property: 'fast backup' },
+    ]);
+  });
+
+  it('leaves out the ending with --suite course, in the replay line too', async () => {
+    const folder = buggyReference({ ...votesTwice, to: 'return true;' });
+    const all = await report(packagePath('reference', 'labs'), '3B/leader-failure');
+    const course = await report(packagePath('reference', 'labs'), '3B/leader-failure', '--suite', 'course');
+    expect(course.runs[0].events).toBeLessThan(all.runs[0].events);
+    const { runs } = await report(folder, '3A/many-elections', '--suite', 'course');
+    expect(runs[0].findings[0].replay).toMatch(/ --suite course --strict$/);
+  });
+
+  it('gives the chance to pass the course’s grader after many seeds', async () => {
+    const { stdout } = await labs(['test', '2A/initial-election', '--seeds', '20', '--jobs', '1']);
+    expect(stdout).toMatch(/20 of 20 seeds pass .* a chance of 83 to 100 %/);
+  });
+
+  it('refuses a test that is not in the suite', async () => {
+    const { exitCode, stderr } = await labs(['test', '2B/swarm', '--suite', 'course']);
+    expect([exitCode, stderr]).toEqual([2, "error: 2B/swarm is not in the suite 'course'\nhint:  add --suite all\n"]);
+  });
+});
+
+describe('a finding', () => {
+  it('of a later part is one note, and its replay line makes it a failure', async () => {
+    const folder = buggyReference(followerDoesNotPersist);
+    const { stdout, exitCode } = await test(folder, '3B/basic-agree', '3B/fail-agree');
+    expect(exitCode).toBe(0);
+    expect(stdout.match(/^NOTE .*/gm)).toEqual([
+      expect.stringMatching(/^NOTE 3B\/basic-agree \(costs no points\): server \d replied before it persisted/),
+    ]);
+    expect(stdout).toContain('1 more test shows this: 3B/fail-agree');
+    const replayed = await labs(/replay +labs (.+)/.exec(stdout)[1].split(' '));
+    expect([replayed.exitCode, replayed.stdout]).toEqual([1, expect.stringContaining('FAIL 3B/basic-agree')]);
+  });
+
+  it('is advice if the failure needs a slow clock, which it names', async () => {
+    const folder = buggyReference(timerOnNewTerm);
+    const { runs, summary } = await report(folder, '3B/stale-campaigner');
+    expect(summary.earned).toBe(1);
+    expect(runs[0].findings).toMatchObject([
+      { reason: 'advice', conditions: expect.stringMatching(/^the clock of server \d runs at 0.4 times/) },
+    ]);
+    expect(runs[0].findings[0].hint).toContain('reset the election timer only');
+    expect((await report(folder, '3B/stale-campaigner', '--strict')).summary.earned).toBe(0);
+  });
+
+  it('is no advice if the code fails without the foreign fault, too', async () => {
+    const idle = { file: 'mapreduce/worker.ts', from: 'await runMap(env, assignment);', to: 'await pause(1e9);' };
+    const { runs } = await report(buggyReference(idle), '1/unreliable');
+    expect(runs).toMatchObject([{ status: 'failed', failure: { conditions: 'messages are lost' } }]);
+  });
+
+  it('is advice if output is written in place', async () => {
+    const { runs, exitCode } = await report(buggyReference(writesOutputInPlace), '1/crash-in-write', '1/straggler');
+    expect(exitCode).toBe(0);
+    expect(runs.map(({ findings }) => findings.map(({ property }) => property))).toEqual([
+      ['atomic output'],
+      ['stable output'],
+    ]);
+  });
+});
+
+describe('a task whose worker has ended before it could report', () => {
+  const leavesAtOnce = {
+    file: 'mapreduce/worker.ts',
+    from: 'const CALL_ATTEMPTS = 4;',
+    to: 'const CALL_ATTEMPTS = 1;',
+  };
+  const REPORT = "await call(env.coordinator, 'CompleteTask', completion);";
+  const slots = (count) => [
+    { file: 'mapreduce/worker.ts', from: REPORT, to: `if ((${REPORT.slice(0, -1)}) === undefined) return;` },
+    {
+      file: 'mapreduce/worker.ts',
+      from: 'export async function runWorker(',
+      to: `export const runWorker = (env) =>
+        Promise.race(Array.from({ length: ${count} }, (_, slot) => pause(700 * slot).then(() => work(env))));
+      async function work(`,
+    },
+  ];
+  const reportsMeanwhile = [
+    { file: 'mapreduce/worker.ts', from: REPORT, to: `${REPORT.slice(6, -1)}.then((reply) => reply ?? leave());` },
+    {
+      file: 'mapreduce/worker.ts',
+      from: 'export async function runWorker(',
+      to: `let leave;
+      export const runWorker = (env) => new Promise((resolve) => work(env).then((leave = resolve)));
+      async function work(`,
+    },
+  ];
+
+  it.each([
+    ['two slots', slots(2)],
+    ['four slots', slots(4)],
+    ['a report in the background', reportsMeanwhile],
+  ])('may run again: %s', async (_, changes) => {
+    const { runs } = await report(buggyReference(leavesAtOnce, ...changes), '1/lost-reply', '--strict');
+    expect(runs).toMatchObject([{ status: 'passed' }]);
+  });
+});
+
+describe('Lab 2', () => {
+  it('gives no points to a clerk that never calls its server', async () => {
+    const folder = buggyReference();
+    writeFileSync(
+      join(folder, 'kvsrv', 'clerk.ts'),
+      `import { VersionedStore } from './versioned-store.ts';
+      export function makeClerk() {
+        const store = new VersionedStore();
+        return { get: async (key) => store.get({ key }), put: async (key, value, version) => store.put({ key, value, version }).err };
+      }`,
+    );
+    const { summary, runs } = await report(folder, '2');
+    expect(summary).toMatchObject({ points: 15, earned: 0 });
+    expect(runs[0].failure.message).toBe('clerk 0 returned from put without an RPC to the server');
+  });
+
+  it('ends a run soon after its history has gone wrong', async () => {
+    const keepsVersion = { file: 'kvsrv/versioned-store.ts', from: 'version !== current', to: 'version > current' };
+    const { runs } = await report(buggyReference(keepsVersion), '2/put-concurrent-reliable');
+    expect(runs).toMatchObject([{ status: 'failed', events: 4_000 }]);
+  });
+});
+
+describe('a class', () => {
+  it('is graded by the suite of its assignment, and has both verdicts in its table', async () => {
+    const folder = folderWith({
+      'grading.config.json': JSON.stringify({
+        version: 1,
+        course: '2026',
+        seeds: 1,
+        parts: { '3C': { points: 3, tests: { '3C/unreliable-agree': 2, '3C/swarm': 1 } } },
+        assignments: { lab3: { parts: ['3C'], deadline: '2026-10-30T23:59:00Z', suite: 'course' } },
+      }),
+    });
+    cpSync(buggyReference(followerDoesNotPersist), join(folder, 'class', 'ada'), { recursive: true });
+    const { stdout, stderr } = await labs(['grade', 'class', '--assignment', 'lab3', '--allow-weaker-jail'], {
+      cwd: folder,
+    });
+    expect(stdout, stderr).toMatch(/ada +2 of 2 +3C 2\/2 {2}course 1\/1\n/);
+    const table = readFileSync(join(folder, 'labs-grades', 'lab3', 'grades.csv'), 'utf8');
+    expect(table).toMatch(/"course_passed","course_tests","extra_passed","extra_tests"\n.*"1","1","0","0"\n/);
+  });
+});
+
+describe('the first hour', () => {
+  async function workspace() {
+    const folder = join(folderWith({}), 'mine');
+    await labs(['init', folder, '--course', '2026']);
+    return folder;
+  }
+
+  it('says where to start in a stub, and runs its tests only if one is named', async () => {
+    const cwd = await workspace();
+    const { stdout, exitCode } = await labs(['test', '3B'], { cwd });
+    expect(exitCode).toBe(1);
+    expect(stable(stdout)).toMatchInlineSnapshot();
+    expect((await labs(['test', '3B/basic-agree'], { cwd })).stdout).toContain('FAIL 3B/basic-agree');
+  });
+
+  it('begins with the lab that was changed last, and skips the stubs', async () => {
+    const cwd = await workspace();
+    for (const name of ['kvsrv', 'kvsrv.ts', 'mapreduce', 'mapreduce.ts', 'rsm'])
+      cpSync(packagePath('reference', 'labs', name), join(cwd, name), { recursive: true });
+    utimesSync(join(cwd, 'mapreduce.ts'), 0, 0);
+    const { stdout } = await labs(['test', '--test', 'c', '--suite', 'course', '--seeds', '1'], { cwd });
+    expect(stdout.match(/^\d\w? {2}.*/gm)).toEqual(['2  Key/value server and lock', '1  MapReduce']);
+  });
+
+  it('has advice for both languages in an empty folder', async () => {
+    const { stderr } = await labs(['test', '2B'], { cwd: folderWith({}) });
+    expect(stderr).toMatch(/labs init.*For Go/);
+  });
+});
