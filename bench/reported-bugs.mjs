@@ -1,4 +1,4 @@
-// Measures how many bugs from public reports a default run of their part catches (docs/reported-bugs.md).
+// Measures how many bugs from public reports a default run of their part catches (docs/reference/results.md).
 import { readdirSync, readFileSync } from 'node:fs';
 import { packagePath } from '../dist/base/package-path.js';
 import { definedTests, PARTS } from '../dist/labs/registry.js';

@@ -1,4 +1,4 @@
-/** Paxos: agreement on one value, and a replicated log (docs/systems/paxos.md). */
+/** Paxos: agreement on one value, and a replicated log (docs/teaching/systems/paxos.md). */
 import type { NodeRuntime, Program } from 'labs/runtime';
 import { GroupClient } from './group-client.ts';
 import { Replica, type ReplicaOptions } from './paxos/replica.ts';

@@ -17,6 +17,6 @@ export function referencePath(...parts: string[]): string {
   const path = findReference(...parts);
   if (path !== undefined) return path;
   throw new LabsError('no-reference', 'this needs the solutions of the labs, which are not installed here', {
-    hint: 'they are the package labs-reference, for the staff of a course: install it beside labs (docs/references.md)',
+    hint: 'they are the package labs-reference, for the staff of a course: install it beside labs (docs/internals/reference-solutions.md)',
   });
 }

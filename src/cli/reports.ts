@@ -55,7 +55,7 @@ function checkNeeds({ name, needs = [] }: ReportFormat): void {
     'bad-environment',
     `the reporter '${name}' needs environment variables that are not set: ${missing.join(', ')}`,
     {
-      hint: 'the system that reads the report sets them when it runs a grader; docs/formats.md describes them',
+      hint: 'the system that reads the report sets them when it runs a grader; docs/teaching/autograders.md describes them',
     },
   );
 }

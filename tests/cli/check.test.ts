@@ -176,7 +176,7 @@ describe('bad histories get a clear error and exit 2', () => {
     const line = (text: string) => refusal(`${STALE}${text}\n`, '--model', 'causal-plus');
     expect(await line('{"client":"c1"')).toMatchInlineSnapshot(`
       "error: history.txt, line 6: expected a JSON object, found "{\\"client\\":\\"c1\\""
-      hint:  docs/checker.md describes the formats; --format chooses one"
+      hint:  docs/reference/check.md describes the formats; --format chooses one"
     `);
     expect(await line('{"call":1,"op":"read","key":"x"}')).toContain('line 6: expected "client": a text or a number');
     expect(await line('{"client":1,"call":3,"return":2,"op":"read","key":"x"}')).toContain('not before "call"');

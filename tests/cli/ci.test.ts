@@ -127,7 +127,7 @@ describe('labs ci', () => {
     );
     expect(await refusal('2A', '--report', 'classroom50=x.json')).toMatchInlineSnapshot(`
       "error: the reporter 'classroom50' needs environment variables that are not set: CLASSROOM, ASSIGNMENT, SUBMISSION_TAG, COMMIT_URL, RELEASE_URL
-      hint:  the system that reads the report sets them when it runs a grader; docs/formats.md describes them"
+      hint:  the system that reads the report sets them when it runs a grader; docs/teaching/autograders.md describes them"
     `);
     expect(await refusal('2A', '--metadata', 'none.json')).toMatch(/^error: cannot read none.json: ENOENT/);
     const { exitCode, stderr } = await labs(['ci', '2A', '--submission', 'nowhere'], { cwd });

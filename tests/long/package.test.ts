@@ -82,7 +82,7 @@ describe('the package, installed as the README says', () => {
   it('holds no answers', () => {
     expect(type('labs test 3A --with raft=reference', workspace)).toMatchInlineSnapshot(`
       "2: error: this needs the solutions of the labs, which are not installed here
-      hint:  they are the package labs-reference, for the staff of a course: install it beside labs (docs/references.md)
+      hint:  they are the package labs-reference, for the staff of a course: install it beside labs (docs/internals/reference-solutions.md)
       "
     `);
     const unpacked = folderWith({});

@@ -67,7 +67,7 @@ const CAUGHT_BY: Record<string, string> = {
   'late-install-overwrites': 'shardkv1/recovery/recover-ctrler',
 };
 
-/** docs/reported-bugs.md says why no test catches these. */
+/** docs/reference/results.md says why no test catches these. */
 const MISSED = ['clerk-waits-for-cut-off-leader', 'single-server-never-commits'];
 
 const BUGS = readdirSync(packagePath('reference', 'reported-bugs')).flatMap((file) =>

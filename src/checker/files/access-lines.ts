@@ -16,7 +16,7 @@ const MEMBERS = [
 ];
 const EXPECTED_ACCESS = '"op": "read", "write" or "append", with "key" and "value"';
 
-/** An operation of a consistency level's history: `docs/checker.md` describes the form. */
+/** An operation of a consistency level's history: `docs/reference/check.md` describes the form. */
 export function parseAccessLine(line: JsonObject): Operation {
   refuseUnknown(line, MEMBERS);
   const { client, callAt, returnAt } = parseInterval(line);

@@ -4,7 +4,7 @@ import { type JsonObject, parseInterval, refuseUnknown, Unexpected } from './jso
 
 const MEMBERS = ['client', 'call', 'return', 'input', 'output'];
 
-/** An operation on a shared object: `docs/checker.md` describes the form. */
+/** An operation on a shared object: `docs/reference/check.md` describes the form. */
 export function objectLineParser({ id, input, output, example }: SharedObject) {
   return (line: JsonObject): Operation<unknown, unknown> => {
     refuseUnknown(line, MEMBERS);

@@ -17,7 +17,7 @@ const BYTES_MAX = 1_200_000_000;
 
 /** The known formats of files. A format may be fixed to the history of one kind of object. */
 export const FORMATS = {
-  jsonl: { title: 'one JSON object per line (docs/checker.md)', object: undefined },
+  jsonl: { title: 'one JSON object per line (docs/reference/check.md)', object: undefined },
   porcupine: { title: 'the key/value histories of Porcupine', object: 'kv' },
   jepsen: { title: 'the logs of Jepsen’s etcd test', object: 'cas-register' },
   edn: { title: 'the histories of Jepsen, Maelstrom, Knossos and Elle: EDN, JSON, text or log', object: undefined },

@@ -79,7 +79,7 @@ export async function checkFile(
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
     throw new LabsError('bad-history', `${opened.name}, ${error.message}`, {
-      hint: 'docs/checker.md describes the formats; --format chooses one',
+      hint: 'docs/reference/check.md describes the formats; --format chooses one',
       cause: error,
     });
   }

@@ -5,7 +5,10 @@ import type { DemoOptions } from './run-demo.ts';
 export function demoCommand(): Command {
   return new Command('demo')
     .description('put a bug into a correct program, find it, and draw the failing run')
-    .argument('[bug]', 'a bug from docs/selfcheck.md (default: a stale read in a small primary/backup store)')
+    .argument(
+      '[bug]',
+      'a bug from docs/reference/planted-bugs-2022.md (default: a stale read in a small primary/backup store)',
+    )
     .option('--html <file>', 'file for the page of the run', 'labs-demo.html')
     .option('--no-open', 'do not start a browser')
     .action(async (bug: string | undefined, options: DemoOptions) => {

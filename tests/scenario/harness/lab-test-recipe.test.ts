@@ -9,11 +9,11 @@ import { raftBundle, runRaft } from './raft-run.ts';
 /** The first code block of the documentation, which begins with the path of its file. */
 function example(): { path: string; code: string } {
   const [, path, code] =
-    /```ts\n\/\/ (\S+)\n(.*?)```/s.exec(readFileSync(packagePath('docs/add-a-lab-test.md'), 'utf8')) ?? [];
+    /```ts\n\/\/ (\S+)\n(.*?)```/s.exec(readFileSync(packagePath('docs/internals/add-a-lab-test.md'), 'utf8')) ?? [];
   return { path: path as string, code: code as string };
 }
 
-test('the lab test that docs/add-a-lab-test.md shows runs, and the reference passes it', async () => {
+test('the lab test that docs/internals/add-a-lab-test.md shows runs, and the reference passes it', async () => {
   const { path, code } = example();
   const file = join(mkdtempSync(join(tmpdir(), 'recipe-')), 'example.ts');
   const folder = dirname(packagePath(path));

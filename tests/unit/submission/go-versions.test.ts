@@ -41,7 +41,7 @@ it('a patch finds a function whatever its variables are called, and names one th
 });
 
 it('the manual lists every patch, and the action pins the newest Go', () => {
-  const rows = readFileSync(packagePath('docs', 'go-runtime.md'), 'utf8').matchAll(/^\| `([a-z-]+)` \|/gm);
+  const rows = readFileSync(packagePath('docs/internals/go-runtime.md'), 'utf8').matchAll(/^\| `([a-z-]+)` \|/gm);
   expect([...rows].map(([, name]) => name)).toEqual([...PATCHES, ...TEST_PATCHES].map(({ name }) => name));
   expect(readFileSync(packagePath('action.yml'), 'utf8')).toContain(`default: '${NEWEST_GO}'`);
 });

@@ -105,7 +105,7 @@ interface Machine {
 }
 
 export function bubblewrapRemedy({ isInstalled, version, isRestricted }: Machine): string {
-  const allow = `AppArmor forbids bubblewrap its namespaces: run \`sudo sysctl -w kernel.${APPARMOR_SETTING}=0\`, or give bwrap a profile (docs/jail.md)`;
+  const allow = `AppArmor forbids bubblewrap its namespaces: run \`sudo sysctl -w kernel.${APPARMOR_SETTING}=0\`, or give bwrap a profile (docs/teaching/sandbox.md)`;
   if (!isInstalled) {
     const install = 'install bubblewrap (Debian, Ubuntu: apt-get install bubblewrap; Fedora: dnf install bubblewrap)';
     return isRestricted ? `${install}; ${allow}` : install;
@@ -113,7 +113,7 @@ export function bubblewrapRemedy({ isInstalled, version, isRestricted }: Machine
   // --clearenv came with 0.5.
   if (/ 0\.[0-4]\./.test(version)) return `install bubblewrap 0.5 or newer: this is ${version.trim()}`;
   if (isRestricted) return allow;
-  return 'run on Linux where unprivileged user namespaces are allowed; in a container, allow them (docs/jail.md)';
+  return 'run on Linux where unprivileged user namespaces are allowed; in a container, allow them (docs/teaching/sandbox.md)';
 }
 
 function isRestrictedByAppArmor(): boolean {
