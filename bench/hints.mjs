@@ -1,12 +1,13 @@
 // Does labs explain show the cause of students' mistakes in Go, and does its hint name the right rule?
 // MISTAKES=pattern chooses some of them by their names.
 import { execFileSync, spawn } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { packagePath } from '../dist/base/package-path.js';
 import { loadConfig } from '../dist/config/load-config.js';
 import { hintFromStory } from '../dist/failures/hints/hint-from-story.js';
+import { loadReference } from '../dist/failures/selfcheck/load-reference.js';
 import { keyRows, wordsOf } from '../dist/failures/story/key-rows.js';
 import { RecordedRun } from '../dist/failures/story/recorded-run.js';
 import { Story } from '../dist/failures/story/story.js';
@@ -15,11 +16,11 @@ import { observedRun } from '../dist/labs/lab-test/observed-run/observed-run.js'
 import { definedTest } from '../dist/labs/registry.js';
 import { findSubmission } from '../dist/submission/find-submission.js';
 import { readBundle } from '../dist/submission/read-bundle.js';
-import { applyPatches } from '../dist/submission/source-patch.js';
+import { writePatched } from '../dist/submission/source-patch.js';
 import { sized } from './sized.mjs';
-import { SINCE_2025, UNTIL_2024 } from './student-mistakes.mjs';
 
-const MISTAKES = process.env.MISTAKES ?? sized('', `^${UNTIL_2024[0].name}$`);
+const { SINCE_2025, UNTIL_2024 } = await loadReference('planted-bugs', 'student', 'index.ts');
+const MISTAKES = process.env.MISTAKES ?? sized('', `^${UNTIL_2024[0].id}$`);
 const SEEDS = 12;
 const PATIENCE_S = 5;
 const SCREEN_LINES = 24;
@@ -32,9 +33,9 @@ export async function run() {
   try {
     cpSync(packagePath('reference', 'go'), older, { recursive: true });
     execFileSync(process.execPath, [packagePath('scripts', 'go-since-2025.mjs'), newer]);
-    for (const [mistake, handOut] of all.filter(([{ name }]) => name.match(MISTAKES))) {
+    for (const [mistake, handOut] of all.filter(([{ id }]) => id.match(MISTAKES))) {
       const verdict = await withMistake(mistake, handOut, () => judge(mistake, handOut));
-      if (verdict === undefined) console.log(`${mistake.name}: ${mistake.test} passes with ${SEEDS} seeds`);
+      if (verdict === undefined) console.log(`${mistake.id}: ${mistake.test} passes with ${SEEDS} seeds`);
       else verdicts.push(verdict);
     }
   } finally {
@@ -50,10 +51,9 @@ export async function run() {
 }
 
 async function withMistake({ patches }, handOut, work) {
-  const originals = new Map(patches.map(({ file }) => [file, readFileSync(join(handOut, file), 'utf8')]));
-  for (const [file, text] of originals) writeFileSync(join(handOut, file), applyPatches(text, file, patches));
+  const restore = writePatched(handOut, patches);
   const result = await work();
-  for (const [file, text] of originals) writeFileSync(join(handOut, file), text);
+  restore();
   return result;
 }
 
@@ -66,7 +66,7 @@ async function build({ test }, handOut) {
 /** The real time from the start of `labs explain` until its first screen has the cause. Infinite if that never happens. */
 async function secondsUntil(cause, token, cwd) {
   const startMs = performance.now();
-  const command = [packagePath('bin', 'labs.js'), 'explain', token];
+  const command = [packagePath('bin', 'labs.js'), 'explain', token, '--strict'];
   const child = spawn(process.execPath, command, { cwd, stdio: ['ignore', 'pipe', 'inherit'] });
   let output = '';
   for await (const text of child.stdout.setEncoding('utf8')) {
@@ -85,6 +85,7 @@ async function judge(mistake, handOut) {
     const { run, findings } = await observedRun(definedTest(mistake.test), 'record', () => ({
       seed,
       host: hostFor(bundle),
+      variation: { checks: 'strict' },
     }));
     const { failure } = run;
     if (failure === null) continue;
@@ -97,7 +98,7 @@ async function judge(mistake, handOut) {
     const rule = advice === '' ? 'none' : mistake.rule.test(advice) ? 'right' : 'wrong';
     const isShown = mistake.cause.test(told);
     console.log(
-      `${mistake.name}@${seed}: ${isShown ? 'shown' : 'not shown'}, rule ${rule}, ${seconds.toFixed(1)} s: ${told}`,
+      `${mistake.id}@${seed}: ${isShown ? 'shown' : 'not shown'}, rule ${rule}, ${seconds.toFixed(1)} s: ${told}`,
     );
     return { isShown, rule, seconds };
   }

@@ -1,21 +1,20 @@
 // Measures how many bugs from public reports a default run of their part catches (docs/reference/results.md).
-import { readdirSync, readFileSync } from 'node:fs';
-import { packagePath } from '../dist/base/package-path.js';
+import { loadReference } from '../dist/failures/selfcheck/load-reference.js';
 import { definedTests, PARTS } from '../dist/labs/registry.js';
 import { firstFailure } from '../scripts/first-failure.mjs';
 import { codeWith } from './planted-bug.mjs';
 import { sized } from './sized.mjs';
 
-const BUGS = readdirSync(packagePath('reference', 'reported-bugs')).flatMap((file) =>
-  JSON.parse(readFileSync(packagePath('reference', 'reported-bugs', file), 'utf8')),
-);
+const { REPORTED_BUGS: BUGS } = await loadReference('planted-bugs', 'reported', 'index.ts');
 
 /** The bug with this id, or the bugs of this part. */
 function bugsCalled(word) {
   const bugs = BUGS.filter(({ id, part }) => word === id || word === part);
   if (bugs.length > 0) return bugs;
   const parts = [...new Set(BUGS.map(({ part }) => part))].join(', ');
-  console.error(`there is no reported bug '${word}'; give an id from reference/reported-bugs, or a part: ${parts}`);
+  console.error(
+    `there is no reported bug '${word}'; give an id from reference/planted-bugs/reported, or a part: ${parts}`,
+  );
   process.exit(2);
 }
 

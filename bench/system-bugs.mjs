@@ -1,12 +1,13 @@
 // Measures how many bugs the stock commands catch: `npm run bench -- system-bugs [number…]`. Unlike the planted
-// bugs of `labs compare --plant`, those of system-bugs.json have no plan that is tuned to them. `3:power-cut:lecture`
+// bugs of `labs compare --plant`, those of `unseen-systems` have no plan that is tuned to them. `3:power-cut:lecture`
 // tries only these two on bug 3, which saves time.
-import { readFileSync } from 'node:fs';
+
 import { findConditions, findSystem } from '../dist/cli/compare/compare-choice.js';
 import { runOnSeeds } from '../dist/cli/compare/compare-systems.js';
 import { plansFor } from '../dist/compare/all-faults.js';
 import { bundleSystem } from '../dist/compare/bundle-system.js';
 import { planOf } from '../dist/compare/run-plan.js';
+import { loadReference } from '../dist/failures/selfcheck/load-reference.js';
 import { playQuestion } from '../dist/lectures/play-question.js';
 import { LECTURES } from '../dist/lectures/registry.js';
 import { sized } from './sized.mjs';
@@ -74,7 +75,7 @@ function failureOf(system, plan, patches) {
 }
 
 export async function run(words) {
-  const bugs = JSON.parse(readFileSync(new URL('system-bugs.json', import.meta.url), 'utf8'));
+  const { UNSEEN_SYSTEM_BUGS: bugs } = await loadReference('planted-bugs', 'unseen-systems', 'index.ts');
   const wanted =
     words.length > 0
       ? words

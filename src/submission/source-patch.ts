@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'esbuild';
 
@@ -27,6 +27,20 @@ export function applyPatches(source: string, file: string, patches: readonly Sou
     text = text.replace(find, () => replace);
   }
   return text;
+}
+
+/**
+ * Patches the files of a folder, which is a copy.
+ *
+ * @returns what restores the files.
+ * @throws PatchMismatch
+ */
+export function writePatched(folder: string, patches: readonly SourcePatch[]): () => void {
+  const originals = new Map(patches.map(({ file }) => [file, readFileSync(join(folder, file), 'utf8')]));
+  for (const [file, text] of originals) writeFileSync(join(folder, file), applyPatches(text, file, patches));
+  return () => {
+    for (const [file, text] of originals) writeFileSync(join(folder, file), text);
+  };
 }
 
 /** Lets the bundler see patched files of our own, which need no further care. */

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, type TestContext, test } from 'vitest';
 import { GO_BUGS } from '../../reference/planted-bugs/go/index.ts';
@@ -13,7 +13,7 @@ import { findCourse } from '../../src/labs/courses/registry.ts';
 import { partOf } from '../../src/labs/lab-test/lab-test.ts';
 import type { ReportDocument } from '../../src/report/document.ts';
 import { findToolchain } from '../../src/submission/go/toolchain.ts';
-import { applyPatches } from '../../src/submission/source-patch.ts';
+import { writePatched } from '../../src/submission/source-patch.ts';
 import { folderWith, labs } from '../cli/labs.ts';
 import { hasGo } from '../go/has-go.ts';
 import { gradesIn } from '../hostile/thieves.ts';
@@ -105,9 +105,7 @@ async function expectSameFailure({ scenario, patches }: LabBug, year: string, re
   const { id } = findTest(findCourse(year), scenario);
   const write: Write = (folder) => {
     copyOf(reference)(folder);
-    for (const file of new Set(patches.map((patch) => patch.file))) {
-      writeFileSync(join(folder, file), applyPatches(readFileSync(join(folder, file), 'utf8'), file, patches));
-    }
+    writePatched(folder, patches);
   };
   const config = {
     course: year,

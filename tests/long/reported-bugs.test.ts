@@ -1,6 +1,5 @@
-import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { packagePath } from '../../src/base/package-path.ts';
+import { REPORTED_BUGS } from '../../reference/planted-bugs/reported/index.ts';
 import { definedTest } from '../../src/labs/registry.ts';
 import { VERDICTS } from '../../src/report/points.ts';
 import { runReference } from '../scenario/services/run-scenario.ts';
@@ -70,11 +69,7 @@ const CAUGHT_BY: Record<string, string> = {
 /** docs/reference/results.md says why no test catches these. */
 const MISSED = ['clerk-waits-for-cut-off-leader', 'single-server-never-commits'];
 
-const BUGS = readdirSync(packagePath('reference', 'reported-bugs')).flatMap((file) =>
-  JSON.parse(readFileSync(packagePath('reference', 'reported-bugs', file), 'utf8')),
-);
-
-for (const { id, patches } of BUGS.filter(({ id }) => !MISSED.includes(id))) {
+for (const { id, patches } of REPORTED_BUGS.filter(({ id }) => !MISSED.includes(id))) {
   test(`${CAUGHT_BY[id]} catches ${id}`, async () => {
     const { status } = await runReference(definedTest(CAUGHT_BY[id]), patches, { checks: 'strict' });
     expect(VERDICTS[status]).toBe('failed');

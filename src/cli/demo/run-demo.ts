@@ -1,4 +1,4 @@
-import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -11,7 +11,7 @@ import { suggest } from '../../base/suggest.ts';
 import { bugsOf } from '../../failures/selfcheck/load-lab-bugs.ts';
 import type { LabBug } from '../../failures/selfcheck/planted-bug.ts';
 import { COURSES } from '../../labs/courses/registry.ts';
-import { applyPatches } from '../../submission/source-patch.ts';
+import { writePatched } from '../../submission/source-patch.ts';
 import { runExplain } from '../explain/run-explain.ts';
 import { openBrowser } from '../open-browser.ts';
 import { checkOutput } from '../output-file.ts';
@@ -86,10 +86,7 @@ async function findBug(id: string): Promise<Demo> {
 function plant(original: string, { patches }: Demo['bug']): string {
   const folder = mkdtempSync(join(tmpdir(), 'labs-demo-'));
   cpSync(original, folder, { recursive: true });
-  for (const file of new Set(patches.map((patch) => patch.file))) {
-    const path = join(folder, file);
-    writeFileSync(path, applyPatches(readFileSync(path, 'utf8'), file, patches));
-  }
+  writePatched(folder, patches);
   return folder;
 }
 

@@ -1,17 +1,24 @@
 import type { SourcePatch } from '../../submission/source-patch.ts';
 
-/** A bug put into a reference on purpose. The checks of the reference must find the bug, and for the right reason. */
-export interface PlantedBug {
-  /** An id such as `R21`. Every lab and every system has a letter of its own, so no two bugs share an id. */
+/** The form of every bug in `reference/planted-bugs`. */
+export interface Bug {
+  /** Unique in its collection. */
   readonly id: string;
-  /** A name such as `commit-old-term`. */
-  readonly name: string;
   /** The mistake in the code. */
   readonly bug: string;
-  /** The rule that the bug breaks, with its source: `Figure 2, Rules for Servers: …`. */
-  readonly rule: string;
   /** The bug itself, as changes of the reference's source. */
   readonly patches: readonly SourcePatch[];
+}
+
+/**
+ * A bug that the checks of its reference must find, and for the right reason. Its id is like `R21`: every lab and every
+ * system has a letter of its own.
+ */
+export interface PlantedBug extends Bug {
+  /** A name such as `commit-old-term`. */
+  readonly name: string;
+  /** The rule that the bug breaks, with its source: `Figure 2, Rules for Servers: …`. */
+  readonly rule: string;
 }
 
 /** A bug planted in the reference of a lab. The lab's tests must catch it. */

@@ -1,11 +1,11 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { GO_BUGS } from '../../../reference/planted-bugs/go/index.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { applyPatches, type SourcePatch } from '../../../src/submission/source-patch.ts';
+import { type SourcePatch, writePatched } from '../../../src/submission/source-patch.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 describe.skipIf(!hasGo())('a bug planted in the Go reference is found, and called by its name', () => {
@@ -14,16 +14,12 @@ describe.skipIf(!hasGo())('a bug planted in the Go reference is found, and calle
 
   /** Runs a command in the reference's folder while a bug is planted there. */
   function runWith(patches: readonly SourcePatch[], ...args: string[]): string {
-    const files = [...new Set(patches.map(({ file }) => join(folder, file)))];
-    const originals = files.map((file) => readFileSync(file, 'utf8'));
+    const restore = writePatched(folder, patches);
     try {
-      for (const [index, file] of files.entries()) {
-        writeFileSync(file, applyPatches(originals[index] as string, file.slice(folder.length + 1), patches));
-      }
       return spawnSync(process.execPath, [packagePath('bin', 'labs.js'), ...args], { cwd: folder, encoding: 'utf8' })
         .stdout;
     } finally {
-      for (const [index, file] of files.entries()) writeFileSync(file, originals[index] as string);
+      restore();
     }
   }
 

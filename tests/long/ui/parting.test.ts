@@ -1,5 +1,4 @@
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { GO_BUGS } from '../../../reference/planted-bugs/go/index.ts';
 import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
@@ -11,7 +10,7 @@ import { observedRun } from '../../../src/labs/lab-test/observed-run/observed-ru
 import { definedTest } from '../../../src/labs/registry.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
-import { applyPatches, type SourcePatch } from '../../../src/submission/source-patch.ts';
+import { type SourcePatch, writePatched } from '../../../src/submission/source-patch.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 
@@ -35,9 +34,7 @@ const WRONG_STEPS: Readonly<Record<string, RegExp>> = {
 async function record(reference: string, scenario: string, patches: readonly SourcePatch[] = []): Promise<RecordedRun> {
   const folder = patches.length === 0 ? reference : folderWith({});
   if (folder !== reference) cpSync(reference, folder, { recursive: true });
-  for (const { file } of patches) {
-    writeFileSync(join(folder, file), applyPatches(readFileSync(join(reference, file), 'utf8'), file, patches));
-  }
+  writePatched(folder, patches);
   const labTest = definedTest(scenario);
   const { bundleFiles } = await findSubmission(folder).load([labTest.entry]);
   const host = hostFor(readBundle(bundleFiles[labTest.entry.name]!));

@@ -1,10 +1,17 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { GO_BUGS } from '../../../reference/planted-bugs/go/index.ts';
 import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
+import { REPORTED_BUGS } from '../../../reference/planted-bugs/reported/index.ts';
+import { SINCE_2025, UNTIL_2024 } from '../../../reference/planted-bugs/student/index.ts';
+import { SYSTEM_BUGS } from '../../../reference/planted-bugs/systems/index.ts';
+import { UNSEEN_SYSTEM_BUGS } from '../../../reference/planted-bugs/unseen-systems/index.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { PARTS, TESTS } from '../../../src/labs/registry.ts';
-import { applyPatches, PatchMismatch, type SourcePatch } from '../../../src/submission/source-patch.ts';
+import { applyPatches, PatchMismatch } from '../../../src/submission/source-patch.ts';
+import { folderWith } from '../../cli/labs.ts';
 
 const patch = { file: 'a.ts', find: 'x + 1', replace: "x + '$&'" };
 
@@ -25,31 +32,41 @@ test('a patch that does not fit says so', () => {
   expect(problems).toEqual(['a.ts contains "x + 1" 0 times, not once', 'a.ts contains "x + 1" 2 times, not once']);
 });
 
-test('every planted bug fits the reference, has a name of its own and a scenario that exists', () => {
-  const tests = new Set(TESTS.map(({ id }) => id));
-  for (const bug of [...LAB_BUGS, ...GO_BUGS]) {
-    const reference = GO_BUGS.includes(bug) ? 'go' : 'labs';
-    for (const file of new Set(bug.patches.map((each) => each.file))) {
-      const source = readFileSync(packagePath('reference', reference, file), 'utf8');
-      expect(applyPatches(source, file, bug.patches), bug.id).not.toBe(source);
-    }
-    expect(tests.has(bug.scenario), `${bug.id}: ${bug.scenario}`).toBe(true);
-    expect(bug.expected.length === 0, bug.id).toBe(bug.control !== undefined);
-  }
-  expect(new Set(LAB_BUGS.map(({ id }) => id)).size).toBe(LAB_BUGS.length);
-});
+const inFolder = (name: string) => () => packagePath('reference', name);
 
-test('every reported bug fits the reference, has a name of its own and a part that exists', () => {
-  const read = (...path: string[]) => readFileSync(packagePath('reference', ...path), 'utf8');
-  const files = readdirSync(packagePath('reference', 'reported-bugs'));
-  const bugs: { id: string; part: string; patches: SourcePatch[] }[] = files.flatMap((file) =>
-    JSON.parse(read('reported-bugs', file)),
-  );
-  const parts = PARTS.map(({ name }) => name);
-  for (const { id, part, patches } of bugs) {
-    for (const { file } of patches)
-      expect(applyPatches(read('labs', file), file, patches), id).not.toBe(read('labs', file));
-    expect(parts, id).toContain(part);
+function goSince2025(): string {
+  const folder = folderWith({});
+  execFileSync(process.execPath, [packagePath('scripts', 'go-since-2025.mjs'), folder]);
+  return folder;
+}
+
+test.each([
+  ['labs', LAB_BUGS, inFolder('labs')],
+  ['go', GO_BUGS, inFolder('go')],
+  ['reported', REPORTED_BUGS, inFolder('labs')],
+  ['systems', SYSTEM_BUGS.filter(({ system }) => system !== 'kvraft'), inFolder('systems')],
+  ['systems, on a lab', SYSTEM_BUGS.filter(({ system }) => system === 'kvraft'), inFolder('labs')],
+  ['unseen-systems', UNSEEN_SYSTEM_BUGS, inFolder('systems')],
+  ['student, until 2024', UNTIL_2024, inFolder('go')],
+  ['student, since 2025', SINCE_2025, goSince2025],
+])('every bug of the collection %s fits its reference, and has an id of its own', (_, bugs, reference) => {
+  const folder = reference();
+  for (const { id, patches } of bugs) {
+    for (const { file } of patches) {
+      const source = readFileSync(join(folder, file), 'utf8');
+      expect(applyPatches(source, file, patches), id).not.toBe(source);
+    }
   }
   expect(new Set(bugs.map(({ id }) => id)).size).toBe(bugs.length);
+});
+
+test('every bug of a lab names a test or a part that exists', () => {
+  const tests = TESTS.map(({ id }) => id);
+  for (const bug of [...LAB_BUGS, ...GO_BUGS]) {
+    expect(tests, bug.id).toContain(bug.scenario);
+    expect(bug.expected.length === 0, bug.id).toBe(bug.control !== undefined);
+  }
+  for (const { id, test } of [...UNTIL_2024, ...SINCE_2025]) expect(tests, id).toContain(test);
+  const parts = PARTS.map(({ name }) => name);
+  for (const { id, part } of REPORTED_BUGS) expect(parts, id).toContain(part);
 });

@@ -1,18 +1,35 @@
-// Typical mistakes of students, most of them seen in public solutions, written anew as changes of the references in Go.
-// `cause` must match a marked row of the story. `rule` must match the hint, if the hint names a rule. Both are model-labelled.
+import type { Bug } from '../../../src/failures/selfcheck/planted-bug.ts';
+import type { SourcePatch } from '../../../src/submission/source-patch.ts';
 
-const change = (file) => (find, replace) => ({ file: `src/${file}.go`, find, replace });
-const [raft, election, replication, snapshot] = ['raft', 'election', 'replication', 'snapshot'].map((name) =>
-  change(`raft/${name}`),
-);
+/** A typical mistake of students, written again as a change of a reference in Go. The patterns are model-labelled. */
+export interface StudentBug extends Bug {
+  /** The name of a test that fails. */
+  readonly test: string;
+  /** Matches a marked row of the explanation. */
+  readonly cause: RegExp;
+  /** Matches the hint, if the hint names a rule. */
+  readonly rule: RegExp;
+}
+
+function change(file: string): (find: string, replace: string) => SourcePatch {
+  return (find, replace) => ({ file: `src/${file}.go`, find, replace });
+}
+
+const raft = change('raft/raft');
+const election = change('raft/election');
+const replication = change('raft/replication');
+const snapshot = change('raft/snapshot');
 const [worker, coordinator] = [change('mr/worker'), change('mr/coordinator')];
-const [lock, clerk, rsm, group] = ['kvsrv1/lock/lock', 'kvsrv1/client', 'kvraft1/rsm/rsm', 'kvraft1/group'].map(change);
+const [lock, clerk] = [change('kvsrv1/lock/lock'), change('kvsrv1/client')];
+const [rsm, group] = [change('kvraft1/rsm/rsm'), change('kvraft1/group')];
 const [service, shards] = [change('kvraft1/server'), change('shardkv1/shardgrp/server')];
 
-const mistake = (name, test, cause, rule, ...patches) => ({ name, test, cause, rule, patches });
+function mistake(id: string, test: string, cause: RegExp, rule: RegExp, ...patches: SourcePatch[]): StudentBug {
+  return { id, bug: id.replaceAll('-', ' '), test, cause, rule, patches };
+}
 
 /** In `reference/go`. */
-export const UNTIL_2024 = [
+export const UNTIL_2024: readonly StudentBug[] = [
   mistake(
     'stub',
     'raft/election/initial-election',
@@ -168,7 +185,7 @@ const ACQUIRED = 'holder == lk.me || holder == "" && lk.ck.Put(lk.name, lk.me, v
 const RELEASED = 'if holder != lk.me || lk.ck.Put(lk.name, "", version) == rpc.OK {';
 
 /** In the folder that `scripts/go-since-2025.mjs` writes. */
-export const SINCE_2025 = [
+export const SINCE_2025: readonly StudentBug[] = [
   mistake('waits-for-itself', 'kvsrv/lock-lost-replies', /own put/, /ErrMaybe/, lock('holder == lk.me || ', '')),
   mistake(
     'maybe-is-mine',
