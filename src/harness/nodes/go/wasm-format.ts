@@ -8,7 +8,6 @@ export const SECTION = {
   function: 3,
   global: 6,
   export: 7,
-  element: 9,
   code: 10,
   data: 11,
 } as const;

@@ -26,8 +26,10 @@ const LIBRARY =
 /** Of these only what the runtime does for them counts, such as reading a map. The rest of `reflect` has locks that nobody hears of. */
 const REFLECTION = /^reflect\.(Value\.(?!call)|__MapIter_|copyVal|packEface|valueInterface|map|Copy$|Append)/;
 
-const LOWER_START = [OP.localGet, 1, OP.i32Const];
+const LOWER_START = Buffer.of(OP.localGet, 1, OP.i32Const);
 const LOWER_END = [OP.i32Sub, OP.localTee, 1, OP.globalSet, 0];
+
+const UNLISTED: ReadonlyMap<number, ListedInstruction> = new Map();
 
 /** The things that are the same for all functions of a module. */
 export interface ModuleCode {
@@ -54,8 +56,6 @@ export class FunctionCode {
   readonly listed: ReadonlyMap<number, ListedInstruction>;
   /** Position of the first instruction. */
   readonly start: number;
-  /** Positions of the direct calls. */
-  readonly calls: number[] = [];
   readonly #module: string;
   /** The 16 lowest bits of an address → its last instruction. */
   readonly #lasts: ListedInstruction[] = [];
@@ -69,14 +69,21 @@ export class FunctionCode {
     this.callees = callees;
     this.start = reader.at;
     this.#module = module;
-    for (let at = this.start; at < body.length; at = next(body, at)) if (body[at] === OP.call) this.calls.push(at);
     const candidates = listing.get(this.name) ?? [];
-    this.listed = this.#align(candidates);
+    this.listed = candidates.length === 0 ? UNLISTED : this.#align(candidates);
     for (const instruction of this.listed.values()) this.#lasts[instruction.pc] = instruction;
     this.isCanary = candidates.length > 0 && this.name.startsWith(nameInModule(`${module}/labscanary.`));
     const isOwn = this.isCanary || candidates.some((list) => list.some(({ file }) => this.isOwnFile(file)));
     this.isWatched = isOwn || LIBRARY.test(this.name);
     this.code = isOwn ? CODE.own : this.isWatched || REFLECTION.test(this.name) ? CODE.library : CODE.other;
+  }
+
+  /** Positions of the direct calls. */
+  get calls(): number[] {
+    const { body } = this;
+    const calls: number[] = [];
+    for (let at = this.start; at < body.length; at = next(body, at)) if (body[at] === OP.call) calls.push(at);
+    return calls;
   }
 
   /** Code of other files may be inlined into the student's functions. */
@@ -98,8 +105,9 @@ export class FunctionCode {
   /** Bytes of its frame: by so many it lowers the stack pointer first, if that is not for a call. */
   get frameBytes(): number {
     const { body } = this;
-    for (let at = this.start; at < body.length; at = next(body, at)) {
-      if (!has(body, at, LOWER_START) || !has(body, skip(body, at + 2), LOWER_END)) continue;
+    const bytes = Buffer.from(body.buffer, body.byteOffset, body.length);
+    for (let at = bytes.indexOf(LOWER_START, this.start); at >= 0; at = bytes.indexOf(LOWER_START, at + 1)) {
+      if (!has(body, skip(body, at + 2), LOWER_END)) continue;
       const address = at + CALL.push.length;
       const isCall =
         has(body, at, CALL.push) &&
@@ -114,7 +122,7 @@ export class FunctionCode {
   #align(candidates: readonly (readonly ListedInstruction[])[]): Map<number, ListedInstruction> {
     const { body } = this;
     const positions: number[] = [];
-    for (let at = this.start; candidates.length > 0 && at < body.length - 1; at = next(body, at))
+    for (let at = this.start; at < body.length - 1; at = next(body, at))
       if (body[at]! < OP.localGet || body[at]! > OP.globalSet) positions.push(at);
     const fitting = candidates.find(({ length }) => length === positions.length) ?? [];
     return new Map(fitting.map((instruction, index) => [positions[index]!, instruction]));

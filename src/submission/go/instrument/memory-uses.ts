@@ -22,7 +22,7 @@ interface Value {
 
 /** Bytes of the loads and stores, in the order of their opcodes. */
 const SIZES = [4, 8, 4, 8, 1, 1, 2, 2, 1, 1, 2, 2, 4, 4, 4, 8, 4, 8, 1, 2, 1, 2, 4];
-const [CALL_INDIRECT, SELECT, MEMORY_SIZE, MEMORY_COPY, MEMORY_FILL] = [0x11, 0x1b, 0x3f, 10, 11];
+const [SELECT, MEMORY_SIZE, MEMORY_COPY, MEMORY_FILL] = [0x1b, 0x3f, 10, 11];
 /** Ranges of the opcodes that make one value of two. */
 const BINARY = [
   [0x46, 0x4f],
@@ -86,8 +86,8 @@ export function memoryUses({ body, start, callees }: FunctionCode): MemoryUse[] 
     else if (TAKES_ONE.has(op)) pop();
     else if (op === OP.localTee || op === OP.i32Wrap || op === OP.i64ExtendUnsigned) stack.push({ ...pop(), end });
     else if (op === OP.i64Add) push([pop(), pop()].some(({ isPrivate }) => isPrivate));
-    else if (op === SELECT || op === CALL_INDIRECT || op > MEMORY_SIZE) {
-      const isBinary = op === CALL_INDIRECT || BINARY.some(([from, to]) => op >= from && op <= to);
+    else if (op === SELECT || op === OP.callIndirect || op > MEMORY_SIZE) {
+      const isBinary = op === OP.callIndirect || BINARY.some(([from, to]) => op >= from && op <= to);
       for (let inputs = op === SELECT ? 3 : isBinary ? 2 : 1; inputs > 0; inputs--) pop();
       push();
     }

@@ -16,9 +16,15 @@ export type Hook = (typeof HOOKS)[number];
  */
 export type HookListener = (value: number, g: number, sp: number, operand: number) => void;
 
-/** The name under which a module imports a hook. */
-export function importOf(hook: Hook): string {
-  return `labs.${hook}`;
+/** The type of a {@link HookListener} in a module: four numbers of 32 bits, and no result. */
+export const LISTENER_TYPE = [0x60, 4, 0x7f, 0x7f, 0x7f, 0x7f, 0];
+
+/** The name under which an instrumented module exports its table of functions. */
+export const TABLE_EXPORT = 'table';
+
+/** The place of a hook's listener in that table, whose first 4,096 places Go leaves empty. An import would renumber every call. */
+export function slotOf(hook: Hook): number {
+  return 1 + HOOKS.indexOf(hook);
 }
 
 /**

@@ -2,6 +2,7 @@ import { BLIND, raceNote } from '../../data-race.ts';
 import { EVENT, type NodeEvent } from '../../protocol.ts';
 import type { GoProgram } from '../go-program.ts';
 import type { CodeMap } from '../hooks/code-map.ts';
+import { GoVariables } from '../variables/go-variables.ts';
 import { WatchedCode } from './accesses.ts';
 import { describeRace, type FoundRace } from './describe-race.ts';
 import { Detector } from './detector.ts';
@@ -49,9 +50,12 @@ export class RaceWatch {
       return;
     }
     const found: FoundRace[] = [];
+    let variables: GoVariables | undefined;
+    const pathOf = (address: number) =>
+      (variables ??= new GoVariables(program.instance, program.roots)).pathOf(address);
     const detector = new Detector(code, program.instance, {
       clock: program.clock,
-      onRace: (_address, earlier, later) => found.push({ path: undefined, earlier, later }),
+      onRace: (address, earlier, later) => found.push({ path: pathOf(address), earlier, later }),
       // With strict isolation, the other node has another host.
       hearsOfArrivals: (to) => this.#steps[to] !== undefined,
     });
