@@ -58,8 +58,8 @@ export class GoVariables {
   }
 
   /**
-   * The variable that has a byte of the memory: `rf.log[3].Term`. The header of a map, and the unused end of a slice's array,
-   * have the name of the whole. Undefined: no root leads there, as to a local variable.
+   * The variable that has a byte of the memory: `rf.log[3].Term`. The header of a map has the name of the whole, and the unused end
+   * of a slice's array is `rf.log[…]`. Undefined: no root leads there, as to a local variable.
    */
   pathOf(address: number): string | undefined {
     const has = ([at, size]: Place) => address >= at && address < at + size;
@@ -70,7 +70,8 @@ export class GoVariables {
         const inner = search(item) ?? (has(compound.placeOf(index)) ? [] : undefined);
         if (inner !== undefined) return [segmentOf(compound, index), ...inner];
       }
-      return has(compound.placeOf(-1)) ? [] : undefined;
+      if (!has(compound.placeOf(-1))) return undefined;
+      return compound.kind === 'list' ? ['[…]'] : [];
     };
     const path = search(this.read());
     return path && showPath(path);
