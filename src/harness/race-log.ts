@@ -10,6 +10,7 @@ export interface Moment {
 /** A data race, with the events in which its accesses happened. */
 export interface SeenRace extends DataRace {
   node: SimNode;
+  incarnation: number;
   earlierAt: Moment;
   laterAt: Moment;
 }
@@ -35,7 +36,13 @@ export class RaceLog {
     for (const race of racesIn(notes)) {
       if (race === BLIND) this.isBlind = true;
       else if (this.races.length < RACES_MAX)
-        this.races.push({ ...race, node, earlierAt: momentOf(race.earlier.step), laterAt: { event, atMs } });
+        this.races.push({
+          ...race,
+          node,
+          incarnation: node.incarnation,
+          earlierAt: momentOf(race.earlier.step),
+          laterAt: { event, atMs },
+        });
     }
   }
 }

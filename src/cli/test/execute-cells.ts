@@ -54,7 +54,9 @@ export async function executeCells(
   if (config.hints === 'off' || results.every(({ run }) => run.failure === null && run.findings === undefined))
     return results;
   const { addHints } = await import('../../failures/hints/add-hints.ts');
-  return addHints(results, { submission, limits: config.limits, consoleFd: undefined, isolation });
+  const { addHarm } = await import('../../failures/race-harm.ts');
+  const again = { submission, limits: config.limits, consoleFd: undefined, isolation };
+  return addHarm(await addHints(results, again), again);
 }
 
 /** The isolation of the nodes; undefined when nodes run in the process of the simulation. */

@@ -32,6 +32,8 @@ const ROUTINE_FACTOR = 3;
  */
 export function decisionIn(code: CodeOfRun, step: RecordedStep): Decision | undefined {
   const ran = code.ranIn(step);
+  const named = ran.findLast(({ statement: { file, line } }) => isAt(step.named, `${file}:${line}`));
+  if (named !== undefined) return { decided: named, shown: [named], wrote: undefined };
   const main = mainWrite(code, ran, writesIn(code, ran, step.changes ?? []));
   const { turn } = main?.ran ?? ran.find(isCondition) ?? ran.at(-1) ?? {};
   const own = ran.filter((each) => each.turn === turn);
@@ -55,6 +57,12 @@ export function decisionFor(ran: readonly Ran[], statement: Statement): Decision
       .slice(0, place)
       .some((other) => other.statement.file === statement.file && other.statement.line === statement.line);
   return { decided: ran[guard] ?? wrote, shown: chain.filter((each, place) => !isRepeated(each, place)), wrote };
+}
+
+/** A place begins with the module's name, and a statement's file with the folders above the module. */
+function isAt(place: string | undefined, statement: string): boolean {
+  const tail = (path: string) => path.split(/[/\\]/).at(-1);
+  return place !== undefined && tail(place) === tail(statement);
 }
 
 function isCondition({ outcome }: Ran): boolean {

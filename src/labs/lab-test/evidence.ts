@@ -9,6 +9,8 @@ export interface Evidence {
   role: 'before' | 'mistake' | 'consequence';
   /** The log index at which the step applies an operation that is in the log twice. */
   index?: number;
+  /** The student's line that it is about, as `module/raft/raft.go:87`; absent: the step as a whole. */
+  place?: string;
   /** One sentence that says what was seen, and supposes nothing: `server 2 votes for server 0 in term 2`. */
   text: string;
 }

@@ -1,5 +1,5 @@
 import type { InjectedFault } from '../../harness/faults/injector.ts';
-import type { TakenHold } from '../../harness/nodes/hold.ts';
+import type { Hold, TakenHold } from '../../harness/nodes/hold.ts';
 import { END_CAUSES } from '../../harness/nodes/process/nodes-died.ts';
 import type { Loss } from '../../harness/variation.ts';
 import type { Evidence } from './evidence.ts';
@@ -47,6 +47,8 @@ export interface RunFailure {
   stack: string;
   /** The steps that show the failure, in the order of time; empty where none are known. */
   evidence: readonly Evidence[];
+  /** Of a data race: a text that is equal for one cause, and a hold that lets the later access come first. */
+  race?: { cause: string; swap?: Hold };
   /** The holds of goroutines that are known to matter. */
   holds?: readonly TakenHold[];
 }

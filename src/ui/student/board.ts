@@ -40,6 +40,7 @@ export interface Slot {
   seed: number;
   /** Absent for the run that follows from test and seed alone. */
   variation?: Variation;
+  seeksRaces?: boolean;
   /** Was the seed added on the page, or are goroutines held in its run? Then it counts for no points. */
   isExtra: boolean;
   /** The last run, and the code that it ran. It stays until there is a newer one, so that a save does not clear the score. */
@@ -65,9 +66,9 @@ export class Board {
   constructor(cells: readonly Cell[], chosen: readonly string[] | undefined) {
     this.labs = [...new Set(cells.map(({ test }) => test.entry))].map((entry) => ({ entry, isStale: true }));
     const rows = new Map<LabTest, Row>();
-    for (const { test, seed, variation } of cells) {
+    for (const { test, ...cell } of cells) {
       const row = rows.get(test) ?? { test, part: partOf(test.id), lab: this.#labOf(test), slots: [] };
-      row.slots.push({ row, seed, ...(variation && { variation }), isExtra: variation !== undefined });
+      row.slots.push({ row, ...cell, isExtra: cell.variation !== undefined });
       rows.set(test, row);
     }
     this.rows = [...rows.values()];
@@ -180,8 +181,8 @@ export function hasReachedLimit({ slots }: Row): boolean {
 }
 
 /** The cell that a slot runs. */
-export function cellOf({ row: { test }, seed, variation }: Slot): Cell {
-  return { test, seed, ...(variation && { variation }) };
+export function cellOf({ row: { test }, seed, variation, seeksRaces }: Slot): Cell {
+  return { test, seed, ...(variation && { variation }), ...(seeksRaces && { seeksRaces }) };
 }
 
 function keyOf({ row, seed }: Slot, { code }: LabBuild): string {

@@ -13,6 +13,7 @@ import { RecordedRun } from '../../failures/story/recorded-run.ts';
 import { Story } from '../../failures/story/story.ts';
 import { kindOf } from '../../harness/faults/registry.ts';
 import type { Calm, Variation } from '../../harness/variation.ts';
+import { shownFailure } from '../../labs/lab-test/data-races.ts';
 import type { LabTest } from '../../labs/lab-test/lab-test.ts';
 import type { RunRecord } from '../../labs/lab-test/observed-run/run-record.ts';
 import { renderRunPage } from '../../pages/render-run-page.ts';
@@ -91,7 +92,7 @@ export class RunDesk {
     return renderRunPage({
       token: formatToken(cell.test.id, cell.seed, cell.variation?.strategy),
       title: cell.test.title,
-      failure: run.failure,
+      failure: shownFailure(run),
       record,
       submission: { folder },
       map: build.submission.sourceMap(cell.test.entry.name),
@@ -146,7 +147,12 @@ export class RunDesk {
     const slot = row.slots.find((each) => each.seed === seed);
     const isChanged = Object.keys(variation).length > 0;
     const whole = isChanged ? ({ ...slot?.variation, ...variation } as Variation) : slot?.variation;
-    const cell: Cell = { test: row.test, seed, ...(whole && { variation: whole }) };
+    const cell: Cell = {
+      test: row.test,
+      seed,
+      ...(whole && { variation: whole }),
+      seeksRaces: slot?.seeksRaces === true,
+    };
     return this.#tester.lend(1, async () => {
       const { run, findings } = await this.#tester.workers.run({ build, cell, aspect: 'steps', signal });
       if (slot !== undefined && !isChanged && build === row.lab.build) this.#tester.board.note(slot, build, run);

@@ -52,6 +52,8 @@ export interface RecordedStep {
   atMs: number;
   node: number;
   told: 'boot' | 'timer' | 'rpc' | 'reply' | 'call' | 'applied' | 'answer';
+  /** The line that the run's failure names in this step (`Evidence.place`). */
+  named?: string;
   /** `rpc` and `reply`: position of the message in the record. */
   message?: number;
   /** `timer`: the event in which the timer was set. */

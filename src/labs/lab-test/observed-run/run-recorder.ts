@@ -8,6 +8,7 @@ import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import type { TraceEntry } from '../../../harness/trace/trace.ts';
 import type { World } from '../../../harness/world.ts';
+import { shownFailure } from '../data-races.ts';
 import type { RunOptions } from '../run-test.ts';
 import type { TestRun } from '../test-run.ts';
 import { CodeRecorder } from './code-recorder.ts';
@@ -73,7 +74,12 @@ export class RunRecorder implements Observer {
     },
   };
 
-  recordOf({ losses }: Pick<TestRun, 'losses'>): RunRecord {
+  recordOf(run: Pick<TestRun, 'losses'> & Partial<TestRun>): RunRecord {
+    const { losses } = run;
+    for (const { event, place } of shownFailure(run)?.evidence ?? []) {
+      const step = place ? this.#steps.findLast((each) => each.event === event) : undefined;
+      if (step !== undefined && place) step.named = place;
+    }
     for (const { rpcId, direction } of losses) {
       const message = this.#messages[this.#byRpc.get(rpcId) ?? -1];
       if (message !== undefined) message.lost = { what: direction, why: 'chance' };

@@ -13,21 +13,29 @@ const WRITTEN = [
   String.raw`(${NAME})\.(?:Intn|Int31n?|Int63n?|Float64)\(`,
   String.raw`&(${NAME})\)`,
 ].map((source) => new RegExp(source));
+/** `src/sdk/go/prepare/holds.go` */
+const SITE = /labsnode\.At\("([^"]*)"\)/;
 const LOCKED = new RegExp(String.raw`(?<![\w.\]])(${NAME})\.(?:Try)?R?Lock\(\)`);
 
 /**
  * The names that the student's lines give to what they write and to what they lock. A report needs them for local
  * variables, which have no names in the module.
  *
- * @param files import path → text.
+ * @param files import path → the text that was compiled.
  */
 export function sourceNames(files: ReadonlyMap<string, string>): CodeMap['names'] {
-  const names = { written: {} as Record<string, string>, locked: {} as Record<string, string> };
+  const names = {
+    written: {} as Record<string, string>,
+    locked: {} as Record<string, string>,
+    held: {} as Record<string, string>,
+  };
   for (const [file, text] of files) {
     for (const [index, whole] of text.split('\n').entries()) {
       const line = whole.slice(0, LINE_CHARS_MAX).replace(/\/\/.*/, '');
       const written = WRITTEN.map((pattern) => pattern.exec(line)?.[1]).find((name) => name !== undefined);
       const locked = LOCKED.exec(line)?.[1];
+      const held = SITE.exec(line)?.[1] ?? (/\bfunc\b.*\{\s*$/.test(line) ? '' : undefined);
+      if (held !== undefined) names.held[`${file}:${index + 1}`] = held;
       if (written !== undefined) names.written[`${file}:${index + 1}`] = written;
       if (locked !== undefined) names.locked[`${file}:${index + 1}`] = locked;
     }

@@ -1,0 +1,80 @@
+import { showNumber } from '../base/show-number.ts';
+import type { CellRun } from '../execution/cell-run.ts';
+import { CellRunner, type CellRunnerOptions } from '../execution/cell-runner.ts';
+import type { Cell } from '../execution/plan.ts';
+import type { CellResult } from '../execution/run-cells.ts';
+import type { Hold } from '../harness/nodes/hold.ts';
+import { NO_DATA_RACE } from '../labs/lab-test/data-races.ts';
+import type { RunFailure } from '../labs/lab-test/test-run.ts';
+
+/** The events of all runs that one command repeats in search of harm. They take a second or two. */
+const EVENTS_MAX = 20_000;
+/** Runs that one race is tried in. */
+const TRIES_MAX = 6;
+/** A longer hold may make correct code miss a deadline, so only a crash or a violation of safety counts after it. */
+const HARMLESS_MS = 100;
+
+/**
+ * Plays runs with a data race again, and holds the goroutine of the earlier access until the later one is over. If the test
+ * then fails, the race's report says how.
+ */
+export async function addHarm(results: readonly CellResult[], options: CellRunnerOptions): Promise<CellResult[]> {
+  const harmed = [...results];
+  const tries = new Map<string, number>();
+  const runner = new CellRunner(options);
+  let eventsLeft = EVENTS_MAX;
+  /** The first result with each race: the report shows that one. */
+  const shownIn = new Map<string, number>();
+  try {
+    for (const [position, { cell, run }] of results.entries()) {
+      for (const { race } of racesOf(run)) {
+        if (race === undefined) continue;
+        const { cause, swap } = race;
+        if (!shownIn.has(cause)) shownIn.set(cause, position);
+        const count = tries.get(cause) ?? 0;
+        if (swap === undefined || count >= TRIES_MAX || run.events > eventsLeft || !isPlain(cell, run)) continue;
+        eventsLeft -= run.events;
+        const harm = await harmOf(cell, swap, runner);
+        tries.set(cause, harm === undefined ? count + 1 : TRIES_MAX);
+        const shown = shownIn.get(cause) ?? position;
+        if (harm !== undefined) harmed[shown] = telling(harmed[shown]!, cause, harm);
+      }
+    }
+  } finally {
+    runner.close();
+  }
+  return harmed;
+}
+
+function racesOf({ failure, findings = [] }: CellRun): RunFailure[] {
+  return [...(failure === null ? [] : [failure]), ...findings];
+}
+
+/** The run passes but for its races, and has no holds of its own. */
+function isPlain({ variation }: Cell, { failure }: CellRun): boolean {
+  return (
+    variation?.strategy === undefined &&
+    variation?.holds === undefined &&
+    (failure?.property ?? NO_DATA_RACE) === NO_DATA_RACE
+  );
+}
+
+async function harmOf(cell: Cell, swap: Hold, runner: CellRunner): Promise<string | undefined> {
+  const variation = { ...cell.variation, holds: [swap] };
+  const { status, failure, holds = [] } = (await runner.run({ ...cell, variation, seeksRaces: false })).run;
+  if (failure === null || failure.property === NO_DATA_RACE || holds.length === 0) return undefined;
+  if (status === 'inconclusive' || status === 'harness-error') return undefined;
+  if (swap.ms > HARMLESS_MS && failure.kind !== 'safety' && failure.kind !== 'crash') return undefined;
+  const pause = `a pause of ${showNumber(swap.ms)} ms before ${swap.at}`;
+  return `with the accesses in the other order (${pause}), ${cell.test.id}@${cell.seed} fails: ${failure.message}`;
+}
+
+function telling({ cell, run }: CellResult, cause: string, harm: string): CellResult {
+  const told = <Each extends RunFailure>(each: Each): Each =>
+    each.race?.cause === cause ? { ...each, actual: `${each.actual}\n${harm}` } : each;
+  const { failure, findings } = run;
+  return {
+    cell,
+    run: { ...run, failure: failure && told(failure), ...(findings && { findings: findings.map(told) }) },
+  };
+}
