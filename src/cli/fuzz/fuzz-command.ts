@@ -11,7 +11,7 @@ export function fuzzCommand(): Command {
     .option('--seed <n>', 'seed of the search', '1')
     .option(
       '--ways <names>',
-      'strategies to take turns: plain, priorities, delays, guided, in Go also goroutines (default: all)',
+      'strategies to take turns: plain, priorities, delays, guided, in Go also holds, goroutines (default: all)',
     )
     .option('--jobs <j>', 'worker processes (default: one per core)')
     .option('--corpus <file>', 'file with the failures that were found; they are repeated first', 'fuzz.jsonl');

@@ -34,8 +34,12 @@ test('a punctual network loses the same messages, but delays none', () => {
   expect(punctual.outcomes.map(({ ok }) => ok)).toEqual(late.outcomes.map(({ ok }) => ok));
 });
 
-test('every strategy changes when messages arrive, the same way each time, and with another salt in another way', () => {
-  for (const name of Object.keys(STRATEGIES) as (keyof typeof STRATEGIES)[]) {
+test('holds of goroutines leave messages alone', () => {
+  expect(new Wire(7, { strategy: { name: 'holds', salt: 1 } }).calls(CALLS)).toEqual(new Wire(7).calls(CALLS));
+});
+
+test('every other strategy changes when messages arrive, the same way each time, and with another salt in another way', () => {
+  for (const name of (Object.keys(STRATEGIES) as (keyof typeof STRATEGIES)[]).filter((each) => each !== 'holds')) {
     const run = (salt: number) => new Wire(7, { strategy: { name, salt } }).calls(CALLS);
     expect(run(1)).toEqual(run(1));
     expect(run(1)).not.toEqual(run(2));

@@ -4,7 +4,7 @@ import type { TestRun } from '../test-run.ts';
 
 /** The search for the decisive hold gives up after so many events. */
 const EVENTS_MAX = 250_000;
-/** A failure names all holds of a run that has so few. */
+/** If goroutines are held at so few statements, a failure names the last hold at each of them. */
 const NAMED_MAX = 3;
 
 /**
@@ -17,9 +17,10 @@ const NAMED_MAX = 3;
 export async function blameHold(run: TestRun, runWith?: (holds: Hold[]) => Promise<TestRun>): Promise<TestRun> {
   const { holds = [], failure } = run;
   if (holds.length === 0 || failure === null) return run;
-  if (holds.length <= NAMED_MAX) return naming(run, holds, '');
   const count = runWith && (await countNeeded(holds, runWith));
   if (count) return naming(run, holds.slice(count - 1, count), '; the run passes without this hold and the later ones');
+  const lastAtSites = [...new Map(holds.map((taken) => [taken.hold.at, taken])).values()];
+  if (count === undefined && lastAtSites.length <= NAMED_MAX) return naming(run, lastAtSites, '');
   const line =
     count === 0
       ? 'the run fails without any hold of a goroutine, too'

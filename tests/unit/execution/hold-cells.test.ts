@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { withHoldCells } from '../../../src/execution/hold-cells.ts';
+import { planCells } from '../../../src/execution/plan.ts';
+import { formatToken } from '../../../src/execution/token.ts';
+import { findCourse } from '../../../src/labs/courses/registry.ts';
+import { HOLD_RUNS } from '../../../src/labs/hold-runs.ts';
+import { partOf } from '../../../src/labs/lab-test/lab-test.ts';
+import { definedTest, PARTS } from '../../../src/labs/registry.ts';
+
+function tokensOf(seeds: number): string[] {
+  const parts = ['4A/basic', '4A/leader-failure'];
+  const cells = planCells({ course: findCourse('2026'), parts, pattern: undefined, seed: 7, seeds });
+  return withHoldCells(cells, () => 2).map(({ test, seed, variation }) =>
+    formatToken(test.id, seed, variation?.strategy),
+  );
+}
+
+test('runs with holds follow the other runs of their test, with the next seeds', () => {
+  expect(tokensOf(2)).toEqual([
+    '4A/basic@7',
+    '4A/basic@8',
+    '4A/basic@9~holds.1',
+    '4A/basic@10~holds.1',
+    '4A/leader-failure@7',
+    '4A/leader-failure@8',
+  ]);
+});
+
+test('ten times the seeds give ten times the runs with holds', () => {
+  expect(tokensOf(20).filter((token) => token.endsWith('~holds.1'))).toHaveLength(20);
+});
+
+test('every part of a lab or a challenge has a run with holds', () => {
+  const served = new Set([...HOLD_RUNS.keys()].map((name) => partOf(definedTest(name).name)));
+  expect(PARTS.map(({ name }) => name).filter((name) => !served.has(name))).toEqual(['maelstrom']);
+});
