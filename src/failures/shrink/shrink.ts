@@ -14,7 +14,9 @@ const CLIENTS_TRIED = [1, 2, 3, 5];
 /** Number of other seeds to try. One of them may need less for the same failure. */
 const SEEDS_TRIED = 8;
 /** Number of statements that are tried as the only one at which goroutines are held. */
-const SITES_TRIED = 8;
+const SITES_TRIED = 6;
+/** A goroutine that is held for so long with each heartbeat is held a third of the time. */
+const LONG_HOLD_MS = 32;
 
 /** A run of the test that may become the result. */
 export interface Candidate {
@@ -117,10 +119,10 @@ class Search {
     return this.#try({ seed, variation: withoutAbsent({ ...variation, ...change }) });
   }
 
-  async #try(candidate: Candidate, isBetter: (run: CellRun) => boolean = () => true): Promise<boolean> {
+  async #try(candidate: Candidate, isBetter = (run: CellRun): boolean => !this.#isLarger(run)): Promise<boolean> {
     const { run, runCorrect, onProgress } = this.#options;
     const result = await this.#count(run(this.#mayGoOn(candidate)));
-    if (!this.#isSame(result) || !isBetter(result) || this.#isLarger(result)) return false;
+    if (!this.#isSame(result) || !isBetter(result)) return false;
     if (runCorrect !== undefined && this.#isSame(await this.#count(runCorrect(this.#mayGoOn(candidate))))) return false;
     this.best = { ...candidate, run: result, runs: this.#runs, events: this.#events };
     onProgress?.(this.best);
@@ -158,8 +160,9 @@ class Search {
   async #trySeeds(): Promise<void> {
     const { seed, variation } = this.best;
     for (let other = seed + 1; other <= seed + SEEDS_TRIED; other++) {
-      await this.#try({ seed: other, variation }, ({ faults, virtualMs }) => {
-        const { run } = this.best;
+      await this.#try({ seed: other, variation }, (result) => {
+        const [{ faults, virtualMs }, { run }] = [result, this.best];
+        if (this.#isLarger(result)) return false;
         return faults.length < run.faults.length || (faults.length === run.faults.length && virtualMs < run.virtualMs);
       });
     }
@@ -215,8 +218,12 @@ class Search {
     if (holds.length === 0 || (await this.#accepts({ holds: [] }))) return;
     const suspects = [...(failure?.holds ?? []), ...holds.toReversed()].map(({ hold }) => hold);
     const first = suspects.filter(({ at }, place) => suspects.findIndex((other) => other.at === at) === place);
-    for (const { at, ms, untilMessage = false } of first.slice(0, SITES_TRIED)) {
-      if (await this.#accepts({ holds: [{ at, ms, untilMessage }] })) return;
+    const { seed, variation } = this.best;
+    for (const { at, ms: ownMs } of first.slice(0, SITES_TRIED)) {
+      for (const ms of new Set([LONG_HOLD_MS, ownMs])) {
+        // The failure may come later at first. The other steps then work on one statement instead of dozens.
+        if (await this.#try({ seed, variation: { ...variation, holds: [{ at, ms }] } }, () => true)) return;
+      }
     }
     await this.#omitHolds();
   }
