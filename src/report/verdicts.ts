@@ -1,8 +1,5 @@
 import { wilsonInterval } from '../base/wilson-interval.ts';
-import type { ReportDocument, TestReport } from './document.ts';
-
-/** The two verdicts of a run of tests. */
-export type Verdicts = NonNullable<ReportDocument['summary']['verdicts']>;
+import type { TestReport, Verdicts } from './schema.ts';
 
 /** The verdicts of some runs; undefined if their course does not tell its own tests from ours. */
 export function verdictsOf(runs: readonly TestReport[]): Verdicts | undefined {

@@ -1,7 +1,6 @@
 import type { PanicAfterKill } from '../../harness/kills.ts';
 import type { World } from '../../harness/world.ts';
-import type { Finding } from './finding.ts';
-import type { RunFailure } from './test-run.ts';
+import type { Finding, RunFailure } from './test-run.ts';
 
 export function failureAfterKill({ node, message, nodeStack, atMs, event }: PanicAfterKill): RunFailure {
   return {

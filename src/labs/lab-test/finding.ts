@@ -1,5 +1,3 @@
-import type { RunFailure } from './test-run.ts';
-
 /**
  * Reasons for which a violation does not fail a test.
  *
@@ -12,10 +10,3 @@ import type { RunFailure } from './test-run.ts';
 export const FINDING_REASONS = ['further check', 'later part', 'advice', 'data race', 'after Kill'] as const;
 
 export type FindingReason = (typeof FINDING_REASONS)[number];
-
-/** A violation that is reported, but fails no test and costs no points. */
-export interface Finding extends RunFailure {
-  reason: FindingReason;
-  /** Equal for findings with one cause. A report shows the first of them, and names the tests of the others. */
-  key: string;
-}

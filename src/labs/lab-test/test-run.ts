@@ -4,7 +4,7 @@ import { END_CAUSES } from '../../harness/nodes/process/nodes-died.ts';
 import type { Loss } from '../../harness/variation.ts';
 import type { Evidence } from './evidence.ts';
 import type { PropertyKind } from './failure.ts';
-import type { Finding } from './finding.ts';
+import type { FindingReason } from './finding.ts';
 
 /** The outcome of a run inside the simulation. */
 export type RunStatus =
@@ -51,6 +51,13 @@ export interface RunFailure {
   race?: { cause: string; swap?: Hold };
   /** The holds of goroutines that are known to matter. */
   holds?: readonly TakenHold[];
+}
+
+/** A violation that is reported, but fails no test and costs no points. */
+export interface Finding extends RunFailure {
+  reason: FindingReason;
+  /** Equal for findings with one cause. A report shows the first of them, and names the tests of the others. */
+  key: string;
 }
 
 /** The result of one run of a test. The same submission, test, seed and variation always give an equal result. */

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import type { TestView } from '../../student-data.ts';
-import { capital } from '../run/format.ts';
+import { asSentences, capital, titleBeside } from '../run/format.ts';
 import { Findings } from './findings.tsx';
 import { Problems } from './status.tsx';
 import type { StudentPage } from './student-page.ts';
@@ -30,14 +30,14 @@ export function Home({ page }: { page: StudentPage }) {
       {first === undefined ? null : (
         <section class={`next ${first.failure.isOld ? 'old' : ''}`} aria-label="Look at this next">
           <p>
-            Next: <code>{first.id}</code> {first.title}
+            Next: <code>{first.id}</code> {titleBeside(first.id, first.title)}
             {first.isFurtherFailure ? ` · ${first.goName ?? 'the course’s test'} passes: this is a further check` : ''}
           </p>
           <h2>{capital(first.failure.message)}</h2>
           <button type="button" onClick={() => page.openFailure(1)}>
             See where it goes wrong <kbd>n</kbd>
           </button>
-          {hint ? <p class="hint">{capital(hint)}</p> : null}
+          {hint ? <p class="hint">{asSentences(hint)}</p> : null}
         </section>
       )}
       {[...properties].map((property, place) => (
