@@ -1,6 +1,6 @@
 // npm run bench -- ports PARTS FOLDER… holds our versions of the course's tests against the originals, for the solutions
 // in these copies of the hand-out: `labs test --suite course` against `labs go test`, test by test. Each runs with one
-// seed, and with more where they differ. A test is flaky if it passes and fails in the same tester.
+// seed, and with more as long as they differ. A test is flaky if it passes and fails in the same tester.
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -12,7 +12,7 @@ import { goNames } from '../dist/labs/lab-test/lab-test.js';
 import { courseOf } from '../dist/submission/go/course-of.js';
 import { findHandOut, folderOf } from '../dist/submission/go/hand-out.js';
 
-const MORE_SEEDS = 5;
+const SEEDS_MAX = 5;
 /** The course fails a test after 120 s, but only when it has ended. */
 const TIMEOUT = '130s';
 
@@ -36,9 +36,9 @@ function pairsOf(handOut, parts) {
   });
 }
 
-function runBoth(root, pairs, seed, count) {
+function runBoth(root, pairs, seed) {
   if (pairs.length === 0) return;
-  const options = ['--suite', 'course', '--no-race', '--seed', seed, '--seeds', count, '--reporter', 'json'];
+  const options = ['--suite', 'course', '--no-race', '--seed', seed, '--seeds', 1, '--reporter', 'json'];
   const { parts } = JSON.parse(labs(root, 'test', ...pairs.map(({ id }) => id), ...options));
   for (const { id, status, courseStatus = status, failure } of parts.flatMap(({ tests }) => tests)) {
     const reason = courseStatus === 'passed' ? undefined : `${courseStatus}: ${failure?.message}`;
@@ -46,7 +46,7 @@ function runBoth(root, pairs, seed, count) {
   }
   for (const folder of new Set(pairs.map((pair) => pair.folder))) {
     const own = pairs.filter((pair) => pair.folder === folder);
-    const flags = ['-run', `^(${own.map(({ name }) => name).join('|')})$`, '-seed', seed, '-count', count];
+    const flags = ['-run', `^(${own.map(({ name }) => name).join('|')})$`, '-seed', seed];
     let reason;
     for (const line of labs(folder, 'go', 'test', '-json', '-timeout', TIMEOUT, ...flags).match(/^\{.*/gm)) {
       const { Action, Test, Output = '' } = JSON.parse(line);
@@ -89,9 +89,14 @@ export async function run([parts = 'raft', ...folders]) {
       const handOut = findHandOut(folder);
       if (handOut === undefined) throw new Error('it is no hand-out');
       const pairs = pairsOf(handOut, parts);
-      runBoth(handOut.root, pairs, 1, 1);
+      runBoth(handOut.root, pairs, 1);
       const doubtful = pairs.filter(differs);
-      runBoth(handOut.root, doubtful, 2, MORE_SEEDS);
+      for (let seed = 2; seed <= SEEDS_MAX; seed++)
+        runBoth(
+          handOut.root,
+          doubtful.filter((pair) => kindOf(pair) !== 'flaky'),
+          seed,
+        );
       console.log(`${folder}: ${summary(pairs)}`);
       for (const pair of doubtful) {
         const told = (runs) =>
