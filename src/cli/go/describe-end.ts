@@ -8,6 +8,8 @@ import type { StackMap } from '../../submission/stack-map.ts';
 const COMMAND_MAX = 32;
 /** All servers run the same code, so a few complaints say everything. */
 const COMPLAINTS_MAX = 2;
+const SERVERS_MAX = 7;
+const FIELDS_CHARS_MAX = 1_000;
 
 /** The lines with which Go would end a test that does not end by itself, and the place where the test waits. */
 export function describeEnd({ end, goroutines }: BinaryEnd, timeout: string, map: StackMap): string[] {
@@ -37,6 +39,16 @@ export function describeComplaints({ complaints }: BinaryEnd, map: StackMap): st
     .flatMap(({ process, message, actual, stack, hint }) => [
       `labs: ${message}${inProcess(process)}`,
       ...[actual, ...map.mapStack(stack).frames, `hint: ${hint}`].map(indented),
+    ]);
+}
+
+/** The variables of the servers of a failed test, when their processes ended. */
+export function describeServers({ servers }: BinaryEnd): string[] {
+  return servers
+    .slice(0, SERVERS_MAX)
+    .flatMap(({ process, name, fields }) => [
+      `labs: ${name}${inProcess(process)}, at its end:`,
+      indented(shownLine(fields.join(', '), FIELDS_CHARS_MAX)),
     ]);
 }
 

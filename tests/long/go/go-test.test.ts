@@ -41,6 +41,8 @@ describe.skipIf(!hasGo())('labs go test', () => {
     expect((await goTest('.', './plain -run Flaky|Work -count 12 -jobs 3')).stdout).toBe(stdout);
     expect(stdout).toMatch(/^labs: TestFlaky failed in ([2-9]|10) of 12 runs$/m);
     expect(stdout).toContain('labs: TestWork failed in 0 of 12 runs');
+    // Server 0 was restarted.
+    expect(stdout.match(/(?<=^labs: rf, at its end:\n +)\S.*/gm)).toEqual(['me: 0, term: 2', 'me: 1, term: 1']);
     const [failure] = /drew \d+\n/.exec(stdout) ?? [];
     const [, replay = ''] = /replay: labs go test (.*)/.exec(stdout) ?? [];
     expect((await goTest('.', `${replay.replaceAll("'", '')} -v`)).stdout).toContain(failure);

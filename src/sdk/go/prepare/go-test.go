@@ -18,6 +18,13 @@ func (e *editor) forGoTest(file *ast.File, module string) {
 				e.call(literal.Body, "Begin")
 			}
 		}
+		if function, ok := node.(*ast.FuncDecl); ok && function.Name.Name == "MakeService" && function.Body != nil {
+			// The course's labrpc has been copied by many others. A failure shows the variables of its servers.
+			if names := parameters(function); len(names) == 1 && names[0] != "_" {
+				e.insert(function.Body.Lbrace+1, fmt.Sprintf(` labsnode.Watch("", %s); `, names[0]))
+				e.callsNode = true
+			}
+		}
 		return true
 	})
 	for _, spec := range file.Imports {

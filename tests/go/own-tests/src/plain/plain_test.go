@@ -73,7 +73,14 @@ func Example_same() {
 	// Output: shown
 }
 
+type Raft struct{ me, term int }
+
+func MakeService(server interface{}) {}
+
 func TestFlaky(t *testing.T) {
+	for _, server := range []*Raft{{0, 1}, {1, 1}, {0, 2}} {
+		MakeService(server)
+	}
 	time.Sleep(5 * time.Minute)
 	if number := rand.Intn(1000); number%2 == 0 {
 		t.Fatal("drew", number)
