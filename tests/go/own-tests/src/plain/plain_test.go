@@ -94,7 +94,7 @@ func TestWork(t *testing.T) {
 		go func() { reply <- true }()
 		<-reply
 	}
-	if replies < 100 || replies > 2000 {
+	if replies < 3000 || replies > 5000 {
 		t.Fatal(replies, "replies in a second")
 	}
 	if start := time.Now(); time.Since(start) == 0 {
