@@ -23,7 +23,7 @@ export function passesCourse({ courseStatus }: TestReport): boolean {
 }
 
 /** `The course’s tests: 10 of 10. Further checks: 9 of 11.` */
-export function verdictsText({ course, extra, furtherFailures }: Verdicts): string {
+export function verdictsText({ course, extra, furtherFailures }: Verdicts, between = ' '): string {
   const further = [
     extra.tests > 0 && `${extra.passed} of ${extra.tests}`,
     furtherFailures > 0 &&
@@ -34,7 +34,7 @@ export function verdictsText({ course, extra, furtherFailures }: Verdicts): stri
     further.length > 0 && `Further checks: ${further.join(', and ')}.`,
   ]
     .filter(Boolean)
-    .join(' ');
+    .join(between);
 }
 
 /** With fewer seeds, the interval of a chance is too wide to say anything. */

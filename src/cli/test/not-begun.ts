@@ -45,7 +45,7 @@ export function notBegun(
     if (start === undefined) return [];
     const own = cells.filter((cell) => cell.test.entry === entry);
     const id = own[0]?.test.id ?? '';
-    return [{ own, id, note: `${partOf(id)} (${entry.name}) is not begun: ${start}.` }];
+    return [{ own, id, note: `Lab ${partOf(id)} (${entry.name}) is not begun: ${start}.` }];
   });
   const sameCode = replayOptions(options, { goVersion: undefined });
   return {

@@ -56,7 +56,7 @@ function statusOf(tester: Tester, others: readonly Problem[]): Status {
     isPaused,
     next: next && { test: next.row.test.id, seed: next.seed },
     ...studentVerdicts(rows, tester.project),
-    start: stub && `${stub.part} (${stub.lab.entry.name}) is not begun: ${stub.lab.start}.`,
+    start: stub && `Lab ${stub.part} (${stub.lab.entry.name}) is not begun: ${stub.lab.start}.`,
   };
 }
 

@@ -32,7 +32,7 @@ export function studentVerdicts(rows: readonly Row[], project: Project): Pick<St
     replayOptions,
   });
   return {
-    verdicts: summary.verdicts && verdictsText(summary.verdicts),
+    verdicts: summary.verdicts && verdictsText(summary.verdicts, '\n'),
     findings: findingsOf(parts.flatMap(({ tests }) => tests)).map(viewOf),
   };
 }

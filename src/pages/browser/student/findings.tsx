@@ -12,7 +12,7 @@ export function Findings({ findings }: { findings: readonly FindingView[] }) {
       {findings.map(({ key, label, excuse, message, details, hint, command, tests }) => (
         <details key={key}>
           <summary>
-            <b>{label}</b> {capital(message)} <small>{counted(tests.length, 'test')}</small>
+            <b>{label}</b> {capital(message)} <small>(in {counted(tests.length, 'test')})</small>
           </summary>
           <pre>{details}</pre>
           {hint === '' ? null : <p>{capital(hint)}.</p>}
