@@ -11,6 +11,7 @@ export const BENCHMARKS = [
   'autograder',
   'shrink',
   'explain',
+  'looking',
   'hints',
   'fuzz',
   'hosts',

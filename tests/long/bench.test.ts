@@ -23,6 +23,7 @@ const RESULTS: Record<string, [result: RegExp, canRun?: boolean]> = {
   autograder: [/reference\/labs: ([1-9]\d*) of \1 points/, HAS_JAIL],
   shrink: [/R02 .*: \d+ faults/],
   explain: [/shown in 1 of 1 runs/],
+  looking: [/Raft: replay [\d.]+ s, opening [\d.]+ s, ratio \d/],
   hints: [/cause shown in 1 of 1 failures/, hasGo()],
   fuzz: [/all in turn \d+ of [1-9]/],
   hosts: [/0 failed.*0 failed.*the same digests/s],
