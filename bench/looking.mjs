@@ -23,7 +23,10 @@ const RUNS = [
 /** The shell's `times` ends with the user and system time of all that it has waited for. */
 function cpuSeconds(args, cwd) {
   const command = [process.execPath, packagePath('bin', 'labs.js'), ...args, '--course', '2022', '--no-race'];
-  const { stdout, stderr } = spawnSync('sh', ['-c', '"$@" >/dev/null; times', 'sh', ...command], { cwd, encoding: 'utf8' });
+  const { stdout, stderr } = spawnSync('sh', ['-c', '"$@" >/dev/null; times', 'sh', ...command], {
+    cwd,
+    encoding: 'utf8',
+  });
   if (stderr !== '') throw new Error(stderr);
   const times = [...stdout.matchAll(/(\d+)m([\d.]+)s/g)].slice(-2);
   return times.reduce((sum, [, minutes, seconds]) => sum + 60 * minutes + Number(seconds), 0);
@@ -42,7 +45,9 @@ export async function run() {
     if (reference === 'go') for (const args of commandsFor(short)) cpuSeconds(args, folder);
     const rounds = Array.from({ length: ROUNDS }, () => commandsFor(token).map((args) => cpuSeconds(args, folder)));
     const [replay, open] = [0, 1].map((side) => rounds.map((times) => times[side]).sort((a, b) => a - b)[ROUNDS >> 1]);
-    console.log(`${name}: replay ${replay.toFixed(1)} s, opening ${open.toFixed(1)} s, ratio ${(open / replay).toFixed(1)}`);
+    console.log(
+      `${name}: replay ${replay.toFixed(1)} s, opening ${open.toFixed(1)} s, ratio ${(open / replay).toFixed(1)}`,
+    );
     rmSync(folder, { recursive: true });
   }
 }

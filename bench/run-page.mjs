@@ -37,7 +37,7 @@ async function longPage() {
   const test = definedTest(scenario);
   const { submission } = await codeWith(patches, test.entry);
   const bundle = readBundle(submission.bundleFiles[test.entry.name]);
-  const { run, findings } = await observedRun(test, 'record', () => ({ seed: 1, host: hostFor(bundle) }));
+  const { run, findings } = await observedRun(test, 'steps', () => ({ seed: 1, host: hostFor(bundle) }));
   return renderRunPage({
     token: `${scenario}@1`,
     title: test.title,

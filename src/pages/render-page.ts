@@ -60,7 +60,7 @@ function hashOf(content: string): string {
 
 function dataElement(json: string, isPacked: boolean): string {
   const [type, text] = isPacked
-    ? ['application/gzip', gzipSync(json, { level: 9 }).toString('base64')]
+    ? ['application/gzip', gzipSync(json).toString('base64')]
     : ['application/json', escapeJson(json)];
   return `<script type="${type}" id="data">${text}</script>\n`;
 }

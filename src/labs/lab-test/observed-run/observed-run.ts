@@ -13,7 +13,7 @@ import { SituationCounter, type Situations } from './situations.ts';
 /**
  * A question about a run besides its verdict: is it the same when it runs again, which events led to its end, how often
  * did something rare happen? `events` is a `record` without printed lines and places in the code, and `steps` is one
- * with the student's statements and variables. `coverage` asks only for the statements that the run reaches.
+ * with the student's statements and variables instead of places. `coverage` asks only for the statements that the run reaches.
  */
 export type Aspect = 'determinism' | 'record' | 'events' | 'steps' | 'coverage' | 'situations';
 
@@ -58,24 +58,20 @@ async function runWithAspect(
   options: () => RunOptions,
 ): Promise<ObservedRun> {
   switch (aspect) {
-    case undefined: {
-      let isUnplaced = false;
-      const onUnplaced = () => {
-        isUnplaced = true;
-      };
-      const run = await runOnce(test, { ...options(), onUnplaced });
-      // The same run, which tells more about its end.
-      return { run: isUnplaced ? await runOnce(test, { ...options(), notesPlaces: true }) : run, findings: {} };
-    }
+    case undefined:
+      return { run: await runPlaced(test, options), findings: {} };
     case 'determinism':
       return { run: await runTwice((more) => runOnce(test, { ...options(), ...more })), findings: {} };
     case 'events':
-    case 'steps':
     case 'record': {
       const recorder = new RunRecorder();
       const less = aspect === 'events' ? { notesPlaces: false, onLog: () => {} } : {};
-      const more = aspect === 'steps' ? { look: aspect } : {};
-      const run = await runOnce(test, { ...options(), ...recorder.options, ...less, ...more });
+      const run = await runOnce(test, { ...options(), ...recorder.options, ...less });
+      return { run, findings: { record: recorder.recordOf(run) } };
+    }
+    case 'steps': {
+      const recorder = new RunRecorder();
+      const run = await runPlaced(test, options, { ...recorder.options, notesPlaces: false, look: aspect });
       return { run, findings: { record: recorder.recordOf(run) } };
     }
     case 'coverage': {
@@ -96,6 +92,16 @@ async function runWithAspect(
       return { run, findings: { situations: counter.counts } };
     }
   }
+}
+
+/** Repeats a run with places if it then tells more about its end. @param first options of the first run only. */
+async function runPlaced(test: LabTest, options: () => RunOptions, first: Partial<RunOptions> = {}): Promise<TestRun> {
+  let isUnplaced = false;
+  const onUnplaced = () => {
+    isUnplaced = true;
+  };
+  const run = await runOnce(test, { ...options(), ...first, onUnplaced });
+  return isUnplaced ? runOnce(test, { ...options(), notesPlaces: true }) : run;
 }
 
 async function runOnce(test: LabTest, options: RunOptions): Promise<TestRun> {

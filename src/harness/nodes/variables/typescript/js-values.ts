@@ -12,27 +12,36 @@ export interface JsCompound extends Compound {
 interface Cell {
   /** Undefined: nothing to see, such as an object of functions. */
   value: Value | undefined;
-  inner: Cell[];
-  /** Number of the values in it, with those of the inner cells. */
+  /** Number of the values in it, with those of the objects in it. */
   weight: number;
+  /** Has it been written since it was read, or has an object in it? */
   isWritten: boolean;
-  /** The last reading that has looked at it. */
-  reading: number;
+  /** The cells whose values contain this one. */
+  outer: Cell[];
+  /** Of a list: each element as it was read. */
+  elements?: Element[];
 }
 
+interface Element {
+  held: unknown;
+  value: Value | undefined;
+  cell: Cell | undefined;
+}
+
+/** A cell forgets further cells around it, which then count as written. Most of them are old copies of a list. */
+const OUTER_MAX = 32;
 const KEY_CHARS = 200;
 const NO_KEYS: readonly string[] = [];
 
 /**
- * Reads values of a node's realm from outside. No code of the submission runs for it: no getter, no `toString`, no trap of a
+ * Reads values of a node's realm from outside. No code of the submission runs for it: no getter of a field, no `toString`, no trap of a
  * proxy. A value that nothing has written since the last reading is the same object again.
  */
 export class JsValues {
   readonly #probes: Probes;
   #cells = new WeakMap<object, Cell>();
-  #reading = 0;
   #valuesLeft = 0;
-  #inner: Cell[] = [];
+  #current: Cell | undefined;
   readonly #open: object[] = [];
   #named: ReadonlyMap<unknown, string> = new Map();
 
@@ -43,15 +52,13 @@ export class JsValues {
   /** @param object undefined: any object may have been written. */
   onWritten(object: unknown): void {
     const cell = this.#cells.get(object as object);
-    if (cell !== undefined) cell.isWritten = true;
+    if (cell !== undefined) markWritten(cell);
     if (object === undefined) this.#cells = new WeakMap();
   }
 
   /** Begins a reading. Inside other values, the named objects are only named. */
   begin(named: ReadonlyMap<unknown, string>): void {
     this.#named = named;
-    this.#reading++;
-    this.#inner = [];
     this.#valuesLeft = READ_MAX.values;
   }
 
@@ -71,36 +78,32 @@ export class JsValues {
     if (this.#open.includes(value)) return '→ the outer object';
     if (this.#open.length === READ_MAX.depth) return UNREAD;
     let cell = this.#cells.get(value);
-    if (cell !== undefined && this.#isSame(cell)) {
-      if (cell.weight > this.#valuesLeft) return UNREAD;
-      this.#valuesLeft -= cell.weight;
-    } else {
-      const [outer, left] = [this.#inner, this.#valuesLeft];
-      const inner: Cell[] = (this.#inner = []);
-      this.#open.push(value);
-      const read = this.#readObject(value);
-      this.#open.pop();
-      this.#inner = outer;
-      cell = { value: read, inner, weight: left - this.#valuesLeft, isWritten: false, reading: this.#reading };
-      this.#cells.set(value, cell);
-    }
-    this.#inner.push(cell);
+    if (cell === undefined)
+      this.#cells.set(value, (cell = { value: undefined, weight: 0, isWritten: true, outer: [] }));
+    const outer = this.#current;
+    if (outer !== undefined && !cell.outer.includes(outer) && cell.outer.push(outer) > OUTER_MAX)
+      markWritten(cell.outer.shift()!);
+    if (!cell.isWritten) return this.#spend(cell) ? cell.value : UNREAD;
+    const left = this.#valuesLeft;
+    cell.isWritten = false;
+    this.#current = cell;
+    this.#open.push(value);
+    cell.value = this.#readObject(value, cell);
+    this.#open.pop();
+    this.#current = outer;
+    cell.weight = left - this.#valuesLeft;
     return cell.value;
   }
 
-  #isSame(cell: Cell): boolean {
-    if (cell.reading !== this.#reading) {
-      cell.reading = this.#reading;
-      const { inner } = cell;
-      for (let index = 0; !cell.isWritten && index < inner.length; index++)
-        cell.isWritten = !this.#isSame(inner[index]!);
-    }
-    return !cell.isWritten;
+  #spend({ weight }: Cell): boolean {
+    if (weight > this.#valuesLeft) return false;
+    this.#valuesLeft -= weight;
+    return true;
   }
 
-  #readObject(object: object): Value | JsCompound | undefined {
+  #readObject(object: object, cell: Cell): Value | JsCompound | undefined {
     if (types.isProxy(object)) return 'a proxy';
-    if (Array.isArray(object)) return this.#readList(object);
+    if (Array.isArray(object)) return this.#readList(object, cell);
     if (types.isMap(object)) return this.#readEntries(object, Map.prototype.entries.call(object), true);
     if (types.isSet(object)) return this.#readEntries(object, Set.prototype.entries.call(object), false);
     if (types.isPromise(object)) return 'a promise';
@@ -127,18 +130,31 @@ export class JsValues {
     };
   }
 
-  #readList(list: readonly unknown[]): Value | JsCompound | undefined {
+  #readList(list: readonly unknown[], own: Cell): Value | JsCompound | undefined {
     const { length } = list;
     if (length > READ_MAX.items) return `${length} elements`;
+    const elements = (own.elements ??= []);
     const items: Value[] = [];
     let hidden = 0;
     for (let index = 0; index < length; index++) {
-      const value = this.read(dataOf(list, index));
-      if (value === undefined) hidden++;
-      items.push(value ?? 'a function');
+      const held = list[index];
+      let element = elements[index];
+      if (element === undefined || !this.#isKept(element, held)) {
+        element = elements[index] = { held, value: this.read(held), cell: this.#cells.get(held as object) };
+      }
+      items.push(element.value ?? 'a function');
+      if (element.value === undefined) hidden++;
     }
+    elements.length = length;
     if (hidden === length && length > 0) return undefined;
     return { kind: 'list', keys: NO_KEYS, items, sourceOf: (index) => [list, index < 0 ? 'length' : index] };
+  }
+
+  /** A log grows by one entry at a time. The others need not be looked up again. */
+  #isKept({ held, value, cell }: Element, now: unknown): boolean {
+    if (held !== now || this.#valuesLeft-- <= 0) return false;
+    if (cell === undefined) return true;
+    return !cell.isWritten && cell.value === value && cell.outer.includes(this.#current as Cell) && this.#spend(cell);
   }
 
   #readEntries(object: object, entries: Iterable<[unknown, unknown]>, hasValues: boolean): Value | JsCompound {
@@ -153,8 +169,16 @@ export class JsValues {
   }
 }
 
+function markWritten(cell: Cell): void {
+  const cells = [cell];
+  for (let next = cells.pop(); next !== undefined; next = cells.pop()) {
+    if (!next.isWritten) cells.push(...next.outer);
+    next.isWritten = true;
+  }
+}
+
 /** The value of a property. That of a getter counts as a function. */
-function dataOf(object: object, key: string | number): unknown {
+function dataOf(object: object, key: string): unknown {
   const property = Object.getOwnPropertyDescriptor(object, key);
   return property?.get ?? property?.value;
 }
