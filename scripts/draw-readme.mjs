@@ -1,7 +1,7 @@
-// Makes the pictures of the README: `labs ui` after a bug has been saved, and the page of `labs demo K01`. Needs Chromium.
+// Makes the pictures of the README: `labs ui` after a bug has been saved in Go, and the page of `labs demo K01`. Needs Go and Chromium.
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -31,7 +31,7 @@ try {
   await page.goto(pathToFileURL(file).href);
   await page.locator('.row').first().waitFor();
   await page.screenshot({ path: PICTURE });
-  await drawUi(page, join(folder, 'my-labs'));
+  await drawUi(page, join(folder, '6.5840'));
 } finally {
   await browser.close();
   rmSync(folder, { recursive: true });
@@ -39,9 +39,9 @@ try {
 console.log(`wrote ${PICTURE} and ${UI_PICTURE}`);
 
 async function drawUi(page, code) {
-  cpSync('reference/labs', code, { recursive: true });
+  execFileSync(process.execPath, ['scripts/go-since-2025.mjs', code]);
   const tests = ['raft/election', 'raft/persistence/persist-1', 'raft/persistence/figure-8-commit'];
-  writeFileSync(join(code, 'grading.config.json'), '{ "version": 1, "course": "2026", "seeds": 3 }');
+  writeFileSync(join(code, 'grading.config.json'), '{ "version": 1, "course": "2026", "seeds": 1 }');
   const child = spawn(process.execPath, [join(process.cwd(), 'bin/labs.js'), 'ui', ...tests, '--no-open'], {
     cwd: code,
   });
@@ -50,8 +50,8 @@ async function drawUi(page, code) {
     await page.setViewportSize({ width: 1540, height: 900 });
     await page.goto(/http:[\w/.:-]+/.exec(await once(child.stdout, 'data'))[0]);
     await page.getByText('Up to date').waitFor();
-    const file = join(code, 'raft', 'leader.ts');
-    writeFileSync(file, readFileSync(file, 'utf8').replace('server.log.termAt(index) === server.currentTerm', 'true'));
+    const file = join(code, 'src', 'raft1', 'replication.go');
+    writeFileSync(file, readFileSync(file, 'utf8').replace(' && rf.log.term(n) == rf.currentTerm', ''));
     await page.getByText('See where it goes wrong').click();
     for (const text of ['Your last change', 'Up to date']) await page.getByText(text).waitFor();
     await page.locator('iframe.drawn').waitFor();

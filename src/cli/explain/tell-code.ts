@@ -1,4 +1,5 @@
 import chalk from 'chalk';
+import { groupBy } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { wrapText } from '../../base/wrap-text.ts';
@@ -14,7 +15,8 @@ import { showPath, showValue } from '../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
 import { windowColumns } from '../window-columns.ts';
 
-const STATEMENTS_MAX = 80;
+/** Of a statement that runs more often in a step, only the first and the last time are shown. */
+const ROUNDS_MAX = 4;
 const CHANGES_MAX = 12;
 /** Changes that stand under a statement of a story. */
 const STORY_CHANGES_MAX = 3;
@@ -73,15 +75,16 @@ export function tellStatements(code: CodeOfRun, step: RecordedStep): string[] {
       .filter(({ site }) => code.statementAt(site) === statement)
       .slice(0, CHANGES_MAX)
       .map((difference) => chalk.cyan(hanging(' '.repeat(10), describeDifference(difference))));
-  // A loop is shown twice: its first round, and the last one that was kept.
-  const isShown = (ran: Ran, position: number) => {
-    const isIt = ({ statement, outcome }: Ran) => statement === ran.statement && outcome === ran.outcome;
-    return all.length <= STATEMENTS_MAX || all.findIndex(isIt) === position || all.findLastIndex(isIt) === position;
+  const rounds = groupBy(all, ({ statement }) => statement);
+  const isShown = (ran: Ran) => {
+    const own = rounds.get(ran.statement) ?? [];
+    const alike = own.filter(({ outcome }) => outcome === ran.outcome);
+    return own.length <= ROUNDS_MAX || ran === alike[0] || ran === alike.at(-1);
   };
   const lines: string[] = [];
   let last: Ran | undefined;
   for (const [position, ran] of all.entries()) {
-    if (!isShown(ran, position)) continue;
+    if (!isShown(ran)) continue;
     const { statement, turn, isAfterGap } = ran;
     if (isAfterGap || (last !== undefined && all[position - 1] !== last)) lines.push(chalk.dim('        …'));
     if (last !== undefined && turn !== last.turn) lines.push('');

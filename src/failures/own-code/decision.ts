@@ -41,7 +41,7 @@ export function decisionIn(code: CodeOfRun, step: RecordedStep): Decision | unde
   if (refusal !== undefined && ran.indexOf(refusal) > (main?.position ?? -1))
     return { decided: refusal, shown: [refusal], wrote: undefined };
   if (main !== undefined) return decisionFor(ran, main.ran.statement);
-  const decided = own.findLast(isCondition) ?? own.at(-1);
+  const decided = ofHandler(own).findLast(isCondition) ?? own.at(-1);
   return decided && { decided, shown: [decided], wrote: undefined };
 }
 
@@ -110,13 +110,18 @@ function mainWrite(code: CodeOfRun, ran: readonly Ran[], writes: readonly Write[
   return notable.findLast(setsOff) ?? notable.findLast((write) => write.ran.turn === notable[0]?.ran.turn);
 }
 
-/** The condition that has led to a `return` before the end of the first function that has conditions. */
-function earlyReturn(code: CodeOfRun, ran: readonly Ran[]): Ran | undefined {
+/** The statements of the first function that has a condition. */
+function ofHandler(ran: readonly Ran[]): Ran[] {
   const handler = ran.find(isCondition)?.statement.function;
-  const own = ran.filter(({ statement }) => statement.function === handler);
+  return ran.filter(({ statement }) => statement.function === handler);
+}
+
+/** The condition that has led to a `return` before the end of the handler. */
+function earlyReturn(code: CodeOfRun, ran: readonly Ran[]): Ran | undefined {
+  const own = ofHandler(ran);
   const position = own.findLastIndex(isCondition);
   const returns = own.slice(position + 1).some(({ statement }) => /\breturn\b/.test(code.textOf(statement)));
-  const lastLine = code.code.functions[handler ?? -1]?.lastLine ?? 0;
+  const lastLine = code.code.functions[own[0]?.statement.function ?? -1]?.lastLine ?? 0;
   const isEarly = returns && own.every(({ statement }) => statement.line < lastLine);
   return isEarly && own[position]?.outcome === OUTCOME.yes ? own[position] : undefined;
 }

@@ -150,6 +150,7 @@ function request(run: RecordedRun, { event, installs, persists }: RecordedStep, 
   const entries = field(args, 'entries');
   if (isDone === true && Array.isArray(entries) && entries.length > 0) {
     const from = Number(field(args, 'prevLogIndex')) + 1;
+    if (Number.isNaN(from)) return { text: `has the ${entries.length === 1 ? 'entry' : 'entries'} in its log`, label };
     const last = from + entries.length - 1;
     return { text: `has ${from === last ? `index ${from}` : `index ${from} to ${last}`} in its log`, label };
   }

@@ -17,9 +17,9 @@ export type Listing = ReadonlyMap<string, readonly (readonly ListedInstruction[]
 /** Our packages in the student's module. The canary is listed, since it stands in for a student's code. */
 const UNLISTED = ['labsnode', 'labsmain', 'labsfiles', 'labsnet', 'labssockets', 'labsexec', 'labrpc', 'labgob'];
 
-/** The head of a function, or an instruction that is neither a remark nor the use of a variable of WebAssembly. */
+/** The head of a function, or an instruction that is neither a remark nor the use of a variable of WebAssembly. Some have no line. */
 const LINE =
-  /^(?:(\S.*) STEXT |\t0x\w+ (\d+) \((.*?):(\d+)\)\t(?!(?:Get|Set|Tee|NOP|TEXT|FUNCDATA|PCDATA)\b)(\S+)\t?(.*))/gm;
+  /^(?:(\S.*) STEXT |\t0x\w+ (\d+) \((.*?)(?::(\d+))?\)\t(?!(?:Get|Set|Tee|NOP|TEXT|FUNCDATA|PCDATA)\b)(\S+)\t?(.*))/gm;
 
 /** The flags with which the compiler lists the student's packages. Every build has them: they are a part of the program. */
 export function listingFlags(module: string): string[] {
@@ -36,7 +36,7 @@ export function readListing(output: string, module: string): Listing {
   const functions = new Map<string, ListedInstruction[][]>();
   const paths = new Map<string, string>();
   let instructions: ListedInstruction[] = [];
-  for (const [, name, pc, path = '', line, op = '', operand = ''] of output.matchAll(LINE)) {
+  for (const [, name, pc, path = '', line = 0, op = '', operand = ''] of output.matchAll(LINE)) {
     if (name !== undefined) {
       instructions = [];
       functions.set(nameInModule(name), [...(functions.get(nameInModule(name)) ?? []), instructions]);

@@ -31,11 +31,11 @@ export const lineHooks: HookPlan = (code, addSite) => {
     const operand = addSite({ ...code.siteAt(at), line });
     return { at: besideCall(code.body, at), hook: 'line', operand, hasValue: false };
   };
-  return parts.flatMap(({ place, at, acts, branch }) => {
+  return parts.flatMap(({ place, at, acts, fails, branch }) => {
     if (place === '' || (place === header && STARTS_GOROUTINE.test(code.name)) || (!acts && acting.has(place)))
       return [];
     return [
-      hook(at, place === header ? 'first' : 'later'),
+      hook(at, place === header ? 'first' : fails ? 'panic' : 'later'),
       ...(branch === undefined || place === header ? [] : [hook(branch, 'branch')]),
     ];
   });

@@ -27,7 +27,7 @@ export interface Site {
   /** Of a load or a store: the number that it adds to the base address, and its bytes. */
   access?: { offset: number; size: number; isWrite: boolean };
   /** Of a line's hook. `first`: its function begins with the line. `branch`: the code goes one of two ways next. */
-  line?: 'first' | 'later' | 'branch';
+  line?: 'first' | 'later' | 'branch' | 'panic';
   /** Of a call that writes: does it remove keys of a map? */
   removes?: boolean;
 }

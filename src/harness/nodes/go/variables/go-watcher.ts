@@ -70,8 +70,7 @@ export class GoWatcher {
     instance.listen('line', (_value, g, _sp, site) => {
       if (this.isSampling) sampler ??= g;
       if (g === sampler || this.#look === 'coverage') this.#log.reach(this.#lineOf[site] ?? -1);
-      else if (this.#map.sites[site]?.line === 'branch') this.#log.add(entryOf(this.#line, OUTCOME.either));
-      else this.#onLine(g, this.#lineOf[site] ?? -1);
+      else this.#onLine(g, site);
     });
     if (this.#look === 'coverage') return;
     instance.listen('store', (address, _g, sp, site) => {
@@ -96,12 +95,15 @@ export class GoWatcher {
     return { sites, ran, firsts, changes };
   }
 
-  #onLine(g: number, line: number): void {
+  #onLine(g: number, site: number): void {
+    const [line, kind] = [this.#lineOf[site] ?? -1, this.#map.sites[site]?.line];
     if (g !== this.#goroutine && this.#goroutine !== 0) this.#log.add(MARK.switch);
-    else if (line === this.#line) return;
+    if (kind === 'branch') this.#log.add(entryOf(line, OUTCOME.either));
+    else if (g !== this.#goroutine || line !== this.#line) this.#log.add(entryOf(line));
+    // The deferred calls that follow say nothing about the way of a condition.
+    if (kind === 'panic') this.#log.add(MARK.switch);
     this.#goroutine = g;
     this.#line = line;
-    this.#log.add(entryOf(line));
   }
 
   /** A store in inlined code of the library belongs to the student's last line. */

@@ -82,7 +82,7 @@ export class JsValues {
       this.#cells.set(value, (cell = { value: undefined, weight: 0, isWritten: true, outer: [] }));
     const outer = this.#current;
     if (outer !== undefined && !cell.outer.includes(outer) && cell.outer.push(outer) > OUTER_MAX)
-      markWritten(cell.outer.shift()!);
+      cell.outer.splice(0, 1).forEach(markWritten);
     if (!cell.isWritten) return this.#spend(cell) ? cell.value : UNREAD;
     const left = this.#valuesLeft;
     cell.isWritten = false;
