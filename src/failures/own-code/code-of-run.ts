@@ -83,13 +83,15 @@ export class CodeOfRun {
     return this.#writes.get(site) ?? 0;
   }
 
-  /** The functions of a step that only compute: they neither branch nor change a variable, and another one calls them. */
+  /** The functions of a step that only return a value: they neither branch nor change a variable, and another one calls them. */
   helpersIn(step: RecordedStep): ReadonlySet<number> {
     const ran = this.ranIn(step);
     const writers = new Set(step.changes?.map(([, , site]) => this.statementAt(site)));
     const helpers = new Set(ran.map(({ statement }) => statement.function));
     for (const { statement, outcome, depth } of ran) {
-      if (outcome !== OUTCOME.none || depth === 0 || writers.has(statement)) helpers.delete(statement.function);
+      const returns = /\breturn\b/.test(this.textOf(statement));
+      if (!returns || outcome !== OUTCOME.none || depth === 0 || writers.has(statement))
+        helpers.delete(statement.function);
     }
     return helpers;
   }
