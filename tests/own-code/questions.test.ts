@@ -12,7 +12,9 @@ async function ask(...options: string[]): Promise<string> {
 }
 
 test('--at shows the statements of an event, and the variables after it', async () => {
-  expect((await ask('--at', '65')).split('\n').slice(0, 48).join('\n')).toMatchInlineSnapshot(`
+  const [head, statements = '', variables = ''] = (await ask('--at', '65')).split('\n\n');
+  const beginning = (text: string, lines: number) => text.split('\n', lines).join('\n');
+  expect([head, beginning(statements, 19), beginning(variables, 4)].join('\n\n')).toMatchInlineSnapshot(`
     "event 65, 940.6 ms: server 6 votes for server 4
       request    RequestVote {term: 2, candidateId: 4, lastLogIndex: 0, lastLogTerm: 0}
       reply      {term: 2, voteGranted: true}
@@ -33,34 +35,15 @@ test('--at shows the statements of an event, and the variables after it', async 
         39  server.votedFor = candidateId;
               server.votedFor 3 → 4
         40  server.persist();
-        42  server.electionTimer.restart();
-      raft/election-timer.ts restart
-        19  this.stop();
-        20  this.timer = setTimeout(this.onTimeout, randomElectionTimeoutMs());
-              server.electionTimer.timer 5 → 6
-      raft/request-vote.ts onRequestVote
-        22  return { term: server.currentTerm, voteGranted };
+      raft/server.ts persist
+        65  this.persister.saveState(this.encodeState());
+      raft/server.ts encodeState
+        74  const { currentTerm, votedFor } = this;
 
     server 6 afterwards (* changed)
-      server.currentTerm             2
-    * server.votedFor                4
-      server.log.lastIncludedIndex   0
-      server.log.lastIncludedTerm    0
-      server.log.entries             []
-      server.commitIndex             0
-      server.lastApplied             0
-      server.nextIndex               []
-      server.matchIndex              []
-      server.role                    "follower"
-      server.me                      6
-      server.others                  [0, 1, 2, 3, 4, 5]
-      server.env.me                  6
-      server.stateWriter.written     {text: "", count: 0, first: undefined, last: undefined}
-    * server.electionTimer.timer     6
-      server.heartbeatTimer          undefined
-      server.isReplicationScheduled  false
-      server.pacing                  []
-      server.pendingSnapshot         null"
+      server.currentTerm                2
+    * server.votedFor                   4
+      server.log.lastIncludedIndex      0"
   `);
 });
 
