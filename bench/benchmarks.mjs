@@ -16,6 +16,7 @@ export const BENCHMARKS = [
   'fuzz',
   'hosts',
   'go',
+  'races',
   'go-test',
   'ports',
   'glomers',

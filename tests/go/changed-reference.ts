@@ -37,7 +37,7 @@ export interface Result {
 
 /** The result of `labs test` for one test and one seed. @throws the command's message when the test does not run. */
 export function resultIn(cwd: string, args: readonly string[], env: NodeJS.ProcessEnv = {}): Result {
-  const command = [packagePath('bin', 'labs.js'), 'test', ...args, '--seeds', '1', '--reporter', 'json'];
+  const command = [packagePath('bin', 'labs.js'), 'test', ...args, '--seeds', '1', '--no-race', '--reporter', 'json'];
   const { stdout, stderr } = spawnSync(process.execPath, command, {
     cwd,
     env: { ...process.env, ...env },

@@ -88,7 +88,8 @@ async function expectFullMarks(
 ): Promise<void> {
   const course = findCourse(year);
   const parts = expandParts(course, [names]);
-  const folder = classWith(write, { course: year, grade: { parts } });
+  // This is also the test that the race detector reports nothing in correct code, and changes no run.
+  const folder = classWith(write, { course: year, grade: { parts }, race: code.startsWith('go') });
   const { report, earned } = await gradeIn(folder);
   const runs = runsOf(report);
   expect(runs.filter(({ status }) => status !== 'passed')).toEqual([]);

@@ -10,7 +10,7 @@ import { hasGo } from '../../go/has-go.ts';
 test.skipIf(!hasGo())('a jail has room for the servers of the largest test', () => {
   const root = join(mkdtempSync(join(tmpdir(), 'labs-go-')), '6.5840');
   execFileSync(process.execPath, [packagePath('scripts', 'go-since-2025.mjs'), root]);
-  const command = [packagePath('bin', 'labs.js'), 'test', '5A/many-join-leave-reliable', '--seeds', '1'];
+  const command = [packagePath('bin', 'labs.js'), 'test', '5A/many-join-leave-reliable', '--seeds', '1', '--no-race'];
   const { status, stdout } = spawnSync(process.execPath, [...command, '--host', 'process'], {
     cwd: join(root, 'src'),
     encoding: 'utf8',

@@ -26,7 +26,7 @@ describe.skipIf(!hasGo())('a bug planted in the Go reference is found, and calle
   test.each(GO_BUGS.map((bug) => [`${bug.id} ${bug.name}`, bug] as const))(
     '%s',
     (_name, { scenario, expected, patches }) => {
-      const report = runWith(patches, 'test', scenario, '--reporter', 'json');
+      const report = runWith(patches, 'test', scenario, '--no-race', '--reporter', 'json');
       const { parts } = JSON.parse(report) as { parts: { tests: { failure: { property: string } | null }[] }[] };
       expect(expected).toContain(parts[0]?.tests[0]?.failure?.property);
     },

@@ -204,7 +204,16 @@ describe.skipIf(!hasGo())('correct habits of public solutions pass', () => {
     const all = PARTS.filter(({ name }) => name.startsWith(lab)).flatMap(({ name }) => definedTests(name));
     const fair = all.map(({ name }) => name).filter((name) => name !== tooHard);
     const names = SEEDS === undefined ? tests.map((name) => `${lab}/${name}`) : fair;
-    const command = [packagePath('bin', 'labs.js'), 'test', ...names, '--seeds', SEEDS ?? `${seeds}`, '--jobs', '1'];
+    const command = [
+      packagePath('bin', 'labs.js'),
+      'test',
+      ...names,
+      '--seeds',
+      SEEDS ?? `${seeds}`,
+      '--jobs',
+      '1',
+      '--no-race',
+    ];
     const cwd = changedReference(changes);
     const { status, stdout, stderr } = spawnSync(process.execPath, command, { cwd, encoding: 'utf8' });
     expect(status, stdout + stderr).toBe(0);

@@ -20,7 +20,7 @@ function run(folder: string, ...args: string[]): TestOfReport[] {
 }
 
 function runIn({ root, env }: { root: string; env: NodeJS.ProcessEnv }, folder: string, ...args: string[]) {
-  const command = [packagePath('bin', 'labs.js'), 'test', ...args, '--seeds', '1', '--reporter', 'json'];
+  const command = [packagePath('bin', 'labs.js'), 'test', ...args, '--seeds', '1', '--no-race', '--reporter', 'json'];
   const { stdout, stderr } = spawnSync(process.execPath, command, {
     cwd: join(root, 'src', folder),
     env,

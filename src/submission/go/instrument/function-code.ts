@@ -52,6 +52,8 @@ export class FunctionCode {
   readonly isWatched: boolean;
   /** Is it one of `src/sdk/go/canary`? These count as the student's, but have no places. */
   readonly isCanary: boolean;
+  /** Is it ours, and watched all the same? The tests' counter must not see `DoOp` and `Snapshot` at once. */
+  readonly standsIn: boolean;
   /** Position → instruction, for all but the uses of WebAssembly's variables. Empty if the listing does not have it. */
   readonly listed: ReadonlyMap<number, ListedInstruction>;
   /** Position of the first instruction. */
@@ -74,7 +76,8 @@ export class FunctionCode {
     for (const instruction of this.listed.values()) this.#lasts[instruction.pc] = instruction;
     this.isCanary = candidates.length > 0 && this.name.startsWith(nameInModule(`${module}/labscanary.`));
     const isOwn = this.isCanary || candidates.some((list) => list.some(({ file }) => this.isOwnFile(file)));
-    this.isWatched = isOwn || LIBRARY.test(this.name);
+    this.standsIn = this.isCanary || this.name.includes('.__labsCounter_.');
+    this.isWatched = isOwn || this.standsIn || LIBRARY.test(this.name);
     this.code = isOwn ? CODE.own : this.isWatched || REFLECTION.test(this.name) ? CODE.library : CODE.other;
   }
 

@@ -46,7 +46,7 @@ export const accessHooks: HookPlan = (code, addSite) => {
   if (!code.isWatched) return [];
   return memoryUses(code).flatMap(({ at, addressAt, offset, size, isWrite }): Insertion[] => {
     const site = code.siteAt(at);
-    if (site.place === '' && !code.isCanary && HIDDEN.test(code.listed.get(at)?.file ?? '')) return [];
+    if (site.place === '' && !code.standsIn && HIDDEN.test(code.listed.get(at)?.file ?? '')) return [];
     // gob writes into buffers from a pool.
     if (isWrite ? code.name.startsWith('encoding_gob') : BUFFERS.test(code.name)) return [];
     const operand = addSite({ ...site, access: { offset, size, isWrite } });

@@ -123,8 +123,9 @@ function sweeper(library: GoLibrary): void {
     'uintptr(s.nelems)',
     'uintptr(unsafe.Pointer(s.gcmarkBits))',
   );
-  const freeing = /^\tif .*\braceenabled\b.*\{$/m;
-  library.replace('runtime/mgcsweep.go', freeing, 'search for freed objects', `if labsIsOn() { ${sweep} }; $&`);
+  // Since Go 1.26, the marks of small objects are complete only at this point.
+  const counting = /^\t\w+ := .*\bs\.countAlloc\(\)/m;
+  library.replace('runtime/mgcsweep.go', counting, 'call of countAlloc', `if labsIsOn() { ${sweep} }; $&`);
 }
 
 /** A report says which locks a goroutine holds. */
