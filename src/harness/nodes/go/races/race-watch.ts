@@ -59,7 +59,7 @@ export class RaceWatch {
       // With strict isolation, the other node has another host.
       hearsOfArrivals: (to) => this.#steps[to] !== undefined,
     });
-    detector.accesses.step = this.#steps[nodeId] ?? 0;
+    detector.onStep(this.#steps[nodeId] ?? 0);
     this.#nodes.set(nodeId, { detector, map: code.map, found, framesAt: host.framesAt });
   }
 
@@ -68,7 +68,7 @@ export class RaceWatch {
     const step = (this.#steps[nodeId] ?? 0) + 1;
     this.#steps[nodeId] = step;
     const node = this.#nodes.get(nodeId);
-    if (typeof node === 'object') node.detector.accesses.step = step;
+    if (typeof node === 'object') node.detector.onStep(step);
   }
 
   /** A request has reached its receiver: whatever its sender hears from now on may be its consequence. */
