@@ -16,6 +16,7 @@ export const BENCHMARKS = [
   'fuzz',
   'hosts',
   'go',
+  'go-build',
   'races',
   'go-test',
   'ports',

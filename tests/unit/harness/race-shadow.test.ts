@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { FLAGS, Shadow, WORD_MASK, WRITES } from '../../../src/harness/nodes/go/races/shadow.ts';
+
+const MANY = 5_000;
+
+test('clocks that are merged for room order at least as much as before, and change one by one', () => {
+  const shadow = new Shadow();
+  for (let index = 1; index <= MANY; index++) shadow.setClock(8 * index, [index]);
+  for (let index = 1; index <= MANY; index++) expect(shadow.clockAt(8 * index)?.[0]).toBeGreaterThanOrEqual(index);
+  const [merged] = shadow.clockAt(16) ?? [];
+  expect(merged).toBeGreaterThan(2);
+  shadow.ownClockAt(8)[0] = 0;
+  expect([shadow.clockAt(8), shadow.clockAt(16)]).toEqual([[0], [merged]]);
+  shadow.clear(8, 16);
+  expect([shadow.clockAt(8), shadow.clockAt(16), shadow.clockAt(24)]).toEqual([undefined, undefined, [merged]]);
+});
+
+test('a program that touches much memory loses its oldest accesses, and none of its clocks', () => {
+  const shadow = new Shadow();
+  shadow.setClock(8, [7]);
+  for (let word = 1; word < 600_000; word++) {
+    const record = shadow.add(shadow.page(8 * word), word & WORD_MASK);
+    shadow.records[record + FLAGS] = WRITES | 1;
+  }
+  expect(shadow.records.byteLength).toBeLessThan(10_000_000);
+  expect(shadow.clockAt(8)).toEqual([7]);
+  shadow.clear(8, 8);
+  expect(shadow.clockAt(8)).toBeUndefined();
+});
