@@ -28,6 +28,8 @@ const RESULTS: Record<string, [result: RegExp, canRun?: boolean]> = {
   fuzz: [/all in turn \d+ of [1-9]/],
   hosts: [/0 failed.*0 failed.*the same digests/s],
   go: [/^# go\n1 tests: Go \d/, hasGo()],
+  'go-build': [/after an edit: [\d.]+ s/, hasGo() && process.platform === 'linux'],
+  races: [/^# races\n\w+: .*\n1 tests: [\d.]+ s without, [\d.]+ s with/, hasGo()],
   'go-test': [/ratio [\d.]+; 2 of 2 verdicts agree/, hasGo()],
   ports: [/^all: 1 of 1 agree \(1 both pass/m, hasGo()],
   glomers: [/labs test [\d.]+ s, fly.io's command [\d.]+ s$/m],
