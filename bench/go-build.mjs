@@ -18,7 +18,7 @@ function cpuSeconds(command, args, options) {
   return used() - before;
 }
 
-export function run() {
+export async function run() {
   const folder = mkdtempSync(join(tmpdir(), 'labs-bench-'));
   cpSync(process.env.LABS_BENCH_HAND_OUT ?? packagePath('reference', 'go', 'src'), folder, { recursive: true });
   const cwd = join(folder, existsSync(join(folder, 'raft1')) ? 'raft1' : 'raft');
