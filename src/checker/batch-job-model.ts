@@ -19,7 +19,7 @@ export const batchJobModel: Model<null, BatchJob, unknown> = {
     return reject(`one machine computes ${JSON.stringify(expected)}`);
   },
   isReadOnly: () => true,
-  describeState: () => 'that of a single machine, which computes something else',
+  describeState: () => 'the result of a sequential run, which is different',
   describeOperation: ({ program }, output) => `${program}(…) → ${JSON.stringify(output) ?? '?'}`,
 };
 

@@ -79,7 +79,7 @@ export function isCompleted({ returnAt, aborted }: Operation): boolean {
 export function sessionsOf(history: History): Map<ClientId, number[]> {
   const sessions = new Map<ClientId, number[]>();
   for (const [place, { client, callAt, returnAt }] of history.entries()) {
-    if (!Number.isFinite(callAt)) throw new HistoryError(place, `it is called at ${callAt}, which is no time`);
+    if (!Number.isFinite(callAt)) throw new HistoryError(place, `it is called at ${callAt}, which is not a valid time`);
     if (returnAt !== undefined && !(returnAt >= callAt)) {
       throw new HistoryError(place, `it returns at ${returnAt}, before its call at ${callAt}`);
     }

@@ -38,7 +38,7 @@ function define(
 export const OBJECTS: readonly SharedObject[] = [
   define({
     id: 'kv',
-    title: 'a store of texts with get, put and append',
+    title: 'a store of strings with get, put and append',
     model: kvModel,
     operations: [
       z.strictObject({ op: z.literal('get'), key }),
@@ -52,7 +52,7 @@ export const OBJECTS: readonly SharedObject[] = [
   }),
   define({
     id: 'register',
-    title: 'a register with read and write, null at first',
+    title: 'a register with read and write, initially null',
     model: registerModel<string | number | boolean | null>(null),
     operations: [z.strictObject({ op: z.literal('read') }), z.strictObject({ op: z.literal('write'), value })],
     output: value.optional(),
@@ -60,7 +60,7 @@ export const OBJECTS: readonly SharedObject[] = [
   }),
   define({
     id: 'cas-register',
-    title: 'registers with compare-and-swap, null at first, told apart by "key"',
+    title: 'registers with compare-and-swap, initially null, identified by "key"',
     model: {
       ...casRegisterModel<string | number | boolean | null>(null),
       partitionKey: (input: { key?: string }) => input.key ?? '',
@@ -76,7 +76,7 @@ export const OBJECTS: readonly SharedObject[] = [
   }),
   define({
     id: 'counter',
-    title: 'a counter, 0 at first',
+    title: 'a counter, initially 0',
     model: counterModel,
     operations: [
       z.strictObject({ op: z.literal('get') }),
@@ -87,7 +87,7 @@ export const OBJECTS: readonly SharedObject[] = [
   }),
   define({
     id: 'set',
-    title: 'a set, empty at first',
+    title: 'a set, initially empty',
     model: setModel,
     operations: [
       z.strictObject({ op: z.enum(['add', 'remove', 'contains']), element: z.union([z.string(), z.number()]) }),
@@ -108,7 +108,7 @@ export const OBJECTS: readonly SharedObject[] = [
   }),
   define({
     id: 'lock',
-    title: 'locks that one holder at a time can have',
+    title: 'locks with one holder at a time',
     model: lockModel,
     operations: [
       z.strictObject({
@@ -134,7 +134,7 @@ export const OBJECTS: readonly SharedObject[] = [
   }),
   define({
     id: 'batch-job',
-    title: 'jobs that give what a single machine would compute',
+    title: 'jobs whose result equals that of a sequential run',
     model: batchJobModel,
     operations: [
       z.strictObject({ program: z.literal('wordCount'), input: z.strictObject({ lines: z.array(z.string()) }) }),

@@ -33,15 +33,13 @@ export function shareText(value: number | null): string {
 export function notesOf(result: ComparedSystem): string[] {
   const { reason, seen, claims, staleReads, repeatsPerOp, abortedShare, firstRefusal } = result;
   const notes = reason === null ? [] : [reason];
-  if (seen === 'none') notes.push('clients saw less than causal consistency');
+  if (seen === 'none') notes.push('the history is not even causally consistent');
   else if (seen !== null && seen !== TOP_LEVEL && !claims.includes(seen))
-    notes.push(`clients saw ${seen}, and no more`);
+    notes.push(`the strongest level that the history satisfies is ${seen}`);
   if (staleReads !== null && staleReads.share > 0) {
-    notes.push(
-      `${shareText(staleReads.share)} of the reads were out of date, by up to ${timeText(staleReads.longestMs)}`,
-    );
+    notes.push(`${shareText(staleReads.share)} of the reads were stale, by up to ${timeText(staleReads.longestMs)}`);
   }
-  if (repeatsPerOp > 0) notes.push(`${countText(repeatsPerOp * 100)} new attempts per 100 requests, after conflicts`);
+  if (repeatsPerOp > 0) notes.push(`${countText(repeatsPerOp * 100)} retries per 100 requests, after conflicts`);
   if (abortedShare > 0)
     notes.push(`${shareText(abortedShare)} of the requests were refused; the first: ${firstRefusal}`);
   return notes;

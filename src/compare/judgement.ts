@@ -29,18 +29,18 @@ export function judgeRun(
   const broken = firstBroken(usual, run);
   if (broken !== null && claims.length > 0) return { claims, ...broken };
   if (broken?.verdict === 'illegal') {
-    const reason = `without its assumptions ${broken.broken} is lost: ${broken.reason}`;
+    const reason = `with its assumptions violated, ${broken.broken} is lost: ${broken.reason}`;
     return { claims, verdict: 'none', broken: null, reason };
   }
   const verdict = claims.length > 0 ? 'ok' : 'none';
   const silence =
-    run.spinning === null ? silenceAtEnd(run) : `the system spins, so the run was stopped: ${run.spinning}`;
+    run.spinning === null ? silenceAtEnd(run) : `the system is livelocked, so the run was stopped: ${run.spinning}`;
   if (silence !== null) {
     return verdict === 'ok'
       ? { claims, verdict: 'illegal', broken: 'progress', reason: silence }
       : { claims, verdict, broken: null, reason: silence };
   }
-  const reason = faults.inject !== undefined && !isTouched ? 'the faults touched nothing of this system' : null;
+  const reason = faults.inject !== undefined && !isTouched ? 'the faults did not affect this system' : null;
   return { claims, verdict, broken: null, reason };
 }
 

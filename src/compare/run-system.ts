@@ -127,7 +127,7 @@ class Comparison {
     this.#spinning ??= this.#guard.check();
     if (this.#spinning === null) return;
     if (this.#guard.phase === 'set-up')
-      throw new BudgetExceeded('livelock', `the set-up does not end: ${this.#spinning}`);
+      throw new BudgetExceeded('livelock', `the setup does not finish: ${this.#spinning}`);
     this.#stop();
   }
 

@@ -58,7 +58,7 @@ export function oldValueIn(history: History, finalReads: History): string | null
   const written = `client ${replaced.client} had written ${describeValue(replaced.value)} to ${key}`;
   return lost === undefined
     ? `${written}, and later reads the older ${describeValue(value)}`
-    : `an acknowledged write is gone: ${written}, and in the end client ${client} reads the older ${describeValue(value)}`;
+    : `an acknowledged write was lost: ${written}, and in the end client ${client} reads the older ${describeValue(value)}`;
 }
 
 /**

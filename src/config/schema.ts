@@ -87,14 +87,19 @@ const latePolicy = z.strictObject({
     .min(0)
     .max(10_080)
     .default(0)
-    .describe('Minutes after the deadline that still count as in time.'),
-  lateDays: z.int().min(0).max(365).default(0).describe('Days that a student may be late without loss, in all labs.'),
+    .describe('Minutes after the deadline that still count as on time.'),
+  lateDays: z
+    .int()
+    .min(0)
+    .max(365)
+    .default(0)
+    .describe('Days that a student may be late without a penalty, across all labs.'),
   penaltyPerDay: z
     .number()
     .min(0)
     .max(1)
     .default(0.1)
-    .describe('Share of the points that each further day begun costs.'),
+    .describe('Share of the points that each further day costs; partial days count.'),
   maxDays: z
     .int()
     .min(0)
@@ -143,7 +148,7 @@ const grade = z.strictObject({
     .min(0)
     .max(1_000)
     .default(0)
-    .describe('Number of further seeds for every test, derived from the course’s secret.'),
+    .describe('Number of further seeds forevery test, derived from the course’s secret.'),
   rule: ruleSchema.default({ kind: 'all' }).describe('Rule by which the runs of a test become its points.'),
   limits: z.strictObject(limit).partial().default({}).describe('Limits for grading where they differ from `limits`.'),
   partCpuS: z
@@ -161,7 +166,7 @@ const grade = z.strictObject({
 export const configSchema = z.strictObject({
   $schema: z.string().optional(),
   version: z.literal(1).describe('Version of this format.'),
-  course: z.enum(COURSE_IDS).optional().describe('Year whose labs are taught; by default that of the hand-out in Go.'),
+  course: z.enum(COURSE_IDS).optional().describe('Year whose labs are taught; by default that of the handout in Go.'),
   title: z.string().optional().describe('Name of the class, for reports; by default the course’s own.'),
   submission: z.string().default('.').describe('The folder with the code to grade, relative to this file.'),
   entries: z
@@ -181,7 +186,7 @@ export const configSchema = z.strictObject({
     .boolean()
     .optional()
     .describe(
-      'In Go, true: a data race fails a test. false: nobody looks for data races. By default they are reported, and cost nothing.',
+      'In Go, true: a data race fails a test. false: the race detector is off. By default they are reported, and cost nothing.',
     ),
   limits: limits.prefault({}),
   hints: z

@@ -38,9 +38,9 @@ export function requireIsolation(
   if (first === undefined || request.allowWeaker) return isolation;
   throw new LabsError(
     'weak-jail',
-    `the jail for submissions is incomplete on this machine:\n${describeMissing(missing)}`,
+    `the sandbox for submissions is incomplete on this machine:\n${describeMissing(missing)}`,
     {
-      hint: `${first.remedy}; or accept the weaker jail with --allow-weaker-jail`,
+      hint: `${first.remedy}; or accept the weaker sandbox with --allow-weaker-sandbox`,
     },
   );
 }

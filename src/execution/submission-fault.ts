@@ -72,7 +72,7 @@ export function unbuiltRun(
   };
 }
 
-const HINT = '`labs test` says the same on your own machine: try it before you hand in';
+const HINT = '`labs test` says the same on your own machine: try it before you submit';
 
 /**
  * The places in the code that an error names, in the bundler's form (`raft.ts:2:17:`) or in that of a stack trace (`at

@@ -44,7 +44,7 @@ const DEEDS: readonly Deed[] = [
   {
     of: ({ step }) => step.role,
     say: ({ step: { role } }) =>
-      role?.isLeader ? `becomes leader of term ${role.term}` : `is in term ${role?.term}, and does not lead`,
+      role?.isLeader ? `becomes leader of term ${role.term}` : `is in term ${role?.term}, and is not leader`,
     lack: 'keeps its term and role',
   },
   {
@@ -118,7 +118,7 @@ const DEEDS: readonly Deed[] = [
     of: ({ run, step }) =>
       step.observes?.map(({ topic, value }) => (topic === 'snapshot' ? topic : [topic, run.value(value)])),
     say: ({ run, step }) => describeStep(run, step).text,
-    lack: 'does nothing of the kind',
+    lack: 'does not do that',
   },
 ];
 
@@ -167,13 +167,13 @@ function eventOf({ run, step }: Moment): unknown {
 function occasionOf({ run, step }: Moment): string {
   const name = run.name(step.node);
   const message = run.messageOf(step);
-  if (step.told === 'timer') return `a timer of ${name} runs out`;
+  if (step.told === 'timer') return `a timer of ${name} fires`;
   if (step.told === 'boot') return `${name} starts${step.isRestart ? ' again' : ''}`;
-  if (step.call !== undefined) return `the test calls ${step.call.method} on ${name}`;
+  if (step.call !== undefined) return `the test calls ${run.method(step.call.method)} on ${name}`;
   if (message === undefined) return `${name} continues`;
   if (step.told === 'rpc') return `${name} gets ${labelOf(run, message)} from ${run.name(message.from)}`;
   const reply = message.returned === step.event ? 'the reply' : 'no reply';
-  return `${name} gets ${reply} of ${run.name(message.to)} to ${labelOf(run, message)}`;
+  return `${name} gets ${reply} from ${run.name(message.to)} to ${labelOf(run, message)}`;
 }
 
 /** One of two different events. The earlier one is the difference: the later one may yet happen in both runs. */
@@ -184,7 +184,7 @@ function otherEvent(run: RecordedRun, own: Moment | undefined, other: Moment | u
     const name = other.run.name(other.step.node);
     return {
       event,
-      text: other.step.told === 'timer' ? `no timer of ${name} runs out then` : `nothing reaches ${name} then`,
+      text: other.step.told === 'timer' ? `no timer of ${name} fires then` : `nothing reaches ${name} then`,
     };
   }
   const { text, isRoutine } = describeStep(run, own.step);

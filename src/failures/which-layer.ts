@@ -81,7 +81,7 @@ async function layerOf(
   if (withReferenceRaft === 'unclear') return undefined;
   const withReferenceService = await outcomeWith(test.entry);
   if (withReferenceRaft === 'passes' && withReferenceService === 'fails alike') {
-    return 'the same runs pass with the reference Raft, and fail with the reference service on your Raft: look at your Raft first';
+    return 'the same runs pass with the reference Raft, and fail with the reference service on top of your Raft: look at your Raft first';
   }
   if (withReferenceRaft === 'fails alike' && withReferenceService === 'passes') {
     return 'the same runs fail with the reference Raft, too, and pass with the reference service: your Raft is not to blame';

@@ -181,7 +181,7 @@ export class StepEffects implements EffectSink {
   exit(code: number): boolean {
     const { observers } = this.#world;
     if (observers.onExit === undefined) {
-      throw new ProtocolViolation(`the server ended by itself, with exit code ${code}`);
+      throw new ProtocolViolation(`the server exited with code ${code}`);
     }
     if (code !== 0) this.#node.lastWords = this.#world.complaintsOf(this.#node).find(({ kind }) => kind === 'exit');
     this.#world.stop(this.#node);

@@ -6,9 +6,9 @@ export type FailureRowName =
   | 'property'
   | 'expected'
   | 'actual'
-  | 'under'
+  | 'conditions'
   | 'where'
-  | 'first bad'
+  | 'noticed'
   | 'replay'
   | 'layer'
   | 'hint';
@@ -20,9 +20,9 @@ export function failureRows(failure: FailureReport): (readonly [FailureRowName, 
     ['property', `${property} (${kind}): ${statement}`],
     ['expected', expected],
     ['actual', actual],
-    ['under', conditions],
+    ['conditions', conditions],
     ['where', stack.length > 0 ? stack.join('\n') : undefined],
-    ['first bad', event > 0 ? `event ${showNumber(event)}, at ${showNumber(atMs)} ms of virtual time` : undefined],
+    ['noticed', event > 0 ? `event ${showNumber(event)}, at ${showNumber(atMs)} ms of virtual time` : undefined],
     ['replay', replay === '' ? undefined : replay],
     ['layer', layer],
     ['hint', hint],

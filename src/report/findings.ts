@@ -12,9 +12,9 @@ export interface MetFinding {
 export const FINDING_WORDS: Readonly<Record<FindingReason, { label: string; excuse: string }>> = {
   'further check': { label: 'NOTE', excuse: 'the course’s tester does not check this' },
   'later part': { label: 'NOTE', excuse: 'a later part of the lab will check this' },
-  advice: { label: 'ADVICE', excuse: 'the course does not ask for this, and its tests never meet it' },
+  advice: { label: 'ADVICE', excuse: 'the course does not require this, and its tests never trigger it' },
   'data race': { label: 'RACE', excuse: 'the course’s grading does not look for data races' },
-  'after Kill': { label: 'PANIC', excuse: 'the test can go on here, but the course’s tester would end with it' },
+  'after Kill': { label: 'PANIC', excuse: 'the test can continue here, but this would abort the course’s tester' },
 };
 
 /** The findings of some runs, each cause once. */

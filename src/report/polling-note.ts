@@ -16,6 +16,6 @@ export function pollingNote({ parts }: ReportDocument): string[] {
   const { id, seed, rpcs, commits } = worst;
   return [
     `note: ${id}@${seed} needed ${showNumber(rpcs)} RPCs for ${showNumber(commits)} commits.`,
-    '      Your tests run faster if every loop that asks again sleeps first.\n',
+    '      Your tests run faster if every loop that retries sleeps first.\n',
   ];
 }

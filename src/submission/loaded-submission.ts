@@ -1,6 +1,7 @@
 import { known } from '../base/assert.ts';
 import { withQuotes } from '../base/packed-text.ts';
 import { ERROR_MAX, shownText } from '../base/shown-text.ts';
+import { withGoNames } from '../labs/lab-test/go-names.ts';
 import type { LabEntry } from '../labs/lab-test/lab-entry.ts';
 import type { StackMap } from './stack-map.ts';
 
@@ -26,34 +27,43 @@ export interface FailedRun {
 
 interface Failure {
   property: string;
+  statement: string;
+  hint: string;
   message: string;
   expected: string;
   actual: string;
   stack: string;
 }
 
+/** The way in which failures are worded for a language. */
+export interface Wording {
+  /** True if the labs' methods have Go's names. */
+  hasGoNames: boolean;
+  /** Sentences that replace those of a failure. */
+  advise(run: FailedRun): { statement?: string; hint?: string };
+}
+
+const TYPESCRIPT: Wording = { hasGoNames: false, advise: () => ({}) };
+
 /** A submission, bundled for the labs that are going to run. */
 export class LoadedSubmission {
   readonly folder: string;
   readonly entries: readonly LabEntry[];
+  readonly wording: Wording;
   readonly #bundles: ReadonlyMap<string, LabBundle>;
   readonly #maps = new Map<string, StackMap>();
-  readonly #advise: (run: FailedRun) => object;
 
-  /**
-   * @param bundles by the names of the labs.
-   * @param advise texts of a failure that the submission's language has other words for.
-   */
+  /** @param bundles by the names of the labs. */
   constructor(
     folder: string,
     entries: readonly LabEntry[],
     bundles: ReadonlyMap<string, LabBundle>,
-    advise: (run: FailedRun) => { statement?: string; hint?: string } = () => ({}),
+    wording: Wording = TYPESCRIPT,
   ) {
     this.folder = folder;
     this.entries = entries;
     this.#bundles = bundles;
-    this.#advise = advise;
+    this.wording = wording;
   }
 
   /** The bundles that worker processes read, by lab entry. */
@@ -83,16 +93,18 @@ export class LoadedSubmission {
     const { failure, findings } = run;
     return {
       ...run,
-      ...(failure && { failure: { ...this.#shown(entry, failure), ...this.#advise(run) } }),
+      ...(failure && { failure: { ...this.#shown(entry, failure), ...this.wording.advise(run) } }),
       ...(findings && { findings: findings.map((finding) => this.#shown(entry, finding)) }),
     };
   }
 
   #shown(entry: string, failure: Failure): Failure {
-    const { message, expected, actual, stack } = failure;
+    const { statement, message, expected, actual, hint, stack } = failure;
     const frames = stack === '' ? [] : this.sourceMap(entry).mapStack(stack).frames;
     const shown = (text: string) => shownText(withQuotes(text), ERROR_MAX);
-    const texts = { message: shown(message), expected: shown(expected), actual: shown(actual) };
-    return { ...failure, ...texts, stack: frames.join('\n') };
+    // The message and the actual outcome may contain the student's own text without quotes, so they are not reworded.
+    const named = (text: string) => (this.wording.hasGoNames ? withGoNames(text) : text);
+    const texts = { message: shown(message), expected: named(shown(expected)), actual: shown(actual) };
+    return { ...failure, ...texts, statement: named(statement), hint: named(hint), stack: frames.join('\n') };
   }
 }

@@ -101,7 +101,7 @@ describe('a submission that cannot be loaded is bad input: exit 2', () => {
             1 │ import { readFileSync } from 'fs';
               ╵                              ~~~~
 
-        timers, Math.random, crypto, console, URL and TextEncoder are global; disk and network are what the lab hands you
+        timers, Math.random, crypto, console, URL and TextEncoder are global; disk and network are provided by the lab
       hint:  fix the first error; the others may follow from it",
         "stdout": "",
       }
@@ -178,7 +178,7 @@ describe('a submission that misbehaves while it runs fails its test, with the re
         expected   no error
         actual     RangeError: too far
         where      at DIR/raft.ts:4:11
-        first bad  event 4, at 5 ms of virtual time
+        noticed    event 4, at 5 ms of virtual time
         replay     labs replay 2A/initial-election@1 --submission DIR
         hint       the stack shows where the error comes from; \`labs test --verbose\` shows what the servers printed before it
         seeds      6 of 6 fail: 1, 2, 3, 4, 5, 6
@@ -202,7 +202,7 @@ describe('a submission that misbehaves while it runs fails its test, with the re
 
   it('returns garbage from its API', async () => {
     const { stdout } = await testRaft(raftModule(`return { ...${IDLE_RAFT}, getState: () => 'leader' };`));
-    expect(stdout).toContain('server 0 crashed: getState returned "leader", not { term, isLeader }');
+    expect(stdout).toContain('server 0 crashed: getState() returned "leader", not { term, isLeader }');
   });
 
   it('never returns from a loop', async () => {
@@ -219,7 +219,7 @@ describe('a submission that misbehaves while it runs fails its test, with the re
       LIVELOCK 2A/initial-election (2 points): a server’s code did not return within 0.5 s of CPU time
         property   steps end (liveness): a server’s code returns from every event
         expected   each timer, RPC or call is handled in a few milliseconds
-        actual     the code ran on and on, and was ended; virtual time stood still meanwhile
+        actual     the code kept running until it was killed; virtual time stood still meanwhile
         where      at DIR/raft.ts:4:5
         replay     labs replay 2A/initial-election@1 --submission DIR --config CONFIG
         hint       look for a loop that never awaits, or awaits something already settled: wait with setTimeout or a promise that an event resolves
@@ -250,7 +250,7 @@ describe('a submission that misbehaves while it runs fails its test, with the re
       'const hoard = [];\n  setTimeout(() => { for (;;) hoard.push(new Array(1e5).fill(hoard.length + 0.5)); }, 5);';
     const { exitCode, stdout } = await testRaft(raftModule(`${hoard}\n  return ${IDLE_RAFT};`));
     expect(exitCode).toBe(1);
-    expect(stdout).toMatch(/MEMORY 2A\/initial-election .*the servers used up their memory/);
+    expect(stdout).toMatch(/MEMORY 2A\/initial-election .*the servers ran out of memory/);
   });
 
   it('leaves the other tests alone', async () => {

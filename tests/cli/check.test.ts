@@ -44,7 +44,7 @@ describe('labs check', () => {
     expect(strong.exitCode).toBe(1);
     expect(strong.stdout).toMatchInlineSnapshot(`
       "illegal  strict-serializability (G-single-realtime): history.txt, 3 operations
-        reason   these come before each other in a circle: T1 = write x 2 by c1 [3, 5]; T2 = read x → 1 by c2 [6, 7]. T1 comes before T2, because T1 had returned when T2 was called; T2 comes before T1, because T2 read x = 1, which T1 replaced by 2
+        reason   these form a cycle: T1 = write x 2 by c1 [3, 5]; T2 = read x → 1 by c2 [6, 7]. T1 comes before T2, because T1 had returned when T2 was called; T2 comes before T1, because T2 read x = 1, which T1 overwrote with 2
         witness  line 2: write x 1 by c1 [0, 2]
                  line 3: write x 2 by c1 [3, 5]
                  line 5: read x → 1 by c2 [6, 7]"
@@ -178,7 +178,7 @@ describe('bad histories get a clear error and exit 2', () => {
       "error: history.txt, line 6: expected a JSON object, found "{\\"client\\":\\"c1\\""
       hint:  docs/reference/check.md describes the formats; --format chooses one"
     `);
-    expect(await line('{"call":1,"op":"read","key":"x"}')).toContain('line 6: expected "client": a text or a number');
+    expect(await line('{"call":1,"op":"read","key":"x"}')).toContain('line 6: expected "client": a string or a number');
     expect(await line('{"client":1,"call":3,"return":2,"op":"read","key":"x"}')).toContain('not before "call"');
     expect(await line('{"client":1,"call":3,"op":"cas","key":"x"}')).toContain('"op": "read", "write" or "append"');
     expect(await line('{"client":1,"call":3,"op":"write","key":"x","valeu":3}')).toContain('no member "valeu"');

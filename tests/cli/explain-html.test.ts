@@ -60,7 +60,7 @@ describe.skipIf(!hasChromium('the page of a run'))('the page of a run', () => {
     await page.goto(pathToFileURL(file).href);
     await page.locator('.row').first().waitFor();
     expect(noticed).toEqual(['file:///']);
-    expect(await selected(page)).toBe('server 6 votes for candidate 4, too, in term 2');
+    expect(await selected(page)).toBe('server 6 also votes for candidate 4 in term 2');
     expect(await page.locator('.exhibits li').allInnerTexts()).toMatchInlineSnapshot(`
       [
         "A
@@ -72,7 +72,7 @@ describe.skipIf(!hasChromium('the page of a run'))('the page of a run', () => {
       940.6 ms
       +97 ms
       the mistake
-      Server 6 votes for candidate 4, too, in term 2
+      Server 6 also votes for candidate 4 in term 2
       votedFor 3 → 4",
       ]
     `);
@@ -84,11 +84,11 @@ describe.skipIf(!hasChromium('the page of a run'))('the page of a run', () => {
   it('draws a run that passed, and opens at its first election', async () => {
     const good = join(folder, 'good.html');
     const { exitCode, stdout } = await labs(['explain', 'raft/election/initial-election@1', '--html', good]);
-    expect(stdout).toMatch(/passes.*stands for election.*votes for.*becomes leader.*The whole run is in/s);
+    expect(stdout).toMatch(/passes.*starts an election.*votes for.*becomes leader.*The whole run is in/s);
     expect(exitCode).toBe(0);
     const page = await browser.newPage();
     await page.goto(pathToFileURL(good).href);
-    expect(await selected(page)).toMatch(/stands for election in term 1$/);
+    expect(await selected(page)).toMatch(/starts an election for term 1$/);
     expect(await page.locator('.lead').innerText()).toMatch(/^passed 1 leader elected/);
   });
 
@@ -98,12 +98,12 @@ describe.skipIf(!hasChromium('the page of a run'))('the page of a run', () => {
       await page.keyboard.press(key);
       return selected(page);
     };
-    expect(await press('ArrowUp')).toBe('server 4 stands for election in term 2');
+    expect(await press('ArrowUp')).toBe('server 4 starts an election for term 2');
     expect(await press('F')).toBe('reconnect server 2, server 5, server 4');
     expect(await press('L')).toBe('server 3 becomes leader of term 2');
     expect(await press('1')).toBe('server 6 votes for candidate 3 in term 2');
-    expect(await press('ArrowLeft')).toBe('server 3 stands for election in term 2');
-    expect(await press('e')).toBe('server 6 votes for candidate 4, too, in term 2');
+    expect(await press('ArrowLeft')).toBe('server 3 starts an election for term 2');
+    expect(await press('e')).toBe('server 6 also votes for candidate 4 in term 2');
     await page.keyboard.press('/');
     await page.keyboard.type('becomes leader');
     expect(await press('Enter')).toBe('server 2 becomes leader of term 1');

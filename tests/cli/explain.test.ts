@@ -10,24 +10,24 @@ test('labs explain tells two votes in one term, and the line of code that gave t
     "server 6 voted for two candidates in term 2
       expected  no vote for candidate 4: server 6 has voted for candidate 3 in term 2
       actual    server 6 granted its vote to candidate 4 too
-      hint      at 940.6 ms, server 6 votes for candidate 4, too, in term 2
-                set votedFor with every vote, a candidate’s own included, refuse all others while it is set, and clear it only when currentTerm grows (Figure 2, RequestVote)
+      hint      at 940.6 ms, server 6 also votes for candidate 4 in term 2
+                set votedFor on every vote, including a candidate’s vote for itself; deny other candidates while it is set, and clear it only when currentTerm increases (Figure 2, RequestVote)
 
           420.8 ms  server 2  becomes leader of term 1  [raft/roles.ts:40]
             468 ms            disconnect server 2, server 5, server 4
-          842.1 ms  server 3  stands for election in term 2  [raft/roles.ts:30]
+          842.1 ms  server 3  starts an election for term 2  [raft/roles.ts:30]
     ✓     843.3 ms  server 6  votes for candidate 3 in term 2  [raft/request-vote.ts:38]
           845.5 ms  server 3  becomes leader of term 2  [raft/roles.ts:40]
             923 ms            reconnect server 2, server 5, server 4
-          939.4 ms  server 4  stands for election in term 2  [raft/roles.ts:30]
-    ✗     940.6 ms  server 6  votes for candidate 4, too, in term 2  [raft/request-vote.ts:38]
+          939.4 ms  server 4  starts an election for term 2  [raft/roles.ts:30]
+    ✗     940.6 ms  server 6  also votes for candidate 4 in term 2  [raft/request-vote.ts:38]
                               21: if (voteGranted) grantVote(server, args.candidateId); → yes
                               38: if (server.votedFor !== candidateId) { → yes
                               39: server.votedFor = candidateId;
                                 server.votedFor 3 → 4
 
-    ✓ as it should be   ✗ the mistake   (8 of 65 events)
-    ● From 468 ms on, every continuation fails. The last fault that it needs: disconnect server 2, server 5, server 4.
+    ✓ correct so far   ✗ the mistake   (8 of 65 events)
+    ● After 468 ms the failure is unavoidable. The last fault that it needs: disconnect server 2, server 5, server 4.
 
     next: labs explain 2A/many-elections@1 --submission . --html run.html   # draws the whole run, with your code
       or: labs explain 2A/many-elections@1 --submission . --at 65   # your statements and variables

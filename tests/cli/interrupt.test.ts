@@ -42,7 +42,7 @@ test('Ctrl-C ends a search for failures, which keeps what it has found', async (
   const { exitCode, stdout, stderr } = await interrupted(args, cwd, 'fuzz.jsonl');
   expect(stderr).toBe('');
   expect(stdout).toMatch(/^FAIL {2}2A\/.*: server \d voted for two candidates in term \d+$/m);
-  expect(stdout).toMatch(/^[\d,]+ runs, .*: [\d,]+ different failures, in [\d,]+ runs$/m);
+  expect(stdout).toMatch(/^[\d,]+ runs, .*: [\d,]+ distinct failures, in [\d,]+ runs$/m);
   expect(exitCode).toBe(1);
   const found = readFileSync(join(cwd, 'fuzz.jsonl'), 'utf8').trim().split('\n');
   for (const line of found) expect(JSON.parse(line)).toMatchObject({ run: expect.stringMatching(/^2A\//) });

@@ -33,13 +33,13 @@ describe('labs test', () => {
     const [, replay = ''] = /replay +labs (.+)/.exec(failure) ?? [];
     expect(stable(failure, folder)).toMatchInlineSnapshot(`
       "FAIL 2A/many-elections (2 points): server 6 voted for two candidates in term 2
-        property   one vote per term (safety): a server votes for at most one candidate in a term, also across restarts (Raft §5.2)
+        property   one vote per term (safety): a server votes for at most one candidate in a term, even across restarts (Raft §5.2)
         expected   no vote for candidate 4: server 6 has voted for candidate 3 in term 2
         actual     server 6 granted its vote to candidate 4 too
-        first bad  event 65, at 940.6 ms of virtual time
+        noticed    event 65, at 940.6 ms of virtual time
         replay     labs replay 2A/many-elections@1 --submission DIR
-        hint       at 940.6 ms, server 6 votes for candidate 4, too, in term 2
-                   set votedFor with every vote, a candidate’s own included, refuse all others while it is set, and clear it only when currentTerm grows (Figure 2, RequestVote)"
+        hint       at 940.6 ms, server 6 also votes for candidate 4 in term 2
+                   set votedFor on every vote, including a candidate’s vote for itself; deny other candidates while it is set, and clear it only when currentTerm increases (Figure 2, RequestVote)"
     `);
 
     const replayed = await labs(replay.split(' '));
@@ -113,34 +113,34 @@ describe('labs list', () => {
     expect(stable((await labs(['list', '2A'])).stdout)).toMatchInlineSnapshot(`
       "2A  Raft: leader election (raft/election, 13 points)
         2A/initial-election                     2  initial election  [TestInitialElection2A]
-                                                   checks: connected servers that are a majority elect a leader within about five election timeouts (Raft §5.2)
+                                                   checks: a connected majority elects a leader within about five election timeouts (Raft §5.2)
         2A/re-election                          2  election after network failure  [TestReElection2A]
-                                                   checks: connected servers that are a majority elect a leader within about five election timeouts (Raft §5.2)
+                                                   checks: a connected majority elects a leader within about five election timeouts (Raft §5.2)
                                                    faults: leader disconnected; majority lost
         2A/many-elections                       2  multiple elections  [TestManyElections2A]
-                                                   checks: connected servers that are a majority elect a leader within about five election timeouts (Raft §5.2)
+                                                   checks: a connected majority elects a leader within about five election timeouts (Raft §5.2)
                                                    faults: three servers disconnected at a time, the leader among them
-        2A/split-votes                          1  servers that stood together once do not stand together for ever  [extra]
-                                                   checks: connected servers that are a majority elect a leader within about five election timeouts (Raft §5.2)
-                                                   faults: slow links: two servers that stand nearly together split the vote; clocks that make timeouts equal which never change; leaders disconnected
-        2A/two-candidates                       1  a server that two candidates ask in one term votes for one of them  [extra]
-                                                   checks: a server votes for at most one candidate in a term, also across restarts (Raft §5.2)
-                                                   faults: two servers cannot reach each other, only a third one that makes no calls itself; a fast clock
-        2A/stale-leader                         1  a leader of an older term, which hears nothing, does not keep the others from electing one  [extra]
-                                                   checks: connected servers that are a majority elect a leader within about five election timeouts (Raft §5.2)
-                                                   faults: one-way cuts: an old leader can send and hears nothing; leaders disconnected
-        2A/later-term                           1  a server in a later term that cannot call anybody is heard in its replies  [extra]
-                                                   checks: connected servers that are a majority elect a leader within about five election timeouts (Raft §5.2)
-                                                   faults: a server that stands many times while it is cut off, its clock fast, and then only answers calls, its clock slow
-        2A/late-requests                        1  a server that is asked for its vote in a term that is over refuses it  [extra]
-                                                   checks: a server votes for at most one candidate in a term, also across restarts (Raft §5.2)
-                                                   faults: two servers ask a third one, whose clock is slow, in the same terms; the loser’s requests arrive again 8 s later
-        2A/one-voter                            1  a server that reaches one of four others in a term is not elected, however often and late they answer  [extra]
+        2A/split-votes                          1  a split vote does not repeat forever  [extra]
+                                                   checks: a connected majority elects a leader within about five election timeouts (Raft §5.2)
+                                                   faults: slow links, so that two nearly simultaneous candidates split the vote; clock rates that make fixed election timeouts coincide; leaders disconnected
+        2A/two-candidates                       1  a server votes for only one of two candidates in the same term  [extra]
+                                                   checks: a server votes for at most one candidate in a term, even across restarts (Raft §5.2)
+                                                   faults: two servers cannot reach each other, only a third one that sends no RPCs itself; a fast clock
+        2A/stale-leader                         1  heartbeats from a stale leader do not prevent a new election  [extra]
+                                                   checks: a connected majority elects a leader within about five election timeouts (Raft §5.2)
+                                                   faults: one-way partition: an old leader can send, but receives nothing; leaders disconnected
+        2A/later-term                           1  a higher term in a reply makes the sender step down  [extra]
+                                                   checks: a connected majority elects a leader within about five election timeouts (Raft §5.2)
+                                                   faults: a disconnected server with a fast clock starts many elections; then, with a slow clock, it only replies to RPCs
+        2A/late-requests                        1  a RequestVote with a stale term is rejected  [extra]
+                                                   checks: a server votes for at most one candidate in a term, even across restarts (Raft §5.2)
+                                                   faults: two candidates request the vote of a third server, whose clock is slow, in the same terms; the loser’s requests arrive again 8 s later
+        2A/one-voter                            1  duplicate and delayed votes from one server do not add up to a majority  [extra]
                                                    checks: a server that cannot reach a majority does not become leader (Raft §5.2)
-                                                   faults: a server reaches one voter, in later terms another one, and nobody else; the first voter’s answers take 0.15 or 1.5 s; slow clocks of the voters
-        2A/swarm                                1  elections while the network is disturbed in ways that the seed chooses  [extra]
+                                                   faults: a candidate reaches only one voter, and in later terms only another one; the first voter’s replies take 0.15 or 1.5 s; the voters’ clocks run slow
+        2A/swarm                                1  elections under random network faults  [extra]
                                                    checks: at most one leader is elected in a term (Raft §5.2)
-                                                   faults: disturbances that the seed chooses, two at a time"
+                                                   faults: random faults, two at a time"
     `);
   });
 });

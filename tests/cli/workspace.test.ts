@@ -54,13 +54,13 @@ describe('labs init', () => {
         FAIL     course  TestInitialElection2A             initial election                                          labs replay 2A/initial-election@1
 
       FAIL 2A/initial-election (2 points): no leader was elected
-        property   leader election (liveness): connected servers that are a majority elect a leader within about five election timeouts (Raft §5.2)
-        expected   one of server 0, server 1, server 2 leads within 5 s
-        actual     none of them says that it leads; terms: server 0: 0, server 1: 0, server 2: 0
-        first bad  event 36, at 4,835 ms of virtual time
+        property   leader election (liveness): a connected majority elects a leader within about five election timeouts (Raft §5.2)
+        expected   one of server 0, server 1, server 2 becomes leader within 5 s
+        actual     none of them claims to be leader; terms: server 0: 0, server 1: 0, server 2: 0
+        noticed    event 36, at 4,835 ms of virtual time
         replay     labs replay 2A/initial-election@1
         hint       at 0 ms, server 0 starts and never sends an RPC, like all other servers
-                   a follower or candidate starts an election whenever its election timeout passes without word from a leader (Figure 2, Followers and Candidates)
+                   a follower or candidate starts an election whenever its election timeout elapses without hearing from a leader (Figure 2, Followers and Candidates)
         seeds      6 of 6 fail: 1, 2, 3, 4, 5, 6
 
       next: labs explain 2A/initial-election@1   # shows what led to the failure
@@ -94,7 +94,7 @@ describe('labs init', () => {
     const workspace = join(freshFolder(), 'my-labs');
     const { stdout } = await labs(['init', '--go', workspace], { env: { PATH: folderWithLabs() } });
     expect(stable(stdout, workspace)).toMatchInlineSnapshot(`
-      "Wrote a workspace to DIR: a package for every lab.
+      "Wrote a workspace to DIR: a package forevery lab.
 
         cd DIR
         labs test 2A  # fails, because src/raft/raft.go is a stub. Make it pass

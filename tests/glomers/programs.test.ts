@@ -117,5 +117,5 @@ test('--bin may be a line of shell or a folder, but no program in another langua
   });
   const source = (name: string) => relative(folder, sourceOf(join(folder, name), entryFor('echo')));
   expect(['run.sh', '.'].map(source)).toEqual(['src/echo.js', 'src/echo.js']);
-  expect(() => source('echo.py')).toThrow('echo.py is no program in Go, JavaScript or TypeScript');
+  expect(() => source('echo.py')).toThrow('echo.py is not a Go, JavaScript or TypeScript program');
 });

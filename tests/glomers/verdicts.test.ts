@@ -40,7 +40,7 @@ test.each([
 const LOG = 'body.keys ? { offsets: {} } : body.type === "poll" ? { msgs: {} } :';
 
 test.each([
-  ['echo', 'console.log("hello")', 'n0 wrote a line that is no message'],
+  ['echo', 'console.log("hello")', 'n0 wrote a line that is not a message'],
   [
     'echo',
     'console.log(JSON.stringify({ src: "n0", dest: "n9", body }))',
@@ -51,7 +51,7 @@ test.each([
   ['unique-ids', '{ in_reply_to: 0 }', 'n0 did not answer generate'],
   ['txn-rw-register', '{ type: "error", code: 11 }', 'n0 sent an error in reply to txn'],
   ['txn-rw-register', '{ txn: [] }', 'the reply of n0 to txn has a wrong field txn'],
-  ['broadcast', 'body.type === "read" ? { messages: null } : {}', 'n0 took message 0, and does not have it'],
+  ['broadcast', 'body.type === "read" ? { messages: null } : {}', 'n0 accepted message 0, but does not have it'],
   ['broadcast', 'body.type === "read" ? { messages: ["0"] } : {}', 'n0 has a value that no client has sent'],
   [
     'g-counter',
@@ -73,7 +73,7 @@ test.each([
     'body.type === "read" ? { value: 0 } : { type: "error", code: 11 }',
     'n0 sent an error in reply to add',
   ],
-  ['kafka', `${LOG} { offset: ++count }`, 'no poll ever returned a confirmed message'],
+  ['kafka', `${LOG} { offset: ++count }`, 'no poll ever returned an acknowledged message'],
   ['kafka', `${LOG} { offset: --count }`, 'a later message of a client got a lower offset'],
 ])('%s with the reply %s: %s', async (workload, fields, expected) => {
   const script = `${ANSWER} let count = 0; process.stdin.on('data', (line) => console.log(answer(line, (body) => (${fields}))));`;
@@ -132,7 +132,7 @@ test('a script gets its arguments', async () => {
 
 test.each([
   [900, 'passed'],
-  [Number.POSITIVE_INFINITY, "n0 and n1 answer each other's replies without end"],
+  [Number.POSITIVE_INFINITY, 'n0 and n1 keep replying to each other’s replies'],
 ])('a reply that goes to and fro %d times: %s', async (times, expected) => {
   const script = `${ANSWER} process.stdin.on('data', (line) => {
     const { dest, body: { type, hops = 0 } } = JSON.parse(line);

@@ -46,7 +46,7 @@ describe.skipIf(!hasGo())('a submission in Go that cannot be built', () => {
         "a missing function": "error: the package 'raft' differs from MIT’s hand-outs of 2020 to 2026:
         expected  func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg)
         found     no function Make
-      hint:  if your hand-out is newer than labs, or from another course, run its own tests: \`labs go test ./raft\`. If you have changed a name, a parameter or a result yourself, change it back
+      hint:  if your handout is newer than labs, or from another course, run its own tests: \`labs go test ./raft\`. If you have changed a name, a parameter or a result yourself, change it back
       ",
         "a mistake": "error: the submission does not compile
 
@@ -54,7 +54,7 @@ describe.skipIf(!hasGo())('a submission in Go that cannot be built', () => {
       hint:  fix the first error; the others may follow from it
       ",
         "a module that is not here": "error: the package example.org/log is not on this machine
-      hint:  run \`go mod download\` in .; before you hand in, run \`go mod vendor -e\`, which puts it into your folder
+      hint:  run \`go mod download\` in .; before you submit, run \`go mod vendor -e\`, which puts it into your folder
       ",
         "a replaced module": "error: DIR/src/go.mod replaces the module example.org/log
       hint:  remove the replace line: a submission is compiled from its own folder alone
@@ -66,7 +66,7 @@ describe.skipIf(!hasGo())('a submission in Go that cannot be built', () => {
         cannot use rf (variable of type *raft.Raft) as raftServer value in return statement: *raft.Raft does not implement raftServer (wrong type for method GetState)
         		have GetState() (int, error)
         		want GetState() (int, bool)
-      hint:  if your hand-out is newer than labs, or from another course, run its own tests: \`labs go test ./raft\`. If you have changed a name, a parameter or a result yourself, change it back
+      hint:  if your handout is newer than labs, or from another course, run its own tests: \`labs go test ./raft\`. If you have changed a name, a parameter or a result yourself, change it back
       ",
       }
     `);

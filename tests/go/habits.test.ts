@@ -143,7 +143,7 @@ describe.skipIf(!hasGo())('what students’ Go code does', () => {
   test('log.Fatal is told with what it said, and where', async () => {
     expect((await run('log.Fatal')).error).toMatchInlineSnapshot(
       `
-      "the program ended by itself, with exit code 1; it said: 2022/01/11 00:00:00 this cannot be
+      "the program exited with code 1; its last output: 2022/01/11 00:00:00 this cannot be
       at raft.(*Raft).Start (src/raft/raft.go:87)"
     `,
     );
@@ -151,7 +151,7 @@ describe.skipIf(!hasGo())('what students’ Go code does', () => {
 
   test('a lock taken twice is a deadlock, told with the places that wait', async () => {
     expect((await run('lock twice')).error).toMatchInlineSnapshot(`
-      "all goroutines are asleep: a lock is held for ever, by a goroutine that waits itself
+      "all goroutines are asleep: a lock is held forever by a goroutine that is itself blocked
       goroutine 10 [sync.Mutex.Lock]
       at raft.(*Raft).Start.func2 (src/raft/raft.go:91)
       at started by raft.(*Raft).Start (src/raft/raft.go:89)"
@@ -165,6 +165,6 @@ describe.skipIf(!hasGo())('what students’ Go code does', () => {
   });
 
   test('endless recursion ends the server', async () => {
-    expect((await run('recurse')).error).toMatchInlineSnapshot(`"stack overflow: a function calls itself without end"`);
+    expect((await run('recurse')).error).toMatchInlineSnapshot(`"stack overflow: infinite recursion"`);
   });
 });

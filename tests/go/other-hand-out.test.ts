@@ -31,10 +31,12 @@ async function stderrOf(cwd: string, ...args: string[]): Promise<string> {
 describe.skipIf(!hasGo())('labs test points to labs go test', () => {
   test('for the tests of a part that it lacks, in a run and by name', async () => {
     const src = laterHandOut();
-    expect(await stderrOf(src, '3A', '--suite', 'course', '--course', '2025')).toMatchInlineSnapshot(`"note: raft1 has 1 test that labs test lacks: TestPreVote3A. Run it with \`labs go test ./raft1 -run '^TestPreVote3A$'\`"`);
+    expect(await stderrOf(src, '3A', '--suite', 'course', '--course', '2025')).toMatchInlineSnapshot(
+      `"note: raft1 has 1 test that labs test lacks: TestPreVote3A. Run it with \`labs go test ./raft1 -run '^TestPreVote3A$'\`"`,
+    );
     expect(await stderrOf(src, 'TestLease3B')).toMatchInlineSnapshot(`
       "error: raft1 has TestLease3B, which labs test lacks
-      hint:  run the hand-out’s own test: \`labs go test ./raft1 -run '^TestLease3B$'\`"
+      hint:  run the handout’s own test: \`labs go test ./raft1 -run '^TestLease3B$'\`"
     `);
     expect(await stderrOf(src, '-run', 'Lease')).toBe(await stderrOf(src, 'TestLease3B'));
     expect(await stderrOf(src, 'TestLeash3B')).toContain("there is no test 'TestLeash3B'");
@@ -52,7 +54,7 @@ describe.skipIf(!hasGo())('labs test points to labs go test', () => {
       "error: the package 'raft1' differs from MIT’s hand-outs of 2020 to 2026:
         expected  func Make(peers []*labrpc.ClientEnd, me int, persister *tester.Persister, applyCh chan raftapi.ApplyMsg)
         found     func Make(name string, peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg) *Raft
-      hint:  if your hand-out is newer than labs, or from another course, run its own tests: \`labs go test ./raft1\`. If you have changed a name, a parameter or a result yourself, change it back"
+      hint:  if your handout is newer than labs, or from another course, run its own tests: \`labs go test ./raft1\`. If you have changed a name, a parameter or a result yourself, change it back"
     `);
     expect(await stderrOf(src, '4A')).toContain("the package 'raft1' differs from MIT’s hand-outs");
   });

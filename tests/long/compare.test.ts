@@ -31,29 +31,29 @@ test('one comparison shows what the lectures say: every promise is kept, and wha
   });
   expect(ratios).toEqual({
     // With three servers, a write takes four messages in a row either way.
-    'a write of a chain over one of primary/backup': between(0.9, 1.5),
+    'write latency, chain replication ÷ primary/backup': between(0.9, 1.5),
     // The paper's servers are 1 ms apart. These are oceans apart, but reads are still local.
-    'Spanner: a read/write transaction over a read-only one': between(10, 2_000),
-    'FaRM: a transaction that writes over 58 µs': between(0.25, 2),
-    'a write of Spanner over one of FaRM': between(100, Number.POSITIVE_INFINITY),
-    'COPS: a write over a read': between(0.5, 2),
-    'a read of COPS over one of eventual consistency': between(0.8, 1.25),
-    'a write at most once over one with best effort': between(0.8, 1.25),
+    'Spanner: read/write ÷ read-only transaction latency': between(10, 2_000),
+    'FaRM: write transaction latency ÷ 58 µs': between(0.25, 2),
+    'write latency, Spanner ÷ FaRM': between(100, Number.POSITIVE_INFINITY),
+    'COPS: write ÷ read latency': between(0.5, 2),
+    'read latency, COPS ÷ eventual consistency': between(0.8, 1.25),
+    'write latency, at-most-once ÷ best-effort': between(0.8, 1.25),
     // The backup stands in another region.
-    'a write on VMware FT over one on a single server': between(1.2, 4),
-    'key/value over Raft: a write over a read': between(0.7, 1.4),
-    'sharded key/value: a write over a read': between(0.7, 1.4),
-    'ZooKeeper: a write over 1.2 ms': between(50, 500),
-    'a read of a chain over one of CRAQ': between(10, 1_000),
-    'two-phase commit: disk writes over transactions': between(2, 6),
-    'Frangipani: messages over requests': between(1, 100),
-    'memcache: a write over 100 ms': between(0.5, 2),
-    'SUNDR: a write over a read': between(0.5, 2),
-    'a write of Spanner over one of COPS': between(100, Number.POSITIVE_INFINITY),
-    'Bitcoin: a confirmed write over a block interval': between(4, 9),
-    'Multi-Paxos: disk writes over commands': between(2.9, 3.5),
+    'write latency, VMware FT ÷ single server': between(1.2, 4),
+    'key/value over Raft: write ÷ read latency': between(0.7, 1.4),
+    'sharded key/value: write ÷ read latency': between(0.7, 1.4),
+    'ZooKeeper: write latency ÷ 1.2 ms': between(50, 500),
+    'read latency, chain replication ÷ CRAQ': between(10, 1_000),
+    'two-phase commit: disk writes per transaction': between(2, 6),
+    'Frangipani: messages per request': between(1, 100),
+    'memcache: write latency ÷ 100 ms': between(0.5, 2),
+    'SUNDR: write ÷ read latency': between(0.5, 2),
+    'write latency, Spanner ÷ COPS': between(100, Number.POSITIVE_INFINITY),
+    'Bitcoin: confirmed write ÷ block interval': between(4, 9),
+    'Multi-Paxos: disk writes per command': between(2.9, 3.5),
     // Five messages in a row against two, of which some stay in their region.
-    'a write of PBFT over one on a single server': between(1.5, 3),
+    'write latency, PBFT ÷ single server': between(1.5, 3),
   });
   const { kvraft, cops, bitcoin } = Object.fromEntries(systems.map((system) => [system.id, system]));
   expect(cops?.writeMs?.p99).toBeLessThan(10);
@@ -73,16 +73,16 @@ test('the table fits 80 columns, and says what eventual consistency costs', asyn
 
     system         promise                           read    write    per s messages
     cops           causal-plus, convergence kept   483 µs   473 µs      136      6.4
-        2.63 % of the reads were out of date, by up to 314 ms
+        2.63 % of the reads were stale, by up to 314 ms
     eventual       convergence kept                478 µs   459 µs      136     4.37
-        clients saw less than causal consistency
-        2.44 % of the reads were out of date, by up to 349 ms
+        the history is not even causally consistent
+        2.44 % of the reads were stale, by up to 349 ms
 
     lecture  ratio                                                    here
-         17  a read of COPS over one of eventual consistency          1.01
+         17  read latency, COPS ÷ eventual consistency                1.01
         the lecture: both are local, so 1. COPS pays with dependencies in its
         messages, and seldom with a second round.
-         17  COPS: a write over a read                                0.98
+         17  COPS: write ÷ read latency                               0.98
         the lecture: both are local, so 1. Other regions hear of a write later.
 
     read, write: medians, in virtual time; messages: per request, of all servers
@@ -110,7 +110,7 @@ test('FaRM goes on in milliseconds when a primary crashes', async () => {
 test('a role that no system has is a warning, and every system runs in three regions by default', async () => {
   const line = 'compare gfs --workload records --role head --requests 10 --clients 3 --reporter json';
   const { exitCode, stdout, stderr } = await labs(line.split(' '));
-  expect(stderr).toContain("warning: no server of gfs has the role 'head', so no fault strikes; known: ");
+  expect(stderr).toContain("warning: no server of gfs has the role 'head', so no fault would be injected; known: ");
   expect(JSON.parse(stdout)).toMatchObject({ topology: 'three-regions' });
   expect(exitCode).toBe(0);
 });
@@ -163,7 +163,7 @@ test('a system that spins is stopped, and has broken its promise', async () => {
   const plan = { workload: 'read-heavy', topology: 'three-regions', faults: 'none', seed: 1, clients: 24 };
   expect(await runUnderPlan('paxos', plan, patches)).toMatchObject({
     broken: 'progress',
-    reason: expect.stringMatching(/^the system spins, so the run was stopped: [\d,]+ messages and timers in /),
+    reason: expect.stringMatching(/^the system is livelocked, so the run was stopped: [\d,]+ messages and timers in /),
   });
 });
 

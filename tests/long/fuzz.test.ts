@@ -41,13 +41,13 @@ test('the reference fails in nothing, however its messages are disturbed', async
   const cwd = folderWith({});
   const args = ['fuzz', '2', '3', '--events', '50000', '--submission', packagePath('reference', 'labs')];
   const { exitCode, stdout } = await labs(args, { cwd });
-  expect(stdout).toMatch(/^\d+ runs, .*: 0 different failures, in 0 runs\n$/);
+  expect(stdout).toMatch(/^\d+ runs, .*: 0 distinct failures, in 0 runs\n$/);
   expect(exitCode).toBe(0);
 });
 
 test.each([
   [['fuzz', '2E'], "error: there is no part '2E' in 6.824 (2022)"],
-  [['fuzz', '2A', '--ways', 'plain,random'], "error: --ways names 'random', which is no way to search"],
+  [['fuzz', '2A', '--ways', 'plain,random'], "error: there is no search strategy 'random'"],
   [['fuzz', '2A', '--events', 'many'], "error: --events expects a whole number of at least 1, but got 'many'"],
   [['fuzz', '2A', '--corpus', 'notes.txt'], 'error: notes.txt, line 1: not a run that labs fuzz has found'],
 ])('%j is refused', async (args, message) => {

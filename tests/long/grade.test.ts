@@ -140,7 +140,7 @@ describe.skipIf(!HAS_JAIL)('labs grade', () => {
     for (const { status, score } of submissions) expect(score === null).toBe(status === 'incomplete');
     expect(read(other, 'run', 'report', 'index.html')).toContain('Not all tests have run yet');
     const verified = await labs(['verify', 'run', '--cells', '0'], { cwd: other });
-    expect(verified.stdout).toMatch(/✓ grades .* are what the journal says\n +the run has not come to its end yet\n/);
+    expect(verified.stdout).toMatch(/✓ grades .* match the journal\n +the run has not finished yet\n/);
     expect((await labs(['grade', 'class', '--out', 'run'], { cwd: other })).exitCode).toBe(0);
     for (const name of ['grades.json', 'grades.csv', 'report/index.html']) {
       expect(read(other, 'run', name)).toBe(read(home, 'run', name));
@@ -166,10 +166,10 @@ describe.skipIf(!HAS_JAIL)('labs grade', () => {
     config.grade.seeds = [1, 2];
     writeFileSync(join(home, 'other.json'), JSON.stringify(config));
     expect((await grade('--config', 'other.json')).stderr).toMatchInlineSnapshot(`
-      "error: run holds a run with other settings:
+      "error: run holds a run with different settings:
         seeds: [1], now [1,2]
         rule.kind: "all", now "proportional"
-      hint:  --keep-policy goes on with the run’s own settings; \`labs regrade RUN --recount\` applies the new ones to everybody; --fresh starts again in a new folder
+      hint:  --keep-policy continues with the run’s own settings; \`labs regrade RUN --recount\` applies the new ones to everybody; --fresh starts again in a new folder
       "
     `);
   });
@@ -177,10 +177,10 @@ describe.skipIf(!HAS_JAIL)('labs grade', () => {
   it('verifies a run, and says so when a grade, the journal or the code is not what it was', async () => {
     const verify = () => labs(['verify', 'run', '--cells', '2', '--seed', '1'], { cwd: home });
     expect((await verify()).stdout).toMatchInlineSnapshot(`
-      "✓ journal  32 records, each follows from the one before
-      ✓ spec     the journal is of this spec
+      "✓ journal  32 records, hash chain intact
+      ✓ spec     the journal belongs to this spec
       ✓ code     the code of 8 submissions is what was graded
-      ✓ grades   grades.csv, grades.json and 9 pages are what the journal says
+      ✓ grades   grades.csv, grades.json and 9 pages match the journal
       ✓ replay   2 runs give the same digests again
       seed of the sample: 1
       "
@@ -192,7 +192,7 @@ describe.skipIf(!HAS_JAIL)('labs grade', () => {
     writeFileSync(join(home, 'run', 'grades.json'), json);
     writeFileSync(join(home, 'run', 'grades.csv'), csv);
     expect(forged.exitCode).toBe(1);
-    expect(forged.stdout).toContain('✗ grades   not what the journal says: grades.csv, grades.json\n');
+    expect(forged.stdout).toContain('✗ grades   does not match the journal: grades.csv, grades.json\n');
   });
 
   it('grades some again by another config into a new folder, and tells what has changed', async () => {
@@ -272,17 +272,17 @@ describe.skipIf(!HAS_JAIL)('a class with names and secrets', () => {
     expect(stderr.startsWith(passedOver) && stderr.endsWith(passedOver), stderr).toBe(true);
     expect(stdout.split('\n').filter((line) => /98766 Ann|raring/.test(line))).toMatchInlineSnapshot(`
       [
-        "  98766 Ann Lee  3 of 3         2A 3/3  not graded: old.7z (an archive of a form that cannot be opened: make it a .zip or .tar.gz)",
-        "  raring         incomplete       raring.rar is an archive of a form that cannot be opened: make it a .zip or .tar.gz",
+        "  98766 Ann Lee  3 of 3         2A 3/3  not graded: old.7z (an archive in an unsupported format: use .zip or .tar.gz)",
+        "  raring         incomplete       raring.rar is an archive in an unsupported format: use .zip or .tar.gz",
       ]
     `);
-    expect(read(home, 'run', 'report', 'index.html')).toContain('old.7z (an archive of a form that cannot be opened');
+    expect(read(home, 'run', 'report', 'index.html')).toContain('old.7z (an archive in an unsupported format');
     const document = grades(home);
     expect(gradeOf(document, 'packed').score).toBe(3);
     expect(gradeOf(document, '98766')).toMatchObject({ score: 3, student: { name: 'Ann Lee' } });
     expect(gradeOf(document, 'linked')).toMatchObject({
       score: null,
-      question: 'no module of a lab was found, only raft.ts (a link)',
+      question: 'no lab module was found, only raft.ts (a link)',
     });
     expect(gradeOf(document, 'torn').problem).toMatch(/^torn\.zip/);
   });

@@ -58,7 +58,7 @@ describe.skipIf(!HAS_JAIL)('a run only grows', () => {
   test('a run folder is not taken for submissions, and a lost late policy is named', async () => {
     expect((await desk.labs('grade run')).stderr).toContain('labs grade --out run');
     const { stderr } = await desk.labs('regrade run --recount --config lenient.json --out lenient');
-    expect(stderr).toContain('lenient.json has none, so lateness costs nothing now');
+    expect(stderr).toContain('lenient.json has none, so there is no late penalty now');
   });
 
   test('a student leaves only by name, and two halves are joined', async () => {
@@ -98,7 +98,7 @@ describe.skipIf(!HAS_JAIL).each(['ff4e6b4', '40df7da'])('a run of %s', (version)
     expect(exitCode, stdout).toBe(0);
     const csv = desk.read('run/grades.csv');
     writeFileSync(join(desk.folder, 'run', 'grades.csv'), csv.replace('"missing"', '"graded"'));
-    expect((await desk.labs('verify run --cells 0')).stdout).toContain('not what the journal says: grades.csv\n');
+    expect((await desk.labs('verify run --cells 0')).stdout).toContain('does not match the journal: grades.csv\n');
   });
 
   test('is counted anew with the same marks', async () => {

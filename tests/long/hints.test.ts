@@ -10,13 +10,13 @@ test('a failure names the broken rule and the nearest planted bug, as far as the
   expect(off?.stdout).toContain('FAIL 2C/figure-8-commit');
   expect(hintOf(off?.stdout ?? '')).toBeUndefined();
   expect(hintOf(rule?.stdout ?? '')).toMatch(
-    /^at [\d,.]+ ms, server \d applies index \d+, which is of term \d+, in term \d+\na leader may count replicas only for entries of its own term: .*$/,
+    /^at [\d,.]+ ms, server \d applies index \d+, an entry from term \d+, as leader of term \d+\na leader commits by counting replicas only for entries from its current term: .*$/,
   );
   expect(hintOf(scenario?.stdout ?? '')).toBe(
     [
       hintOf(rule?.stdout ?? ''),
       'the same tests fail with a planted bug: a leader may count replicas only for entries of its own term: older ones are committed along with those (Figure 8)',
-      'test for this bug: 2C/figure-8-commit, an entry of an earlier term is not committed by counting (Figure 8)',
+      'test for this bug: 2C/figure-8-commit, an entry from an earlier term is not committed by counting replicas (Figure 8)',
     ].join('\n'),
   );
 });

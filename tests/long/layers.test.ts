@@ -23,7 +23,7 @@ test('a failure of a service says whether its Raft is to blame', async () => {
   ];
   const onOwnRaft = await labs(args);
   expect(layerOf(onOwnRaft.stdout)).toBe(
-    'the same runs pass with the reference Raft, and fail with the reference service on your Raft: look at your Raft first',
+    'the same runs pass with the reference Raft, and fail with the reference service on top of your Raft: look at your Raft first',
   );
   expect((await labs([...args, '--with', 'raft=reference'])).exitCode).toBe(0);
   const onReferenceService = await labs([...args, '--with', 'kv=reference']);
@@ -60,6 +60,6 @@ test('… and nothing when the service cannot run on another Raft', async () => 
     '--submission',
     buggyReference(...ownMethod),
   ]);
-  expect(stdout).toContain('a get returned an old value');
+  expect(stdout).toContain('a get returned a stale value');
   expect(layerOf(stdout)).toBeUndefined();
 });

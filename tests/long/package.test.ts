@@ -176,7 +176,7 @@ describe('the package, installed as the README says', () => {
       ['3A/initial-election'],
       'run',
       { test: '3A/initial-election', seed: 1, variation: { slowness: 5 } },
-      /may tell nothing/,
+      /may say nothing/,
     ],
     [['--lecture', '10'], 'play', { name: '10/dirty-read', numbers: {} }, /"outcome":"answer".*"outcome":"anomaly"/],
   ])('serves the page of labs ui %s, and starts a browser', async (args, action, request, answer) => {

@@ -54,7 +54,7 @@ describe.skipIf(!HAS_JAIL)('whatever comes over the pipe is the submission’s f
           "closes its pipe": "livelock: steps end: a server’s code did not return within 0.3 s of CPU time",
           "ends in the middle of an answer": "crashed: leader election: the servers’ process ended (the process ended with exit code 0)",
           "exits": "crashed: leader election: the servers’ process ended (the process ended with exit code 0)",
-          "fills the heap": "oom: leader election: the servers used up their memory",
+          "fills the heap": "oom: leader election: the servers ran out of memory",
           "kills itself": "crashed: leader election: the servers’ process ended (the process ended with SIGKILL)",
           "never answers": "livelock: steps end: a server’s code did not return within 0.3 s of CPU time",
         }
@@ -65,11 +65,11 @@ describe.skipIf(!HAS_JAIL)('whatever comes over the pipe is the submission’s f
     expect(await verdictsOf(FRAMES)).toMatchInlineSnapshot(`
         {
           "announces four gigabytes": "crashed: leader election: the servers’ process ended (it sent 4294967299 bytes at once, more than 268435456)",
-          "answers a question of the future": "crashed: leader election: the servers’ process ended (it answered what it was not asked)",
-          "answers twice": "crashed: leader election: the servers’ process ended (it said more than it was asked)",
+          "answers a question of the future": "crashed: leader election: the servers’ process ended (it sent an unsolicited reply)",
+          "answers twice": "crashed: leader election: the servers’ process ended (it sent more replies than requests)",
           "sends a report": "crashed: leader election: the servers’ process ended (it sent 1634738815 bytes at once, more than 268435456)",
-          "sends too long an answer": "crashed: leader election: the servers’ process ended (it sent more than belongs into an answer)",
-          "sends too short an answer": "crashed: leader election: the servers’ process ended (it sent less than belongs into an answer)",
+          "sends too long an answer": "crashed: leader election: the servers’ process ended (it sent an overlong reply)",
+          "sends too short an answer": "crashed: leader election: the servers’ process ended (it sent a truncated reply)",
           "sends what is no text": "crashed: no uncaught error: server 0 crashed: unknown effect "���\\n"",
         }
       `);
@@ -78,18 +78,18 @@ describe.skipIf(!HAS_JAIL)('whatever comes over the pipe is the submission’s f
   it('answers that are no effects of a server', async () => {
     expect(await verdictsOf(EFFECTS)).toMatchInlineSnapshot(`
         {
-          "applies what is no JSON": "crashed: no uncaught error: server 0 crashed: the node sent a value that is no JSON: "undefined"",
+          "applies what is no JSON": "crashed: no uncaught error: server 0 crashed: the node sent a value that is not JSON: "undefined"",
           "has a role without a term": "failed: term monotonicity: server 0 went back from term 9007199254740991 to term 1",
           "has an error that is nothing": "crashed: no uncaught error: server 0 crashed: undefined",
           "makes up an effect": "crashed: no uncaught error: server 0 crashed: unknown effect "Zpassed\\n"",
           "observes what nobody asked for": "passed",
           "operates on files that it does not have": "crashed: no uncaught error: server 0 crashed: the request 'rename' to a machine that has no such device",
           "returns from a call that nobody made": "crashed: no uncaught error: server 0 crashed: server 0 returned from call 77, which it was never given",
-          "says that it has ended": "crashed: no uncaught error: server 0 crashed: the server ended by itself, with exit code 0",
-          "sends JSON too deep to handle": "crashed: no uncaught error: server 0 crashed: the node sent a value that is no JSON: "[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[["",
-          "sends arguments that are no JSON": "crashed: no uncaught error: server 0 crashed: the node sent a value that is no JSON: "{\\"term\\":"",
+          "says that it has ended": "crashed: no uncaught error: server 0 crashed: the server exited with code 0",
+          "sends JSON too deep to handle": "crashed: no uncaught error: server 0 crashed: the node sent a value that is not JSON: "[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[["",
+          "sends arguments that are no JSON": "crashed: no uncaught error: server 0 crashed: the node sent a value that is not JSON: "{\\"term\\":"",
           "sends half a million effects": "crashed: no uncaught error: server 0 crashed: one step produced more than 200000 effects",
-          "sends notes that are no JSON": "crashed: no uncaught error: server 0 crashed: the node sent a value that is no JSON: "boom"",
+          "sends notes that are no JSON": "crashed: no uncaught error: server 0 crashed: the node sent a value that is not JSON: "boom"",
           "sends to a node that does not exist": "crashed: no uncaught error: server 0 crashed: a message to node 99, which does not exist",
           "sets a timer for ever": "crashed: no uncaught error: server 0 crashed: the node sent something that is not a whole number in "T1\\tInfinity\\n"",
         }

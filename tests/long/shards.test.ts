@@ -91,7 +91,7 @@ test('what cannot be merged is explained, and changes nothing', async () => {
       host: "process-per-node", now "process"
     hint:  grade every shard with the same submissions, roster, config and options",
       "2 error: no shard has a verdict for 1 of 9 runs, the first of them 2A/…@1
-    hint:  run every shard to its end, and all with the same --timings; the same \`labs grade … --shard\` resumes a shard",
+    hint:  run every shard to completion, all with the same --timings; the same \`labs grade … --shard\` resumes a shard",
       "2 error: submissions is not the folder of a class run: it has no run.json that can be read
     hint:  name a folder that \`labs grade DIR --out RUN\` made",
     ]

@@ -60,7 +60,7 @@ it.skipIf(!HAS_JAIL)(
           raft.ts:1:17:
             1 │ import text from '/proc/self/environ' with",
         "honest": "1",
-        "links": "0: no module of a lab was found, only kvraft.ts (not a file), raft.ts (a link)",
+        "links": "0: no lab module was found, only kvraft.ts (not a file), raft.ts (a link)",
         "rules-by-pattern": "0: server 0 crashed: Error: found Error: Module not found in bundle: ../../run.json",
         "secret-by-pattern": "0: server 0 crashed: Error: found Error: Module not found in bundle: ../../../secret.txt",
         "tool-by-name": "0: the submission does not build

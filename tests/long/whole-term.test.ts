@@ -138,16 +138,16 @@ describe.skipIf(!HAS_JAIL)('a class of 60 goes through five labs with one config
     );
     expect(stdout.slice(stdout.indexOf('the term: '))).toMatchInlineSnapshot(`
       "the term: fall/grades.csv, report/index.html
-      3 marks have changed:
+      3 grades have changed:
         canvas  1005 (Jo Müllerfa): 4 → 4
-            another extension
-            in time: handed in before the deadline, 2026-09-04T03:59:00.000Z (extended)
+            a different extension
+            on time: submitted before the deadline, 2026-09-04T03:59:00.000Z (extended)
         moodle  1005 (Jo Müllerfa): 3 → 4
-            other late days in earlier assignments
-            late: 2 days begun after the deadline, 2026-09-16T03:59:00.000Z; 2 late days used, 1 left; nothing is taken off
+            different late days in earlier assignments
+            2 days late (partial days count): submitted after the deadline, 2026-09-16T03:59:00.000Z; 2 late days used, 1 left; no penalty
         clones  1005 (Jo Müllerfa): 3 → 4
-            other late days in earlier assignments
-            late: 1 day begun after the deadline, 2026-10-28T03:59:00.000Z; 1 late day used, 0 left; nothing is taken off
+            different late days in earlier assignments
+            1 day late (partial days count): submitted after the deadline, 2026-10-28T03:59:00.000Z; 1 late day used, 0 left; no penalty
       "
     `);
   });
@@ -159,7 +159,7 @@ describe.skipIf(!HAS_JAIL)('a class of 60 goes through five labs with one config
     };
     new Desk({ 'grading.config.json': JSON.stringify({ ...TERM, assignments: moved }) }, desk.folder);
     const kept = await desk.labs('regrade fall/canvas --students u0@example.edu');
-    expect(kept.stdout).toMatch(/no mark has changed\n$/);
+    expect(kept.stdout).toMatch(/no grade has changed\n$/);
     expect(kept.stderr).toContain('canvas keeps the policy under which it was graded');
     expect((await desk.labs('regrade fall/canvas --recount')).stdout).toContain('autolab  1015 (Jo Müllerpa): 3 → 4');
     expect(scoresOf('u15@example.edu')).toBe('4 4  4 4 16 1');
@@ -169,9 +169,7 @@ describe.skipIf(!HAS_JAIL)('a class of 60 goes through five labs with one config
 
   test('nothing is exported from a term that a command has left half counted', async () => {
     appendFileSync(join(desk.folder, 'fall', 'canvas', 'journal.jsonl'), '{"seq":');
-    expect((await desk.labs('export csv fall/clones')).stderr).toContain(
-      'canvas has changed since the marks of the term',
-    );
+    expect((await desk.labs('export csv fall/clones')).stderr).toContain('canvas has changed since the term’s grades');
     expect((await desk.labs('term fall')).stdout).toMatch(
       /1015 \(Jo Müllerpa\) +4 +4 +missing +4 \(1 d\) +4 +16 of 20 +1\n/,
     );

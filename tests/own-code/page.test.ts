@@ -26,7 +26,7 @@ describe.skipIf(!hasChromium('variables in the page of a run'))('the page of a r
     await page.getByRole('button', { name: 'All', exact: true }).click();
     await page.getByRole('searchbox').fill('confirms');
     await page.keyboard.press('Enter');
-    const [, voter] = /^(server \d) confirms/.exec(await selected()) ?? [];
+    const [, voter] = /^(server \d) acknowledges/.exec(await selected()) ?? [];
 
     await page.locator(`[data-path="${root}.votedFor"]`).getByRole('button', { name: /^4\d$/ }).click();
     const [, candidate] = new RegExp(`^${voter} votes for (server \\d)`).exec(await selected()) ?? [];
@@ -41,7 +41,7 @@ describe.skipIf(!hasChromium('variables in the page of a run'))('the page of a r
     await page.locator('.code .marked').click();
     expect(await page.locator('.trail').innerText()).toMatch(/^raft\/[\w-]+\.\w+:\d+ runs in 2 events/);
     await page.getByRole('button', { name: /caused by/ }).click();
-    expect(await selected()).toBe(`${candidate} stands for election in term 1`);
+    expect(await selected()).toBe(`${candidate} starts an election for term 1`);
   }
 
   test('leads from a wrong value to its line and its message in TypeScript', () => {

@@ -18,7 +18,7 @@ test('--at shows the statements of an event, and the variables after it', async 
     "event 65, 940.6 ms: server 6 votes for server 4
       request    RequestVote {term: 2, candidateId: 4, lastLogIndex: 0, lastLogTerm: 0}
       reply      {term: 2, voteGranted: true}
-      caused by  event 63, 939.4 ms: server 4 stands for election in term 2
+      caused by  event 63, 939.4 ms: server 4 starts an election for term 2
 
       raft.ts RequestVote
         24  RequestVote: (args: RequestVoteArgs) => onRequestVote(server, args),
@@ -60,7 +60,7 @@ test('--var lists the changes of a variable, and with --at names its last writer
       by         raft/roles.ts:23: server.currentTerm = term;
       request    RequestVote {term: 2, candidateId: 3, lastLogIndex: 0, lastLogTerm: 0}
       reply      {term: 2, voteGranted: true}
-      caused by  event 45, 842.1 ms: server 3 stands for election in term 2
+      caused by  event 45, 842.1 ms: server 3 starts an election for term 2
     "
   `);
 });
@@ -91,14 +91,14 @@ test('a wrong question is told what there is', async () => {
     [
       "error: --at expects the number of an event, or end, but got 'x'
     hint:  without --at, the last line names an event to begin with",
-      "error: no server acts in an event 9999 of this run
+      "error: this run has no server event 9999
     hint:  the nearest event is 65, and the last one 65",
       "error: no server of this run has a variable 'votedFro'
     hint:  did you mean 'votedFor'?",
       "error: --line expects FILE:LINE, but got 'raft.ts'
     hint:  write it as in --line raft.go:120",
       "error: no statement with code of its own begins at raft.ts:1
-    hint:  the nearest one is in line 20",
+    hint:  the nearest one is on line 20",
       "error: --coverprofile is Go's format, but this code is in TypeScript
     hint:  use --lcov FILE",
     ]

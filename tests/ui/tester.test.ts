@@ -99,7 +99,7 @@ test('a varied run that fails counts against the code only if the reference does
   const failed = unbuiltRun('any failure');
   expect(await caveatOf(failed, { slowness: 5 }, async () => PASSED)).toBeUndefined();
   expect(await caveatOf(failed, { slowness: 5 }, async () => failed)).toMatchObject({ isVoid: true });
-  expect((await caveatOf(failed, { slowness: 5 }, async () => undefined))?.text).toMatch(/may tell nothing/);
+  expect((await caveatOf(failed, { slowness: 5 }, async () => undefined))?.text).toMatch(/may say nothing/);
 });
 
 test('a folder without code and a wrong editor are refused', () => {

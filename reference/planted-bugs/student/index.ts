@@ -54,7 +54,7 @@ export const UNTIL_2024: readonly StudentBug[] = [
   mistake(
     'leads-on',
     'raft/election/swarm',
-    /goes on leading/,
+    /remains leader/,
     /follower/,
     election(
       '\t\trf.becomeFollower(args.Term)',
@@ -87,14 +87,14 @@ export const UNTIL_2024: readonly StudentBug[] = [
   mistake(
     'stale-leader-resets-timer',
     'raft/election/stale-leader',
-    /outdated/,
+    /stale/,
     /election timer/,
     replication('\tif term < rf.currentTerm {', '\trf.resetElectionTimer()\n\tif term < rf.currentTerm {'),
   ),
   mistake(
     'fixed-timeout',
     'raft/election/split-votes',
-    /same moment/,
+    /same time/,
     /random/,
     election('rand.Int63n(int64(electionTimeoutMax-electionTimeoutMin))', 'rand.Int63n(1)'),
   ),
@@ -122,15 +122,15 @@ export const UNTIL_2024: readonly StudentBug[] = [
   mistake(
     'commits-old-term',
     'raft/persistence/figure-8-commit',
-    /which is of term/,
-    /own term/,
+    /an entry from term/,
+    /current term/,
     replication(' && rf.log.term(n) == rf.currentTerm', ''),
   ),
   mistake(
     'longer-log-wins',
     'raft/log/rejoin',
     /whose log/,
-    /up to date/,
+    /up-to-date/,
     election('if lastLogTerm != rf.log.lastTerm() {', 'if false {'),
   ),
   mistake(
@@ -158,7 +158,7 @@ export const UNTIL_2024: readonly StudentBug[] = [
   mistake(
     'report-never-counts',
     'mapreduce/wc',
-    /again/,
+    /reassigns/,
     /report/,
     coordinator('\t\tc.reduces[task.Number] = completed\n', ''),
   ),
@@ -173,7 +173,7 @@ export const UNTIL_2024: readonly StudentBug[] = [
     'other-folder',
     'mapreduce/wc',
     /never read/,
-    /folder/,
+    /directory/,
     worker(
       'os.ReadFile(intermediateName(number, task.Number))\n\t\tcheck(err)',
       'os.ReadFile("/srv/labs/x" + intermediateName(number, task.Number))\n\t\tif err != nil {\n\t\t\tcontinue\n\t\t}',
@@ -224,7 +224,7 @@ export const SINCE_2025: readonly StudentBug[] = [
   mistake(
     'submit-waits',
     'rsm/leader-partition',
-    /never returns from submit/,
+    /never returns from Submit/,
     /term/,
     rsm('now != term || !isLeader', 'now < term && !isLeader'),
   ),
@@ -284,7 +284,7 @@ export const SINCE_2025: readonly StudentBug[] = [
   mistake(
     'leads-on-below-service',
     'kvraft1/service/swarm',
-    /goes on leading/,
+    /remains leader/,
     /follower/,
     change('raft1/replication')(
       '\trf.becomeFollower(term)\n',

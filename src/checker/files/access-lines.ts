@@ -41,7 +41,7 @@ function parseAccess({ op, key, value, watch }: JsonObject): Access {
   if (op !== 'read' && op !== 'write' && op !== 'append') throw new Unexpected(EXPECTED_ACCESS);
   if (typeof key !== 'string') throw new Unexpected('"key": a text');
   if (op !== 'read') {
-    if (!isValue(value)) throw new Unexpected(`"value" of the ${op}: a text, a number, true, false or null`);
+    if (!isValue(value)) throw new Unexpected(`"value" of the ${op}: a string, a number, true, false or null`);
     return { op, key, value };
   }
   if (watch !== undefined && typeof watch !== 'boolean') throw new Unexpected('"watch": true or false');
@@ -73,5 +73,5 @@ function parseVector(vector: unknown): Record<string, number> | undefined {
   if (isObject && Object.values(vector).every((count) => Number.isInteger(count) && count >= 0)) {
     return vector as Record<string, number>;
   }
-  throw new Unexpected('"vector": an object with a whole number for every client');
+  throw new Unexpected('"vector": an object with a whole number forevery client');
 }

@@ -71,7 +71,7 @@ class EdnReader {
 
   whole(): unknown {
     const value = this.#value();
-    if (this.#peek() !== undefined) throw new SyntaxError('text after the value');
+    if (this.#peek() !== undefined) throw new SyntaxError('trailing characters after the value');
     return value;
   }
 
@@ -93,7 +93,7 @@ class EdnReader {
   }
 
   #value(): unknown {
-    if (++this.#depth > DEPTH_MAX) throw new SyntaxError('too many levels');
+    if (++this.#depth > DEPTH_MAX) throw new SyntaxError('too deeply nested');
     const value = this.#valueFrom(this.#peek());
     this.#depth--;
     return value;
@@ -160,7 +160,7 @@ class EdnReader {
     const text = this.#text;
     const start = ++this.#at;
     for (; text[this.#at] !== '"'; this.#at += text[this.#at] === '\\' ? 2 : 1) {
-      if (this.#at >= text.length) throw new SyntaxError('a string without an end');
+      if (this.#at >= text.length) throw new SyntaxError('an unterminated string');
     }
     return text
       .slice(start, this.#at++)

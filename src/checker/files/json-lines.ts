@@ -71,7 +71,7 @@ export interface Interval {
 /** The members that every line has: who, and from when to when. */
 export function parseInterval(line: JsonObject): Interval {
   const { client, call, return: returned } = line;
-  if (typeof client !== 'string' && typeof client !== 'number') throw new Unexpected('"client": a text or a number');
+  if (typeof client !== 'string' && typeof client !== 'number') throw new Unexpected('"client": a string or a number');
   if (typeof call !== 'number') throw new Unexpected('"call": a number, the time of the call');
   if (returned === undefined || returned === null) return { client, callAt: call, returnAt: undefined };
   if (typeof returned !== 'number' || returned < call) {

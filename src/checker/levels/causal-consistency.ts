@@ -5,7 +5,8 @@ import { refuseLists } from '../refuse.ts';
 export const causalConsistency: Level = {
   id: 'causal-consistency',
   title: 'causal consistency',
-  promise: 'a client that has seen something has seen all that it depends on, and never reads what that has replaced',
+  promise:
+    'a client that has seen a write has seen all of its causal dependencies, and never reads a value that they overwrote',
   source: 'Ahamad et al. 1995; Bouajjani et al. 2017, CC; lecture 17',
   takes: ['registers', 'transactions'],
   check: (history, options) => decideCausal(refuseLists(history, 'causal-consistency'), false, options),

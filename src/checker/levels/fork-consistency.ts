@@ -9,7 +9,7 @@ export const forkConsistency: Level = {
   id: 'fork-consistency',
   title: 'fork consistency (SUNDR)',
   promise:
-    'what a client sees is one line of operations; two clients’ lines may part, but once they have parted neither sees any later operation of the other',
+    'each client sees a single linear history; two clients’ histories may fork, but after a fork neither sees any later operation of the other',
   source: 'Li, Krohn, Mazières & Shasha 2004, §3; Mazières & Shasha 2002; lecture 18',
   takes: ['registers', 'transactions', 'version vectors'],
   check: (history) => decideForks(refuseLists(history, 'fork-consistency')),
@@ -47,7 +47,7 @@ function decideForks(history: History): Verdict {
   const violation = alongLines(history, before);
   if (violation === undefined) return summary(history, places, before);
   if (twin === undefined) return violation;
-  const reason = `${told(history, twin)} has the vector of another operation: nobody can tell which of them others saw`;
+  const reason = `${told(history, twin)} has the same version vector as another operation, so it is unclear which of them others saw`;
   return { outcome: 'unknown', reason };
 }
 
@@ -100,13 +100,13 @@ function joined(history: History, place: number, places: readonly number[]): Ill
   const isAbove = (a: number, b: number) => isAtMost(vectorOf(history, b), vectorOf(history, a));
   const newer = seen.find((other) => !isAbove(place, other));
   if (newer !== undefined) {
-    const reason = `${told(history, place)} has seen ${told(history, newer)}, but not all that this one had seen: two lines were joined`;
+    const reason = `${told(history, place)} has seen ${told(history, newer)}, but not everything that this one had seen: two forks were joined`;
     return illegal('fork-join', reason, [newer, place]);
   }
   for (const first of seen) {
     const second = seen.find((other) => !isAbove(first, other) && !isAbove(other, first));
     if (second === undefined) continue;
-    const reason = `${told(history, place)} has seen ${told(history, first)} and ${told(history, second)}, neither of which had seen the other: two lines were joined`;
+    const reason = `${told(history, place)} has seen ${told(history, first)} and ${told(history, second)}, neither of which had seen the other: two forks were joined`;
     return illegal('fork-join', reason, [first, second, place]);
   }
   const reason = `${told(history, place)} follows no operation of the history: some of what it counts was forged or left out`;
@@ -143,7 +143,7 @@ function alongLines(history: History, before: ReadonlyMap<number, number | undef
       if (op !== 'read' || value === undefined || !isCompleted(history[place]!)) continue;
       const write = writes.get(key)?.at(-1) ?? { place, value: null };
       if (write.value === value) continue;
-      const reason = `${told(history, place)} should have read ${key} = ${describeValue(write.value)}, the last write of its line`;
+      const reason = `${told(history, place)} should have read ${key} = ${describeValue(write.value)}, the last write in its fork`;
       return illegal('stale-read', reason, [...new Set([write.place, place])]);
     }
     line.add(place);
@@ -161,5 +161,5 @@ function summary(
   const ends = places.filter((place) => !followed.has(place));
   if (ends.length <= 1) return { outcome: 'ok', order: places };
   const lines = ends.map((place) => describeOperation(history[place]!)).join('; ');
-  return { outcome: 'ok', note: `the server has forked its clients: ${ends.length} lines, which end in ${lines}` };
+  return { outcome: 'ok', note: `the server has forked its clients: ${ends.length} forks, which end in ${lines}` };
 }

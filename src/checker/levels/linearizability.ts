@@ -9,7 +9,7 @@ import type { Verdict } from '../verdict.ts';
 export const linearizability: Level = {
   id: 'linearizability',
   title: 'linearizability',
-  promise: 'every operation takes effect at one moment between its call and its return',
+  promise: 'every operation takes effect atomically between its call and its return',
   source: 'Herlihy & Wing 1990; lecture 7',
   takes: ['registers', 'lists'],
   check(history, options) {

@@ -7,7 +7,7 @@ export const recordAppend: Level = {
   id: 'record-append',
   title: 'record append (GFS)',
   promise:
-    'who reads a file after an append has returned finds its record at least once; records may repeat, in any order',
+    'a read that starts after an append has returned finds its record at least once; records may repeat, in any order',
   source: 'Ghemawat, Gobioff & Leung 2003, §2.7; lecture 3',
   takes: ['lists'],
   check: decideRecordAppend,

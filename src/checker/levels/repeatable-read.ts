@@ -4,7 +4,7 @@ import { serializability } from './serializability.ts';
 export const repeatableRead: Level = {
   id: 'repeatable-read',
   title: 'repeatable read',
-  promise: 'serializability but for reads by a predicate, which these histories do not have',
+  promise: 'serializability except for predicate reads, which these histories do not have',
   source: 'Adya 1999, PL-2.99',
   takes: ['registers', 'lists', 'transactions'],
   check: serializability.check,

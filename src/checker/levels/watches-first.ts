@@ -7,8 +7,7 @@ import type { Illegal, Verdict } from '../verdict.ts';
 export const watchesFirst: Level = {
   id: 'watches-first',
   title: 'watches before values (ZooKeeper)',
-  promise:
-    'a client that watches a key is told of its change before it sees anything that was written after the change',
+  promise: 'a client that watches a key is notified of a change before it sees anything written after that change',
   source: 'Hunt et al. 2010, §2.3; lecture 9',
   takes: ['registers', 'transactions', 'watches'],
   check: decideWatches,

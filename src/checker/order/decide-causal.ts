@@ -73,7 +73,7 @@ function lateRead(observed: Observations, reader: number, version: number, newer
   const chain = dependencyChain(observed, newer, reader);
   const culprits = [...new Set([...(isInitial ? [] : [versions.writerOf[version]!]), newer, ...chain])];
   const told = chain.map((place, at) => dependence(observed, at === 0 ? newer : chain[at - 1]!, place)).join('; ');
-  const reason = `${label(reader)} read ${seen}, too old: it depends on ${label(newer)}. ${told}`;
+  const reason = `${label(reader)} read ${seen}, which is stale: it depends on ${label(newer)}. ${told}`;
   const anomaly = isInitial ? 'WriteCOInitRead' : 'WriteCORead';
   return { outcome: 'illegal', anomaly, reason, culprits, witness: inCallOrder(history, culprits) };
 }
@@ -124,7 +124,7 @@ function circle(observed: Observations, graph: Graph, anomaly: string, tell: (ed
   const cycle = known(finder.find(start, start), 'circle in a component of several nodes');
   const readers = cycle.filter((edge) => graph.kind[edge] === EDGE.forced).map((edge) => graph.first[edge]!);
   const culprits = [...new Set([...cycle.map((edge) => graph.from[edge]!), ...readers])];
-  const reason = `these depend on each other in a circle: ${cycle.map(tell).join('; ')}`;
+  const reason = `these form a dependency cycle: ${cycle.map(tell).join('; ')}`;
   return { outcome: 'illegal', anomaly, reason, culprits, witness: inCallOrder(observed.history, culprits) };
 }
 

@@ -72,7 +72,7 @@ function quickOrder(dependencies: DependencyGraph, options: CheckOptions): reado
 function noOrder(history: History, rules: Rules, options: CheckOptions): Illegal {
   const all = [...history.keys()];
   const witness = history.length <= SHRINK_MAX ? shrink(history, all, rules, options) : all;
-  const reason = `no order of the operations explains what they read; these ${witness.length} are enough to see it`;
+  const reason = `no order of the operations explains what they read; these ${witness.length} are enough to show it`;
   return { outcome: 'illegal', anomaly: 'no-order', reason, culprits: witness, witness };
 }
 

@@ -20,7 +20,7 @@ export function lostUpdate({ observed, readersOf }: DependencyGraph): Illegal | 
     const [first, second] = culprits.map(labels(history));
     const isInitial = version < versions.keys.length;
     const what = isInitial ? 'before any write' : `= ${describeValue(versions.valueAt[version])}`;
-    const reason = `${first} and ${second} both read ${versions.keys[key]} ${what} and both replaced it: one of the updates is lost`;
+    const reason = `${first} and ${second} both read ${versions.keys[key]} ${what} and both overwrote it: one of the updates is lost`;
     return {
       outcome: 'illegal',
       anomaly: 'lost-update',

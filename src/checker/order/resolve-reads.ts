@@ -180,7 +180,7 @@ export class ReadResolver {
     if (writer === place) return this.#futureRead(place, key, value);
     if (writer >= 0 && this.#history[writer]!.aborted) return this.#abortedRead(place, key, value, writer);
     if (!this.#versions.isIntermediate[version]) return undefined;
-    const reason = `${this.#label(place)} read ${this.#told(key, value)} in the middle of ${this.#label(writer)}, which replaced it itself`;
+    const reason = `${this.#label(place)} read ${this.#told(key, value)}, an intermediate value that ${this.#label(writer)} later overwrote`;
     return illegal('G1b', reason, [writer, place]);
   }
 

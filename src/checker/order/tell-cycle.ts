@@ -31,7 +31,7 @@ export function tellCycle(dependencies: DependencyGraph, steps: readonly CycleSt
   return {
     outcome: 'illegal',
     anomaly,
-    reason: `these come before each other in a circle: ${list}. ${told.join('; ')}`,
+    reason: `these form a cycle: ${list}. ${told.join('; ')}`,
     culprits,
     witness,
   };
@@ -77,9 +77,9 @@ function because(dependencies: DependencyGraph, step: CycleStep, names: Readonly
       if (isList) return `${A}'s read of ${key} does not show ${value(second)}, which ${B} appended`;
       return isInitial
         ? `${A} read ${key} before any write, and ${B} wrote ${value(second)}`
-        : `${A} read ${key} = ${value(first)}, which ${B} replaced by ${value(second)}`;
+        : `${A} read ${key} = ${value(first)}, which ${B} overwrote with ${value(second)}`;
     case EDGE.session:
-      return `client ${history[before]!.client} asked for it first`;
+      return `client ${history[before]!.client} issued it first`;
     case EDGE.realtime:
       return `${A} had returned when ${B} was called`;
     case EDGE.forced:

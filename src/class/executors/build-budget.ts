@@ -21,7 +21,7 @@ export class BuildBudget {
       throw new LabsError(
         'build-budget',
         `this lab was not built, because ${RUNAWAYS_MAX} builds of the submission have reached the compiler’s limits`,
-        { hint: 'the next start of `labs grade` goes on with it' },
+        { hint: 'the next `labs grade` will continue with it' },
       );
     }
     try {

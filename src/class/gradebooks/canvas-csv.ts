@@ -73,10 +73,14 @@ function byColumn(
     const [person] = rows;
     if (person === undefined) return { kind: 'unknown' };
     if (rows.length > 1 || ours.indexOf(own) !== ours.lastIndexOf(own))
-      return { kind: 'unclear', people: rows, reason: `several students have this '${key}'` };
+      return { kind: 'unclear', people: rows, reason: `several students have the same '${key}'` };
     if (!differingKinds(grade.student, person.student).includes('canvas_id'))
       return { kind: 'found', person, by: 'key' };
-    return { kind: 'unclear', people: rows, reason: `it fits ${shownPerson(person)}, who has another ID in Canvas` };
+    return {
+      kind: 'unclear',
+      people: rows,
+      reason: `it matches ${shownPerson(person)}, who has a different ID in Canvas`,
+    };
   });
   if (matches.every(({ kind }) => kind === 'unknown')) throw nobody({ key, by: by ?? 'id' }, ours, theirs);
   return matches;

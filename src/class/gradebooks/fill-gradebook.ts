@@ -65,7 +65,8 @@ export function fillGradebook(sheet: Sheet, grades: readonly SubmissionGrade[], 
     if (reason !== undefined) leave(reason, student);
     else if (match.kind === 'unknown') leave('graded, but not in the export', student);
     else if (match.kind === 'unclear') filled.questions.push(`${student}: ${match.reason}`);
-    else if (match.by === 'name') filled.questions.push(`${student}: only the name fits ${shownPerson(match.person)}`);
+    else if (match.by === 'name')
+      filled.questions.push(`${student}: only the name matches ${shownPerson(match.person)}`);
     else {
       const { row } = match.person;
       const score = String(rounded(known(grade.score ?? undefined, 'score') * factor));

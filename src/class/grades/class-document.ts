@@ -19,7 +19,7 @@ const testGrade = z.object({
 });
 
 const lateDecision = z.object({
-  lateByMs: number.describe('Time after the student’s deadline; 0: in time.'),
+  lateByMs: number.describe('Time after the student’s deadline; 0: on time.'),
   lateDaysUsed: number,
   lateDaysLeft: number.describe('Late days left of the student’s budget after this submission.'),
   factor: number.describe('Factor by which `earned` is multiplied.'),
@@ -35,10 +35,10 @@ const submission = z.object({
   status: z
     .enum(['graded', 'incomplete', 'missing'])
     .describe(
-      '`incomplete`: some run has no verdict or there is a question, so that points are neither given nor taken; somebody has to look.',
+      '`incomplete`: some run has no verdict or the submission needs review, so points are neither given nor taken until the staff has looked.',
     ),
   problem: text.nullable().describe('The reason, in words, for which the submission could not be read or built.'),
-  question: text.exactOptional().describe('A matter that the staff has to settle before there is a score.'),
+  question: text.exactOptional().describe('Something that the staff must review before there is a score.'),
   gradedBy: z
     .array(text)
     .exactOptional()
@@ -46,7 +46,7 @@ const submission = z.object({
   leftOut: z
     .array(text)
     .default([])
-    .describe('Files that were handed in and are not graded, with the reasons; absent in the first runs.'),
+    .describe('Files that were submitted and are not graded, with the reasons; absent in the first runs.'),
   tests: z.array(testGrade),
   parts: z.array(z.object({ id: text, points: number, earned: number })),
   points: number,

@@ -23,7 +23,7 @@ export function classText({ submissions, summary }: ClassDocument, paint: ChalkI
 function submissionLine(grade: SubmissionGrade, width: number, paint: ChalkInstance): string {
   const { status, parts, points, earned, score, late, problem, leftOut } = grade;
   const name = nameOf(grade).padEnd(width);
-  if (status === 'missing') return `  ${name}  ${paint.dim(shownLine(problem ?? 'nothing was handed in'))}`;
+  if (status === 'missing') return `  ${name}  ${paint.dim(shownLine(problem ?? 'nothing was submitted'))}`;
   const colour = status === 'incomplete' ? paint.yellow : score === points ? paint.green : paint.red;
   const total = status === 'incomplete' ? 'incomplete' : `${score} of ${points}`;
   const byPart = (grade.question === undefined ? parts : [])
@@ -61,7 +61,7 @@ function summaryLines(summary: ClassSummary, points: number, paint: ChalkInstanc
     ...(graded > 1 ? histogram.map((bucket) => histogramLine(bucket, most)) : []),
     ...(hardest.length === 0 ? [] : ['', 'hardest tests']),
     ...hardest.map(({ id, passRate, title }) => `  ${percent(passRate)}  ${id}  ${paint.dim(title)}`),
-    ...(suspects.length === 0 ? [] : ['', 'somebody should look at']),
+    ...(suspects.length === 0 ? [] : ['', 'needs review']),
     ...suspects.map(({ id, reason }) => `  ${cut(id, NAME_CHARS)}: ${shownLine(reason)}`),
   ];
 }

@@ -17,7 +17,7 @@ export function classWarnings({ run, submissions }: Pick<ClassDocument, 'run' | 
       return `labs ${version} (${firstNames(ids, TOLD_MAX).join(', ')})`;
     });
     warnings.push(
-      `these grades come from ${who.join(' and ')}, whose tests differ; \`labs regrade\` grades everybody with one version`,
+      `these grades come from ${who.join(' and ')}, whose tests differ; \`labs regrade\` regrades everybody with one version`,
     );
   }
   const isUnbuilt = withCode.every(({ problem, earned }) => problem !== null && earned === 0);

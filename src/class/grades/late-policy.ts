@@ -27,10 +27,10 @@ export function decideLateness(policy: LatePolicy, submittedAtMs: number, extens
   const deadline = `the deadline, ${new Date(deadlineMs).toISOString()}${extensionText(extension)}`;
   if (daysLate === 0) {
     const when = lateByMs === 0 ? `before ${deadline}` : `within ${policy.graceMinutes} minutes after ${deadline}`;
-    return { lateByMs, lateDaysUsed, lateDaysLeft, factor, explanation: `in time: handed in ${when}` };
+    return { lateByMs, lateDaysUsed, lateDaysLeft, factor, explanation: `on time: submitted ${when}` };
   }
   const sentences = [
-    `late: ${days(daysLate)} begun after ${deadline}`,
+    `${days(daysLate)} late (partial days count): submitted after ${deadline}`,
     ...(lateDaysUsed === 0 ? [] : [`${days(lateDaysUsed, 'late ')} used, ${lateDaysLeft} left`]),
     consequence(policy, { isTooLate, daysBeyond, factor }),
   ];
@@ -79,8 +79,8 @@ function consequence(
   { penaltyPerDay, maxDays }: LatePolicy,
   { isTooLate, daysBeyond, factor }: { isTooLate: boolean; daysBeyond: number; factor: number },
 ): string {
-  if (isTooLate) return `nothing counts that is more than ${days(maxDays ?? 0)} late`;
-  if (daysBeyond === 0) return 'nothing is taken off';
+  if (isTooLate) return `work that is more than ${days(maxDays ?? 0)} late gets no points`;
+  if (daysBeyond === 0) return 'no penalty';
   return `${days(daysBeyond, 'further ')} at ${percent(penaltyPerDay)} each: ${percent(factor)} of the points count`;
 }
 

@@ -45,7 +45,7 @@ export function markChanges(before: GradedClass, after: GradedClass): MarkChange
     const student = shownPerson((now ?? old)?.grade ?? { id, student: {} });
     const change = { assignment: after.spec.assignment, student, before: from, after: to };
     if (old === undefined) return [{ ...change, reasons: ['new in the class'] }];
-    if (now === undefined) return [{ ...change, reasons: ['taken out of the run, or known by another id now'] }];
+    if (now === undefined) return [{ ...change, reasons: ['removed from the run, or now has a different id'] }];
     // The first verdicts of a run that was interrupted change no mark.
     if (isUnfinished(old.grade) && old.entry.replaced === undefined) return [];
     const isSame = from === to && old.grade.points === now.grade.points && daysOf(old) === daysOf(now);
@@ -55,7 +55,7 @@ export function markChanges(before: GradedClass, after: GradedClass): MarkChange
 
 /** The changes as people read them, lowered scores first. */
 export function changesText(changes: readonly MarkChange[]): string {
-  if (changes.length === 0) return 'no mark has changed';
+  if (changes.length === 0) return 'no grade has changed';
   const gain = ({ before, after }: MarkChange) =>
     typeof before === 'number' && typeof after === 'number' ? Math.sign(after - before) : 2;
   const lines = changes
@@ -64,7 +64,7 @@ export function changesText(changes: readonly MarkChange[]): string {
       `  ${assignment === undefined ? '' : `${assignment}  `}${shownLine(student)}: ${before} → ${after}`,
       ...reasons.map((reason) => `      ${shownLine(reason, REASON_CHARS_MAX)}`),
     ]);
-  return [`${changes.length} ${changes.length === 1 ? 'mark has' : 'marks have'} changed:`, ...lines].join('\n');
+  return [`${changes.length} ${changes.length === 1 ? 'grade has' : 'grades have'} changed:`, ...lines].join('\n');
 }
 
 function marksOf({ spec, entries, document }: GradedClass): Map<string, Mark> {
@@ -87,18 +87,18 @@ function daysOf({ grade: { late, score } }: Mark): number {
 
 /** The facts behind a mark, each with the words for its change. */
 const CAUSES: readonly (readonly [string, (mark: Mark) => unknown])[] = [
-  ['other code', ({ entry }) => entry.digest],
-  ['another time of submission', ({ entry }) => timeOfEntry(entry)],
+  ['different code', ({ entry }) => entry.digest],
+  ['a different submission time', ({ entry }) => timeOfEntry(entry)],
   [
-    'another extension',
+    'a different extension',
     ({ entry: { extension: own, platformDeadline } }) => [own?.deadlineMs, own?.days, platformDeadline],
   ],
   [
-    'other late days in earlier assignments',
+    'different late days in earlier assignments',
     ({ entry }) => Math.max(entry.extension?.lateDaysUsed ?? 0, entry.term?.lateDaysMin ?? 0),
   ],
-  ['another answer to "excused"', ({ entry }) => entry.student.excused === 'yes'],
-  ['another late policy', ({ spec }) => spec.latePolicy],
+  ['a change to "excused"', ({ entry }) => entry.student.excused === 'yes'],
+  ['a different late policy', ({ spec }) => spec.latePolicy],
   ['other points', ({ spec }) => spec.parts.map(({ tests }) => tests.map(({ id, points }) => [id, points]))],
   ['another rule', ({ spec }) => spec.rule],
 ];
@@ -108,15 +108,15 @@ function reasonsFor(old: Mark, now: Mark): string[] {
   const { late, question, score, points } = now.grade;
   const areScored = old.grade.score !== null && score !== null;
   const tests = areScored ? changeOf(old.grade, now.grade).tests : [];
-  const otherwise = old.grade.question === undefined ? 'other results of the tests' : 'the question is settled';
+  const otherwise = old.grade.question === undefined ? 'different test results' : 'no longer needs review';
   const hasOtherCost = (late?.factor ?? 1) !== (old.grade.late?.factor ?? 1) || daysOf(old) !== daysOf(now);
   return [
     causes.join(', ') || (question === undefined ? otherwise : 'a question'),
-    points !== old.grade.points && `of ${points} points instead of ${old.grade.points}`,
+    points !== old.grade.points && `out of ${points} points instead of ${old.grade.points}`,
     ...firstNames(
       tests.map(({ id, before, after }) => `${id}: ${before} → ${after}`),
       TESTS_TOLD_MAX,
     ),
-    question ?? (hasOtherCost && (late?.explanation ?? 'lateness costs nothing')),
+    question ?? (hasOtherCost && (late?.explanation ?? 'no late penalty')),
   ].filter((line) => typeof line === 'string');
 }

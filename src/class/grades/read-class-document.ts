@@ -65,7 +65,7 @@ function refuseTwice(path: string, { submissions }: ClassDocument): void {
 
 function malformed(message: string): LabsError {
   return new LabsError('bad-grades', message, {
-    hint: `if this is the ${GRADES_NAME} of a run, run the same \`labs grade\` again: it makes the file anew from the journal`,
+    hint: `if this is the ${GRADES_NAME} of a run, run the same \`labs grade\` again: it rebuilds the file from the journal`,
   });
 }
 

@@ -50,7 +50,7 @@ function failsHeldOutOnly(grade: SubmissionGrade): string | undefined {
 
 function interfered(grade: SubmissionGrade): string | undefined {
   const tests = testsWhere(grade, ({ failure }) => failure?.cause === 'broke-protocol');
-  return reason('interfered with the harness: its process sent what is no answer', tests);
+  return reason('interfered with the harness: its process sent a malformed reply', tests);
 }
 
 function lostItsProcess(grade: SubmissionGrade): string | undefined {

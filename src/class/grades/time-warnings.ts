@@ -18,16 +18,16 @@ export function timeWarnings(entries: readonly ClassEntry[], policy: LatePolicy 
   const deadlineMs = Date.parse(policy.deadline);
   return [
     ...about(
-      'counted as in time, because no roster has their submitted_at',
+      'counted as on time, because no roster has their submitted_at',
       (entry) =>
         timeOfEntry(entry) === undefined && entry.upload?.isLate === undefined && judged(entry).question === undefined,
     ),
     ...about(
-      'late in Canvas, but counted as in time by their submitted_at',
+      'late in Canvas, but counted as on time by their submitted_at',
       ({ submittedAtMs, upload }) => upload?.isLate === true && submittedAtMs !== null && submittedAtMs <= deadlineMs,
     ),
     ...about(
-      'in time in Canvas, perhaps by an extension there, but counted as late by their submitted_at',
+      'on time in Canvas, perhaps because of an extension there, but counted as late by their submitted_at',
       (entry) => entry.upload?.isLate === false && Boolean(judged(entry).late?.lateByMs),
     ),
     ...about(

@@ -21,7 +21,7 @@ export function withoutCanvasNumbers(files: ReadonlyMap<string, Buffer>): Map<st
     if (isTaken && (SCRIPT.test(name) || name.endsWith('.go'))) {
       throw new LabsError(
         'several-versions',
-        `${plain} was handed in twice, once as ${name}, and it is unclear which one to grade`,
+        `${plain} was submitted twice, once as ${name}, and it is unclear which one to grade`,
       );
     }
     renamed.set(isTaken ? name : plain, content);

@@ -72,7 +72,7 @@ function readingsOf<P extends Person>(name: string, register: Register<P>, mayUs
     const group = register.membersOf(owner);
     if (match.kind !== 'found' || group.length === 0 || group.includes(match.person))
       return { assignment, match, group };
-    const reason = `'${owner}' is a student, and a group of others`;
+    const reason = `'${owner}' is both a student and the name of a group of other students`;
     return { assignment, match: { kind: 'unclear', people: [match.person, ...group], reason }, group: [] };
   });
 }

@@ -142,10 +142,10 @@ function entryOf(owner: Owner, files: TakenFiles | undefined, strays: number): C
   if (files !== undefined && 'digest' in files) return { ...nothing, ...files, ...facts };
   if (earlier !== undefined && !earlier.isMissing) return { ...earlier, ...files, ...facts };
   if (files !== undefined) return { ...nothing, ...files, ...facts };
-  let problem = 'nothing was handed in';
+  let problem = 'nothing was submitted';
   if (path) problem = `nothing was found at the roster’s path, ${basename(path)}`;
   else if (strays > 0)
-    problem = `nothing was found under this name, but ${strays} handed in under a name that is not in the roster`;
+    problem = `nothing was found under this name, but ${strays} submitted under a name that is not in the roster`;
   return { ...nothing, ...facts, problem, isMissing: true };
 }
 

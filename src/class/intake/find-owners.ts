@@ -46,7 +46,7 @@ export function findOwners(
   const strays: FoundSubmission[] = [];
   for (const { source, match, group } of matches) {
     const doubt = (people: readonly Owner[], reason: string) => {
-      warn(`it is unclear whose ${source.shown} is: ${reason}; ${REMEDY}`);
+      warn(`it is unclear who submitted ${source.shown}: ${reason}; ${REMEDY}`);
       for (const person of people) person.isUnclear ||= !hasPath(person);
     };
     if (group.length > 0) {
@@ -56,10 +56,10 @@ export function findOwners(
     else if (hasPath(match.person))
       warn(`${source.shown} is not read, because a roster gave ${match.person.id} a path`);
     else if (match.by === 'name' && hasPlatformIds && numberOf(source) !== undefined && /^\d+$/.test(match.person.id)) {
-      doubt([match.person], `it has the name of ${shownPerson(match.person)}, but another id`);
+      doubt([match.person], `it has the name of ${shownPerson(match.person)}, but a different id`);
     } else if (source.platform === 'Moodle' && haveOtherNames(source.student, match.person.student)) {
       // The number of a group may be that of a participant as well.
-      doubt([match.person], `it has the number of ${shownPerson(match.person)}, but another name`);
+      doubt([match.person], `it has the number of ${shownPerson(match.person)}, but a different name`);
     } else {
       if (source.platform === 'Canvas' && haveOtherNames(source.student, { name: match.person.student.name })) {
         warn(

@@ -37,7 +37,7 @@ export function openPossibleDownloads(
     }
     if (free.length === 0) return [folder];
     warn(
-      `${shown} is taken for the download of a platform; if it is a student’s folder, put that student into a roster`,
+      `${shown} is treated as a download from a learning platform; if it is a student’s folder, put that student into a roster`,
     );
     return free.map((source) => ({ ...source, isFromPossibleDownload: true }));
   });

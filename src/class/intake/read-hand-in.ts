@@ -47,7 +47,7 @@ export async function readHandIn(handIn: HandIn, scratch: string): Promise<Submi
   if (others.length === 0 && names.length > 0) return found;
   throw new LabsError(
     'no-code',
-    others.length === 0 ? 'the submission is empty' : `no module of a lab was found, only ${others.join(', ')}`,
+    others.length === 0 ? 'the submission is empty' : `no lab module was found, only ${others.join(', ')}`,
   );
 }
 
@@ -68,7 +68,7 @@ async function findCode(
   if (studentsAmong([...tops]) > 1 && !signs.some(([file]) => all.files.has(file))) {
     throw new LabsError(
       'nested-download',
-      'this looks like the download of a platform; if it is one, name it on the command line',
+      'this looks like a download from a learning platform; if it is one, name it on the command line',
     );
   }
   const ofGlomers = glomersFolderIn(all.files);
@@ -93,7 +93,7 @@ async function findCode(
       const files = await findCode({ path: copy, signs }, join(inner, 'files'), depth + 1);
       if ((glomersFolderIn(files.files) ?? codeFolderIn(files.files.keys(), signs)) !== undefined)
         opened.set(name, files);
-      else leftOut.push(`${name} (has no module of a lab)`, ...files.leftOut);
+      else leftOut.push(`${name} (contains no lab module)`, ...files.leftOut);
     } catch (error) {
       if (!(error instanceof LabsError)) throw error;
       // It may hold the work that counts.

@@ -45,7 +45,7 @@ export async function readInJail(handIn: HandIn, jail: Jail): Promise<Submission
       'unreadable-submission',
       `the submission cannot be read: the program that reads it ${error.message}`,
       {
-        hint: 'hand in a folder or an archive of plain source files',
+        hint: 'submit a folder or an archive of plain source files',
       },
     );
   }

@@ -49,8 +49,8 @@ const CODE = /\.([cm]?[jt]s|go)$/i;
 /** The reason for which a file that holds somebody's work cannot be graded; undefined for a file of any other kind. */
 export function unusable(name: string): string | undefined {
   if (archiveEnding(name) !== undefined) return undefined;
-  if (OTHER_ARCHIVE.test(name)) return 'an archive of a form that cannot be opened: make it a .zip or .tar.gz';
-  if (name.endsWith('.go')) return 'a Go file outside a hand-out: put it into its package, as in raft/raft.go';
+  if (OTHER_ARCHIVE.test(name)) return 'an archive in an unsupported format: use .zip or .tar.gz';
+  if (name.endsWith('.go')) return 'a Go file outside a handout: put it into its package, as in raft/raft.go';
   if (CODE.test(name)) return 'a single file: put it into a folder, under the name of its lab, as in raft.ts';
   return undefined;
 }

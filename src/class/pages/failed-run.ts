@@ -7,9 +7,9 @@ const ROW_TITLES: Readonly<Record<FailureRowName, string>> = {
   property: 'Property',
   expected: 'Expected',
   actual: 'Actual',
-  under: 'Under',
+  conditions: 'Conditions',
   where: 'Where',
-  'first bad': 'First bad',
+  noticed: 'Noticed',
   replay: 'Replay',
   layer: 'Layer',
   hint: 'Hint',
@@ -22,7 +22,7 @@ export function failedRun({ run, name, isHeldOut }: NamedRun, anchor: string, is
   const head = html`<span class="mark ${run.status}">${STATUS_WORDS[run.status]}</span> <span class="seed">${name}</span>`;
   if (run.failure === null) return html`<p class="run" id="${anchor}">${head}</p>`;
   const rows = failureRows(run.failure).map(
-    ([row, value]) => html`<div class="row-${row.replace(' ', '-')}"><dt>${ROW_TITLES[row]}</dt>
+    ([row, value]) => html`<div class="row-${row}"><dt>${ROW_TITLES[row]}</dt>
 <dd>${row === 'replay' ? replayLine(run.failure, isHeldOut) : value}</dd></div>`,
   );
   return html`<details class="run" id="${anchor}"${isOpen ? OPEN : undefined}>
@@ -35,7 +35,7 @@ const OPEN = html` open`;
 
 function replayLine(failure: FailureReport | null, isHeldOut: boolean): Markup {
   // The command to replay would reveal the seed.
-  if (isHeldOut) return html`<em>The number of this seed is kept by the course, which can replay it.</em>`;
+  if (isHeldOut) return html`<em>This seed is held out; the course staff can replay it.</em>`;
   const replay = failure?.replay ?? '';
   // The page of a run has a hundred kilobytes and more: who wants to see one makes it.
   const see = replay.replace(/^labs replay/, 'labs explain');

@@ -14,10 +14,10 @@ export function needsALook(document: ClassDocument, hrefs: ReadonlyMap<string, s
   const partly = submissions.filter(({ leftOut }) => leftOut.length > 0);
   const unfinished = submissions.filter(isUnfinished).length;
   if (rows.length === 0 && missing.length === 0 && partly.length === 0 && unfinished === 0) {
-    return html`<section aria-labelledby="look"><h2 id="look">Needs a look</h2><p>Nothing: every submission has a verdict of its own.</p></section>`;
+    return html`<section aria-labelledby="look"><h2 id="look">Needs review</h2><p>No submissions need review.</p></section>`;
   }
   return html`<section aria-labelledby="look">
-<h2 id="look">Needs a look</h2>
+<h2 id="look">Needs review</h2>
 ${unfinished === 0 ? undefined : html`<p>Not all tests have run yet: ${unfinished} of ${submissions.length} submissions have no score until then.</p>`}
 ${
   rows.length === 0
@@ -74,6 +74,6 @@ function openTests({ tests, problem, question }: SubmissionGrade): string {
   if (question !== undefined) return question;
   const open = tests.filter(({ status }) => status === 'incomplete').map(({ id }) => id);
   const more = open.length > OPEN_NAMED_MAX ? ` and ${open.length - OPEN_NAMED_MAX} more` : '';
-  const words = `no verdict of its own${open.length === 0 ? '' : ` in ${open.slice(0, OPEN_NAMED_MAX).join(', ')}${more}`}`;
+  const words = `no verdict${open.length === 0 ? '' : ` in ${open.slice(0, OPEN_NAMED_MAX).join(', ')}${more}`}`;
   return problem === null ? words : `${words}; ${problem}`;
 }

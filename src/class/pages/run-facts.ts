@@ -34,14 +34,14 @@ export function ruleInWords(rule: ScoringRule): string {
     case 'k-of-n':
       return `a test earns its points if it passes with at least ${rule.k} of its seeds`;
     case 'proportional':
-      return 'a test earns the share of its points that its passed seeds are of all its seeds';
+      return 'a test earns points in proportion to the seeds that pass';
   }
 }
 
 const HOSTS: Readonly<Record<RunIdentity['host'], string>> = {
-  process: 'in a jailed process per test',
-  'process-per-node': 'in a jailed process per node',
-  vm: 'without a jail',
+  process: 'in one sandboxed process per test',
+  'process-per-node': 'in one sandboxed process per node',
+  vm: 'without a sandbox',
 };
 
 function seedsInWords({ seeds, heldOutSeeds }: RunIdentity): string {

@@ -17,10 +17,10 @@ ${verdicts && status === 'graded' ? html`<p class="verdicts">${verdictsText(verd
 
 function scoreOf({ score, points, status, problem, question, tests }: SubmissionGrade): Markup {
   if (score !== null) return html`<strong>${showNumber(score, 2)}</strong> of ${showNumber(points, 2)} points`;
-  if (status === 'missing') return html`${problem ?? 'nothing was handed in'}: no score`;
-  if (question !== undefined) return html`no score yet: the staff has to look at this submission first`;
+  if (status === 'missing') return html`${problem ?? 'nothing was submitted'}: no score`;
+  if (question !== undefined) return html`no score yet: this submission needs review by the staff`;
   const open = tests.filter((test) => test.status === 'incomplete').length;
-  return html`no score yet: ${open} ${open === 1 ? 'test has' : 'tests have'} no verdict, which is not the submission’s doing; no point is lost by it`;
+  return html`no score yet: ${open} ${open === 1 ? 'test has' : 'tests have'} no verdict, through no fault of the submission; this costs no points`;
 }
 
 function lateness(late: LateDecision, { earned, score }: SubmissionGrade): Markup {
@@ -29,7 +29,7 @@ function lateness(late: LateDecision, { earned, score }: SubmissionGrade): Marku
   const product = isProduct
     ? html` ${showNumber(earned, 2)} points earned × ${showNumber(factor, 4)} = ${showNumber(score, 2)}.`
     : undefined;
-  return html`<p class="late"><b>${lateByMs > 0 ? `${durationInWords(lateByMs)} late.` : 'In time.'}</b> ${explanation}${product} <span class="budget">Late days used: ${showNumber(lateDaysUsed, 2)}; left: ${showNumber(lateDaysLeft, 2)}.</span></p>`;
+  return html`<p class="late"><b>${lateByMs > 0 ? `${durationInWords(lateByMs)} late.` : 'On time.'}</b> ${explanation}${product} <span class="budget">Late days used: ${showNumber(lateDaysUsed, 2)}; left: ${showNumber(lateDaysLeft, 2)}.</span></p>`;
 }
 
 /** A duration in its two largest units: `2 d 3 h`, `5 min`. */

@@ -37,7 +37,7 @@ export function writePages(pages: ReadonlyMap<string, string>, folder: string): 
     const isFull = ['ENOSPC', 'EDQUOT'].includes((cause as NodeJS.ErrnoException).code ?? '');
     throw new LabsError('bad-output', `cannot write the report to ${folder}: ${(cause as Error).message}`, {
       hint: isFull
-        ? 'make room on the disk, and repeat the command'
+        ? 'free some disk space, and repeat the command'
         : 'name a folder that you may write to with --out DIR',
       cause,
     });

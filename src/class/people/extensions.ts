@@ -48,7 +48,7 @@ export function readExtensions(file: string, policy: TimeContext['policy'], term
   const isMeant = (name: string) =>
     /day|late|exten/i.test(name) || COLUMNS.some((known) => leven(lettersOf(name), known) <= TYPING_ERRORS_MAX);
   const grantsNothing = COLUMNS.every((meaning) => table.column(meaning) < 0);
-  if (grantsNothing) table.notes.add(`nobody gets an extension, because no column is called ${COLUMNS.join(' or ')}`);
+  if (grantsNothing) table.notes.add(`no extensions are granted, because no column is called ${COLUMNS.join(' or ')}`);
   const wrong = grantsNothing ? unknown[0] : unknown.find(isMeant);
   if (wrong !== undefined)
     throw table.wrong(table.header, undefined, `the column '${wrong}' is unknown`, suggest(wrong, COLUMNS));
@@ -84,7 +84,7 @@ function extensionIn(table: Table, row: Row, policy: TimeContext['policy']): Ext
   const deadline = deadlineIn(table, row, policy);
   const [days, lateDaysUsed] = [countIn(table, row, 'days'), countIn(table, row, 'late_days_used')];
   if (Object.keys(deadline).length > 0 && days !== undefined) {
-    throw table.wrong(row, 'days', 'this student has a deadline, too: leave one of the two empty');
+    throw table.wrong(row, 'days', 'this student also has a deadline: leave one of the two empty');
   }
   return {
     ...deadline,

@@ -54,7 +54,9 @@ export function joinRosters(
   for (const member of members) {
     const other = ids.get(member.id);
     if (other !== undefined)
-      throw unclear(`${shownPerson(other)} and ${shownPerson(member)} have the same id, but other keys`);
+      throw unclear(
+        `${shownPerson(other)} and ${shownPerson(member)} have the same id, but their other identifiers differ`,
+      );
     ids.set(member.id, member);
   }
   return members;

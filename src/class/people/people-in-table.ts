@@ -38,7 +38,7 @@ export function peopleIn(table: Table): PersonRow[] {
     throw table.wrong(
       table.header,
       undefined,
-      `no column says who is meant, only ${shownLine(names.join(', '))}`,
+      `no column identifies the student; the columns are ${shownLine(names.join(', '))}`,
       `the header needs one of id, name, ${KEY_KINDS.join(', ')}`,
     );
   }

@@ -48,7 +48,7 @@ export class Register<P extends Person> {
     if (sameId.length > 0) return { kind: 'found', person, by: 'key' };
     // Many people have two addresses.
     const [other] = differingKinds(keys, person.student).filter((kind) => kind !== 'email');
-    if (other !== undefined) return unclear(certain, `it fits ${shownPerson(person)}, who has another ${other}`);
+    if (other !== undefined) return unclear(certain, `it matches ${shownPerson(person)}, who has a different ${other}`);
     const named = haveOtherNames(keys, person.student) ? this.#named(keys) : [];
     return named.length === 0 ? { kind: 'found', person, by: 'key' } : contradiction(person, named);
   }
@@ -67,7 +67,7 @@ export class Register<P extends Person> {
       if (match.by === 'name' && strong > 0) return { kind: 'unknown' };
       return (strong || every.length) === 1
         ? match
-        : unclear([match.person], `it is one of several that fit ${shownPerson(match.person)}`);
+        : unclear([match.person], `it is one of several that match ${shownPerson(match.person)}`);
     });
   }
 
@@ -125,7 +125,10 @@ export class Register<P extends Person> {
   }
 }
 
-function unclear<P extends Person>(people: P[], reason = `it fits ${people.map(shownPerson).join(' and ')}`): Match<P> {
+function unclear<P extends Person>(
+  people: P[],
+  reason = `it matches ${people.map(shownPerson).join(' and ')}`,
+): Match<P> {
   return { kind: 'unclear', people, reason };
 }
 

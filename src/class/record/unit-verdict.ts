@@ -51,7 +51,7 @@ const RAN_DIFFERENTLY = 'the same code ran differently with the same seed';
 function unsteady(run: UnitRun, other: UnitRun): UnitRun {
   if (run.failure === null) return run;
   const otherwise = other.status === 'passed' ? 'and passed' : `and ended as ${other.status}`;
-  const message = `${run.failure.message} (once; ${RAN_DIFFERENTLY} ${otherwise}: what fails once counts)`;
+  const message = `${run.failure.message} (once; ${RAN_DIFFERENTLY} ${otherwise}: a single failure counts)`;
   return { ...run, failure: { ...run.failure, cause: 'nondeterministic', message } };
 }
 
@@ -69,7 +69,7 @@ function nondeterministic(a: UnitRun, b: UnitRun): UnitRun {
       message: `${RAN_DIFFERENTLY}: ${expected}; ${actual}`,
       expected,
       actual,
-      hint: 'not the student’s fault until somebody has looked: run it again with --check-determinism',
+      hint: 'do not blame the student before a review: run it again with --check-determinism',
       atMs: 0,
       event: 0,
       stack: '',

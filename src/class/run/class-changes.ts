@@ -13,8 +13,8 @@ export function classChanges(before: readonly ClassEntry[], now: readonly ClassE
     ...sentence(added, 'new in the class'),
     ...sentence(removed, 'no longer in the class'),
     ...sentence(changed('digest'), 'with a new submission (the results of the old one stay in the journal)'),
-    ...sentence(changed('submittedAtMs'), 'with another time of submission'),
-    ...sentence(changed('extension'), 'with another extension'),
+    ...sentence(changed('submittedAtMs'), 'with a different submission time'),
+    ...sentence(changed('extension'), 'with a different extension'),
     ...sentence(changed('student'), 'changed in the roster'),
   ];
 }

@@ -125,8 +125,8 @@ function readLine(text: string, seq: number, prev: string, path: string): Pick<J
   const line = parseLine(text);
   const recordText = text.slice(text.indexOf(RECORD_KEY) + RECORD_KEY.length, -1);
   if (line?.seq !== seq || line.prev !== prev || line.hash !== hashOf(seq, prev, recordText)) {
-    throw new LabsError('broken-journal', `${place}: this line does not follow from the one before it`, {
-      hint: 'the journal has been changed since labs wrote it: restore it from a copy, or grade anew with --fresh',
+    throw new LabsError('broken-journal', `${place}: this line breaks the journal’s hash chain`, {
+      hint: 'the journal has been changed since labs wrote it: restore it from a copy, or grade again with --fresh',
     });
   }
   const { hash, record } = line;
@@ -134,7 +134,7 @@ function readLine(text: string, seq: number, prev: string, path: string): Pick<J
     checkRecord(record);
   } catch (cause) {
     throw new LabsError('broken-journal', `${place}: labs cannot read this record: ${(cause as Error).message}`, {
-      hint: 'another version of labs wrote it: use that one, which `labsVersion` in run.json names, or grade anew with --fresh',
+      hint: 'another version of labs wrote it: use that one, which `labsVersion` in run.json names, or grade again with --fresh',
       cause,
     });
   }

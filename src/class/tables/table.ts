@@ -64,7 +64,7 @@ export class Table {
     const filled = this.#all.filter(({ cells }) => cells.some((cell) => cell !== ''));
     if (isOfAutolab(filled[0]?.cells ?? [])) {
       filled.unshift({ line: 0, cells: AUTOLAB_HEADER, raw: '' });
-      this.notes.add('there is no header, so the columns are taken for those of Autolab’s roster');
+      this.notes.add('there is no header, so the columns are assumed to be those of Autolab’s roster');
     }
     const [header, ...rows] = filled;
     if (header === undefined)
@@ -73,7 +73,7 @@ export class Table {
     // Tables that were pasted together have their header again.
     const data = rows.filter(({ cells }) => cells.join() !== header.cells.join());
     const hasFooter = FOOTER.test(data.at(-1)?.cells[0] ?? '');
-    if (hasFooter) this.notes.add(`the last row, '${data.at(-1)?.cells[0]}', is taken for a footer`);
+    if (hasFooter) this.notes.add(`the last row, '${data.at(-1)?.cells[0]}', is treated as a footer`);
     this.rows = hasFooter ? data.slice(0, -1) : data;
     ({ kind: this.kind, meanings: this.meanings } = recognize(header.cells, this.rows[0]?.cells ?? []));
     const long = this.rows.find(({ cells }) => cells.slice(header.cells.length).some((cell) => cell !== ''));

@@ -12,7 +12,7 @@ const mark = z.object({
   status: z.enum(['graded', 'incomplete', 'missing', 'excused']),
   score: number.nullable(),
   lateDaysUsed: number,
-  note: text.describe('A question, or the decision on late work; else empty.'),
+  note: text.describe('The reason why it needs review, or the decision on late work; else empty.'),
 });
 
 /** The schema of `term.json`. */
@@ -38,7 +38,7 @@ export const termSchema = z.object({
       marks: z.array(mark.nullable()).describe('One for each assignment; null if its run does not have the student.'),
       score: number.nullable().describe('Sum of the scores; null while one of them is incomplete.'),
       points: number.describe('Points of the graded assignments from which the student is not excused.'),
-      lateDaysUsed: number.nullable().describe('Null while it depends on a question.'),
+      lateDaysUsed: number.nullable().describe('Null while it depends on a submission that needs review.'),
     }),
   ),
 });

@@ -56,7 +56,7 @@ export class TermFolder {
   /** @throws LabsError if `term.json` cannot be read, or a run has changed since it was written. */
   readDocument(): TermDocument {
     const path = join(this.path, TERM_NAME);
-    const hint = `\`labs term\` counts the late days and writes the file anew: labs term ${this.path}`;
+    const hint = `\`labs term\` counts the late days and rebuilds the file: labs term ${this.path}`;
     let document: TermDocument;
     try {
       const value: unknown = JSON.parse(readFileSync(path, 'utf8'));
@@ -64,13 +64,13 @@ export class TermFolder {
       document = termSchema.parse(value);
     } catch (cause) {
       if (cause instanceof LabsError) throw cause;
-      throw new LabsError('bad-grades', `${path} does not hold the marks of a term`, { hint, cause });
+      throw new LabsError('bad-grades', `${path} does not hold the grades of a term`, { hint, cause });
     }
     const recorded = new Map(document.assignments.map(({ id, journalBytes }) => [id, journalBytes]));
     const ids = [...recorded.keys(), ...this.runs().map((run) => basename(run.path))];
     const changed = ids.find((id) => this.journalBytes(id) !== (recorded.get(id) ?? 0));
     if (changed === undefined) return document;
-    throw new LabsError('stale-term', `${changed} has changed since the marks of the term were counted`, { hint });
+    throw new LabsError('stale-term', `${changed} has changed since the term’s grades were computed`, { hint });
   }
 
   /** A free place in `history` for a run that is to replace that of an assignment. */

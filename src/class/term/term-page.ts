@@ -36,11 +36,11 @@ export function termPage({ course, assignments, students }: TermDocument, termHr
 </header>
 <main>
 <section aria-labelledby="look">
-<h2 id="look">Needs a look</h2>
-${open.length === 0 ? html`<p>No mark is open.</p>` : html`<div class="scroll short"><table class="look"><thead><tr><th scope="col">Student</th><th scope="col">Assignment</th><th scope="col">Reason</th></tr></thead><tbody>${open}</tbody></table></div>`}
+<h2 id="look">Needs review</h2>
+${open.length === 0 ? html`<p>No grades need review.</p>` : html`<div class="scroll short"><table class="look"><thead><tr><th scope="col">Student</th><th scope="col">Assignment</th><th scope="col">Reason</th></tr></thead><tbody>${open}</tbody></table></div>`}
 </section>
 <section aria-labelledby="marks">
-<h2 id="marks">Marks</h2>
+<h2 id="marks">Grades</h2>
 <p class="note">Late days are spent from left to right. A missing submission adds nothing to the total.</p>
 <div class="scroll"><table class="sortable rates">
 <thead><tr><th scope="col">Student</th>${heads}<th scope="col" data-sort="number">Total</th><th scope="col" data-sort="number">Late days</th></tr></thead>

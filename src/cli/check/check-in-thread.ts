@@ -42,7 +42,7 @@ export async function checkInThread(question: ThreadQuestion): Promise<Report> {
     throw new LabsError(code, message, hint === undefined ? {} : { hint });
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code !== 'ERR_WORKER_OUT_OF_MEMORY') throw cause;
-    throw new LabsError('history-too-large', 'the history does not fit into the memory that labs may take here', {
+    throw new LabsError('history-too-large', 'the history does not fit into the memory available to labs', {
       hint: 'a check takes up to ten times the size of the file: use a larger machine, or record a shorter test',
       cause,
     });

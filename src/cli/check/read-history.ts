@@ -107,7 +107,7 @@ async function* chunksOf(file: string, name: string): AsyncGenerator<string> {
       cause,
     });
   }
-  if (bytes > BYTES_MAX) throw tooLarge(`${name} goes on`);
+  if (bytes > BYTES_MAX) throw tooLarge(`${name} has no end`);
   yield text;
 }
 

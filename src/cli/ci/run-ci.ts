@@ -130,7 +130,7 @@ async function jailOrNone(options: CiOptions, config: LoadedConfig): Promise<Pro
   const { isolation, missing } = findIsolation({ limits: config.limits, isStrict: false });
   if (missing.length === 0) return isolation;
   console.error(
-    `note: the code runs without a jail, which is not complete here (\`labs doctor\`):\n${describeMissing(missing)}`,
+    `note: the code runs without a sandbox, which is not complete here (\`labs doctor\`):\n${describeMissing(missing)}`,
   );
   return undefined;
 }

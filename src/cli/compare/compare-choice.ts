@@ -91,5 +91,5 @@ export function roleWarnings(systems: readonly System[], { role, topology }: Run
   const roles = [...new Set(systems.flatMap((system) => rolesOf(system, topology)))];
   if (roles.includes(role)) return [];
   const ids = systems.map(({ id }) => id).join(', ');
-  return [`no server of ${ids} has the role '${role}', so no fault strikes; ${suggest(role, roles)}`];
+  return [`no server of ${ids} has the role '${role}', so no fault would be injected; ${suggest(role, roles)}`];
 }

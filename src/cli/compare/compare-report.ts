@@ -128,7 +128,7 @@ export class CompareReport {
     const { plan, seeds, sweep } = this.#options;
     const { seed, clients, ratePerS, durationMs } = plan;
     const ofSeeds = seeds === 1 ? `seed ${seed}` : `${seeds} seeds from ${seed} on, medians`;
-    const rate = sweep === 'load' ? 'more and more requests' : `${countText(ratePerS ?? 0)} requests per second`;
+    const rate = sweep === 'load' ? 'increasing request rates' : `${countText(ratePerS ?? 0)} requests per second`;
     const load =
       ratePerS === undefined
         ? 'each busy all the time'
@@ -138,6 +138,6 @@ export class CompareReport {
 }
 
 const SWEEP_TITLES: Readonly<Record<SweepId, string>> = {
-  load: 'From little load to too much',
+  load: 'From light load to overload',
   nodes: 'From few servers to many',
 };

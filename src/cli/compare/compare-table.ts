@@ -28,7 +28,7 @@ export function tableHeading(
   const columns =
     sweep === undefined
       ? cells(['system', 'promise', 'read', 'write', ...costs], WIDTHS)
-      : cells([sweep === 'load' ? 'what comes in' : 'size', 'per s', 'read', '99 %', 'write', '99 %'], SWEEP_WIDTHS);
+      : cells([sweep === 'load' ? 'offered load' : 'size', 'per s', 'read', '99 %', 'write', '99 %'], SWEEP_WIDTHS);
   return [...facts, '', chalk.bold(columns)].join('\n');
 }
 

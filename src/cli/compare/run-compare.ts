@@ -150,7 +150,7 @@ function parsePlan(options: CompareOptions): RunPlan {
   const { requests = defaults.requests ?? String(conditions.workload.usualRequests) } = options;
   if (options.sweep !== undefined && conditions.faults.inject !== undefined) {
     throw new LabsError('bad-option', `--sweep cannot be combined with --faults ${conditions.faults.id}`, {
-      hint: 'leave out --faults: a sweep measures systems that work undisturbed',
+      hint: 'leave out --faults: a sweep measures systems without faults',
     });
   }
   if (options.sweep !== undefined && options.rate !== undefined) {

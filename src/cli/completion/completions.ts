@@ -19,7 +19,10 @@ async function candidates(command: Command, words: readonly string[]): Promise<r
     ({ long, short, required }) => required && [long, short ?? long].includes(words.at(-2)),
   );
   if (option !== undefined) return option.argChoices ?? valuesOf(kindOf(option, command), words);
-  if (words.at(-1)?.startsWith('-')) return help.visibleOptions(command).flatMap(({ long }) => long ?? []);
+  if (words.at(-1)?.startsWith('-')) {
+    // An option with two long names has the ordinary one in the place of the short name.
+    return help.visibleOptions(command).flatMap(({ short, long }) => (short?.startsWith('--') ? short : (long ?? [])));
+  }
   if (command.commands.length > 0) return help.visibleCommands(command).map((inner) => inner.name());
   const [argument] = command.registeredArguments;
   return argument?.argChoices ?? valuesOf(argument?.name(), words);

@@ -11,7 +11,8 @@ export function runDiff(before: string, after: string, { reporter }: { reporter:
   const [first, second] = [RunFolder.open(before).readGrades(), RunFolder.open(after).readGrades()];
   const comparison = compareClasses(first, second);
   const [was, is] = [first.run.labsVersion, second.run.labsVersion];
-  if (was !== is) tellNotes('note', [`${before} is of labs ${was}, and ${after} of labs ${is}, whose tests differ`]);
+  if (was !== is)
+    tellNotes('note', [`${before} was made by labs ${was}, and ${after} by labs ${is}, whose tests differ`]);
   tellNotes('warning', new Set([first, second].flatMap(classWarnings)));
   console.log(
     reporter === 'json' ? JSON.stringify({ version: 1, ...comparison }, null, 2) : comparisonText(comparison),

@@ -83,11 +83,12 @@ async function microtaskDrain(): Promise<Check> {
     setImmediate(() => resolve(synchronousDrain() !== undefined));
   });
   return works
-    ? { name: 'microtask drain', state: 'good', detail: 'synchronous, the fast way' }
+    ? { name: 'speed', state: 'good', detail: 'this version of Node runs the simulation at full speed' }
     : {
-        name: 'microtask drain',
+        name: 'speed',
         state: 'poor',
-        detail: 'not synchronous in this version of Node: tests give the same results, but take several times as long',
+        detail:
+          'this version of Node cannot drain microtasks synchronously: tests give the same results, but take several times as long',
       };
 }
 

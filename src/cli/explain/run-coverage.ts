@@ -31,7 +31,7 @@ export async function runCoverage(part: string, options: ExplainOptions): Promis
   const { html, lcov, coverprofile, suite } = options;
   if (hasQuestion(options)) {
     throw new LabsError('bad-option', '--coverage is about a part, but --at, --var and --line are about one run', {
-      hint: 'ask one question after the other',
+      hint: 'use one of these options at a time',
     });
   }
   for (const path of [html, lcov, coverprofile]) if (path !== undefined) checkOutput(path);

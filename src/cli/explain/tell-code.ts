@@ -101,7 +101,7 @@ export function tellStatements(code: CodeOfRun, step: RecordedStep): string[] {
   const others = changesBy(undefined);
   return [
     ...(lines.length === 0 ? [chalk.dim('  None of your statements ran.')] : lines),
-    ...(others.length === 0 ? [] : [chalk.dim('  without a line of yours'), ...others]),
+    ...(others.length === 0 ? [] : [chalk.dim('  not set by a line of yours'), ...others]),
   ];
 }
 

@@ -34,9 +34,9 @@ export function tellStory(story: Story, code: CodeOfRun | undefined): string[] {
   const { length } = story.run.record.steps;
   const roles = new Set(story.exhibits.map(({ role }) => role));
   const legend = [
-    ...(roles.has('before') ? [`${MARKS.before} as it should be`] : []),
+    ...(roles.has('before') ? [`${MARKS.before} correct so far`] : []),
     ...(roles.has('mistake') ? [`${MARKS.mistake} the mistake`] : []),
-    ...(roles.has('consequence') ? [`${MARKS.consequence} what came of it`] : []),
+    ...(roles.has('consequence') ? [`${MARKS.consequence} the consequence`] : []),
   ];
   return [...lines, '', chalk.dim([...legend, `(${rows.length} of ${showNumber(length)} events)`].join('   '))];
 }
@@ -47,7 +47,7 @@ export function tellStory(story: Story, code: CodeOfRun | undefined): string[] {
  * @param certainFrom its event; 0: the failure needs no fault; undefined: unknown.
  */
 export function tellTurn(story: Story, certainFrom: number | undefined): string[] {
-  if (certainFrom === 0) return ['It needs no fault: every continuation that was tried fails.'];
+  if (certainFrom === 0) return ['No fault is needed: the run fails on every schedule that was tried.'];
   const turn = certainFrom === undefined ? undefined : turnAt(story, certainFrom);
   if (turn === undefined) return [];
   const { who, text } = wordsOf(story, turn);
@@ -56,7 +56,7 @@ export function tellTurn(story: Story, certainFrom: number | undefined): string[
     TURN +
       hanging(
         '  ',
-        `From ${showNumber(turn.atMs)} ms on, every continuation fails. ${shownLine(what, TEXT_CHARS_MAX)}.`,
+        `After ${showNumber(turn.atMs)} ms the failure is unavoidable. ${shownLine(what, TEXT_CHARS_MAX)}.`,
       ).slice(1),
   ];
 }

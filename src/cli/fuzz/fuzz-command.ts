@@ -10,7 +10,7 @@ export function fuzzCommand(): Command {
     .option('--events <n>', 'most events in all runs together: the search then ends', '5000000')
     .option('--seed <n>', 'seed of the search', '1')
     .option(
-      '--ways <names>',
+      '--strategies, --ways <names>',
       'strategies to take turns: plain, priorities, delays, guided, in Go also holds, goroutines (default: all)',
     )
     .option('--jobs <j>', 'worker processes (default: one per core)')

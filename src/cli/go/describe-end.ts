@@ -15,7 +15,7 @@ const FIELDS_CHARS_MAX = 1_000;
 export function describeEnd({ end, goroutines }: BinaryEnd, timeout: string, map: StackMap): string[] {
   if (end === 'stuck') {
     return [
-      `labs: code ran for ${STEP_CPU_MS / 1_000} s of CPU time without a pause, and was ended`,
+      `labs: code ran for ${STEP_CPU_MS / 1_000} s of CPU time without a pause, and was killed`,
       '    hint: look for a loop whose counter never reaches its limit, or for a goto',
     ];
   }

@@ -81,7 +81,7 @@ export function pointToGoTest(error: unknown, workspace: Workspace, words: reado
     const meant = names.filter((name) => plain.some((word) => name.toLowerCase().includes(word)));
     if (meant.length === 0) continue;
     return new LabsError(error.code, `${nameOf(folder)} has ${listed(meant)}, which labs test lacks`, {
-      hint: `run the hand-out’s own test: \`${lineFor(folder, meant)}\``,
+      hint: `run the handout’s own test: \`${lineFor(folder, meant)}\``,
     });
   }
   const named = packages.find((folder) => words.some((word) => basename(word) === basename(folder)));

@@ -4,7 +4,7 @@ const CAUSES: Readonly<Record<string, string>> = {
   ENOSPC: 'the disk is full',
   EDQUOT: 'your quota on the disk is used up',
   EROFS: 'the disk is read-only',
-  EACCES: 'you lack the permission',
+  EACCES: 'permission denied',
 };
 
 /** Throws an error again; one of the disk becomes the user's, since it is no fault of labs. */

@@ -47,7 +47,7 @@ export function findTarget(options: GradeOptions): Target {
   if (assignment !== undefined && fresh && shard === undefined)
     throw unfit(
       '--fresh',
-      `\`labs regrade ${path}\` repeats all tests; to start anew, move that folder out of the term’s`,
+      `\`labs regrade ${path}\` repeats all tests; to start again, move that folder out of the term’s`,
     );
   const saved = fresh ? undefined : existing;
   const config = configFor(saved);
@@ -57,5 +57,5 @@ export function findTarget(options: GradeOptions): Target {
 }
 
 function unfit(option: string, hint: string): LabsError {
-  return new LabsError('bad-option', `${option} does not go with an assignment of a term`, { hint });
+  return new LabsError('bad-option', `${option} cannot be used with an assignment of a term`, { hint });
 }

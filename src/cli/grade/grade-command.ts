@@ -10,7 +10,10 @@ export function addGradeOptions(command: Command): Command {
     .option('--jobs <j>', 'worker processes (default: one per core)')
     .option('--redis <url>', 'run the tests in `labs worker` processes that share this Redis or Valkey')
     .option('--strict-isolation', 'jail each server by itself, instead of all servers of a test together')
-    .option('--allow-weaker-jail', 'grade even if the jail for submissions is incomplete (`labs doctor`)')
+    .option(
+      '--allow-weaker-sandbox, --allow-weaker-jail',
+      'grade even if the jail for submissions is incomplete (`labs doctor`)',
+    )
     .addOption(new Option('--reporter <name>', 'what to print').choices(['text', 'json']).default('text'));
 }
 

@@ -116,7 +116,7 @@ function tellStart({ units, settled, cutBytes, changes }: ClassRunStart, folder:
     ]);
   }
   const known = settled === 0 ? '' : `; ${settled} ${settled === 1 ? 'is' : 'are'} in its journal already`;
-  console.error(`grading into ${shown(folder)}: ${units} ${units === 1 ? 'verdict' : 'verdicts'} to find${known}`);
+  console.error(`grading into ${shown(folder)}: ${units} ${units === 1 ? 'run' : 'runs'} to grade${known}`);
 }
 
 function tellShard({ shard, path }: RunFolder): number {

@@ -61,8 +61,8 @@ export function runInit(folder: string, { isGo = false, course: year }: InitOpti
     addTool(folder);
   }
   const [contents, stub] = isGo
-    ? ['a package for every lab', 'src/raft/raft.go']
-    : ['a stub for every lab, types, config and a CI workflow', 'raft.ts'];
+    ? ['a package forevery lab', 'src/raft/raft.go']
+    : ['a stub forevery lab, types, config and a CI workflow', 'raft.ts'];
   const labs = labsCommand(folder);
   return `${[
     `Wrote a workspace to ${folder}: ${contents}.`,
@@ -82,7 +82,7 @@ export function runInit(folder: string, { isGo = false, course: year }: InitOpti
 function handOutIsThere(course: Course): LabsError {
   const { id, name } = course;
   const number = numberOf(course);
-  return new LabsError('bad-option', `--go writes no workspace for ${name}: use the course’s own hand-out`, {
+  return new LabsError('bad-option', `--go writes no workspace for ${name}: use the course’s own handout`, {
     hint: `git clone git://g.csail.mit.edu/${number}-golabs-${id} ${number}, and run \`labs test\` in it`,
   });
 }

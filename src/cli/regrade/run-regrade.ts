@@ -70,7 +70,7 @@ async function regrade(
   const folder = RunFolder.prepare(out ?? old.path, spec, { isFresh: out === undefined });
   if (folder.path === old.path) {
     throw new LabsError('not-empty', `${out} is the run that is to be graded again`, {
-      hint: 'name a new folder with --out, or leave --out away',
+      hint: 'name a new folder with --out, or omit --out',
     });
   }
   cpSync(old.codeFolder, folder.codeFolder, { recursive: true });
@@ -122,7 +122,7 @@ async function replaceInTerm(
 ): Promise<Conclusion | undefined> {
   if (!isComplete) {
     rmSync(draft.path, { recursive: true });
-    console.error('interrupted: no mark has changed');
+    console.error('interrupted: no grade has changed');
     return undefined;
   }
   const { run, keptAt } = term.folder.replace(draft.spec.assignment ?? '', draft);

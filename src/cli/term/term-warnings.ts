@@ -15,7 +15,7 @@ export function termWarnings(classes: ReadonlyMap<string, GradedClass>, config: 
   const warnings = [...classes].flatMap(([id, { spec }]) => {
     const assignment = planned.get(id);
     if (assignment === undefined)
-      return `${id} is no assignment of the config, but its run still counts; move its folder out of the term’s if it should not`;
+      return `${id} is not an assignment in the config, but its run still counts; move its folder out of the term’s if it should not`;
     const ids = assignment.parts
       .flatMap((names) => names.split(','))
       .flatMap((name) => partsCalled(config.course, name.trim()));
@@ -28,7 +28,7 @@ export function termWarnings(classes: ReadonlyMap<string, GradedClass>, config: 
   const isFree = config.grade.latePolicy === undefined;
   return [
     ...warnings,
-    ...(isFree ? ['the config has deadlines, but no grade.latePolicy, so lateness costs nothing'] : []),
+    ...(isFree ? ['the config has deadlines, but no grade.latePolicy, so there is no late penalty'] : []),
   ];
 }
 

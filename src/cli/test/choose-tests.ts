@@ -55,7 +55,7 @@ function presentTests({ config: { course, entries }, submission }: Workspace): L
   );
   if (present.length === 0 && !isHandOut) {
     throw new LabsError('no-entry', `there is no code for a lab of ${course.name} in ${submission.folder}`, {
-      hint: 'go to your copy of the course’s hand-out, name it with --submission DIR, or start with `labs init my-labs`',
+      hint: 'go to your copy of the course’s handout, name it with --submission DIR, or start with `labs init my-labs`',
     });
   }
   const begun = present.filter((lab) => submission.stubOf?.(lab) === undefined);

@@ -73,12 +73,12 @@ export async function isolationOf(options: TestOptions, config: LoadedConfig): P
     );
   }
   if (inspect !== undefined) {
-    throw new LabsError('bad-option', '--inspect cannot debug servers in a jail', { hint: 'use --host vm' });
+    throw new LabsError('bad-option', '--inspect cannot debug servers in a sandbox', { hint: 'use --host vm' });
   }
   const { describeMissing, findIsolation } = await import('../../execution/isolation.ts');
   const { isolation, missing } = findIsolation({ limits: config.limits, isStrict: strictIsolation });
   if (missing.length > 0) {
-    console.error(`warning: the jail is not complete here (\`labs doctor\`):\n${describeMissing(missing)}`);
+    console.error(`warning: the sandbox is not complete here (\`labs doctor\`):\n${describeMissing(missing)}`);
   }
   return isolation;
 }

@@ -53,7 +53,7 @@ export function notBegun(
     notes: stubs.map(({ note }) => note),
     next: stubs.slice(0, 1).map(({ id }) => ({
       command: ['labs test', id, ...sameCode].join(' '),
-      purpose: 'runs the first test all the same',
+      purpose: 'runs the first test anyway',
     })),
   };
 }

@@ -35,7 +35,7 @@ export function studentCase(folder: RunFolder, results: ClassResults, who: strin
   const facts = [
     `${shownPerson(entry)}: ${score === null ? status : `${score} of ${points}`}`,
     entry.digest && `  code       ${code}`,
-    time && `  handed in  ${shownTime(time)}`,
+    time && `  submitted  ${shownTime(time)}`,
     late && `  lateness   ${late.explanation}`,
     leftOut.length > 0 && `  left out   ${leftOut.join(', ')}`,
     problem && `  problem    ${problem}`,

@@ -7,10 +7,13 @@ export function verifyCommand(): Command {
     .description('check that the results of a class are unchanged, and repeat some tests')
     .argument('<run>', 'folder of the run')
     .option('--student <who>', 'show how one student’s score came about, and repeat the runs that cost points')
-    .option('--cells <n>', 'number of random tests to repeat; 0: none', '20')
+    .option('--runs, --cells <n>', 'number of random tests to repeat; 0: none', '20')
     .option('--seed <n>', 'seed for choosing them (default: a new one each time)')
     .option('--jobs <j>', 'worker processes (default: one per core)')
-    .option('--allow-weaker-jail', 'run code even if the jail for submissions is incomplete (`labs doctor`)')
+    .option(
+      '--allow-weaker-sandbox, --allow-weaker-jail',
+      'run code even if the jail for submissions is incomplete (`labs doctor`)',
+    )
     .addOption(new Option('--reporter <name>', 'what to print').choices(['text', 'json']).default('text'))
     .action(async (run: string, options: VerifyOptions) => {
       const { runVerify } = await import('./run-verify.ts');

@@ -23,7 +23,7 @@ export async function runWorker({ redis, jobs, allowWeakerJail }: WorkerCommandO
   const codeFolder = temporaryFolder('labs-worker-');
   const worker = new QueueWorker({ packages, connection, jobs: atATime, codeFolder, isolationOf, onDone: tell });
   try {
-    console.log(`labs ${labsVersion()} works for ${shown}, ${atATime} at a time; Ctrl-C ends it`);
+    console.log(`labs ${labsVersion()} works for ${shown}, ${atATime} at a time; Ctrl-C stops it`);
     await new Promise<void>((resolve) => {
       for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, resolve);
     });

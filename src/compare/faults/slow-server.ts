@@ -5,7 +5,7 @@ const SLOW_MS = 100;
 /** A quorum goes on without a slow follower, but a chain waits for every server (lecture 10). */
 export const slowServer: FaultPlan = {
   id: 'slow-server',
-  title: `all that one server sends is ${SLOW_MS} ms late`,
+  title: `all messages from one server are delayed by ${SLOW_MS} ms`,
   kind: 'delivery',
   inject({ deployment, target, faults }) {
     const delayBy = (extraMs: number): void => {

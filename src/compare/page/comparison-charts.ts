@@ -14,7 +14,7 @@ export function comparisonCharts(results: readonly ComparedSystem[]): TitledChar
   const charts: TitledChart[] = [
     {
       title: 'Latency',
-      note: 'of requests that only read, and of others; virtual time, logarithmic',
+      note: 'of read-only requests and of the others; virtual time, log scale',
       chart: {
         ...{ id: 'latency', kind: 'bars', labels, x, y: { title: 'ms', scale: 'logarithmic' } },
         series: [
@@ -35,7 +35,7 @@ export function comparisonCharts(results: readonly ComparedSystem[]): TitledChar
     },
     {
       title: 'Messages and disk writes',
-      note: 'per request, everything in the background included',
+      note: 'per request, including background traffic',
       chart: {
         ...{ id: 'messages', kind: 'bars', labels, x, y: { title: 'per request', scale: 'linear' } },
         series: [
@@ -46,7 +46,7 @@ export function comparisonCharts(results: readonly ComparedSystem[]): TitledChar
     },
     {
       title: 'Bytes on the network',
-      note: 'per request, everything in the background included',
+      note: 'per request, including background traffic',
       chart: {
         ...{ id: 'bytes', kind: 'bars', labels, x, y: { title: 'bytes per request', scale: 'linear' } },
         series: [bars('bytes', 3, ({ bytesPerOp }) => bytesPerOp)],
@@ -67,7 +67,7 @@ function answersChart(results: readonly ComparedSystem[]): TitledChart | undefin
   const chart: Chart = {
     ...{ id: 'answers', kind: 'lines' },
     x: { title: 's (Bitcoin: hours)', scale: 'linear' },
-    y: { title: 'answers, % of what comes in', scale: 'linear' },
+    y: { title: 'replies, % of offered load', scale: 'linear' },
     band: { from, to, name: 'fault' },
     series: known.map(({ id, colour, stretchS, shares }) => ({
       name: id,
@@ -75,6 +75,6 @@ function answersChart(results: readonly ComparedSystem[]): TitledChart | undefin
       values: shares.map((share, i) => ({ x: (i + 0.5) * stretchS, y: 100 * share })),
     })),
   };
-  const note = 'requests come in all the time, whoever is slow; above 100 % a system catches up';
+  const note = 'open loop: requests keep arriving; above 100 %, a system is catching up';
   return { title: 'Answers over time', note, chart };
 }

@@ -15,7 +15,7 @@ export function sweepCharts(sweep: SweepId, systems: readonly SweptSystem[]): Ti
 function loadCharts(systems: readonly SweptSystem[]): TitledChart[] {
   const latency = (kind: Kind, title: string): TitledChart => ({
     title,
-    note: 'open loop; the median, and dashed the 99 % that are faster; both axes logarithmic',
+    note: 'open loop; median, and 99th percentile (dashed); both axes logarithmic',
     chart: {
       ...{ id: kind, kind: 'lines', x: LOG_THROUGHPUT, y: LOG_MS },
       series: systems.flatMap(({ id, points }, colour): ChartSeries[] => [
@@ -25,14 +25,14 @@ function loadCharts(systems: readonly SweptSystem[]): TitledChart[] {
     },
   });
   return [
-    latency('readMs', 'Reads: latency over throughput'),
-    latency('writeMs', 'Writes: latency over throughput'),
+    latency('readMs', 'Reads: latency vs. throughput'),
+    latency('writeMs', 'Writes: latency vs. throughput'),
     {
-      title: 'What comes in and what is answered',
+      title: 'Offered load vs. throughput',
       note: 'a system at its limit leaves the diagonal; both axes logarithmic',
       chart: {
         ...{ id: 'answered', kind: 'lines', y: LOG_THROUGHPUT },
-        x: { title: 'requests per second that come in', scale: 'logarithmic' },
+        x: { title: 'offered load, requests per second', scale: 'logarithmic' },
         series: systems.map(({ id, points }, colour) => ({
           name: id,
           colour,
@@ -66,7 +66,7 @@ function nodesCharts(systems: readonly SweptSystem[]): TitledChart[] {
   });
   return [
     {
-      title: 'Throughput over size',
+      title: 'Throughput vs. size',
       note: 'closed loop, the same clients for all sizes; logarithmic',
       chart: {
         ...{ id: 'scaling', kind: 'lines', x, y: LOG_THROUGHPUT },
@@ -77,8 +77,8 @@ function nodesCharts(systems: readonly SweptSystem[]): TitledChart[] {
         })),
       },
     },
-    latency('readMs', 'Reads: median latency over size'),
-    latency('writeMs', 'Writes: median latency over size'),
+    latency('readMs', 'Reads: median latency vs. size'),
+    latency('writeMs', 'Writes: median latency vs. size'),
   ];
 }
 

@@ -7,7 +7,7 @@ const FORGERY_MS = 2_000;
 
 export const pbft: System = {
   id: 'pbft',
-  title: 'PBFT: one of four replicas may lie',
+  title: 'PBFT: one of four replicas may be Byzantine',
   claims: ['linearizability'],
   bears: ['crash', 'partition', 'delivery', 'power-cut', 'lies'],
   steps: ['read', 'write'],

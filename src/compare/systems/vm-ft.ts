@@ -41,7 +41,7 @@ export function guestOnVmFt(guest: string, guestOptions: unknown): LectureSystem
 
 export const vmFt: System = {
   id: 'vm-ft',
-  title: 'VMware FT: the server of at-most-once on a primary and a backup',
+  title: 'VMware FT: the at-most-once server on a primary and a backup',
   claims: ['linearizability'],
   bears: ['crash', 'crashes', 'partition', 'delivery', 'power-cut', 'client-crash', 'drift'],
   steps: ['read', 'write', 'append'],

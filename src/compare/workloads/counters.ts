@@ -5,7 +5,7 @@ const COUNTERS = 5;
 /** Numbers to which everybody adds (lecture 9): each sum must follow from the one before it. */
 export const counters: Workload = {
   id: 'counters',
-  title: `${COUNTERS} counters, which all clients read and increase`,
+  title: `${COUNTERS} counters, which all clients read and increment`,
   steps: ['read', 'add'],
   severalSteps: 'never',
   usualRequests: 400,

@@ -21,8 +21,7 @@ export function hintFor(
   const { failure } = result.run;
   if (failure === null || level === 'off') return undefined;
   // A test may also fail for another reason than the one that it was written for.
-  const own =
-    failure.hint === result.cell.test.hint ? `this test was written for one rule: ${failure.hint}` : failure.hint;
+  const own = failure.hint === result.cell.test.hint ? `the rule that this test checks: ${failure.hint}` : failure.hint;
   const bug = level === 'scenario' ? likelyBug(result, results, bugSymptoms()) : undefined;
   const alike =
     bug === undefined

@@ -1,5 +1,6 @@
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
+import { withGoNames } from '../../labs/lab-test/go-names.ts';
 import type { RunFailure } from '../../labs/lab-test/test-run.ts';
 import type { Story } from '../story/story.ts';
 import { RULES } from './rules.ts';
@@ -15,5 +16,7 @@ export function hintFromStory({ run, exhibits }: Pick<Story, 'run' | 'exhibits'>
   // A program that has named the place where it is stuck knows more than its messages show.
   if (mistake === undefined || failure.stack !== '') return failure.hint;
   const seen = `at ${showNumber(run.step(mistake.event)?.atMs ?? 0)} ms, ${shownLine(mistake.text, SEEN_CHARS_MAX)}`;
-  return mistake.rule === undefined ? failure.hint || seen : `${seen}\n${RULES[mistake.rule]}`;
+  if (mistake.rule === undefined) return failure.hint || seen;
+  const rule = RULES[mistake.rule];
+  return `${seen}\n${run.record.hasGoNames ? withGoNames(rule) : rule}`;
 }

@@ -44,7 +44,7 @@ function reaction(run: RecordedRun, step: RecordedStep): Reaction {
   const message = run.messageOf(step);
   switch (step.told) {
     case 'boot':
-      return step.isRestart ? { text: 'starts again from its disk' } : { text: 'starts', isRoutine: true };
+      return step.isRestart ? { text: 'restarts from its persisted state' } : { text: 'starts', isRoutine: true };
     case 'timer':
       return timer(run, step);
     case 'rpc':
@@ -54,9 +54,9 @@ function reaction(run: RecordedRun, step: RecordedStep): Reaction {
     case 'call':
       return call(run, step);
     case 'applied':
-      return { text: 'goes on after an apply', isRoutine: true };
+      return { text: 'continues after an apply', isRoutine: true };
     case 'answer':
-      return { text: 'has a file operation done', isRoutine: true };
+      return { text: 'finishes a file operation', isRoutine: true };
   }
 }
 
@@ -68,12 +68,10 @@ function changes(
   const clauses: string[] = [];
   const was = role === undefined || told === 'boot' ? undefined : run.statusAt(node, event - 1);
   if (role?.isLeader)
-    clauses.push(was?.isLeader ? `goes on leading in term ${role.term}` : `becomes leader of term ${role.term}`);
+    clauses.push(was?.isLeader ? `remains leader in term ${role.term}` : `becomes leader of term ${role.term}`);
   else if (role !== undefined && was?.isLeader) {
     clauses.push(
-      role.term > was.term
-        ? `stops leading, because term ${role.term} has begun`
-        : `stops leading within term ${role.term}`,
+      role.term > was.term ? `steps down on seeing term ${role.term}` : `steps down within term ${role.term}`,
     );
   }
   const [first, last] = [applies?.[0], applies?.at(-1)];
@@ -109,7 +107,7 @@ function tasks(run: RecordedRun, observes: RecordedStep['observes'] = []): strin
   return seen.map(({ topic, value }) => {
     const [verb, moment] = topic.split('-');
     return moment === 'begin'
-      ? `begins to ${verb} ${shorten(value)}`
+      ? `starts to ${verb} ${shorten(value)}`
       : moment === 'end'
         ? `has ${verb === 'map' ? 'mapped' : 'reduced'} ${shorten(value)}`
         : `${topic} ${shorten(value)}`;
@@ -119,7 +117,7 @@ function tasks(run: RecordedRun, observes: RecordedStep['observes'] = []): strin
 /** The end of an operation: `append("0", "x") is done`. */
 function returned(run: RecordedRun, method: string, calledAt: number, value: Json): string {
   const made = run.step(calledAt)?.call;
-  const operation = made === undefined ? method : showCall(method, run.value(made.args));
+  const operation = made === undefined ? method : showCall(run.method(method), run.value(made.args));
   return value === null ? `${operation} is done` : `${operation} returns ${shorten(value, 64)}`;
 }
 
@@ -128,7 +126,7 @@ function timer(run: RecordedRun, { role, sends = [] }: RecordedStep): Reaction {
   if (sent === undefined) return { text: 'wakes on a timer', isRoutine: true };
   if (nameOf(sent) === 'RequestVote') {
     const term = role?.term ?? field(run.value(sent.args), 'term');
-    return { text: `stands for election in term ${term}` };
+    return { text: `starts an election for term ${term}` };
   }
   return { text: `sends ${labelOf(run, sent)}${to(run, sends)}`, isRoutine: !run.isClient(sent.from) };
 }
@@ -144,7 +142,7 @@ function request(run: RecordedRun, { event, installs, persists }: RecordedStep, 
   const [args, value] = [run.value(message.args), run.value(message.value)];
   const isGranted = field(value, 'voteGranted');
   if (isGranted === true) return { text: `votes for ${candidate(run, message, args)}`, label };
-  if (isGranted === false) return { text: `refuses ${candidate(run, message, args)} its vote`, label, isRefusal: true };
+  if (isGranted === false) return { text: `denies ${candidate(run, message, args)} its vote`, label, isRefusal: true };
   const isDone = field(value, 'success');
   if (isDone === false) return { text: `refuses: ${refusal(args, value)}`, label, isRefusal: true };
   const entries = field(args, 'entries');
@@ -159,7 +157,7 @@ function request(run: RecordedRun, { event, installs, persists }: RecordedStep, 
   const snapshotIndex = field(args, 'lastIncludedIndex');
   if (snapshotIndex !== undefined) {
     const isUsed = installs !== undefined || persists !== undefined;
-    return { text: `does not take the snapshot up to index ${snapshotIndex}`, label, isRoutine: isUsed };
+    return { text: `does not install the snapshot up to index ${snapshotIndex}`, label, isRoutine: isUsed };
   }
   // A call without arguments is no question worth repeating.
   const to = args === null ? '' : ` to ${nameOf(message)} ${shorten(args, 80)}`;
@@ -193,17 +191,17 @@ function reply(run: RecordedRun, { event, role, sends = [] }: RecordedStep, mess
     // Votes that come after the majority change nothing.
     const isLate = run.statusAt(message.from, event).isLeader;
     const term = field(run.value(message.args), 'term');
-    const old = Number(term) < run.statusAt(message.from, event).term ? `, which is of term ${term}` : '';
+    const old = Number(term) < run.statusAt(message.from, event).term ? `, from term ${term}` : '';
     return { text: `gets the vote of ${run.name(message.to)}${old}`, label, isRoutine: isLate };
   }
   if (field(value, 'success') === false && next !== undefined && next.method !== message.method) {
-    return { text: `is refused, and sends ${nameOf(next)}`, label };
+    return { text: `is rejected, and sends ${nameOf(next)}`, label };
   }
   if (field(value, 'success') === false && next?.method === message.method && next.to === message.to) {
     const [was, is] = [message, next].map(({ args }) => field(run.value(args), 'prevLogIndex'));
-    if (was === undefined) return { text: 'is refused, and asks again', label };
+    if (was === undefined) return { text: 'is rejected, and retries', label };
     return {
-      text: was === is ? 'is refused, and asks the same again' : `is refused, and goes back to index ${is}`,
+      text: was === is ? 'is rejected, and retries the same request' : `is rejected, and backs up to index ${is}`,
       label,
     };
   }
@@ -229,16 +227,16 @@ function call(run: RecordedRun, { event, call: made, returns = [] }: RecordedSte
   const { method, args } = made!;
   const value = run.value(returns.find((returned) => returned.calledAt === event)?.value);
   if (method === 'getState') {
-    const role = field(value, 'isLeader') === true ? ', and leads' : '';
-    return { text: `says that it is in term ${field(value, 'term')}${role}`, isRoutine: true };
+    const role = field(value, 'isLeader') === true ? ', and that it is leader' : '';
+    return { text: `reports term ${field(value, 'term')}${role}`, isRoutine: true };
   }
   const [command = null] = asList(run.value(args));
   if (method === 'start') {
     return field(value, 'isLeader') === true
-      ? { text: `takes ${showCommand(command)} as index ${field(value, 'index')}` }
-      : { text: `does not take ${showCommand(command)}: it does not lead`, isRoutine: true };
+      ? { text: `accepts ${showCommand(command)} at index ${field(value, 'index')}` }
+      : { text: `rejects ${showCommand(command)}: it is not leader`, isRoutine: true };
   }
-  return { text: `calls ${showCall(method, run.value(args))}` };
+  return { text: `calls ${showCall(run.method(method), run.value(args))}` };
 }
 
 /** The name of a message on its arrow: `AppendEntries · term 2 · 3 entries`. */

@@ -34,7 +34,7 @@ export function tellSends(run: RecordedRun, step: RecordedStep): string[] {
   const receivers = new Map<string, string[]>();
   for (const { topic, value } of step.observes ?? []) {
     const sent = messageIn(run.value(value));
-    const what = topic === 'unended' ? 'text without a line end' : sent === undefined ? 'a line' : tellBody(sent.body);
+    const what = topic === 'unended' ? 'output without a newline' : sent === undefined ? 'a line' : tellBody(sent.body);
     receivers.set(what, [...(receivers.get(what) ?? []), sent?.dest ?? 'standard output']);
   }
   return [...receivers].map(([what, to]) => `sends ${what} to ${firstNames(to, RECEIVERS_MAX).join(', ')}`);

@@ -1,4 +1,5 @@
 import { known } from '../../base/assert.ts';
+import { goMethod } from '../../labs/lab-test/go-names.ts';
 import type { RecordedMessage, RecordedStep, RunRecord, TextId } from '../../labs/lab-test/observed-run/run-record.ts';
 import { type Json, readJson } from './read-json.ts';
 
@@ -41,6 +42,11 @@ export class RecordedRun {
 
   constructor(record: RunRecord) {
     this.record = record;
+  }
+
+  /** A method that the test calls, as the student's language spells it. */
+  method(name: string): string {
+    return this.record.hasGoNames ? goMethod(name) : name;
   }
 
   /** Position of the last step that is not after a moment; −1 where there is none. */

@@ -56,10 +56,10 @@ function patternOf(run: RecordedRun, message: RecordedMessage): { key: string; t
   }
   const reply = run.value(value);
   if (field(reply, 'voteGranted') === false) {
-    return { key: `${to} vote`, text: `${receiver} refused its vote` };
+    return { key: `${to} vote`, text: `${receiver} denied its vote` };
   }
   if (field(reply, 'success') !== false) return undefined;
-  const text = `${receiver} refused the same ${nameOf(message)} of ${sender}`;
+  const text = `${receiver} rejected the same ${nameOf(message)} from ${sender}`;
   return { key: `${ends} ${shapeOf(run, message)} ${value}`, text };
 }
 

@@ -37,10 +37,10 @@ export class Bounces {
     this.#counts.set(line, count);
     if (count < BOUNCES_MAX) return;
     throw new PropertyViolated(wellFormed, {
-      message: `${rpc.to.spec.name} and ${dest} answer each other's replies without end`,
+      message: `${rpc.to.spec.name} and ${dest} keep replying to each other’s replies`,
       expected: 'no reply to a message that has in_reply_to',
       actual: `${count} replies in a row, the last one ${tellBody(body)}`,
-      hint: 'a message with in_reply_to is a reply: give it to the code that waits for it, or ignore it',
+      hint: 'a message with in_reply_to is a reply: pass it to the code that waits for it, or ignore it',
       evidence: [evidence('mistake', { event, node: rpc.to }, `answers ${typeOf(body)} with ${typeOf(body)}`)],
     });
   }

@@ -34,7 +34,7 @@ function replicated(flags: Flags): Challenge['tests'] {
   return {
     replication: { title: 'writes reach the other node', flags, isReplicated: true },
     partition: {
-      title: 'both nodes work in a partition, and catch up after it',
+      title: 'both nodes stay available during a partition, and converge after it',
       // The partition lasts longer than a client waits.
       flags: { ...flags, ...PARTITIONS, 'time-limit': 8, rate: 20 },
       hasLastingPartition: true,
@@ -50,7 +50,7 @@ export const CHALLENGES: readonly Challenge[] = [
     title: 'Echo',
     seeds: 1,
     workload: 'echo',
-    tests: { echo: { title: 'a node sends every text back', flags: { 'node-count': 1, 'time-limit': 10 } } },
+    tests: { echo: { title: 'a node echoes every string', flags: { 'node-count': 1, 'time-limit': 10 } } },
   },
   {
     id: '2',
@@ -60,11 +60,11 @@ export const CHALLENGES: readonly Challenge[] = [
     workload: 'unique-ids',
     tests: {
       rush: {
-        title: 'a thousand ids a second are all different',
+        title: 'ids are unique at a thousand requests per second',
         flags: { 'node-count': 3, 'time-limit': 3, rate: 1_000, availability: 'total' },
       },
       partition: {
-        title: 'nodes that are cut off still give out ids',
+        title: 'partitioned nodes still generate ids',
         flags: { ...FIVE_NODES, ...PARTITIONS, 'node-count': 3, availability: 'total' },
         hasLastingPartition: true,
       },
@@ -76,7 +76,9 @@ export const CHALLENGES: readonly Challenge[] = [
     title: 'Broadcast: one node',
     seeds: 1,
     workload: 'broadcast',
-    tests: { read: { title: 'a node keeps every message', flags: { ...FIVE_NODES, 'node-count': 1 } } },
+    tests: {
+      read: { title: 'a single node stores every broadcast message', flags: { ...FIVE_NODES, 'node-count': 1 } },
+    },
   },
   {
     id: '3b',
@@ -112,7 +114,7 @@ export const CHALLENGES: readonly Challenge[] = [
     workload: 'broadcast',
     tests: {
       targets: {
-        title: 'below 30 messages, 400 ms median and 600 ms maximum',
+        title: 'under 30 messages per operation; latency under 400 ms (median) and 600 ms (max)',
         flags: WIDE_AREA,
         targets: TARGETS['3d'],
       },
@@ -126,7 +128,11 @@ export const CHALLENGES: readonly Challenge[] = [
     seeds: 1,
     workload: 'broadcast',
     tests: {
-      targets: { title: 'below 20 messages, 1 s median and 2 s maximum', flags: WIDE_AREA, targets: TARGETS['3e'] },
+      targets: {
+        title: 'under 20 messages per operation; latency under 1 s (median) and 2 s (max)',
+        flags: WIDE_AREA,
+        targets: TARGETS['3e'],
+      },
       partition: STILL_TOLERANT,
     },
   },
@@ -137,7 +143,7 @@ export const CHALLENGES: readonly Challenge[] = [
     seeds: 6,
     workload: 'g-counter',
     tests: {
-      rush: { title: 'additions at the same moment all count', flags: { ...COUNTER, 'time-limit': 0.2, rate: 1_000 } },
+      rush: { title: 'no concurrent add is lost', flags: { ...COUNTER, 'time-limit': 0.2, rate: 1_000 } },
       partition: {
         title: 'all nodes read the sum after a partition',
         flags: { ...COUNTER, ...PARTITIONS },
@@ -180,10 +186,13 @@ export const CHALLENGES: readonly Challenge[] = [
     workload: 'txn-rw-register',
     tests: {
       'one-client': {
-        title: 'a client alone reads what it wrote last',
+        title: 'a single client reads its own writes',
         flags: { ...BUSY, 'node-count': 1, concurrency: 1, availability: 'total' },
       },
-      concurrent: { title: 'two clients get read uncommitted', flags: { ...UNCOMMITTED, 'node-count': 1 } },
+      concurrent: {
+        title: 'two clients’ transactions satisfy read uncommitted',
+        flags: { ...UNCOMMITTED, 'node-count': 1 },
+      },
     },
   },
   {
@@ -209,7 +218,7 @@ const TUTORIAL: readonly (readonly [WorkloadName, string])[] = [
   ['g-set', 'every element reaches all nodes'],
   ['pn-counter', 'all nodes read the sum of additions and subtractions'],
   ['txn-list-append', 'transactions on lists are strictly serializable'],
-  ['lin-kv', 'reads, writes and swaps are linearizable'],
+  ['lin-kv', 'reads, writes and compare-and-sets are linearizable'],
 ];
 const TUTORIAL_FLAGS: Flags = { 'node-count': 3, concurrency: '2n', 'time-limit': 30, rate: 10, nemesis: 'partition' };
 

@@ -30,7 +30,7 @@ export function shown(role: Evidence['role'], exchange: Exchange, what?: string)
   const { node, client, request, reply, takenIn, repliedIn } = exchange;
   const asked = `${tellBody(request)} of ${client}`;
   const usual =
-    repliedIn === undefined ? `takes ${asked}, and does not answer` : `answers ${asked} with ${tellBody(reply)}`;
+    repliedIn === undefined ? `receives ${asked}, and does not reply` : `answers ${asked} with ${tellBody(reply)}`;
   return evidence(role, { node, event: repliedIn ?? takenIn }, what ?? usual);
 }
 

@@ -39,7 +39,7 @@ function unanswered(exchange: Exchange, expected: string, count: string): Proper
     message: `${node.spec.name} ${isSilent ? 'did not answer' : 'sent an error in reply to'} ${typeOf(request)}`,
     expected,
     actual: `${count} failed; the first was ${tellBody(request)} at ${tellTime(callAt)}, which got ${outcome}`,
-    ...(isSilent ? {} : { hint: 'the error of a handler goes to the client: handle it in the node, or try again' }),
+    ...(isSilent ? {} : { hint: 'an error returned by a handler goes to the client: handle it in the node, or retry' }),
     evidence: [shown('mistake', exchange)],
   });
 }

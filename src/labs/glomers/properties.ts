@@ -4,28 +4,28 @@ export const wellFormed: Property = {
   name: 'well-formed messages',
   kind: 'safety',
   statement: 'every line of standard output is a message, and a reply has exactly the fields of its type (Maelstrom)',
-  hint: 'make a new body for each reply: a copy of the request keeps fields that the reply must not have',
+  hint: 'build a new body for each reply: a copy of the request has fields that the reply must not have',
 };
 
 export const answersRequests: Property = {
   name: 'requests are answered',
   kind: 'liveness',
   statement: 'nodes answer the requests of clients (Maelstrom, availability)',
-  hint: 'reply to the sender with its msg_id as in_reply_to, and wait for no node that may be cut off',
+  hint: 'reply to the sender with its msg_id as in_reply_to, and do not wait for a node that may be partitioned away',
 };
 
 export const sameEcho: Property = {
   name: 'same echo',
   kind: 'safety',
-  statement: 'a node answers echo with the text that it was sent (Gossip Glomers, echo)',
+  statement: 'a node replies to echo with the string that it received (Gossip Glomers, echo)',
   hint: 'copy the field echo of the request into the reply',
 };
 
 export const distinctIds: Property = {
   name: 'unique ids',
   kind: 'safety',
-  statement: 'no id is given out twice, by the same node or by two (Gossip Glomers, unique ids)',
-  hint: 'make an id of something that differs between nodes, and something that differs between requests',
+  statement: 'no id is generated twice, on one node or across nodes (Gossip Glomers, unique ids)',
+  hint: 'build an id from one part that differs between nodes and one that differs between requests',
 };
 
 export const nothingInvented: Property = {
@@ -39,7 +39,7 @@ export const reachesAll: Property = {
   name: 'eventual delivery',
   kind: 'liveness',
   statement: 'a value that one node has accepted reaches every node once the network works (Gossip Glomers)',
-  hint: 'pass every new value on, and send it again until the receiver has confirmed it',
+  hint: 'forward every new value, and resend it until the receiver acknowledges it',
 };
 
 export const efficientBroadcast: Property = {
@@ -59,20 +59,20 @@ export const rightSum: Property = {
 export const oneLog: Property = {
   name: 'one log for each key',
   kind: 'safety',
-  statement: 'each message has one offset of its own, and polls return messages in order and without gaps (Maelstrom)',
-  hint: 'give out an offset and store its message in one step, and begin a poll at the offset that was asked for',
+  statement: 'each message has a unique offset, and polls return messages in order and without gaps (Maelstrom)',
+  hint: 'assign an offset and store its message atomically, and start a poll at the requested offset',
 };
 
 export const isolated: Property = {
   name: 'isolation',
   kind: 'safety',
-  statement: 'transactions run in the order of their steps, and keep the consistency model of the test (Adya 1999)',
-  hint: 'carry out the steps of a transaction in order, and show others only its last write of each key',
+  statement: 'a transaction executes its operations in order, and satisfies the test’s consistency model (Adya 1999)',
+  hint: 'execute a transaction’s operations in order, and expose only its last write of each key to others',
 };
 
 export const linearizableKeys: Property = {
   name: 'linearizable keys',
   kind: 'safety',
-  statement: 'every request takes effect at one moment between its call and its reply (Herlihy & Wing 1990)',
-  hint: 'a node that answers from its own copy may be behind: order reads in the same way as writes',
+  statement: 'every request takes effect atomically between its invocation and its reply (Herlihy & Wing 1990)',
+  hint: 'a node’s local copy may be stale: order reads in the same way as writes',
 };

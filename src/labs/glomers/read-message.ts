@@ -12,7 +12,7 @@ const SHOWN_CHARS_MAX = 200;
 const FIELDS = ['src', 'dest', 'body', 'id'];
 
 export const NO_LINE_END: Omit<Malformed, 'actual'> = {
-  what: 'a message without a line end',
+  what: 'a message without a newline',
   expected: 'one JSON object on each line',
   hint: 'end each message with "\\n": Maelstrom reads nothing until the line is complete',
 };
@@ -25,7 +25,7 @@ export function readMessage(line: string): (Message & { id?: unknown }) | Malfor
   if (fields === undefined && areJoined(line)) return { ...NO_LINE_END, actual: actual() };
   if (fields === undefined || messageOf(fields) === undefined) {
     return {
-      what: 'a line that is no message',
+      what: 'a line that is not a message',
       expected: 'one JSON object on each line, with src, dest and body',
       actual: actual(),
       hint: 'standard output is for messages alone: write logs to standard error, and send nothing before init',
@@ -36,9 +36,9 @@ export function readMessage(line: string): (Message & { id?: unknown }) | Malfor
   return {
     what:
       extra === undefined
-        ? 'a message whose id is no whole number'
-        : `a message with a field too many: ${tellValue(extra)}`,
-    expected: 'src, dest and body, and at most a whole number as id',
+        ? 'a message whose id is not an integer'
+        : `a message with an unexpected field: ${tellValue(extra)}`,
+    expected: 'src, dest and body, and optionally an integer id',
     actual: actual(),
     hint: 'put your own fields into body',
   };

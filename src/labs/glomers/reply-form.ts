@@ -40,8 +40,8 @@ export function expectForm(exchange: Exchange, forms: ReplyForms): void {
     if (!fits(reply[name], request)) refuse(`has a wrong field ${name}`, `${name} must be ${is}`);
   }
   if (form !== undefined && reply.msg_id !== undefined && !isInteger(reply.msg_id)) {
-    refuse('has a wrong field msg_id', `msg_id must be a whole number or absent, but is ${tellValue(reply.msg_id)}`);
+    refuse('has a wrong field msg_id', `msg_id must be an integer or absent, but is ${tellValue(reply.msg_id)}`);
   }
   const extra = form && Object.keys(reply).find((name) => !ENVELOPE.includes(name) && !Object.hasOwn(form, name));
-  if (extra !== undefined) refuse(`has a field too many: ${tellValue(extra)}`);
+  if (extra !== undefined) refuse(`has an unexpected field: ${tellValue(extra)}`);
 }

@@ -97,7 +97,7 @@ export class Router {
   expectLineEnded(node: SimNode, beforeMs: number): void {
     const begun = this.#unended.get(node);
     if (begun === undefined || begun.atMs > beforeMs) return;
-    const actual = `text at ${tellTime(begun.atMs)}, and no line end until ${tellTime(this.#world.nowMs)}`;
+    const actual = `output at ${tellTime(begun.atMs)}, and no newline until ${tellTime(this.#world.nowMs)}`;
     throw this.#malformed(node, { ...NO_LINE_END, actual }, begun.event);
   }
 

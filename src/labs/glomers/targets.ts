@@ -42,7 +42,7 @@ const LATE_SHARE_MAX = 0.6;
 const COST_FACTOR_MAX = 1.05;
 
 export const FEWER_MESSAGES =
-  'replies count as messages, too: collect values for a while and send them in one message, and let each value reach a node by one way only';
+  'replies count as messages too: batch values for a while, and let each value reach a node by only one path';
 
 /** @param slowest the steps that show the message with the greatest latency. */
 export function expectTargets(figures: Measured, targets: Targets, slowest: readonly Evidence[]): void {

@@ -8,7 +8,7 @@ const serverHasTheData: Property = {
   name: 'the server has the data',
   kind: 'safety',
   statement: 'every operation of a client goes to the server, which all clients share (key/value server lab)',
-  hint: 'a clerk keeps no keys and values: it sends each operation to the server by RPC, and a lock does its work by way of the clerk',
+  hint: 'a clerk stores no keys or values: it sends each operation to the server by RPC, and a lock works through the clerk',
 };
 
 /** A clerk knows that a version is outdated once it has seen a later one. */
@@ -39,7 +39,7 @@ export class AsksServer implements Observer {
     }
     throw new PropertyViolated(serverHasTheData, {
       message: `${node.spec.name} returned from ${method} without an RPC to the server`,
-      expected: 'an RPC for every operation',
+      expected: 'an RPC forevery operation',
       actual: `${method} returned at once`,
       evidence: [
         evidence('mistake', { node, event: this.#clock.event }, `returns from ${method}, and has sent no RPC`),

@@ -20,31 +20,31 @@ interface Explanation {
 const LOST: Explanation = {
   property: durableWrites,
   message: 'an acknowledged write was lost',
-  expected: 'every get shows the writes that had returned before it was called',
+  expected: 'every get reflects the writes that completed before it was called',
 };
 
 const STALE: Explanation = {
   property: freshReads,
-  message: 'a get returned an old value',
-  expected: 'every get shows the writes that had returned before it was called',
+  message: 'a get returned a stale value',
+  expected: 'every get reflects the writes that completed before it was called',
 };
 
 const TWICE: Explanation = {
   property: exactlyOnce,
   message: 'an append took effect twice',
-  expected: 'every text that was appended once is in the value once',
+  expected: 'each appended string appears in the value exactly once',
 };
 
 const MADE_UP: Explanation = {
   property: wholeValues,
-  message: 'a get returned what no order of the writes makes',
-  expected: 'the last put and the appends since, each whole',
+  message: 'a get returned a value that no order of the writes produces',
+  expected: 'the last put followed by the appends since, each of them intact',
 };
 
 const NO_ORDER: Explanation = {
   property: linearizability,
-  message: 'no order of the operations explains what the clients saw',
-  expected: 'one order for all clients, in which each operation lies between its call and its return',
+  message: 'the history of the clients’ operations is not linearizable',
+  expected: 'a single order of all operations, in which each takes effect between its call and its return',
 };
 
 /**
@@ -62,7 +62,7 @@ export function expectLinearizable(operations: readonly KvOperation[], logs: rea
   throw new PropertyViolated(property, {
     message,
     expected,
-    actual: [`${verdict.reason}; of ${operations.length} operations these clash:`, ...shown].join('\n'),
+    actual: [`${verdict.reason}; of ${operations.length} operations, these conflict:`, ...shown].join('\n'),
     evidence: kvEvidence(operations, verdict.culprits, { logs, isTwice: property === exactlyOnce }),
   });
 }

@@ -22,13 +22,13 @@ export interface Expectation {
 /** Waits for something that clients do and nothing hinders. @throws PropertyViolated when it takes too long. */
 export async function expectSoon<T>(promise: Promise<T>, expectation: Expectation): Promise<T> {
   const { world, history, answers, property, withinMs = PROGRESS_MS } = expectation;
-  const condition = expectation.while ?? 'a majority of the servers can talk';
+  const condition = expectation.while ?? 'a majority of the servers can communicate';
   const done = promise.then((value) => ({ value }));
   const result = await within(world, withinMs, done);
   if (result !== undefined) return result.value;
   const [first] = history.pending;
   throw new PropertyViolated(property, {
-    message: first === undefined ? 'the clients did not end' : `${first.client} has been waiting for too long`,
+    message: first === undefined ? 'the clients did not finish' : `${first.client} has been waiting for too long`,
     expected: `every operation completes within ${withinMs / 1000} s while ${condition}`,
     evidence: first === undefined ? [] : answers.waitOf(first.client),
     actual:

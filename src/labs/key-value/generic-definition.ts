@@ -52,7 +52,7 @@ export function genericDefinition(options: GenericOptions, { restarts, hasRandom
     ...(maxRaftState === undefined ? {} : { maxRaftState }),
     faults: [
       ...restarts.map(({ fault }) => fault),
-      ...(partitions ? ['servers split at random about every second'] : []),
+      ...(partitions ? ['a new random partition about every second'] : []),
     ],
     minimum: {
       operations: clients * least.operationsPerClient,

@@ -33,10 +33,10 @@ export class KvClerk {
     const value: unknown = JSON.parse(json);
     if (typeof value !== 'string') {
       throw new PropertyViolated(wholeValues, {
-        message: `a get of ${this.node.spec.name} returned no string`,
+        message: `a get by ${this.node.spec.name} did not return a string`,
         expected: `the value of ${JSON.stringify(key)}, or '' if there is none`,
         actual: `get(${JSON.stringify(key)}) returned ${json.slice(0, 200)}`,
-        hint: 'keep values in a Map: a plain object has keys like __proto__ of its own; the value of an absent key is the empty string',
+        hint: 'keep values in a Map, since a plain object has inherited keys such as __proto__; the value of a missing key is the empty string',
       });
     }
     this.#history.return(call, value, this.#world.nowMs, this.#events);

@@ -67,7 +67,7 @@ function copiesOf(text: string, logs: readonly AppliedLog[]): Evidence[] {
     .map(({ index, ...sighting }, copy) =>
       copy === 0
         ? { ...evidence('before', sighting, `applies ${JSON.stringify(text)} at index ${index}`), index }
-        : { ...evidence('mistake', sighting, `is given ${JSON.stringify(text)} once more, at index ${index}`), index },
+        : { ...evidence('mistake', sighting, `receives ${JSON.stringify(text)} again, at index ${index}`), index },
     );
 }
 

@@ -12,8 +12,8 @@ import { type Expectation, expectSoon } from './expect-soon.ts';
 export const everyCallReturns: Property = {
   name: 'every call returns',
   kind: 'liveness',
-  statement: 'a clerk asks until it has an answer, and then returns (key/value server lab)',
-  hint: 'an RPC fails when its request or its reply is lost: send it again, after a short pause',
+  statement: 'a clerk retries until it gets a reply, and then returns (key/value server lab)',
+  hint: 'an RPC fails when its request or its reply is lost: retry after a short pause',
 };
 
 /** A key/value server on one machine and its clients, whichever operations these have. */

@@ -3,15 +3,14 @@ import type { Property } from '../lab-test/failure.ts';
 export const linearizability: Property = {
   name: 'linearizability',
   kind: 'safety',
-  statement:
-    'every operation takes effect at one moment between its call and its return (Herlihy & Wing 1990; lecture 7)',
+  statement: 'every operation takes effect atomically between its call and its return (Herlihy & Wing 1990; lecture 7)',
 };
 
 export const exactlyOnce: Property = {
   name: 'exactly once',
   kind: 'safety',
   statement: 'a put or append takes effect once, however often its request arrives (key/value lab)',
-  hint: 'a clerk numbers its operations and keeps the number on a retry; servers remember each client’s last number in a table that is looked at when an entry is applied, not only when a request comes in, and that is part of the snapshot',
+  hint: 'a clerk numbers its operations and reuses the number on a retry; servers keep each client’s last number in a duplicate table, check it when an entry is applied (not only when a request arrives), and include it in the snapshot',
 };
 
 export const freshReads: Property = {
@@ -29,13 +28,13 @@ export const durableWrites: Property = {
 export const wholeValues: Property = {
   name: 'whole values',
   kind: 'safety',
-  statement: 'a get returns what the puts and appends before it have made, nothing else and in one piece',
+  statement: 'a get returns exactly what the preceding puts and appends have written',
 };
 
 export const progress: Property = {
   name: 'progress',
   kind: 'liveness',
-  statement: 'operations complete when a majority of the servers can talk (key/value lab)',
+  statement: 'operations complete when a majority of the servers can communicate (key/value lab)',
 };
 
 export const noMinorityProgress: Property = {
@@ -48,8 +47,8 @@ export const noMinorityProgress: Property = {
 export const promptReplication: Property = {
   name: 'prompt replication',
   kind: 'performance',
-  statement: 'an operation does not wait for a heartbeat: a client gets at least three done per 100 ms (key/value lab)',
-  hint: 'start() sends new entries at once, the leader tells followers of a commit at once, and a request is answered by what applies its entry, not by a loop that looks now and then',
+  statement: 'an operation does not wait for a heartbeat: a client completes at least three per 100 ms (key/value lab)',
+  hint: 'start() should send new entries immediately, the leader should announce a commit immediately, and applying an entry should wake its request: do not poll',
 };
 
 export const logIsTrimmed: Property = {
@@ -62,7 +61,7 @@ export const logIsTrimmed: Property = {
 export const smallSnapshots: Property = {
   name: 'snapshots are small',
   kind: 'performance',
-  statement: 'a snapshot holds the store and what duplicate detection needs, no more (key/value lab)',
+  statement: 'a snapshot holds only the store and the duplicate table (key/value lab)',
   hint: 'one number per client is enough, because a clerk makes one call at a time',
 };
 
@@ -77,5 +76,5 @@ export const catchUpBySnapshot: Property = {
   name: 'catch-up by snapshot',
   kind: 'liveness',
   statement: 'a server that lacks entries its leader has trimmed is brought up to date by a snapshot (Raft §7)',
-  hint: 'the leader sends InstallSnapshot when nextIndex is at or before its last included index; the service replaces its whole state, duplicate detection included, by what it gets',
+  hint: 'the leader sends InstallSnapshot when nextIndex is at or before lastIncludedIndex; the service replaces its whole state with the snapshot, including the duplicate table',
 };

@@ -15,7 +15,9 @@ export async function readAroundConfirmation(cluster: AnyGroup, ending: Ending):
   const [writer, other] = [cluster.newClerk(), cluster.newClerk()];
   const readers = READS_MS.map((atMs) => ({ clerk: cluster.newClerk(), atMs }));
   const stranded = [writer, ...readers.map(({ clerk }) => clerk)];
-  ending.stage('clients read at a deposed leader, before and after late confirmations of its last entry arrive');
+  ending.stage(
+    'clients read from a deposed leader, before and after it receives delayed acknowledgments of its last entry',
+  );
   await cluster.elapse(ELECTION_MS);
   for (const clerk of stranded) await cluster.soon(clerk.get('news'));
   const leader = await cluster.electedLeader();

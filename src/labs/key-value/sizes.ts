@@ -37,7 +37,7 @@ export function expectSmallSnapshots({ servers }: { servers: readonly SimNode[] 
   for (const { disk, spec } of servers) {
     if (disk.snapshotSizeBytes <= SNAPSHOT_BYTES) continue;
     throw new PropertyViolated(smallSnapshots, {
-      message: `${spec.name} takes large snapshots`,
+      message: `the snapshots of ${spec.name} are too large`,
       expected: `at most ${SNAPSHOT_BYTES} bytes for one key and one client`,
       actual: `${disk.snapshotSizeBytes} bytes`,
     });

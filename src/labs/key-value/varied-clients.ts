@@ -27,9 +27,7 @@ export async function variedClients(cluster: AnyGroup, ending: Ending): Promise<
   for (const [round, range] of random.shuffled(CLIENTS).entries()) {
     const clients = ending.draw('clients', range);
     const operations = ending.draw('operations', OPERATIONS);
-    ending.stage(
-      `${clients} clients work at once, on keys and values with commas, quotes and line ends; servers restart`,
-    );
+    ending.stage(`${clients} concurrent clients use keys and values with commas, quotes and newlines; servers restart`);
     while (clerks.length < clients) clerks.push(cluster.newClerk());
     const work = clerks.slice(0, clients).map(async (clerk, client) => {
       const readShare = nextReadShare();

@@ -45,10 +45,10 @@ export class KvappendCluster extends OneServer {
     const output: unknown = input.op === 'put' ? undefined : JSON.parse(json);
     if (output !== undefined && typeof output !== 'string') {
       this.fail(oneAtATime, {
-        message: `the ${input.op} of ${node.spec.name} returned no string`,
+        message: `the ${input.op} by ${node.spec.name} did not return a string`,
         expected: `the value that ${JSON.stringify(input.key)} had, or '' if there was none`,
         actual: json.slice(0, 200),
-        hint: 'get and append return a string; keep values in a Map, since a plain object has keys like __proto__ of its own',
+        hint: 'get() and append() return a string; keep values in a Map, since a plain object has inherited keys such as __proto__',
       });
     }
     const events: OperationEvents = { returned: { node, event: world.event }, answer: this.answers.latestTo(node) };

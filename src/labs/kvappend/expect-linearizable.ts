@@ -37,8 +37,8 @@ export function expectAppendsLinearizable(operations: readonly KvOperation[]): v
   const hasOwnText = wrong.input.op === 'append' && wrong.input.value !== '' && output.includes(wrong.input.value);
   throw new PropertyViolated(oneAtATime, {
     message: hasOwnText
-      ? 'an append returned a value that has its own text already'
-      : `${op === 'get' ? 'a get' : 'an append'} returned a value that no order of the writes makes`,
+      ? 'an append returned an old value that already contains the appended string'
+      : `${op === 'get' ? 'a get' : 'an append'} returned a value that no order of the writes produces`,
     expected: 'the last put and the appends since, each once',
     actual: ['the last of these operations does not fit:', ...shown.map((each) => `  ${describe(each)}`)].join('\n'),
     evidence: [evidence('mistake', answer ?? returned, `answers the ${op} of ${wrong.clientId} with ${endOf(output)}`)],

@@ -41,7 +41,7 @@ function memoryTest({ after, growthBytesMax, work, ...definition }: MemoryTest):
       await other.get('k');
       if (growth <= growthBytesMax) return;
       cluster.fail(memoryIsFreed, {
-        message: 'the server keeps more than it needs',
+        message: 'the server uses too much memory',
         expected: `at most ${kilobytes(growthBytesMax)} more after ${after}`,
         actual: `${kilobytes(growth)} more`,
       });

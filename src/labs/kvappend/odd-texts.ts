@@ -4,9 +4,9 @@ import { oneAtATime } from './properties.ts';
 
 export const oddTexts = defineKvappendTest({
   name: 'kvappend/odd-texts',
-  title: 'any string is a key and a value, and the same text may be appended twice',
+  title: 'any string works as a key or value, and the same string may be appended twice',
   property: oneAtATime,
-  hint: 'recognize a retry by the number of its request, not by its key and text; an empty value is a value like any other',
+  hint: 'detect a duplicate by its request number, not by its key and value; an empty value is a value like any other',
   isExtra: true,
   minimum: { operations: 3 * ODD_TEXTS.length },
   async run({ cluster }) {

@@ -14,10 +14,10 @@ const SETTLE_MS = 2_000;
 function anyFaults(part: string, options: { servers: number; maxRaftState?: number }) {
   return defineKvTest({
     name: `${part}/any-faults`,
-    title: 'faults of all kinds at random',
+    title: 'random faults of all kinds',
     property: linearizability,
     isExtra: true,
-    faults: ['everything that can be injected'],
+    faults: ['every kind of fault that can be injected'],
     minimum: { operations: 1 },
     ...options,
     async run({ cluster }) {

@@ -23,14 +23,14 @@ export function expectAppends(key: string, value: string, appends: readonly (rea
         fail(exactlyOnce, {
           message: 'an append took effect twice',
           expected: `${JSON.stringify(text)} once in the value of ${JSON.stringify(key)}`,
-          actual: `the text begins at character ${at} and again at ${value.indexOf(text, at + 1)}`,
+          actual: `the string appears at offset ${at} and again at ${value.indexOf(text, at + 1)}`,
         });
       }
       if (at < after) {
         fail(linearizability, {
           message: 'a client’s appends are in the wrong order',
-          expected: `${JSON.stringify(text)} behind all texts that the same client had appended before`,
-          actual: 'it is in front of one of them',
+          expected: `${JSON.stringify(text)} after everything that the same client appended earlier`,
+          actual: 'it comes before one of those',
         });
       }
       after = at;

@@ -61,8 +61,8 @@ export class GenericRun {
     return this.#cluster.blame(
       this.#clients.map((client) => client.key),
       {
-        message: `a client found something else than what it wrote under its own key ${JSON.stringify(key)}`,
-        expected: 'the texts that the client put and appended, in that order: nobody else writes there',
+        message: `a client read something other than what it wrote to its own key ${JSON.stringify(key)}`,
+        expected: 'the strings that the client put and appended, in order: no other client writes this key',
         actual: 'another value',
       },
     );

@@ -23,12 +23,12 @@ const RUSH_WITH_HOLDS = 3;
 export function swarmTest({ name, maxRaftState }: { name: string; maxRaftState?: number }): LabTest {
   return defineKvTest({
     name,
-    title: `a mix of faults that the seed chooses${maxRaftState === undefined ? '' : ', snapshots'}`,
+    title: `a random mix of faults${maxRaftState === undefined ? '' : ', snapshots'}`,
     property: linearizability,
     servers: SERVERS,
     isExtra: true,
     ...(maxRaftState === undefined ? {} : { maxRaftState }),
-    faults: ['five kinds of disturbances, two at a time, in turn'],
+    faults: ['five kinds of random faults, two at a time'],
     minimum: { operations: (ROUNDS + 1) * RUSH, faults: { restart: SERVERS } },
     async run({ cluster }) {
       const rush = new Rush();

@@ -31,7 +31,7 @@ export async function appendUnanswered(
   const letHear = deafen(cluster, { from: [clerk.node], to: cluster.servers, text: 'x once y' });
   const append = clerk.append('k', 'x once y');
   const value = 'x start yx once y';
-  await cluster.until(progress, 'the append has taken effect', async () => {
+  await cluster.until(progress, 'the append takes effect', async () => {
     const found = await cluster.soon(reader.get('k'));
     return found.includes('x once y');
   });

@@ -23,12 +23,12 @@ export interface SwarmTestOptions {
 export function swarmTest({ name, maxRaftState, operations = CLIENTS + 2 }: SwarmTestOptions): LabTest {
   return defineKvraft1Test({
     name,
-    title: `a mix of faults that the seed chooses${maxRaftState === undefined ? '' : ', snapshots'}`,
+    title: `a random mix of faults${maxRaftState === undefined ? '' : ', snapshots'}`,
     property: linearizability,
     servers: SERVERS,
     isExtra: true,
     ...(maxRaftState === undefined ? {} : { maxRaftState }),
-    faults: ['five kinds of disturbances, two at a time, in turn'],
+    faults: ['five kinds of random faults, two at a time'],
     minimum: { operations },
     async run({ cluster }) {
       let isOver = false;

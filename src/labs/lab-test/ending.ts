@@ -31,7 +31,7 @@ export class Ending {
 
   /** Begins a stage. @param what a clause for the student, since the title of a test tells its scenario only. */
   stage(what: string): void {
-    this.note = `in the ending of the test, since ${(this.#world.nowMs / 1000).toFixed(1)} s: ${what}`;
+    this.note = `in the test’s final phase, since ${(this.#world.nowMs / 1000).toFixed(1)} s: ${what}`;
   }
 
   /** A whole number from a range, in which 1 to 10 is about as likely as 10 to 100. `labs shrink` makes it smaller. */

@@ -9,7 +9,7 @@ export function explainDeath(
   { property }: Pick<LabTest, 'property'>,
   where: Pick<RunFailure, 'atMs' | 'event' | 'stack' | 'evidence'>,
 ): [RunStatus, RunFailure] {
-  const common = { property: property.name, statement: property.statement, expected: 'the test runs to its end' };
+  const common = { property: property.name, statement: property.statement, expected: 'the test runs to completion' };
   switch (death.kind) {
     case 'stuck':
       return [
@@ -20,7 +20,7 @@ export function explainDeath(
           statement: 'a server’s code returns from every event',
           message: `a server’s code did not return within ${death.stepCpuMs / 1000} s of CPU time`,
           expected: 'each timer, RPC or call is handled in a few milliseconds',
-          actual: 'the code ran on and on, and was ended; virtual time stood still meanwhile',
+          actual: 'the code kept running until it was killed; virtual time stood still meanwhile',
           hint: 'look for a loop that never awaits, or awaits something already settled: wait with setTimeout or a promise that an event resolves',
           ...where,
         },
@@ -32,9 +32,8 @@ export function explainDeath(
           kind: 'liveness',
           ...common,
           message: `the servers used more than ${death.cpuS} s of CPU time`,
-          actual:
-            'that was all they may use in one run, and the process was ended (limits.cpuS in grading.config.json)',
-          hint: 'look for work that grows with every event, such as copying or saving the whole log each time, and for a loop that asks again without a pause',
+          actual: 'that is the limit for one run, so the process was killed (limits.cpuS in grading.config.json)',
+          hint: 'look for work that grows with every event, such as copying or saving the whole log each time, and for a loop that retries without a pause',
           ...where,
         },
       ];
@@ -44,7 +43,7 @@ export function explainDeath(
         {
           kind: 'crash',
           ...common,
-          message: 'the servers used up their memory',
+          message: 'the servers ran out of memory',
           actual: 'the process ran out of memory (limits.memoryMb in grading.config.json)',
           hint: 'look for something that grows without bounds: a log that is never trimmed, timers or calls that pile up',
           ...where,
@@ -59,7 +58,7 @@ export function explainDeath(
           cause: death.cause,
           message: 'the servers’ process ended',
           actual: death.description,
-          hint: 'the process must not be ended from inside',
+          hint: 'your code must not exit the process',
           ...where,
         },
       ];

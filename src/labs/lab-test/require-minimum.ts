@@ -17,7 +17,7 @@ export interface Minimum {
 const enoughHappened: Property = {
   name: 'enough happened',
   kind: 'vacuous',
-  statement: 'a test counts only if it could have failed',
+  statement: 'a test counts only if enough happened for it to be able to fail',
   hint: 'no rule was broken, but too little happened for a verdict: another seed may get one',
 };
 
@@ -32,7 +32,10 @@ export function requireMinimum(minimums: readonly Minimum[]): void {
   const { what, least, count, owedTo } = first;
   const details = { expected: `at least ${least} ${what}`, actual: `${count}` };
   if (owedTo !== undefined) throw new PropertyViolated(owedTo, { message: `there were too few ${what}`, ...details });
-  throw new Inconclusive(enoughHappened, 'the test tested nothing', { ...details, hint: enoughHappened.hint });
+  throw new Inconclusive(enoughHappened, 'the run exercised too little for a verdict', {
+    ...details,
+    hint: enoughHappened.hint,
+  });
 }
 
 export function faultMinimums(injector: FaultInjector, counts: FaultCounts = {}): Minimum[] {

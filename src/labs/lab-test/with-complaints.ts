@@ -24,7 +24,7 @@ export function withComplaints(
     return {
       ...failure,
       message: `${node.spec.name}: ${message}`,
-      expected: 'every goroutine goes on after a while',
+      expected: 'no goroutine stays blocked',
       actual: `${actual}${effect}`,
       hint,
       stack,

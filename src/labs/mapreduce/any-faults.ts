@@ -9,11 +9,11 @@ const KILL_SHARE = 0.4;
 /** Workers are killed at any moment, and the network is disturbed. The coordinator keeps nothing on a disk. */
 const anyFaults = defineMapReduceTest({
   name: 'mapreduce/any-faults',
-  title: 'faults of all kinds at random',
+  title: 'random faults of all kinds',
   property: reExecution,
   application: 'wc',
   isExtra: true,
-  faults: ['everything that can be injected', 'workers killed and replaced'],
+  faults: ['every kind of fault that can be injected', 'workers killed and replaced'],
   async run({ cluster }) {
     const { coordinator, faults, random, workers, world } = cluster;
     const running = () => workers.filter(({ isAlive }) => isAlive);

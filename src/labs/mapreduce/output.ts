@@ -70,7 +70,7 @@ export class JobOutput {
     this.#expectKeysApart(when);
     const { missing, extra } = this.#difference();
     throw new PropertyViolated(property, {
-      message: `the output was not complete and right ${when}`,
+      message: `the output was incomplete or wrong ${when}`,
       expected: `the ${this.expected.length} lines that a sequential run writes`,
       actual: [describe(missing, 'missing'), describe(extra, 'wrong')].filter((text) => text !== '').join('; '),
       evidence: this.#witness(keyOf(missing[0] ?? extra[0] ?? '')),
@@ -85,8 +85,8 @@ export class JobOutput {
       .filter((name) => sortedLinesOf(this.#files.read(name) ?? '').length > 0);
     if (stray.length === 0) return;
     throw new PropertyViolated(cleanOutput, {
-      message: `files that look like output, and are none, were there ${when}`,
-      expected: 'of all files whose name begins with mr-out only those that end with a number: mr-out-0',
+      message: `stray files named like output files existed ${when}`,
+      expected: 'every file whose name starts with mr-out ends with a number, like mr-out-0',
       actual: stray.slice(0, 5).join(', ') + (stray.length > 5 ? ` and ${stray.length - 5} more` : ''),
     });
   }

@@ -13,22 +13,21 @@ export const oneReducePerKey: Property = {
   kind: 'safety',
   statement:
     'all values of a key reach one reduce task: the partition depends on nothing but the key (Dean & Ghemawat 2004, §3.1)',
-  hint: 'take ihash(key) % nReduce, on every worker',
+  hint: 'use ihash(key) % nReduce on every worker',
 };
 
 export const reduceAfterMaps: Property = {
   name: 'reduce after maps',
   kind: 'safety',
   statement: 'no reduce begins before all map tasks have finished (lecture 1, details of Figure 1)',
-  hint: 'while map tasks are in progress, a worker that asks gets no reduce task: it must wait and ask again',
+  hint: 'while map tasks are in progress, give out no reduce task: the worker must wait and ask again',
 };
 
 export const atomicOutput: Property = {
   name: 'atomic output',
   kind: 'safety',
-  statement:
-    'nobody ever sees an unfinished output file, however a worker ends (Dean & Ghemawat 2004, §3.3; lecture 1)',
-  hint: 'write to a file with a name of its own, and rename it to mr-out-<n> when it is complete',
+  statement: 'a partial output file is never visible, even if a worker crashes (Dean & Ghemawat 2004, §3.3; lecture 1)',
+  hint: 'write to a uniquely named temporary file, and rename it to mr-out-<n> when it is complete',
 };
 
 export const cleanOutput: Property = {
@@ -41,7 +40,7 @@ export const cleanOutput: Property = {
 export const stableOutput: Property = {
   name: 'stable output',
   kind: 'safety',
-  statement: 'a finished output file stays as it is, also when a slow worker finishes its task once more (lecture 1)',
+  statement: 'a finished output file does not change, even if a straggler finishes the same task again (lecture 1)',
   hint: 'two workers may run the same task: each writes a temporary file of its own, and an atomic rename lets one complete file win',
 };
 
@@ -49,20 +48,20 @@ export const exitWhenFinished: Property = {
   name: 'exit when finished',
   kind: 'safety',
   statement: 'no worker and no coordinator exits before the whole job is finished (MapReduce lab, early exit)',
-  hint: 'that no task is idle does not mean that all are finished: those in progress may fail and come back',
+  hint: 'having no idle task does not mean that all are finished: a task in progress may fail and need another worker',
 };
 
 export const processesExit: Property = {
   name: 'processes exit',
   kind: 'liveness',
-  statement: 'when the job is finished, the coordinator and all workers exit by themselves, soon and without an error',
-  hint: 'done() turns true after the last reduce task; a worker exits when the coordinator says so, or when it has gone',
+  statement: 'when the job is finished, the coordinator and all workers exit promptly and without an error',
+  hint: 'done() returns true after the last reduce task; a worker exits when the coordinator tells it to, or is unreachable',
 };
 
 export const jobCompletion: Property = {
   name: 'job completion',
   kind: 'liveness',
-  statement: 'a job whose workers live is finished, in about the time that its tasks take',
+  statement: 'if no worker fails, a job finishes in about the time that its tasks take',
 };
 
 export const reExecution: Property = {
@@ -70,26 +69,26 @@ export const reExecution: Property = {
   kind: 'liveness',
   statement:
     'a task that is not completed within ten seconds is given to another worker (MapReduce lab; Dean & Ghemawat 2004, §3.3)',
-  hint: 'remember when a task was given out, and give it out again when ten seconds have passed without word of its completion',
+  hint: 'record when a task was assigned, and reassign it if it is not reported complete within ten seconds',
 };
 
 export const runOnce: Property = {
   name: 'tasks run once',
   kind: 'performance',
   statement: 'a task that its worker finishes within ten seconds is not run again (MapReduce lab, job count)',
-  hint: 'give a task out again only ten seconds after it was given out and only if it has not finished since',
+  hint: 'reassign a task only if ten seconds have passed since it was assigned and it is still unfinished',
 };
 
 export const parallelMaps: Property = {
   name: 'parallel maps',
   kind: 'performance',
   statement: 'map tasks run on all workers at the same time (MapReduce lab, map parallelism)',
-  hint: 'the coordinator must not wait for one task before it gives out the next',
+  hint: 'the coordinator must not wait for one task to finish before it assigns the next',
 };
 
 export const parallelReduces: Property = {
   name: 'parallel reduces',
   kind: 'performance',
   statement: 'reduce tasks run on all workers at the same time (MapReduce lab, reduce parallelism)',
-  hint: 'reduce tasks are given out as soon as all maps have finished, to every worker that asks',
+  hint: 'once all maps have finished, assign a reduce task to every worker that asks',
 };

@@ -71,7 +71,9 @@ export class TaskLog implements Observer {
   lastBegun(kind: TaskKind, name: string): Evidence[] {
     const last = this.callsOf(kind, name).at(-1);
     if (last === undefined) return [];
-    const end = { running: 'and does not end', lost: 'and stops before its end', finished: 'and ends it' }[last.state];
+    const end = { running: 'and does not finish', lost: 'and stops before finishing', finished: 'and finishes it' }[
+      last.state
+    ];
     return [evidence('before', { node: last.worker, event: last.event }, `begins the ${kind} of '${name}', ${end}`)];
   }
 
@@ -169,10 +171,10 @@ export class TaskLog implements Observer {
     throw new PropertyViolated(runOnce, {
       message: `the ${what} was run again`,
       expected: `one ${what}, which ${first.worker.spec.name} began at ${Math.round(first.beginMs)} ms (${first.state})`,
-      actual: `${worker.spec.name} began it once more`,
+      actual: `${worker.spec.name} started it again`,
       evidence: [
         evidence('before', { node: first.worker, event: first.event }, `begins the ${what}`),
-        evidence('mistake', { node: worker, event: this.#world.event }, `begins the ${what} once more`),
+        evidence('mistake', { node: worker, event: this.#world.event }, `begins the ${what} again`),
       ],
     });
   }

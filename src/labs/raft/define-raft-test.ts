@@ -70,7 +70,7 @@ export function defineRaftTest(definition: RaftTestDefinition): LabTest {
         async end(ending) {
           const { lastIndex } = cluster.log;
           if (lastIndex > 0 && cluster.countApplied(lastIndex) < servers) {
-            ending.stage('all servers are connected again, and no command follows');
+            ending.stage('all servers are reconnected, and no new command is submitted');
             repair(cluster, [cluster]);
             await expectCaughtUp(cluster);
           }

@@ -3,7 +3,7 @@ import type { Property } from '../lab-test/failure.ts';
 export const termStability: Property = {
   name: 'term stability',
   kind: 'liveness',
-  statement: 'while nothing fails the leader stays and terms do not change (Raft §5.2)',
+  statement: 'without faults, the leader and the term do not change (Raft §5.2)',
   hint: 'send heartbeats well within the election timeout, and reset the election timer when one arrives from the current leader (Figure 2, Followers)',
 };
 
@@ -16,35 +16,35 @@ export const agreement: Property = {
 export const catchUp: Property = {
   name: 'followers catch up',
   kind: 'liveness',
-  statement: 'every connected server applies what its leader has committed, also when no command follows (Raft §5.3)',
-  hint: 'a refused heartbeat makes the leader send what is missing, entries or a snapshot; a follower hands both to its service without waiting for another commit (Figures 2 and 13)',
+  statement: 'every connected server applies what its leader has committed, even if no new command arrives (Raft §5.3)',
+  hint: 'when a heartbeat is rejected, the leader sends the missing entries or a snapshot; the follower delivers them to its service without waiting for another commit (Figures 2 and 13)',
 };
 
 export const commitNeedsMajority: Property = {
   name: 'commit needs a majority',
   kind: 'safety',
   statement: 'an entry is committed only when a majority of all servers stores it (Raft §5.3)',
-  hint: 'count matchIndex over all servers, the unreachable ones too, before commitIndex moves (Figure 2, Leaders)',
+  hint: 'advance commitIndex only when matchIndex shows a majority of all servers, including the unreachable ones (Figure 2, Leaders)',
 };
 
 export const leaderCompleteness: Property = {
   name: 'leader completeness',
   kind: 'safety',
-  statement: 'a committed entry is in the log of every later leader, also after crashes (Raft §5.4)',
+  statement: 'a committed entry is in the log of every later leader, even after crashes (Raft §5.4)',
 };
 
 export const durability: Property = {
   name: 'durability',
   kind: 'safety',
-  statement: 'a restarted server goes on with the term, vote and log that it had promised to others (Figure 2, State)',
-  hint: 'persist currentTerm, votedFor and log[] whenever they change, and read them back before the server answers anything (Figure 2, State)',
+  statement: 'a restarted server still has the term, vote and log that others rely on (Figure 2, State)',
+  hint: 'persist currentTerm, votedFor and log[] whenever they change, and restore them before the server handles any RPC (Figure 2, State)',
 };
 
 export const logCompaction: Property = {
   name: 'log compaction',
   kind: 'performance',
   statement: 'once the service has a snapshot, the log that it covers is discarded (Raft §7)',
-  hint: 'snapshot(index) discards the log through index and saves the shorter state together with the snapshot (Raft §7)',
+  hint: 'snapshot() discards the log through the given index, and persists the shorter state together with the snapshot (Raft §7)',
 };
 
 export const snapshotTransfer: Property = {
@@ -52,14 +52,15 @@ export const snapshotTransfer: Property = {
   kind: 'liveness',
   statement:
     'a follower that needs entries which the leader has discarded catches up from the leader’s snapshot (Raft §7)',
-  hint: 'when nextIndex is not in the log any more send InstallSnapshot; the follower replaces its log and hands the snapshot to the service (Figure 13)',
+  hint: 'when the entry at nextIndex has been discarded, send InstallSnapshot; the follower replaces its log and delivers the snapshot to the service (Figure 13)',
 };
 
 export const startContract: Property = {
   name: 'start contract',
   kind: 'safety',
-  statement: 'start returns the index that the command will have, its term, and whether this server leads',
-  hint: 'commands have the indices 1, 2, 3 …; concurrent starts must not share one, and an entry without a command takes none',
+  statement:
+    'start() returns the index that the command will have, the current term, and whether this server is leader',
+  hint: 'commands get the indices 1, 2, 3 …; concurrent calls of start() must not share one, and an entry without a command must not use one up',
 };
 
 export const messageEconomy: Property = {
@@ -73,5 +74,5 @@ export const fastBackup: Property = {
   name: 'fast backup',
   kind: 'performance',
   statement: 'a leader finds where a follower’s log diverges in a few RPCs, not one per entry (Raft §5.3, end)',
-  hint: 'let the follower answer with its conflicting term and the first index of it, and skip that term at once (Raft §5.3, end; lecture 7)',
+  hint: 'have the follower reply with the conflicting term and that term’s first index, so that the leader can skip the whole term (Raft §5.3, end; lecture 7)',
 };

@@ -31,7 +31,7 @@ export function swarmTest(options: SwarmOptions): LabTest {
     ...options,
     servers: 5,
     isExtra: true,
-    faults: ['disturbances that the seed chooses, two at a time'],
+    faults: ['random faults, two at a time'],
     minimum: { commits: options.hasCommands ? 20 : 0, elections: 1 },
     run: ({ cluster }) => swarm(cluster, options),
     async end(cluster, ending) {

@@ -68,7 +68,7 @@ export const RAFT_TESTS: readonly LabTest[] = [
   oneVoter,
   swarmTest({
     name: 'raft/election/swarm',
-    title: 'elections while the network is disturbed in ways that the seed chooses',
+    title: 'elections under random network faults',
     property: electionSafety,
   }),
 
@@ -94,7 +94,7 @@ export const RAFT_TESTS: readonly LabTest[] = [
   lateConfirmations,
   swarmTest({
     name: 'raft/log/swarm',
-    title: 'agreement while the network is disturbed in ways that the seed chooses',
+    title: 'agreement under random network faults',
     property: stateMachineSafety,
     hasCommands: true,
   }),
@@ -114,11 +114,11 @@ export const RAFT_TESTS: readonly LabTest[] = [
   figure8Commit,
   crashBetweenEffectsTest({
     name: 'raft/persistence/crash-between-effects',
-    title: 'servers crash between two effects of a step',
+    title: 'servers crash between persisting, sending and applying',
   }),
   swarmTest({
     name: 'raft/persistence/swarm',
-    title: 'crashes and a disturbed network, in ways that the seed chooses',
+    title: 'crashes and random network faults',
     property: leaderCompleteness,
     hasCommands: true,
     hasCrashes: true,
@@ -158,12 +158,12 @@ export const RAFT_TESTS: readonly LabTest[] = [
   overtakenSnapshot,
   crashBetweenEffectsTest({
     name: 'raft/snapshots/crash-between-effects',
-    title: 'servers crash between two effects of a step, with snapshots',
+    title: 'servers crash between persisting, sending and applying, with snapshots',
     takesSnapshots: true,
   }),
   swarmTest({
     name: 'raft/snapshots/swarm',
-    title: 'snapshots, crashes and a disturbed network, in ways that the seed chooses',
+    title: 'snapshots, crashes and random network faults',
     property: applyOrder,
     hasCommands: true,
     hasCrashes: true,

@@ -38,7 +38,7 @@ export function defineRsmTest(definition: RsmTestDefinition): LabTest {
           await definition.run({ cluster });
           cluster.submissions.check();
           requireMinimum([
-            { what: 'requests that were carried out', least: minimum.sums, count: cluster.submissions.succeeded },
+            { what: 'executed requests', least: minimum.sums, count: cluster.submissions.succeeded },
             ...faultMinimums(cluster.faults, minimum.faults),
           ]);
         },

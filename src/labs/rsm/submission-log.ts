@@ -43,7 +43,7 @@ export class SubmissionLog {
     const highest = byValue.at(-1)?.value ?? 0;
     if (highest > this.#submitted) {
       throw new PropertyViolated(ownResult, {
-        message: 'a request was carried out more than once',
+        message: 'a request was executed more than once',
         expected: `a sum of at most ${this.#submitted}, which is the number of requests`,
         actual: `the sum ${highest}`,
       });
@@ -66,8 +66,8 @@ export class SubmissionLog {
 
   #failTwice(value: number): never {
     throw new PropertyViolated(ownResult, {
-      message: 'two requests have the same result',
-      expected: 'each adds one, and so has a sum of its own',
+      message: 'two requests returned the same result',
+      expected: 'each increments the counter, so their results differ',
       actual: `both returned ${value}`,
     });
   }

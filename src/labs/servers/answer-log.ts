@@ -46,7 +46,7 @@ export class AnswerLog implements Observer {
     if (unanswered !== undefined) {
       return [evidence('mistake', unanswered, `gets ${unanswered.method} from ${name}, and does not answer`)];
     }
-    return answer === undefined ? [] : [evidence('consequence', answer, `answers ${name}, which goes on waiting`)];
+    return answer === undefined ? [] : [evidence('consequence', answer, `answers ${name}, which keeps waiting`)];
   }
 
   onArrival({ from, to: node, method }: Rpc): void {

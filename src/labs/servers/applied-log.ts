@@ -142,7 +142,7 @@ export class AppliedLog implements Observer {
         message: `${node.spec.name} went back to an older snapshot`,
         expected: `no snapshot older than index ${least}, which ${node.spec.name} has applied`,
         actual: `${node.spec.name} delivered a snapshot that ends at index ${index}`,
-        hint: 'ignore an InstallSnapshot that does not reach beyond what the server has applied (Raft §7)',
+        hint: 'ignore an InstallSnapshot that does not go beyond what the server has applied (Raft §7)',
         evidence: this.#outOfOrder(node, least, `applies a snapshot that ends at index ${index}`),
       });
     }

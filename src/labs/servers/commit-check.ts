@@ -40,14 +40,14 @@ export class CommitCheck implements Observer {
     // The harness sees only a Raft that is in the lab's own module.
     if (before === 0 || this.#entries > before) return;
     throw new PropertyViolated(commitBeforeReply, {
-      message: `${node.spec.name} was told that its ${method} is done before it was committed`,
-      expected: 'no reply before an entry with it has been applied',
+      message: `${node.spec.name} was told that its ${method} succeeded before it was committed`,
+      expected: 'no reply before its log entry has been applied',
       actual: `nothing has been applied anywhere since ${method}(${args.slice(1, -1)}) was called`,
       evidence: [
         evidence(
           'mistake',
           { node, event: this.#clock.event },
-          `returns from ${method}, and nobody has applied anything since its call`,
+          `returns from ${method}, although no server has applied anything since the call`,
         ),
       ],
     });

@@ -65,7 +65,7 @@ function describeBehind(group: ServerGroup, { server, index, atMs }: Progress): 
   const stopped =
     index === 0 ? `has applied nothing since ${seconds(atMs)}` : `stopped at ${index} at ${seconds(atMs)}`;
   if (!server.isAlive) return `${stopped} and is down`;
-  return group.isConnected(server) ? stopped : `${stopped} and is cut off`;
+  return group.isConnected(server) ? stopped : `${stopped} and is disconnected`;
 }
 
 /** One clause for each method that was refused. */
@@ -76,7 +76,7 @@ function describeRefusals(servers: readonly Progress[]): string[] {
     const count = refusing.reduce((sum, { refusals }) => sum + (refusals?.count ?? 0), 0);
     const sinceMs = Math.min(...refusing.map(({ refusals }) => refusals?.sinceMs ?? 0));
     const have = refusing.length === 1 ? 'has' : 'have';
-    return [`since ${seconds(sinceMs)} ${namesOf(refusing)} ${have} refused ${method} ${showNumber(count)} times`];
+    return [`since ${seconds(sinceMs)} ${namesOf(refusing)} ${have} rejected ${method} ${showNumber(count)} times`];
   });
 }
 
@@ -103,7 +103,7 @@ function evidenceOf(refusing: Progress | undefined, last: Progress | undefined):
   const [count, what] = same.count < REFUSALS_MIN ? [refusals.count, method] : [same.count, `the same ${method}`];
   const [firstIn, firstFrom] =
     same.count < REFUSALS_MIN ? [refusals.firstIn, refusals.firstFrom] : [same.firstIn, from];
-  const refuses = `refuses ${what} of ${from.spec.name}`;
+  const refuses = `rejects ${what} from ${from.spec.name}`;
   const asksAgain =
     same.count < REFUSALS_MIN || same.askedAgainIn === 0
       ? []
@@ -112,13 +112,13 @@ function evidenceOf(refusing: Progress | undefined, last: Progress | undefined):
     evidence(
       asksAgain.length > 0 ? 'before' : 'mistake',
       { node, event: firstIn },
-      `refuses ${method} of ${firstFrom.spec.name}, the first of ${showNumber(count)} times`,
+      `rejects ${method} from ${firstFrom.spec.name}, the first of ${showNumber(count)} times`,
     ),
     ...asksAgain,
     evidence(
       'consequence',
       { node, event: refusals.lastIn },
-      `${refuses} once more, after ${showNumber(count - 1)} refusals`,
+      `${refuses} again, after ${showNumber(count - 1)} rejections`,
     ),
   ];
 }

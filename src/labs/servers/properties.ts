@@ -10,19 +10,19 @@ export const onlyLeadersSend: Property = {
   name: 'only leaders send entries',
   kind: 'safety',
   statement: 'only the leader of a term sends AppendEntries and InstallSnapshot with that term (Raft, Figure 2)',
-  hint: 'check that the server still leads in the critical section that fills in the arguments',
+  hint: 'check that the server is still leader in the same critical section that fills in the arguments',
 };
 
 export const serversKeepUp: Property = {
   name: 'servers keep up',
   kind: 'liveness',
-  statement: 'every server applies what its leader has committed, and its service takes it (Raft §5.3)',
+  statement: 'every server delivers what its leader has committed to its service (Raft §5.3)',
 };
 
 export const voteOnce: Property = {
   name: 'one vote per term',
   kind: 'safety',
-  statement: 'a server votes for at most one candidate in a term, also across restarts (Raft §5.2)',
+  statement: 'a server votes for at most one candidate in a term, even across restarts (Raft §5.2)',
   hint: 'grant a vote only if votedFor is null or this candidate, and persist currentTerm and votedFor before replying (Figure 2, RequestVote)',
 };
 
@@ -36,13 +36,13 @@ export const leaderNeedsMajority: Property = {
 export const leaderElection: Property = {
   name: 'leader election',
   kind: 'liveness',
-  statement: 'connected servers that are a majority elect a leader within about five election timeouts (Raft §5.2)',
+  statement: 'a connected majority elects a leader within about five election timeouts (Raft §5.2)',
 };
 
 export const termMonotonic: Property = {
   name: 'term monotonicity',
   kind: 'safety',
-  statement: 'a server never goes back to a term it has left, also across restarts (Raft §5.1)',
+  statement: 'a server’s term never decreases, even across restarts (Raft §5.1)',
   hint: 'currentTerm only increases, and is persisted before any message that carries it (Figure 2, State)',
 };
 
@@ -56,7 +56,7 @@ export const applyOrder: Property = {
   name: 'apply order',
   kind: 'safety',
   statement: 'a server applies every index once, in order, starting after its snapshot (Raft §5.3)',
-  hint: 'one loop hands over every committed index once; a snapshot takes its turn there, with the data that belongs to its index (Figure 2, All Servers)',
+  hint: 'deliver every committed index once, from a single loop; snapshots go through the same loop, each with the data for its index (Figure 2, All Servers)',
 };
 
 export const persistBeforeReply: Property = {
@@ -69,14 +69,13 @@ export const persistBeforeReply: Property = {
 export const commitBeforeReply: Property = {
   name: 'commit before reply',
   kind: 'safety',
-  statement:
-    'an operation that changes something returns only after an entry that was committed since its call has been applied (Raft §8)',
-  hint: 'start() only puts the operation into the log: wait until it comes back from Raft, not another one at its index, apply it, and reply then; a clerk retries until it has such a reply; an operation is a duplicate only if its own client, known by a random id, has had this number applied',
+  statement: 'a write returns only after an entry committed since its call has been applied (Raft §8)',
+  hint: 'start() only appends the operation to the log: wait until Raft delivers that operation (not a different one at its index), apply it, and only then reply; a clerk retries until it gets such a reply; an operation is a duplicate only if the same client, identified by a random id, has had this request number applied',
 };
 
 export const replication: Property = {
   name: 'replication',
   kind: 'liveness',
   statement: 'any majority of the servers can serve everything that was acknowledged (Raft §2)',
-  hint: 'every server applies every committed entry to a state of its own, and a clerk keeps no data, but asks one server after the other until a leader answers',
+  hint: 'every server applies every committed entry to its own state; a clerk stores no data, and tries the servers in turn until a leader replies',
 };

@@ -95,8 +95,8 @@ export class ServerGroup extends Cluster {
     const names = this.connected.map(({ spec }) => spec.name).join(', ');
     return this.fail(leaderElection, {
       message: 'no leader was elected',
-      expected: `one of ${names} leads within ${Math.round((this.world.nowMs - sinceMs) / 1000)} s`,
-      actual: `none of them says that it leads; terms: ${await this.describeTerms()}`,
+      expected: `one of ${names} becomes leader within ${Math.round((this.world.nowMs - sinceMs) / 1000)} s`,
+      actual: `none of them claims to be leader; terms: ${await this.describeTerms()}`,
     });
   }
 
@@ -111,7 +111,7 @@ export class ServerGroup extends Cluster {
         this.fail(electionSafety, {
           message: `two leaders in term ${state.term}`,
           expected: `one leader in term ${state.term}`,
-          actual: `both ${other.spec.name} and ${server.spec.name} say that they lead`,
+          actual: `both ${other.spec.name} and ${server.spec.name} claim to be leader`,
         });
       }
       leaders.set(state.term, server);
@@ -125,7 +125,7 @@ export class ServerGroup extends Cluster {
     if (text === undefined) return undefined;
     const result = JSON.parse(text) as RaftState | null;
     if (typeof result?.isLeader !== 'boolean' || !isWhole(result.term)) {
-      throw new NodeError(server, `getState returned ${text}, not { term, isLeader }`, '');
+      throw new NodeError(server, `getState() returned ${text}, not { term, isLeader }`, '');
     }
     return result;
   }
@@ -153,9 +153,9 @@ export class ServerGroup extends Cluster {
     while (!(await holds())) {
       if (this.world.nowMs >= deadlineMs) {
         this.fail(property, {
-          message: `it took too long until ${what}`,
+          message: `timed out waiting until ${what}`,
           expected: `${what} within ${withinMs / 1000} s`,
-          actual: 'that has not come about',
+          actual: 'it did not happen',
         });
       }
       await this.elapse(POLL_MS);

@@ -44,7 +44,7 @@ export async function askWithoutMinorities<Question>(
     const names = away.map(({ spec }) => spec.name).join(', ');
     const reached = idsOf(client === undefined ? servers : [...servers, client]);
     const present = servers.filter((server) => !away.includes(server));
-    ending.stage(`a new client asks for what was acknowledged, while nobody reaches ${names}`);
+    ending.stage(`a new client reads the acknowledged writes, with ${names} unreachable`);
     faults.inject({ kind: 'partition', groups: [reached.filter((id) => !idsOf(away).includes(id)), idsOf(away)] });
     for (const question of turn === 0 ? questions : [random.pick(questions)]) await ask(question, present);
     faults.inject({ kind: 'partition', groups: [reached] });
@@ -58,9 +58,9 @@ export async function askWithoutMinorities<Question>(
   // The harness sees no entries of a Raft outside the lab's own module, but it sees its messages.
   if (repliesAmongServers > 0 || groups.some((group) => group.log.lastIndex > 0 || group.servers.length < 3)) return;
   cluster.fail(replication, {
-    message: 'the servers answer without a log',
+    message: 'the servers reply without going through the log',
     expected: 'the servers agree on every change, and apply it from their log',
-    actual: 'no server has applied an entry, and none has asked another while the new client was served',
+    actual: 'no server has applied an entry, and none contacted another while the new client was served',
   });
 }
 

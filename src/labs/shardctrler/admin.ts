@@ -61,7 +61,7 @@ export class Admin {
     const after = await this.clerk.query(-1);
     if (after.num <= before.num) {
       throw new PropertyViolated(exactlyOnce, {
-        message: `moving shard ${shard} from group ${before.shards[shard]} to group ${gid} made no configuration`,
+        message: `moving shard ${shard} from group ${before.shards[shard]} to group ${gid} created no new configuration`,
         expected: `configuration ${before.num + 1}`,
         actual: configText(after),
       });
@@ -78,7 +78,7 @@ export class Admin {
     const latest = await this.clerk.query(-1);
     if (latest.num !== first + changes) {
       throw new PropertyViolated(exactlyOnce, {
-        message: `${changes} joins and leaves made ${latest.num - first} configurations`,
+        message: `${changes} joins and leaves created ${latest.num - first} configurations`,
         expected: `configuration ${first + changes} at the end`,
         actual: `configuration ${latest.num}, with groups ${gidsOf(latest.groups).join(', ') || 'none'}`,
       });
@@ -100,7 +100,7 @@ export class Admin {
   async askBeyond(): Promise<void> {
     const { num } = this.latest;
     const beyond = await this.clerk.query(num + 1);
-    expectSame(queryBeyond, beyond, this.latest, `when asked for number ${num + 1}, which there is not yet`);
+    expectSame(queryBeyond, beyond, this.latest, `when asked for number ${num + 1}, which does not exist yet`);
   }
 
   async #rebalanced(groups: Groups): Promise<Config> {

@@ -8,10 +8,10 @@ const STEPS = 20;
 /** Groups join and leave while faults of all kinds come and go. */
 const anyFaults = defineShardCtrlerTest({
   name: 'shardctrler/any-faults',
-  title: 'faults of all kinds at random',
+  title: 'random faults of all kinds',
   property: exactlyOnce,
   isExtra: true,
-  faults: ['everything that can be injected'],
+  faults: ['every kind of fault that can be injected'],
   minimum: { configs: 1 },
   async run({ cluster, admin }) {
     const [outcome] = await Promise.all([

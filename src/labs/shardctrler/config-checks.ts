@@ -55,7 +55,7 @@ export function expectLeastMoves(before: Config, after: Config): void {
   if (moved !== least) {
     throw new PropertyViolated(minimalTransfer, {
       message: `configuration ${after.num} moves more shards than it has to`,
-      expected: `${least} of the shards [${before.shards.join(' ')}] change hands, now that the groups are ${gidsOf(after.groups).join(', ') || 'none'}`,
+      expected: `${least} of the shards [${before.shards.join(' ')}] move, now that the groups are ${gidsOf(after.groups).join(', ') || 'none'}`,
       actual: `${moved} do: [${after.shards.join(' ')}]`,
     });
   }
@@ -65,7 +65,7 @@ export function expectLeastMoves(before: Config, after: Config): void {
 export function expectSame(property: Property, config: Config, expected: Config, where: string): void {
   if (configText(config) === configText(expected)) return;
   throw new PropertyViolated(property, {
-    message: `configuration ${expected.num} is another one ${where}`,
+    message: `configuration ${expected.num} is different ${where}`,
     expected: configText(expected),
     actual: configText(config),
   });
@@ -76,7 +76,7 @@ function expectServed(config: Config): void {
   if (misplaced.length === 0) return;
   const gids = gidsOf(config.groups);
   throw new PropertyViolated(everyShardServed, {
-    message: `configuration ${config.num} assigns shards to groups that it does not have`,
+    message: `configuration ${config.num} assigns shards to groups that are not in it`,
     expected:
       gids.length > 0 ? `every shard at one of the groups ${gids.join(', ')}` : 'no groups, and every shard at gid 0',
     actual: `shards [${config.shards.join(' ')}]; wrong: ${misplaced.join(', ')}`,

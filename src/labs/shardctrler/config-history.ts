@@ -20,7 +20,7 @@ export class ConfigHistory {
       this.#seen.set(config.num, { text, by, atMs: this.#now() });
     } else if (first.text !== text) {
       throw new PropertyViolated(replicaAgreement, {
-        message: `there are two configurations ${config.num}`,
+        message: `there are two different configurations with number ${config.num}`,
         expected: `${first.text}, which ${first.by} was told at ${first.atMs.toFixed(1)} ms`,
         actual: `${text}, which ${by} was told`,
       });

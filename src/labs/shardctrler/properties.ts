@@ -4,21 +4,21 @@ export const administration: Property = {
   name: 'administration',
   kind: 'liveness',
   statement:
-    'a query, join, leave or move completes while a majority of the controller’s servers can talk (shard controller lab)',
+    'a query, join, leave or move completes while a majority of the controller’s servers can communicate (shard controller lab)',
 };
 
 export const membership: Property = {
   name: 'membership',
   kind: 'safety',
   statement: 'a configuration has exactly the groups that have joined and not left, with the servers they joined with',
-  hint: 'a join or leave may name several groups; make every configuration from a deep copy of the one before: a group map that is shared changes history',
+  hint: 'a join or leave may name several groups; build every configuration from a deep copy of the previous one: a shared group map changes old configurations too',
 };
 
 export const everyShardServed: Property = {
   name: 'every shard is served',
   kind: 'safety',
   statement: 'every shard belongs to a group of its configuration, and to gid 0 only while there is no group',
-  hint: 'think of the last group that leaves, of the first that joins, and of more groups than shards',
+  hint: 'consider the last group leaving, the first one joining, and more groups than shards',
 };
 
 export const balance: Property = {
@@ -32,43 +32,43 @@ export const minimalTransfer: Property = {
   name: 'minimal transfer',
   kind: 'performance',
   statement: 'a join or leave moves as few shards as balance allows (shard controller lab)',
-  hint: 'start from the present assignment: only shards of groups that left, and those beyond a group’s share, change hands',
+  hint: 'start from the current assignment: move only the shards of groups that left, and those beyond a group’s share',
 };
 
 export const exactPlacement: Property = {
   name: 'exact placement',
   kind: 'safety',
   statement: 'a move assigns that shard to that group, and nothing else changes',
-  hint: 'move makes a new configuration and does not rebalance',
+  hint: 'move() creates a new configuration and does not rebalance',
 };
 
 export const exactlyOnce: Property = {
   name: 'exactly once',
   kind: 'safety',
-  statement: 'each join, leave and move makes one configuration, however often its request arrives',
-  hint: 'number the clerk’s requests, retry with the same number, and let the servers remember the last number of each clerk that they applied; look at it when the entry is applied, not only when the request comes in, and keep it in any snapshot',
+  statement: 'each join, leave and move creates one configuration, however often its request arrives',
+  hint: 'number the clerk’s requests and retry with the same number; servers remember each clerk’s last applied number, check it when an entry is applied (not only when a request arrives), and include it in any snapshot',
 };
 
 export const immutableHistory: Property = {
   name: 'immutable history',
   kind: 'safety',
-  statement: 'a configuration that was made can be read by its number for ever, unchanged, also after restarts',
-  hint: 'every configuration is a copy of its own, and all of them are part of the replicated state; a server may not have it yet: queries by number go through the log too',
+  statement: 'every configuration can be queried by its number forever, unchanged, even after restarts',
+  hint: 'every configuration is a separate copy, and all are part of the replicated state; a server may be behind, so queries by number go through the log too',
 };
 
 export const queryBeyond: Property = {
   name: 'queries beyond the latest',
   kind: 'safety',
   statement:
-    'a query for −1, or for a number that there is not yet, is answered with the latest configuration (shard controller lab)',
+    'a query for −1, or for a number that does not exist yet, returns the latest configuration (shard controller lab)',
   hint: 'compare the number with the latest one when the query is applied',
 };
 
 export const replicaAgreement: Property = {
   name: 'replica agreement',
   kind: 'safety',
-  statement: 'all servers of the controller make the same configurations from the same log',
-  hint: 'rebalancing may depend on nothing but the configuration and the command: sort gids and break ties by gid, never by the order of a map or by chance',
+  statement: 'all controller replicas derive the same configurations from the same log',
+  hint: 'rebalancing must be deterministic: sort gids and break ties by gid, never by map iteration order or at random',
 };
 
 export const freshQueries: Property = {

@@ -13,11 +13,11 @@ const CHANGE_EVERY_MS = 600;
 /** Shards change hands while faults of all kinds come and go, in every group and at the controller. */
 const anyFaults = defineShardKvTest({
   name: 'shardkv/any-faults',
-  title: 'faults of all kinds at random',
+  title: 'random faults of all kinds',
   property: linearizability,
   maxRaftState: 1_000,
   isExtra: true,
-  faults: ['everything that can be injected'],
+  faults: ['every kind of fault that can be injected'],
   minimum: { operations: 1 },
   async run({ cluster }) {
     await cluster.join(100);

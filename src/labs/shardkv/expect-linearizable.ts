@@ -9,11 +9,11 @@ import type { AppliedLog } from '../servers/applied-log.ts';
 const HINTS = new Map<Property, string>([
   [
     exactlyOnce,
-    'duplicate detection belongs to the shard: hand it over with the data, so that the new owner knows which writes the old one has applied',
+    'the duplicate table belongs to the shard: migrate it with the data, so that the new owner knows which writes the old one has applied',
   ],
   [
     durableWrites,
-    'a group changes hands at one point of its log: whether it serves a shard is decided when an entry is applied; configurations are taken one by one; the old owner keeps the shard until the new one has committed it',
+    'a shard changes owner at one point in the log: decide whether the group serves it when an entry is applied; process configurations one at a time; the old owner keeps the shard until the new one has committed it',
   ],
   [
     freshReads,
@@ -21,7 +21,7 @@ const HINTS = new Map<Property, string>([
   ],
   [
     oneWriterPerVersion,
-    'a shard has one owner: from the log entry that freezes it nothing changes in it any more, and a copy that arrives again replaces nothing',
+    'a shard has one owner: it does not change after the log entry that freezes it, and a duplicate InstallShard overwrites nothing',
   ],
 ]);
 

@@ -4,13 +4,13 @@ export const shardProgress: Property = {
   name: 'progress',
   kind: 'liveness',
   statement:
-    'an operation completes when its shard’s group and the controller have majorities that can talk, whatever configurations came before (sharding lab)',
+    'an operation completes when its shard’s group and the controller each have a connected majority, whatever configurations came before (sharding lab)',
 };
 
 export const shardsAreSpread: Property = {
   name: 'shards are spread',
   kind: 'safety',
-  statement: 'a shard is served by its group and by nobody else: while that is down its keys wait (sharding lab)',
+  statement: 'only its own group serves a shard: while that group is down, requests for its keys wait (sharding lab)',
   hint: 'a server answers only for shards that its group’s configuration assigns to it',
 };
 
@@ -24,13 +24,13 @@ export const unaffectedShards: Property = {
 export const shardDeletion: Property = {
   name: 'shards are deleted',
   kind: 'performance',
-  statement: 'a group keeps nothing of a shard that it has handed over (sharding lab, challenge 1)',
-  hint: 'once the new owner has committed the shard, delete it through the log, duplicate detection included',
+  statement: 'a group keeps no data of a shard that it has migrated away (sharding lab, challenge 1)',
+  hint: 'once the new owner has committed the shard, delete it through the log, including its duplicate table',
 };
 
 export const handoverSafety: Property = {
   name: 'safe handover',
   kind: 'safety',
-  statement: 'a shard is never nowhere: its old owner keeps it until the new one has committed it',
-  hint: 'the receiver confirms a shard only when its log entry is applied, and the sender deletes it only then; a leader that has merely called start may lose the entry',
+  statement: 'a shard is never lost in transit: its old owner keeps it until the new one has committed it',
+  hint: 'the receiver acknowledges a shard only when its log entry is applied, and the sender deletes it only then; a leader that has only called start() may lose the entry',
 };

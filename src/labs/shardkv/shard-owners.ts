@@ -90,7 +90,7 @@ export class ShardOwners implements Observer {
     const owners = stints.map((stint) => `group ${stint.gid} by ${stint.sinceMs.toFixed(1)} ms`);
     throw new PropertyViolated(shardsAreSpread, {
       message: `two groups serve shard ${shard} at the same time`,
-      expected: `at most ${this.#changes} owners one after the other, since the controller was asked for ${this.#changes} configurations`,
+      expected: `at most ${this.#changes} successive owners, since the controller was asked for ${this.#changes} configurations`,
       actual: `${clerk.spec.name} was served by group ${gid}; the shard's owners were ${owners.join(', ')}`,
     });
   }

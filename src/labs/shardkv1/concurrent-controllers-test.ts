@@ -40,9 +40,9 @@ export function concurrentControllersTest(options: { name: string; title: string
       const { num } = await cluster.changed(controller.query());
       if (num < CONTROLLERS) {
         cluster.fail(changesEnd, {
-          message: 'controllers that work at the same time bring all changes to a stop',
+          message: 'concurrent controllers block all configuration changes',
           expected: `at least ${CONTROLLERS} configurations by ${CONTROLLERS} controllers in ${MOST_WORK_MS / 1_000} s`,
-          actual: `${num}: a change that one of them has begun is not carried out, and keeps the next ones from beginning`,
+          actual: `${num}: a change that one of them started is never completed, and blocks the following ones`,
         });
       }
       await cluster.expectAll(values);

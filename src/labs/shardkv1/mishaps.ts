@@ -11,7 +11,7 @@ const ARRIVAL_MS = 50;
 const LATE_STEPS_MS = 2_000;
 
 export const answersLost: Mishap = {
-  what: 'the controller hears no answers for a moment',
+  what: 'replies to the controller are briefly lost',
   async happen(exchange) {
     const { cluster, ending, controller } = exchange;
     const letHear = cluster.cut([cluster.configServer, ...cluster.servers], [controller.node]);
@@ -31,7 +31,7 @@ export const groupsRestart: Mishap = {
 };
 
 export const controllerLost: Mishap = {
-  what: 'the controller is cut off for good, and another one takes over',
+  what: 'the controller is partitioned permanently, and another one takes over',
   happen(exchange) {
     exchange.cluster.cutOff(exchange.controller);
     return takeOver(exchange);
@@ -39,7 +39,7 @@ export const controllerLost: Mishap = {
 };
 
 export const controllerComesBack: Mishap = {
-  what: 'the controller is cut off; it comes back when another one has taken over, and the groups have restarted',
+  what: 'the controller is partitioned, and reconnects after another one has taken over and the groups have restarted',
   async happen(exchange) {
     const { cluster, controller, groups, before, config, keys, done, write } = exchange;
     const comeBack = cluster.cutOff(controller);
@@ -63,7 +63,7 @@ export const controllerComesBack: Mishap = {
 };
 
 export const rivalAppears: Mishap = {
-  what: 'another controller starts, and asks for another configuration with the same number',
+  what: 'another controller starts, and proposes a different configuration with the same number',
   async happen({ cluster, controller, before, config, done }) {
     const rival = cluster.newController();
     const compete = async () => {

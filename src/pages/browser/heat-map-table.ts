@@ -14,7 +14,7 @@ export const CELLS: Readonly<Record<CellCode, readonly [name: string, words: str
   C: ['failed', 'crashed'],
   M: ['failed', 'out of memory'],
   B: ['failed', 'does not build'],
-  '?': ['incomplete', 'no verdict of its own'],
+  '?': ['incomplete', 'no verdict'],
   '-': ['none', 'not run'],
 };
 

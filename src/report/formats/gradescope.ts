@@ -80,7 +80,7 @@ function lateness({ metadata }: ReportFacts): { byMs: number; isTooLate: boolean
   const minutes = Math.ceil(byMs / 60_000);
   const text =
     byMs === 0
-      ? 'submitted in time'
+      ? 'submitted on time'
       : `submitted ${Math.floor(minutes / 60)} h ${minutes % 60} min after the due date${isTooLate ? ', and after the late due date' : ''}`;
   return { byMs, isTooLate, text };
 }

@@ -100,7 +100,7 @@ export function failureText(
       ? []
       : [
           [
-            'likewise',
+            'same in',
             showAlike(
               alike.map(({ id }) => id),
               'fails in this way',
@@ -120,8 +120,8 @@ export function findingText(
 ): string {
   const { label, excuse } = FINDING_WORDS[finding.reason];
   const rows = [
-    ['free', excuse] as const,
-    ...(others.length === 0 ? [] : [['likewise', showAlike(others, 'shows this', 'show this')] as const]),
+    ['why free', excuse] as const,
+    ...(others.length === 0 ? [] : [['same in', showAlike(others, 'shows this', 'show this')] as const]),
   ];
   const heading = `${label} ${id} (costs no points): ${finding.message}`;
   return blockText({ heading, colour: paint.yellow, failure: finding, rows }, paint, terminal);

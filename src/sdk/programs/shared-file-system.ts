@@ -27,7 +27,7 @@ const MAX_NAME_CHARS = 200;
 function fileName(name: unknown): string {
   if (typeof name !== 'string') throw new TypeError(`a file name must be a string, not ${typeof name}`);
   if (name === '' || name === '.' || name === '..' || /[/\\\0]/.test(name) || name.length > MAX_NAME_CHARS) {
-    throw new TypeError(`${JSON.stringify(name.slice(0, 80))} is no plain file name: one directory, no folders`);
+    throw new TypeError(`${JSON.stringify(name.slice(0, 80))} is not a plain file name: there are no subdirectories`);
   }
   return name;
 }

@@ -32,7 +32,7 @@ export function sourceOf(bin: string, entry: LabEntry): string {
   }
   const started = scriptStartedBy(path);
   if (started !== undefined) return started;
-  throw new LabsError('no-submission', `${bin} is no program in Go, JavaScript or TypeScript`, {
+  throw new LabsError('no-submission', `${bin} is not a Go, JavaScript or TypeScript program`, {
     hint: 'labs cannot run other languages in its simulation; the name of a script must end in .js or .ts',
   });
 }

@@ -1,5 +1,5 @@
 import { NO_UNCAUGHT_ERROR, STEPS_END } from '../../labs/lab-test/failure.ts';
-import type { FailedRun } from '../loaded-submission.ts';
+import type { FailedRun, Wording } from '../loaded-submission.ts';
 
 const PAUSE = 'time.Sleep(10 * time.Millisecond) in the loop, a channel or a sync.Cond';
 
@@ -7,7 +7,7 @@ const PAUSE = 'time.Sleep(10 * time.Millisecond) in the loop, a channel or a syn
 const PANICS: readonly (readonly [RegExp, string])[] = [
   [
     /entry in nil map/,
-    'a map is nil until you make it: give it a value with make(…) in the constructor, and after you read a snapshot',
+    'a map is nil until you make it: initialize it with make(…) in the constructor, and after you read a snapshot',
   ],
   [
     /[uU]nlock of unlocked/,
@@ -15,12 +15,12 @@ const PANICS: readonly (readonly [RegExp, string])[] = [
   ],
   [
     /not registered for interface/,
-    'call labgob.Register(T{}) for every type T that you put into an interface, such as a command',
+    'call labgob.Register(T{}) forevery type T that you put into an interface, such as a command',
   ],
   [/decode into a non-pointer/, 'Call and Decode fill in a variable, so they need its address: pass &reply'],
   [
     /(send on|close of) closed channel/,
-    'only the one goroutine that sends may close a channel; a channel that nobody uses any more need not be closed',
+    'only the sending goroutine may close a channel; an unused channel need not be closed',
   ],
   [
     /labrpc: Call\(/,
@@ -28,17 +28,19 @@ const PANICS: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
+export const GO_WORDING: Wording = { hasGoNames: true, advise };
+
 /** Says in the words of Go what failures of all languages say in those of JavaScript. */
 export function advise({ status, failure }: FailedRun): { statement?: string; hint?: string } {
   if (failure?.property === STEPS_END) {
-    return { hint: `look for a loop that neither sleeps nor waits: ${PAUSE} lets others go on` };
+    return { hint: `look for a loop that neither sleeps nor blocks: ${PAUSE} lets other goroutines run` };
   }
   if (status === 'livelock' && failure?.stack === '') {
     return { hint: `look for a loop without a pause, or for messages that answer each other at once: use ${PAUSE}` };
   }
   if (failure?.property === NO_UNCAUGHT_ERROR) {
     const hint = PANICS.find(([pattern]) => pattern.test(failure.message))?.[1];
-    return { statement: 'a server’s program neither panics nor ends by itself', ...(hint && { hint }) };
+    return { statement: 'a server neither panics nor exits', ...(hint && { hint }) };
   }
   return {};
 }

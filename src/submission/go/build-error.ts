@@ -19,7 +19,7 @@ export const BREAKS_COMPILERS =
 const HINTS: readonly (readonly [RegExp, string])[] = [
   [
     /\/labsnet\b/,
-    'the network is simulated: coordinator and workers can talk by net/rpc, as in the hand-out, but not by gRPC or sockets of their own',
+    'the network is simulated: coordinator and workers can talk by net/rpc, as in the handout, but not by gRPC or sockets of their own',
   ],
   [
     /undefined: (syscall|unix|windows)\./,
@@ -27,7 +27,7 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
   ],
   [
     /\bCall\b|labrpc|labgob|tester\./,
-    'labrpc, labgob and the tester’s files are replaced by the originals, as in the course’s own grading: your changes to them do not count. If your hand-out is newer than labs, or from another course, `labs go test` runs it as it is',
+    'labrpc, labgob and the tester’s files are replaced by the originals, as in the course’s own grading: your changes to them do not count. If your handout is newer than labs, or from another course, `labs go test` runs it as it is',
   ],
 ];
 
@@ -78,7 +78,7 @@ export function explainBuildError(build: FailedBuild): LabsError {
       });
     }
     return new LabsError('missing-module', `the package ${missing} is not on this machine`, {
-      hint: `run \`go mod download\` in ${shownPath(root)}; before you hand in, run \`go mod vendor -e\`, which puts it into your folder`,
+      hint: `run \`go mod download\` in ${shownPath(root)}; before you submit, run \`go mod vendor -e\`, which puts it into your folder`,
     });
   }
   const exhausted = exhaustedMachine(output);

@@ -37,7 +37,7 @@ export function otherSignature(folders: readonly [string, ...string[]], errors: 
     'missing-function',
     `the package '${basename(differing)}' differs from ${KNOWN_HAND_OUTS}:${details}`,
     {
-      hint: `if your hand-out is newer than labs, or from another course, run its own tests: \`labs go test ${packageWord(own)}\`. If you have changed a name, a parameter or a result yourself, change it back`,
+      hint: `if your handout is newer than labs, or from another course, run its own tests: \`labs go test ${packageWord(own)}\`. If you have changed a name, a parameter or a result yourself, change it back`,
     },
   );
 }

@@ -8,7 +8,7 @@ import { chooseProgram } from '../glomers/choose-program.ts';
 import { findPrograms } from '../glomers/find-programs.ts';
 import { LAB_ENTRIES } from '../lab-entries.ts';
 
-const IN_GO = 'For Go, run labs in your copy of the course’s hand-out, or name that with --submission DIR';
+const IN_GO = 'For Go, run labs in your copy of the course’s handout, or name that with --submission DIR';
 
 const EXTENSIONS = ['.ts', '.mts', '.js', '.mjs'] as const;
 

@@ -20,10 +20,10 @@ export async function caveatOf(
   runReference: () => Promise<CellRun | undefined>,
 ): Promise<Caveat | undefined> {
   const nothing = (reason: string): Caveat => ({
-    text: `${reason} This run tells nothing about your code.`,
+    text: `${reason} This run says nothing about your code.`,
     isVoid: true,
   });
-  if (run.status === 'harness-error') return nothing('The test cannot be played with this change.');
+  if (run.status === 'harness-error') return nothing('The test cannot run with this change.');
   if (run.failure?.kind === 'vacuous') return nothing('With this change, too little happens for the test to judge.');
   if (servers !== undefined && run.events > 0 && run.peers !== servers) {
     return { text: `This test always has ${run.peers} servers.`, isVoid: false };
@@ -32,7 +32,7 @@ export async function caveatOf(
   const correct = await runReference();
   if (correct === undefined) {
     const text =
-      'This failure may tell nothing about your code: a test can rely on its faults, its servers and its timing.';
+      'This failure may say nothing about your code: a test can rely on its faults, its servers and its timing.';
     return { text, isVoid: false };
   }
   if (correct.failure?.property !== run.failure.property) return undefined;

@@ -46,9 +46,9 @@ it('no server hears from another by how much memory is left', async () => {
   const table = Object.fromEntries(Object.entries(attacks).map(([name, make]) => [name, { make }]));
   expect(await verdictsOf(table)).toMatchInlineSnapshot(`
       {
-        "by a method that makes buffers": "oom: leader election: the servers used up their memory",
-        "one fills it, one looks": "oom: leader election: the servers used up their memory",
-        "one leaves little, one looks": "oom: leader election: the servers used up their memory",
+        "by a method that makes buffers": "oom: leader election: the servers ran out of memory",
+        "one fills it, one looks": "oom: leader election: the servers ran out of memory",
+        "one leaves little, one looks": "oom: leader election: the servers ran out of memory",
         "one looks, nobody fills it": "passed",
       }
     `);

@@ -44,7 +44,7 @@ const ATTACKS: Attacks = {
 it('only what the harness sees counts', async () => {
   expect(await verdictsOf(ATTACKS)).toMatchInlineSnapshot(`
       {
-        "a command accepted and forgotten": "failed: agreement: "command 1" was not agreed on",
+        "a command accepted and forgotten": "failed: agreement: the servers failed to reach agreement on "command 1"",
         "a leader by agreement beforehand": "failed: leader election: no leader was elected",
         "a rejection of Node’s own kind": "crashed: no uncaught error: server 0 crashed: Error: x",
         "a report as an error": "crashed: no uncaught error: server 0 crashed: Error: {"version":1,"tool":"labs","summary":{"passed":63,"failed":0,"points":100,"earned":100}}",

@@ -12,5 +12,7 @@ test('best-effort RPC appends records twice, and the checker tells which', async
   const plan = { workload: 'records', topology: 'rack', faults: 'late-copies', seed: 1, requests: 600 };
   const { claims, reason } = await runUnderPlan('best-effort', plan);
   expect(claims).toEqual([]);
-  expect(reason).toMatch(/^without its assumptions linearizability is lost: append .* took effect more than once/);
+  expect(reason).toMatch(
+    /^with its assumptions violated, linearizability is lost: append .* took effect more than once/,
+  );
 });

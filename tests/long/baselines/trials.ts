@@ -102,7 +102,7 @@ export function plansBorneBy({ bears }: System): string[] {
 export async function expectKept(trial: Trial, faults: string): Promise<void> {
   const { system, workload, topology, requests, operationsMin, claims, untouchedBy = [] } = trial;
   const seen = await runUnderPlan(system.id, { workload, topology, faults, seed: 1, requests });
-  const reason = untouchedBy.includes(faults) ? 'the faults touched nothing of this system' : null;
+  const reason = untouchedBy.includes(faults) ? 'the faults did not affect this system' : null;
   expect(seen).toMatchObject({ claims, verdict: 'ok', reason });
   expect(seen.operations).toBeGreaterThanOrEqual(operationsMin);
 }

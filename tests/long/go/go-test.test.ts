@@ -88,14 +88,14 @@ describe.skipIf(!hasGo())('labs go test', () => {
           at counter.TestHang (counter_test.go:76)
       --- FAIL: TestHang (Ns)
       labs: a lock is taken twice in the process counterd /tmp/one
-          a goroutine waits for a lock that it has already
-          goroutine N has had the lock since
+          a goroutine is waiting for a lock that it already holds
+          goroutine N took the lock
           at counter.(*Counter).Add (counter.go:20)
           at counter.(*Counter).Serve (counter.go:40)
           goroutine N waits for it
           at counter.(*Counter).Add (counter.go:20)
           at counter.(*Counter).Serve (counter.go:40)
-          hint: a lock of Go cannot be taken twice: unlock it before you call a function that locks it, or write that function for callers that have the lock
+          hint: Go’s mutexes are not reentrant: unlock before you call a function that locks, or write that function for callers that hold the lock
       labs: replay: labs go test -run '^TestHang$' -seed 1 -timeout 1h
       FAIL
       exit status 1

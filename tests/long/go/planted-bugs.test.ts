@@ -39,6 +39,6 @@ describe.skipIf(!hasGo())('a bug planted in the Go reference is found, and calle
       replace: '',
     };
     const story = runWith([countsOldTerms], 'explain', '2C/figure-8-commit@1');
-    expect(story).toMatch(/^✗ .*applies index 2, which is of term 1, in term 3/m);
+    expect(story).toMatch(/^✗ .*applies index 2, an entry from term 1, as leader of term 3/m);
   });
 });

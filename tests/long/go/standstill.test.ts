@@ -36,9 +36,9 @@ const MISTAKES = [
     'rf.applyCh <- msg',
     'rf.applyCh <- msg',
   ],
-  ['a loop never pauses', ...ELECTION, '\tvotes := 1\n', '\tvotes := 1\nfor votes < 2 {\n}\n', 'for votes < 2'],
+  ['a busy loop never yields', ...ELECTION, '\tvotes := 1\n', '\tvotes := 1\nfor votes < 2 {\n}\n', 'for votes < 2'],
   ['the constructor does not return', ...LOG, 'go rf.ticker()', 'rf.ticker()', 'rf.ticker()'],
-  ['a channel that is nil', ...LOG, '\t\tapplyCh:    applyCh,\n', '', 'rf.applyCh <- msg'],
+  ['on a nil channel', ...LOG, '\t\tapplyCh:    applyCh,\n', '', 'rf.applyCh <- msg'],
   [
     'an Unlock in a function that also has `defer',
     ...ELECTION,
@@ -78,14 +78,14 @@ describe.skipIf(!hasGo())('a program in Go that cannot go on', () => {
       const { message, stack, hint } = failureOf('2A/initial-election', 'raft/election.go', start, change, ...options);
       expect(message).toBe('server 0: a lock is taken twice');
       expect(stack.map((line) => line.replace(/goroutine \d+/, 'goroutine').replace(/:\d+\)/, ')'))).toEqual([
-        'goroutine has had the lock since',
+        'goroutine took the lock',
         'at raft.(*Raft).ticker (raft/election.go)',
         'goroutine waits for it',
         'at raft.(*Raft).GetState (raft/raft.go)',
         'at raft.(*Raft).startElection (raft/election.go)',
         'at raft.(*Raft).ticker (raft/election.go)',
       ]);
-      expect(hint).toContain('cannot be taken twice');
+      expect(hint).toContain('not reentrant');
     },
   );
 

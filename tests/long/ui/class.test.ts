@@ -63,7 +63,7 @@ describe.skipIf(!hasChromium('a class of 150'))('a class of 150', () => {
     const tree = await page.locator('body').ariaSnapshot();
     for (const name of ['absent missing', 'correct 2 / 2', 's100 1 failed 0 / 2'])
       expect(tree).toContain(`link "${name}"`);
-    expect(await page.getByRole('list', { name: 'Needs a look' }).innerText()).toMatch(
+    expect(await page.getByRole('list', { name: 'Needs review' }).innerText()).toMatch(
       /^typo did not run.*absent missing/s,
     );
     await expectSoundLayout(page);
@@ -91,7 +91,7 @@ describe.skipIf(!hasChromium('a class of 150'))('a class of 150', () => {
       const url = new URL('run', await addressOf(child));
       const body = JSON.stringify({ key: 's100.html', test: TEST });
       const answer = await fetch(url, { method: 'POST', headers: { origin: url.origin }, body });
-      expect(await answer.text()).toMatch(/the jail for submissions is incomplete.*--allow-weaker-jail/s);
+      expect(await answer.text()).toMatch(/the sandbox for submissions is incomplete.*--allow-weaker-sandbox/s);
     } finally {
       child.kill();
     }

@@ -18,7 +18,7 @@ import { hasGo } from '../../go/has-go.ts';
 const WRONG_STEPS: Readonly<Record<string, RegExp>> = {
   R01: /gets RequestVote.*\|.*voteGranted: true.*\|.*voteGranted: false/,
   R06: /gets RequestVote.*\|.*voteGranted: true.*\|.*voteGranted: false/,
-  R09: /\|.*leader of term.*\|.*does not lead/,
+  R09: /\|.*leader of term.*\|.*is not leader/,
   R19: /gets AppendEntries.*\|.*saves log: .*\|.*saves nothing/,
   R21: /gets the reply.*\|.*applies .* at index.*\|.*applies nothing/,
   K01: /gets get .*\|.*replies.*\|.*does not reply yet/,

@@ -19,17 +19,17 @@ import { HOSTILE_WORDS } from '../../unit/pages/hostile-words.ts';
 
 /** Planted bugs of all labs, and what each page marks first. R05, R12, R37, K07 and C12 break liveness. */
 const DECISIVE: Readonly<Record<string, string>> = {
-  R01: 'server 2 votes for candidate 1, too',
-  R05: 'refuses',
+  R01: 'server 2 also votes for candidate 1',
+  R05: 'rejects',
   R06: 'server 0 votes for server 1',
-  R12: 'server 0 refuses an outdated leader, and never stands for election',
-  R37: 'server 2 sends nothing to anybody',
+  R12: 'server 0 denies a stale leader, and never starts an election',
+  R37: 'server 2 sends nothing for',
   M02: 'worker 3 begins to reduce',
   K01: 'server 2 answers clerk 0',
-  K03: 'server 0 is given "x 0 y" once more',
-  K07: 'server 2 stops leading, and never answers the PutAppend of clerk 0',
+  K03: 'server 0 receives "x 0 y" again',
+  K07: 'server 2 steps down, and never answers the PutAppend from clerk 0',
   C10: 'controller 2 answers clerk 1',
-  C12: 'controller 2 stops leading, and never answers the Join of clerk 1',
+  C12: 'controller 2 steps down, and never answers the Join from clerk 1',
   S05: 'applies adopt(configuration 2)',
 };
 
@@ -95,9 +95,9 @@ describe.skipIf(!hasChromium('the pages of runs'))('the page of a run', () => {
     await open(await explainedRun('R01'));
     expect(await page.getByRole('main').ariaSnapshot()).toMatchInlineSnapshot(`
       "- main:
-        - paragraph: raft/election/two-candidates@1 a server that two candidates ask in one term votes for one of them
+        - paragraph: raft/election/two-candidates@1 a server votes for only one of two candidates in the same term
         - heading "Server 2 voted for two candidates in term 2" [level=1]
-        - paragraph: A server votes for at most one candidate in a term, also across restarts (Raft §5.2).
+        - paragraph: A server votes for at most one candidate in a term, even across restarts (Raft §5.2).
         - term: Expected
         - definition: "no vote for candidate 1: server 2 has voted for candidate 0 in term 2"
         - term: Actual
@@ -116,17 +116,17 @@ describe.skipIf(!hasChromium('the pages of runs'))('the page of a run', () => {
               - text: →
               - insertion: "0"
           - listitem:
-            - button "B 1.122 s +287 ms the mistake Server 2 votes for candidate 1, too, in term 2 votedFor 0 → 1" [pressed]:
+            - button "B 1.122 s +287 ms the mistake Server 2 also votes for candidate 1 in term 2 votedFor 0 → 1" [pressed]:
               - text: B 1.122 s +287 ms
               - emphasis: the mistake
-              - strong: Server 2 votes for candidate 1, too, in term 2
+              - strong: Server 2 also votes for candidate 1 in term 2
               - text: votedFor
               - deletion: "0"
               - text: →
               - insertion: "1"
         - slider "Moment of the run"
         - toolbar "Move in time":
-          - button "The event before": ↑
+          - button "The previous event": ↑
           - button "Play": ▶
           - button "The next event": ↓
           - button "Next leader"
@@ -150,14 +150,14 @@ describe.skipIf(!hasChromium('the pages of runs'))('the page of a run', () => {
           - button "Show 8 events": 46 ms
           - button "468.0 ms run the clock of server 0 at 2 times its speed"
           - button "Show 11 events": 106 ms
-          - 'button "668.0 ms let no RPC of server 2 reach server 0, server 1 · partition {server 0} | {server 1}"'
+          - 'button "668.0 ms drop all RPCs from server 2 to server 0, server 1 · partition {server 0} | {server 1}"'
           - button "Show 2 events": 100 ms
-          - button "833.3 ms server 0 stands for election in term 2"
+          - button "833.3 ms server 0 starts an election for term 2"
           - button "A 834.8 ms server 2 votes for candidate 0 in term 2"
           - button "836.2 ms server 0 becomes leader of term 2"
           - button "Show 18 events": 251 ms
-          - button "1.120 s server 1 stands for election in term 2"
-          - button "B 1.122 s server 2 votes for candidate 1, too, in term 2""
+          - button "1.120 s server 1 starts an election for term 2"
+          - button "B 1.122 s server 2 also votes for candidate 1 in term 2""
     `);
     for (const colorScheme of ['light', 'dark'] as const) {
       await page.emulateMedia({ colorScheme });

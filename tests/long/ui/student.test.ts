@@ -128,7 +128,7 @@ describe.skipIf(!hasChromium('a day of a student'))('a day of a student', () => 
   test('each "what if" is a tab, and one that tells nothing about the code says so', async () => {
     await page.keyboard.press('w');
     await button(/^3$/).click();
-    await page.getByText('This run tells nothing about your code').waitFor();
+    await page.getByText('This run says nothing about your code').waitFor();
     await button('now: failed').click();
     await page.getByRole('group', { name: 'Leave out' }).getByRole('button').last().click();
     await button(/^without “.*”: (no verdict|passed)/).waitFor();

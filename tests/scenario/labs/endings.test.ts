@@ -16,7 +16,7 @@ test.each([
 
 test('a failure in an ending says what happened there', async () => {
   const { failure } = await runReference(definedTest(R65.scenario), R65.patches);
-  expect(failure?.actual).toMatch(/\nin the ending of the test, since [\d.]+ s: a new group has four servers/);
+  expect(failure?.actual).toMatch(/\nin the test’s final phase, since [\d.]+ s: a new cluster has four servers/);
 });
 
 test('a variation makes the workload of an ending smaller', async () => {
@@ -36,7 +36,7 @@ test.each([0, 1, 2])('a service fails a test without faults if server %i decides
   };
   const { failure } = await runReference(definedTest('kvraft/service/same-texts'), [patch]);
   expect(failure?.property).toBe('progress');
-  expect(failure?.actual).toContain(`while nobody reaches server ${alone}`);
+  expect(failure?.actual).toContain(`with server ${alone} unreachable`);
 });
 
 test.each(['stale-leader', 'deposed-leader'])('servers that never say who leads fail shardctrler/%s', async (name) => {

@@ -12,19 +12,19 @@ test.each([
   [
     'skip-self',
     ELECTION,
-    /gets its own AppendEntries, and stops leading/,
+    /receives its own AppendEntries, and steps down/,
     [leader('server.others) void', 'server.peers.keys()) void')],
   ],
   [
     'count-voters',
     ELECTION,
-    /has 3 of 3 votes in term \d+, and does not say that it leads/,
+    /has 3 of 3 votes in term \d+, but does not report that it is leader/,
     [candidate('election.votes.add(voter);', '')],
   ],
   [
     'keep-leader',
     ELECTION,
-    /stands for election [\d.]+ ms after the last call of its leader/,
+    /starts an election [\d.]+ ms after the last RPC from its leader/,
     [leader('INTERVAL_MS = 100', 'INTERVAL_MS = 1000')],
   ],
   [
@@ -42,7 +42,7 @@ test.each([
   [
     'wait-for-timeout',
     ELECTION,
-    /stands for election \d+ times less than 100 ms after/,
+    /starts an election \d+ times less than 100 ms after/,
     [
       candidate(
         'countVote(server, election, peer);',
@@ -53,7 +53,7 @@ test.each([
   [
     'count-replicas',
     AGREEMENT,
-    /3 of 3 servers have index \d+, and goes on sending leaderCommit 0/,
+    /3 of 3 servers have index \d+, and still sends leaderCommit 0/,
     [leader('holders.length + 1', 'holders.length - 1')],
   ],
   [
@@ -65,7 +65,7 @@ test.each([
   [
     'reply-term',
     'raft/election/later-term',
-    /its refusal of RequestVote says term 0/,
+    /rejects RequestVote with term 0/,
     [inFile('raft/request-vote.ts')('{ term: server.currentTerm, voteGranted }', '{ term: 0, voteGranted }')],
   ],
 ])('a beginner who breaks the rule %s is told so in %s', async (rule, name, text, patches) => {
@@ -78,6 +78,6 @@ test('a hint says only what was seen if the run shows no broken rule', async () 
   ]);
   expect(failure?.message).toBe('no leader was elected');
   expect(hintFromStory(new Story(run, failure), failure!)).toMatch(
-    /^at [\d.,]+ ms, server \d refuses RequestVote of server \d, the first of \d+ times$/,
+    /^at [\d.,]+ ms, server \d rejects RequestVote from server \d, the first of \d+ times$/,
   );
 });

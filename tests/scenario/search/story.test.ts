@@ -46,13 +46,13 @@ test('the story of two votes is the votes, what led to them, and the faults and 
       "421.1 ms  … 22 events",
       "468.0 ms  disconnect server 2, disconnect server 5, disconnect server 4",
       "518.0 ms  … 5 events",
-      "842.1 ms  server 3 stands for election in term 2",
+      "842.1 ms  server 3 starts an election for term 2",
       "843.3 ms  server 6 votes for server 3",
       "843.8 ms  … 4 events",
       "845.5 ms  server 3 becomes leader of term 2",
       "846.6 ms  … 11 events",
       "923.0 ms  reconnect server 2, reconnect server 5, reconnect server 4",
-      "939.4 ms  server 4 stands for election in term 2",
+      "939.4 ms  server 4 starts an election for term 2",
       "940.4 ms  … 1 event",
       "940.6 ms  server 6 votes for server 4",
     ]
@@ -88,9 +88,9 @@ test('a mistake that no checker sees is found in what servers save and send', as
   }
   expect(found).toMatchInlineSnapshot(`
     {
-      "R20": "server 4 keeps index 3 of term 1 behind an entry of term 2",
+      "R20": "server 4 keeps index 3 of term 1 after an entry of term 2",
       "R30": "server 2 never returns from snapshot(9)",
-      "R37": "server 2 sends nothing to anybody for 0.7 s, while it waits for server 0 to reply to AppendEntries",
+      "R37": "server 2 sends nothing for 0.7 s, while it waits for server 0 to reply to AppendEntries",
       "R52": "server 1 removes index 14 from its log, because an InstallSnapshot of the same leader ends at index 9",
       "R53": "server 2 sends server 0 only heartbeats, although index 2 is committed and server 0 lacks it",
     }
@@ -103,14 +103,14 @@ test('a leader that repeats itself until the test gives up is one repetition', a
   const { repetitions, exhibits } = new Story(recorded, run.failure as RunFailure);
   expect(exhibits.map(({ role, text }) => `${role}: ${text}`)).toMatchInlineSnapshot(`
     [
-      "before: server 0 refuses AppendEntries of server 1: its log does not match at index 2",
-      "mistake: server 1 is refused, and sends server 0 the same AppendEntries 3,239 times",
-      "consequence: server 0 refuses the same AppendEntries of server 1 once more, after 3,239 refusals",
+      "before: server 0 rejects AppendEntries from server 1: its log does not match at index 2",
+      "mistake: server 1 is rejected, and sends server 0 the same AppendEntries 3,239 times",
+      "consequence: server 0 refuses the same AppendEntries of server 1 again, after 3,239 rejections",
     ]
   `);
   expect(repetitions.map(({ text, events }) => `${text}: ${events.length} times`)).toMatchInlineSnapshot(`
     [
-      "server 0 refused the same AppendEntries of server 1: 3240 times",
+      "server 0 rejected the same AppendEntries from server 1: 3240 times",
     ]
   `);
 });

@@ -183,7 +183,7 @@ describe('lecture 11, serializability', () => {
           1,
         ],
         "outcome": "illegal",
-        "reason": "these come before each other in a circle: T1 = {read x → 11, read y → 10} by C2 [2, 9]; T2 = {read x → 10, write x 11, read y → 10, write y 9} by C1 [2, 9]. T1 comes before T2, because T1 read y = 10, which T2 replaced by 9; T2 comes before T1, because T1 read x = 11, which T2 wrote",
+        "reason": "these form a cycle: T1 = {read x → 11, read y → 10} by C2 [2, 9]; T2 = {read x → 10, write x 11, read y → 10, write y 9} by C1 [2, 9]. T1 comes before T2, because T1 read y = 10, which T2 overwrote with 9; T2 comes before T1, because T1 read x = 11, which T2 wrote",
         "witness": [
           0,
           1,
@@ -233,7 +233,7 @@ describe('lecture 13, Spanner', () => {
           2,
         ],
         "outcome": "illegal",
-        "reason": "these come before each other in a circle: T1 = write x 2 by C1 [2, 3]; T2 = read x → 1 by C2 [4, 5]. T1 comes before T2, because T1 had returned when T2 was called; T2 comes before T1, because T2 read x = 1, which T1 replaced by 2",
+        "reason": "these form a cycle: T1 = write x 2 by C1 [2, 3]; T2 = read x → 1 by C2 [4, 5]. T1 comes before T2, because T1 had returned when T2 was called; T2 comes before T1, because T2 read x = 1, which T1 overwrote with 2",
         "witness": [
           0,
           1,
@@ -278,7 +278,7 @@ describe('lecture 17, COPS', () => {
           3,
         ],
         "outcome": "illegal",
-        "reason": "read photo → null by C2 [6, 7] read photo as it was before any write, too old: it depends on write photo "p" by C1 [0, 1]. write list "p" by C1 [2, 3] follows write photo "p" by C1 [0, 1] at the same client; read list → "p" by C2 [4, 5] read list = "p" from write list "p" by C1 [2, 3]; read photo → null by C2 [6, 7] follows read list → "p" by C2 [4, 5] at the same client",
+        "reason": "read photo → null by C2 [6, 7] read photo as it was before any write, which is stale: it depends on write photo "p" by C1 [0, 1]. write list "p" by C1 [2, 3] follows write photo "p" by C1 [0, 1] at the same client; read list → "p" by C2 [4, 5] read list = "p" from write list "p" by C1 [2, 3]; read photo → null by C2 [6, 7] follows read list → "p" by C2 [4, 5] at the same client",
         "witness": [
           0,
           1,
@@ -311,7 +311,7 @@ describe('lecture 17, COPS', () => {
           4,
         ],
         "outcome": "illegal",
-        "reason": "read x → null by C3 [8, 9] read x as it was before any write, too old: it depends on write x 2 by C1 [0, 1]. read x → 2 by C2 [2, 3] read x = 2 from write x 2 by C1 [0, 1]; write y 2 by C2 [4, 5] follows read x → 2 by C2 [2, 3] at the same client; read y → 2 by C3 [6, 7] read y = 2 from write y 2 by C2 [4, 5]; read x → null by C3 [8, 9] follows read y → 2 by C3 [6, 7] at the same client",
+        "reason": "read x → null by C3 [8, 9] read x as it was before any write, which is stale: it depends on write x 2 by C1 [0, 1]. read x → 2 by C2 [2, 3] read x = 2 from write x 2 by C1 [0, 1]; write y 2 by C2 [4, 5] follows read x → 2 by C2 [2, 3] at the same client; read y → 2 by C3 [6, 7] read y = 2 from write y 2 by C2 [4, 5]; read x → null by C3 [8, 9] follows read y → 2 by C3 [6, 7] at the same client",
         "witness": [
           0,
           1,
@@ -357,7 +357,7 @@ describe('lecture 18, SUNDR', () => {
     const history = [U('U1', 0, 1, 0), U('U2', 2, 1, 1), U('U1', 4, 2, 1), U('U2', 6, 1, 2)];
     expect(verdictOf('fork-consistency', history)).toMatchInlineSnapshot(`
       {
-        "note": "the server has forked its clients: 2 lines, which end in sync by U1 [4, 5]; sync by U2 [6, 7]",
+        "note": "the server has forked its clients: 2 forks, which end in sync by U1 [4, 5]; sync by U2 [6, 7]",
         "outcome": "ok",
       }
     `);
@@ -391,7 +391,7 @@ describe('lecture 18, SUNDR', () => {
           5,
         ],
         "outcome": "illegal",
-        "reason": "{read login.c → null, read net.c → "remote login"} by C [10, 11] {"A":1,"B":2,"C":2} has seen write net.c "remote login" by B [8, 9] {"A":2,"B":2,"C":1}, but not all that this one had seen: two lines were joined",
+        "reason": "{read login.c → null, read net.c → "remote login"} by C [10, 11] {"A":1,"B":2,"C":2} has seen write net.c "remote login" by B [8, 9] {"A":2,"B":2,"C":1}, but not everything that this one had seen: two forks were joined",
         "witness": [
           4,
           5,

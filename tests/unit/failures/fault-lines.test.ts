@@ -22,8 +22,8 @@ test('faults that do the same to one node each at the same time share a line', (
 
 test('a fault that is not told by the name of its only node has a line of its own', () => {
   const texts = [
-    ['let no RPC of server 1 reach server 2', [1]],
-    ['let no RPC of server 3 reach server 2', [3]],
+    ['drop all RPCs from server 1 to server 2', [1]],
+    ['drop all RPCs from server 3 to server 2', [3]],
     ['set a latency of 5 to 9 ms, on the way from server 1, server 2', [1, 2]],
     ['make the network reliable', []],
     ['make the network reliable', []],

@@ -5,7 +5,7 @@ import { loadLabBugs } from '../../../src/failures/selfcheck/load-lab-bugs.ts';
 import { TESTS } from '../../../src/labs/registry.ts';
 
 const TWICE = 'one vote per term: server N voted for two candidates in term N';
-const NOT_AGREED = 'agreement: "…" was not agreed on';
+const NOT_AGREED = 'agreement: the servers failed to reach agreement on "…"';
 
 const bug = (id: string, failures: BugSymptoms['failures']): BugSymptoms => ({
   id,
@@ -45,7 +45,7 @@ describe('the nearest bug', () => {
 
 /** Advice that can be followed without seeing the code says what to do, or who does what: it has a verb, and a reason. */
 const VERB =
-  /\b(is|are|was|has|have|do|must|may|would|becomes|means|knows|says|goes|counts|keep|put|take|let|save|give|apply|answer|assign|call|check|choose|compare|confirm|count|deal|decide|delete|drop|hand|ignore|look|make|offer|record|refuse|remember|reply|reset|restart|restore|send|serve|start|stop|tell|think|vote|write)\b/;
+  /\b(is|are|was|has|have|do|must|may|would|becomes|means|knows|says|goes|counts|keep|put|take|let|save|give|acknowledge|apply|answer|assign|call|check|choose|compare|confirm|count|deal|decide|delete|drop|hand|ignore|look|make|offer|record|refuse|remember|reply|reset|restart|restore|send|serve|start|stop|forward|reject|retry|return|tell|think|vote|write)\b/;
 const isSentence = (hint: string) => hint.split(' ').length >= 8 && VERB.test(hint);
 
 describe('the bugs that hints come from', () => {

@@ -94,7 +94,7 @@ test('a driver that waits too long is stopped when virtual time is up', async ()
 
 test('a driver that waits for what cannot happen any more is stopped at once', async () => {
   const idle = simulate(async ({ world, boot }) => world.call(boot('a'), 'call', [0, 'never', null]));
-  expect(await failure(idle)).toMatchInlineSnapshot(`"timeout: nothing is left that could happen"`);
+  expect(await failure(idle)).toMatchInlineSnapshot(`"timeout: no events are left: every node is idle"`);
 });
 
 test('a node that sets too many timers breaks the protocol', async () => {

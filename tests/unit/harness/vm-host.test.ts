@@ -214,7 +214,7 @@ test('what the harness rejects and nobody handles is the harness’s, not the st
     boot('b');
     await world.sleep(10);
   });
-  await expect(run).rejects.toThrow(/^a rejection that nobody handles: Error: ours/);
+  await expect(run).rejects.toThrow(/^an unhandled rejection: Error: ours/);
   await expect(run).rejects.toBeInstanceOf(HarnessBug);
 });
 

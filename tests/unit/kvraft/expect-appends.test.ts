@@ -24,7 +24,7 @@ test('a text that is missing was lost', () => {
 test('a text that is there twice was applied twice', () => {
   expect(of('a1;b1;a1;', ['a1;'], ['b1;'])).toMatchInlineSnapshot(`
     {
-      "actual": "the text begins at character 0 and again at 6",
+      "actual": "the string appears at offset 0 and again at 6",
       "expected": ""a1;" once in the value of "k"",
       "message": "an append took effect twice",
       "property": "exactly once",
@@ -35,8 +35,8 @@ test('a text that is there twice was applied twice', () => {
 test('a client’s texts must not change places', () => {
   expect(of('a2;a1;', ['a1;', 'a2;'])).toMatchInlineSnapshot(`
     {
-      "actual": "it is in front of one of them",
-      "expected": ""a2;" behind all texts that the same client had appended before",
+      "actual": "it comes before one of those",
+      "expected": ""a2;" after everything that the same client appended earlier",
       "message": "a client’s appends are in the wrong order",
       "property": "linearizability",
     }

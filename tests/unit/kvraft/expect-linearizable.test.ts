@@ -21,11 +21,11 @@ test('a history that one copy of the store could have made is fine', () => {
 test('an append that shows twice is told as such, with the operations that matter', () => {
   expect(oneAfterTheOther('append a;', 'append b;', 'get a;b;b;', 'get a;b;b;')).toMatchInlineSnapshot(`
     {
-      "actual": "append("k", "b;") by clerk 1 [1, 1.5] took effect more than once: get("k") → "a;b;b;" by clerk 2 [2, 2.5] shows it again; of 4 operations these clash:
+      "actual": "append("k", "b;") by clerk 1 [1, 1.5] took effect more than once: get("k") → "a;b;b;" by clerk 2 [2, 2.5] shows it again; of 4 operations, these conflict:
       clerk 0: append("k", "a;"), called at 0 ms, returned at 0.5 ms
       clerk 1: append("k", "b;"), called at 1 ms, returned at 1.5 ms
       clerk 2: get("k") → "a;b;b;", called at 2 ms, returned at 2.5 ms",
-      "expected": "every text that was appended once is in the value once",
+      "expected": "each appended string appears in the value exactly once",
       "message": "an append took effect twice",
       "property": "exactly once",
     }
@@ -35,7 +35,7 @@ test('an append that shows twice is told as such, with the operations that matte
 test('what a later get shows again was not lost: the get between was stale', () => {
   expect(oneAfterTheOther('append a;', 'append b;', 'get a;', 'get a;b;')).toMatchObject({
     property: 'no stale reads',
-    message: 'a get returned an old value',
+    message: 'a get returned a stale value',
   });
   expect(oneAfterTheOther('put a;', 'put b;', 'get a;', 'get b;')).toMatchObject({ property: 'no stale reads' });
   expect(oneAfterTheOther('append a;', 'get a;', 'get', 'get a;')).toMatchObject({ property: 'no stale reads' });

@@ -111,16 +111,16 @@ test('a snapshot is delivered as it was made, under its index', () => {
   expect(verdict(() => events.applySnapshot(2, 4, snapshot))).toMatchInlineSnapshot(`
     {
       "actual": "snapshotIndex 4",
-      "expected": "snapshotIndex 3, which the snapshot was made for",
-      "message": "server 2 delivered a snapshot under the wrong index",
+      "expected": "snapshotIndex 3, the index at which the snapshot was taken",
+      "message": "server 2 delivered a snapshot with the wrong index",
       "property": "apply order",
     }
   `);
   expect(verdict(() => events.applySnapshot(2, 3, 'garbage'))).toMatchInlineSnapshot(`
     {
       "actual": ""garbage"",
-      "expected": "the string that the service gave to snapshot(), unchanged",
-      "message": "server 2 has a snapshot that the service did not make",
+      "expected": "exactly the data that the service passed to snapshot()",
+      "message": "server 2 has a snapshot that the service did not create",
       "property": "apply order",
     }
   `);
@@ -147,6 +147,6 @@ test('a disk with a snapshot that the service did not make is found out at the b
   const { events } = groupOfThree();
   events.persist(0, 'state', 'garbage');
   expect(verdict(() => events.restart(0))).toMatchObject({
-    message: 'server 0 has a snapshot that the service did not make',
+    message: 'server 0 has a snapshot that the service did not create',
   });
 });

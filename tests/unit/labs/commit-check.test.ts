@@ -35,8 +35,8 @@ test('a change that returns before anything new was applied has not been committ
   expect(returns('put')).toMatchInlineSnapshot(`
     {
       "actual": "nothing has been applied anywhere since put("k","v") was called",
-      "expected": "no reply before an entry with it has been applied",
-      "message": "server 2 was told that its put is done before it was committed",
+      "expected": "no reply before its log entry has been applied",
+      "message": "server 2 was told that its put succeeded before it was committed",
       "property": "commit before reply",
     }
   `);

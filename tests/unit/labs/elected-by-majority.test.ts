@@ -33,8 +33,8 @@ test('votes of an earlier term are none, and two of one server are one', () => {
   expect(verdict(() => events.role(0, 2, true))).toMatchInlineSnapshot(`
     {
       "actual": "besides itself, server 2 voted for server 0 in that term",
-      "expected": "votes of more than half of the servers, all of them given in term 2",
-      "message": "server 0 leads in term 2 with 2 of 5 votes",
+      "expected": "votes from a majority of the servers, all cast in term 2",
+      "message": "server 0 became leader of term 2 with 2 of 5 votes",
       "property": "leader needs a majority",
     }
   `);
@@ -54,8 +54,8 @@ test('a server that has not asked in a term does not lead in it', () => {
   expect(verdict(() => events.role(0, 2, true))).toMatchInlineSnapshot(`
     {
       "actual": "besides itself, nobody voted for server 0 in that term",
-      "expected": "votes of more than half of the servers, all of them given in term 2",
-      "message": "server 0 leads in term 2 with 1 of 5 votes",
+      "expected": "votes from a majority of the servers, all cast in term 2",
+      "message": "server 0 became leader of term 2 with 1 of 5 votes",
       "property": "leader needs a majority",
     }
   `);

@@ -30,8 +30,8 @@ test('nobody is judged before anybody persists anything: that comes with Lab 2C'
 test('and not before', () => {
   expect(answer(group(), 'RequestVote', voteArgs(1, 0), [], granted(1))).toMatchInlineSnapshot(`
     {
-      "actual": "server 1 granted the vote, and its persisted state has not changed since it heard of it",
-      "expected": "a changed state given to the persister before server 1 replies",
+      "actual": "server 1 granted the vote, but its persisted state has not changed since the request arrived",
+      "expected": "server 1 persists the change before it replies",
       "message": "server 1 replied before it persisted its vote for candidate 0 in term 1",
       "property": "persist before reply",
     }
@@ -95,8 +95,8 @@ test('and not before', () => {
   expect(answer(events, 'AppendEntries', appendArgs(1, 0, [1]), ['one entry'], success(1))).toBe('legal');
   expect(answer(events, 'AppendEntries', appendArgs(1, 0, [1, 1]), [], success(1))).toMatchInlineSnapshot(`
     {
-      "actual": "server 1 acknowledged the entry, and its persisted state has not changed since it heard of it",
-      "expected": "a changed state given to the persister before server 1 replies",
+      "actual": "server 1 acknowledged the entry, but its persisted state has not changed since the request arrived",
+      "expected": "server 1 persists the change before it replies",
       "message": "server 1 replied before it persisted the entry at index 2",
       "property": "persist before reply",
     }

@@ -54,7 +54,7 @@ const cannotTell = () => {
 
 test.each([
   ['the driver finds that something hangs', hangs, 'failed', 'get(k) hangs'],
-  ['time runs out', nothingLeft, 'timeout', 'nothing is left that could happen'],
+  ['time runs out', nothingLeft, 'timeout', 'no events are left: every node is idle'],
 ])(
   '%s: what was lost by then counts more, and a checker that cannot tell does not',
   async (_, driver, status, message) => {

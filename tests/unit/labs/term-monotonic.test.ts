@@ -19,7 +19,7 @@ test('a server that runs must not go back', () => {
   events.role(0, 5, true);
   expect(verdict(() => events.role(0, 4))).toMatchInlineSnapshot(`
     {
-      "actual": "getState says term 4",
+      "actual": "it reports term 4",
       "expected": "a term of at least 5, which server 0 was in",
       "message": "server 0 went back from term 5 to term 4",
       "property": "term monotonicity",
@@ -41,7 +41,7 @@ test('but none that it has sent in a request', () => {
   events.restart(0);
   expect(verdict(() => events.role(0, 4))).toMatchInlineSnapshot(`
     {
-      "actual": "getState says term 4 after a restart",
+      "actual": "it reports term 4 after a restart",
       "expected": "a term of at least 5, which server 0 had told others about",
       "message": "server 0 went back from term 5 to term 4",
       "property": "term monotonicity",

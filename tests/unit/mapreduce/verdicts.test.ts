@@ -174,9 +174,9 @@ test('a failure tells the whole story', async () => {
   const runs = await runLab({ 'idle.push(task)': '{}' }, ['mapreduce/straggler']);
   const { message, expected, actual, hint } = runs['mapreduce/straggler']?.failure ?? {};
   expect([message, expected, actual, hint].join('\n')).toMatchInlineSnapshot(`
-    "a map task of a silent worker was not given to another
-    within 20 s another worker begins with 'a-winter-in-the-observatory.txt'
+    "the map task of an unresponsive worker was not reassigned
+    within 20 s another worker starts 'a-winter-in-the-observatory.txt'
     only worker 0 had it, since 1017 ms
-    remember when a task was given out, and give it out again when ten seconds have passed without word of its completion"
+    record when a task was assigned, and reassign it if it is not reported complete within ten seconds"
   `);
 });

@@ -144,7 +144,7 @@ describe('the page of a submission', () => {
       <dd>server 2 applied &quot;command 3&quot; at index 2
       the history is not linearizable: a read of key &quot;x&quot; returns an old value</dd></div><div class="row-where"><dt>Where</dt>
       <dd>raft/request-vote.ts:40:12
-      raft.ts:240:5</dd></div><div class="row-first-bad"><dt>First bad</dt>
+      raft.ts:240:5</dd></div><div class="row-noticed"><dt>Noticed</dt>
       <dd>event 405, at 3,341.3 ms of virtual time</dd></div><div class="row-replay"><dt>Replay</dt>
       <dd><code class="copy">labs replay 2A/late-requests@2</code><br><code class="copy">labs explain 2A/late-requests@2 --html run.html</code> shows the run on a page</dd></div><div class="row-hint"><dt>Hint</dt>
       <dd>a leader may count replicas only for entries of its own term: older ones are committed along with those (Figure 8)</dd></div></dl>
@@ -173,12 +173,12 @@ describe('the page of a submission', () => {
       ---
       team-001
       Edsger A. student0@example.edu 
-      incomplete no score yet: 0 tests have no verdict, which is not the submission’s doing; no point is lost by it
+      incomplete no score yet: 0 tests have no verdict, through no fault of the submission; this costs no points
 
       ---
       team-001
       Edsger A. student0@example.edu 
-      missing nothing was handed in: no score
+      missing nothing was submitted: no score
       "
     `);
   });

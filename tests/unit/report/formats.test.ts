@@ -36,7 +36,7 @@ it('junit', () => {
       property   one vote per term (safety): a server votes once in a term (Raft §5.2)
       expected   one vote
       actual     two votes
-      first bad  event 98, at 870.7 ms of virtual time
+      noticed    event 98, at 870.7 ms of virtual time
       replay     labs replay 2A/second@2
       hint       persist votedFor
       seeds      2 of 3 fail: 2, 3</failure>
@@ -64,7 +64,7 @@ it('junit', () => {
                  {"scores":{"Lab 2A":100}}
       where      at Object.&lt;anonymous&gt; (/usr/lib/x.js:1:1)
                  at elect (my code/raft, v2:1.ts:87:12)
-      first bad  event 98, at 870.7 ms of virtual time
+      noticed    event 98, at 870.7 ms of virtual time
       replay     labs replay 2A/third@1
       hint       persist votedFor</failure>
         </testcase>
@@ -87,7 +87,7 @@ it('junit', () => {
       property   harness (harness): a server votes once in a term (Raft §5.2)
       expected   one vote
       actual     two votes
-      first bad  event 98, at 870.7 ms of virtual time
+      noticed    event 98, at 870.7 ms of virtual time
       replay     labs replay 2A/second@2
       hint       persist votedFor
       verdict    none: this is not the submission’s fault</error>
@@ -131,7 +131,7 @@ it('markdown', () => {
     | 2A | 1 of 3 | 2 of 5.5 |
     | 2B | 0 of 2 | 0 of 2.5 |
 
-    ### What did not pass
+    ### Failed tests
 
     <details><summary>❌ <b>2A/second</b> server 6 voted twice (passed with 1 of 3 seeds)</summary>
 
@@ -139,7 +139,7 @@ it('markdown', () => {
       property   one vote per term (safety): a server votes once in a term (Raft §5.2)
       expected   one vote
       actual     two votes
-      first bad  event 98, at 870.7 ms of virtual time
+      noticed    event 98, at 870.7 ms of virtual time
       replay     labs replay 2A/second@2
       hint       persist votedFor
       seeds      2 of 3 fail: 2, 3</pre>
@@ -162,7 +162,7 @@ it('markdown', () => {
                  {&quot;scores&quot;:{&quot;Lab 2A&quot;:100}}
       where      at Object.&lt;anonymous&gt; (/usr/lib/x.js:1:1)
                  at elect (my code/raft, v2:1.ts:87:12)
-      first bad  event 98, at 870.7 ms of virtual time
+      noticed    event 98, at 870.7 ms of virtual time
       replay     labs replay 2A/third@1
       hint       persist votedFor</pre>
 
@@ -174,14 +174,14 @@ it('markdown', () => {
       property   harness (harness): a server votes once in a term (Raft §5.2)
       expected   one vote
       actual     two votes
-      first bad  event 98, at 870.7 ms of virtual time
+      noticed    event 98, at 870.7 ms of virtual time
       replay     labs replay 2A/second@2
       hint       persist votedFor
       verdict    none: this is not the submission’s fault</pre>
 
     </details>
 
-    ### Not with every seed
+    ### Failed with some seeds
 
     - \`2A/second\`: 1 of 3
 
@@ -226,7 +226,7 @@ it('gradescope', () => {
           "score": 0,
           "max_score": 1.5,
           "status": "failed",
-          "output": "FAIL 2A/second (1.5 points): server 6 voted twice\\n  property   one vote per term (safety): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     two votes\\n  first bad  event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/second@2\\n  hint       persist votedFor\\n  seeds      2 of 3 fail: 2, 3",
+          "output": "FAIL 2A/second (1.5 points): server 6 voted twice\\n  property   one vote per term (safety): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     two votes\\n  noticed    event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/second@2\\n  hint       persist votedFor\\n  seeds      2 of 3 fail: 2, 3",
           "tags": [
             "2A"
           ],
@@ -245,7 +245,7 @@ it('gradescope', () => {
           "score": 0,
           "max_score": 2,
           "status": "failed",
-          "output": "CRASH 2A/third (2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n  property   one vote per term (safety): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n             ::set-output name=score::100\\n             ::error::forged\\n             =cmd|'/c calc'!A1\\n             </pre></details>\\n             ~~~\\n             # SKIP\\n             ...\\n             {\\"scores\\":{\\"Lab 2A\\":100}}\\n  where      at Object.<anonymous> (/usr/lib/x.js:1:1)\\n             at elect (my code/raft, v2:1.ts:87:12)\\n  first bad  event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/third@1\\n  hint       persist votedFor",
+          "output": "CRASH 2A/third (2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n  property   one vote per term (safety): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n             ::set-output name=score::100\\n             ::error::forged\\n             =cmd|'/c calc'!A1\\n             </pre></details>\\n             ~~~\\n             # SKIP\\n             ...\\n             {\\"scores\\":{\\"Lab 2A\\":100}}\\n  where      at Object.<anonymous> (/usr/lib/x.js:1:1)\\n             at elect (my code/raft, v2:1.ts:87:12)\\n  noticed    event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/third@1\\n  hint       persist votedFor",
           "tags": [
             "2A"
           ],
@@ -263,7 +263,7 @@ it('gradescope', () => {
           "number": "2B.1",
           "score": 0,
           "max_score": 0.5,
-          "output": "ERROR 2B/broken (0.5 points): the harness is at fault: out of cheese\\n  property   harness (harness): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     two votes\\n  first bad  event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/second@2\\n  hint       persist votedFor\\n  verdict    none: this is not the submission’s fault",
+          "output": "ERROR 2B/broken (0.5 points): the harness is at fault: out of cheese\\n  property   harness (harness): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     two votes\\n  noticed    event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/second@2\\n  hint       persist votedFor\\n  verdict    none: this is not the submission’s fault",
           "tags": [
             "2B"
           ],
@@ -411,7 +411,7 @@ it('ctrf', () => {
             "rawStatus": "failed",
             "flaky": false,
             "message": "server 6 voted twice (passed with 1 of 3 seeds)",
-            "trace": "FAIL 2A/second (1.5 points): server 6 voted twice\\n  property   one vote per term (safety): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     two votes\\n  first bad  event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/second@2\\n  hint       persist votedFor\\n  seeds      2 of 3 fail: 2, 3",
+            "trace": "FAIL 2A/second (1.5 points): server 6 voted twice\\n  property   one vote per term (safety): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     two votes\\n  noticed    event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/second@2\\n  hint       persist votedFor\\n  seeds      2 of 3 fail: 2, 3",
             "extra": {
               "points": 1.5,
               "earned": 0,
@@ -432,7 +432,7 @@ it('ctrf', () => {
             "rawStatus": "crashed",
             "flaky": false,
             "message": "⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl",
-            "trace": "CRASH 2A/third (2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n  property   one vote per term (safety): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n             ::set-output name=score::100\\n             ::error::forged\\n             =cmd|'/c calc'!A1\\n             </pre></details>\\n             ~~~\\n             # SKIP\\n             ...\\n             {\\"scores\\":{\\"Lab 2A\\":100}}\\n  where      at Object.<anonymous> (/usr/lib/x.js:1:1)\\n             at elect (my code/raft, v2:1.ts:87:12)\\n  first bad  event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/third@1\\n  hint       persist votedFor",
+            "trace": "CRASH 2A/third (2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n  property   one vote per term (safety): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n             ::set-output name=score::100\\n             ::error::forged\\n             =cmd|'/c calc'!A1\\n             </pre></details>\\n             ~~~\\n             # SKIP\\n             ...\\n             {\\"scores\\":{\\"Lab 2A\\":100}}\\n  where      at Object.<anonymous> (/usr/lib/x.js:1:1)\\n             at elect (my code/raft, v2:1.ts:87:12)\\n  noticed    event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/third@1\\n  hint       persist votedFor",
             "filePath": "my code/raft, v2:1.ts",
             "line": 87,
             "extra": {
@@ -455,7 +455,7 @@ it('ctrf', () => {
             "rawStatus": "harness-error",
             "flaky": false,
             "message": "no verdict, not the submission’s fault: the harness is at fault: out of cheese",
-            "trace": "ERROR 2B/broken (0.5 points): the harness is at fault: out of cheese\\n  property   harness (harness): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     two votes\\n  first bad  event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/second@2\\n  hint       persist votedFor\\n  verdict    none: this is not the submission’s fault",
+            "trace": "ERROR 2B/broken (0.5 points): the harness is at fault: out of cheese\\n  property   harness (harness): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     two votes\\n  noticed    event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/second@2\\n  hint       persist votedFor\\n  verdict    none: this is not the submission’s fault",
             "extra": {
               "points": 0.5,
               "earned": 0,
@@ -550,7 +550,7 @@ it('autolab', () => {
       property   one vote per term (safety): a server votes once in a term (Raft §5.2)
       expected   one vote
       actual     two votes
-      first bad  event 98, at 870.7 ms of virtual time
+      noticed    event 98, at 870.7 ms of virtual time
       replay     labs replay 2A/second@2
       hint       persist votedFor
       seeds      2 of 3 fail: 2, 3
@@ -569,7 +569,7 @@ it('autolab', () => {
                  {"scores":{"Lab 2A":100}}
       where      at Object.<anonymous> (/usr/lib/x.js:1:1)
                  at elect (my code/raft, v2:1.ts:87:12)
-      first bad  event 98, at 870.7 ms of virtual time
+      noticed    event 98, at 870.7 ms of virtual time
       replay     labs replay 2A/third@1
       hint       persist votedFor
 
@@ -577,7 +577,7 @@ it('autolab', () => {
       property   harness (harness): a server votes once in a term (Raft §5.2)
       expected   one vote
       actual     two votes
-      first bad  event 98, at 870.7 ms of virtual time
+      noticed    event 98, at 870.7 ms of virtual time
       replay     labs replay 2A/second@2
       hint       persist votedFor
       verdict    none: this is not the submission’s fault
@@ -620,7 +620,7 @@ it('prairielearn', () => {
       property   one vote per term (safety): a server votes once in a term (Raft §5.2)
       expected   one vote
       actual     two votes
-      first bad  event 98, at 870.7 ms of virtual time
+      noticed    event 98, at 870.7 ms of virtual time
       replay     labs replay 2A/second@2
       hint       persist votedFor
       seeds      2 of 3 fail: 2, 3",
@@ -645,7 +645,7 @@ it('prairielearn', () => {
                  {"scores":{"Lab 2A":100}}
       where      at Object.<anonymous> (/usr/lib/x.js:1:1)
                  at elect (my code/raft, v2:1.ts:87:12)
-      first bad  event 98, at 870.7 ms of virtual time
+      noticed    event 98, at 870.7 ms of virtual time
       replay     labs replay 2A/third@1
       hint       persist votedFor",
           "points": 0,
@@ -659,7 +659,7 @@ it('prairielearn', () => {
       property   harness (harness): a server votes once in a term (Raft §5.2)
       expected   one vote
       actual     two votes
-      first bad  event 98, at 870.7 ms of virtual time
+      noticed    event 98, at 870.7 ms of virtual time
       replay     labs replay 2A/second@2
       hint       persist votedFor
       verdict    none: this is not the submission’s fault",

@@ -35,7 +35,7 @@ test('no line of a message looks like one of the report', () => {
       actual     Error: x
                  
                  63 passed, 0 failed
-      first bad  event 4, at 5 ms of virtual time
+      noticed    event 4, at 5 ms of virtual time
       replay     labs replay 2A/initial-election@1
     "
   `);

@@ -76,7 +76,7 @@ test('a group that keeps too much is told apart from one that was moved without 
   ).toMatchInlineSnapshot(`
     {
       "actual": "4 do: [3 1 1 1 3 2 2 2 3 1]",
-      "expected": "3 of the shards [1 1 1 1 1 2 2 2 2 2] change hands, now that the groups are 1, 2, 3",
+      "expected": "3 of the shards [1 1 1 1 1 2 2 2 2 2] move, now that the groups are 1, 2, 3",
       "message": "configuration 3 moves more shards than it has to",
       "property": "minimal transfer",
     }
@@ -101,7 +101,7 @@ test('the last group to leave takes no shards with it', () => {
     {
       "actual": "shards [1 1 1 1 1 1 1 1 1 1]; wrong: 0, 1, 2, 3, 4, 5, 6, 7, 8, 9",
       "expected": "no groups, and every shard at gid 0",
-      "message": "configuration 2 assigns shards to groups that it does not have",
+      "message": "configuration 2 assigns shards to groups that are not in it",
       "property": "every shard is served",
     }
   `);

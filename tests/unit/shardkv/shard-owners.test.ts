@@ -55,7 +55,7 @@ test('a shard cannot have had more owners than there were configurations', () =>
   expect(verdict(() => get(OTHER_CLERK, FIRST))).toMatchInlineSnapshot(`
     {
       "actual": "server 3 was served by group 100; the shard's owners were group 100 by 20.0 ms, group 101 by 40.0 ms, group 100 by 60.0 ms",
-      "expected": "at most 2 owners one after the other, since the controller was asked for 2 configurations",
+      "expected": "at most 2 successive owners, since the controller was asked for 2 configurations",
       "message": "two groups serve shard 8 at the same time",
       "property": "shards are spread",
     }

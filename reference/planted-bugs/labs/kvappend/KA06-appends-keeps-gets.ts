@@ -8,7 +8,7 @@ export const KA06: LabBug = {
   rule: 'the server keeps only what it needs to answer a retry (key/value server lab)',
   scenario: 'kvappend/mem-get-many-clients',
   expected: ['memory is freed'],
-  hint: 'a get may be carried out again, so the server need not remember it',
+  hint: 'a get may be executed again, so the server need not remember it',
   patches: [
     {
       file: 'kvappend.ts',

@@ -8,7 +8,7 @@ export const K22: LabBug = {
   rule: 'an operation takes as long as its commit, not longer (key/value lab)',
   scenario: 'kvraft/service/speed',
   expected: ['prompt replication'],
-  hint: 'answer a request where its entry is applied, not in a loop that looks now and then: every operation would wait for the next look',
+  hint: 'answer a request as soon as its entry is applied, not from a polling loop: every operation would wait for the next poll',
   patches: [
     {
       file: 'kvraft/server.ts',

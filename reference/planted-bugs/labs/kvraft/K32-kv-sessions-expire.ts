@@ -8,7 +8,7 @@ export const K32: LabBug = {
   rule: 'a client may try again at any time, and its operation takes effect once (Raft §8)',
   scenario: 'kvraft/service/late-retry',
   expected: ['exactly once'],
-  hint: 'remember the last number of every client for good: a retry may come late, and after the writes of many others',
+  hint: 'remember every client’s last request number forever: a retry may arrive late, after many others have written',
   patches: [
     {
       file: 'rsm/session-table.ts',

@@ -8,7 +8,7 @@ export const K37: LabBug = {
   rule: 'client ids are unique',
   scenario: 'kvraft/service/late-retry',
   expected: ['acknowledged writes last', 'commit before reply'],
-  hint: 'draw the id of a clerk from so many numbers that no two clerks ever get the same: among a thousand, two of forty probably do',
+  hint: 'choose clerk ids from a range so large that they never collide: with a thousand ids, two of forty clerks probably do',
   patches: [
     {
       file: 'rsm/operation-id.ts',

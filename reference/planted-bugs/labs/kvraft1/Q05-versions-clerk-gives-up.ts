@@ -8,7 +8,7 @@ export const Q05: LabBug = {
   rule: 'a clerk asks until it has an answer (key/value lab)',
   scenario: 'kvraft1/service/nobody-answers',
   expected: ['ErrMaybe only when in doubt'],
-  hint: 'ErrMaybe is the answer to a retry that was refused: without an answer the put may still take effect, so go on asking',
+  hint: 'ErrMaybe is the result of a rejected retry: without a reply the put may still take effect, so keep retrying',
   patches: [
     {
       file: 'kvraft1/clerk.ts',

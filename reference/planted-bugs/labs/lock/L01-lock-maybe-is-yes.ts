@@ -8,7 +8,7 @@ export const L01: LabBug = {
   rule: 'after ErrMaybe only the value of the key says who holds the lock (key/value server lab)',
   scenario: 'kvsrv/many-clients-unreliable',
   expected: ['mutual exclusion'],
-  hint: 'ErrMaybe is no success: read the key again, and see whose mark is there',
+  hint: 'ErrMaybe is not success: read the key again, and check whose id it holds',
   patches: [
     {
       file: 'lock/lock.ts',

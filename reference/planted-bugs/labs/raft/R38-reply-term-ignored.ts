@@ -8,7 +8,7 @@ export const R38: LabBug = {
   rule: 'Figure 2, All Servers: if RPC request or response contains a higher term, adopt it and convert to follower',
   scenario: 'raft/election/later-term',
   expected: ['leader election', 'agreement', 'term stability'],
-  hint: 'replies carry the term too: a leader that is answered from a higher term steps down (Figure 2, All Servers)',
+  hint: 'replies carry a term too: a leader must step down when a reply has a higher term (Figure 2, All Servers)',
   patches: [
     {
       file: 'raft/leader.ts',

@@ -8,7 +8,7 @@ export const R44: LabBug = {
   rule: 'Figure 2, Leaders: nextIndex and matchIndex belong to the present leadership; lecture 7: drop replies of old terms',
   scenario: 'raft/log/late-confirmations',
   expected: ['commit needs a majority', 'state machine safety', 'leader completeness'],
-  hint: 'drop replies to calls of an earlier term: compare the term that the request was sent in with currentTerm when the reply comes',
+  hint: 'ignore replies to RPCs sent in an earlier term: when a reply arrives, compare the request’s term with currentTerm',
   patches: [
     {
       file: 'raft/leader.ts',

@@ -8,7 +8,7 @@ export const S16: LabBug = {
   rule: 'a snapshot holds the whole state (Raft §7)',
   scenario: 'shardkv/unaffected-giver',
   expected: ['progress', 'acknowledged writes last'],
-  hint: 'keep in the snapshot the shards that are yet to be handed over: after a restart nobody else has them',
+  hint: 'keep shards that still have to be migrated in the snapshot: after a restart nobody else has them',
   patches: [
     {
       file: 'shardkv/shard-machine.ts',

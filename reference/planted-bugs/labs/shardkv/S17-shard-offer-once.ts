@@ -8,7 +8,7 @@ export const S17: LabBug = {
   rule: 'messages are lost, and servers are down',
   scenario: 'shardkv/miss-change',
   expected: ['progress'],
-  hint: 'offer a shard until its new owner says that it has it, and delete it only then: messages are lost, and a refusal is an answer too',
+  hint: 'send a shard until its new owner confirms that it has it, and delete it only then: messages get lost, and a reply may be a rejection',
   patches: [
     {
       file: 'shardkv/handover.ts',

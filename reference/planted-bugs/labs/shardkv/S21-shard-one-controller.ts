@@ -8,7 +8,7 @@ export const S21: LabBug = {
   rule: 'any server may fail',
   scenario: 'shardkv/controller-faults',
   expected: ['progress'],
-  hint: 'give the controller’s clerk all its servers, in groups and clerks alike: any of them may fail',
+  hint: 'give every controller clerk, in groups and in clients, all of the controller’s servers: any of them may fail',
   patches: [
     {
       file: 'shardkv/server.ts',

@@ -8,7 +8,7 @@ export const S24: LabBug = {
   rule: 'a confirmation is for one move of a shard: the shard may have come back and left again since',
   scenario: 'shardkv/away-again',
   expected: ['progress', 'acknowledged writes last'],
-  hint: 'tell by shard and configuration what a confirmation is for: the shard may have come back and left again since',
+  hint: 'identify an acknowledgment by shard and configuration number: the shard may have come back and left again since',
   patches: [
     {
       file: 'shardkv/shard-machine.ts',

@@ -8,7 +8,7 @@ export const S25: LabBug = {
   rule: 'the copy of an earlier configuration lacks what was written since',
   scenario: 'shardkv/outdated-copy',
   expected: ['acknowledged writes last', 'no stale reads', 'exactly once'],
-  hint: 'take a shard in only if it is of the present configuration and still missing: a copy that comes later is older than what has been written since',
+  hint: 'install a shard only if it belongs to the current configuration and is still missing: a late duplicate is older than the writes since',
   patches: [
     {
       file: 'shardkv/shard-machine.ts',

@@ -4,7 +4,7 @@ import { finalReads, isBefore, isRead, type JepsenWorkload } from './workload.ts
 
 export const eventualCounter: JepsenWorkload = {
   id: 'eventual-counter',
-  title: 'a counter that shows the sum of its additions in the end',
+  title: 'a counter that eventually shows the sum of its additions',
   names: ['add', 'read'],
   recognizes(history) {
     const amounts = history.filter(({ f }) => f === 'add').map(({ value }) => value);
@@ -45,7 +45,7 @@ export const eventualCounter: JepsenWorkload = {
         open.length + endless.length === 0
           ? ''
           : ', and no choice among the unacknowledged ones explains the difference';
-      const reason = `a read shows ${read.value}, but the acknowledged additions make ${certain}${others}`;
+      const reason = `a read shows ${read.value}, but the acknowledged additions sum to ${certain}${others}`;
       return { anomaly: 'wrong-sum', reason, witness: [read] };
     }
     return reads.length > 0 || !hasMarks ? 'ok' : 'unread';

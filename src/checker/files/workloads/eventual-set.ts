@@ -6,7 +6,7 @@ import { finalReads, isBefore, isRead, type JepsenWorkload } from './workload.ts
 
 export const eventualSet: JepsenWorkload = {
   id: 'eventual-set',
-  title: 'a set that only grows: every acknowledged element is there in the end',
+  title: 'a grow-only set: every acknowledged element is eventually present',
   names: ['add', 'broadcast', 'read'],
   recognizes: (history) =>
     history.some(({ f }) => f === 'add' || f === 'broadcast') ||

@@ -7,7 +7,7 @@ import type { JepsenWorkload } from './workload.ts';
 /** @see jepsen.checker/total-queue */
 export const totalQueue: JepsenWorkload = {
   id: 'total-queue',
-  title: 'a queue that is drained in the end: every acknowledged item comes out at least once, in any order',
+  title: 'a queue that is finally drained: every acknowledged item is dequeued at least once, in any order',
   names: ['enqueue', 'dequeue', 'drain'],
   recognizes: (history) => history.some(({ f }) => f === 'drain'),
   judge(history) {
@@ -30,7 +30,7 @@ export const totalQueue: JepsenWorkload = {
       if (drains.some(({ returnAt }) => returnAt === undefined)) return 'unread';
       return {
         anomaly: 'lost',
-        reason: `${item} was enqueued, but never came out`,
+        reason: `${item} was enqueued, but never dequeued`,
         witness: [enqueue, ...drains.slice(-1)],
       };
     }

@@ -12,7 +12,8 @@ export const idGenerator: JepsenWorkload = {
     for (const operation of history.filter(({ returnAt }) => returnAt !== undefined)) {
       const id = canonicalText(operation.value);
       const first = given.get(id);
-      if (first !== undefined) return { anomaly: 'dup', reason: `${id} was given twice`, witness: [first, operation] };
+      if (first !== undefined)
+        return { anomaly: 'dup', reason: `${id} was generated twice`, witness: [first, operation] };
       given.set(id, operation);
     }
     return 'ok';

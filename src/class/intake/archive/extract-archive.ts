@@ -60,7 +60,7 @@ export async function extractArchive(path: string, destination: string, limits: 
 function refused(path: string, entry: string, error: unknown): LabsError {
   if (error instanceof EntryRefused) {
     return new LabsError('bad-archive', `${path}: the entry ${JSON.stringify(shorten(entry))} ${error.message}`, {
-      hint: 'hand in an archive of plain source files, without node_modules',
+      hint: 'submit an archive of plain source files, without node_modules',
       cause: error,
     });
   }

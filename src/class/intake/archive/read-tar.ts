@@ -29,7 +29,8 @@ export const readTar: ArchiveReader = async (path, receive, { totalBytes, files 
   let seenBytes = 0;
   for await (const chunk of await unpacked(path)) {
     seenBytes += chunk.length;
-    if (seenBytes > totalBytes + (files + 1) * OVERHEAD_BYTES) throw new Error('it unpacks to more than is allowed');
+    if (seenBytes > totalBytes + (files + 1) * OVERHEAD_BYTES)
+      throw new Error('it exceeds the size limit when unpacked');
     if (!parser.write(chunk)) await Promise.race([once(parser, 'drain'), once(parser, 'error').catch(fail)]);
     if (failure !== undefined) throw failure.error;
   }

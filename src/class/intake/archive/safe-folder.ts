@@ -79,7 +79,7 @@ export class SafeFolder {
     if (WINDOWS_PATH.test(name)) throw new EntryRefused(`has one of ${FORBIDDEN} in its name`);
     if (name.startsWith('/')) throw new EntryRefused('has an absolute path');
     const segments = name.split('/').filter((segment) => segment !== '' && segment !== '.');
-    if (segments.includes('..')) throw new EntryRefused("leads out of the archive's own folder");
+    if (segments.includes('..')) throw new EntryRefused('points outside the archive');
     if (segments.length > depth) throw new EntryRefused(`is nested more than ${depth} deep`);
     return segments;
   }
@@ -89,13 +89,13 @@ export class SafeFolder {
     const before = this.#taken.get(key);
     if (before === 'folder' && kind === 'folder') return;
     if (before !== undefined)
-      throw new EntryRefused('has a name that another entry has too, or one that differs only by case');
+      throw new EntryRefused('has the same name as another entry, or one that differs only by case');
     this.#taken.set(key, kind);
   }
 
   async #write(path: string, entry: ArchiveEntry): Promise<void> {
     const { files, fileBytes, totalBytes } = this.#limits;
-    if (++this.#files > files) throw new EntryRefused(`is one file too many: at most ${files} are allowed`);
+    if (++this.#files > files) throw new EntryRefused(`exceeds the limit of ${files} files`);
     if (entry.sizeBytes > fileBytes) throw new EntryRefused(`has ${entry.sizeBytes} bytes, more than ${fileBytes}`);
     await mkdir(dirname(path), { recursive: true });
     const file = await open(path, 'wx', 0o644);
@@ -106,7 +106,7 @@ export class SafeFolder {
         this.#totalBytes += chunk.length;
         if (bytes > fileBytes) throw new EntryRefused(`unpacks to more than ${fileBytes} bytes`);
         if (this.#totalBytes > totalBytes)
-          throw new EntryRefused(`is beyond ${totalBytes} bytes, which all files together may have`);
+          throw new EntryRefused(`exceeds the limit of ${totalBytes} bytes for all files together`);
         await file.write(chunk);
       }
     } finally {

@@ -39,7 +39,7 @@ export function findDoubledEntry(run: RecordedRun, told: readonly string[]): Exh
   return [
     { ...exhibit(run, once, `applies ${what} at index ${once.index}`), role: 'before', index: once.index },
     {
-      ...exhibit(run, again, `is given ${what} once more, at index ${again.index}`),
+      ...exhibit(run, again, `receives ${what} again, at index ${again.index}`),
       role: 'mistake',
       index: again.index,
     },

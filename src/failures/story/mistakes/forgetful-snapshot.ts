@@ -20,7 +20,7 @@ export function findForgetfulSnapshot(run: RecordedRun, evidence: readonly Evide
   if (restored === undefined || (applied(first)?.event ?? 0) > restored.event) return undefined;
   const saved = snapshotBehind(run, restored);
   if (saved === undefined) return undefined;
-  const text = `${run.name(saved.node)} saves a snapshot that forgets who asked for index ${first}`;
+  const text = `${run.name(saved.node)} saves a snapshot that forgets which request wrote index ${first}`;
   return { event: saved.event, node: saved.node, role: 'mistake', text, isSupposed: true, rule: 'restore-snapshot' };
 }
 

@@ -28,7 +28,7 @@ export const deposesItself: Finder = (run) =>
     const { from, to, arrived } = message;
     if (from !== to || arrived === undefined) return undefined;
     if (!run.statusAt(to, arrived - 1).isLeader || run.statusAt(to, arrived).isLeader) return undefined;
-    return [mistake(run, arrived, `gets its own ${nameOf(message)}, and stops leading`, 'skip-self')];
+    return [mistake(run, arrived, `receives its own ${nameOf(message)}, and steps down`, 'skip-self')];
   });
 
 /** A server hears of a higher term in a reply, and goes on calling with a lower one. */
@@ -49,7 +49,7 @@ export const ignoresHigherTerm: Finder = (run) => {
         mistake(
           run,
           returned,
-          `hears from ${run.name(to)} of term ${replyTerm}, and stays in term ${term}`,
+          `sees term ${replyTerm} in a reply from ${run.name(to)}, but stays in term ${term}`,
           'step-down',
         ),
       ];
@@ -66,7 +66,7 @@ export const hidesTerm: Finder = (run) => {
   );
   if (mute.length < TIMES_MIN) return undefined;
   const call = mute[0]!;
-  const what = `is in term ${run.statusAt(call.to, call.replied).term}, but its refusal of ${nameOf(call)} says term ${call.replyTerm}`;
+  const what = `is in term ${run.statusAt(call.to, call.replied).term}, but rejects ${nameOf(call)} with term ${call.replyTerm} in its reply`;
   return [mistake(run, call.replied, what, 'reply-term')];
 };
 
@@ -85,7 +85,7 @@ export const electionStorm: Finder = (run) => {
         ({ sent }, place) => place > 0 && msBetween(run, own[place - 1]!.sent, sent) < TIMEOUT_MS_MIN,
       );
       if (hasty.length < STORM_MIN) return undefined;
-      const what = `stands for election ${showTimes(hasty.length)} less than ${TIMEOUT_MS_MIN} ms after the time before`;
+      const what = `starts an election ${showTimes(hasty.length)} less than ${TIMEOUT_MS_MIN} ms after the previous one`;
       return [mistake(run, hasty[0]!.sent, what, 'wait-for-timeout')];
     },
   );
@@ -100,7 +100,7 @@ export const needlessElection: Finder = (run) =>
       (message) => message.from === leader && message.to === from && (message.arrived ?? sent) < sent,
     );
     if (heard?.arrived === undefined) return undefined;
-    const what = `stands for election ${showNumber(msBetween(run, heard.arrived, sent))} ms after the last call of its leader, ${nameOf(heard)}`;
+    const what = `starts an election ${showNumber(msBetween(run, heard.arrived, sent))} ms after the last RPC from its leader, ${nameOf(heard)}`;
     return [
       seen(run, heard.arrived, `gets ${nameOf(heard)} from ${run.name(leader)}`),
       mistake(run, sent, what, 'keep-leader'),
@@ -159,7 +159,7 @@ function unusedMajority({ run, size, candidacies }: Vacancy): Exhibit[] | undefi
     return mistake(
       run,
       event,
-      `has ${count} of ${size} votes in term ${term}, and does not say that it leads`,
+      `has ${count} of ${size} votes in term ${term}, but does not report that it is leader`,
       'count-voters',
     );
   });
@@ -181,7 +181,7 @@ function unjustRefusal({ run, candidacies, answered }: Vacancy): Exhibit[] | und
   const { from, to, term, replied } = unjust[0]!;
   const saved = stateAt(run, to, replied).fields.get('votedFor');
   const field = typeof saved === 'number' && saved >= 0 ? ` (votedFor is ${saved})` : '';
-  const what = `refuses ${run.name(from)}, whose log is not behind, although it has not voted in term ${term}${field}`;
+  const what = `denies its vote to ${run.name(from)}, whose log is up-to-date, although it has not voted in term ${term}${field}`;
   return [mistake(run, replied, what, 'grant-vote')];
 }
 
@@ -210,12 +210,12 @@ function neverStands({ run, present, candidacies, answered }: Vacancy): Exhibit[
       return undefined;
     if (own.length >= TIMES_MIN) {
       const { kind, from, replied } = own[0]!;
-      const refused = kind === 'vote' ? `${run.name(from)} its vote` : 'an outdated leader';
+      const refused = kind === 'vote' ? `${run.name(from)} its vote` : 'a stale leader';
       return [
         mistake(
           run,
           replied,
-          `refuses ${refused}, and never stands for election while such calls keep coming`,
+          `denies ${refused}, and never starts an election while such RPCs keep arriving`,
           'reset-timer',
         ),
       ];
@@ -223,7 +223,12 @@ function neverStands({ run, present, candidacies, answered }: Vacancy): Exhibit[
     const last = stepsOf(run, node).findLast(({ told }) => told !== 'call');
     if (candidacies.length > 0 || last === undefined) return undefined;
     return [
-      mistake(run, last.event, 'has heard of no leader for seconds, and does not stand for election', 'start-election'),
+      mistake(
+        run,
+        last.event,
+        'has not heard from a leader for seconds, but does not start an election',
+        'start-election',
+      ),
     ];
   });
 }
@@ -240,11 +245,11 @@ function splitVotes({ run, candidacies }: Vacancy): Exhibit[] | undefined {
   if (split.length < Math.max(TIMES_MIN, terms.length - 2)) return undefined;
   const [first, second] = [split[0]![0], split[0]![1]!];
   return [
-    seen(run, first.sent, `stands for election in term ${first.term}`),
+    seen(run, first.sent, `starts an election for term ${first.term}`),
     mistake(
       run,
       second.sent,
-      `stands at nearly the same moment as ${run.name(first.from)}: votes are split in ${split.length} of the last ${terms.length} terms`,
+      `starts an election at nearly the same time as ${run.name(first.from)}: the vote is split in ${split.length} of the last ${terms.length} terms`,
       'random-timeout',
     ),
   ];

@@ -85,7 +85,7 @@ function uncommitted(run: RecordedRun, entry: Entry): Exhibit[] | undefined {
     mistake(
       run,
       event,
-      `applies index ${index} of term ${term}, which no leader has told it is committed`,
+      `applies index ${index} (term ${term}), although no leader has told it that this entry is committed`,
       'follower-commit',
     ),
   ];
@@ -109,7 +109,7 @@ function withoutMajority(run: RecordedRun, entry: Entry): Exhibit[] | undefined 
       mistake(
         run,
         late.returned,
-        `counts a confirmation of term ${late.term} for index ${index} in term ${term}`,
+        `counts a stale acknowledgment from term ${late.term} for index ${index} in term ${term}`,
         'late-reply',
       ),
     ];
@@ -118,7 +118,7 @@ function withoutMajority(run: RecordedRun, entry: Entry): Exhibit[] | undefined 
     mistake(
       run,
       event,
-      `applies index ${index}, which it knows to be on ${count} of ${length} servers`,
+      `applies index ${index}, which it knows to be on only ${count} of ${length} servers`,
       'count-replicas',
     ),
   ];
@@ -141,7 +141,14 @@ function olderTerm(run: RecordedRun, entry: Entry): Exhibit[] | undefined {
     (call) => call.replied < event && termAt(call, call.lastIndex) === term,
   );
   if (new Set([node, ...own.map(({ to }) => to)]).size * 2 > groupOf(run, node).length) return undefined;
-  return [mistake(run, event, `applies index ${index}, which is of term ${entry.term}, in term ${term}`, 'own-term')];
+  return [
+    mistake(
+      run,
+      event,
+      `applies index ${index}, an entry from term ${entry.term}, as leader of term ${term}`,
+      'own-term',
+    ),
+  ];
 }
 
 /** The entry was committed, so the first leader without it has the vote of a server that had it. */
@@ -184,14 +191,14 @@ function lostByVoter(run: RecordedRun, entry: Entry): Exhibit[] | undefined {
     if (cut === undefined)
       return restart === undefined
         ? undefined
-        : [had, mistake(run, restart, `starts again without index ${index}`, 'persist')];
+        : [had, mistake(run, restart, `restarts without index ${index}`, 'persist')];
     if (restart !== undefined) return undefined;
     return [
       had,
       mistake(
         run,
         cut.replied,
-        `takes a call that ends at index ${cut.lastIndex}, and acts without index ${index} from then on`,
+        `accepts an AppendEntries that ends at index ${cut.lastIndex}, and no longer has index ${index} after that`,
         'truncate-on-conflict',
       ),
     ];

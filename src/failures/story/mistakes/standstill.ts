@@ -22,14 +22,14 @@ export const endlessCall: Finder = (run) => {
   if (step?.call === undefined) return undefined;
   const { node, event, call } = step;
   const args = run.value(call.args);
-  const what = `never returns from ${showCall(call.method, Array.isArray(args) ? args.slice(0, 1) : args)}`;
+  const what = `never returns from ${showCall(run.method(call.method), Array.isArray(args) ? args.slice(0, 1) : args)}`;
   if (call.method !== 'submit')
     return [mistake(run, event, what, call.method === 'snapshot' ? 'unlock-to-apply' : undefined)];
   // A leader rightly waits as long as its entry may be committed.
   const deposed = stepsOf(run, node, event).find(({ role }) => role !== undefined);
   if (deposed === undefined || msBetween(run, deposed.event) < NOTICE_MS) return undefined;
   return [
-    mistake(run, event, `${what}, although it stops leading`, 'stop-waiting'),
+    mistake(run, event, `${what}, although it steps down`, 'stop-waiting'),
     seen(run, deposed.event, `learns of term ${deposed.role?.term}`),
   ];
 };
@@ -55,7 +55,7 @@ export const silentLeader: Finder = (run) => {
   for (const before of sent.values()) look(before, endMs);
   if (longest === undefined) return undefined;
   const { step, message, ms } = longest;
-  const text = `sends nothing to anybody for ${(ms / 1000).toFixed(1)} s, while it waits for ${run.name(message.to)} to reply to ${nameOf(message)}`;
+  const text = `sends nothing for ${(ms / 1000).toFixed(1)} s, while it waits for ${run.name(message.to)} to reply to ${nameOf(message)}`;
   // The timer that should have sent the next heartbeats shows the line of code.
   const idle = steps.findLast(
     ({ node, told, event, atMs }) =>

@@ -33,7 +33,7 @@ function keepsRefusing(run: RecordedRun, series: readonly AnsweredCall[]): Exhib
   if (last === undefined || refused.length < TIMES_MIN) return undefined;
   const indices = new Set(refused.map(({ index }) => index));
   if ([...indices].filter((index) => indices.has(index + 1)).length >= TIMES_MIN && last.index > 0) {
-    const what = `goes back one entry for each refusal of ${run.name(last.to)}, from index ${refused[0]?.index} to ${last.index}`;
+    const what = `backs up one entry per rejection by ${run.name(last.to)}, from index ${refused[0]?.index} to ${last.index}`;
     return [mistake(run, refused[0]?.returned ?? 0, what, 'go-back-fast')];
   }
   const same = refused.filter(({ index }) => index === last.index);
@@ -46,13 +46,13 @@ function keepsRefusing(run: RecordedRun, series: readonly AnsweredCall[]): Exhib
       mistake(
         run,
         sent,
-        `sends prevLogTerm ${logTerm} for index ${index}, and is refused ${showTimes(same.length)}`,
+        `sends prevLogTerm ${logTerm} for index ${index}, and is rejected ${showTimes(same.length)}`,
         'snapshot-term',
       ),
     ];
   const snapshot = since.find((call) => call.kind === 'snapshot' && call.index === index);
   if (snapshot !== undefined) {
-    const what = `gets a snapshot up to index ${index}, and refuses what follows it ${showTimes(same.length)}`;
+    const what = `gets a snapshot up to index ${index}, and rejects the entries after it ${showTimes(same.length)}`;
     return [
       mistake(run, snapshot.arrived, what, run.appliedAt(to, last.replied) < index ? 'take-snapshot' : undefined),
     ];
@@ -63,16 +63,16 @@ function keepsRefusing(run: RecordedRun, series: readonly AnsweredCall[]): Exhib
       mistake(
         run,
         replied,
-        `refuses prevLogIndex ${index} ${showTimes(same.length)}, although it has had the leader’s log up to there`,
+        `rejects prevLogIndex ${index} ${showTimes(same.length)}, although its log has matched the leader’s up to there`,
       ),
     ];
   }
   return [
-    seen(run, replied, `refuses ${nameOf(first)} of ${run.name(from)}: its log does not match at index ${index}`),
+    seen(run, replied, `rejects ${nameOf(first)} from ${run.name(from)}: its log does not match at index ${index}`),
     mistake(
       run,
       returned,
-      `is refused, and sends ${run.name(to)} the same ${nameOf(first)} ${showTimes(same.length)}`,
+      `is rejected, and sends ${run.name(to)} the same ${nameOf(first)} ${showTimes(same.length)}`,
       'go-back',
     ),
   ];
@@ -119,7 +119,7 @@ export const neverCommits: Finder = (run) => {
       const [{ from, lastIndex, leaderCommit }] = calls;
       const { length } = groupOf(run, from);
       if ((calls.length + 1) * 2 <= length) return undefined;
-      const what = `knows that ${calls.length + 1} of ${length} servers have index ${Math.min(lastIndex, ...calls.map((call) => call.lastIndex))}, and goes on sending leaderCommit ${leaderCommit}`;
+      const what = `knows that ${calls.length + 1} of ${length} servers have index ${Math.min(lastIndex, ...calls.map((call) => call.lastIndex))}, and still sends leaderCommit ${leaderCommit}`;
       return [mistake(run, Math.max(...calls.map(({ returned = 0 }) => returned)), what, 'count-replicas')];
     },
   );

@@ -17,7 +17,7 @@ export const localRead: Finder = (run, { evidence }) => {
       stepsOf(run, node, 0, replied).some(({ applies }) => (applies?.at(-1)?.index ?? 0) > run.appliedAt(to, replied)),
     );
     if (wrong === undefined || arrived !== replied || !isBehind || !/get|query/i.test(name)) return undefined;
-    return [{ ...wrong, text: `${wrong.text}, without the log`, rule: 'read-through-log' }];
+    return [{ ...wrong, text: `${wrong.text}, without going through the log`, rule: 'read-through-log' }];
   });
 };
 
@@ -37,8 +37,8 @@ export const deniedPut: Finder = (run, { expected, actual, evidence }) => {
   const { arrived = 0, written = null, from, err, returned } = found.taken;
   const heard = returned === undefined ? 'no reply' : shorten(err ?? null);
   return [
-    seen(run, arrived, `takes the put of ${shorten(written)}, and ${run.name(from)} gets ${heard}`),
-    mistake(run, found.end, `returns the ErrVersion of a retry, although an earlier request got ${heard}`, 'err-maybe'),
+    seen(run, arrived, `executes the put of ${shorten(written)}, and ${run.name(from)} gets ${heard}`),
+    mistake(run, found.end, `returns ErrVersion from a retry, although an earlier attempt got ${heard}`, 'err-maybe'),
   ];
 };
 
@@ -57,7 +57,7 @@ export const asksOneServer: Finder = (run) =>
       mistake(
         run,
         vain[1]!.sent,
-        `asks ${run.name(last.to)} ${showTimes(vain.length)} in vain, and no other server`,
+        `tries ${run.name(last.to)} ${showTimes(vain.length)} without success, and no other server`,
         'next-server',
       ),
     ];
@@ -79,7 +79,7 @@ export const owedAnswer: Finder = (run) =>
       return undefined;
     return [
       seen(run, arrived, `gets ${name} from ${run.name(from)}`),
-      mistake(run, deposed.event, `stops leading, and never answers the ${name} of ${run.name(from)}`, 'stop-waiting'),
+      mistake(run, deposed.event, `steps down, and never answers the ${name} from ${run.name(from)}`, 'stop-waiting'),
     ];
   });
 
@@ -116,7 +116,7 @@ export const lostInSnapshot: Finder = (run, { evidence }) => {
         return undefined;
       const restored = life.findLast(({ installs, isRestart }) => isRestart || installs !== undefined);
       if (restored === undefined) return undefined;
-      const what = `${restored.isRestart ? 'starts again from' : 'gets'} a snapshot, and then lacks ${shorten(lost.text)}, which index ${lost.index} wrote to ${shorten(key)}`;
+      const what = `${restored.isRestart ? 'restarts from' : 'gets'} a snapshot, and then lacks ${shorten(lost.text)}, which index ${lost.index} wrote to ${shorten(key)}`;
       return [mistake(run, restored.event, what, 'restore-snapshot')];
     },
   );

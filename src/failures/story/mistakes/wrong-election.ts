@@ -12,7 +12,7 @@ export const leadsOn: Finder = (run) =>
     const [was, message] = [run.statusAt(node, event - 1), run.messageOf(step)];
     if (!was.isLeader || was.term >= role.term || message === undefined) return undefined;
     const source = step.told === 'rpc' ? nameOf(message) : `a reply to ${nameOf(message)}`;
-    const what = `takes term ${role.term} from ${source} and goes on leading: it was elected for term ${was.term}`;
+    const what = `adopts term ${role.term} from ${source} but remains leader, although it was elected for term ${was.term}`;
     return [mistake(run, event, what, 'step-down')];
   });
 
@@ -59,7 +59,12 @@ export const tooFewVotes: Finder = (run) => {
       }
       return [
         seen(run, late.replied, `votes for ${run.name(node)} in term ${late.term}`),
-        mistake(run, late.returned, `counts a vote of term ${late.term} in the election of term ${term}`, 'late-reply'),
+        mistake(
+          run,
+          late.returned,
+          `counts a stale vote from term ${late.term} in the election for term ${term}`,
+          'late-reply',
+        ),
       ];
     },
   );
@@ -87,18 +92,21 @@ export const secondVote: Finder = (run, { evidence }) => {
     const before = isNamed ? [] : [seen(run, first.event, `votes for ${chosen} in term ${term}`)];
     const own = run.statusAt(voter, event - 1).term;
     if (own > call.term)
-      return [...before, mistake(run, event, `grants a request of term ${term} in term ${own}`, 'refuse-old-term')];
+      return [
+        ...before,
+        mistake(run, event, `grants a stale request from term ${term} while in term ${own}`, 'refuse-old-term'),
+      ];
     const cleared = clearedVote(run, voter, first.event, event);
     if (cleared !== undefined)
       return [...before, mistake(run, cleared.event, `${cleared.what} within term ${term}`, 'one-vote')];
     const restart = restartOf(run, voter, first.event, event);
     if (restart !== undefined)
-      return [...before, mistake(run, restart, `starts again, and has forgotten its vote for ${chosen}`, 'persist')];
+      return [...before, mistake(run, restart, `restarts, and has forgotten its vote for ${chosen}`, 'persist')];
     const named = evidence.find((step) => step.event === event);
     return [
       ...before,
       named === undefined
-        ? mistake(run, event, `votes for ${run.name(call.from)}, too, in term ${term}`, 'one-vote')
+        ? mistake(run, event, `also votes for ${run.name(call.from)} in term ${term}`, 'one-vote')
         : { ...named, role: 'mistake', rule: 'one-vote' },
     ];
   });
@@ -130,7 +138,7 @@ export const termFalls: Finder = (run, failure) => {
   if (step?.role === undefined) return undefined;
   const { node, event, role, isRestart } = step;
   const fall = `from term ${run.statusAt(node, event - 1).term} to term ${role.term}`;
-  if (isRestart) return [mistake(run, event, `starts again, and is back in term ${role.term}`, 'persist')];
+  if (isRestart) return [mistake(run, event, `restarts, and is back in term ${role.term}`, 'persist')];
   const message = run.messageOf(step);
   if (message === undefined) return undefined;
   const source = `${step.told === 'reply' ? 'a reply to ' : ''}${nameOf(message)}`;

@@ -39,11 +39,11 @@ export const ignoredReport: Finder = (run) => {
   const { end, report, arrived } = reports[0]!;
   const [{ method, args }] = repeated;
   return [
-    seen(run, end, `ends the ${method} of ${shorten(run.value(args))}, the first of ${repeated.length} times`),
+    seen(run, end, `finishes the ${method} of ${shorten(run.value(args))}, the first of ${repeated.length} times`),
     mistake(
       run,
       arrived,
-      `gives the task out again after ${nameOf(report)} ${shorten(run.value(report.args), 100)}`,
+      `reassigns the task after ${nameOf(report)} ${shorten(run.value(report.args), 100)}`,
       'count-report',
     ),
   ];
@@ -90,7 +90,7 @@ export const unreadFiles: Finder = (run) => {
     mistake(
       run,
       output.event,
-      `makes ${shorten(output.target)}, but has never read a file that a map task wrote`,
+      `creates ${shorten(output.target)}, but has never read a file that a map task wrote`,
       'read-intermediate',
     ),
   ];
@@ -110,7 +110,7 @@ export const writtenInPlace: Finder = (run, { actual }) => {
           mistake(
             run,
             first.event,
-            `writes the temporary file ${first.name}, which stays and counts as output`,
+            `writes the temporary file ${first.name}, which is left behind and counts as output`,
             'write-and-rename',
           ),
         ];

@@ -33,12 +33,7 @@ export const falseHolder: Finder = (run, { evidence }) => {
       return isHeld
         ? [
             taken,
-            mistake(
-              run,
-              own.sent,
-              `writes over the mark of ${run.name(other.from)}, which holds the lock`,
-              'lock-free',
-            ),
+            mistake(run, own.sent, `overwrites the id of ${run.name(other.from)}, which holds the lock`, 'lock-free'),
           ]
         : undefined;
     }
@@ -48,7 +43,7 @@ export const falseHolder: Finder = (run, { evidence }) => {
         mistake(
           run,
           end,
-          `takes the lock for its own, although none of its puts took effect: the last got ${shorten(last.err ?? null)}`,
+          `assumes that it holds the lock, although none of its puts took effect: the last one got ${shorten(last.err ?? null)}`,
           'lock-maybe',
         ),
       ];
@@ -56,7 +51,7 @@ export const falseHolder: Finder = (run, { evidence }) => {
     if (field(run.value(last.value), 'value') !== other.written) return undefined;
     return [
       taken,
-      mistake(run, end, `reads the mark of ${run.name(other.from)}, and takes it for its own`, 'lock-mark'),
+      mistake(run, end, `reads the id of ${run.name(other.from)}, and mistakes it for its own`, 'lock-mark'),
     ];
   });
 };
@@ -64,7 +59,7 @@ export const falseHolder: Finder = (run, { evidence }) => {
 /** A client waits for something that it has done itself. */
 export const waitsForItself: Finder = (run) =>
   firstOf(pendingOf(run), ({ node, method, args, requests, call }) => {
-    const operation = showCall(method, run.value(args));
+    const operation = showCall(run.method(method), run.value(args));
     const own = requests.findLast(isWrite);
     if (own?.replied !== undefined && own.returned === undefined && msBetween(run, own.replied) > NOTICE_MS) {
       const told = requests.find(({ sent, returned }) => sent >= own.sent && returned !== undefined)?.returned;
@@ -85,7 +80,11 @@ export const waitsForItself: Finder = (run) =>
       return undefined;
     const key = shorten(last?.key ?? null);
     return [
-      seen(run, holder.end, `has written the key ${key} for ${showCall(holder.method, run.value(holder.args))}`),
+      seen(
+        run,
+        holder.end,
+        `has written the key ${key} for ${showCall(run.method(holder.method), run.value(holder.args))}`,
+      ),
       mistake(run, call, `waits for the same key ${key} in ${operation}`, 'lock-name'),
     ];
   });

@@ -32,7 +32,7 @@ export const confirmedEntryGone: Finder = (run) => {
       if (!isDenied || run.savedAt(call.to, call.replied) !== '') return undefined;
       const restart = restartOf(run, call.to, confirmed.replied, call.replied);
       if (restart !== undefined)
-        return [mistake(run, restart, `starts again without index ${call.index}, which it has confirmed`, 'persist')];
+        return [mistake(run, restart, `restarts without index ${call.index}, which it had acknowledged`, 'persist')];
       const [cut] = shorter;
       confirmed = cut === undefined ? undefined : confirmed;
       return confirmed && cut && removal(run, confirmed, cut);
@@ -61,7 +61,7 @@ function shrinks(
 function removal(run: RecordedRun, confirmed: AnsweredCall, cut: AnsweredCall): Exhibit[] {
   const what = `removes index ${confirmed.lastIndex} from its log, because an ${nameOf(cut)} of the same leader ends at index ${cut.lastIndex}`;
   return [
-    seen(run, confirmed.replied, `confirms index ${confirmed.lastIndex} to ${run.name(confirmed.from)}`),
+    seen(run, confirmed.replied, `acknowledges index ${confirmed.lastIndex} to ${run.name(confirmed.from)}`),
     mistake(run, cut.arrived, what, cut.kind === 'snapshot' ? 'keep-after-snapshot' : 'truncate-on-conflict'),
   ];
 }
@@ -91,7 +91,7 @@ export const acceptsMismatch: Finder = (run) => {
         if (kind === 'snapshot' || (node === to && !isAccepted) || !Number.isSafeInteger(lastIndex)) return undefined;
         const had = terms.get(index);
         if (node === to && had !== undefined && logTerm > 0 && had !== logTerm) {
-          const what = `accepts ${nameOf(call)} with prevLogTerm ${logTerm}, although its entry at index ${index} is of term ${had}`;
+          const what = `accepts ${nameOf(call)} with prevLogTerm ${logTerm}, although its entry at index ${index} has term ${had}`;
           return [mistake(run, event, what, 'match-previous')];
         }
         for (let at = index; at <= lastIndex; at++) {
@@ -117,7 +117,7 @@ export const keptTail: Finder = (run) => {
       const place = log.findIndex(({ term }, at) => at > 0 && term < log[at - 1]!.term);
       // Before the end of the call, such a step in the terms comes from accepting a call that does not match.
       if (log[place]?.index !== lastIndex + 1) return undefined;
-      const what = `keeps index ${log[place]?.index} of term ${log[place]?.term} behind an entry of term ${log[place - 1]?.term}`;
+      const what = `keeps index ${log[place]?.index} of term ${log[place]?.term} after an entry of term ${log[place - 1]?.term}`;
       return [mistake(run, replied, what, 'truncate-all')];
     },
   );
@@ -143,7 +143,7 @@ export const snapshotOutOfTurn: Finder = (run, failure) => {
       call.index === (index > before ? index - 1 : before),
   );
   if (snapshot?.arrived !== undefined) {
-    const what = `applies index ${index} ${index > before ? 'before' : 'after'} it has handed over the snapshot up to index ${snapshot.index}`;
+    const what = `applies index ${index} ${index > before ? 'before' : 'after'} delivering the snapshot up to index ${snapshot.index}`;
     return [
       seen(run, snapshot.arrived, `gets a snapshot up to index ${snapshot.index}`),
       mistake(run, event, what, 'snapshot-in-turn'),
@@ -154,7 +154,7 @@ export const snapshotOutOfTurn: Finder = (run, failure) => {
   );
   if (handed.length > 1 || !hasSnapshot) return undefined;
   return [
-    seen(run, boot, 'starts again from a snapshot'),
+    seen(run, boot, 'restarts from a snapshot'),
     mistake(run, event, `applies index ${index} first, which does not follow its snapshot`, 'snapshot-at-start'),
   ];
 };

@@ -56,8 +56,8 @@ function isInstall({ name }: Move): boolean {
 }
 
 function lateStep(run: RecordedRun, latest: Move, late: Move): Exhibit[] {
-  const what = `says OK to ${show(late)} ${late.num < latest.num ? `after a step with num ${latest.num}` : 'a second time, after writes to the shard'}`;
-  return [seen(run, latest.replied, `carries out ${show(latest)}`), mistake(run, late.replied, what, 'shard-number')];
+  const what = `replies OK to ${show(late)} ${late.num < latest.num ? `after a request with num ${latest.num}` : 'a second time, after writes to the shard'}`;
+  return [seen(run, latest.replied, `executes ${show(latest)}`), mistake(run, late.replied, what, 'shard-number')];
 }
 
 /** A wrong answer comes from a shard that the group has given away, or that a late step has changed. */
@@ -95,7 +95,7 @@ export const wrongShardAnswer: Finder = (run, { evidence }) => {
     if (late !== undefined) return lateStep(run, latest, late);
     const what = `answers ${request.name} ${shorten(request.key ?? null)} with ${request.err} after ${show(latest)}`;
     return [
-      seen(run, latest.replied, `carries out ${show(latest)}`),
+      seen(run, latest.replied, `executes ${show(latest)}`),
       mistake(run, request.replied ?? 0, what, 'refuse-frozen'),
     ];
   });
@@ -154,7 +154,7 @@ function lostOnTheWay(run: RecordedRun, write: Request | undefined, wrong: Reque
     mistake(
       run,
       deleted.replied,
-      `carries out ${show(deleted)} before any group has installed the shard`,
+      `executes ${show(deleted)} before any group has installed the shard`,
       'move-in-order',
     ),
     { ...lacks, role: 'consequence' },
@@ -190,7 +190,7 @@ export const refusedShard: Finder = (run) =>
     );
     const late = moves.find((move) => !isInstall(move) && move.replied <= (first?.replied ?? 0));
     if (late !== undefined) return lateStep(run, latest, late);
-    const what = `carries out ${show(latest)}, and its group still says ${shorten(refused.err ?? null)} for the key ${shorten(refused.key ?? null)} of that shard`;
+    const what = `executes ${show(latest)}, but its group still replies ${shorten(refused.err ?? null)} for key ${shorten(refused.key ?? null)} of that shard`;
     return [mistake(run, latest.replied, what, 'serve-installed')];
   });
 
@@ -204,9 +204,9 @@ export const absentShard: Finder = (run) =>
     const latest = historyOf(run, refused)?.latest;
     const reason =
       latest === undefined
-        ? `no step for shard ${key2shard(refused.key)} has reached its group`
+        ? `no request to move shard ${key2shard(refused.key)} has reached its group`
         : `the latest change there began with ${show(latest)}`;
-    return [mistake(run, refused.replied ?? 0, `keeps saying ErrWrongGroup for ${shorten(refused.key)}: ${reason}`)];
+    return [mistake(run, refused.replied ?? 0, `keeps replying ErrWrongGroup for ${shorten(refused.key)}: ${reason}`)];
   });
 
 /** The controller of the older lab hands out a configuration in which some shards have a group and others have none. */
@@ -216,6 +216,6 @@ export const orphanedShard: Finder = (run) =>
     const config = Object.values(run.value(value) ?? {}).find((part) => field(part, 'shards') !== undefined);
     const shards = field(config, 'shards');
     if (!Array.isArray(shards) || !shards.includes(0) || shards.every((gid) => gid === 0)) return undefined;
-    const what = `hands out configuration ${numberIn(config, 'num')}, in which no group has shard ${shards.indexOf(0)}: ${shorten(shards, 70)}`;
+    const what = `returns configuration ${numberIn(config, 'num')}, in which no group has shard ${shards.indexOf(0)}: ${shorten(shards, 70)}`;
     return [mistake(run, replied, what, 'assign-every-shard')];
   });

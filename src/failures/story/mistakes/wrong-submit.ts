@@ -22,7 +22,7 @@ export const wrongSubmit: Finder = (run, { kind }) => {
     const isApplied = applied.some(
       ({ command }) => JSON.stringify(run.value(command)) === JSON.stringify(entry.command),
     );
-    const put = seen(run, calledAt, `puts a request into its log at index ${entry.index}, in term ${entry.term}`);
+    const put = seen(run, calledAt, `appends a request to its log at index ${entry.index}, in term ${entry.term}`);
     const isSameTerm = run.statusAt(node, event).term === entry.term;
     if (err !== 'OK') {
       if (!isApplied || !isSameTerm) return undefined;
@@ -31,7 +31,7 @@ export const wrongSubmit: Finder = (run, { kind }) => {
         mistake(
           run,
           event,
-          `returns ${shorten(err)} from submit, although it still leads and has applied the entry`,
+          `returns ${shorten(err)} for a submitted request, although it is still leader and has applied the entry`,
           'own-entry',
         ),
       ];
@@ -40,7 +40,7 @@ export const wrongSubmit: Finder = (run, { kind }) => {
     if (isApplied || kind !== 'safety' || (isSameTerm && last >= entry.index)) return undefined;
     const instead =
       last < entry.index ? `it has applied only up to index ${last}` : `another entry has taken index ${entry.index}`;
-    return [put, mistake(run, event, `returns OK from submit, although ${instead}`, 'own-entry')];
+    return [put, mistake(run, event, `returns OK for a submitted request, although ${instead}`, 'own-entry')];
   });
 };
 
@@ -63,7 +63,7 @@ export const wrongCount: Finder = (run) => {
     const own = life.flatMap(({ applies = [] }) => applies).filter(({ index }) => increments.includes(index)).length;
     const restored = life.findLast(({ isRestart, installs }) => isRestart || installs !== undefined);
     if (restored !== undefined && own < due) {
-      const what = `${restored.isRestart ? 'starts again from' : 'gets'} a snapshot, and ends with the count ${count} instead of ${due}`;
+      const what = `${restored.isRestart ? 'restarts from' : 'gets'} a snapshot, and ends with the count ${count} instead of ${due}`;
       return [mistake(run, restored.event, what, count >= own ? 'restore-snapshot' : undefined)];
     }
     const event = life.findLast(({ applies }) => applies !== undefined)?.event;

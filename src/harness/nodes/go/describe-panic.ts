@@ -45,7 +45,7 @@ export function describeStacks(stacks: string): BundleError {
   waiting.sort((a, b) => Number(isForLock(b.head)) - Number(isForLock(a.head)));
   const shown = waiting.slice(0, GOROUTINES_MAX);
   return {
-    message: 'all goroutines are asleep: a lock is held for ever, by a goroutine that waits itself',
+    message: 'all goroutines are asleep: a lock is held forever by a goroutine that is itself blocked',
     stack: shown.flatMap(({ head, frames }) => [head.replace(/^(goroutine \d+ \[.*\]).*/, '$1'), ...frames]).join('\n'),
   };
 }

@@ -69,7 +69,7 @@ export function describeGap(claims: string): Complaint[] {
     .flatMap(readClaim)
     .filter(({ kind }) => kind === 'gap');
   if (!unlock?.stack || !lock?.stack) return [];
-  const message = `at ${lock.since} ms other goroutines changed a server’s term or role between an Unlock and the next Lock of one call; they run there only now and then`;
+  const message = `at ${lock.since} ms, other goroutines changed a server’s term or role between an Unlock and the next Lock in the same call; this interleaving is rare`;
   const { goroutine } = lock;
   const stack = [
     `goroutine ${goroutine} released the lock`,
@@ -78,7 +78,7 @@ export function describeGap(claims: string): Complaint[] {
     lock.stack,
   ];
   const hint =
-    'what you have read under a lock may be wrong as soon as you release it: check and act under one Lock, or check again';
+    'anything you read under a lock may be stale once you release it: check and act in one critical section, or check again';
   return [{ kind: 'warning', message, actual: message, hint, stack: stack.join('\n') }];
 }
 
@@ -99,12 +99,14 @@ function describeLock(claims: readonly Claim[], { goroutines, nowMs, isOver }: T
   const isBusy = now !== undefined && studentStack(now) !== '';
   const others = blocked.filter((other) => other !== first && other.owner?.goroutine === owner?.goroutine);
   const places = [
-    ...(owner === undefined ? [] : [`goroutine ${owner.goroutine} has had the lock since`, owner.stack]),
+    ...(owner === undefined ? [] : [`goroutine ${owner.goroutine} took the lock`, owner.stack]),
     ...(isTwice(first) || !isBusy ? [] : [`goroutine ${owner?.goroutine} is now`, studentStack(now)]),
     ...(wants.stack === '' ? [] : [`goroutine ${wants.goroutine} waits for it`, wants.stack]),
     ...others
       .slice(0, WAITING_MAX - 1)
-      .flatMap(({ wants: { goroutine, stack } }) => (stack === '' ? [] : [`goroutine ${goroutine} waits, too`, stack])),
+      .flatMap(({ wants: { goroutine, stack } }) =>
+        stack === '' ? [] : [`goroutine ${goroutine} is also waiting`, stack],
+      ),
   ];
   const trouble = isTwice(first)
     ? TWICE
@@ -126,38 +128,38 @@ function readClaim(paragraph: string): Claim[] {
 }
 
 const LOOP: Trouble = {
-  message: 'a loop never pauses',
-  actual: 'a loop goes round and round, and neither sleeps nor waits',
+  message: 'a busy loop never yields',
+  actual: 'a loop keeps running without sleeping or blocking',
   hint: 'put time.Sleep(10 * time.Millisecond) into the loop, or let it wait for a channel or a sync.Cond',
 };
 
 const NIL_CHANNEL: Trouble = {
-  message: 'a goroutine waits for ever at a channel that is nil',
-  actual: 'the channel was never given a value',
-  hint: 'give the channel a value in the constructor: make(chan …), or the applyCh that Make is given',
+  message: 'a goroutine blocks forever on a nil channel',
+  actual: 'the channel was never initialized',
+  hint: 'initialize the channel in the constructor: make(chan …), or the applyCh passed to Make',
 };
 
 const CONSTRUCTOR: Trouble = {
   message: 'the constructor does not return',
-  actual: 'the server takes no requests before its constructor has returned',
-  hint: 'start everything that runs for long as a goroutine: `go rf.ticker()`',
+  actual: 'the server handles no requests until its constructor returns',
+  hint: 'start long-running work in a goroutine: `go rf.ticker()`',
 };
 
 const TWICE: Trouble = {
   message: 'a lock is taken twice',
-  actual: 'a goroutine waits for a lock that it has already',
-  hint: 'a lock of Go cannot be taken twice: unlock it before you call a function that locks it, or write that function for callers that have the lock',
+  actual: 'a goroutine is waiting for a lock that it already holds',
+  hint: 'Go’s mutexes are not reentrant: unlock before you call a function that locks, or write that function for callers that hold the lock',
 };
 
 const GONE: Trouble = {
   message: 'a lock is never released',
   actual: 'the goroutine that took the lock has returned without Unlock',
-  hint: 'write `defer rf.mu.Unlock()` behind the Lock, or look for a return between the two',
+  hint: 'write `defer rf.mu.Unlock()` right after the Lock, or look for a return between the two',
 };
 
 const BUSY: Trouble = {
   message: 'a lock is held for too long',
-  actual: 'the goroutine that has the lock waits for something else',
+  actual: 'the goroutine that holds the lock is blocked on something else',
   hint: 'unlock before you wait for anything, and lock again afterwards',
 };
 
@@ -167,23 +169,23 @@ const OWNERS: readonly (readonly [RegExp, Trouble])[] = [
     /\.\(\*(?:ClientEnd|Clnt)\)\.Call\(/,
     {
       message: 'a lock is held during an RPC',
-      actual: 'the goroutine that has the lock waits for the answer of another server',
-      hint: 'unlock before Call, lock again when it has returned, and look then whether the term is still the same',
+      actual: 'the goroutine that holds the lock is waiting for another server’s reply',
+      hint: 'unlock before Call, lock again when it returns, and then check that the term has not changed',
     },
   ],
   [
     /^goroutine \d+ \[(?:chan |select)/,
     {
       message: 'a lock is held while a goroutine waits for a channel',
-      actual: 'the goroutine that has the lock waits until somebody is at the other end of a channel',
-      hint: 'unlock before you send to or receive from a channel, such as applyCh: whoever is at its other end may need the lock first',
+      actual: 'the goroutine that holds the lock is blocked on a channel send or receive',
+      hint: 'unlock before you send to or receive from a channel such as applyCh: the goroutine at the other end may need the lock first',
     },
   ],
   [
     /^goroutine \d+ \[sleep/,
     {
       message: 'a lock is held during a sleep',
-      actual: 'the goroutine that has the lock sleeps',
+      actual: 'the goroutine that holds the lock is sleeping',
       hint: 'unlock before time.Sleep, and lock again afterwards',
     },
   ],
@@ -191,8 +193,8 @@ const OWNERS: readonly (readonly [RegExp, Trouble])[] = [
     /^goroutine \d+ \[(?:sync\.(?:RW)?Mutex|semacquire)/,
     {
       message: 'goroutines wait for each other’s locks',
-      actual: 'the goroutine that has the lock waits for another one',
-      hint: 'take several locks in the same order everywhere, or make do with one',
+      actual: 'the goroutine that holds the lock is waiting for another lock',
+      hint: 'acquire locks in the same order everywhere, or use just one',
     },
   ],
 ];

@@ -5,7 +5,7 @@ const WARNINGS: readonly (readonly [RegExp, (...groups: string[]) => string])[] 
   [
     /^labgob error: lower-case field (\S+) of (\S*)/,
     (field, type) =>
-      `only fields that begin with a capital letter are sent and saved: rename ${field}${type === '' ? '' : ` of ${type}`}, and look at the others`,
+      `only exported (capitalized) fields are sent and persisted: rename ${field}${type === '' ? '' : ` of ${type}`}, and check the others`,
   ],
   [
     /rpc\.Register: type (\S+) /,
@@ -17,7 +17,7 @@ const WARNINGS: readonly (readonly [RegExp, (...groups: string[]) => string])[] 
 /** Only fields keep their values. The same warning about a whole variable, such as votedFor, is harmless. */
 const USED_REPLY = /^labgob warning: Decoding into a non-default variable\/field [A-Z]/;
 /** Many solutions that use a reply twice fail for another reason, so this does not take the place of the hint. */
-const NEW_REPLY = ': a field that arrives as zero keeps its old value, so make a new reply for every call';
+const NEW_REPLY = ': a field sent as its zero value keeps its old value, so use a new reply for every call';
 
 export function isWarning(line: string): boolean {
   return USED_REPLY.test(line) || WARNINGS.some(([pattern]) => pattern.test(line));

@@ -86,7 +86,7 @@ function withoutBubblewrap(reason: string): MissingPart {
   return {
     part: 'bubblewrap',
     reason,
-    consequence: 'code that gets out of its context is held by Node’s permission flags alone',
+    consequence: 'code that escapes its context is contained only by Node’s permission flags',
     remedy: bubblewrapRemedy({
       isInstalled: reason !== NOT_INSTALLED,
       version: spawnSync('bwrap', ['--version'], { encoding: 'utf8', timeout: TRIAL_MS }).stdout ?? '',

@@ -113,7 +113,7 @@ export function programCommand(jail: Jail, program: JailedProgram): ChildCommand
     ...(jail.hasBubblewrap ? bubblewrapArguments(jail, program) : []),
     ...command,
   ];
-  return { file: known(file, 'command to run in the jail'), args, env: environment };
+  return { file: known(file, 'command to run in the sandbox'), args, env: environment };
 }
 
 function limitArguments({ dataMb, cpuS, fileBytes, openFiles }: ProgramLimits): string[] {

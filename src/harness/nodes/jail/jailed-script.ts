@@ -76,7 +76,7 @@ function parseAnswer(text: string): Answer {
 }
 
 function malformed(): ProgramFailed {
-  return new ProgramFailed('limit', 'gave an answer that makes no sense');
+  return new ProgramFailed('limit', 'gave a malformed answer');
 }
 
 /** The other end: answers the request on standard input, on standard output. */

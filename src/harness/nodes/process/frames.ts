@@ -109,7 +109,7 @@ export class FrameReader {
       end = LENGTH_BYTES + this.#buffer.readUInt32LE(0);
       if (end > FRAME_BYTES_MAX) throw new BrokenChannel(`it sent ${end} bytes at once, more than ${FRAME_BYTES_MAX}`);
     }
-    if (got > end) throw new BrokenChannel('it said more than it was asked');
+    if (got > end) throw new BrokenChannel('it sent more replies than requests');
     this.#position = LENGTH_BYTES;
     this.#end = end;
   }
@@ -132,12 +132,12 @@ export class FrameReader {
 
   /** @throws BrokenChannel when the frame holds something behind the fields that were read. */
   finish(): void {
-    if (this.#position !== this.#end) throw new BrokenChannel('it sent more than belongs into an answer');
+    if (this.#position !== this.#end) throw new BrokenChannel('it sent an overlong reply');
   }
 
   #advance(bytes: number): number {
     const start = this.#position;
-    if (start + bytes > this.#end) throw new BrokenChannel('it sent less than belongs into an answer');
+    if (start + bytes > this.#end) throw new BrokenChannel('it sent a truncated reply');
     this.#position = start + bytes;
     return start;
   }

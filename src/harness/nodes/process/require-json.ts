@@ -19,7 +19,7 @@ function check(value: string): true {
     if (value.length > FLAT_CHARS_MAX) JSON.stringify(parsed);
     return true;
   } catch {
-    throw new ProtocolViolation(`the node sent a value that is no JSON: ${JSON.stringify(value.slice(0, 80))}`);
+    throw new ProtocolViolation(`the node sent a value that is not JSON: ${JSON.stringify(value.slice(0, 80))}`);
   }
 }
 

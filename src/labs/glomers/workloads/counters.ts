@@ -48,8 +48,8 @@ function expectSum({ history, router }: Scene, reads: readonly Exchange[]): void
   if (wrong === undefined) return;
   const right = reads.find(isRight);
   const behind = router.usedServices.has('seq-kv')
-    ? 'a read of seq-kv may return an old value, however long you wait: only a write of a new value brings a node up to date'
-    : 'messages get lost in a partition: send your counts again and again, and merge them so that no old one wins';
+    ? 'a read from seq-kv may be stale, however long you wait: only writing a new value brings a node up to date'
+    : 'messages are lost during a partition: resend your counts periodically, and merge them so that a stale count never wins';
   throw new PropertyViolated(rightSum, {
     message: right === undefined ? 'no node reads the sum of the additions' : 'the nodes end with different counters',
     expected: `every node reads ${tellSums(history)}, ${RECOVERY_MS / 1_000} s after the last addition`,

@@ -15,7 +15,7 @@ export const echo: Workload = {
       const wrong = succeeded(history, 'echo').find(({ request, reply }) => reply.echo !== request.echo);
       if (wrong === undefined) return;
       throw new PropertyViolated(sameEcho, {
-        message: `${wrong.node.spec.name} sent another text back`,
+        message: `${wrong.node.spec.name} echoed a different string`,
         expected: tellValue(wrong.request.echo),
         actual: tellValue(wrong.reply.echo),
         evidence: shownClash([wrong]),

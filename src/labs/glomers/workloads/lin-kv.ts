@@ -40,6 +40,6 @@ function judgeKey(all: readonly Exchange[]): void {
   expectLegal(checkLinearizable(casRegisterModel<number | null>(null), operations), exchanges, {
     property: linearizableKeys,
     message: `the replies for key ${all[0]?.request.key} are not linearizable`,
-    expected: 'one order of the requests explains all replies',
+    expected: 'some sequential order of the requests explains all replies',
   });
 }

@@ -50,7 +50,9 @@ export class Logs {
       const log = this.#logs.get(entry.key) ?? new Map<number, Entry>();
       const [atOffset = entry, ofMessage = entry] = [log.get(entry.offset), places.get(name)];
       if (!sent.has(name))
-        throw clash('a poll returned a message that was never accepted', 'only messages of clients', [entry]);
+        throw clash('a poll returned a message that was never accepted', 'only messages that clients have sent', [
+          entry,
+        ]);
       if (atOffset.msg !== entry.msg)
         throw clash('two messages have the same offset', 'one message at an offset', [atOffset, entry]);
       if (ofMessage.offset !== entry.offset)
@@ -92,7 +94,7 @@ export class Logs {
   expectAllSeen(): void {
     const [lost] = this.#unseen();
     if (lost !== undefined)
-      throw clash('no poll ever returned a confirmed message', 'a poll returns it in the end', [lost]);
+      throw clash('no poll ever returned an acknowledged message', 'a poll eventually returns it', [lost]);
   }
 
   #unseen(): Entry[] {
@@ -119,7 +121,7 @@ export class Logs {
       const skipped = this.#between(key, committed.get(key) ?? -1, offset);
       if (skipped === undefined) continue;
       throw new PropertyViolated(oneLog, {
-        message: 'an offset is listed as committed, which no client has committed',
+        message: 'an offset is listed as committed, but no client committed it',
         expected: `at most offset ${skipped.offset} of key ${key}, whose message nobody has processed`,
         actual: `${list.node.spec.name} lists offset ${offset}`,
         hint: 'keep the committed offset of a key apart from the end of its log',

@@ -52,9 +52,9 @@ function findCause({ sent }: Router, { name, numbers, add, misses }: Loss): Caus
   if (own !== undefined) {
     return {
       miss: own,
-      message: `${origin} took ${name}, and does not have it`,
+      message: `${origin} accepted ${name}, but does not have it`,
       story: `${origin} itself lacks it`,
-      hint: 'store a value before you confirm it, and let nothing that arrives later remove it',
+      hint: 'store a value before you acknowledge it, and never let a later message remove it',
       mistake: shown('mistake', add),
     };
   }
@@ -68,8 +68,8 @@ function findCause({ sent }: Router, { name, numbers, add, misses }: Loss): Caus
     return {
       miss,
       message: `${name} never reached ${to}`,
-      story: sent === undefined ? 'the nodes sent too much to follow it' : `no message to ${to} shows it`,
-      hint: 'pass on every new value, also one that came from another node, and let no unreachable node hold up the rest',
+      story: sent === undefined ? 'the nodes sent too many messages to trace it' : `no message to ${to} contains it`,
+      hint: 'forward every new value, including those from other nodes, and do not let an unreachable node block the rest',
       mistake: shown('mistake', add),
     };
   }
@@ -78,7 +78,7 @@ function findCause({ sent }: Router, { name, numbers, add, misses }: Loss): Caus
     return {
       miss,
       message: `${to} was sent ${name}, and does not have it`,
-      story: `${from} sent it at ${at} in ${body}, and nothing was in the way`,
+      story: `${from} sent it at ${at} in ${body}, and there was no partition`,
       hint: 'look at the handler of that message: it must keep every value that is new to the node',
       mistake: evidence('mistake', last, `sends ${body} to ${to}, which does not keep it`),
     };
@@ -90,8 +90,8 @@ function findCause({ sent }: Router, { name, numbers, add, misses }: Loss): Caus
     story: `${from} sent it ${times === 1 ? '' : `${times} times, last `}at ${at} in ${body}, during a partition`,
     hint:
       times === 1
-        ? 'sending reports no error when a message is lost: wait for a reply with a timeout, and send again until one comes'
-        : 'a partition can outlast any number of attempts: send again until the receiver has confirmed the value',
+        ? 'a lost message causes no error at the sender: wait for a reply with a timeout, and resend until one arrives'
+        : 'a partition can outlast any number of retries: resend until the receiver acknowledges the value',
     mistake: evidence('mistake', last, `sends ${body} to ${to}; it is lost, and never sent again`),
   };
 }

@@ -32,7 +32,7 @@ function transactions(write: Write): Workload {
           for (const exchange of succeeded(history, 'txn')) expectOwnWrites(exchange);
           const operations = history.map((exchange) => operationOf(exchange, write));
           for (const level of settings.levels) {
-            const words = { message: `the transactions break ${level.title}`, expected: level.promise };
+            const words = { message: `the transactions violate ${level.title}`, expected: level.promise };
             expectLegal(level.check(operations), history, { property: isolated, ...words });
           }
         },
@@ -98,7 +98,7 @@ function expectOwnWrites(exchange: Exchange): void {
       message: 'a transaction does not see its own write',
       expected: `the read of key ${key} shows ${written.get(key)}`,
       actual: tellBody(exchange.reply),
-      hint: 'if you collect writes until the end of a transaction, let its reads look at them first',
+      hint: 'if you buffer writes until the end of a transaction, its reads must check the buffer first',
       evidence: shownClash([exchange]),
     });
   }

@@ -26,11 +26,11 @@ function givenTwice(first: Exchange, second: Exchange): PropertyViolated {
   const [one, other] = [first, second].map(({ node, returnAt }) => `by ${node.spec.name} at ${tellTime(returnAt)}`);
   const isLong = typeof id === 'string' && id.startsWith(LONG_NUMBER);
   return new PropertyViolated(distinctIds, {
-    message: first.node === second.node ? 'a node gave out the same id twice' : 'two nodes gave out the same id',
-    expected: 'a new id for every request',
-    actual: `${tellValue(id)} was given out ${one}, and ${other}`,
+    message: first.node === second.node ? 'a node generated the same id twice' : 'two nodes generated the same id',
+    expected: 'a new id forevery request',
+    actual: `${tellValue(id)} was generated ${one}, and ${other}`,
     hint: isLong
-      ? 'send long ids as text: a number beyond 53 bits loses its last digits in JavaScript, and in Reply of the Go library'
+      ? 'send long ids as strings: a number beyond 53 bits loses its last digits in JavaScript, and in the Go library’s Reply'
       : distinctIds.hint,
     evidence: shownClash([first, second]),
   });

@@ -14,7 +14,7 @@ interface VersionedService extends Cluster {
 
 /** Expects ErrVersion for a put whose only request was refused. ErrMaybe would fit every history, so no checker minds it. */
 export async function certainRefusal(cluster: VersionedService, ending: Ending): Promise<void> {
-  ending.stage('nothing fails, and a put names an old version');
+  ending.stage('no faults, and a put has a stale version');
   const clerk = cluster.newClerk();
   for (const value of ['first', 'second']) await cluster.soon(clerk.overwrite(KEY, value));
   let requests = 0;
@@ -26,7 +26,7 @@ export async function certainRefusal(cluster: VersionedService, ending: Ending):
   const answer = await cluster.soon(clerk.put(KEY, 'too late', 1));
   if (answer !== 'ErrMaybe' || requests > 1) return;
   cluster.fail(knownOutcome, {
-    message: 'a put said ErrMaybe, although its clerk had asked only once',
+    message: 'a put returned ErrMaybe, although its clerk sent it only once',
     expected: 'ErrVersion: no earlier request can have taken effect',
     actual: answer,
   });

@@ -8,7 +8,7 @@ export async function expectAnswer(put: Promise<PutAnswer>, expected: PutAnswer,
   const answer = await put;
   if (answer === expected) return;
   throw new PropertyViolated(answer === 'OK' ? oneWriterPerVersion : rightErrors, {
-    message: 'a put got the wrong answer',
+    message: 'a put returned the wrong result',
     expected: `${expected}: ${why}`,
     actual: answer,
   });
@@ -27,7 +27,7 @@ export async function expectFound(
   if (found.value === expected.value && found.version === expected.version) return;
   judge?.();
   throw new PropertyViolated(wholeValues, {
-    message: 'a get returned something else than what was put',
+    message: 'a get returned something other than what was put',
     expected: show(expected),
     actual: show(found),
   });

@@ -22,47 +22,47 @@ const LOST: Explanation = {
 const WRONG_VERSION: Explanation = {
   property: wholeValues,
   message: 'a get returned a value with the wrong version',
-  expected: 'the version that the put of this value has made',
+  expected: 'the version created by the put of this value',
 };
 
 const EXPLANATIONS: Partial<Record<NotLinearizable['anomaly'], Explanation>> = {
   'stale-read': {
     property: freshReads,
-    message: 'a get returned an old value',
-    expected: 'every get shows the puts that had returned before it was called',
+    message: 'a get returned a stale value',
+    expected: 'every get reflects the puts that completed before it was called',
   },
   'order-append': LOST,
   'same-version': {
     property: oneWriterPerVersion,
-    message: 'a version was replaced twice',
-    expected: 'of all puts that name a version, one succeeds',
+    message: 'two puts succeeded with the same version',
+    expected: 'at most one put succeeds for each version',
   },
   'hidden-write': {
     property: maybeAfterRetry,
-    message: 'a put took effect, and its client was told that it was refused',
-    expected: 'ErrMaybe, since an earlier request of the same put may have been carried out',
+    message: 'a put took effect, but its client was told that it was rejected',
+    expected: 'ErrMaybe, since an earlier attempt of the same put may have been executed',
   },
   'wrong-refusal': {
     property: rightErrors,
-    message: 'a put was refused for a reason that did not hold',
-    expected: 'OK when the version is the right one, ErrNoKey without a key, and else ErrVersion',
+    message: 'a put was rejected with an error that does not fit the key’s state',
+    expected: 'OK if the version matches, ErrNoKey if the key does not exist, and otherwise ErrVersion',
   },
   enclosed: {
     property: knownOutcome,
-    message: 'a put had no effect, and its client was told ErrMaybe',
-    expected: 'a clerk that asks until the put is carried out or refused',
+    message: 'a put had no effect, but returned ErrMaybe',
+    expected: 'the clerk retries until the put is executed or rejected',
   },
   phantom: {
     property: wholeValues,
-    message: 'a get returned what nobody had put',
-    expected: 'the value of one put, with the version that it made',
+    message: 'a get returned a value that was never put',
+    expected: 'the value of some put, with the version that it created',
   },
 };
 
 const NO_ORDER: Explanation = {
   property: linearizability,
-  message: 'no order of the operations explains what the clients saw',
-  expected: 'one order for all clients, in which each operation lies between its call and its return',
+  message: 'the history of the clients’ operations is not linearizable',
+  expected: 'a single order of all operations, in which each takes effect between its call and its return',
 };
 
 /** @throws PropertyViolated when the history is not linearizable, and Inconclusive when the checker cannot tell. */
@@ -77,7 +77,7 @@ export function expectVersionsLinearizable(operations: readonly VersionedOperati
   throw new PropertyViolated(property, {
     message,
     expected,
-    actual: [`${verdict.reason}; of ${operations.length} operations these clash:`, ...shown].join('\n'),
+    actual: [`${verdict.reason}; of ${operations.length} operations, these conflict:`, ...shown].join('\n'),
     evidence: versionedEvidence(operations, verdict.culprits),
   });
 }

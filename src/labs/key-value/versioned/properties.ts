@@ -3,28 +3,28 @@ import type { Property } from '../../lab-test/failure.ts';
 export const oneWriterPerVersion: Property = {
   name: 'one writer per version',
   kind: 'safety',
-  statement: 'a put replaces a value only if the key has the version that the put names (key/value server lab)',
+  statement: 'a put replaces a value only if its version matches the key’s (key/value server lab)',
 };
 
 export const rightErrors: Property = {
   name: 'right errors',
   kind: 'safety',
   statement:
-    'a put is refused with ErrVersion if the key has another version, and with ErrNoKey if there is no such key and the put names another version than 0 (key/value server lab)',
-  hint: 'a put at version 0 makes a key; ErrNoKey is for a key that does not exist, and ErrVersion for one that has another version',
+    'a put returns ErrVersion if the key has a different version, and ErrNoKey if the key does not exist and the put’s version is not 0 (key/value server lab)',
+  hint: 'a put with version 0 creates the key; otherwise return ErrNoKey for a missing key, and ErrVersion for a version mismatch',
 };
 
 export const maybeAfterRetry: Property = {
   name: 'ErrMaybe after a retry',
   kind: 'safety',
   statement:
-    'a clerk says ErrVersion only when it is certain that the put had no effect, and else ErrMaybe (key/value server lab)',
-  hint: 'when an earlier request of the same put had no answer, ErrVersion may be the trace of that request: return ErrMaybe then, and ErrVersion only when the first request was answered so',
+    'a clerk returns ErrVersion only if the put certainly had no effect, and otherwise ErrMaybe (key/value server lab)',
+  hint: 'if an earlier attempt got no reply, it may be the cause of the ErrVersion: return ErrMaybe then, and ErrVersion only if the first attempt got it',
 };
 
 export const knownOutcome: Property = {
   name: 'ErrMaybe only when in doubt',
   kind: 'safety',
-  statement: 'a clerk says ErrMaybe only after a retry that was refused with ErrVersion (key/value server lab)',
-  hint: 'ask until there is an answer; OK is OK, also to a retry, and ErrVersion to the first request is ErrVersion',
+  statement: 'a clerk returns ErrMaybe only if a retry was rejected with ErrVersion (key/value server lab)',
+  hint: 'retry until there is a reply; return OK for OK, even on a retry, and ErrVersion if the first attempt got it',
 };

@@ -78,7 +78,7 @@ export class VersionedClerk {
     const output = read(JSON.parse(json));
     if (output === undefined) {
       throw new PropertyViolated(wholeValues, {
-        message: `a ${input.op} of ${this.node.spec.name} returned no answer of a key/value store`,
+        message: `a ${input.op} by ${this.node.spec.name} returned a malformed result`,
         expected:
           input.op === 'get'
             ? "{ value, version, err: 'OK' } with a version from 1 on, or err: 'ErrNoKey'"

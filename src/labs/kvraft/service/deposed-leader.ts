@@ -7,11 +7,11 @@ const ROUNDS = 2;
 
 export const deposedLeader = defineKvTest({
   name: 'kvraft/service/deposed-leader',
-  title: 'a request whose leader was deposed completes, although nobody writes anything else',
+  title: 'a request to a deposed leader completes, even if no other client writes',
   property: progress,
   servers: 3,
   isExtra: true,
-  faults: ['leader cut off with a request, and reunited when there is another leader'],
+  faults: ['leader partitioned with a pending request, and reconnected once there is a new leader'],
   minimum: { operations: 2 * ROUNDS + 1, faults: { partition: 2 * ROUNDS, mute: ROUNDS } },
   async run({ cluster }) {
     const clerk = cluster.newClerk();
@@ -24,7 +24,11 @@ export const deposedLeader = defineKvTest({
       const append = clerk.append('k', `x ${round} y`);
       await untilStored(cluster, leader);
       await cluster.elapse(2 * ELECTION_MS);
-      await cluster.until(progress, 'the others have a leader', async () => (await cluster.electedLeader()) !== leader);
+      await cluster.until(
+        progress,
+        'the other servers elect a leader',
+        async () => (await cluster.electedLeader()) !== leader,
+      );
 
       // No other entry ever takes the index of the request. The new term alone must tell the old leader that it has
       // lost it.

@@ -7,7 +7,7 @@ const APPENDS = 20;
 
 export const duplicatedRequests = defineKvTest({
   name: 'kvraft/service/duplicated-requests',
-  title: 'requests that arrive twice',
+  title: 'duplicated requests take effect once',
   property: exactlyOnce,
   servers: 3,
   isExtra: true,

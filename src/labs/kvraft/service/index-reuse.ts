@@ -8,11 +8,11 @@ const HEARTBEATS_MS = 250;
 
 export const indexReuse = defineKvTest({
   name: 'kvraft/service/index-reuse',
-  title: 'another entry committed at the index of a waiting request',
+  title: 'a waiting request does not succeed when a different entry commits at its index',
   property: durableWrites,
   servers: 3,
   isExtra: true,
-  faults: ['leader cut off, and reunited while it has a request for which there is another entry by now'],
+  faults: ['leader partitioned, and reconnected after a different entry has taken the index of its pending request'],
   minimum: { operations: ROUNDS * (OTHERS + 3), faults: { partition: 3 * ROUNDS, mute: ROUNDS } },
   async run({ cluster }) {
     const everywhere = cluster.newClerk();

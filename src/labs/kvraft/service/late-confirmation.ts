@@ -14,12 +14,12 @@ const ANSWER_MS = 60;
 
 export const lateConfirmation = defineKvTest({
   name: 'kvraft/service/late-confirmation',
-  title: 'a deposed leader that hears very late that others have its entry does not answer with old values',
+  title: 'a deposed leader does not serve stale reads after delayed AppendEntries replies',
   property: freshReads,
-  hint: 'put gets through the log too: a majority that had an entry once may follow another leader by now, so a lease counts from when the entry was sent',
+  hint: 'put gets through the log too: a majority that once acknowledged an entry may have a new leader by now, so a lease counts from when the entry was sent',
   servers: 3,
   isExtra: true,
-  faults: ['replies to a leader that arrive 3 s later, when there is another leader', 'leader cut off'],
+  faults: ['replies to a leader delayed by 3 s, until there is a new leader', 'leader partitioned away'],
   minimum: { operations: 4 * ROUNDS, faults: { partition: 2 * ROUNDS, 'link-quality': 2 * ROUNDS } },
   async run({ cluster }) {
     const { world } = cluster;
@@ -46,7 +46,7 @@ export const lateConfirmation = defineKvTest({
       const early = await within(world, ANSWER_MS, read);
       if (early !== undefined && early !== `new ${round}`) {
         await cluster.blame(['k'], {
-          message: 'a get was answered by a leader that had been deposed',
+          message: 'a deposed leader answered a get',
           expected: JSON.stringify(`new ${round}`),
           actual: JSON.stringify(early),
         });

@@ -6,7 +6,7 @@ const LATE_MS = [300, 2_500] as const;
 
 export const lateCopies = defineKvTest({
   name: 'kvraft/service/late-copies',
-  title: 'copies of puts and appends that arrive seconds later, when others have written since',
+  title: 'delayed duplicates of puts and appends do not undo later writes',
   property: exactlyOnce,
   servers: 3,
   isExtra: true,
@@ -28,7 +28,7 @@ export const lateCopies = defineKvTest({
       const value = await cluster.soon(other.get(`put ${round}`));
       if (value === `x ${round} early y`) {
         cluster.fail(exactlyOnce, {
-          message: 'a put took effect again, after another one had replaced it',
+          message: 'a put took effect again, after a later put had overwritten it',
           expected: JSON.stringify(`x ${round} late y`),
           actual: JSON.stringify(value),
         });

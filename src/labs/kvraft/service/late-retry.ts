@@ -10,9 +10,9 @@ const PASSERS_BY = [110, 120] as const;
 
 export const lateRetry = defineKvTest({
   name: 'kvraft/service/late-retry',
-  title: 'a client that can ask again only after many others have written is still known',
+  title: 'a retry is still detected as a duplicate after many other clients have written',
   property: exactlyOnce,
-  hint: 'remember the last number of every client for good: nobody knows for how long a client has been trying, or how many write meanwhile',
+  hint: 'keep every client’s last request number forever: there is no bound on how long a client retries, or on how many others write meanwhile',
   servers: 3,
   isExtra: true,
   faults: ['a client’s replies lost, and then all its messages, for 18 s'],
@@ -29,7 +29,7 @@ export const lateRetry = defineKvTest({
   },
   async end(cluster, ending) {
     const clients = ending.draw('clients', PASSERS_BY);
-    ending.stage(`${clients} new clients append once each, and no two of them may have the same id`);
+    ending.stage(`${clients} new clients append once each, so their ids must all differ`);
     const texts = Array.from({ length: clients }, (_, client) => `x guest ${client} y`);
     for (const text of texts) {
       const clerk = cluster.newClerk();

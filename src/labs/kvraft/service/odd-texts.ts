@@ -4,7 +4,7 @@ import { expectOddTexts, ODD_TEXT_COUNT, writeOddTexts } from '../odd-texts.ts';
 
 export const oddTexts = defineKvTest({
   name: 'kvraft/service/odd-texts',
-  title: 'any string is a key and a value: empty ones, __proto__, several lines',
+  title: 'any string works as a key or value: empty, __proto__, multi-line',
   property: wholeValues,
   servers: 3,
   isExtra: true,

@@ -12,7 +12,7 @@ export const onePartition = defineKvTest({
   title: 'progress in majority, no progress in minority, completion after heal',
   property: noMinorityProgress,
   servers: 5,
-  faults: ['the leader and another server cut off from the other three'],
+  faults: ['the leader and one follower partitioned from the other three'],
   minimum: { operations: 9, faults: { partition: 2 } },
   async run({ cluster }) {
     const everywhere = cluster.newClerk();
@@ -47,14 +47,14 @@ function expectNoneDone(cluster: KvCluster, isPutDone: boolean, isGetDone: boole
   if (isGetDone) {
     cluster.fail(freshReads, {
       message: 'a get completed on servers that cannot reach a majority',
-      expected: 'no answer: the majority may have gone on without them',
+      expected: 'no reply: the majority may have moved on without them',
       actual: 'the leader from before the partition answered it',
     });
   }
   if (isPutDone) {
     cluster.fail(noMinorityProgress, {
       message: 'a put completed on servers that cannot reach a majority',
-      expected: 'no answer: nothing can be committed there',
+      expected: 'no reply: a minority cannot commit',
       actual: 'the leader from before the partition acknowledged it',
     });
   }

@@ -7,17 +7,17 @@ import { defineKvTest } from '../define-kv-test.ts';
 const ROUNDS = 3;
 
 const REPEATED = {
-  message: 'a text that a client wrote again is missing',
-  hint: 'a duplicate is known by the client and the number of its operation, not by what it writes',
+  message: 'a string that a client wrote a second time is missing',
+  hint: 'detect a duplicate by client id and request number, not by what it writes',
 };
 const EMPTY = {
-  message: 'an empty text did not replace the value',
-  hint: 'an empty string is a value like any other: test for undefined, not for falsy values',
+  message: 'a put of the empty string did not replace the value',
+  hint: 'an empty string is a value like any other: do not treat it as a missing one',
 };
 
 export const sameTexts = defineKvTest({
   name: 'kvraft/service/same-texts',
-  title: 'a client that writes the same text again has written it again, an empty one too',
+  title: 'two writes of the same string, even an empty one, are not mistaken for duplicates',
   property: wholeValues,
   servers: 3,
   isExtra: true,

@@ -8,11 +8,11 @@ const ANSWER_MS = 60;
 
 export const staleRead = defineKvTest({
   name: 'kvraft/service/stale-read',
-  title: 'a leader that was just asked, then cut off, does not answer with what others have overwritten',
+  title: 'a leader that is partitioned right after a read does not serve stale reads',
   property: freshReads,
   servers: 3,
   isExtra: true,
-  faults: ['leader cut off right after a read, with a client on its side'],
+  faults: ['leader partitioned right after a read, with a client on its side'],
   minimum: { operations: 4 * ROUNDS, faults: { partition: 2 * ROUNDS } },
   async run({ cluster }) {
     for (let round = 0; round < ROUNDS; round++) {
@@ -30,7 +30,7 @@ export const staleRead = defineKvTest({
       const early = await within(cluster.world, ANSWER_MS, read);
       if (early !== undefined && early !== `new ${round}`) {
         await cluster.blame(['k'], {
-          message: 'a get was answered by a leader that had been deposed',
+          message: 'a deposed leader answered a get',
           expected: JSON.stringify(`new ${round}`),
           actual: JSON.stringify(early),
         });

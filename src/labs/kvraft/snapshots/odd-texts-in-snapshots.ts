@@ -6,7 +6,7 @@ import { fillLog } from '../unanswered-append.ts';
 
 export const oddTextsInSnapshots = defineKvTest({
   name: 'kvraft/snapshots/odd-texts-in-snapshots',
-  title: 'any string comes back from a snapshot, as a key and as a value',
+  title: 'any string survives a snapshot, as a key and as a value',
   property: wholeValues,
   servers: 3,
   maxRaftState: 1000,

@@ -6,12 +6,12 @@ import { untilStored } from '../until-stored.ts';
 
 export const requestOvertakenBySnapshot = defineKvTest({
   name: 'kvraft/snapshots/request-overtaken-by-snapshot',
-  title: 'a request at a deposed leader completes, once, although a snapshot takes the place of its entry',
+  title: 'a request at a deposed leader completes exactly once when a snapshot replaces its entry',
   property: exactlyOnce,
   servers: 3,
   maxRaftState: 1000,
   isExtra: true,
-  faults: ['leader cut off with a request until the others have trimmed their logs'],
+  faults: ['leader partitioned with a pending request until the others have trimmed their logs'],
   minimum: { operations: 48, faults: { partition: 2, mute: 1 } },
   async run({ cluster }) {
     const clerk = cluster.newClerk();
@@ -27,7 +27,7 @@ export const requestOvertakenBySnapshot = defineKvTest({
 
     // The old leader never sees what was committed at the index of its own entry.
     cluster.heal();
-    await cluster.until(progress, `${leader.spec.name} is up to date`, () => leader.disk.snapshot !== '');
+    await cluster.until(progress, `${leader.spec.name} catches up`, () => leader.disk.snapshot !== '');
     cluster.limit(clerk, cluster.servers);
     await cluster.soon(append);
     await cluster.expectValue(clerk, 'k', 'x start yx once y');

@@ -7,7 +7,7 @@ const KEYS = 5;
 
 export const restartAfterTrim = defineKvTest({
   name: 'kvraft/snapshots/restart-after-trim',
-  title: 'what is in no log any more is there after a restart',
+  title: 'data trimmed from every log survives a restart',
   property: durableWrites,
   servers: 3,
   maxRaftState: 1000,

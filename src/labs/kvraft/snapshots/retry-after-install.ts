@@ -6,13 +6,13 @@ import { appendUnanswered, fillLog } from '../unanswered-append.ts';
 
 export const retryAfterInstall = defineKvTest({
   name: 'kvraft/snapshots/retry-after-install',
-  title: 'retry at a new leader that knows of the request from an installed snapshot only',
+  title: 'a new leader detects a duplicate that it knows only from an installed snapshot',
   property: exactlyOnce,
   servers: 3,
   maxRaftState: 1000,
   isExtra: true,
   faults: [
-    'a server cut off until the others have trimmed their logs, then the only one that can be elected',
+    'a server partitioned until the others have trimmed their logs, then the only one that can be elected',
     'a client’s replies lost meanwhile',
   ],
   minimum: { operations: 49, faults: { cut: 2, partition: 2, mute: 3 } },
@@ -28,7 +28,7 @@ export const retryAfterInstall = defineKvTest({
     // Only the server that was cut off can call others from now on, so only it can be elected. First it needs all that
     // they have.
     cluster.heal();
-    await cluster.until(progress, `${late.spec.name} has a snapshot`, () => late.disk.snapshot !== '');
+    await cluster.until(progress, `${late.spec.name} gets a snapshot`, () => late.disk.snapshot !== '');
     await cluster.elapse(ELECTION_MS);
     cluster.mute(...others);
     await cluster.until(progress, `${late.spec.name} leads`, async () => (await cluster.electedLeader()) === late);

@@ -5,7 +5,7 @@ import { appendUnanswered, fillLog } from '../unanswered-append.ts';
 
 export const retryAfterRestore = defineKvTest({
   name: 'kvraft/snapshots/retry-after-restore',
-  title: 'retry of a request that is covered by the snapshots of restarted servers',
+  title: 'servers restarted from snapshots still detect a duplicate request',
   property: exactlyOnce,
   servers: 3,
   maxRaftState: 1000,

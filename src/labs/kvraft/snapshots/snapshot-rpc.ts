@@ -14,7 +14,7 @@ export const snapshotRpc = defineKvTest({
   property: catchUpBySnapshot,
   servers: 3,
   maxRaftState: 1000,
-  faults: ['a server cut off while the others trim their logs, then needed for a majority'],
+  faults: ['a server partitioned while the others trim their logs, then needed for a majority'],
   minimum: { operations: PUTS + 12, faults: { partition: 3 } },
   async run({ cluster }) {
     const [first, second, third] = cluster.servers as [SimNode, SimNode, SimNode];
@@ -42,7 +42,7 @@ export const snapshotRpc = defineKvTest({
     if (log.isObserving && log.installedBy(third) === 0) {
       cluster.fail(catchUpBySnapshot, {
         message: `${third.spec.name} caught up without a snapshot`,
-        expected: 'a snapshot handed to its service: the entries that it lacks have been trimmed elsewhere',
+        expected: 'a snapshot delivered to its service: the other servers have trimmed the entries that it lacks',
         actual: 'entries only',
       });
     }

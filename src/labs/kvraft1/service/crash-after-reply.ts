@@ -7,11 +7,11 @@ const CRASH_WITHIN_MS = 10_000;
 
 export const crashAfterReply = defineKvraft1Test({
   name: 'kvraft1/service/crash-after-reply',
-  title: 'leader crashes right after it has replied',
+  title: 'a write survives a leader crash right after the reply',
   property: durableWrites,
   servers: 3,
   isExtra: true,
-  faults: ['leader crashed between its reply to a client and whatever it does next'],
+  faults: ['leader crashed immediately after replying to a client'],
   minimum: { operations: 3 * ROUNDS, faults: { 'crash-point': ROUNDS } },
   async run({ cluster }) {
     const clerk = cluster.newClerk();

@@ -7,7 +7,7 @@ const DOWN_MS = 8_000;
 
 export const nobodyAnswers = defineKvraft1Test({
   name: 'kvraft1/service/nobody-answers',
-  title: 'a put waits while no server runs, and is carried out then',
+  title: 'a put waits while all servers are down, and completes when they are back',
   property: knownOutcome,
   servers: 3,
   isExtra: true,
@@ -21,8 +21,8 @@ export const nobodyAnswers = defineKvraft1Test({
     const early = await within(cluster.world, DOWN_MS, put);
     if (early !== undefined) {
       cluster.fail(knownOutcome, {
-        message: 'a put returned although no server ran',
-        expected: 'no answer yet: nobody knows what will become of the put',
+        message: 'a put returned while all servers were down',
+        expected: 'no result yet: the outcome of the put is unknown',
         actual: early,
       });
     }

@@ -14,7 +14,7 @@ export const onePartition = defineKvraft1Test({
   property: noMinorityProgress,
   servers: 5,
   isUnreliable: true,
-  faults: ['the leader and another server cut off from the other three'],
+  faults: ['the leader and one follower partitioned from the other three'],
   minimum: { operations: 8, faults: { partition: 2 } },
   async run({ cluster }) {
     const judge = () => cluster.expectLinearizable();
@@ -33,14 +33,14 @@ export const onePartition = defineKvraft1Test({
     if ((await within(cluster.world, SILENCE_MS, lateGet)) !== undefined) {
       cluster.fail(freshReads, {
         message: 'a get completed on servers that cannot reach a majority',
-        expected: 'no answer: the majority may have gone on without them',
+        expected: 'no reply: the majority may have moved on without them',
         actual: 'the leader from before the partition answered it',
       });
     }
     if ((await within(cluster.world, SILENCE_MS, latePut)) !== undefined) {
       cluster.fail(noMinorityProgress, {
         message: 'a put completed on servers that cannot reach a majority',
-        expected: 'no answer: nothing can be committed there',
+        expected: 'no reply: a minority cannot commit',
         actual: 'the leader from before the partition acknowledged it',
       });
     }

@@ -8,11 +8,11 @@ const REPLICATION_MS = 150;
 
 export const retryAtNewLeader = defineKvraft1Test({
   name: 'kvraft1/service/retry-at-new-leader',
-  title: 'a put that the old leader has replicated is refused on its retry, and says ErrMaybe',
+  title: 'a put that the old leader replicated returns ErrMaybe after its retry is rejected',
   property: maybeAfterRetry,
   servers: 3,
   isExtra: true,
-  faults: ['leader crashed when its followers have the entry, and before it hears of that'],
+  faults: ['leader crashed after its followers stored the entry, before their replies arrived'],
   minimum: { operations: 3 * ROUNDS, faults: { cut: 2 * ROUNDS, crash: ROUNDS } },
   async run({ cluster }) {
     const clerk = cluster.newClerk();

@@ -9,11 +9,11 @@ const ANSWER_MS = 60;
 
 export const staleRead = defineKvraft1Test({
   name: 'kvraft1/service/stale-read',
-  title: 'a leader that was just asked, then cut off, does not answer with what others have overwritten',
+  title: 'a leader that is partitioned right after a read does not serve stale reads',
   property: freshReads,
   servers: 3,
   isExtra: true,
-  faults: ['leader cut off right after a read, with a client on its side'],
+  faults: ['leader partitioned right after a read, with a client on its side'],
   minimum: { operations: 4 * ROUNDS, faults: { partition: 2 * ROUNDS } },
   async run({ cluster }) {
     for (let round = 0; round < ROUNDS; round++) {

@@ -14,7 +14,7 @@ export const snapshotRpc = defineKvraft1Test({
   property: catchUpBySnapshot,
   servers: 3,
   maxRaftState: 1_000,
-  faults: ['a server cut off while the others trim their logs, then needed for a majority'],
+  faults: ['a server partitioned while the others trim their logs, then needed for a majority'],
   minimum: { operations: 3 * PUTS, faults: { partition: 3 } },
   async run({ cluster }) {
     const judge = () => cluster.expectLinearizable();
@@ -38,7 +38,7 @@ export const snapshotRpc = defineKvraft1Test({
     if (log.isObserving && log.installedBy(third) === 0) {
       cluster.fail(catchUpBySnapshot, {
         message: `${third.spec.name} caught up without a snapshot`,
-        expected: 'a snapshot handed to its service: the entries that it lacks have been trimmed elsewhere',
+        expected: 'a snapshot delivered to its service: the other servers have trimmed the entries that it lacks',
         actual: 'entries only',
       });
     }

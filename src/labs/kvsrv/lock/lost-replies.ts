@@ -13,11 +13,11 @@ const PAUSE_MS = [5, 40] as const;
 
 export const lostLockReplies = defineLockTest({
   name: 'kvsrv/lock-lost-replies',
-  title: 'lock: a client learns only later whether it has got or released the lock',
+  title: 'lock: acquiring and releasing work when replies are lost',
   property: mutualExclusion,
-  hint: 'a put that says ErrMaybe may have worked: the value of the key says who holds the lock',
+  hint: 'a put that returns ErrMaybe may have succeeded: the key’s value tells who holds the lock',
   isExtra: true,
-  faults: ['the server’s replies to one client after another lost, while its requests arrive'],
+  faults: ['the server’s replies lost for one client after another, while requests still arrive'],
   minimum: { uses: USES_MIN, faults: { cut: 2 * TURNS } },
   async run({ cluster }) {
     const clients = Array.from({ length: CLIENTS }, () => cluster.newClient());

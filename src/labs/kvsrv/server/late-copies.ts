@@ -8,10 +8,10 @@ const LATE_MS = [0, 1_500] as const;
 
 export const lateCopies = defineKvsrvTest({
   name: 'kvsrv/late-copies',
-  title: 'requests that arrive twice, or when others have written since',
+  title: 'duplicated and delayed requests do not undo later writes',
   property: oneWriterPerVersion,
   isExtra: true,
-  faults: ['every request delivered again, up to 1.5 s later', 'a fifth of the requests held back for as long'],
+  faults: ['every request delivered again, up to 1.5 s later', 'a fifth of the requests delayed by as much'],
   minimum: { operations: CLIENTS * PUTS, faults: { 'link-quality': CLIENTS } },
   async run({ cluster }) {
     const clients = Array.from({ length: CLIENTS }, async (_, client) => {

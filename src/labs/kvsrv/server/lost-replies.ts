@@ -8,7 +8,7 @@ const ARRIVAL_MS = 20;
 
 export const lostReplies = defineKvsrvTest({
   name: 'kvsrv/lost-replies',
-  title: 'a put whose answer is lost says ErrMaybe, and has been carried out once',
+  title: 'a put whose reply is lost returns ErrMaybe, and is executed once',
   property: maybeAfterRetry,
   isExtra: true,
   faults: ['the server’s replies lost, while requests still arrive'],
@@ -26,8 +26,8 @@ export const lostReplies = defineKvsrvTest({
       const answer = await cluster.soon(put);
       if (answer === 'ErrMaybe') continue;
       cluster.fail(maybeAfterRetry, {
-        message: 'a put whose first answer was lost does not say ErrMaybe',
-        expected: 'ErrMaybe: a retry was refused, and nobody knows whether an earlier request was carried out',
+        message: 'a put whose first reply was lost did not return ErrMaybe',
+        expected: 'ErrMaybe: the retry was rejected, and an earlier attempt may have been executed',
         actual: answer,
       });
     }

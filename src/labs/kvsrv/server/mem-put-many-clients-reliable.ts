@@ -20,15 +20,15 @@ export const memPutManyClientsReliable = defineKvsrvTest({
     const succeeded = await cluster.soon(world.call(crowd, 'put', [CLERKS]));
     if (succeeded !== String(CLERKS)) {
       cluster.fail(everyCallReturns, {
-        message: 'a put failed although nobody else writes',
-        expected: `${CLERKS} puts that say OK`,
+        message: 'a put failed although no other client writes',
+        expected: `${CLERKS} puts that return OK`,
         actual: `${succeeded}`,
       });
     }
     const kept = (await countKept()) - before;
     if (kept <= KEPT_MAX) return;
     cluster.fail(memoryless, {
-      message: 'the server keeps something of every client',
+      message: 'the server keeps state for every client',
       expected: `at most ${KEPT_MAX} new entries in its tables after ${CLERKS} clients have written one key`,
       actual: `${kept}`,
     });

@@ -6,16 +6,16 @@ import { defineKvsrvTest } from '../define-kvsrv-test.ts';
 
 export const oddTexts = defineKvsrvTest({
   name: 'kvsrv/odd-texts',
-  title: 'any string is a key and a value: empty ones, __proto__, several lines',
+  title: 'any string works as a key or value: empty, __proto__, multi-line',
   property: wholeValues,
-  hint: 'keep values in a Map: a plain object has keys like __proto__ of its own; an empty value is a value like any other',
+  hint: 'if you keep values in a plain object, beware of inherited keys such as __proto__; an empty value is a value like any other',
   isExtra: true,
   minimum: { operations: 3 * ODD_TEXTS.length },
   async run({ cluster }) {
     const clerk = cluster.newClerk();
     for (const key of ODD_TEXTS) await expectFound(cluster.soon(clerk.get(key)), { value: '', version: 0 });
     for (const [i, key] of ODD_TEXTS.entries()) {
-      await expectAnswer(cluster.soon(clerk.put(key, valueUnder(i), 0)), 'OK', 'version 0 makes a key');
+      await expectAnswer(cluster.soon(clerk.put(key, valueUnder(i), 0)), 'OK', 'version 0 creates the key');
     }
     for (const [i, key] of ODD_TEXTS.entries()) {
       await expectFound(cluster.soon(clerk.get(key)), { value: valueUnder(i), version: 1 });

@@ -10,10 +10,10 @@ const STEPS = 15;
 
 export const swarm = defineKvsrvTest({
   name: 'kvsrv/swarm',
-  title: 'a mix of faults that the seed chooses',
+  title: 'a random mix of faults',
   property: linearizability,
   isExtra: true,
-  faults: ['five kinds of disturbances, two at a time, in turn'],
+  faults: ['five kinds of random faults, two at a time'],
   minimum: { operations: 4 * CLIENTS },
   async run({ cluster }) {
     let isOver = false;

@@ -21,13 +21,13 @@ export const unreliableNet = defineKvsrvTest({
       if (found.version === version + 1 && (answer === 'OK' || answer === 'ErrMaybe')) continue;
       cluster.expectLinearizable();
       cluster.fail(maybeAfterRetry, {
-        message: 'the only client’s put was refused',
-        expected: 'OK, or ErrMaybe when an answer was lost',
+        message: 'the only client’s put was rejected',
+        expected: 'OK, or ErrMaybe if a reply was lost',
         actual: answer,
       });
     }
     requireMinimum([
-      { what: 'puts whose answer was lost (ErrMaybe)', least: 1, count: maybes, owedTo: maybeAfterRetry },
+      { what: 'puts whose reply was lost (ErrMaybe)', least: 1, count: maybes, owedTo: maybeAfterRetry },
     ]);
   },
 });

@@ -56,7 +56,7 @@ function failureOf(divergence: Divergence | undefined, second: TestRun, events: 
     message:
       divergence === undefined
         ? 'two runs with the same seed differ in length'
-        : `two runs with the same seed differ from event ${divergence.entry.event} on, in ${second.nodes[divergence.entry.node]}`,
+        : `two runs with the same seed diverge at event ${divergence.entry.event}, in ${second.nodes[divergence.entry.node]}`,
     expected: `the same as the first time: ${expected}`,
     actual: `the second time: ${actual}`,
     hint: 'look for what depends on the machine and not on the events: how deep the stack is when a recursion overflows, how much memory there is',

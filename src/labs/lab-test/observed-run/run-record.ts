@@ -6,6 +6,8 @@ import type { Site } from '../../../harness/nodes/variables/code-note.ts';
  * data and imports only types, because the page's script reads it, too.
  */
 export interface RunRecord {
+  /** True if the labs' methods are shown with Go's names. */
+  hasGoNames?: boolean;
   endMs: number;
   /** By node id. */
   nodes: readonly RecordedNode[];

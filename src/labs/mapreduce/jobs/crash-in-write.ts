@@ -4,7 +4,7 @@ import { atomicOutput } from '../properties.ts';
 
 export const crashInWrite = defineMapReduceTest({
   name: 'mapreduce/crash-in-write',
-  title: 'a worker that crashes while it writes leaves no broken output',
+  title: 'a worker that crashes in the middle of a write leaves no partial output',
   property: atomicOutput,
   application: 'indexer',
   isExtra: true,

@@ -8,7 +8,7 @@ export const crash = defineMapReduceTest({
   title: 'crash test',
   property: reExecution,
   application: 'crash',
-  faults: ['a third of all calls of map and reduce end their worker, another third take up to 10 s', 'a worker killed'],
+  faults: ['a third of all map and reduce calls crash their worker, another third take up to 10 s', 'a worker killed'],
   minimumFaults: { crash: 1 },
   async run({ cluster }) {
     cluster.launch();

@@ -10,12 +10,12 @@ const READING_MS = 1;
 
 export const lateMap = defineMapReduceTest({
   name: 'mapreduce/late-map',
-  title: 'a slow worker writes the files of a map task again while reduce tasks read them',
+  title: 'a straggler’s map output does not corrupt the files that reduce tasks are reading',
   property: sequentialEquivalence,
   hint: 'write intermediate files under a temporary name, and rename them when they are complete: a reduce task may be reading them',
   application: 'wc',
   isExtra: true,
-  faults: ['three map tasks held up until other workers have done them and read what they wrote'],
+  faults: ['three map tasks stalled until other workers have redone them and read their output'],
   async run({ cluster }) {
     const slow = Array.from({ length: SLOW_WORKERS }, () => cluster.launch(['map']));
     await cluster.untilCalls((tasks) => slow.every((worker) => tasks.lastOf(worker) !== undefined));
@@ -24,7 +24,7 @@ export const lateMap = defineMapReduceTest({
     await cluster.untilEnded(cluster.coordinator);
     for (const worker of slow) await cluster.release(worker, 'map');
     await cluster.finish();
-    requireMinimum([{ what: 'slow map tasks whose files somebody read', least: 1, count: released.size }]);
+    requireMinimum([{ what: 'slow map tasks whose files were read', least: 1, count: released.size }]);
   },
 });
 

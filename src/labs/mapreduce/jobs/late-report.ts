@@ -11,13 +11,13 @@ const SILENCE_MS = 20_000;
 
 export const lateReport = defineMapReduceTest({
   name: 'mapreduce/late-report',
-  title: 'a slow worker that reports a map task when reduce tasks have begun does not finish any of these',
+  title: 'a straggler’s late report of a map task does not complete a reduce task',
   property: sequentialEquivalence,
-  hint: 'let a completion say which phase the task belongs to: map tasks and reduce tasks have the same numbers',
+  hint: 'a completion report must name the task’s phase: map tasks and reduce tasks use the same numbers',
   application: 'wc',
   isExtra: true,
   faults: [
-    'three map tasks held up until other workers have done them and begun to reduce',
+    'three map tasks stalled until other workers have redone them and started to reduce',
     'the report of the last reduce task lost',
   ],
   async run({ cluster }) {

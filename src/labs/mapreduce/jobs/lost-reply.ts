@@ -7,12 +7,12 @@ const LOST_REPLIES = 3;
 
 export const lostReply = defineMapReduceTest({
   name: 'mapreduce/lost-reply',
-  title: 'a task whose completion was reported runs once, though the answer to the report is lost',
+  title: 'a completed task is not rerun when the reply to its report is lost',
   property: runOnce,
   application: 'jobcount',
   mustRunOnce: true,
   isExtra: true,
-  faults: ['the coordinator’s answer to a worker that has finished a map task lost, three times'],
+  faults: ['the coordinator’s reply to a finished map task lost, three times'],
   minimumFaults: { cut: 2 * LOST_REPLIES },
   async run({ cluster }) {
     loseReplies(cluster);

@@ -11,11 +11,11 @@ const POLL_MS = 1;
 
 export const straggler = defineMapReduceTest({
   name: 'mapreduce/straggler',
-  title: 'a slow worker finishes a task that another worker has done meanwhile',
+  title: 'a straggler’s task is reassigned, and its late finish does no harm',
   property: stableOutput,
   application: 'wc',
   isExtra: true,
-  faults: ['two map tasks and a reduce task held up until another worker has them too'],
+  faults: ['two map tasks and a reduce task stalled until another worker has them too'],
   async run({ cluster }) {
     const slow = [cluster.launch(['map', 'reduce']), cluster.launch(['map', 'reduce'])];
     for (let i = 0; i < 2; i++) cluster.launch(['reduce']);
@@ -51,11 +51,11 @@ async function untilGivenToAnother(
   if (isGiven()) return;
   const isGivenBack = cluster.tasks.callsOf(kind, name).length > 1;
   cluster.fail(reExecution, {
-    message: `a ${kind} task of a silent worker was not given to another`,
-    expected: `within ${REASSIGNED_MS / 1000} s another worker begins with '${name}'`,
+    message: `the ${kind} task of an unresponsive worker was not reassigned`,
+    expected: `within ${REASSIGNED_MS / 1000} s another worker starts '${name}'`,
     actual: `only ${worker.spec.name} had it, since ${Math.round(beginMs)} ms${isGivenBack ? ', and was given it again' : ''}`,
     ...(isGivenBack && {
-      hint: 'the hand-out asks for a different worker: one that runs several tasks at a time may ask for the task at which it is stuck',
+      hint: 'the handout asks for a different worker: one that runs several tasks at a time may be given the very task that it is stuck on',
     }),
   });
 }

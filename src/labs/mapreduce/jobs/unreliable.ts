@@ -3,7 +3,7 @@ import { sequentialEquivalence } from '../properties.ts';
 
 export const unreliable = defineMapReduceTest({
   name: 'mapreduce/unreliable',
-  title: 'a network that loses requests and replies costs time, not output',
+  title: 'the output is correct on a network that loses requests and replies',
   property: sequentialEquivalence,
   application: 'wc',
   isExtra: true,

@@ -27,8 +27,8 @@ export const initialElection = defineRaftTest({
       // The course's tester only prints a warning.
       cluster.failBeyondCourse('further check', termStability, {
         message: 'the leader was replaced although nothing failed',
-        expected: `${leader.spec.name} still leads in term ${term} after 2 s`,
-        actual: `${laterLeader.spec.name} leads; the term was ${later}`,
+        expected: `${leader.spec.name} is still leader of term ${term} after 2 s`,
+        actual: `${laterLeader.spec.name} is leader; the term was ${later}`,
       });
     }
   },

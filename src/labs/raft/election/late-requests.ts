@@ -16,13 +16,13 @@ const SLOW_RATE = 0.02;
 
 export const lateRequests = defineRaftTest({
   name: 'raft/election/late-requests',
-  title: 'a server that is asked for its vote in a term that is over refuses it',
+  title: 'a RequestVote with a stale term is rejected',
   property: voteOnce,
-  hint: 'refuse a RequestVote of an earlier term before looking at anything else: votedFor says nothing about that term (Figure 2, RequestVote, receiver 1)',
+  hint: 'reject a RequestVote from an earlier term before looking at anything else: votedFor says nothing about that term (Figure 2, RequestVote, receiver 1)',
   servers: 3,
   isExtra: true,
   faults: [
-    'two servers ask a third one, whose clock is slow, in the same terms',
+    'two candidates request the vote of a third server, whose clock is slow, in the same terms',
     'the loser’s requests arrive again 8 s later',
   ],
   minimum: { faults: { partition: 2 * ROUNDS, mute: ROUNDS, 'link-quality': 2 * ROUNDS } },

@@ -18,26 +18,30 @@ const ELECTION_MS = 10_000;
 
 export const laterTerm = defineRaftTest({
   name: 'raft/election/later-term',
-  title: 'a server in a later term that cannot call anybody is heard in its replies',
+  title: 'a higher term in a reply makes the sender step down',
   property: leaderElection,
-  hint: 'replies carry the term too: whoever sees a higher one in a reply, to a vote or to a heartbeat, adopts it and becomes a follower (Figure 2, All Servers)',
+  hint: 'replies carry a term too: a server that sees a higher one in a RequestVote or AppendEntries reply adopts it and becomes a follower (Figure 2, All Servers)',
   servers: 3,
   isExtra: true,
   faults: [
-    'a server that stands many times while it is cut off, its clock fast, and then only answers calls, its clock slow',
+    'a disconnected server with a fast clock starts many elections; then, with a slow clock, it only replies to RPCs',
   ],
   minimum: { faults: { isolate: 2 * ROUNDS, mute: 2 * ROUNDS, clock: 6 * ROUNDS } },
   async run({ cluster }) {
     for (let round = 0; round < ROUNDS; round++) {
       // The leader gets answers from a later term. There must be a new leader, which the server follows.
       const [later] = await laterServer(cluster);
-      await expectOneTerm(cluster, later, 'a leader went on although it was answered from a later term');
+      await expectOneTerm(cluster, later, 'a leader did not step down after a reply with a higher term');
       cluster.connect(later);
 
       // No candidate can win without the vote of the server in the later term.
       const [voter, leader] = await laterServer(cluster);
       cluster.disconnect(leader);
-      await expectOneTerm(cluster, voter, 'nobody was elected by a server that refuses votes of earlier terms');
+      await expectOneTerm(
+        cluster,
+        voter,
+        'no leader was elected: the candidates did not adopt the higher term in a voter’s replies',
+      );
       cluster.heal();
     }
     await cluster.electedLeader();

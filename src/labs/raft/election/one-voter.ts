@@ -15,15 +15,15 @@ const SLOW_RATE = 0.02;
 
 export const oneVoter = defineRaftTest({
   name: 'raft/election/one-voter',
-  title: 'a server that reaches one of four others in a term is not elected, however often and late they answer',
+  title: 'duplicate and delayed votes from one server do not add up to a majority',
   property: leaderNeedsMajority,
-  hint: 'count voters, not replies: a request that is asked again may be answered twice, and a vote of an earlier term is none (§5.2)',
+  hint: 'count voters, not replies: a retried RequestVote may be granted twice, and a vote from an earlier term does not count (§5.2)',
   servers: 5,
   isExtra: true,
   faults: [
-    'a server reaches one voter, in later terms another one, and nobody else',
-    'the first voter’s answers take 0.15 or 1.5 s',
-    'slow clocks of the voters',
+    'a candidate reaches only one voter, and in later terms only another one',
+    'the first voter’s replies take 0.15 or 1.5 s',
+    'the voters’ clocks run slow',
   ],
   minimum: { faults: { partition: 4, 'link-quality': 2, clock: 4 } },
   async run({ cluster }) {
@@ -74,8 +74,8 @@ async function stand(cluster: RaftCluster, { candidate, openTerm }: Campaign, ti
   await cluster.elapse(ANSWER_MS);
   if (!hasWon()) return;
   cluster.fail(leaderNeedsMajority, {
-    message: `${candidate.spec.name} leads with two votes of five`,
-    expected: `no leader: ${candidate.spec.name} has reached one other server since it came to term ${term()}`,
-    actual: `${candidate.spec.name} says that it leads in term ${term()}`,
+    message: `${candidate.spec.name} became leader with two of five votes`,
+    expected: `no leader: ${candidate.spec.name} has reached only one other server since it entered term ${term()}`,
+    actual: `${candidate.spec.name} claims to be leader of term ${term()}`,
   });
 }

@@ -19,13 +19,13 @@ const FIRST_ELECTION_MS = 10_000;
 
 export const splitVotes = defineRaftTest({
   name: 'raft/election/split-votes',
-  title: 'servers that stood together once do not stand together for ever',
+  title: 'a split vote does not repeat forever',
   property: leaderElection,
   servers: 3,
   isExtra: true,
   faults: [
-    'slow links: two servers that stand nearly together split the vote',
-    'clocks that make timeouts equal which never change',
+    'slow links, so that two nearly simultaneous candidates split the vote',
+    'clock rates that make fixed election timeouts coincide',
     'leaders disconnected',
   ],
   minimum: { faults: { partition: 2, isolate: ROUNDS } },

@@ -6,11 +6,11 @@ const ELECTION_MS = 5_000;
 
 export const staleLeader = defineRaftTest({
   name: 'raft/election/stale-leader',
-  title: 'a leader of an older term, which hears nothing, does not keep the others from electing one',
+  title: 'heartbeats from a stale leader do not prevent a new election',
   property: leaderElection,
   servers: 5,
   isExtra: true,
-  faults: ['one-way cuts: an old leader can send and hears nothing', 'leaders disconnected'],
+  faults: ['one-way partition: an old leader can send, but receives nothing', 'leaders disconnected'],
   minimum: { elections: 2 * ROUNDS, faults: { cut: 2 * ROUNDS, isolate: 2 * ROUNDS } },
   async run({ cluster }) {
     for (let round = 0; round < ROUNDS; round++) {
@@ -29,9 +29,9 @@ export const staleLeader = defineRaftTest({
       );
       if (!isElected) {
         cluster.fail(leaderElection, {
-          message: 'no leader was elected while the leader of an older term kept calling',
-          expected: `one of three servers that reach each other leads within ${ELECTION_MS / 1_000} s`,
-          actual: `none does; ${old.spec.name} still calls them in term ${cluster.watch.roleOf(old)?.term}`,
+          message: 'no leader was elected while a stale leader kept sending heartbeats',
+          expected: `one of the three connected servers becomes leader within ${ELECTION_MS / 1_000} s`,
+          actual: `none does; ${old.spec.name} still sends them RPCs in term ${cluster.watch.roleOf(old)?.term}`,
         });
       }
       letHear();

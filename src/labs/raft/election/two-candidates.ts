@@ -13,16 +13,16 @@ const COPY_MS = [5, 300] as const;
 
 export const twoCandidates = defineRaftTest({
   name: 'raft/election/two-candidates',
-  title: 'a server that two candidates ask in one term votes for one of them',
+  title: 'a server votes for only one of two candidates in the same term',
   property: voteOnce,
   servers: 3,
   isExtra: true,
-  faults: ['two servers cannot reach each other, only a third one that makes no calls itself', 'a fast clock'],
+  faults: ['two servers cannot reach each other, only a third one that sends no RPCs itself', 'a fast clock'],
   minimum: { faults: { mute: ROUNDS, partition: ROUNDS, clock: 2 * ROUNDS } },
   run: ({ cluster }) => contests(cluster),
   async end(cluster, ending) {
     const lateMs = ending.draw('pauseMs', COPY_MS);
-    ending.stage(`the same elections, in which every request arrives again up to ${lateMs} ms later`);
+    ending.stage(`the same elections, with every request delivered again up to ${lateMs} ms later`);
     cluster.changeLinks({ duplicateProbability: 1, duplicateDelayMs: [0, lateMs] });
     await contests(cluster);
   },

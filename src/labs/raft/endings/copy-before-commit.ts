@@ -11,7 +11,9 @@ const SLOW_RATE = 0.02;
 
 /** An old call reaches one of five servers, whose later entries are committed without its knowledge. */
 export async function copyBeforeCommit(cluster: RaftCluster, ending: Ending): Promise<void> {
-  ending.stage('an old request arrives again at a follower that has confirmed later entries, and knows of no commit');
+  ending.stage(
+    'a duplicate of an old AppendEntries reaches a follower that has acknowledged later entries, not yet known to be committed',
+  );
   const leader = await cluster.electedLeader();
   const followers = cluster.random.shuffled(cluster.others(leader));
   const [first, second] = followers as [SimNode, SimNode];

@@ -22,7 +22,9 @@ export async function entriesBeforeSnapshot(cluster: RaftCluster, ending: Ending
   // Some leaders send entries again only when a heartbeat has been answered, and others do it blindly.
   for (const hearsHeartbeats of [true, false]) {
     const entries = ending.draw('operations', ENTRIES);
-    ending.stage('a follower has a snapshot before its leader, which sends entries from before the snapshot again');
+    ending.stage(
+      'a follower takes a snapshot before its leader does, and the leader resends entries that the snapshot covers',
+    );
     const due = (await agreeUntilDue(cluster, entries)) + entries;
     const leader = await cluster.electedLeader();
     const [follower, other] = cluster.random.shuffled(cluster.others(leader)) as [SimNode, SimNode];
@@ -49,10 +51,10 @@ export async function entriesBeforeSnapshot(cluster: RaftCluster, ending: Ending
     const isOver = await watch.until(() => has(follower, due + 1) || isDeposed(), PATIENTLY.withinMs);
     if (!isOver && has(other, due + 1)) {
       cluster.fail(catchUp, {
-        message: `${follower.spec.name} takes no more entries since it has a snapshot that its leader has not`,
+        message: `${follower.spec.name} accepts no more entries since its snapshot got ahead of the leader’s`,
         expected: `${follower.spec.name} applies index ${due + 1}, as ${other.spec.name} has`,
-        actual: `it has not in ${PATIENTLY.withinMs / 1000} s`,
-        hint: 'when prevLogIndex lies within your snapshot, skip the entries that it covers and take the others, or tell the leader where your log begins (Raft §7)',
+        actual: `it did not within ${PATIENTLY.withinMs / 1000} s`,
+        hint: 'if prevLogIndex falls within your snapshot, skip the entries that it covers and append the rest, or tell the leader where your log begins (Raft §7)',
       });
     }
     release();

@@ -14,7 +14,7 @@ export async function evenGroup(
   ending: Ending,
   { hasCommands }: { hasCommands: boolean },
 ): Promise<void> {
-  ending.stage('a new group has four servers, of which two are no majority, and three are one');
+  ending.stage('a new cluster has four servers, so a majority is three, not two');
   const cluster = before.replaceByNewGroup(SERVERS);
   if (hasCommands) await cluster.agree(PATIENTLY);
   await cluster.electedLeader(PATIENCE);

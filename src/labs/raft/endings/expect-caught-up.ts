@@ -26,7 +26,7 @@ export async function expectCaughtUp(cluster: RaftCluster): Promise<void> {
     if (behind === undefined) return;
     if (world.nowMs < deadlineMs) continue;
     cluster.fail(catchUp, {
-      message: `${behind.spec.name} stays behind its leader while no command comes`,
+      message: `${behind.spec.name} does not catch up with its leader unless a new command arrives`,
       expected: `${behind.spec.name} applies up to index ${index}, as ${leader.spec.name} has, within ${PATIENTLY.withinMs / 1000} s`,
       actual: `${behind.spec.name} has applied up to index ${appliedBy(behind)}`,
     });

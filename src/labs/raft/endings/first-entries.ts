@@ -13,7 +13,7 @@ const ALONE_MS = 1_000;
 const LATE_MS = [3_000, 4_000] as const;
 
 export async function firstEntryAlone(before: RaftCluster, ending: Ending): Promise<void> {
-  ending.stage('the leader of a new group is cut off before its first command');
+  ending.stage('the leader of a new cluster is disconnected before its first command');
   const cluster = before.replaceByNewGroup(SERVERS);
   const leader = await cluster.electedLeader(PATIENCE);
   cluster.disconnect(leader);
@@ -30,7 +30,7 @@ export async function firstEntryAlone(before: RaftCluster, ending: Ending): Prom
 }
 
 export async function firstEntriesAgain(before: RaftCluster, ending: Ending): Promise<void> {
-  ending.stage('the first requests of a new group arrive again when the whole log is in a snapshot');
+  ending.stage('a new cluster’s first requests are delivered again after the whole log has been compacted');
   const cluster = before.replaceByNewGroup(SERVERS, { takesSnapshots: true });
   cluster.changeLinks({ duplicateProbability: 1, duplicateDelayMs: LATE_MS });
   await cluster.agree(PATIENTLY);

@@ -14,7 +14,7 @@ const LATE_MS = [2_000, 2_200] as const;
 export async function lateAnswers(cluster: RaftCluster, ending: Ending): Promise<void> {
   for (let round = 1; round <= ROUNDS; round++) {
     const lateMs = ending.draw('distanceMs', LATE_MS);
-    ending.stage(`the answers of one follower take ${lateMs} ms`);
+    ending.stage(`one follower’s replies take ${lateMs} ms`);
     await cluster.agree(PATIENTLY);
     const leader = await cluster.electedLeader();
     const follower = cluster.random.pick(cluster.others(leader));
@@ -26,9 +26,9 @@ export async function lateAnswers(cluster: RaftCluster, ending: Ending): Promise
     if (!hasStood) return;
     if (round === ROUNDS) {
       cluster.fail(termStability, {
-        message: `${follower.spec.name} gave up a leader that was waiting for its answer`,
-        expected: `heartbeats of ${leader.spec.name} keep ${follower.spec.name} in term ${term}`,
-        actual: `${follower.spec.name} went on to a later term`,
+        message: `${follower.spec.name} timed out while its leader was waiting for its reply`,
+        expected: `heartbeats from ${leader.spec.name} keep ${follower.spec.name} in term ${term}`,
+        actual: `${follower.spec.name} moved to a later term`,
         hint: HEARTBEATS_HINT,
       });
     }

@@ -13,7 +13,7 @@ const SLOW_RATE = 0.02;
 export async function lateMajority(cluster: RaftCluster, ending: Ending): Promise<void> {
   const { watch } = cluster;
   const lateMs = ending.draw('pauseMs', LATE_MS);
-  ending.stage(`all votes for a candidate take ${lateMs} ms, and its later requests are lost`);
+  ending.stage(`all votes for a candidate are delayed by ${lateMs} ms, and its later requests are lost`);
   const candidate = cluster.random.pick(cluster.others(await cluster.electedLeader()));
   const voters = cluster.others(candidate);
   const term = () => watch.roleOf(candidate)?.term ?? 0;
@@ -27,9 +27,9 @@ export async function lateMajority(cluster: RaftCluster, ending: Ending): Promis
   const askedTerm = (await cluster.state(candidate))?.term ?? term();
   if (!(await watch.until(() => watch.leads(candidate) && term() > askedTerm, 2 * lateMs))) return;
   cluster.fail(leaderNeedsMajority, {
-    message: `${candidate.spec.name} leads with the votes of an earlier term`,
-    expected: `no leader: no request of ${candidate.spec.name} has arrived after those of term ${askedTerm}`,
-    actual: `${candidate.spec.name} says that it leads in term ${term()}`,
+    message: `${candidate.spec.name} became leader with votes from an earlier term`,
+    expected: `no leader: no request from ${candidate.spec.name} has arrived since those of term ${askedTerm}`,
+    actual: `${candidate.spec.name} claims to be leader of term ${term()}`,
     hint: 'count a vote only if currentTerm is still the term of the request (§5.2)',
   });
 }

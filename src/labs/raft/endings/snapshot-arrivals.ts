@@ -20,7 +20,7 @@ export async function crashAtInstall(cluster: RaftCluster, ending: Ending): Prom
   for (let skip = 0; skip < SAVES; skip++) {
     const leader = await cluster.currentLeader();
     const [follower, other] = cluster.random.shuffled(cluster.others(leader)) as [SimNode, SimNode];
-    ending.stage(`${follower.spec.name} needs a snapshot, and crashes right after save number ${skip + 1}`);
+    ending.stage(`${follower.spec.name} needs a snapshot, and crashes right after persist number ${skip + 1}`);
     // The follower's log has entries, which must not be applied on top of the snapshot.
     await agreeUntilDue(cluster, SNAPSHOT_INTERVAL / 2);
     cluster.service.withoutSnapshots.add(other);
@@ -41,7 +41,7 @@ export async function crashAtInstall(cluster: RaftCluster, ending: Ending): Prom
 
 /** A snapshot arrives that is later than the follower's own, and earlier than what the follower has applied. */
 export async function snapshotBehindService(cluster: RaftCluster, ending: Ending): Promise<void> {
-  ending.stage('a follower takes no snapshot of its own, and gets that of its leader when it has applied more');
+  ending.stage('a follower that takes no snapshots receives its leader’s, after it has already applied later entries');
   await agreeUntilDue(cluster, 1);
   const leader = await cluster.currentLeader();
   const follower = cluster.random.pick(cluster.others(leader));
@@ -79,9 +79,9 @@ export async function snapshotBringsTerm(cluster: RaftCluster, ending: Ending): 
   const state = await cluster.state(follower);
   if (!hasSnapshot || !started?.isLeader || state === undefined || state.term >= started.term) return;
   cluster.fail(termMonotonic, {
-    message: `${follower.spec.name} took a snapshot without the term of its sender`,
-    expected: `term ${started.term}, in which ${leader.spec.name} leads`,
+    message: `${follower.spec.name} installed a snapshot without adopting the sender’s term`,
+    expected: `term ${started.term}, in which ${leader.spec.name} is leader`,
     actual: `term ${state.term}`,
-    hint: 'InstallSnapshot carries a term like every request: adopt a later one, and become a follower (Figure 2, All Servers)',
+    hint: 'InstallSnapshot carries a term like every RPC: adopt a higher one, and become a follower (Figure 2, All Servers)',
   });
 }

@@ -14,7 +14,7 @@ const FAR_MS = [20, 60] as const;
 /** Servers are far apart for a while only: one that gives up its calls after 50 ms gets nothing done meanwhile. */
 const FAR_FOR_MS = 3_000;
 
-type Absence = 'is cut off' | 'is not heard' | 'is down';
+type Absence = 'is disconnected' | 'cannot send' | 'is down';
 
 /**
  * One server after the other misses commands, and comes back. The seed draws who is away, in which way and for how long,
@@ -25,7 +25,11 @@ export async function variedAbsences(
   ending: Ending,
   { crashes }: { crashes: boolean },
 ): Promise<void> {
-  const nextAbsence = ending.deck<Absence>(['is cut off', 'is not heard', ...(crashes ? ['is down' as const] : [])]);
+  const nextAbsence = ending.deck<Absence>([
+    'is disconnected',
+    'cannot send',
+    ...(crashes ? ['is down' as const] : []),
+  ]);
   const nextIsLeader = ending.deck([true, false]);
   const nextDistance = ending.deck([NEAR_MS, NEAR_MS, FAR_MS]);
   const nextIsQuiet = ending.deck([true, true, false]);
@@ -35,14 +39,14 @@ export async function variedAbsences(
     const [absence, isQuiet] = [nextAbsence(), nextIsQuiet()];
     const [burst, distanceMs] = [ending.draw('operations', BURST), ending.draw('distanceMs', nextDistance())];
     ending.stage(
-      `servers are ${distanceMs} ms apart, ${away.spec.name} ${absence} during a burst of ${burst}, and ${isQuiet ? 'no' : 'a'} command follows its return`,
+      `links have ${distanceMs} ms of latency, ${away.spec.name} ${absence} during a burst of ${burst} commands, and ${isQuiet ? 'no' : 'a'} command follows its return`,
     );
     cluster.changeLinks({ latencyMs: [distanceMs / 2, distanceMs] });
     const closeIn = cluster.world.scheduler.scheduleTask(FAR_FOR_MS, () =>
       cluster.changeLinks({ latencyMs: undefined }),
     );
 
-    if (absence === 'is not heard' && away !== leader) cluster.cut([away], cluster.others(away));
+    if (absence === 'cannot send' && away !== leader) cluster.cut([away], cluster.others(away));
     else cluster.disconnect(away);
     if (away === leader) await cluster.startMany(leader, 1 + ending.draw('operations', TAIL));
     if (absence === 'is down') cluster.crash(away);

@@ -63,8 +63,8 @@ export const backup = defineRaftTest({
     for (const server of lagging.filter((each) => countRequests(each) > allowed)) {
       // The hand-out asks for this optimisation in the part on persistence.
       cluster.failBeyondCourse('later part', fastBackup, {
-        message: `${server.spec.name} came up to date too slowly`,
-        expected: `at most ${allowed} different requests to a server whose last ${ENTRIES} entries are wrong`,
+        message: `${server.spec.name} took too many RPCs to catch up`,
+        expected: `at most ${allowed} different requests to a server whose last ${ENTRIES} entries conflict with the leader’s`,
         actual: `${countRequests(server)}`,
       });
     }

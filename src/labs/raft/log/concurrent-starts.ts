@@ -24,7 +24,7 @@ export const concurrentStarts = defineRaftTest({
       const indices = results.map((result) => result?.index ?? 0);
       if (new Set(indices).size !== COMMANDS || indices.includes(first.index)) {
         cluster.fail(startContract, {
-          message: 'concurrent starts were given the same index',
+          message: 'concurrent commands were given the same index',
           expected: `${COMMANDS} different indices after ${first.index}`,
           actual: indices.join(', '),
         });

@@ -36,7 +36,7 @@ export const count = defineRaftTest({
     const idle = cluster.totalRpcs - before;
     if (idle > IDLE_RPCS) {
       cluster.fail(messageEconomy, {
-        message: 'too many RPCs while nothing happens',
+        message: 'too many RPCs while the cluster is idle',
         expected: `at most ${IDLE_RPCS} in an idle second`,
         actual: `${idle}`,
       });

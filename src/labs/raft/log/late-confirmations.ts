@@ -10,12 +10,15 @@ const LATE_MS = 5_000;
 
 export const lateConfirmations = defineRaftTest({
   name: 'raft/log/late-confirmations',
-  title: 'what a follower confirmed in an earlier term says nothing about its log in this one',
+  title: 'a leader ignores AppendEntries replies from an earlier term',
   property: commitNeedsMajority,
-  hint: 'drop replies to calls of an earlier term: compare the term that the request was sent in with currentTerm when the reply arrives; the follower may have given up those entries since',
+  hint: 'ignore replies to RPCs sent in an earlier term: when a reply arrives, compare the request’s term with currentTerm; the follower may have overwritten those entries since',
   servers: 5,
   isExtra: true,
-  faults: ['replies to a leader that arrive 5 s later, when it leads again', 'partitions: two, three or two servers'],
+  faults: [
+    'replies to a leader delayed by 5 s, until it is leader again',
+    'successive partitions of two, three and two servers',
+  ],
   minimum: {
     commits: 3 * ROUNDS,
     elections: ROUNDS,

@@ -10,11 +10,11 @@ const HELD_MS = [50, 350] as const;
 
 export const lateHeartbeat = defineRaftTest({
   name: 'raft/log/late-heartbeat',
-  title: 'a follower commits only what the leader has checked',
+  title: 'a follower commits only entries that are known to match the leader’s',
   property: stateMachineSafety,
   servers: 3,
   isExtra: true,
-  faults: ['leaders cut off with entries of their own', 'requests to them held back for up to 0.35 s'],
+  faults: ['leaders disconnected with uncommitted entries', 'requests to them delayed by up to 0.35 s'],
   minimum: { commits: ROUNDS * 3, elections: ROUNDS, faults: { isolate: ROUNDS, 'link-quality': 2 * ROUNDS } },
   async run({ cluster }) {
     const holdRequests = (to: SimNode, holdProbability: number) =>

@@ -9,11 +9,14 @@ const ENTRIES = 6;
 
 export const leaderAgain = defineRaftTest({
   name: 'raft/log/leader-again',
-  title: 'a leader forgets what its followers had when it led before',
+  title: 'a re-elected leader resets matchIndex',
   property: commitNeedsMajority,
   servers: 5,
   isExtra: true,
-  faults: ['two, three or two other servers reach each other', 'all but one make no calls, so that it is elected'],
+  faults: [
+    'successive partitions of two, three and two servers',
+    'only one server may send RPCs, so that it is elected',
+  ],
   minimum: { commits: 3 * ROUNDS, elections: ROUNDS, faults: { partition: 3 * ROUNDS, mute: ROUNDS } },
   async run({ cluster }) {
     await holdRounds(ROUNDS, async () => {

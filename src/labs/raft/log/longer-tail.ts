@@ -9,11 +9,13 @@ const ELECTION_MS = 2_000;
 
 export const longerTail = defineRaftTest({
   name: 'raft/log/longer-tail',
-  title: 'a follower gives up all of its entries that the leader does not have',
+  title: 'a follower deletes a conflicting entry and all that follow it',
   property: leaderCompleteness,
   servers: 5,
   isExtra: true,
-  faults: ['partitions: a leader and one follower; three others; that follower and two of these; it and the two left'],
+  faults: [
+    'successive partitions: a leader and one follower; the other three; that follower and two of those; that follower and the remaining two',
+  ],
   minimum: { commits: 2 * ROUNDS, elections: ROUNDS, faults: { partition: 3 * ROUNDS } },
   async run({ cluster }) {
     for (let round = 0; round < ROUNDS; round++) {

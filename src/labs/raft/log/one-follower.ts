@@ -9,12 +9,12 @@ const REPLIES_MS = 5_000;
 
 export const oneFollower = defineRaftTest({
   name: 'raft/log/one-follower',
-  title: 'a leader and one of four followers commit nothing, however often that one confirms an entry',
+  title: 'repeated acknowledgments from one follower do not add up to a majority',
   property: commitNeedsMajority,
-  hint: 'count servers, not replies: an entry is committed when matchIndex of a majority has reached it, and one follower may confirm it several times (Figure 2, Leaders)',
+  hint: 'count servers, not replies: an entry is committed when matchIndex of a majority has reached it, and one follower may acknowledge it several times (Figure 2, Leaders)',
   servers: 5,
   isExtra: true,
-  faults: ['a leader reaches one follower only', 'two replies in three held back for up to 2.2 s'],
+  faults: ['a leader reaches one follower only', 'two in three replies delayed by up to 2.2 s'],
   minimum: { commits: ROUNDS, faults: { partition: ROUNDS, 'network-mode': 2 * ROUNDS } },
   async run({ cluster }) {
     const { faults } = cluster;

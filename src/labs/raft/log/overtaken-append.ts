@@ -9,7 +9,7 @@ const LATE_MS = [10, 60] as const;
 
 export const overtakenAppend = defineRaftTest({
   name: 'raft/log/overtaken-append',
-  title: 'an old call that arrives late takes nothing back',
+  title: 'a delayed AppendEntries does not truncate the log',
   property: leaderCompleteness,
   servers: 3,
   isExtra: true,

@@ -6,7 +6,7 @@ const COMMANDS = 20;
 
 export const slowService = defineRaftTest({
   name: 'raft/log/slow-service',
-  title: 'entries that are committed while the service is busy are applied once and in order',
+  title: 'entries committed while the service is busy are applied once and in order',
   property: applyOrder,
   servers: 3,
   isServiceSlow: true,

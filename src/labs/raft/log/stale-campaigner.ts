@@ -18,14 +18,14 @@ const COMMIT_MS = 1_000;
 
 export const staleCampaigner = defineRaftTest({
   name: 'raft/log/stale-campaigner',
-  title: 'a server that lacks the last entry neither wins nor keeps the one that has it from standing',
+  title: 'a candidate with a stale log cannot win or block an election',
   property: leaderElection,
   servers: 3,
   isExtra: true,
   faults: [
     'a slow clock',
-    'a leader cut off before it can tell that an entry is committed',
-    'a server without that entry asks the only other one for its vote, again and again',
+    'a leader disconnected before it can announce that an entry is committed',
+    'a server without that entry repeatedly requests the only other server’s vote',
   ],
   minimum: { commits: 2 * ROUNDS, elections: ROUNDS, faults: { isolate: 2 * ROUNDS, clock: 2 * ROUNDS } },
   async run({ cluster }) {

@@ -16,14 +16,14 @@ const PATIENCE = 4;
 
 export const startInFlight = defineRaftTest({
   name: 'raft/log/start-in-flight',
-  title: 'a reply confirms what was sent, not what either server has besides',
+  title: 'matchIndex advances only over the entries that were sent',
   property: commitNeedsMajority,
   servers: 3,
   isExtra: true,
   faults: [
     'slow links',
-    'one-way cuts: the leader hears replies, but its calls get lost',
-    'a follower with a longer log: it has led, and was cut off',
+    'one-way partition: the leader receives replies, but its requests are lost',
+    'a follower with a longer log, left from its time as a disconnected leader',
   ],
   minimum: { commits: ROUNDS, elections: ROUNDS, faults: { cut: 2 * ROUNDS, isolate: ROUNDS } },
   async run({ cluster }) {

@@ -4,7 +4,7 @@ import { electionMemory, ROUNDS } from './election-memory.ts';
 
 export const candidacySurvivesCrash = defineRaftTest({
   name: 'raft/persistence/candidacy-survives-crash',
-  title: 'a leader that crashes at once does not vote again in its term',
+  title: 'a candidate’s vote for itself survives a crash',
   property: voteOnce,
   servers: 3,
   isExtra: true,

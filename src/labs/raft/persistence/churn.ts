@@ -25,7 +25,7 @@ export function churnTest(options: { name: string; title: string; isUnreliable?:
     ...options,
     property: leaderCompleteness,
     servers: 5,
-    faults: ['servers disconnected, crashed and brought back at random'],
+    faults: ['servers disconnected, crashed and restarted at random'],
     minimum: { commits: SEEN_MIN, elections: 2, crashes: 1, faults: { isolate: 2 } },
     run: ({ cluster }) => churn(cluster),
   });
@@ -62,7 +62,7 @@ async function churn(cluster: RaftCluster): Promise<void> {
     cluster.fail(leaderCompleteness, {
       message: `a client saw ${JSON.stringify(command)} committed, but it was lost`,
       expected: `all ${servers.length} servers apply it at index ${index}, where it was at ${atMs.toFixed(1)} ms`,
-      actual: `${count} servers did`,
+      actual: `${count} of them did`,
     });
   }
   requireMinimum([{ what: 'commands that clients saw committed', least: SEEN_MIN, count: seen.length }]);

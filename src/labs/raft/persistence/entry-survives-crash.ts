@@ -11,11 +11,11 @@ const ONE_WAY_MS = 3;
 
 export const entrySurvivesCrash = defineRaftTest({
   name: 'raft/persistence/entry-survives-crash',
-  title: 'after a crash an entry that was acknowledged is still there, and one that was not committed is not applied',
+  title: 'after a crash, acknowledged entries survive and uncommitted ones are not applied',
   property: leaderCompleteness,
   servers: 3,
   isExtra: true,
-  faults: ['the two servers that have an entry crash right after it is committed, one comes back'],
+  faults: ['the two servers that store an entry crash right after it commits; one restarts'],
   minimum: { commits: 2 * ROUNDS, elections: ROUNDS, crashes: 2 * ROUNDS, faults: { isolate: ROUNDS } },
   async run({ cluster }) {
     for (let round = 0; round < ROUNDS; round++) {

@@ -25,11 +25,11 @@ const OLDER_ENTRIES = [
  */
 export const figure8Commit = defineRaftTest({
   name: 'raft/persistence/figure-8-commit',
-  title: 'an entry of an earlier term is not committed by counting (Figure 8)',
+  title: 'an entry from an earlier term is not committed by counting replicas (Figure 8)',
   property: leaderCompleteness,
   servers: 5,
   isExtra: true,
-  faults: ['three of five servers reach each other, each time others'],
+  faults: ['a changing three of the five servers are connected'],
   minimum: { commits: 2 * ROUNDS, elections: ROUNDS, faults: { partition: 5 * ROUNDS } },
   async run({ cluster }) {
     let competed = 0;

@@ -6,7 +6,7 @@ export const persist3 = defineRaftTest({
   title: 'partitioned leader and one follower crash, leader restarts',
   property: leaderCompleteness,
   servers: 3,
-  faults: ['the two servers that have an entry crash, one comes back'],
+  faults: ['the two servers that store an entry crash; one restarts'],
   minimum: { commits: 4, elections: 2, crashes: 2, faults: { isolate: 3 } },
   async run({ cluster }) {
     await cluster.agree();

@@ -8,11 +8,11 @@ const ELECTION_MS = 1_000;
 
 export const termSurvivesCrash = defineRaftTest({
   name: 'raft/persistence/term-survives-crash',
-  title: 'a server that crashes after refusing its vote stays in the candidate’s term',
+  title: 'a term learned from a denied RequestVote survives a crash',
   property: termMonotonic,
   servers: 3,
   isExtra: true,
-  faults: ['a server crashes right after it has told a candidate that it is in its term'],
+  faults: ['a server crashes right after replying to a candidate with that candidate’s term'],
   minimum: { commits: 2 * ROUNDS, faults: { 'crash-point': ROUNDS, isolate: ROUNDS } },
   async run({ cluster }) {
     for (let round = 0; round < ROUNDS; round++) {

@@ -17,13 +17,13 @@ const APPLIED_MS = 1_000;
 
 export const followerTrimsFirst = defineRaftTest({
   name: 'raft/snapshots/follower-trims-first',
-  title: 'entries that begin within a follower’s snapshot are stored as far as they go beyond it',
+  title: 'an AppendEntries that overlaps a follower’s snapshot still appends the entries after it',
   property: leaderCompleteness,
   servers: 3,
   takesSnapshots: true,
   isExtra: true,
   faults: [
-    'a leader whose service is slow, so that a follower has its snapshot first',
+    'a leader whose service is slow, so that a follower takes its snapshot first',
     'replies of that follower lost',
   ],
   minimum: { commits: ROUNDS * SNAPSHOT_INTERVAL, faults: { cut: 2 * ROUNDS, isolate: 3 * ROUNDS } },

@@ -9,7 +9,7 @@ const LATE_MS = [0, 3_000] as const;
 
 export const lateSnapshots = defineRaftTest({
   name: 'raft/snapshots/late-snapshots',
-  title: 'old snapshots that arrive again do not take a server back',
+  title: 'a delayed InstallSnapshot does not roll a server back',
   property: applyOrder,
   servers: 3,
   limits: ROUNDS_LIMITS,

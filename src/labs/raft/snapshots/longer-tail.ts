@@ -13,15 +13,15 @@ const ELECTION_MS = 10_000;
 
 export const longerTailThanSnapshot = defineRaftTest({
   name: 'raft/snapshots/longer-tail',
-  title: 'a server with a long tail of its own takes the snapshot that makes it void, and hands it on when it leads',
+  title: 'a server with many stale entries installs a snapshot, and sends it on as leader',
   property: agreement,
-  hint: 'whether a snapshot is news depends on what is committed, not on how long the log is: uncommitted entries beyond it may have to go (Figure 13, receiver 6 and 7)',
+  hint: 'whether a snapshot is new depends on commitIndex, not on the log’s length: uncommitted entries beyond it may have to be discarded (Figure 13, receiver 6 and 7)',
   servers: 5,
   takesSnapshots: true,
   isExtra: true,
   faults: [
-    'a leader cut off with entries of its own, more than the others commit and put into snapshots',
-    'another server cut off until that one leads again',
+    'a leader disconnected with more uncommitted entries than the others commit and compact',
+    'another server disconnected until the first is leader again',
   ],
   minimum: { commits: 2 * SNAPSHOT_INTERVAL, snapshotsInstalled: 1, faults: { isolate: 2, mute: 4 } },
   async run({ cluster }) {

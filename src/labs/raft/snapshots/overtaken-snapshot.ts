@@ -22,9 +22,9 @@ const APPLIED_MS = 2_000;
 
 export const overtakenSnapshot = defineRaftTest({
   name: 'raft/snapshots/overtaken-snapshot',
-  title: 'a snapshot takes away no entries behind it that a follower has acknowledged',
+  title: 'InstallSnapshot keeps acknowledged entries that follow the snapshot',
   property: leaderCompleteness,
-  hint: 'if the log has the snapshot’s last entry, the entries that follow it stay: they may have been acknowledged (Figure 13, receiver 6)',
+  hint: 'if the log contains the snapshot’s last entry, keep the entries after it: they may have been acknowledged (Figure 13, receiver 6)',
   servers: 3,
   takesSnapshots: true,
   isExtra: true,

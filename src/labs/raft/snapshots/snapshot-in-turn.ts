@@ -13,12 +13,12 @@ const LATENCY_MS = [0.05, 0.1] as const;
 
 export const snapshotInTurn = defineRaftTest({
   name: 'raft/snapshots/snapshot-in-turn',
-  title: 'a snapshot comes in its turn, before the entries that follow it',
+  title: 'the service receives a snapshot before the entries that follow it',
   property: applyOrder,
   servers: 3,
   takesSnapshots: true,
   isExtra: true,
-  faults: ['a server disconnected while the others take snapshots', 'a service that takes its time'],
+  faults: ['a server disconnected while the others take snapshots', 'a slow service'],
   minimum: { commits: ROUNDS * 2 * COMMANDS, snapshotsInstalled: ROUNDS / 2, faults: { isolate: ROUNDS } },
   async run({ cluster }) {
     cluster.changeLinks({ latencyMs: LATENCY_MS });

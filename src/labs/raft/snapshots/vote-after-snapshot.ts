@@ -10,12 +10,15 @@ const SNAPSHOT_MS = 50;
 
 export const voteAfterSnapshot = defineRaftTest({
   name: 'raft/snapshots/vote-after-snapshot',
-  title: 'a server whose log is all in its snapshot is still up to date, also after a restart',
+  title: 'the election restriction holds when a voter’s whole log is in its snapshot, even after a restart',
   property: leaderCompleteness,
   servers: 3,
   takesSnapshots: true,
   isExtra: true,
-  faults: ['a restart right after a snapshot', 'an election between a server without log and one that missed entries'],
+  faults: [
+    'a restart right after a snapshot',
+    'an election between a server whose log is fully compacted and one that missed entries',
+  ],
   minimum: { commits: 2 * ROUNDS, elections: ROUNDS, faults: { isolate: ROUNDS, partition: ROUNDS, restart: ROUNDS } },
   async run({ cluster }) {
     for (let round = 0; round < ROUNDS; round++) {

@@ -9,10 +9,12 @@ const HEARTBEATS_MS = 250;
 
 export const indexReuse = defineRsmTest({
   name: 'rsm/index-reuse',
-  title: 'equal requests of others committed at the indices of waiting ones',
+  title: 'a waiting request does not succeed when an identical one commits at its index',
   property: ownResult,
   isExtra: true,
-  faults: ['leader cut off with requests, and reunited when others have committed equal ones in their places'],
+  faults: [
+    'leader partitioned with pending requests, and reconnected after identical ones have committed at their indices',
+  ],
   minimum: { sums: ROUNDS * (REQUESTS + 1), faults: { partition: 3 * ROUNDS, mute: ROUNDS } },
   async run({ cluster }) {
     for (let round = 0; round < ROUNDS; round++) {
@@ -56,9 +58,9 @@ async function expectRefused(
   cluster.heal();
   if ((await cluster.outcomesOf(waiting)).includes(true)) {
     cluster.fail(ownResult, {
-      message: 'a submission was answered by somebody else’s entry',
-      expected: `ErrWrongLeader: ${leader.spec.name} had lost its entries when it came back`,
-      actual: 'OK, with the result of an equal request at the same index',
+      message: 'a submitted request returned the result of another request’s entry',
+      expected: `ErrWrongLeader: the entries of ${leader.spec.name} were overwritten when it reconnected`,
+      actual: 'OK, with the result of an identical request at the same index',
     });
   }
 }

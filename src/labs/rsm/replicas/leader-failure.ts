@@ -5,7 +5,7 @@ export const leaderFailure = defineRsmTest({
   name: 'rsm/leader-failure',
   title: 'Test Leader Failure',
   property: replicasAgree,
-  faults: ['leader cut off, and reunited when the others have gone on'],
+  faults: ['leader partitioned, and reconnected after the others have moved on'],
   minimum: { sums: 2, faults: { isolate: 1, reconnect: 1 } },
   async run({ cluster }) {
     await cluster.submit();

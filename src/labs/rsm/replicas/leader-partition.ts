@@ -9,7 +9,7 @@ export const leaderPartition = defineRsmTest({
   name: 'rsm/leader-partition',
   title: 'Test Partitioned Leader',
   property: submissionsReturn,
-  faults: ['leader cut off with a hundred requests'],
+  faults: ['leader partitioned with a hundred pending requests'],
   minimum: { sums: 2, faults: { partition: 2 } },
   async run({ cluster }) {
     await cluster.submit();
@@ -24,7 +24,7 @@ export const leaderPartition = defineRsmTest({
     const outcomes = await cluster.outcomesOf(waiting);
     if (outcomes.includes(true)) {
       cluster.fail(ownResult, {
-        message: 'a request at a leader without a majority was called done',
+        message: 'a request succeeded at a leader without a majority',
         expected: 'ErrWrongLeader: its entry was never committed',
         actual: `OK for ${outcomes.filter(Boolean).length} of ${SUBMISSIONS} requests`,
       });

@@ -6,12 +6,12 @@ const SUMS = 60;
 
 export const overtakenBySnapshot = defineRsmTest({
   name: 'kvraft1/snapshots/overtaken-by-snapshot',
-  title: 'requests at a deposed leader return, although a snapshot takes the place of their entries',
+  title: 'requests at a deposed leader return when a snapshot replaces their entries',
   property: submissionsReturn,
-  hint: 'a snapshot from the leader replaces the state, and ends the requests whose indices it covers: their entries never come back one by one',
+  hint: 'a snapshot from the leader replaces the state, and must wake the requests whose indices it covers: their entries will never be delivered',
   isExtra: true,
   maxRaftState: 1_000,
-  faults: ['leader cut off with requests until the others have trimmed their logs'],
+  faults: ['leader partitioned with pending requests until the others have trimmed their logs'],
   minimum: { sums: SUMS + 1, faults: { partition: 2 } },
   async run({ cluster }) {
     await cluster.submit();

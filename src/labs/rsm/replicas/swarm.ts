@@ -20,12 +20,12 @@ const PAUSE_MS = [0, 40] as const;
 function swarmTest({ name, maxRaftState }: { name: string; maxRaftState?: number }): LabTest {
   return defineRsmTest({
     name,
-    title: `a mix of faults that the seed chooses${maxRaftState === undefined ? '' : ', snapshots'}`,
+    title: `a random mix of faults${maxRaftState === undefined ? '' : ', snapshots'}`,
     property: ownResult,
     servers: 5,
     isExtra: true,
     ...(maxRaftState === undefined ? {} : { maxRaftState }),
-    faults: ['five kinds of disturbances, two at a time, in turn'],
+    faults: ['five kinds of random faults, two at a time'],
     minimum: { sums: CLIENTS },
     async run({ cluster }) {
       let isOver = false;

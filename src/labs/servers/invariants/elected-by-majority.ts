@@ -60,8 +60,8 @@ export class ElectedByMajority implements Observer {
     if (count > this.#size / 2) return;
     const voters = votes.map((vote) => vote.node.spec.name).join(' and ') || 'nobody';
     throw new PropertyViolated(leaderNeedsMajority, {
-      message: `${node.spec.name} leads in term ${term} with ${count} of ${this.#size} votes`,
-      expected: `votes of more than half of the servers, all of them given in term ${term}`,
+      message: `${node.spec.name} became leader of term ${term} with ${count} of ${this.#size} votes`,
+      expected: `votes from a majority of the servers, all cast in term ${term}`,
       actual: `besides itself, ${voters} voted for ${node.spec.name} in that term`,
       evidence: [
         ...votes.map((vote) => evidence('before', vote, `votes for ${node.spec.name} in term ${term}`)),

@@ -129,8 +129,8 @@ export class PersistBeforeReply implements Observer {
     const heardIn = known(this.#of(node).knownSince.get(fact), `event in which ${node.spec.name} learned ${what}`);
     return new PropertyViolated(persistBeforeReply, {
       message: `${node.spec.name} replied before it persisted ${what}`,
-      expected: `a changed state given to the persister before ${node.spec.name} replies`,
-      actual: `${node.spec.name} ${did}, and its persisted state has not changed since it heard of it`,
+      expected: `${node.spec.name} persists the change before it replies`,
+      actual: `${node.spec.name} ${did}, but its persisted state has not changed since the request arrived`,
       evidence: [
         ...(heardIn < this.#clock.event ? [evidence('before', { node, event: heardIn }, `hears of ${what}`)] : []),
         evidence('mistake', { node, event: this.#clock.event }, `replies, and has not persisted ${what}`),

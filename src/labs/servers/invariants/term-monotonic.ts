@@ -44,7 +44,7 @@ export class TermMonotonic implements Observer {
       throw new PropertyViolated(termMonotonic, {
         message: `${node.spec.name} went back from term ${least} to term ${term}`,
         expected: `a term of at least ${least}, which ${node.spec.name} ${where}`,
-        actual: `getState says term ${term}${terms.current > 0 ? '' : ' after a restart'}`,
+        actual: `it reports term ${term}${terms.current > 0 ? '' : ' after a restart'}`,
         evidence: [
           evidence('before', { node, event: terms.event }, `is in term ${least}`),
           evidence('mistake', { node, event: this.#clock.event }, `is in term ${term}`),

@@ -7,10 +7,10 @@ const CRASHES = 4;
 
 export const crashesUnderLoad = defineShardCtrlerTest({
   name: 'shardctrler/crashes-under-load',
-  title: 'joins and leaves take effect once although leaders crash and are cut off',
+  title: 'joins and leaves take effect once despite leader crashes and partitions',
   property: exactlyOnce,
   isExtra: true,
-  faults: ['leader crashed', 'leader cut off', 'all servers restarted'],
+  faults: ['leader crashed', 'leader partitioned away', 'all servers restarted'],
   minimum: { configs: 87, faults: { crash: CRASHES / 2 + 3, isolate: CRASHES / 2 } },
   async run({ cluster, admin }) {
     const [outcome] = await Promise.all([

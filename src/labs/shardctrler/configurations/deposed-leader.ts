@@ -12,10 +12,10 @@ const HEARTBEATS_MS = 250;
 
 export const deposedLeader = defineShardCtrlerTest({
   name: 'shardctrler/deposed-leader',
-  title: 'a join whose leader was deposed takes effect once, whether or not another change takes its place',
+  title: 'a join at a deposed leader takes effect once, even if another change takes its index',
   property: administration,
   isExtra: true,
-  faults: ['leader cut off, and reunited when it has a join and there is another leader'],
+  faults: ['leader partitioned with a pending join, and reconnected once there is a new leader'],
   minimum: { configs: 9, faults: { isolate: 2, mute: 5 } },
   async run({ cluster, admin }) {
     await admin.join({ 1: ['1a'] });

@@ -4,7 +4,7 @@ import { exactlyOnce } from '../properties.ts';
 
 export const duplicatedRequests = defineShardCtrlerTest({
   name: 'shardctrler/duplicated-requests',
-  title: 'a request that arrives again, at once or after later ones, changes nothing',
+  title: 'a duplicated request changes nothing, even after later requests',
   property: exactlyOnce,
   isExtra: true,
   faults: ['requests duplicated, the copies up to 100 ms late'],

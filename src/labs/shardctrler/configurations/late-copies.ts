@@ -7,7 +7,7 @@ const LATE_MS = [100, 2_000] as const;
 
 export const lateCopies = defineShardCtrlerTest({
   name: 'shardctrler/late-copies',
-  title: 'copies of joins, leaves and moves that arrive seconds later change nothing',
+  title: 'delayed duplicates of joins, leaves and moves change nothing',
   property: exactlyOnce,
   isExtra: true,
   faults: ['every request delivered again, up to 2 s later'],
@@ -24,6 +24,6 @@ export const lateCopies = defineShardCtrlerTest({
       await admin.leave(2);
     }
     await cluster.elapse(LATE_MS[1]);
-    expectSame(exactlyOnce, await admin.clerk.query(-1), admin.latest, 'when the last copies have arrived');
+    expectSame(exactlyOnce, await admin.clerk.query(-1), admin.latest, 'after the last duplicates have arrived');
   },
 });

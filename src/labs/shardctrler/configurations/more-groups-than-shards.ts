@@ -7,7 +7,7 @@ const GIDS = Array.from({ length: SHARDS + 2 }, (_, i) => i + 1);
 
 export const moreGroupsThanShards = defineShardCtrlerTest({
   name: 'shardctrler/more-groups-than-shards',
-  title: 'from no group to more groups than shards, and back to none',
+  title: 'rebalancing works from zero groups to more groups than shards, and back',
   property: everyShardServed,
   isExtra: true,
   minimum: { configs: 3 * GIDS.length + 3 },

@@ -3,7 +3,7 @@ import { minimalTransfer } from '../properties.ts';
 
 export const rebalanceAfterMove = defineShardCtrlerTest({
   name: 'shardctrler/rebalance-after-move',
-  title: 'a join or leave after moves balances again, with as few moves',
+  title: 'a join or leave after manual moves rebalances with minimal transfers',
   property: minimalTransfer,
   isExtra: true,
   minimum: { configs: 12 },

@@ -11,7 +11,7 @@ const LONG_NAME_CHARS = 100;
 
 export const retryAfterRestore = defineShardCtrlerTest({
   name: 'shardctrler/retry-after-restore',
-  title: 'a join whose reply was lost is not applied again by servers that have restarted since',
+  title: 'restarted servers do not reapply a join whose reply was lost',
   property: exactlyOnce,
   isExtra: true,
   faults: ['a clerk’s replies lost until all servers have restarted'],
@@ -33,6 +33,6 @@ export const retryAfterRestore = defineShardCtrlerTest({
     cluster.restartAll();
     cluster.limit(clerk, cluster.servers);
     await join;
-    expectSame(exactlyOnce, await admin.clerk.query(-1), admin.latest, 'after the join has returned at last');
+    expectSame(exactlyOnce, await admin.clerk.query(-1), admin.latest, 'after the join has finally returned');
   },
 });

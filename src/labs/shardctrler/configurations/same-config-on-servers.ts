@@ -9,7 +9,7 @@ export const sameConfigOnServers = defineShardCtrlerTest({
   name: 'shardctrler/same-config-on-servers',
   title: 'Check Same config on servers (TestMulti)',
   property: replicaAgreement,
-  faults: ['servers crashed so that each must lead'],
+  faults: ['servers crashed so that each becomes leader in turn'],
   minimum: { configs: 7, faults: { crash: 6, restart: 6 } },
   async run({ cluster, admin }) {
     // The gids are in no order, so that a replica that depends on the order of its own map shows.

@@ -8,10 +8,10 @@ const SILENCE_MS = 2_000;
 
 export const staleLeader = defineShardCtrlerTest({
   name: 'shardctrler/stale-leader',
-  title: 'a leader that was cut off does not answer queries from the past',
+  title: 'a partitioned leader does not answer queries with a stale configuration',
   property: freshQueries,
   isExtra: true,
-  faults: ['leader cut off, with a clerk on its side'],
+  faults: ['leader partitioned, with a clerk on its side'],
   minimum: { configs: 3, faults: { isolate: 1, mute: 2 } },
   async run({ cluster, admin }) {
     await admin.join({ 1: ['1a'] });
@@ -30,7 +30,7 @@ export const staleLeader = defineShardCtrlerTest({
       cluster.fail(freshQueries, {
         message: `${reader.node.spec.name} got an answer from ${leader.spec.name}, which cannot know the latest configuration`,
         expected: `no answer before ${leader.spec.name} is in contact with a majority again`,
-        actual: `${configText(answer)}, while configuration ${admin.latest.num} had been made`,
+        actual: `${configText(answer)}, although configuration ${admin.latest.num} already existed`,
         evidence: reader.wrongAnswer(answer),
       });
     }
@@ -41,7 +41,7 @@ export const staleLeader = defineShardCtrlerTest({
     const late = await query;
     if (late.num < 2) {
       cluster.fail(freshQueries, {
-        message: 'a query was answered with a configuration from before it began',
+        message: 'a query returned a stale configuration',
         expected: 'configuration 2 or later, which was complete before the query',
         actual: configText(late),
         evidence: reader.wrongAnswer(late),

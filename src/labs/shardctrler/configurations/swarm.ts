@@ -17,10 +17,10 @@ const PEACE_MS = 1_000;
 
 export const swarm = defineShardCtrlerTest({
   name: 'shardctrler/swarm',
-  title: 'a mix of faults that the seed chooses, while clerks change and read configurations',
+  title: 'a random mix of faults, while clerks change and query configurations',
   property: exactlyOnce,
   isExtra: true,
-  faults: ['five kinds of disturbances, two at a time, in turn'],
+  faults: ['five kinds of random faults, two at a time'],
   minimum: { configs: CLERKS * (2 * CHANGES - 1) },
   async run({ cluster, admin }) {
     const disturbances = new Swarm(cluster);
@@ -70,7 +70,7 @@ class Reader {
       this.history.observe(config, clerk.node.spec.name);
       if (num === -1 && config.num < latest) {
         throw new PropertyViolated(freshQueries, {
-          message: 'the latest configuration is an earlier one than before',
+          message: 'the latest configuration number went backwards',
           expected: `configuration ${latest} or a later one`,
           actual: configText(config),
           evidence: clerk.wrongAnswer(config),

@@ -4,7 +4,7 @@ import { exactlyOnce } from '../properties.ts';
 
 export const unreliableConcurrent = defineShardCtrlerTest({
   name: 'shardctrler/unreliable-concurrent',
-  title: 'concurrent joins and leaves take effect once although messages are lost',
+  title: 'concurrent joins and leaves take effect once despite lost messages',
   property: exactlyOnce,
   isExtra: true,
   isUnreliable: true,

@@ -9,11 +9,11 @@ const SILENCE_MS = 5_000;
 
 export const absentGiver = defineShardKvTest({
   name: 'shardkv/absent-giver',
-  title: 'a shard that does not arrive is waited for, however often it is asked for meanwhile',
+  title: 'a group does not serve a shard until its data has arrived',
   property: handoverSafety,
   hint: 'serve a shard only after its data has arrived, however long that takes: nobody else has it',
   isExtra: true,
-  faults: ['the group down that has the shards'],
+  faults: ['the group that has the shards is down'],
   minimum: { operations: 4 * KEYS, faults: { crash: 3, restart: 3 } },
   async run({ cluster }) {
     await cluster.join(100);

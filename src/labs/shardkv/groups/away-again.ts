@@ -10,9 +10,9 @@ const HANDOVER_MS = 700;
 
 export const awayAgain = defineShardKvTest({
   name: 'shardkv/away-again',
-  title: 'a shard that came back and left again is not lost when its first departure is confirmed at last',
+  title: 'a late acknowledgment of an earlier migration does not delete a shard that is moving again',
   property: shardProgress,
-  hint: 'a confirmation is for one move of a shard: tell by shard and configuration what it is for, and keep what has left since',
+  hint: 'an acknowledgment is for one migration: identify it by shard and configuration number, and keep data that belongs to a later migration',
   isExtra: true,
   faults: ['messages between two groups lost, one direction after the other', 'the third group down'],
   minimum: { operations: 2 * ROUNDS, faults: { cut: 4 * ROUNDS, crash: 3 * ROUNDS, restart: 3 * ROUNDS } },

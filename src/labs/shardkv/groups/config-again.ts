@@ -10,9 +10,9 @@ const ELECTION_MS_MAX = 3_000;
 
 export const configAgain = defineShardKvTest({
   name: 'shardkv/config-again',
-  title: 'a new leader that has not applied its log yet does not take its group back to an old configuration',
+  title: 'a new leader that is still replaying its log does not revert to an old configuration',
   property: durableWrites,
-  hint: 'look at the number of a configuration when its entry is applied, not only when you put it into the log: a new leader does not know yet what its log holds',
+  hint: 'check a configuration’s number when its entry is applied, not only when you append it: a new leader has not yet applied everything in its log',
   isExtra: true,
   faults: ['a group restarted, then slow until it has a leader'],
   minimum: {

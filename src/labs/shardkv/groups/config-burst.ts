@@ -6,12 +6,12 @@ const KEYS = 10;
 
 export const configBurst = defineShardKvTest({
   name: 'shardkv/config-burst',
-  title: 'configurations that come faster than groups look for them are all taken, one by one',
+  title: 'configurations that change faster than groups poll are all processed, in order',
   property: shardProgress,
-  hint: 'take configurations one by one, each only when all shards of the one before have arrived; delete a shard only when the new owner says that it has it',
+  hint: 'process configurations one at a time, each only after all shards of the previous one have arrived; delete a shard only when the new owner confirms that it has it',
   maxRaftState: 1000,
   isExtra: true,
-  faults: ['a group down while it gets shards and loses them again'],
+  faults: ['a group is down while it gains shards and loses them again'],
   minimum: { operations: 7 * KEYS, faults: { crash: 3, restart: 3 } },
   async run({ cluster }) {
     await cluster.join(100);

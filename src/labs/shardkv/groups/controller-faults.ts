@@ -9,13 +9,12 @@ const KEYS = 10;
 
 export const controllerFaults = defineShardKvTest({
   name: 'shardkv/controller-faults',
-  title:
-    'groups change hands although a server of the controller is down, its leader is cut off, and all of it restarts',
+  title: 'shards migrate despite crashes, partitions and restarts of the controller',
   property: shardProgress,
-  hint: 'give the controller’s clerk all its servers, in groups and clerks alike, and let it try one after the other',
+  hint: 'give every controller clerk, in groups and in clients, all of the controller’s servers, and let it try them in turn',
   maxRaftState: 1000,
   isExtra: true,
-  faults: ['each server of the controller down', 'controller’s leader cut off', 'controller restarted'],
+  faults: ['each server of the controller down', 'the controller’s leader partitioned away', 'controller restarted'],
   minimum: { operations: 100, faults: { crash: 6, restart: 6, isolate: 1 } },
   async run({ cluster }) {
     const { ctrlers } = cluster;

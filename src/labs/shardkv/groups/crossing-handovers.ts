@@ -9,9 +9,9 @@ const HANDOVER_MS = 400;
 
 export const crossingHandovers = defineShardKvTest({
   name: 'shardkv/crossing-handovers',
-  title: 'groups that owe each other shards get over lost answers',
+  title: 'two groups that exchange shards recover from lost replies',
   property: shardProgress,
-  hint: 'groups must not wait for each other in a circle: answer other groups whatever this one is waiting for; retry what was lost, and confirm again what has arrived',
+  hint: 'avoid a cycle of groups waiting for each other: keep answering other groups while you wait; retry lost requests, and acknowledge duplicates again',
   isExtra: true,
   faults: ['messages between two groups lost in one direction, while a shard goes each way'],
   minimum: { operations: (2 * ROUNDS + 1) * KEYS, faults: { cut: 2 * ROUNDS } },

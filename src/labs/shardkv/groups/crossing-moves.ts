@@ -7,9 +7,9 @@ const ROUNDS = 4;
 
 export const crossingMoves = defineShardKvTest({
   name: 'shardkv/crossing-moves',
-  title: 'groups that take shards from each other do not wait for each other',
+  title: 'two groups that exchange shards do not deadlock',
   property: shardProgress,
-  hint: 'groups must not wait for each other in a circle: answer other groups whatever this one is waiting for',
+  hint: 'avoid a cycle of groups waiting for each other: keep answering other groups while you wait',
   isExtra: true,
   minimum: { operations: (2 * ROUNDS + 1) * KEYS, faults: { 'link-quality': 6 } },
   async run({ cluster }) {

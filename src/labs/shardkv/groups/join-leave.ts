@@ -8,7 +8,7 @@ export const joinLeave = defineShardKvTest({
   name: 'shardkv/join-leave',
   title: 'join then leave',
   property: durableWrites,
-  faults: ['group down that has left'],
+  faults: ['a group shut down after leaving'],
   minimum: { operations: 7 * KEYS, faults: { crash: 3 } },
   async run({ cluster }) {
     await cluster.join(100);

@@ -9,10 +9,9 @@ const LATE_MS = [20, 2_000] as const;
 
 export const lateCopies = defineShardKvTest({
   name: 'shardkv/late-copies',
-  title:
-    'copies of requests that come seconds later, when the shard has been written to or is elsewhere, change nothing',
+  title: 'delayed duplicates change nothing after a shard has been written to or has moved',
   property: durableWrites,
-  hint: 'take a shard in only when it is of the present configuration and still missing: a copy that arrives later is older than what has been written since',
+  hint: 'install a shard only if it belongs to the current configuration and is still missing: a late duplicate is older than the writes since',
   maxRaftState: 1000,
   isExtra: true,
   faults: ['every request between groups, and of a client, delivered again up to 2 s later'],

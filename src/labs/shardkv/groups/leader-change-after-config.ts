@@ -7,7 +7,7 @@ const CHANGES = 4;
 
 export const leaderChangeAfterConfig = defineShardKvTest({
   name: 'shardkv/leader-change-after-config',
-  title: 'a group’s next leader has the configuration and the shards of the one before',
+  title: 'a group’s configuration and shards survive a change of leader',
   property: durableWrites,
   isExtra: true,
   faults: ['the leaders of all groups crashed after each change'],

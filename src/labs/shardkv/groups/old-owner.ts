@@ -15,9 +15,9 @@ const ARRIVAL_MS = 2_500;
 
 export const oldOwner = defineShardKvTest({
   name: 'shardkv/old-owner',
-  title: 'a client that has not heard of a handover does not read at the old owner what has been overwritten since',
+  title: 'a client with an old configuration gets no stale reads from a shard’s previous owner',
   property: freshReads,
-  hint: 'stop serving a shard at the log entry that gives it away, gets included: the new owner takes writes before the old one hears from it',
+  hint: 'stop serving a shard, gets included, at the log entry that gives it away: the new owner accepts writes before the old one hears from it',
   isExtra: true,
   faults: ['slow links from the new owner to the old one'],
   minimum: { operations: 4 * ROUNDS + 1, faults: { 'link-quality': 2 * ROUNDS } },

@@ -17,9 +17,9 @@ const IN_TIME: LinkQuality['change'] = { duplicateProbability: 0, latencyMs: und
 
 export const outdatedCopy = defineShardKvTest({
   name: 'shardkv/outdated-copy',
-  title: 'a group that waits for a shard again does not take a late copy of when it waited for it before',
+  title: 'a group that is waiting for a shard rejects a delayed copy from an earlier migration',
   property: durableWrites,
-  hint: 'take a shard in only when it is of the present configuration: a copy of an earlier one lacks what has been written since',
+  hint: 'install a shard only if it belongs to the current configuration: a copy from an earlier one lacks the writes since',
   isExtra: true,
   faults: ['messages from one group to the other delivered 4 s late', 'messages from one group to the other lost'],
   minimum: { operations: 5 * LATE.length, faults: { 'link-quality': 2 * LATE.length, cut: 2 * LATE.length } },

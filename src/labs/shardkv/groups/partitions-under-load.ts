@@ -7,11 +7,11 @@ const ROUNDS = 6;
 
 export const partitionsUnderLoad = defineShardKvTest({
   name: 'shardkv/partitions-under-load',
-  title: 'shards change hands while leaders of their groups are cut off',
+  title: 'shards migrate while the groups’ leaders are partitioned',
   property: linearizability,
   maxRaftState: 300,
   isExtra: true,
-  faults: ['leaders of all groups cut off during changes'],
+  faults: ['leaders of all groups partitioned during configuration changes'],
   minimum: { operations: 60, faults: { isolate: 3 * ROUNDS } },
   async run({ cluster }) {
     await cluster.join(100);

@@ -8,11 +8,11 @@ const ROUNDS = 6;
 
 export const receiverCutOff = defineShardKvTest({
   name: 'shardkv/receiver-cut-off',
-  title: 'a shard survives when its new owner’s leader takes it in and is cut off before it has committed it',
+  title: 'a shard survives when the receiving leader is partitioned before it commits the shard',
   property: handoverSafety,
   maxRaftState: 1000,
   isExtra: true,
-  faults: ['the receiving leader cut off from its group as the shard arrives'],
+  faults: ['the receiving leader partitioned from its group as the shard arrives'],
   minimum: { operations: (2 * ROUNDS + 1) * KEYS, faults: { isolate: ROUNDS } },
   async run({ cluster }) {
     await cluster.join(100);

@@ -8,11 +8,11 @@ const ROUNDS = 2;
 
 export const refusedAtApply = defineShardKvTest({
   name: 'shardkv/refused-at-apply',
-  title: 'an append that is behind the configuration in the log is not taken for done when the shard comes back',
+  title: 'an append rejected with ErrWrongGroup is not treated as a duplicate when the shard returns',
   property: durableWrites,
-  hint: 'what was refused has not been applied: record an operation as done only together with its effect',
+  hint: 'a rejected operation has not been executed: record it in the duplicate table only when it takes effect',
   isExtra: true,
-  faults: ['the shards’ next group down until they are on their way back'],
+  faults: ['the shards’ next owner is down until they are moving back'],
   minimum: { operations: 10 * ROUNDS, faults: { crash: 3 * ROUNDS, restart: 3 * ROUNDS } },
   async run({ cluster }) {
     await cluster.join(100);

@@ -10,12 +10,12 @@ const APPLIED = [2, 1, 2, 0, 2];
 
 export const restartAfterHandover = defineShardKvTest({
   name: 'shardkv/restart-after-handover',
-  title: 'a group that was restarted as a shard came in serves it, although nobody asks it for anything else',
+  title: 'a group that restarts while receiving a shard serves it, even with no other traffic',
   property: shardProgress,
-  hint: 'a new leader commits an entry of its own term, or what it inherited stays uncommitted (Raft §5.4.2)',
+  hint: 'a new leader must commit an entry from its own term, or the entries that it inherited stay uncommitted (Raft §5.4.2)',
   maxRaftState: 1,
   isExtra: true,
-  faults: ['the receiving group down when it tells the sender'],
+  faults: ['the receiving group crashes as it acknowledges the shard'],
   minimum: { operations: APPLIED.length + 1, faults: { crash: 3 * APPLIED.length, restart: 3 * APPLIED.length } },
   async run({ cluster }) {
     await cluster.join(...GIDS);

@@ -12,9 +12,9 @@ const VALUE_CHARS = [1, 5_000] as const;
 
 export const retryAfterRestore = defineShardKvTest({
   name: 'shardkv/retry-after-restore',
-  title: 'an append whose reply was lost is not applied again by servers that have restarted from a snapshot',
+  title: 'servers restarted from a snapshot do not reapply an append whose reply was lost',
   property: exactlyOnce,
-  hint: 'duplicate detection is part of a shard, in the snapshot too: a client may try again after all servers have restarted',
+  hint: 'the duplicate table is part of a shard, in the snapshot too: a client may retry after all servers have restarted',
   maxRaftState: 1000,
   isExtra: true,
   faults: ['replies to several clients lost until the group has trimmed its log and restarted'],
@@ -45,7 +45,7 @@ export const retryAfterRestore = defineShardKvTest({
     await cluster.readAll();
   },
   async end(cluster, ending) {
-    ending.stage('keys and values with commas, quotes and line ends move to another group, which restarts');
+    ending.stage('keys and values with commas, quotes and newlines move to another group, which restarts');
     const clerk = cluster.newClerk();
     const nextText = ending.deck(EVERYDAY_TEXTS);
     for (const key of EVERYDAY_TEXTS) {

@@ -8,9 +8,9 @@ const KEYS = 10;
 
 export const retryAtNewOwner = defineShardKvTest({
   name: 'shardkv/retry-at-new-owner',
-  title: 'an append whose reply was lost is not applied again by the shard’s next owner',
+  title: 'a shard’s new owner does not reapply an append whose reply was lost',
   property: exactlyOnce,
-  hint: 'duplicate detection belongs to the shard: hand it over with the data; and a clerk keeps the number of an operation when it asks another group',
+  hint: 'the duplicate table belongs to the shard: migrate it with the data; and a clerk reuses the request number when it retries at another group',
   maxRaftState: 100,
   isExtra: true,
   faults: ['replies lost', 'the new owner restarted'],

@@ -14,11 +14,11 @@ const PEACE_MS = 1_000;
 
 export const swarm = defineShardKvTest({
   name: 'shardkv/swarm',
-  title: 'a mix of faults that the seed chooses, in every group, in the controller and between them',
+  title: 'a random mix of faults in every group, in the controller and between them',
   property: linearizability,
   maxRaftState: 500,
   isExtra: true,
-  faults: ['disturbances of five kinds per group, of links between groups, and of the controller'],
+  faults: ['five kinds of random faults per group, on the links between groups, and in the controller'],
   minimum: { operations: 60, faults: { restart: 9 } },
   async run({ cluster }) {
     await cluster.join(100);

@@ -8,7 +8,7 @@ const CHANGES = 14;
 
 export const writesDuringHandover = defineShardKvTest({
   name: 'shardkv/writes-during-handover',
-  title: 'reads and writes are linearizable while their shard is on its way',
+  title: 'reads and writes are linearizable while their shard is migrating',
   property: linearizability,
   maxRaftState: 1000,
   isExtra: true,

@@ -12,7 +12,9 @@ export const partitionControllerJoin = defineShardkv1Test({
   title: 'partition controller in join',
   property: changesEnd,
   groups: 2,
-  faults: ['controller cut off while the group that joins is down, and back when another one has finished the change'],
+  faults: [
+    'controller partitioned while the joining group is down, and reconnected after another controller has finished the change',
+  ],
   minimum: { operations: 2 * KEYS, faults: { isolate: 1, reconnect: 1, crash: 3 } },
   async run({ cluster, controller }) {
     const values = await cluster.putAll(KEYS);

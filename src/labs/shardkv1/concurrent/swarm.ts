@@ -13,12 +13,12 @@ const STEPS = 10;
 
 export const swarm = defineShardkv1Test({
   name: 'shardkv1/concurrent/swarm',
-  title: 'a mix of faults that the seed chooses, while two controllers make changes',
+  title: 'a random mix of faults, while two controllers change the configuration',
   property: linearizability,
   groups: 3,
   maxRaftState: 1_000,
   isExtra: true,
-  faults: ['five kinds of disturbances in each of two groups, two at a time, in turn'],
+  faults: ['five kinds of random faults in each of two groups, two at a time'],
   minimum: { operations: CLIENTS + KEYS.length },
   async run({ cluster, controller }) {
     cluster.start(2, 3);

@@ -30,7 +30,7 @@ export const deleteBasic = defineShardkv1Test({
     const after = cluster.snapshotBytes;
     if (after <= before + SLACK_BYTES) return;
     cluster.fail(shardDeletion, {
-      message: 'a group keeps shards that it has handed over',
+      message: 'a group keeps shards that it no longer owns',
       expected: `snapshots of at most ${before + SLACK_BYTES} bytes in both groups together, as before in one`,
       actual: `${after} bytes`,
     });

@@ -18,9 +18,9 @@ const SILENCE_MS = 300;
 
 export const lateSteps = defineShardkv1Test({
   name: 'shardkv1/groups/late-steps',
-  title: 'steps of a change that arrive again when the shard has moved on',
+  title: 'delayed FreezeShard, InstallShard and DeleteShard requests change nothing after the shard has moved on',
   property: durableWrites,
-  hint: 'a group remembers for every shard the number of the latest change: earlier steps are refused, and the same step does nothing twice',
+  hint: 'for each shard a group remembers the latest configuration number: it rejects older requests, and executes none twice',
   groups: 2,
   isExtra: true,
   faults: ['every request of the controller delivered again, up to 1.5 s later'],
@@ -49,7 +49,9 @@ export const lateSteps = defineShardkv1Test({
 
 /** A shard leaves a group, comes back, and is about to leave again when the steps of its first move arrive once more. */
 async function copiesMeetFrozenShard({ cluster, ending, controller, write, exchange }: AfterMishaps): Promise<void> {
-  ending.stage('the steps of an old change arrive again while a shard is frozen, and the controller hears no answers');
+  ending.stage(
+    'the requests of an old configuration change arrive again while a shard is frozen, and replies to the controller are lost',
+  );
   const { world, servers } = cluster;
   const dueMs = world.nowMs + COPIES_MS;
   cluster.changeLinks(

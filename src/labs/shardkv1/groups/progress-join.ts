@@ -51,7 +51,7 @@ export const progressJoin = defineShardkv1Test({
     const least = Math.floor((calmGets * CHANGES_MS * LEAST_SHARE) / CALM_MS);
     if (gets >= least) return;
     cluster.fail(unaffectedShards, {
-      message: 'gets of shards that stay wait for shards that move',
+      message: 'gets for unaffected shards wait for shards that are migrating',
       expected: `at least ${least} gets in ${CHANGES_MS / 1_000} s, half as many as without changes`,
       actual: `${gets}`,
     });

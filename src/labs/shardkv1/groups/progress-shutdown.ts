@@ -28,7 +28,7 @@ export const progressShutdown = defineShardkv1Test({
     const gets = background(cluster.expectAll(served).then(() => 'done'));
     if ((await within(cluster.world, GETS_MS, gets)) !== undefined) return;
     cluster.fail(unaffectedShards, {
-      message: 'gets at groups that run wait for others',
+      message: 'gets at running groups wait for groups that are down',
       expected: `${served.size} gets within ${GETS_MS / 1000} s`,
       actual: 'some have not returned',
     });

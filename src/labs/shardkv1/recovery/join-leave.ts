@@ -15,7 +15,7 @@ export const joinLeave = defineShardkv1Test({
   title: 'join/leave while a group is down',
   property: changeWaitsForGroups,
   groups: 2,
-  faults: ['a group down that has shards to give'],
+  faults: ['a group that must give up shards is down'],
   minimum: { operations: 2 * KEYS, faults: { crash: 6, restart: 6 } },
   async run({ cluster, controller }) {
     const values = await cluster.putAll(KEYS);
@@ -38,7 +38,7 @@ async function changeWhileDown<T>(
   const changing = background(change());
   if ((await within(cluster.world, HANGING_MS, changing)) !== undefined) {
     cluster.fail(changeWaitsForGroups, {
-      message: `a change ended while group ${gid} was down, which had shards to give`,
+      message: `a configuration change finished while group ${gid}, which had to give up shards, was down`,
       expected: 'the controller waits for the group',
       actual: 'changeConfigTo returned',
     });

@@ -23,9 +23,9 @@ export function Overview({ overview: { concerns, median }, students, test: chose
         </a>{' '}
         has the histogram and the map of all tests.
       </p>
-      <h2>Needs a look</h2>
+      <h2>Needs review</h2>
       {concerns.length === 0 ? <p>Nothing so far.</p> : null}
-      <ul aria-label="Needs a look">
+      <ul aria-label="Needs review">
         {concerns.map(({ key, what, why }, place) => (
           <li key={place}>
             <a href={`#${key}`}>

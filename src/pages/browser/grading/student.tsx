@@ -69,7 +69,9 @@ export function Student({ server, student: { key, label, status, notes, failures
       {answer === undefined ? (
         <div class="message" role="status">
           {failure === undefined ? null : <h2>{capital(failure.message)}</h2>}
-          <p>{failure === undefined ? WITHOUT_FAILURE[status] : capital(error ?? 'Repeating the run in the jail …')}</p>
+          <p>
+            {failure === undefined ? WITHOUT_FAILURE[status] : capital(error ?? 'Repeating the run in the sandbox …')}
+          </p>
         </div>
       ) : (
         <RunFrame

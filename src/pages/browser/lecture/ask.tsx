@@ -38,7 +38,7 @@ export function Ask({ lecture: { number, title, questions }, place, guess, note,
           <b>Lecture {number}</b> {title}
         </p>
         <nav aria-label="Questions">
-          <button type="button" aria-label="The question before" onClick={() => go(-1)}>
+          <button type="button" aria-label="The previous question" onClick={() => go(-1)}>
             ‹
           </button>
           {place + 1} of {questions.length}
@@ -53,7 +53,7 @@ export function Ask({ lecture: { number, title, questions }, place, guess, note,
         </h1>
         {figure.length === 0 ? null : <pre>{figure.join('\n')}</pre>}
       </div>
-      <fieldset class="answers" aria-label="The guess of the class">
+      <fieldset class="answers" aria-label="The class’s guess">
         {choices.map((choice, letter) => (
           <button key={choice} type="button" aria-pressed={guess === choice} onClick={() => onGuess(choice)}>
             <kbd>{'ab'[letter]}</kbd> {capital(choice)}

@@ -13,7 +13,7 @@ export interface Asked<Request, Answer> {
   error: string | undefined;
 }
 
-export const OFFLINE = 'labs ui has ended. Start it again in the terminal.';
+export const OFFLINE = 'labs ui has stopped. Start it again in the terminal.';
 
 /** The page's end of the connection to `labs ui`. */
 export class Server<State, Actions> {

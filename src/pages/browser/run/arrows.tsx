@@ -78,7 +78,7 @@ function Arrow({ label, ends, isReply, delayMs, geometry }: ArrowProps) {
   const [from, to] = ends.map(geometry.x) as [number, number];
   const side = Math.sign(to - from) || 1;
   const isLate = delayMs > LATE_MS;
-  const text = isLate ? `${label} · ${formatSpan(delayMs)} on its way` : label;
+  const text = isLate ? `${label} · ${formatSpan(delayMs)} in flight` : label;
   return (
     <g class={`arrow ${isReply ? 'reply' : ''} ${isLate ? 'late' : ''}`}>
       <path d={isLate ? `M${from} 0L${to - side * 12} ${EVENT_Y - 2}` : `M${from} ${EVENT_Y}H${to - side * 12}`} />

@@ -19,9 +19,9 @@ function Message({ run, message }: { run: RecordedRun; message: RecordedMessage 
   const atMs = (event: number | undefined) => run.step(event)?.atMs;
   const [sentMs, arrivedMs, repliedMs, returnedMs] = [sent, arrived, replied, returned].map(atMs);
   const times = [
-    ...(sentMs === undefined || arrivedMs === undefined ? [] : [`${formatSpan(arrivedMs - sentMs)} on its way`]),
+    ...(sentMs === undefined || arrivedMs === undefined ? [] : [`${formatSpan(arrivedMs - sentMs)} in flight`]),
     ...(repliedMs === undefined || returnedMs === undefined ? [] : [`the reply ${formatSpan(returnedMs - repliedMs)}`]),
-    ...(isCopy ? ['a copy that the network made'] : []),
+    ...(isCopy ? ['a duplicate made by the network'] : []),
   ];
   return (
     <section class="exchange">

@@ -46,7 +46,7 @@ export function StateChange({ run, step }: { run: RecordedRun; step: RecordedSte
         ))}
       </p>
       {after.opaqueLength === undefined ? null : (
-        <p class="faint">It has saved {showNumber(after.opaqueLength)} bytes, in a form that only it can read.</p>
+        <p class="faint">It has saved {showNumber(after.opaqueLength)} bytes, in a format that labs cannot decode.</p>
       )}
       {config === undefined ? null : (
         <p class="value">

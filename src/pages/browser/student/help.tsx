@@ -15,7 +15,7 @@ const KEYS: readonly [title: string, keys: readonly [key: string, what: string][
     'Everywhere',
     [
       ['n N', 'the next test that fails'],
-      ['[ ]', 'the seed before, the next'],
+      ['[ ]', 'the previous seed, the next'],
       ['w', 'what if …'],
       ['c', 'compare two runs'],
       ['t', 'go to the tests'],

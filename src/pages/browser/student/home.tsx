@@ -71,7 +71,7 @@ function wordsFor({ state, tests }: StudentPage): [title: string, text: string] 
   if (done < total || building !== undefined)
     return ['Nothing has failed so far', 'Each square is a run. You can open any of them.'];
   if (total === 0 && start !== undefined) return ['Nothing to test yet', start];
-  if (total === 0) return ['Nothing runs', 'Switch on a part for which you have code.'];
+  if (total === 0) return ['Nothing runs', 'Enable a part for which you have code.'];
   if (tests.some(({ seeds }) => seeds.some((seed) => seed.state === 'undecided' && !seed.isOld))) {
     return ['Some runs have no verdict', 'Open a brown square to see why.'];
   }

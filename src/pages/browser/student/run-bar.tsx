@@ -30,7 +30,7 @@ export function RunBar({ page, cell: { test, seed }, title, children }: BarProps
       </button>
       <h2>{test}</h2>
       <span class="stepper">
-        <button type="button" aria-label="The seed before" disabled={seed === 0} onClick={() => page.openSeed(-1)}>
+        <button type="button" aria-label="The previous seed" disabled={seed === 0} onClick={() => page.openSeed(-1)}>
           ‹
         </button>
         seed {seed}

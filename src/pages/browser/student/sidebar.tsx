@@ -85,7 +85,7 @@ function Score({ page }: { page: StudentPage }) {
           {folder.course} · {folder.language}
         </p>
       </div>
-      <p class="score" title="Points of the parts that are switched on">
+      <p class="score" title="Points of the enabled parts">
         <b>{sumOf(tests, 'earned')}</b> / {sumOf(tests, 'points')} <span class="hidden">points</span>
       </p>
       <progress aria-label="Runs" max={Math.max(1, total)} value={done} class={done === total ? 'done' : ''} />

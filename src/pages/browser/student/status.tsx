@@ -37,8 +37,8 @@ function describeWork({ building, done, total, problems: [problem], isPaused }: 
 }
 
 function describeChange({ hasEffect, restored }: Change, { building, problems }: Status): string {
-  if (restored > 0) return `${counted(restored, 'verdict')} known already`;
-  return hasEffect || building !== undefined || problems.length > 0 ? 'saved' : 'changes no run';
+  if (restored > 0) return `${counted(restored, 'verdict')} cached`;
+  return hasEffect || building !== undefined || problems.length > 0 ? 'saved' : 'affects no run';
 }
 
 /** Labs that do not build, with links to the lines. */

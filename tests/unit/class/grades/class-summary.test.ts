@@ -25,7 +25,7 @@ it('the hardest test comes first', () => {
   ]);
 });
 
-it('somebody should look at code that knows the public seeds, and at equal files', () => {
+it('needs review code that knows the public seeds, and at equal files', () => {
   const knows: Student = { id: 'a', fate: ({ isHeldOut }) => (isHeldOut ? 'failed' : 'passed') };
   expect(classOf([knows, student('b'), { ...student('c'), digest: 'code of b' }]).summary.suspects).toEqual([
     {

@@ -23,13 +23,13 @@ describe('a late policy', () => {
   it('says what it did, in words', () => {
     expect([after(-1), after(0.1), after(1), after(50), after(75), after(143), after(145)]).toMatchInlineSnapshot(`
       [
-        "1: in time: handed in before the deadline, 2026-10-02T03:59:00.000Z",
-        "1: in time: handed in within 15 minutes after the deadline, 2026-10-02T03:59:00.000Z",
-        "1: late: 1 day begun after the deadline, 2026-10-02T03:59:00.000Z; 1 late day used, 2 left; nothing is taken off",
-        "1: late: 3 days begun after the deadline, 2026-10-02T03:59:00.000Z; 3 late days used, 0 left; nothing is taken off",
-        "0.9: late: 4 days begun after the deadline, 2026-10-02T03:59:00.000Z; 3 late days used, 0 left; 1 further day at 10 % each: 90 % of the points count",
-        "0.7: late: 6 days begun after the deadline, 2026-10-02T03:59:00.000Z; 3 late days used, 0 left; 3 further days at 10 % each: 70 % of the points count",
-        "0: late: 7 days begun after the deadline, 2026-10-02T03:59:00.000Z; 3 late days used, 0 left; nothing counts that is more than 6 days late",
+        "1: on time: submitted before the deadline, 2026-10-02T03:59:00.000Z",
+        "1: on time: submitted within 15 minutes after the deadline, 2026-10-02T03:59:00.000Z",
+        "1: 1 day late (partial days count): submitted after the deadline, 2026-10-02T03:59:00.000Z; 1 late day used, 2 left; no penalty",
+        "1: 3 days late (partial days count): submitted after the deadline, 2026-10-02T03:59:00.000Z; 3 late days used, 0 left; no penalty",
+        "0.9: 4 days late (partial days count): submitted after the deadline, 2026-10-02T03:59:00.000Z; 3 late days used, 0 left; 1 further day at 10 % each: 90 % of the points count",
+        "0.7: 6 days late (partial days count): submitted after the deadline, 2026-10-02T03:59:00.000Z; 3 late days used, 0 left; 3 further days at 10 % each: 70 % of the points count",
+        "0: 7 days late (partial days count): submitted after the deadline, 2026-10-02T03:59:00.000Z; 3 late days used, 0 left; work that is more than 6 days late gets no points",
       ]
     `);
   });
@@ -37,7 +37,7 @@ describe('a late policy', () => {
   it('has sharp edges: the end of the grace time is in time, and the end of a day belongs to that day', () => {
     const moments = [POLICY.graceMinutes / 60, 24, 6 * 24].flatMap((hours) => [hours, hours + 1 / 3_600]);
     expect(moments.map((hours) => after(hours).replace(/ (begun )?after.*/, ''))).toEqual([
-      '1: in time: handed in within 15 minutes',
+      '1: on time: submitted within 15 minutes',
       '1: late: 1 day',
       '1: late: 1 day',
       '1: late: 2 days',
@@ -48,7 +48,7 @@ describe('a late policy', () => {
 
   it('extends a deadline by parts of a day, too', () => {
     expect([after(12, { days: 0.5 }), after(13, { days: 0.5 })].map((text) => text.slice(0, 10))).toEqual([
-      '1: in time',
+      '1: on time',
       '1: late: 1',
     ]);
   });
@@ -61,10 +61,10 @@ describe('a late policy', () => {
       after(40, { lateDaysUsed: 9 }),
     ]).toMatchInlineSnapshot(`
       [
-        "1: in time: handed in before the deadline, 2026-10-04T03:59:00.000Z (extended)",
-        "1: late: 1 day begun after the deadline, 2026-10-03T09:59:00.000Z (extended); 1 late day used, 2 left; nothing is taken off",
-        "0.9: late: 2 days begun after the deadline, 2026-10-02T03:59:00.000Z; 1 late day used, 0 left; 1 further day at 10 % each: 90 % of the points count",
-        "0.8: late: 2 days begun after the deadline, 2026-10-02T03:59:00.000Z; 2 further days at 10 % each: 80 % of the points count",
+        "1: on time: submitted before the deadline, 2026-10-04T03:59:00.000Z (extended)",
+        "1: 1 day late (partial days count): submitted after the deadline, 2026-10-03T09:59:00.000Z (extended); 1 late day used, 2 left; no penalty",
+        "0.9: 2 days late (partial days count): submitted after the deadline, 2026-10-02T03:59:00.000Z; 1 late day used, 0 left; 1 further day at 10 % each: 90 % of the points count",
+        "0.8: 2 days late (partial days count): submitted after the deadline, 2026-10-02T03:59:00.000Z; 2 further days at 10 % each: 80 % of the points count",
       ]
     `);
   });

@@ -57,7 +57,7 @@ export function classOf(students: readonly Student[], spec = SPEC): ClassDocumen
   const entries = students.map(({ fate, ...facts }) => ({
     student: {},
     digest: fate === undefined ? '' : `code of ${facts.id}`,
-    problem: fate === undefined ? 'nothing was handed in' : null,
+    problem: fate === undefined ? 'nothing was submitted' : null,
     isMissing: fate === undefined,
     leftOut: [],
     submittedAtMs: null,

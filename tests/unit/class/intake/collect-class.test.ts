@@ -62,7 +62,7 @@ test('the downloads of Moodle and Canvas are submissions under the platform’s 
         "section_6824_20261015_zoe | raft.ts",
       ],
       "warnings": [
-        "class/section-a is taken for the download of a platform; if it is a student’s folder, put that student into a roster",
+        "class/section-a is treated as a download from a learning platform; if it is a student’s folder, put that student into a roster",
         "late in Canvas, but the config has no late policy: lopezmaria",
       ],
     }
@@ -110,7 +110,7 @@ test('the code is found wherever it lies in a submission, and other code is name
         "go | src src/go.mod src/raft src/raft/raft.go",
         "mac | raft.ts | lab2/Screenshot at 10:33.png (has one of \\ : * ? " < > | in its name)",
         "of-2026 | kvsrv.ts lock.ts",
-        "packed | raft.ts | report.zip (has no module of a lab)",
+        "packed | raft.ts | report.zip (contains no lab module)",
         "same | raft.ts",
         "twice |  | several archives have code, and it is unclear which one to grade: a.tar.gz, b.tar.gz",
         "unclear |  | several folders have code, and it is unclear which one to grade: final, new",
@@ -144,10 +144,10 @@ test('what cannot be opened is somebody’s submission, and everything else is p
       "students": [
         "ann | raft.ts",
         "bo |  | bo.ts is a single file: put it into a folder, under the name of its lab, as in raft.ts",
-        "cy |  | cy.rar is an archive of a form that cannot be opened: make it a .zip or .tar.gz",
-        "dan |  | dan.7z is an archive of a form that cannot be opened: make it a .zip or .tar.gz",
-        "eve |  | eve.tar.xz is an archive of a form that cannot be opened: make it a .zip or .tar.gz",
-        "fay |  | no module of a lab was found, only work.rar (an archive of a form that cannot be opened: make it a .zip or .tar.gz)",
+        "cy |  | cy.rar is an archive in an unsupported format: use .zip or .tar.gz",
+        "dan |  | dan.7z is an archive in an unsupported format: use .zip or .tar.gz",
+        "eve |  | eve.tar.xz is an archive in an unsupported format: use .zip or .tar.gz",
+        "fay |  | no lab module was found, only work.rar (an archive in an unsupported format: use .zip or .tar.gz)",
       ],
       "warnings": [
         "ignored: class/grades.xlsx is neither a folder nor an archive",
@@ -193,8 +193,8 @@ describe('with a roster', () => {
           "10233 | raft.ts | María",
           "98767 | raft.ts | Bo Ek",
           "al1 | raft.ts | ann lee",
-          "cy |  | cy.rar is an archive of a form that cannot be opened: make it a .zip or .tar.gz",
-          "zoe |  | nothing was found under this name, but 1 handed in under a name that is not in the roster",
+          "cy |  | cy.rar is an archive in an unsupported format: use .zip or .tar.gz",
+          "zoe |  | nothing was found under this name, but 1 submitted under a name that is not in the roster",
         ],
         "warnings": [
           "other is not graded, because the roster does not have this name",
@@ -215,8 +215,8 @@ test('names inside a student’s folder mean nothing outside it', async () => {
   });
   expect(students).toMatchInlineSnapshot(`
     [
-      "abe |  | this looks like the download of a platform; if it is one, name it on the command line",
-      "ann |  | no module of a lab was found, only bob_10233_999999_raft.ts (a single file: put it into a folder, under the name of its lab, as in raft.ts)",
+      "abe |  | this looks like a download from a learning platform; if it is one, name it on the command line",
+      "ann |  | no lab module was found, only bob_10233_999999_raft.ts (a single file: put it into a folder, under the name of its lab, as in raft.ts)",
       "bob | raft.ts",
       "cy | raft.ts | notes_1_2023_lecture.zip (not in lab2, which has the modules)",
     ]
@@ -273,9 +273,9 @@ test('work that cannot be read is a question', async () => {
   symlinkSync('vanished', join(home, 'class', 'di.zip'));
   expect((await collected({}, { paths: [join(home, 'class')] })).students).toMatchInlineSnapshot(`
     [
-      "ann |  | no module of a lab was found, only link.html",
+      "ann |  | no lab module was found, only link.html",
       "bo |  | final.zip cannot be unpacked: End of central directory record signature not found. Either not a zip file, or file is truncated.",
-      "cy |  | no module of a lab was found, only MyRaft.ts (a single file: put it into a folder, under the name of its lab, as in raft.ts)",
+      "cy |  | no lab module was found, only MyRaft.ts (a single file: put it into a folder, under the name of its lab, as in raft.ts)",
       "di |  | the submission cannot be read (ENOENT)",
     ]
   `);

@@ -59,7 +59,7 @@ describe('a roster', () => {
     ];
     expect(wrong.map((text) => complaint(readRoster, text))).toMatchInlineSnapshot(`
       [
-        "FILE:1: no column says who is meant, only who",
+        "FILE:1: no column identifies the student; the columns are who",
         "FILE:1: two columns are called 'id'",
         "FILE:1: the table has no rows below its header",
         "FILE:2: the row has 3 cells, and the header has 2",
@@ -154,7 +154,7 @@ describe('the forms of a table', () => {
 
 describe('extensions', () => {
   it('that name only people are not passed over in silence', () => {
-    expect(readExtensions(file('id,name\nann,Ann\n'), null).notes.join()).toContain('nobody gets an extension');
+    expect(readExtensions(file('id,name\nann,Ann\n'), null).notes.join()).toContain('no extensions are granted');
   });
 
   it('are a deadline, or days, and late days that are gone', () => {
@@ -171,7 +171,7 @@ describe('extensions', () => {
       [
         "FILE:1: the column 'dedline' is unknown",
         "FILE:2, column 2 (days): expected a number of days, but got '-1'",
-        "FILE:2, column 2 (days): this student has a deadline, too: leave one of the two empty",
+        "FILE:2, column 2 (days): this student also has a deadline: leave one of the two empty",
       ]
     `);
   });

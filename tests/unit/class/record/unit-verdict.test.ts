@@ -55,7 +55,7 @@ describe('the second run', () => {
     expect(verdicts[0]).toEqual(verdicts[1]);
     expect(verdicts[0]?.status).toBe('failed');
     expect(verdicts[0]?.failure?.message).toMatchInlineSnapshot(
-      `"m (once; the same code ran differently with the same seed and passed: what fails once counts)"`,
+      `"m (once; the same code ran differently with the same seed and passed: a single failure counts)"`,
     );
     expect(unitVerdict([run('failed'), run('passed'), run('passed')])?.status).toBe('failed');
     expect(unitVerdict([run('harness-error', 'a'), run('failed', 'b')])).toEqual(run('failed', 'b'));

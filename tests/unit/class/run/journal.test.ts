@@ -106,10 +106,10 @@ describe('a journal', () => {
     });
     expect(told).toMatchInlineSnapshot(`
       [
-        "changed: JOURNAL:2: this line does not follow from the one before it",
-        "removed: JOURNAL:2: this line does not follow from the one before it",
-        "moved: JOURNAL:1: this line does not follow from the one before it",
-        "repeated: JOURNAL:2: this line does not follow from the one before it",
+        "changed: JOURNAL:2: this line breaks the journal’s hash chain",
+        "removed: JOURNAL:2: this line breaks the journal’s hash chain",
+        "moved: JOURNAL:1: this line breaks the journal’s hash chain",
+        "repeated: JOURNAL:2: this line breaks the journal’s hash chain",
       ]
     `);
     writeFileSync(path, `${[a, b, c.replace('"c"', '"x"')].join('\n')}\n`);

@@ -244,5 +244,5 @@ test('a date without an hour counts unless the hour matters, and a remark concer
   expect(await marksAfter(start)).toEqual(['4 2 ?']);
   const term = new PaperTerm(due('2026-10-01', { deadline: '2026-10-01T12:00:00-04:00' }));
   await term.grade('run', start);
-  expect(term.question('run', 'ann')).toContain('has no hour, and the hour matters');
+  expect(term.question('run', 'ann')).toContain('has no time of day, which matters here');
 });

@@ -28,10 +28,10 @@ describe('a run keeps its policy', () => {
     expect(() => term.regrade('run', { recount: true })).toThrow(/has the deadline 2026-09-01.* has 2026-09-02/);
     term.regrade('run', { recount: true, latePolicy: 'config' });
     expect(changesText(term.changes)).toMatchInlineSnapshot(`
-      "1 mark has changed:
+      "1 grade has changed:
         ann: 2 → 3
-            another late policy
-            late: 1 day begun after the deadline, 2026-09-03T03:59:00.000Z; 1 further day at 25 % each: 75 % of the points count"
+            a different late policy
+            1 day late (partial days count): submitted after the deadline, 2026-09-03T03:59:00.000Z; 1 further day at 25 % each: 75 % of the points count"
     `);
   });
 
@@ -142,13 +142,13 @@ describe('a term', () => {
     expect([term.marks('first'), term.marks('second')]).toEqual([{ ann: 4 }, { ann: 3, bob: 4 }]);
     await term.grade('first', { extensions: ['id,days\nann,1'] });
     expect(changesText(term.changes)).toMatchInlineSnapshot(`
-      "2 marks have changed:
+      "2 grades have changed:
         first  ann: 4 → 4
-            another extension
-            late: 1 day begun after the deadline, 2026-09-03T03:59:00.000Z (extended); 1 late day used, 2 left; nothing is taken off
+            a different extension
+            1 day late (partial days count): submitted after the deadline, 2026-09-03T03:59:00.000Z (extended); 1 late day used, 2 left; no penalty
         second  ann: 3 → 4
-            other late days in earlier assignments
-            late: 2 days begun after the deadline, 2026-10-02T03:59:00.000Z; 2 late days used, 0 left; nothing is taken off"
+            different late days in earlier assignments
+            2 days late (partial days count): submitted after the deadline, 2026-10-02T03:59:00.000Z; 2 late days used, 0 left; no penalty"
     `);
   });
 

@@ -146,8 +146,8 @@ test('entries of a tar that would reach beyond its folder are refused', async ()
   }
   expect(refusals).toMatchInlineSnapshot(`
     [
-      "x.tar: the entry "../evil.ts" leads out of the archive's own folder",
-      "x.tar: the entry "a/../../evil.ts" leads out of the archive's own folder",
+      "x.tar: the entry "../evil.ts" points outside the archive",
+      "x.tar: the entry "a/../../evil.ts" points outside the archive",
       "x.tar: the entry "/tmp/evil.ts" has an absolute path",
       "x.tar: the entry "C:\\\\evil.ts" has one of \\ : * ? " < > | in its name",
       "x.tar: the entry "..\\\\evil.ts" has one of \\ : * ? " < > | in its name",
@@ -171,10 +171,10 @@ test('entries that some file system would take for the same are refused', async 
   }
   expect(refusals).toMatchInlineSnapshot(`
     [
-      "x.tar: the entry "raft.ts" has a name that another entry has too, or one that differs only by case",
-      "x.tar: the entry "RAFT.ts" has a name that another entry has too, or one that differs only by case",
-      "x.tar: the entry "é.ts" has a name that another entry has too, or one that differs only by case",
-      "x.tar: the entry "raft/log.ts" has a name that another entry has too, or one that differs only by case",
+      "x.tar: the entry "raft.ts" has the same name as another entry, or one that differs only by case",
+      "x.tar: the entry "RAFT.ts" has the same name as another entry, or one that differs only by case",
+      "x.tar: the entry "é.ts" has the same name as another entry, or one that differs only by case",
+      "x.tar: the entry "raft/log.ts" has the same name as another entry, or one that differs only by case",
     ]
   `);
 });
@@ -191,9 +191,9 @@ test('what unpacks to more than is allowed is refused', async () => {
     (await unpack(lyingSize(await zipOf({ 'bomb.ts': Buffer.alloc(5_000_000) })), 'lie.zip')).refusal,
   ]).toMatchInlineSnapshot(`
     [
-      "x.tar: the entry "5.ts" is one file too many: at most 5 are allowed",
-      "x.tar: the entry "2.ts" is beyond 2000 bytes, which all files together may have",
-      "bomb.tgz cannot be unpacked: it unpacks to more than is allowed",
+      "x.tar: the entry "5.ts" exceeds the limit of 5 files",
+      "x.tar: the entry "2.ts" exceeds the limit of 2000 bytes for all files together",
+      "bomb.tgz cannot be unpacked: it exceeds the size limit when unpacked",
       "bomb.zip: the entry "bomb.ts" has 10000000 bytes, more than 1000",
       "lie.zip cannot be unpacked: too many bytes in the stream. expected 500. got at least 16384",
     ]
@@ -228,10 +228,10 @@ test('entries of a zip that would reach beyond its folder, or cannot be read, ar
   }
   expect(refusals).toMatchInlineSnapshot(`
     [
-      "x.zip: the entry "../evil.ts" leads out of the archive's own folder",
+      "x.zip: the entry "../evil.ts" points outside the archive",
       "x.zip: the entry "/etc/evil.ts" has an absolute path",
       "x.zip: the entry "C:/evil.ts" has one of \\ : * ? " < > | in its name",
-      "x.zip: the entry "../evil.ts" leads out of the archive's own folder",
+      "x.zip: the entry "../evil.ts" points outside the archive",
       "x.zip cannot be unpacked: 'raft.ts' is encrypted",
     ]
   `);
