@@ -41,7 +41,7 @@ export class SpinGuard {
     const allowed = this.phase === 'set-up' ? 0 : ms * this.#eventsPerMs + this.#answers * this.#eventsPerAnswer;
     if (this.phase === 'fault' || events <= allowed) this.#reset();
     else if (events - allowed > WASTED_EVENTS_MAX && ms >= BURST_MS) {
-      return `${events.toLocaleString('en-US')} messages and timers in ${(ms / 1_000).toFixed(1)} s produced only ${this.#answers} answers`;
+      return `${events.toLocaleString('en-US')} messages and timers in ${(ms / 1_000).toFixed(1)} s produced ${this.#answers} answers`;
     }
     return null;
   }

@@ -1,4 +1,4 @@
-/** The 32-bit FNV-1a hash of a text in UTF-8, as a signed number. */
+/** The 32-bit FNV-1a hash of a string in UTF-8, as a signed number. */
 export function fnv1a(text: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < text.length; i++) {

@@ -85,7 +85,7 @@ interface TextDecoder {
   readonly ignoreBOM: boolean;
   decode(input?: BufferSource): string;
 }
-/** UTF-8 only, and whole texts: a stream's pieces have to be joined first. */
+/** UTF-8 only, and whole strings: a stream's pieces have to be joined first. */
 declare var TextDecoder: {
   prototype: TextDecoder;
   new (label?: 'utf-8' | 'utf8', options?: { fatal?: boolean; ignoreBOM?: boolean }): TextDecoder;

@@ -2,7 +2,7 @@ import type { ClerkEnv } from './kvsrv.ts';
 
 export type { ClerkEnv, KVServer, MakeKVServer, Peer, RpcHandler, RpcHandlers } from './kvsrv.ts';
 
-/** A client of the server. It makes one call at a time, and asks again until there is an answer. */
+/** A client of the server. It makes one call at a time, and retries until it gets a reply. */
 export interface Clerk {
   /** @returns the value, or '' for a key that does not exist. */
   get(key: string): Promise<string>;

@@ -1,7 +1,7 @@
 import type { Clerk, ClerkEnv, KVServer } from 'labs/kvappend';
 
-// One key/value server. A clerk asks again when a message is lost, and each put and append must still take effect once.
-// The tests of memory weigh what your Maps and Sets hold.
+// One key/value server. A clerk retries when a message is lost, and each put and append must still take effect once.
+// The memory tests measure what your Maps and Sets hold.
 
 interface WriteArgs {
   key: string;
@@ -21,7 +21,7 @@ export function makeKVServer(): KVServer {
 export function makeClerk(env: ClerkEnv): Clerk {
   return {
     async get(key) {
-      // env.server.call('Get', args) resolves to undefined when there is no answer: ask again.
+      // env.server.call('Get', args) resolves to undefined when there is no reply: retry.
       throw new Error('not implemented');
     },
     async put(key, value) {

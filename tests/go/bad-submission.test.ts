@@ -43,7 +43,7 @@ describe.skipIf(!hasGo())('a submission in Go that cannot be built', () => {
       DIR/src/go.mod:5: usage: require module/path v1.2.3
       hint:  correct it, or install the version of Go that wrote it
       ",
-        "a missing function": "error: the package 'raft' differs from MIT’s hand-outs of 2020 to 2026:
+        "a missing function": "error: the package 'raft' differs from MIT’s handouts of 2020 to 2026:
         expected  func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg)
         found     no function Make
       hint:  if your handout is newer than labs, or from another course, run its own tests: \`labs go test ./raft\`. If you have changed a name, a parameter or a result yourself, change it back
@@ -62,7 +62,7 @@ describe.skipIf(!hasGo())('a submission in Go that cannot be built', () => {
         "another module name": "error: '6.824/labgob' is imported, but go.mod calls the module 'my-labs'
       hint:  write \`module 6.824\` into go.mod, or 'my-labs/labgob' into the imports
       ",
-        "another signature": "error: the package 'raft' differs from MIT’s hand-outs of 2020 to 2026:
+        "another signature": "error: the package 'raft' differs from MIT’s handouts of 2020 to 2026:
         cannot use rf (variable of type *raft.Raft) as raftServer value in return statement: *raft.Raft does not implement raftServer (wrong type for method GetState)
         		have GetState() (int, error)
         		want GetState() (int, bool)

@@ -39,7 +39,7 @@ function parseAccesses(line: JsonObject): Access[] {
 
 function parseAccess({ op, key, value, watch }: JsonObject): Access {
   if (op !== 'read' && op !== 'write' && op !== 'append') throw new Unexpected(EXPECTED_ACCESS);
-  if (typeof key !== 'string') throw new Unexpected('"key": a text');
+  if (typeof key !== 'string') throw new Unexpected('"key": a string');
   if (op !== 'read') {
     if (!isValue(value)) throw new Unexpected(`"value" of the ${op}: a string, a number, true, false or null`);
     return { op, key, value };

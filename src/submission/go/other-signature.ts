@@ -19,7 +19,7 @@ const CONSTRUCTORS: Readonly<Record<string, string>> = {
 };
 
 /** The hand-outs that `labs test` has tests for, in words. */
-export const KNOWN_HAND_OUTS = 'MIT’s hand-outs of 2020 to 2026';
+export const KNOWN_HAND_OUTS = 'MIT’s handouts of 2020 to 2026';
 
 /**
  * The error for code that compiles by itself, but not with our part of the tester. The student may have changed the

@@ -39,11 +39,11 @@ export class TypeScriptSubmission implements Submission {
     return ['all'];
   }
 
-  /** A module that is still as `labs init` wrote it. */
+  /** A module that is still as `labs init` wrote it. Comments do not count, since versions of labs differ in them. */
   stubOf({ name }: LabEntry): Stub | undefined {
     const [path, stub] = [conventionalModule(this.folder, name), packagePath('templates', 'workspace', `${name}.ts`)];
     if (path === undefined || this.#places.entries?.[name] !== undefined || !existsSync(stub)) return undefined;
-    const read = (file: string) => readFileSync(file, 'utf8').replaceAll('\r\n', '\n');
+    const read = (file: string) => readFileSync(file, 'utf8').replaceAll(/\r|^ *\/\/.*/gm, '');
     return read(path) === read(stub) ? { path } : undefined;
   }
 

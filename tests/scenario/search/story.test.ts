@@ -105,7 +105,7 @@ test('a leader that repeats itself until the test gives up is one repetition', a
     [
       "before: server 0 rejects AppendEntries from server 1: its log does not match at index 2",
       "mistake: server 1 is rejected, and sends server 0 the same AppendEntries 3,239 times",
-      "consequence: server 0 refuses the same AppendEntries of server 1 again, after 3,239 rejections",
+      "consequence: server 0 rejects the same AppendEntries from server 1 again, after 3,239 rejections",
     ]
   `);
   expect(repetitions.map(({ text, events }) => `${text}: ${events.length} times`)).toMatchInlineSnapshot(`

@@ -31,5 +31,5 @@ test('heartbeats, high load, a short burst, and retries during a fault are no sp
 
 test('a set-up may take long only while it gets answers', () => {
   expect(play('set-up', 1_000, { events: 1_000, answers: 1 })).toBeNull();
-  expect(play('set-up', 1_000, { events: 1_000 })).toContain('brought 0 answers');
+  expect(play('set-up', 1_000, { events: 1_000 })).toContain('produced 0 answers');
 });

@@ -48,7 +48,7 @@ export class VoteOnce implements Observer {
             { node: voter, event: earlier.event },
             `votes for candidate ${earlier.candidateId} in term ${term}`,
           ),
-          evidence('mistake', { node: voter, event }, `votes for candidate ${candidateId}, too, in term ${term}`),
+          evidence('mistake', { node: voter, event }, `also votes for candidate ${candidateId} in term ${term}`),
         ],
       });
     }

@@ -57,7 +57,7 @@ function Part({ value }: { value: Json }) {
     );
   }
   const text = typeof value === 'string' ? value : JSON.stringify(value);
-  if (text === '') return <span class="faint">empty text</span>;
+  if (text === '') return <span class="faint">empty string</span>;
   if (text.length <= TEXT_MAX) return <>{text}</>;
   return (
     <details>

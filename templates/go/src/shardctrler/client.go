@@ -11,13 +11,13 @@ func MakeClerk(servers []*labrpc.ClientEnd) *Clerk {
 	return &Clerk{servers: servers}
 }
 
-// Query returns the configuration with a number; the latest one for -1, and for numbers that there are not yet.
+// Query returns the configuration with a number; the latest one for -1, and for numbers that do not exist yet.
 func (ck *Clerk) Query(num int) Config {
 	// 4A: your code here.
 	return Config{}
 }
 
-// Join adds groups, gid → names of the servers, and spreads the shards anew, with as few moves as possible.
+// Join adds groups, gid → names of the servers, and rebalances the shards with as few moves as possible.
 func (ck *Clerk) Join(servers map[int][]string) {
 	// 4A: your code here.
 }

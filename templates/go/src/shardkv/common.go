@@ -2,7 +2,7 @@ package shardkv
 
 import "6.824/shardctrler"
 
-// Err says what became of a request.
+// Err is the outcome of a request.
 type Err string
 
 const (

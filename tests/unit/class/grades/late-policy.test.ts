@@ -36,20 +36,20 @@ describe('a late policy', () => {
 
   it('has sharp edges: the end of the grace time is in time, and the end of a day belongs to that day', () => {
     const moments = [POLICY.graceMinutes / 60, 24, 6 * 24].flatMap((hours) => [hours, hours + 1 / 3_600]);
-    expect(moments.map((hours) => after(hours).replace(/ (begun )?after.*/, ''))).toEqual([
+    expect(moments.map((hours) => after(hours).replace(/ after.*/, ''))).toEqual([
       '1: on time: submitted within 15 minutes',
-      '1: late: 1 day',
-      '1: late: 1 day',
-      '1: late: 2 days',
-      '0.7: late: 6 days',
-      '0: late: 7 days',
+      '1: 1 day late (partial days count): submitted',
+      '1: 1 day late (partial days count): submitted',
+      '1: 2 days late (partial days count): submitted',
+      '0.7: 6 days late (partial days count): submitted',
+      '0: 7 days late (partial days count): submitted',
     ]);
   });
 
   it('extends a deadline by parts of a day, too', () => {
     expect([after(12, { days: 0.5 }), after(13, { days: 0.5 })].map((text) => text.slice(0, 10))).toEqual([
       '1: on time',
-      '1: late: 1',
+      '1: 1 day late',
     ]);
   });
 

@@ -95,6 +95,6 @@ it.each<[string, string[], string[], string]>([
 
 it('rosters that contradict each other are refused', () => {
   expect(() => owners(['login,email\nal,a@x.edu\nbo,b@x.edu', 'name,login,email\nAl,al,b@x.edu'], [])).toThrow(
-    'it fits al and bo',
+    'it matches al and bo',
   );
 });
