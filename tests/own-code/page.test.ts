@@ -24,9 +24,9 @@ describe.skipIf(!hasChromium('variables in the page of a run'))('the page of a r
     await page.goto(pathToFileURL(file).href);
     const selected = () => page.locator('[aria-current="true"] .what').innerText();
     await page.getByRole('button', { name: 'All', exact: true }).click();
-    await page.getByRole('searchbox').fill('confirms');
+    await page.getByRole('searchbox').fill('acknowledges');
     await page.keyboard.press('Enter');
-    const [, voter] = /^(server \d) confirms/.exec(await selected()) ?? [];
+    const [, voter] = /^(server \d) acknowledges/.exec(await selected()) ?? [];
 
     await page.locator(`[data-path="${root}.votedFor"]`).getByRole('button', { name: /^4\d$/ }).click();
     const [, candidate] = new RegExp(`^${voter} votes for (server \\d)`).exec(await selected()) ?? [];

@@ -144,7 +144,7 @@ function request(run: RecordedRun, { event, installs, persists }: RecordedStep, 
   if (isGranted === true) return { text: `votes for ${candidate(run, message, args)}`, label };
   if (isGranted === false) return { text: `denies ${candidate(run, message, args)} its vote`, label, isRefusal: true };
   const isDone = field(value, 'success');
-  if (isDone === false) return { text: `refuses: ${refusal(args, value)}`, label, isRefusal: true };
+  if (isDone === false) return { text: `rejects it: ${refusal(args, value)}`, label, isRefusal: true };
   const entries = field(args, 'entries');
   if (isDone === true && Array.isArray(entries) && entries.length > 0) {
     const from = Number(field(args, 'prevLogIndex')) + 1;
@@ -152,7 +152,7 @@ function request(run: RecordedRun, { event, installs, persists }: RecordedStep, 
     const last = from + entries.length - 1;
     return { text: `has ${from === last ? `index ${from}` : `index ${from} to ${last}`} in its log`, label };
   }
-  if (isDone === true) return { text: 'confirms', label, isRoutine: true };
+  if (isDone === true) return { text: 'acknowledges', label, isRoutine: true };
   if (isWrongServer(value)) return { text: `says ${showValue(value)}`, label, isRefusal: true, isRoutine: true };
   const snapshotIndex = field(args, 'lastIncludedIndex');
   if (snapshotIndex !== undefined) {

@@ -5,7 +5,7 @@ import { runJob, slowDown, wordCountWith } from './word-count.ts';
 export const manyTasks: Question = {
   id: 'many-tasks',
   question:
-    'Four equal workers need 0.35 s. Now W1 runs at a quarter of its speed. What if there were just one map task for each worker, and not five?',
+    'Four equal workers need 0.35 s. Now W1 runs at a quarter of its speed. What if there were just one map task for each worker, instead of five?',
   whatIf: true,
   system: wordCountWith({ splits: 20 }),
   topology: rack,

@@ -5,7 +5,7 @@ import { firstReducer, outputOf, runJob, wordCountWith } from './word-count.ts';
 export const mapWorkerCrashes: Question = {
   id: 'map-worker-crashes',
   question:
-    'A worker has completed its map task, and crashes before the reduces have fetched the output. Does the job end?',
+    'A worker has completed its map task, and crashes before the reduces have fetched the output. Does the job finish?',
   system: wordCountWith({}),
   topology: rack,
   async play(stage) {
@@ -13,7 +13,7 @@ export const mapWorkerCrashes: Question = {
     const worker = await firstReducer(stage);
     stage.begin();
     stage.crash(worker);
-    return (await job) === undefined ? 'no: the reduces ask the dead worker for ever' : `yes: ${await outputOf(stage)}`;
+    return (await job) === undefined ? 'no: the reduces ask the dead worker forever' : `yes: ${await outputOf(stage)}`;
   },
   answer: 'yes: the output counts 1200 of 1200 words',
   ruleOff: {
@@ -27,5 +27,5 @@ export const mapWorkerCrashes: Question = {
       },
     ],
   },
-  anomaly: 'no: the reduces ask the dead worker for ever',
+  anomaly: 'no: the reduces ask the dead worker forever',
 };

@@ -4,7 +4,7 @@ import { runJob, wordCountWith } from './word-count.ts';
 
 export const moreWorkers: Question = {
   id: 'more-workers',
-  question: 'One worker needs 1.3 s to count 1200 words. How long do four workers need?',
+  question: 'One worker takes 1.3 s to count 1200 words. How long do four workers take?',
   system: wordCountWith({}),
   topology: rack,
   async play(stage) {

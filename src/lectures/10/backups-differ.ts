@@ -19,7 +19,7 @@ export const backupsDiffer: Question = {
     await stage.write(two, 'y', '2');
     await stage.write(two, 'z', '3');
     const [one, other] = await Promise.all([middle, tail].map((node) => stage.call(node, 'describe')));
-    return JSON.stringify(one) === JSON.stringify(other) ? 'yes: the backups agree' : 'no: the backups differ for ever';
+    return JSON.stringify(one) === JSON.stringify(other) ? 'yes: the backups agree' : 'no: the backups differ forever';
   },
   answer: 'yes: the backups agree',
   ruleOff: {
@@ -33,5 +33,5 @@ export const backupsDiffer: Question = {
       },
     ],
   },
-  anomaly: 'no: the backups differ for ever',
+  anomaly: 'no: the backups differ forever',
 };

@@ -16,9 +16,9 @@ export const middleCrashes: Question = {
     await stage.sleep(1);
     stage.crash(middle);
     await stage.sleep(2 * RECONFIGURED_MS);
-    return (await stage.read(two, 'x')).x === '1' ? 'yes: the tail gets it' : 'no: the tail waits for it for ever';
+    return (await stage.read(two, 'x')).x === '1' ? 'yes: the tail gets it' : 'no: the tail waits for it forever';
   },
   answer: 'yes: the tail gets it',
   ruleOff: 'N04',
-  anomaly: 'no: the tail waits for it for ever',
+  anomaly: 'no: the tail waits for it forever',
 };

@@ -27,7 +27,7 @@ export const oldPrimary: Question = {
   answer: 'yes: both are there',
   ruleOff: {
     rule: 'replicas do not reply to an old primary (lecture 10, property 3)',
-    bug: 'A backup takes updates from whoever sends them.',
+    bug: 'A backup accepts updates from any sender.',
     patches: [
       {
         file: 'chain/replica.ts',

@@ -6,7 +6,7 @@ import { castOf, lose, RECONFIGURED_MS } from './cast.ts';
 export const resentToNewcomer: Question = {
   id: 'resent-to-newcomer',
   question:
-    'C1 puts x = 1 and gets no answer. C2 puts x = 2. A new server joins the chain, and all others crash. Only now does C1 get through with its update again. What is x?',
+    'C1 puts x = 1 and gets no answer. C2 puts x = 2. A new server joins the chain, and all others crash. Only now does C1’s retry arrive. What is x?',
   system: chain,
   topology: rack,
   async play(stage) {

@@ -5,7 +5,7 @@ import { audit, BANK, inWords, openAccounts, SETTLED_MS, TRANSFER, untilPrepared
 
 export const abortAfterYes: Question = {
   id: 'abort-after-yes',
-  question: `${BANK} B has said YES, and then hears nothing of the coordinator TC. What if B aborted, to release its locks? Later, T2 reads x and y.`,
+  question: `${BANK} B has voted YES, and then hears nothing from the coordinator TC. What if B aborted, to release its locks? Later, T2 reads x and y.`,
   whatIf: true,
   system: twoPhaseCommit,
   topology: datacenter,

@@ -5,7 +5,7 @@ import { BANK, openAccounts, TRANSFER, untilPrepared } from './cast.ts';
 
 export const blocked: Question = {
   id: 'blocked',
-  question: `${BANK} A and B have said YES, and the coordinator TC is down for 10 s. For how long can nobody use x?`,
+  question: `${BANK} A and B have voted YES, and the coordinator TC is down for 10 s. How long does x stay locked?`,
   system: twoPhaseCommit,
   topology: datacenter,
   async play(stage) {

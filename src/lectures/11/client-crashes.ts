@@ -19,7 +19,7 @@ export const clientCrashes: Question = {
   answer: 'yes: T1 is aborted, and T2 gets x',
   ruleOff: {
     rule: 'TC can time out and abort as long as it has sent no COMMIT (lecture 11)',
-    bug: 'The coordinator waits for its client for ever.',
+    bug: 'The coordinator waits for its client forever.',
     patches: [
       { file: 'two-phase-commit/coordinator.ts', find: '() => this.#abort(transaction.tid)', replace: '() => {}' },
     ],

@@ -5,7 +5,7 @@ import { audit, BANK, inWords, openAccounts, SETTLED_MS, transferWithoutEnd, unt
 
 export const commitAfterYes: Question = {
   id: 'commit-after-yes',
-  question: `${BANK} A has said NO. B has said YES, and then hears nothing. What if B committed alone? Later, T2 reads x and y.`,
+  question: `${BANK} A has voted NO. B has voted YES, and then hears nothing. What if B committed alone? Later, T2 reads x and y.`,
   whatIf: true,
   system: twoPhaseCommit,
   topology: datacenter,

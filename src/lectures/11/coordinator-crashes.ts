@@ -5,7 +5,7 @@ import { audit, BANK, inWords, openAccounts, transferWithoutEnd, untilPrepared }
 
 export const coordinatorCrashes: Question = {
   id: 'coordinator-crashes',
-  question: `${BANK} The coordinator TC sends COMMIT to A, crashes before it can tell B, and comes back. What does T2 print, which reads x and y?`,
+  question: `${BANK} The coordinator TC sends COMMIT to A, crashes before it can tell B, and comes back. T2 reads x and y. What does it print?`,
   system: twoPhaseCommit,
   topology: datacenter,
   async play(stage) {

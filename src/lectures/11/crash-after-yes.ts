@@ -5,7 +5,7 @@ import { audit, BANK, inWords, openAccounts, SETTLED_MS, transferWithoutEnd } fr
 
 export const crashAfterYes: Question = {
   id: 'crash-after-yes',
-  question: `${BANK} B says YES, crashes, and comes back. The coordinator TC has decided to commit. What does T2 print, which reads x and y?`,
+  question: `${BANK} B votes YES, crashes, and comes back. The coordinator TC has decided to commit. T2 reads x and y. What does it print?`,
   system: twoPhaseCommit,
   topology: datacenter,
   async play(stage) {
@@ -21,7 +21,7 @@ export const crashAfterYes: Question = {
   answer: 'T2 sees x = 11 and y = 9: all of T1',
   ruleOff: {
     rule: 'B must remember on disk before saying YES, including modified data (lecture 11)',
-    bug: 'A participant says YES, and then writes.',
+    bug: 'A participant votes YES before it writes to disk.',
     patches: [
       {
         file: 'two-phase-commit/participant.ts',

@@ -5,7 +5,7 @@ import { audit, BANK, inWords, openAccounts, transferWithoutEnd } from './cast.t
 
 export const crashBeforeVote: Question = {
   id: 'crash-before-vote',
-  question: `${BANK} B crashes after T1 has used y, and is back before PREPARE. What does T2 print, which reads x and y?`,
+  question: `${BANK} B crashes after T1 has used y, and is back before PREPARE. T2 reads x and y. What does it print?`,
   system: twoPhaseCommit,
   topology: datacenter,
   async play(stage) {

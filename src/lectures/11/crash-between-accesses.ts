@@ -23,7 +23,7 @@ export const crashBetweenAccesses: Question = {
   answer: 'T1 aborts, and y = 20',
   ruleOff: {
     rule: 'a transaction holds its locks until its end, so it aborts when a server has lost them (lecture 11)',
-    bug: 'A server takes a transaction that it does not know for a new one.',
+    bug: 'A server treats a transaction that it does not know as a new one.',
     patches: [
       { file: 'two-phase-commit/coordinator.ts', find: 'transaction.branches.get(shard) ?? null', replace: 'null' },
     ],

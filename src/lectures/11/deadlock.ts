@@ -15,17 +15,17 @@ export const deadlock: Question = {
     await Promise.all([t1.read('x'), t2.read('y')]);
     const gets = Promise.all([t1.read('y'), t2.read('x')]);
     const values = await Promise.race([gets, stage.sleep(SETTLED_MS)]);
-    if (!values) return 'both wait for ever';
+    if (!values) return 'both wait forever';
     const committed = [await t1.commit(), await t2.commit()].filter(Boolean).length;
     return `${committed} commits, and ${2 - committed} is aborted`;
   },
   answer: '1 commits, and 1 is aborted',
   ruleOff: {
     rule: 'the system must detect a deadlock, and abort a transaction (lecture 11)',
-    bug: 'Nobody looks for cycles.',
+    bug: 'There is no deadlock detection.',
     patches: [
       { file: 'two-phase-commit/deadlock.ts', find: 'return cycle.sort().at(-1);', replace: 'return undefined;' },
     ],
   },
-  anomaly: 'both wait for ever',
+  anomaly: 'both wait forever',
 };

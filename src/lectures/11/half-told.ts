@@ -5,7 +5,7 @@ import { audit, BANK, inWords, openAccounts, silence, TRANSFER, untilPrepared } 
 
 export const halfTold: Question = {
   id: 'half-told',
-  question: `${BANK} A has committed, but the COMMIT to B is still on its way. What does T2 print, which reads x and y?`,
+  question: `${BANK} A has committed, but the COMMIT to B is still on its way. T2 reads x and y. What does it print?`,
   system: twoPhaseCommit,
   topology: datacenter,
   async play(stage) {

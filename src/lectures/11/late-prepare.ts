@@ -5,7 +5,7 @@ import { audit, BANK, inWords, openAccounts, SETTLED_MS, silence, transferWithou
 
 export const latePrepare: Question = {
   id: 'late-prepare',
-  question: `${BANK} B hears nothing for long, and aborts T1 alone. Then PREPARE comes after all. What does T2 print, which reads x and y?`,
+  question: `${BANK} B hears nothing for a long time, and aborts T1 unilaterally. Then PREPARE comes after all. T2 reads x and y. What does it print?`,
   system: twoPhaseCommit,
   topology: datacenter,
   async play(stage) {
@@ -22,7 +22,7 @@ export const latePrepare: Question = {
   answer: 'T2 sees x = 10 and y = 10: nothing of T1',
   ruleOff: {
     rule: 'a server that has aborted alone responds NO to a future PREPARE (lecture 11)',
-    bug: 'A participant says YES to what it does not know.',
+    bug: 'A participant votes YES for a transaction that it does not know.',
     patches: [
       {
         file: 'two-phase-commit/participant.ts',

@@ -5,7 +5,7 @@ import { audit, BANK, inWords, openAccounts, SETTLED_MS, silence, transferWithou
 
 export const locksAfterRestart: Question = {
   id: 'locks-after-restart',
-  question: `${BANK} A has committed. B has said YES and restarted, and cannot reach the coordinator TC yet. What does T2 print, which reads x and y?`,
+  question: `${BANK} A has committed. B has voted YES and restarted, and cannot reach the coordinator TC yet. T2 reads x and y. What does it print?`,
   system: twoPhaseCommit,
   topology: datacenter,
   async play(stage) {

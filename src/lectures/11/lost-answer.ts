@@ -24,7 +24,7 @@ export const lostAnswer: Question = {
   answer: '“committed”',
   ruleOff: {
     rule: 'TC keeps the last outcome of each client, as any at-most-once server does (lectures 2 and 11)',
-    bug: 'The coordinator takes a forgotten transaction for aborted.',
+    bug: 'The coordinator treats a forgotten transaction as aborted.',
     patches: [
       {
         file: 'two-phase-commit/coordinator-state.ts',

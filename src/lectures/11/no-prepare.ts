@@ -5,7 +5,7 @@ import { BANK, openAccounts, SETTLED_MS, transferWithoutEnd } from './cast.ts';
 
 export const noPrepare: Question = {
   id: 'no-prepare',
-  question: `${BANK} The coordinator TC crashes before it sends PREPARE. Does B let go of y?`,
+  question: `${BANK} The coordinator TC crashes before it sends PREPARE. Does B release its lock on y?`,
   system: twoPhaseCommit,
   topology: datacenter,
   async play(stage) {

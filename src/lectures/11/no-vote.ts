@@ -5,7 +5,7 @@ import { BANK, openAccounts, SETTLED_MS, transferWithoutEnd } from './cast.ts';
 
 export const noVote: Question = {
   id: 'no-vote',
-  question: `${BANK} A has said YES, but B has crashed for good. Can anybody ever use x again?`,
+  question: `${BANK} A has voted YES, but B has crashed permanently. Can anybody ever use x again?`,
   system: twoPhaseCommit,
   topology: datacenter,
   async play(stage) {

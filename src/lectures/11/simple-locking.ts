@@ -6,7 +6,7 @@ import { openAccounts } from './cast.ts';
 export const simpleLocking: Question = {
   id: 'simple-locking',
   question:
-    'T1 works on y for long, and then needs x. T2 only needs x. Simple locking would lock both records before T1 uses any. Does T2 have to wait with two-phase locking, too?',
+    'T1 works on y for a long time, and then needs x. T2 only needs x. Simple locking would lock both records before T1 uses any. Does T2 have to wait with two-phase locking, too?',
   system: twoPhaseCommit,
   topology: datacenter,
   async play(stage) {

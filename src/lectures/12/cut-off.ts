@@ -24,7 +24,7 @@ export const cutOff: Question = {
   answer: 'WS1 reads the new content',
   ruleOff: {
     rule: 'the owner of a lock cannot use it past its lease (lecture 12)',
-    bug: 'A workstation uses its copies after its lease is over.',
+    bug: 'A workstation uses its cached copies after its lease has expired.',
     patches: [{ file: 'frangipani/transaction.ts', find: 'if (!clerk.isValid) await clerk.renewed();', replace: '' }],
   },
   anomaly: 'WS1 reads the old content',

@@ -6,7 +6,7 @@ import { LEASE_OVER_MS, workstationsOf } from './workstations.ts';
 export const lateWrite: Question = {
   id: 'late-write',
   question:
-    'Petal may accept writes of a workstation that counts as down. WS1’s write is held up in the network until its lease is over and WS2 has written the same file. Which content stays?',
+    'Petal may accept writes of a workstation that has been declared dead. WS1’s write is delayed in the network until its lease has expired and WS2 has written the same file. Which content stays?',
   whatIf: true,
   system: frangipani,
   topology: datacenter,
@@ -28,7 +28,7 @@ export const lateWrite: Question = {
   },
   answer: 'the content from WS2 stays',
   ruleOff: {
-    rule: 'our Petal refuses late writes, which it knows by their lease and their version (stricter than lecture 12, limitations)',
+    rule: 'our Petal rejects late writes, which it detects by their lease and their version (stricter than lecture 12, limitations)',
     bug: 'Petal accepts every write, as in the lecture.',
     patches: [
       { file: 'petal/server.ts', find: "if (performance.now() > untilMs) return 'expired';", replace: '' },

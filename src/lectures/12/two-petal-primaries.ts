@@ -6,7 +6,7 @@ import { inTime, namePetalServers, workstationsOf } from './workstations.ts';
 export const twoPetalPrimaries: Question = {
   id: 'two-petal-primaries',
   question:
-    'The two servers of a Petal pair do not reach each other. WS1 reaches only the first, WS2 only the second. WS1 writes /f. Does WS2 read its old content?',
+    'The two servers of a Petal pair cannot reach each other. WS1 reaches only the first, WS2 only the second. WS1 writes /f. Does WS2 read its old content?',
   system: frangipani,
   topology: datacenter,
   async play(stage) {

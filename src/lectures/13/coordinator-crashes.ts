@@ -30,7 +30,7 @@ export const coordinatorCrashes: Question = {
   answer: 'no: x = 1, y = 1',
   ruleOff: {
     rule: 'the coordinator logs its decision via Paxos, and the next leader tells it (lecture 13: replicating the TC solves this problem)',
-    bug: 'Only the leader that decided knows the outcome; the next one takes the transaction for undecided, and aborts it.',
+    bug: 'Only the leader that decided knows the outcome; the next one treats the transaction as undecided, and aborts it.',
     patches: [
       {
         file: 'spanner/group-state.ts',

@@ -6,7 +6,7 @@ import { nameParties } from './leader-of.ts';
 export const seenTooEarly: Question = {
   id: 'seen-too-early',
   question:
-    'A replica has a new value whose timestamp lies some milliseconds ahead. Readers whose clocks differ ask for it in turn. Can one see the new value, and the next one the old?',
+    'A replica has a new value whose timestamp is a few milliseconds in the future. Readers whose clocks differ ask for it in turn. Can one see the new value, and the next one the old?',
   system: spanner,
   topology: threeRegions,
   async play(stage) {

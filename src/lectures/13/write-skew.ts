@@ -7,7 +7,7 @@ import { nameParties } from './leader-of.ts';
 export const writeSkew: Question = {
   id: 'write-skew',
   question:
-    'Two doctors are on call, x and y. In one transaction, each looks whether the other is on call, and if so goes home. Both do it at the same time. Who is left?',
+    'Two doctors are on call, x and y. In one transaction, each checks whether the other is on call, and if so goes home. Both do it at the same time. Who is left?',
   system: spanner,
   topology: threeRegions,
   async play(stage) {

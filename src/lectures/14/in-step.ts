@@ -7,7 +7,7 @@ import { namePrimaries } from './memory.ts';
 
 export const inStep: Question = {
   id: 'in-step',
-  question: 'x is 0. T1 and T2 both do x = x + 1, exactly in step. How many are told “committed”, and what is x?',
+  question: 'x is 0. T1 and T2 both do x = x + 1, in lockstep. How many are told “committed”, and what is x?',
   system: farm,
   topology: rack,
   async play(stage) {

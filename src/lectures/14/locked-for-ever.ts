@@ -10,7 +10,7 @@ const LOCKED_MS = 0.006;
 
 export const lockedForEver: Question = {
   id: 'locked-for-ever',
-  question: 'A coordinator crashes while it holds the lock on x, and never comes back. Is x locked for ever?',
+  question: 'A coordinator crashes while it holds the lock on x, and never comes back. Is x locked forever?',
   system: farm,
   topology: rack,
   async play(stage) {

@@ -8,7 +8,7 @@ import { namePrimaries } from './memory.ts';
 export const versionChanged: Question = {
   id: 'version-changed',
   question:
-    'x is 0, and T2 reads it, to add 1. Then T1 does all of x = x + 1, and lets go of the lock. Now T2 wants to lock x. Does T2 commit?',
+    'x is 0, and T2 reads it, to add 1. Then T1 does all of x = x + 1, and releases the lock. Now T2 wants to lock x. Does T2 commit?',
   system: farm,
   topology: rack,
   async play(stage) {

@@ -7,7 +7,7 @@ import { crashWithMessages, KEY, nameReplicas, replicasOf } from './memory.ts';
 export const yesTooEarly: Question = {
   id: 'yes-too-early',
   question:
-    'The coordinator tells its application “committed”. In this moment, it crashes together with all backups. Is the write still there?',
+    'The coordinator tells its application “committed”. At that moment, it crashes together with all backups. Is the write still there?',
   system: farm,
   topology: rack,
   async play(stage) {

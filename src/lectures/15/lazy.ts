@@ -16,7 +16,7 @@ export const lazy: Question = {
   },
   answer: 'they have run 0 tasks',
   ruleOff: {
-    rule: 'transformations only make a lineage graph; actions have it computed (lecture 15, lazy)',
+    rule: 'transformations only build a lineage graph; actions trigger the computation (lecture 15, lazy)',
     bug: 'Every RDD is computed as soon as it is made.',
     patches: [
       {

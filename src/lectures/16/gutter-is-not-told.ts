@@ -6,7 +6,7 @@ import { storeV1, valueOfK } from './cast.ts';
 export const gutterIsNotTold: Question = {
   id: 'gutter-is-not-told',
   question:
-    'The cache server of k has failed, and Gutter has k = v1. Nobody sends deletes to Gutter. Somebody writes v2. What do others read?',
+    'The cache server of k has failed, and Gutter has k = v1. Deletes are not sent to Gutter. A client writes v2. What do others read?',
   system: memcache,
   topology: threeRegions,
   async play(stage) {

@@ -5,7 +5,7 @@ import { storeV1, valueOfK } from './cast.ts';
 
 export const leaseHolderDies: Question = {
   id: 'lease-holder-dies',
-  question: 'C1 has the permission to refresh k, and crashes. Can anybody else ever read k?',
+  question: 'C1 holds the lease to refresh k, and crashes. Can anybody else ever read k?',
   system: memcache,
   topology: threeRegions,
   async play(stage) {
@@ -21,7 +21,7 @@ export const leaseHolderDies: Question = {
   },
   answer: 'yes, after 1 s: v1',
   ruleOff: {
-    rule: 'a lease has an end (paper, section 3.2.1)',
+    rule: 'a lease expires (paper, section 3.2.1)',
     bug: 'A lease lasts until its client has set the value.',
     patches: [
       {

@@ -7,7 +7,7 @@ import { countersOf, nameParties, webServersAt } from './cast.ts';
 export const regionalPool: Question = {
   id: 'regional-pool',
   question:
-    'A region has two clusters and a regional pool. Clients of both clusters look at the same 20 photos, which are rarely wanted. How many copies are in memory?',
+    'A region has two clusters and a regional pool. Clients of both clusters look at the same 20 photos, which are rarely requested. How many copies are in memory?',
   system: memcacheWith({ clusters: 2 }),
   topology: threeRegions,
   async play(stage) {

@@ -7,7 +7,7 @@ import { nameEurope, storeV1, valueOfK, webServersAt } from './cast.ts';
 export const remoteWrite: Question = {
   id: 'remote-write',
   question:
-    'k is v1. C1 in Europe writes v2 to the primary region, in America, and reads k. The news has not come to Europe yet. What does C1 see?',
+    'k is v1. C1 in Europe writes v2 to the primary region, in America, and reads k. The write has not been replicated to Europe yet. What does C1 see?',
   system: memcache,
   topology: threeRegions,
   async play(stage) {

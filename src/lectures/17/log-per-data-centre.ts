@@ -22,8 +22,8 @@ export const logPerDataCentre: Question = {
   },
   answer: 'C3 reads y = 2, x = 2',
   ruleOff: {
-    rule: 'dependencies are transitive, also over data centres (lecture 17: we need a transitive notion of order)',
-    bug: 'Puts are in order only with those of the same data centre, as with a log for each.',
+    rule: 'dependencies are transitive, even across data centres (lecture 17: we need a transitive notion of order)',
+    bug: 'Puts are ordered only within a data centre, as with one log for each.',
     patches: [
       {
         file: 'cops/server.ts',

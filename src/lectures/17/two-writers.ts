@@ -15,9 +15,9 @@ export const twoWriters: Question = {
     await stage.sleep(1_000);
     const seen = await Promise.all(clients.map((client) => stage.read(client, LIST)));
     const values = new Set(seen.map(({ album }) => album)).size;
-    return values === 1 ? 'yes: all have the same value' : 'no: the regions disagree for ever';
+    return values === 1 ? 'yes: all have the same value' : 'no: the regions disagree forever';
   },
   answer: 'yes: all have the same value',
   ruleOff: 'D04',
-  anomaly: 'no: the regions disagree for ever',
+  anomaly: 'no: the regions disagree forever',
 };

@@ -16,7 +16,7 @@ export const permissions: Question = {
   answer: 'no: B reads A’s text',
   ruleOff: {
     rule: 'the file system has the key of each file’s owner, and an i-handle counts if the owner has signed it (lecture 18; paper, §3.2)',
-    bug: 'An i-handle counts whoever has signed it.',
+    bug: 'An i-handle is accepted no matter who signed it.',
     patches: [
       {
         file: 'sundr/validate.ts',

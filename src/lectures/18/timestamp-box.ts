@@ -4,7 +4,7 @@ import { begin, programmers, takeOver, withTimestampBox } from './programmers.ts
 
 export const timestampBox: Question = {
   id: 'timestamp-box',
-  question: 'The server forks C off for good. It answers all of C’s requests. How can C’s client notice?',
+  question: 'The server forks C off permanently. It answers all of C’s requests. How can C’s client notice?',
   system: withTimestampBox,
   topology: threeRegions,
   async play(stage) {

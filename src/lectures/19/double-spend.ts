@@ -6,7 +6,7 @@ import { blocks, nameParties, Person, people } from './people.ts';
 export const doubleSpend: Question = {
   id: 'double-spend',
   question:
-    'Y signs Y→Z and Y→Q with the same coin, and tells some peers the one and others the other. Z and Q wait for six confirmations. Who gives Y a hamburger?',
+    'Y signs Y→Z and Y→Q with the same coin, and sends one to some peers and the other to the rest. Z and Q wait for six confirmations. Who gives Y a hamburger?',
   system: people,
   topology: threeRegions,
   async play(stage) {

@@ -18,12 +18,12 @@ export const fork: Question = {
     await blocks(stage, 5);
     const chains = await Promise.all([0, 1, 2, 3, 4].map((peer) => chainOf(stage, peer)));
     const isAgreed = chains.every(({ hashes }) => hashes.includes(longer));
-    return isAgreed ? 'the one with more work, for everybody' : 'both, for ever';
+    return isAgreed ? 'the one with more work, for everybody' : 'both, forever';
   },
   answer: 'the one with more work, for everybody',
   ruleOff: {
     rule: 'peers switch to the longest fork once they see it (lecture 19, how is a fork resolved?)',
-    bug: 'Peers stay on the branch on which they are.',
+    bug: 'Peers stay on their own branch.',
     patches: [
       {
         file: 'bitcoin/blockchain.ts',
@@ -32,5 +32,5 @@ export const fork: Question = {
       },
     ],
   },
-  anomaly: 'both, for ever',
+  anomaly: 'both, forever',
 };

@@ -7,7 +7,7 @@ const ALONE = 40;
 
 export const moreMiners: Question = {
   id: 'more-miners',
-  question: 'Four times as many miners join. Will blocks be created at a higher rate for good?',
+  question: 'Four times as many miners join. Will blocks be created at a permanently higher rate?',
   system: peopleWith({ retargetBlocks: 10 }),
   topology: threeRegions,
   async play(stage) {

@@ -17,7 +17,7 @@ export const theft: Question = {
   },
   answer: 'no: the owner of a coin has not signed',
   ruleOff: {
-    rule: 'a signature is by the private key of the public key in the previous transaction (lecture 19, validation checks)',
+    rule: 'a payment must be signed with the private key for the public key in the previous transaction (lecture 19, validation checks)',
     bug: 'Peers do not check who has signed.',
     patches: [
       {

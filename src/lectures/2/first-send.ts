@@ -12,7 +12,7 @@ export const firstSend: Question = {
   topology: threeRegions,
   async play(stage) {
     const { isDone, fetched } = await crawl(stage, 'channel');
-    return isDone ? `it ends with ${fetched.length} pages` : 'it waits for ever';
+    return isDone ? `it ends with ${fetched.length} pages` : 'it waits forever';
   },
   answer: 'it ends with 8 pages',
   ruleOff: {
@@ -20,5 +20,5 @@ export const firstSend: Question = {
     bug: 'The coordinator itself sends the first URL.',
     patches: [{ file: 'crawler/crawler.ts', find: 'void links.send([url]);', replace: 'await links.send([url]);' }],
   },
-  anomaly: 'it waits for ever',
+  anomaly: 'it waits forever',
 };

@@ -17,7 +17,7 @@ export const goInFront: Question = {
   answer: 'it ends with 8 of 8 pages',
   ruleOff: {
     rule: 'a thread that starts others has to wait until they have ended (lecture 2, crawler)',
-    bug: 'The crawler starts a thread for each link, and does not wait.',
+    bug: 'The crawler starts a thread for each link, and does not wait for them.',
     patches: [{ file: 'crawler/crawler.ts', find: 'await serial(', replace: 'void serial(' }],
   },
   anomaly: 'it ends with 1 of 8 pages',

@@ -6,7 +6,7 @@ import { crawl } from './crawl.ts';
 export const howManyThreads: Question = {
   id: 'how-many-threads',
   question:
-    'The crawler starts a thread for each link. The home page links to three other pages, and these to four more. All fetches take about equally long. How many are under way at the busiest moment?',
+    'The crawler starts a thread for each link. The home page links to three other pages, and these to four more. All fetches take about equally long. How many are in flight at the busiest moment?',
   system: crawler,
   topology: threeRegions,
   async play(stage) {

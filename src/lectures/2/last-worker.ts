@@ -11,7 +11,7 @@ export const lastWorker: Question = {
   topology: threeRegions,
   async play(stage) {
     const { isDone, fetched } = await crawl(stage, 'channel');
-    const found = isDone ? `it ends with ${fetched.length} pages` : 'it waits for ever';
+    const found = isDone ? `it ends with ${fetched.length} pages` : 'it waits forever';
     return found === 'it ends with 8 pages' ? `yes: ${found}` : `no: ${found}`;
   },
   answer: 'yes: it ends with 8 pages',
@@ -20,5 +20,5 @@ export const lastWorker: Question = {
     bug: 'The coordinator does not count the workers that have sent.',
     patches: [{ file: 'crawler/crawler.ts', find: 'workers > 0; workers--', replace: 'workers > 0; ' }],
   },
-  anomaly: 'no: it waits for ever',
+  anomaly: 'no: it waits forever',
 };

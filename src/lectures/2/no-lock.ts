@@ -16,7 +16,7 @@ export const noLock: Question = {
   },
   answer: 'each page is fetched once',
   ruleOff: {
-    rule: 'a lock makes the check and the change of shared data one step (lecture 2, ConcurrentMutex)',
+    rule: 'a lock makes checking and updating shared data atomic (lecture 2, ConcurrentMutex)',
     bug: 'The threads share the set of fetched pages without a lock.',
     patches: [
       { file: 'crawler/crawler.ts', find: 'await fetched.lock.lock();', replace: '' },

@@ -24,7 +24,7 @@ export const serverRestarts: Question = {
   answer: 'one record',
   ruleOff: {
     rule: 'the server writes to its disk which requests it has executed (lecture 2)',
-    bug: 'The table of executed requests is in memory only, so the restarted server takes the copy for a new request.',
+    bug: 'The table of executed requests is in memory only, so the restarted server treats the duplicate as a new request.',
     patches: [
       { file: 'rpc/server.ts', find: 'this.#execute(JSON.parse(line))', replace: 'this.#apply(JSON.parse(line).call)' },
     ],

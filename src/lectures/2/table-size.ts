@@ -6,7 +6,7 @@ import type { Question } from '../question.ts';
 export const tableSize: Question = {
   id: 'table-size',
   question:
-    'A client has made a hundred requests. How many results does the server keep for the case that a copy comes?',
+    'A client has made a hundred requests. How many results does the server keep in case a duplicate arrives?',
   system: atMostOnce,
   topology: rack,
   async play(stage) {
@@ -20,7 +20,7 @@ export const tableSize: Question = {
   },
   answer: 'it keeps 1 of the 100 results',
   ruleOff: {
-    rule: 'with every request the client says up to which number it has seen all replies (lecture 2)',
+    rule: 'with every request, the client reports the number up to which it has seen all replies (lecture 2)',
     bug: 'The server never forgets a result.',
     patches: [{ file: 'rpc/server.ts', find: 'this.#replies.forget(xid.client, seen);', replace: '' }],
   },

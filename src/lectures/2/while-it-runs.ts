@@ -7,7 +7,7 @@ import { recordsIn } from './records-in.ts';
 export const whileItRuns: Question = {
   id: 'while-it-runs',
   question:
-    'The handler of an append takes a second. The client loses patience, and sends copies while the server has no result yet. How many records are there in the end?',
+    'The handler of an append takes a second. The client times out, and retries while the server has no result yet. How many records are there in the end?',
   system: slowServer,
   topology: rack,
   async play(stage) {
@@ -18,8 +18,8 @@ export const whileItRuns: Question = {
   },
   answer: 'one record',
   ruleOff: {
-    rule: 'a request that is being executed is marked as pending, and its copies wait (lecture 2)',
-    bug: 'The server looks only for results that it has.',
+    rule: 'a request that is being executed is marked as pending, and its duplicates wait (lecture 2)',
+    bug: 'The server checks only for requests that already have a result.',
     patches: [{ file: 'rpc/server.ts', find: 'this.#running.get(name) ?? ', replace: '' }],
   },
   anomaly: '4 records',

@@ -5,7 +5,7 @@ import { ask, ownersOf, people, settle } from './people.ts';
 export const abandonedFork: Question = {
   id: 'abandoned-fork',
   question:
-    'Mallory registers “rtm” while she is cut off with a minority of the miners. Alice registers it in the rest of the world. Who has it when the network is whole again?',
+    'Mallory registers “rtm” while she is cut off with a minority of the miners. Alice registers it in the rest of the world. Who has it when the partition heals?',
   system: people,
   topology: threeRegions,
   async play(stage) {

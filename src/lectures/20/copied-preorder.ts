@@ -5,7 +5,7 @@ import { ask, ownersOf, people, seenByMallory, settle } from './people.ts';
 export const copiedPreorder: Question = {
   id: 'copied-preorder',
   question:
-    'What if the hash in a preorder did not say whose it is? Mallory copies Alice’s hash into a preorder of her own. When Alice tells the name, Mallory pays more to register it first. Who gets it?',
+    'What if the hash in a preorder did not say whose it is? Mallory copies Alice’s hash into a preorder of her own. When Alice reveals the name, Mallory pays more to register it first. Who gets it?',
   whatIf: true,
   system: people,
   topology: threeRegions,

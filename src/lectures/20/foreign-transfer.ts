@@ -18,7 +18,7 @@ export const foreignTransfer: Question = {
   answer: 'the name belongs to alice',
   ruleOff: {
     rule: 'a record changes a name only if the owner’s key has signed its transaction (lecture 20, is it possible for an attacker to change a binding?)',
-    bug: 'Name servers do not look who has signed.',
+    bug: 'Name servers do not check who has signed.',
     patches: [
       {
         file: 'blockstack/names.ts',

@@ -4,7 +4,7 @@ import { ask, bobWrites, malloryWrites, people } from './people.ts';
 
 export const forgedFile: Question = {
   id: 'forged-file',
-  question: 'The storage provider gives Alice a list of Mallory’s in the place of Bob’s. Does she take it for Bob’s?',
+  question: 'The storage provider gives Alice a list written by Mallory instead of Bob’s. Does she accept it as Bob’s?',
   system: people,
   topology: threeRegions,
   async play(stage) {

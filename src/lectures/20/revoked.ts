@@ -21,7 +21,7 @@ export const revoked: Question = {
   },
   answer: 'no: the name has ended',
   ruleOff: {
-    rule: 'a revoked name is over, whoever has its key (Blockstack’s wire format; lecture 20, what if I suspect loss?)',
+    rule: 'a revoked name stays revoked, whoever has its key (Blockstack’s wire format; lecture 20, what if I suspect loss?)',
     bug: 'The owner of a revoked name can point it to a zone file again.',
     patches: [
       {

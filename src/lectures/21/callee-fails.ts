@@ -16,7 +16,7 @@ export const calleeFails: Question = {
   answer: '0 of three (division by zero)',
   ruleOff: {
     rule: 'an error in a called contract bubbles up, and the whole transaction is aborted (lecture 21)',
-    bug: 'The contract makes a call by hand, and does not look whether it went well.',
+    bug: 'The contract makes a low-level call, and does not check whether it succeeded.',
     playedOn: peopleWith({ instead: { Dividends: 'BlindDividends' } }),
   },
   anomaly: '2 of three (all went well)',

@@ -4,7 +4,7 @@ import { Person, people } from './people.ts';
 
 export const endlessLoop: Question = {
   id: 'endless-loop',
-  question: 'Q calls a contract that loops for ever, with 100,000 gas at 1 wei each. What does Q pay?',
+  question: 'Q calls a contract that loops forever, with 100,000 gas at 1 wei each. What does Q pay?',
   system: people,
   topology: threeRegions,
   async play(stage) {

@@ -18,7 +18,7 @@ export const flashLoan: Question = {
   answer: 'the lender has lost 0 wei',
   ruleOff: {
     rule: 'a transaction that fails has never happened, so a loan that is not paid back within it was never given (lecture 21, flash loans)',
-    bug: 'The lender does not look whether the money is back.',
+    bug: 'The lender does not check that the loan was repaid.',
     playedOn: peopleWith({ instead: { FlashLender: 'TrustingLender' } }),
   },
   anomaly: 'the lender has lost 1000 wei',

@@ -5,7 +5,7 @@ import { company, paidOf, people } from './people.ts';
 export const outOfGas: Question = {
   id: 'out-of-gas',
   question:
-    'A contract pays dividends to three shareholders, one after the other. The gas ends at the third. Who has been paid?',
+    'A contract pays dividends to three shareholders, one after the other. The gas runs out at the third. Who has been paid?',
   system: people,
   topology: threeRegions,
   async play(stage) {

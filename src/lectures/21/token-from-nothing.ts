@@ -4,7 +4,7 @@ import { Person, people, peopleWith } from './people.ts';
 
 export const tokenFromNothing: Question = {
   id: 'token-from-nothing',
-  question: 'Q has no tokens, and sends one to Z. How many tokens has Q then?',
+  question: 'Q has no tokens, and sends one to Z. How many tokens does Q have then?',
   system: people,
   topology: threeRegions,
   async play(stage) {

@@ -5,7 +5,7 @@ import { company, paidOf, people, peopleWith } from './people.ts';
 export const tryCatch: Question = {
   id: 'try-catch',
   question:
-    'One of three shareholders is a contract that divides by zero when it is paid. The others shall get their dividends. Can they?',
+    'One of three shareholders is a contract that divides by zero when it is paid. Can the others still get their dividends?',
   system: peopleWith({ instead: { Dividends: 'PatientDividends' } }),
   topology: threeRegions,
   async play(stage) {

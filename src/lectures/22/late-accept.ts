@@ -6,7 +6,7 @@ import { Blackboard } from './blackboard.ts';
 export const lateAccept: Question = {
   id: 'late-accept',
   question:
-    'All acceptors have answered prepare 1 and then prepare 2. What if they still took accept(1, A), before accept(2, B) arrives?',
+    'All acceptors have answered prepare 1 and then prepare 2. What if they still accepted accept(1, A), before accept(2, B) arrives?',
   whatIf: true,
   system: singleDecree,
   topology: rack,

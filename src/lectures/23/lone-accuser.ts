@@ -5,7 +5,7 @@ import { castOf, inspect } from './cast.ts';
 
 export const loneAccuser: Question = {
   id: 'lone-accuser',
-  question: 'The primary is honest. R3 lies, and asks for a view change. Do the others follow?',
+  question: 'The primary is honest. R3 is Byzantine, and asks for a view change. Do the others follow?',
   system: pbft,
   topology: rack,
   async play(stage) {

@@ -6,7 +6,7 @@ import { tellTwoStories } from './cast.ts';
 export const twoStories: Question = {
   id: 'two-stories',
   question:
-    'The primary tells R1 and R2 that number 1 is a write, and R3 that it is empty. What if backups did as they are told, as in Raft?',
+    'The primary tells R1 and R2 that sequence number 1 is a write, and R3 that it is empty. What if backups did as they are told, as in Raft?',
   whatIf: true,
   system: pbft,
   topology: rack,

@@ -14,7 +14,7 @@ export const actor: Question = {
   },
   answer: 'it returns 1',
   ruleOff: {
-    rule: 'the owner starts a lost actor anew; restoring its state is left to the application (Wang et al., Ownership)',
+    rule: 'the owner restarts a lost actor; restoring its state is left to the application (Wang et al., Ownership)',
     bug: 'The owner goes on calling the dead actor.',
     patches: [
       {

@@ -20,7 +20,7 @@ export const checkpoint: Question = {
   },
   answer: 'it knows 40 of the 40 files',
   ruleOff: {
-    rule: 'a coordinator that restarts loads its last checkpoint, and replays the log behind it (paper, section 2.6.3)',
+    rule: 'a coordinator that restarts loads its last checkpoint, and replays the log after it (paper, section 2.6.3)',
     bug: 'The coordinator replays only its log.',
     patches: [{ file: 'gfs/operation-log.ts', find: 'persister.readSnapshot() ||', replace: '' }],
   },

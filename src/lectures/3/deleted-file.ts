@@ -6,7 +6,7 @@ import { FILE, nameParties, replicasOf } from './replicas.ts';
 export const deletedFile: Question = {
   id: 'deleted-file',
   question:
-    'A file is deleted while one of its chunkservers is down. That one comes back. Does it keep its chunk for ever?',
+    'A file is deleted while one of its chunkservers is down. That one comes back. Does it keep its chunk forever?',
   system: gfs,
   topology: datacenter,
   async play(stage) {

@@ -38,7 +38,7 @@ export const fastClock: Question = {
   answer: 'b is confirmed, and C2 sees it',
   ruleOff: {
     rule: 'leases work only if the clocks of coordinator and primary run at about the same speed (lecture 3)',
-    bug: 'The coordinator takes the lease for expired, and copies the chunk while S1 still appends alone.',
+    bug: 'The coordinator considers the lease expired, and copies the chunk while S1 is still appending.',
     playedOn: withFastCoordinator,
   },
   anomaly: 'b is confirmed, and C2 does not see it',

@@ -23,8 +23,8 @@ export const howOften: Question = {
   },
   answer: 'twice: the file has a, b, b',
   ruleOff: {
-    rule: 'the client begins again until the primary says ok: at least once (lecture 3, record append)',
-    bug: 'The client takes the first answer for success.',
+    rule: 'the client retries until the primary says ok: at least once (lecture 3, record append)',
+    bug: 'The client treats the first reply as success.',
     patches: [{ file: 'gfs/client.ts', find: "if (reply === 'appended') return;", replace: 'if (reply) return;' }],
   },
   anomaly: 'once: the file has a, b',

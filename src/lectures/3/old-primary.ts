@@ -27,7 +27,7 @@ export const oldPrimary: Question = {
   answer: 'yes: the file has a, b, c',
   ruleOff: {
     rule: 'a primary appends only while it has a lease for that version (lecture 3)',
-    bug: 'A server appends whenever a client takes it for the primary.',
+    bug: 'A server appends whenever a client believes it is the primary.',
     patches: [
       {
         file: 'gfs/chunkserver.ts',

@@ -22,8 +22,8 @@ export const sameTime: Question = {
   },
   answer: 'no: both records are there',
   ruleOff: {
-    rule: 'the primary picks the place of every record (lecture 3, record append)',
-    bug: 'The primary takes a place when all others have written there, and may give it away twice.',
+    rule: 'the primary picks the offset of every record (lecture 3, record append)',
+    bug: 'The primary reserves an offset only after the others have written there, so it may assign it twice.',
     patches: [
       { file: 'gfs/chunkserver.ts', find: 'this.#write(args);', replace: '' },
       {

@@ -21,7 +21,7 @@ export const secondOutput: Question = {
   },
   answer: 'one record',
   ruleOff: {
-    rule: 'the backup has the guest’s whole memory, so it knows a duplicate: TCP by its numbers, our guest by XIDs (lecture 4, cut-over)',
+    rule: 'the backup has the guest’s whole memory, so it detects a duplicate: TCP by its numbers, our guest by XIDs (lecture 4, cut-over)',
     bug: 'The guest executes every copy of a request.',
     patches: [{ file: 'rpc/server.ts', find: 'if (result !== undefined) return { result };', replace: '' }],
   },

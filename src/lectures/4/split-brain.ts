@@ -6,7 +6,7 @@ import { endsWithin, machinesOf } from './machines.ts';
 export const splitBrain: Question = {
   id: 'split-brain',
   question:
-    'Primary and backup are both alive, but cannot talk to each other, so that each takes the other one for dead. One client reaches only the first, another one only the second. Who is served?',
+    'Primary and backup are both alive, but cannot talk to each other, so that each believes that the other is dead. One client reaches only the first, another one only the second. Who is served?',
   system: vmFt,
   topology: rack,
   async play(stage) {

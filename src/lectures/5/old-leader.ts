@@ -6,7 +6,7 @@ import { changedRaft, raftWith } from '../raft/raft-with.ts';
 export const oldLeader: Question = {
   id: 'old-leader',
   question:
-    'S1 was cut off, and S2 has been elected. Now S1 reaches the follower S3 again, but not S2. Does S1 find out that it is deposed?',
+    'S1 was cut off, and S2 has been elected. Now S1 reaches the follower S3 again, but not S2. Does S1 find out that it has been deposed?',
   system: raftWith({}),
   topology: oneMillisecond,
   async play(stage) {

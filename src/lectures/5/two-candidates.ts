@@ -6,7 +6,7 @@ import { changedRaft, raftWith } from '../raft/raft-with.ts';
 export const twoCandidates: Question = {
   id: 'two-candidates',
   question:
-    'S1 and S3 cannot reach each other. Both stand for election in term 1, and both ask S2. Can the term have two leaders?',
+    'S1 and S3 cannot reach each other. Both start an election for term 1, and both request S2’s vote. Can the term have two leaders?',
   system: raftWith({}),
   topology: oneMillisecond,
   async play(stage) {

@@ -19,7 +19,7 @@ export const twoFailures: Question = {
   },
   answer: 'yes: three of five are enough',
   ruleOff: {
-    rule: 'a leader goes on as soon as it has a majority, so 2f+1 servers bear f failures (lecture 5)',
+    rule: 'a leader proceeds as soon as it has a majority, so 2f+1 servers tolerate f failures (lecture 5)',
     bug: 'The leader waits for all servers.',
     patches: changedRaft('all-must-agree'),
   },

@@ -6,7 +6,7 @@ import { changedRaft, raftWith } from '../raft/raft-with.ts';
 export const serverZero: Question = {
   id: 'server-zero',
   question:
-    'A student’s code takes votedFor = 0 for “no vote”, and S1 has the number 0. S1 and S3 both ask S2 for its vote in term 1. What does the test see?',
+    'A student’s code treats votedFor = 0 as “no vote”, and S1 has id 0. S1 and S3 both ask S2 for its vote in term 1. What does the test see?',
   whatIf: true,
   system: raftWith({}),
   topology: oneMillisecond,
@@ -20,7 +20,7 @@ export const serverZero: Question = {
   },
   answer: 'one leader, S1',
   ruleOff: {
-    rule: 'a server has one vote per term, whatever the number of the candidate (paper, section 5.2)',
+    rule: 'a server has one vote per term, whatever the candidate’s id (paper, section 5.2)',
     bug: 'A vote for server 0 counts as none.',
     patches: changedRaft('R55'),
   },

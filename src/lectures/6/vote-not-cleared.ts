@@ -19,7 +19,7 @@ export const voteNotCleared: Question = {
   },
   answer: 'another server is elected',
   ruleOff: {
-    rule: 'votedFor belongs to one term, and is free again in the next (paper, Figure 2)',
+    rule: 'votedFor belongs to one term, and is reset in the next (paper, Figure 2)',
     bug: 'The vote of an old term still binds a server.',
     patches: changedRaft('R05'),
   },

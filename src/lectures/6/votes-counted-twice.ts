@@ -20,7 +20,7 @@ export const votesCountedTwice: Question = {
   },
   answer: 'no: it has two votes of five',
   ruleOff: {
-    rule: 'a majority is a number of different servers (paper, section 5.2)',
+    rule: 'a majority counts distinct servers (paper, section 5.2)',
     bug: 'Every reply with a vote counts.',
     patches: changedRaft('R40'),
   },

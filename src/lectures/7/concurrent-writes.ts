@@ -28,7 +28,7 @@ export const concurrentWrites: Question = {
   answer: 'yes: the history with Rx2 and then Rx1 is linearizable',
   ruleOff: {
     rule: 'a service may choose either order for concurrent writes, here Wx0 Wx2 Rx2 Wx1 Rx1 (lecture 7, history 3)',
-    bug: 'A wrong definition orders operations by their beginnings.',
+    bug: 'A wrong definition orders operations by their invocation times.',
     playedOn: judgedAt('callAtMs', raftWith({ clients: 3 })),
   },
   anomaly: 'no: the history with Rx2 and then Rx1 is not linearizable',

@@ -9,7 +9,7 @@ const LOGS = { S1: endingIn(5), S2: endingIn(6), S3: endingIn(6) };
 export const fastBackup: Question = {
   id: 'fast-backup',
   question:
-    'S2 is elected. S1 has ten entries of term 5 that must go. With the quick roll-back of the lecture, how many AppendEntries does S1 refuse?',
+    'S2 is elected. S1 has ten entries of term 5 that must be overwritten. With the fast backup of the lecture, how many AppendEntries does S1 reject?',
   figure: figureOf(LOGS),
   system: raftWith({ servers: LOGS }),
   topology: oneMillisecond,
@@ -24,7 +24,7 @@ export const fastBackup: Question = {
   },
   answer: 'S1 refuses 1 of them',
   ruleOff: {
-    rule: 'a refusal names XTerm and XIndex, so that the leader skips a whole term (lecture 7, how to roll back quickly)',
+    rule: 'a rejection carries XTerm and XIndex, so that the leader skips a whole term (lecture 7, how to roll back quickly)',
     bug: 'The leader backs up one entry per RPC, as in Figure 2.',
     patches: changedRaft('R26'),
   },

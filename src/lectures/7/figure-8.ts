@@ -7,7 +7,7 @@ import { FIGURE_8 } from './figures.ts';
 export const figure8: Question = {
   id: 'figure-8',
   question:
-    'Figure 8: S1 leads term 4, and copies its old entry of term 2 to S3. What if it committed the entry now, since a majority has it? Then S1 crashes, and S5 stands for election.',
+    'Figure 8: S1 leads term 4, and replicates its old entry from term 2 to S3. What if it committed the entry now, since a majority has it? Then S1 crashes, and S5 starts an election.',
   figure: figureOf(FIGURE_8),
   whatIf: true,
   system: raftWith({ servers: FIGURE_8 }),

@@ -30,7 +30,7 @@ export const forgetCommitIndex: Question = {
   answer: 'no: S1 executes the same entries as the new leader',
   ruleOff: {
     rule: 'commitIndex starts at 0, and the leader tells it again (lecture 7, volatile state)',
-    bug: 'A server that reboots takes its whole log for committed.',
+    bug: 'A server that reboots treats its whole log as committed.',
     patches: changedRaft('R57'),
   },
   anomaly: 'yes: S1 executes entries of terms 1 and 1, the new leader of 1 and 2',

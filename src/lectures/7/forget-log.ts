@@ -6,7 +6,7 @@ import { changedRaft, raftWith } from '../raft/raft-with.ts';
 export const forgetLog: Question = {
   id: 'forget-log',
   question:
-    'What if a follower forgot its log in a crash? S1 and S2 commit an entry that S3 lacks. S2 reboots, S1 dies, and S3 stands for election.',
+    'What if a follower forgot its log in a crash? S1 and S2 commit an entry that S3 lacks. S2 reboots, S1 dies, and S3 starts an election.',
   whatIf: true,
   system: raftWith({}),
   topology: oneMillisecond,
@@ -24,7 +24,7 @@ export const forgetLog: Question = {
   },
   answer: 'S3 loses, and the committed entry stays',
   ruleOff: {
-    rule: 'a server saves entries before it confirms them, so the next leader’s majority still has them (lecture 7, why log[]?)',
+    rule: 'a server saves entries before it acknowledges them, so the next leader’s majority still has them (lecture 7, why log[]?)',
     bug: 'A follower keeps new entries in memory.',
     patches: changedRaft('R29'),
   },

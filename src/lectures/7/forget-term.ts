@@ -24,7 +24,7 @@ export const forgetTerm: Question = {
   answer: 'S2 refuses, and S1 commits nothing',
   ruleOff: {
     rule: 'a server saves currentTerm, so that it follows no superseded leader (lecture 7, why currentTerm?)',
-    bug: 'A server that reboots takes the term of its last entry.',
+    bug: 'A server that reboots uses the term of its last entry as currentTerm.',
     patches: changedRaft('forgets-term'),
   },
   anomaly: 'S2 obeys, and the deposed S1 commits an entry that S3 lacks',

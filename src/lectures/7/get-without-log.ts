@@ -23,7 +23,7 @@ export const getWithoutLog: Question = {
   answer: 'C2 gets no answer from S1',
   ruleOff: {
     rule: 'a get is committed like a put, which proves that the server still leads (lecture 7, read-only operations)',
-    bug: 'A server that believes that it leads answers gets by itself.',
+    bug: 'A server that believes it is leader answers gets locally.',
     patches: changedRaft('K01'),
   },
   anomaly: 'C2 reads the stale x = 1',

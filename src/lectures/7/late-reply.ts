@@ -25,7 +25,7 @@ export const lateReply: Question = {
   answer: 'yes: the history with Rx3 is linearizable',
   ruleOff: {
     rule: 'an operation may take effect at any moment between request and reply, here in the order Wx3 Rx3 Wx4 (lecture 7, history 6)',
-    bug: 'A wrong definition orders operations by their ends.',
+    bug: 'A wrong definition orders operations by their response times.',
     playedOn: judgedAt('returnAtMs', raftWith({ clients: 3 })),
   },
   anomaly: 'no: the history with Rx3 is not linearizable',

@@ -7,7 +7,7 @@ import { FIGURE_7 } from './figures.ts';
 export const noVeto: Question = {
   id: 'no-veto',
   question:
-    'Figure 7: L is dead, and a stands for election. The log of d has a higher term, and its refusal arrives first. Can d keep a from winning?',
+    'Figure 7: L is dead, and server a starts an election. The log of d has a higher last term, and its rejection arrives first. Can d keep a from winning?',
   figure: figureOf(FIGURE_7),
   system: raftWith({ servers: FIGURE_7, term: 8 }),
   topology: oneMillisecond,
@@ -23,7 +23,7 @@ export const noVeto: Question = {
   answer: 'no: a wins without d',
   ruleOff: {
     rule: 'a candidate needs a majority, and no particular vote (lecture 7)',
-    bug: 'A candidate gives up at the first refusal.',
+    bug: 'A candidate gives up at the first rejection.',
     patches: changedRaft('veto'),
   },
   anomaly: 'yes: a gives up',

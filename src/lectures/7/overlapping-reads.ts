@@ -27,7 +27,7 @@ export const overlappingReads: Question = {
   answer: 'yes: the history with Rx1 and then Rx2 is linearizable',
   ruleOff: {
     rule: 'an operation may take effect at any moment between request and reply, here in the order Wx1 Rx1 Wx2 Rx2 (lecture 7, history 1)',
-    bug: 'A wrong definition orders operations by their beginnings.',
+    bug: 'A wrong definition orders operations by their invocation times.',
     playedOn: judgedAt('callAtMs', raftWith({ clients: 3 })),
   },
   anomaly: 'no: the history with Rx1 and then Rx2 is not linearizable',

@@ -21,7 +21,7 @@ export const replay: Question = {
   answer: 'yes: C1 reads x = 1',
   ruleOff: {
     rule: 'lastApplied starts at 0, so the service gets the whole log again (lecture 7)',
-    bug: 'A server that reboots takes its log for executed.',
+    bug: 'A server that reboots treats its log as already applied.',
     patches: changedRaft('no-replay'),
   },
   anomaly: 'no: C1 reads nothing',

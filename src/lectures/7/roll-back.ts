@@ -20,7 +20,7 @@ export const rollBack: Question = {
   },
   answer: 'S2 has 3 3 5 6, and the leader 3 3 5 6',
   ruleOff: {
-    rule: 'a follower refuses entries unless prevLogTerm matches, and the leader backs up until it does (lecture 7)',
+    rule: 'a follower rejects entries unless prevLogTerm matches, and the leader backs up until it does (lecture 7)',
     bug: 'A follower does not compare prevLogTerm.',
     patches: changedRaft('R59'),
   },

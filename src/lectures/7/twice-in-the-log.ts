@@ -17,8 +17,8 @@ export const twiceInTheLog: Question = {
   },
   answer: 'no: x is “a”',
   ruleOff: {
-    rule: 'the service looks into the duplicate table when a command comes up the apply channel (lecture 7)',
-    bug: 'The service looks only when a request arrives.',
+    rule: 'the service checks the duplicate table when a command arrives on the apply channel (lecture 7)',
+    bug: 'The service checks only when a request arrives.',
     patches: changedRaft('K03'),
   },
   anomaly: 'yes: x is “aa”',

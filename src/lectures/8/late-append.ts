@@ -6,7 +6,7 @@ import { changedRaft, raftWith } from '../raft/raft-with.ts';
 export const lateAppend: Question = {
   id: 'late-append',
   question:
-    'What if a follower always cut its log behind prevLogIndex? A copy of the AppendEntries with entry 1 reaches S2 after it has confirmed entry 2.',
+    'What if a follower always truncated its log after prevLogIndex? A duplicate of the AppendEntries with entry 1 reaches S2 after it has acknowledged entry 2.',
   whatIf: true,
   system: raftWith({}),
   topology: oneMillisecond,
@@ -25,7 +25,7 @@ export const lateAppend: Question = {
   answer: 'S2 keeps both entries',
   ruleOff: {
     rule: 'a follower deletes entries only if they conflict with new ones (paper, Figure 2, step 3)',
-    bug: 'A follower replaces everything behind prevLogIndex.',
+    bug: 'A follower replaces everything after prevLogIndex.',
     patches: changedRaft('R19'),
   },
   anomaly: 'S2 throws away entry 2, which is committed',

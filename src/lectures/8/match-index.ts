@@ -24,8 +24,8 @@ export const matchIndex: Question = {
   },
   answer: 'S1 commits entry 1 only',
   ruleOff: {
-    rule: 'a reply confirms prevLogIndex plus the entries that were sent (paper, Figure 2)',
-    bug: 'A reply confirms the leader’s whole log.',
+    rule: 'a reply acknowledges prevLogIndex plus the entries that were sent (paper, Figure 2)',
+    bug: 'A reply acknowledges the leader’s whole log.',
     patches: changedRaft('R22'),
   },
   anomaly: 'S1 commits entry 2, which nobody else has',

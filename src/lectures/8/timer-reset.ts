@@ -8,7 +8,7 @@ const LOGS = { S1: [1, 1], S2: [1, 1], S3: [1] };
 export const timerReset: Question = {
   id: 'timer-reset',
   question:
-    'What if every RequestVote restarted the election timer, even a refused one? S3 has too short a log to win, and stands for election every 300 ms.',
+    'What if every RequestVote restarted the election timer, even a rejected one? S3 has too short a log to win, and starts an election every 300 ms.',
   figure: figureOf(LOGS),
   whatIf: true,
   system: raftWith({ servers: LOGS, hasTimers: true }),

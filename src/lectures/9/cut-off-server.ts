@@ -17,11 +17,11 @@ export const cutOffServer: Question = {
     const others = [leader.server.id, other.server.id];
     stage.faults.inject({ kind: 'partition', groups: [[follower.server.id], others] });
     const written = stage.call(client, 'create', '/x', '').then(() => 'yes, at another server');
-    return Promise.race([written, stage.sleep(5_000).then(() => 'no, it waits for ever')]);
+    return Promise.race([written, stage.sleep(5_000).then(() => 'no, it waits forever')]);
   },
   answer: 'yes, at another server',
   ruleOff: {
-    rule: 'a server that has lost its leader lets its clients go (paper, section 4.4)',
+    rule: 'a server that has lost its leader disconnects its clients (paper, section 4.4)',
     bug: 'A server keeps its clients, whatever happens.',
     patches: [
       {
@@ -31,5 +31,5 @@ export const cutOffServer: Question = {
       },
     ],
   },
-  anomaly: 'no, it waits for ever',
+  anomaly: 'no, it waits forever',
 };

@@ -26,7 +26,7 @@ export const deposed: Question = {
   },
   answer: 'no: the state is unchanged',
   ruleOff: {
-    rule: 'when a session times out, its znodes go and nobody listens to it any more, in one step (lecture 9)',
+    rule: 'when a session times out, its ephemeral znodes are deleted and its requests rejected, atomically (lecture 9)',
     bug: 'A session that has timed out loses its znodes, but may go on writing.',
     patches: [
       { file: 'zookeeper/replicated-state.ts', find: 'this.sessions.delete(transaction.session);', replace: '' },

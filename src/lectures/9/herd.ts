@@ -7,7 +7,7 @@ import type { Question } from '../question.ts';
 export const herd: Question = {
   id: 'herd',
   question:
-    'Nine clients want a lock, and each has created a sequential znode, as in “locks without herd effect”. The first one lets the lock go. How many of the others get a message?',
+    'Nine clients want a lock, and each has created a sequential znode, as in “locks without herd effect”. The first one releases the lock. How many of the others get a message?',
   system: zooKeeper,
   topology: datacenter,
   async play(stage) {
@@ -35,8 +35,8 @@ export const herd: Question = {
   },
   answer: '1 of 8 waiting clients',
   ruleOff: {
-    rule: 'everybody watches the next lower number, and nothing else (lecture 9, locks without herd effect)',
-    bug: 'Everybody watches the one who has the lock.',
+    rule: 'each client watches only the next lower sequence number (lecture 9, locks without herd effect)',
+    bug: 'Every client watches the lock’s holder.',
     patches: [
       {
         file: 'zookeeper/recipes.ts',

@@ -27,8 +27,8 @@ export const nextLowerDies: Question = {
   },
   answer: 'no: only C0 has the lock',
   ruleOff: {
-    rule: 'after the event, look again whether a lower number is there (lecture 9, goto 2)',
-    bug: 'The event of a watch counts as the lock.',
+    rule: 'after the watch fires, check again whether a lower number exists (lecture 9, goto 2)',
+    bug: 'A client assumes that it has the lock when its watch fires.',
     patches: [
       {
         file: 'zookeeper/recipes.ts',

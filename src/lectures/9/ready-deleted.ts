@@ -27,8 +27,8 @@ export const readyDeleted: Question = {
   },
   answer: 'no: it has f1 new, f2 new',
   ruleOff: {
-    rule: 'the event of a watch comes before values from after the change (lecture 9)',
-    bug: 'Events travel on their own, and no answer waits for them.',
+    rule: 'a watch notification arrives before any value written after the change (lecture 9)',
+    bug: 'Notifications are sent separately, and replies do not wait for them.',
     patches: [
       { file: 'zookeeper/connection.ts', find: 'events: this.#events }', replace: 'events: 0 * this.#events }' },
       {

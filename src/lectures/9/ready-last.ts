@@ -29,8 +29,8 @@ export const readyLast: Question = {
   },
   answer: 'no: a reader sees “ready”, and the new f1',
   ruleOff: {
-    rule: 'the client library numbers its calls, and they are carried out in that order (lecture 9)',
-    bug: 'Calls are carried out as they arrive.',
+    rule: 'the client library numbers its calls, and they are executed in that order (lecture 9)',
+    bug: 'Calls are executed as they arrive.',
     patches: [
       {
         file: 'zookeeper/connection.ts',

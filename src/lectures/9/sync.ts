@@ -25,7 +25,7 @@ export const sync: Question = {
   },
   answer: 'C2 reads the old x, and after a sync the new x',
   ruleOff: {
-    rule: 'a sync goes through the leader, behind all writes that are complete (lecture 9)',
+    rule: 'a sync goes through the leader, after all completed writes (lecture 9)',
     bug: 'A server answers a sync by itself.',
     patches: [
       {
