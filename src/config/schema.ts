@@ -148,7 +148,7 @@ const grade = z.strictObject({
     .min(0)
     .max(1_000)
     .default(0)
-    .describe('Number of further seeds forevery test, derived from the course’s secret.'),
+    .describe('Number of further seeds for every test, derived from the course’s secret.'),
   rule: ruleSchema.default({ kind: 'all' }).describe('Rule by which the runs of a test become its points.'),
   limits: z.strictObject(limit).partial().default({}).describe('Limits for grading where they differ from `limits`.'),
   partCpuS: z

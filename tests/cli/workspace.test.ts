@@ -94,7 +94,7 @@ describe('labs init', () => {
     const workspace = join(freshFolder(), 'my-labs');
     const { stdout } = await labs(['init', '--go', workspace], { env: { PATH: folderWithLabs() } });
     expect(stable(stdout, workspace)).toMatchInlineSnapshot(`
-      "Wrote a workspace to DIR: a package forevery lab.
+      "Wrote a workspace to DIR: a package for every lab.
 
         cd DIR
         labs test 2A  # fails, because src/raft/raft.go is a stub. Make it pass

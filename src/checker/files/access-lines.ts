@@ -73,5 +73,5 @@ function parseVector(vector: unknown): Record<string, number> | undefined {
   if (isObject && Object.values(vector).every((count) => Number.isInteger(count) && count >= 0)) {
     return vector as Record<string, number>;
   }
-  throw new Unexpected('"vector": an object with a whole number forevery client');
+  throw new Unexpected('"vector": an object with a whole number for every client');
 }

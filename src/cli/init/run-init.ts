@@ -61,8 +61,8 @@ export function runInit(folder: string, { isGo = false, course: year }: InitOpti
     addTool(folder);
   }
   const [contents, stub] = isGo
-    ? ['a package forevery lab', 'src/raft/raft.go']
-    : ['a stub forevery lab, types, config and a CI workflow', 'raft.ts'];
+    ? ['a package for every lab', 'src/raft/raft.go']
+    : ['a stub for every lab, types, config and a CI workflow', 'raft.ts'];
   const labs = labsCommand(folder);
   return `${[
     `Wrote a workspace to ${folder}: ${contents}.`,

@@ -39,7 +39,7 @@ export class AsksServer implements Observer {
     }
     throw new PropertyViolated(serverHasTheData, {
       message: `${node.spec.name} returned from ${method} without an RPC to the server`,
-      expected: 'an RPC forevery operation',
+      expected: 'an RPC for every operation',
       actual: `${method} returned at once`,
       evidence: [
         evidence('mistake', { node, event: this.#clock.event }, `returns from ${method}, and has sent no RPC`),

@@ -8,7 +8,7 @@ const RULES: readonly (readonly [fits: (blamed: RacingAccess, other: RacingAcces
   ],
   [
     either('rpc'),
-    'Call writes the reply when it returns. Declare a new reply forevery call, inside the goroutine that makes it, and read it only after Call has returned',
+    'Call writes the reply when it returns. Declare a new reply for every call, inside the goroutine that makes it, and read it only after Call has returned',
   ],
   [
     (blamed, other) => blamed.lock?.isShared === true && other.lock !== undefined && blamed.isWrite,

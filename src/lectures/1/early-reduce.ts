@@ -4,7 +4,8 @@ import { outputOf, runJob, slowDown, wordCountWith } from './word-count.ts';
 
 export const earlyReduce: Question = {
   id: 'early-reduce',
-  question: 'W1 is slow, and is still running its map task. What if the idle workers started to reduce the output that exists so far?',
+  question:
+    'W1 is slow, and is still running its map task. What if the idle workers started to reduce the output that exists so far?',
   whatIf: true,
   system: wordCountWith({}),
   topology: rack,

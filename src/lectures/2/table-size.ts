@@ -5,8 +5,7 @@ import type { Question } from '../question.ts';
 
 export const tableSize: Question = {
   id: 'table-size',
-  question:
-    'A client has made a hundred requests. How many results does the server keep in case a duplicate arrives?',
+  question: 'A client has made a hundred requests. How many results does the server keep in case a duplicate arrives?',
   system: atMostOnce,
   topology: rack,
   async play(stage) {

@@ -6,7 +6,8 @@ import { castOf, corrupt, inspect, SUSPECTED_MS } from './cast.ts';
 
 export const silentPrimary: Question = {
   id: 'silent-primary',
-  question: 'The primary answers all messages, but assigns no sequence number to the request of C1. Is the request ever executed?',
+  question:
+    'The primary answers all messages, but assigns no sequence number to the request of C1. Is the request ever executed?',
   system: pbft,
   topology: rack,
   async play(stage) {

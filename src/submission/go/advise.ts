@@ -15,7 +15,7 @@ const PANICS: readonly (readonly [RegExp, string])[] = [
   ],
   [
     /not registered for interface/,
-    'call labgob.Register(T{}) forevery type T that you put into an interface, such as a command',
+    'call labgob.Register(T{}) for every type T that you put into an interface, such as a command',
   ],
   [/decode into a non-pointer/, 'Call and Decode fill in a variable, so they need its address: pass &reply'],
   [

@@ -27,7 +27,7 @@ function givenTwice(first: Exchange, second: Exchange): PropertyViolated {
   const isLong = typeof id === 'string' && id.startsWith(LONG_NUMBER);
   return new PropertyViolated(distinctIds, {
     message: first.node === second.node ? 'a node generated the same id twice' : 'two nodes generated the same id',
-    expected: 'a new id forevery request',
+    expected: 'a new id for every request',
     actual: `${tellValue(id)} was generated ${one}, and ${other}`,
     hint: isLong
       ? 'send long ids as strings: a number beyond 53 bits loses its last digits in JavaScript, and in the Go library’s Reply'

@@ -47,10 +47,9 @@ describe('a late policy', () => {
   });
 
   it('extends a deadline by parts of a day, too', () => {
-    expect([after(12, { days: 0.5 }), after(13, { days: 0.5 })].map((text) => text.replace(/(time|late).*/, '$1'))).toEqual([
-      '1: on time',
-      '1: 1 day late',
-    ]);
+    expect(
+      [after(12, { days: 0.5 }), after(13, { days: 0.5 })].map((text) => text.replace(/(time|late).*/, '$1')),
+    ).toEqual(['1: on time', '1: 1 day late']);
   });
 
   it('counts an extension, and what earlier assignments have used up', () => {
