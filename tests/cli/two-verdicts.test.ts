@@ -60,9 +60,9 @@ describe('the course’s verdict', () => {
 
   it('fails a test in which an invariant notices first what the course’s tester notices later', async () => {
     const folder = buggyReference(followerDoesNotPersist);
-    const { runs } = await report(folder, '3C/persist-2', '3C/unreliable-agree');
+    const { runs } = await report(folder, '3C/persist-1', '3C/unreliable-agree');
     expect(runs.map(({ goName, courseStatus, failure }) => [goName, courseStatus, failure.property])).toEqual([
-      ['TestPersist23C', 'failed', 'persist before reply'],
+      ['TestPersist13C', 'failed', 'persist before reply'],
       ['TestUnreliableAgree3C', 'passed', 'persist before reply'],
     ]);
   });
@@ -229,7 +229,15 @@ describe('the first hour', () => {
     const cwd = await workspace();
     const { stdout, exitCode } = await labs(['test', '3B'], { cwd });
     expect(exitCode).toBe(1);
-    expect(stable(stdout)).toMatchInlineSnapshot();
+    expect(stable(stdout)).toMatchInlineSnapshot(`
+      "
+      Lab 3B (raft) is not begun: start in raft.ts, which is still the stub.
+
+      next: labs test 3B/basic-agree   # runs the first test all the same
+
+      The course’s tests: 0 of 10. Further checks: 0 of 11.
+      0 passed, 0 failed, 21 skipped   0 of 23 points   N s"
+    `);
     expect((await labs(['test', '3B/basic-agree'], { cwd })).stdout).toContain('FAIL 3B/basic-agree');
   });
 

@@ -13,7 +13,7 @@ export function whereToStart(entry: LabEntry, submission: Submission): string | 
   if (stub === undefined) return undefined;
   const file = shownPath(stub.path);
   return stub.function === undefined
-    ? `${file} is still the stub: start there`
+    ? `start in ${file}, which is still the stub`
     : `start with ${stub.function.name}, which is still empty (${file}:${stub.function.line})`;
 }
 
