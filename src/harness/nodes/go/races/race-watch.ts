@@ -4,7 +4,7 @@ import type { GoProgram } from '../go-program.ts';
 import type { CodeMap } from '../hooks/code-map.ts';
 import { GoVariables } from '../variables/go-variables.ts';
 import { WatchedCode } from './accesses.ts';
-import { describeRace, type FoundRace } from './describe-race.ts';
+import { describeRace, type FoundRace, isStudents } from './describe-race.ts';
 import { Detector } from './detector.ts';
 import { requestKey } from './outside.ts';
 
@@ -89,7 +89,9 @@ export class RaceWatch {
     const context = { map: node.map, origins: node.detector.goroutines.origins, framesAt: node.framesAt };
     return node.found
       .splice(0)
-      .map((race) => raceNote(describeRace(race, context)))
+      .map((race) => describeRace(race, context))
+      .filter(isStudents)
+      .map(raceNote)
       .join('');
   }
 
