@@ -1,15 +1,19 @@
-// Makes the pictures of the README: `labs ui` after a bug has been saved in Go, and the page of `labs demo K01`. Needs Go and Chromium.
-import { execFileSync, spawn } from 'node:child_process';
+// Makes the pictures of the README and the manual. Needs Go and Chromium. `npm run picture -- tutorial` makes only those of
+// the tutorial; the other names are `run` and `ui`.
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
 
-const PICTURE = 'docs/run-page.png';
-const UI_PICTURE = 'docs/ui.png';
-const VIEWPORT = { width: 1400, height: 1010 };
+const LABS = join(process.cwd(), 'bin/labs.js');
+const PICTURES = { run: drawRun, ui: drawUi, tutorial: drawTutorial };
+
+const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(PICTURES);
+const unknown = names.find((name) => !Object.hasOwn(PICTURES, name));
+if (unknown !== undefined) throw new Error(`expected ${Object.keys(PICTURES).join(', ')}, but got '${unknown}'`);
 
 const folder = mkdtempSync(join(tmpdir(), 'labs-readme-'));
 const browser = await chromium.launch({
@@ -25,38 +29,63 @@ const browser = await chromium.launch({
   ],
 });
 try {
-  const file = join(folder, 'run.html');
-  execFileSync(process.execPath, ['bin/labs.js', 'demo', 'K01', '--html', file], { stdio: 'ignore' });
-  const page = await browser.newPage({ viewport: VIEWPORT, colorScheme: 'light' });
-  await page.goto(pathToFileURL(file).href);
-  await page.locator('.row').first().waitFor();
-  await page.screenshot({ path: PICTURE });
-  await drawUi(page, join(folder, '6.5840'));
+  const page = await browser.newPage({ colorScheme: 'light' });
+  page.setDefaultTimeout(300_000);
+  for (const name of names) await PICTURES[name](page);
 } finally {
   await browser.close();
   rmSync(folder, { recursive: true });
 }
-console.log(`wrote ${PICTURE} and ${UI_PICTURE}`);
+console.log('wrote the pictures into docs');
 
-async function drawUi(page, code) {
-  execFileSync(process.execPath, ['scripts/go-since-2025.mjs', code]);
-  const tests = ['raft/election', 'raft/persistence/persist-1', 'raft/persistence/figure-8-commit'];
-  writeFileSync(join(code, 'grading.config.json'), '{ "version": 1, "course": "2026", "seeds": 1 }');
-  const child = spawn(process.execPath, [join(process.cwd(), 'bin/labs.js'), 'ui', ...tests, '--no-open'], {
-    cwd: code,
-  });
+/** Takes a picture of the page that a command writes for `--html`. */
+async function drawPage(page, words, { cwd, path, viewport }) {
+  const file = join(folder, basename(path, '.png').concat('.html'));
+  // `labs explain` exits with 1 for a run that fails.
+  spawnSync(process.execPath, [LABS, ...words, '--html', file], { cwd });
+  await page.setViewportSize(viewport);
+  await page.goto(pathToFileURL(file).href);
+  await page.locator('.row').first().waitFor();
+  await page.screenshot({ path });
+}
+
+/** Opens `labs ui`, and takes a picture when `prepare` has ended. */
+async function drawLivePage(page, words, { cwd, path, viewport }, prepare = async () => {}) {
+  const child = spawn(process.execPath, [LABS, 'ui', ...words, '--no-open'], { cwd });
   try {
-    page.setDefaultTimeout(300_000);
-    await page.setViewportSize({ width: 1540, height: 900 });
+    await page.setViewportSize(viewport);
     await page.goto(/http:[\w/.:-]+/.exec(await once(child.stdout, 'data'))[0]);
     await page.getByText('Up to date').waitFor();
-    const file = join(code, 'src', 'raft1', 'replication.go');
+    await prepare();
+    await page.screenshot({ path });
+  } finally {
+    child.kill();
+  }
+}
+
+function drawRun(page) {
+  return drawPage(page, ['demo', 'K01'], { path: 'docs/run-page.png', viewport: { width: 1400, height: 1010 } });
+}
+
+async function drawUi(page) {
+  const cwd = join(folder, '6.5840');
+  execFileSync(process.execPath, ['scripts/go-since-2025.mjs', cwd]);
+  const tests = ['raft/election', 'raft/persistence/persist-1', 'raft/persistence/figure-8-commit'];
+  writeFileSync(join(cwd, 'grading.config.json'), '{ "version": 1, "course": "2026", "seeds": 1 }');
+  await drawLivePage(page, tests, { cwd, path: 'docs/ui.png', viewport: { width: 1540, height: 900 } }, async () => {
+    const file = join(cwd, 'src', 'raft1', 'replication.go');
     writeFileSync(file, readFileSync(file, 'utf8').replace(' && rf.log.term(n) == rf.currentTerm', ''));
     await page.getByText('See where it goes wrong').click();
     for (const text of ['Your last change', 'Up to date']) await page.getByText(text).waitFor();
     await page.locator('iframe.drawn').waitFor();
-    await page.screenshot({ path: UI_PICTURE });
-  } finally {
-    child.kill();
-  }
+  });
+}
+
+async function drawTutorial(page) {
+  const cwd = join(folder, 'practice');
+  const test = 'maelstrom/lin-kv';
+  execFileSync(process.execPath, [LABS, 'demo', '--exercise', cwd]);
+  const run = { cwd, path: 'docs/tutorial-run.png', viewport: { width: 1400, height: 960 } };
+  await drawPage(page, ['explain', `${test}@1`], run);
+  await drawLivePage(page, [test], { cwd, path: 'docs/tutorial-ui.png', viewport: { width: 1300, height: 260 } });
 }

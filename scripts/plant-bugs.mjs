@@ -1,5 +1,5 @@
 // Plants bugs mechanically in the references, one at a time, and lists those that no test notices
-// (docs/reference/mutation-testing.md).
+// (docs/internals/add-a-lab-test.md).
 import { createHash } from 'node:crypto';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,4 @@
-/** The exit codes on which scripts and CI rely. `docs/teaching/autograders.md` lists them. */
+/** The exit codes on which scripts and CI rely. `docs/troubleshooting.md` lists them. */
 export const EXIT = { passed: 0, failed: 1, usage: 2, harness: 3, inconclusive: 4 } as const;
 
 /** The exit code for the statuses of several runs. A fault of the harness counts first, then a failure, then doubt. */

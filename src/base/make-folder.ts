@@ -1,4 +1,4 @@
-import { accessSync, constants, existsSync, mkdirSync } from 'node:fs';
+import { accessSync, constants, existsSync, mkdirSync, readdirSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { LabsError } from './errors.ts';
 
@@ -29,4 +29,14 @@ function reasonFor(path: string, { message }: Error): string {
   } catch (error) {
     return (error as NodeJS.ErrnoException).code === 'EROFS' ? 'the disk is read-only' : message;
   }
+}
+
+/** Makes a folder for new files. @throws LabsError if it has any besides `.git`, because nothing is ever overwritten. */
+export function makeEmptyFolder(folder: string): void {
+  if (existsSync(folder) && (!statSync(folder).isDirectory() || readdirSync(folder).some((name) => name !== '.git'))) {
+    throw new LabsError('not-empty', `${folder} exists and is not an empty folder`, {
+      hint: 'name a new folder: nothing is ever overwritten',
+    });
+  }
+  makeFolder(folder, 'name another one');
 }

@@ -110,7 +110,7 @@ test('the examples of --help are valid command lines', () => {
 test.each([
   ['ini', ['init']],
   ['export can', ['canvas']],
-  ['test --see', ['--seed', '--seeds']],
+  ['test --see', ['--seeds', '--seed']],
   ['test --host ', ['vm', 'process']],
   ['test --reporter j', ['json', 'junit']],
   ['test raft/l', ['raft/log']],

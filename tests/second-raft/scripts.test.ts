@@ -14,6 +14,6 @@ test.each(SCRIPTS)('%s happens as it is written', async (name) => {
 
 test('docs/internals/reference-solutions.md lists all scripts', () => {
   const page = readFileSync(packagePath('docs/internals/reference-solutions.md'), 'utf8');
-  const listed = [...page.matchAll(/\(\.\.\/tests\/second-raft\/scripts\/([^)]+)\)/g)].map(([, name]) => name);
+  const listed = [...page.matchAll(/\(\.\.\/\.\.\/tests\/second-raft\/scripts\/([^)]+)\)/g)].map(([, name]) => name);
   expect(listed.sort()).toEqual(SCRIPTS.sort());
 });

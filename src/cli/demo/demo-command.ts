@@ -7,8 +7,9 @@ export function demoCommand(): Command {
     .description('put a bug into a correct program, find it, and draw the failing run')
     .argument(
       '[bug]',
-      'a bug from docs/reference/planted-bugs-2022.md (default: a stale read in a small primary/backup store)',
+      'a bug from docs/reference/planted-bugs.md (default: a stale read in a small primary/backup store)',
     )
+    .option('--exercise <dir>', 'only write the broken program into a new folder, for you to debug')
     .option('--html <file>', 'file for the page of the run', 'labs-demo.html')
     .option('--no-open', 'do not start a browser')
     .action(async (bug: string | undefined, options: DemoOptions) => {

@@ -1,20 +1,24 @@
-import { cpSync, mkdtempSync } from 'node:fs';
+import { cpSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import chalk from 'chalk';
 import { LabsError } from '../../base/errors.ts';
 import { EXIT } from '../../base/exit-code.ts';
+import { makeEmptyFolder } from '../../base/make-folder.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { referencePath } from '../../base/reference-path.ts';
 import { suggest } from '../../base/suggest.ts';
+import { CONFIG_NAME } from '../../config/config-name.ts';
 import { bugsOf } from '../../failures/selfcheck/load-lab-bugs.ts';
 import type { LabBug } from '../../failures/selfcheck/planted-bug.ts';
 import { COURSES } from '../../labs/courses/registry.ts';
 import { writePatched } from '../../submission/source-patch.ts';
 import { runExplain } from '../explain/run-explain.ts';
+import { labsCommand } from '../labs-command.ts';
 import { openBrowser } from '../open-browser.ts';
 import { checkOutput } from '../output-file.ts';
+import { shellWord } from '../shell-word.ts';
 import { runTests } from '../test/run-tests.ts';
 
 /** A correct program, a bug for it, and the test that finds the bug. */
@@ -41,6 +45,7 @@ const STALE_READ: Demo = {
 export interface DemoOptions {
   html: string;
   open: boolean;
+  exercise?: string;
 }
 
 /**
@@ -49,11 +54,14 @@ export interface DemoOptions {
  *
  * @param id of a planted bug of the references. @throws LabsError when these are not installed.
  */
-export async function runDemo(id: string | undefined, { html, open }: DemoOptions): Promise<number> {
+export async function runDemo(id: string | undefined, { html, open, exercise }: DemoOptions): Promise<number> {
+  const demo = id === undefined ? STALE_READ : await findBug(id);
+  if (exercise !== undefined) return writeExercise(demo, exercise);
   checkOutput(html);
-  const { folder, bug, course } = id === undefined ? STALE_READ : await findBug(id);
+  const { bug, course } = demo;
   // The copy stays, so that the commands that are printed work afterwards.
-  const submission = plant(folder, bug);
+  const submission = mkdtempSync(join(tmpdir(), 'labs-demo-'));
+  plant(demo, submission);
   console.log(`${chalk.bold(bug.bug)}\n`);
   for (const { file, find, replace } of bug.patches) {
     console.log(`  ${file}\n${marked('-', find, chalk.red)}\n${marked('+', replace, chalk.green)}\n`);
@@ -82,12 +90,20 @@ async function findBug(id: string): Promise<Demo> {
   throw new LabsError('unknown-bug', `there is no planted bug '${id}'`, { hint: suggest(id, [...new Set(ids)]) });
 }
 
-/** A copy of a folder with the bug in it. */
-function plant(original: string, { patches }: Demo['bug']): string {
-  const folder = mkdtempSync(join(tmpdir(), 'labs-demo-'));
+/** Writes the broken program for the user to debug, and does not reveal the bug. */
+function writeExercise(demo: Demo, folder: string): number {
+  makeEmptyFolder(folder);
+  plant(demo, folder);
+  writeFileSync(join(folder, CONFIG_NAME), `${JSON.stringify({ version: 1, course: demo.course }, null, 2)}\n`);
+  console.log(`Wrote a program with one bug to ${folder}. Find it:\n`);
+  console.log(`  cd ${shellWord(folder)}\n  ${labsCommand(folder)} test ${demo.bug.scenario}`);
+  return EXIT.passed;
+}
+
+/** Copies the correct program into a folder, and puts the bug into the copy. */
+function plant({ folder: original, bug: { patches } }: Demo, folder: string): void {
   cpSync(original, folder, { recursive: true });
   writePatched(folder, patches);
-  return folder;
 }
 
 function marked(sign: string, code: string, colour: (text: string) => string): string {

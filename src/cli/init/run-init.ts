@@ -1,7 +1,7 @@
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
-import { makeFolder } from '../../base/make-folder.ts';
+import { makeEmptyFolder } from '../../base/make-folder.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { referencePath } from '../../base/reference-path.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
@@ -47,12 +47,7 @@ export function runInit(folder: string, { isGo = false, course: year }: InitOpti
     });
   }
   if (isGo && course.id !== TEMPLATE_COURSE) throw handOutIsThere(course);
-  if (existsSync(folder) && (!statSync(folder).isDirectory() || readdirSync(folder).some((name) => name !== '.git'))) {
-    throw new LabsError('not-empty', `${folder} exists and is not an empty folder`, {
-      hint: 'name a new folder: nothing is ever overwritten',
-    });
-  }
-  makeFolder(folder, 'name another one');
+  makeEmptyFolder(folder);
   copyTemplate(isGo ? 'go' : 'workspace', folder);
   if (isGo) addGoPackages(folder);
   else {

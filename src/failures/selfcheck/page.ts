@@ -4,7 +4,7 @@ import type { LabTest } from '../../labs/lab-test/lab-test.ts';
 import type { BugEntry, CatchesOfTest, HintCounts, SelfcheckDocument } from './document.ts';
 import type { LabBug } from './planted-bug.ts';
 
-/** The text of `docs/reference/planted-bugs-2022.md`, or of another course's page, which shows for every planted bug the tests that catch it. */
+/** The page of `labs selfcheck --page`, which shows for every planted bug the tests that catch it. */
 export function selfcheckPage(
   document: SelfcheckDocument,
   bugs: readonly LabBug[],

@@ -1,0 +1,36 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { EXIT } from '../../src/base/exit-code.ts';
+import { packagePath } from '../../src/base/package-path.ts';
+import { FINDING_WORDS } from '../../src/report/findings.ts';
+import { LABELS } from '../../src/report/test-line.ts';
+import { cliPage } from './cli-page.ts';
+import { configPage } from './config-page.ts';
+import { plantedBugsPage } from './planted-bugs-page.ts';
+
+const read = (path: string) => readFileSync(packagePath('docs', path), 'utf8');
+
+test.each([
+  ['cli.md', cliPage],
+  ['config.md', configPage],
+  ['planted-bugs.md', plantedBugsPage],
+])('%s is up to date; `npm run manual` writes it', async (name, generate) => {
+  await expect(generate()).toMatchFileSnapshot(packagePath('docs', 'reference', name));
+});
+
+test('the troubleshooting page has a row for every status, finding and exit code', () => {
+  const rows = [
+    ...Object.entries(LABELS).map(([status, label]) => `| \`${label}\` | \`${status}\` |`),
+    ...Object.values(FINDING_WORDS).map(({ label }) => `| \`${label}\` |`),
+    ...Object.values(EXIT).map((code) => `| ${code} |`),
+  ];
+  expect(rows.filter((row) => !read('troubleshooting.md').includes(`\n${row}`))).toEqual([]);
+});
+
+// Messages, help texts and shipped sources of 0.1.0 and 0.2.0 name these pages. tests/tidy checks the links.
+test.each(['checker', 'failures', 'formats', 'go', 'jail', 'references', 'selfcheck', 'shrink'])(
+  'docs/%s.md, which a release names, leads to its new place',
+  (name) => {
+    expect(read(`${name}.md`)).toMatch(/\]\((guide|teaching|reference|internals)\/[\w-]+\.md/);
+  },
+);
