@@ -10,7 +10,7 @@ export interface ConfigOptions extends SuiteChoice {
 export function addConfigOptions(command: Command): Command {
   return command
     .option('--config <file>', 'config file (default: grading.config.json in this folder or above)')
-    .option('--course <year>', 'year of the labs, such as 2026 (default: from the config, or the hand-out)');
+    .option('--course <year>', 'year of the labs, such as 2026 (default: from the config, or the handout)');
 }
 
 const SUITES: Suite[] = ['course', 'extra', 'all'];
@@ -19,11 +19,12 @@ const SUITES: Suite[] = ['course', 'extra', 'all'];
 export function addSuiteOptions(command: Command): Command {
   return command
     .addOption(
-      new Option('--suite <name>', 'the course’s tests as its tester judges them, our extra ones, or all').choices(
-        SUITES,
-      ),
+      new Option(
+        '--suite <name>',
+        'tests to run: the course’s, judged as by its tester; our extra ones; or all',
+      ).choices(SUITES),
     )
-    .option('--strict', 'let advice and notes fail a test, too')
+    .option('--strict', 'treat advice and notes as failures')
     .option('--race', 'like go test -race: a data race in Go fails a test')
-    .option('--no-race', 'do not look for data races');
+    .option('--no-race', 'turn off the race detector');
 }

@@ -24,7 +24,7 @@ export const REPORTERS = [
 /** Adds the options for the format and the destination of reports. */
 export function addReportOptions(command: Command): Command {
   return command
-    .addOption(new Option('--reporter <name>', `format of the output: ${REPORTERS.join(', ')}`).default('text'))
+    .addOption(new Option('--reporter <name>', `output format: ${REPORTERS.join(', ')}`).default('text'))
     .option('--output <file>', 'also write the output to a file')
     .option('--report <name=file>', 'write another file in this format (repeatable)', collect)
     .option('--metadata <file>', 'Gradescope’s submission_metadata.json, for reports that show lateness');

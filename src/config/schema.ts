@@ -8,20 +8,18 @@ const part = z.strictObject({
   title: z.string().optional().describe('Shown beside the id; by default the course’s own title.'),
   points: points.describe('Points of the whole part: the sum of its tests’ points, without the optional ones.'),
   requires: z.array(z.string()).default([]).describe('Parts that this one builds on.'),
-  optional: z.array(z.string()).default([]).describe('Tests of challenges: their points come on top.'),
+  optional: z.array(z.string()).default([]).describe('Challenge tests, whose points are a bonus.'),
   tests: z.record(z.string(), points).describe('Test id → points.'),
 });
 
 const limit = {
-  memoryMb: z.int().min(64).max(16_384).describe('Heap of a worker process, MB.'),
+  memoryMb: z.int().min(64).max(16_384).describe('Heap limit of a worker process, in MB.'),
   stepCpuMs: z
     .int()
     .min(500)
     .max(600_000)
-    .describe(
-      'CPU time after which code that has not returned from one event is ended, ms; five times as much real time.',
-    ),
-  cpuS: z.int().min(1).max(86_400).describe('CPU time that the servers of one test may use, s.'),
+    .describe('CPU time that one event may take, in ms. Five times as much real time is allowed.'),
+  cpuS: z.int().min(1).max(86_400).describe('CPU time that the servers of one run may use, in seconds.'),
 };
 
 const limits = z.strictObject({
@@ -124,8 +122,8 @@ const assignment = z.strictObject({
   suite,
   latePolicy: z
     .strictObject({
-      graceMinutes: graceMinutes.unwrap().optional(),
-      penaltyPerDay: penaltyPerDay.unwrap().optional(),
+      graceMinutes: graceMinutes.unwrap().optional().describe('Grace period of this assignment.'),
+      penaltyPerDay: penaltyPerDay.unwrap().optional().describe('Daily penalty of this assignment.'),
       maxDays,
     })
     .optional()
@@ -148,8 +146,8 @@ const grade = z.strictObject({
     .min(0)
     .max(1_000)
     .default(0)
-    .describe('Number of further seeds for every test, derived from the course’s secret.'),
-  rule: ruleSchema.default({ kind: 'all' }).describe('Rule by which the runs of a test become its points.'),
+    .describe('Number of secret seeds for every test, derived from the course’s secret.'),
+  rule: ruleSchema.default({ kind: 'all' }).describe('How a test’s runs are turned into points.'),
   limits: z.strictObject(limit).partial().default({}).describe('Limits for grading where they differ from `limits`.'),
   partCpuS: z
     .int()
@@ -157,9 +155,9 @@ const grade = z.strictObject({
     .max(86_400)
     .default(600)
     .describe(
-      'CPU time of a submission for one part, s. Every run has an equal share, at least 20 s and at most `limits.cpuS`.',
+      'CPU time of a submission for one part, in seconds. Every run has an equal share, at least 20 s and at most `limits.cpuS`.',
     ),
-  latePolicy: latePolicy.optional().describe('The cost of lateness; absent: none.'),
+  latePolicy: latePolicy.optional().describe('Late penalties; by default there are none.'),
 });
 
 /** The schema of `grading.config.json`, for the course and for a student's workspace. */
@@ -181,27 +179,23 @@ export const configSchema = z.strictObject({
     .optional()
     .describe('Number of seeds with which each test runs; by default it depends on the part and the language.'),
   suite,
-  strict: z.boolean().optional().describe('Advice, and a check that belongs to a later part, fail a test too.'),
+  strict: z.boolean().optional().describe('Treat advice and the checks of later parts as failures.'),
   race: z
     .boolean()
     .optional()
     .describe(
       'In Go, true: a data race fails a test. false: the race detector is off. By default they are reported, and cost nothing.',
     ),
-  limits: limits.prefault({}),
+  limits: limits.prefault({}).describe('Limits on real memory and CPU time.'),
   hints: z
     .enum(['off', 'rule', 'scenario'])
     .default('rule')
     .describe(
-      'Help in a failure beyond the facts: none; the rule to look at; or that rule and the test that shows the bug best.',
+      'How much a failure reveals: only the facts; also the mistake and its rule; or also a similar planted bug.',
     ),
   ci: z
     .strictObject({
-      parts: z
-        .array(z.string())
-        .min(1)
-        .optional()
-        .describe('Parts that have to pass, or labs; by default all of them.'),
+      parts: z.array(z.string()).min(1).optional().describe('Parts or labs that must pass; by default all of them.'),
     })
     .prefault({})
     .describe('Settings of `labs ci`.'),

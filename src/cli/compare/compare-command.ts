@@ -4,29 +4,29 @@ import type { CompareOptions } from './run-compare.ts';
 /** `labs compare [system…]` */
 export function compareCommand(): Command {
   return new Command('compare')
-    .description('compare your key/value service and the systems of the lectures')
+    .description('compare the lectures’ systems, and your own')
     .argument('[system...]', 'systems to compare (default: all that support the workload)')
     .option('--workload <name>', 'kind of requests that the clients send', 'read-heavy')
-    .option('--topology <name>', 'places of the machines (default: three-regions; datacenter with --sweep nodes)')
+    .option('--topology <name>', 'where the machines are (default: three-regions; datacenter with --sweep nodes)')
     .option('--faults <name>', 'faults during the run; all: one after the other, all that a system tolerates', 'none')
     .option('--role <name>', 'server that fails, such as leader or tail (default: the one whose loss hurts most)')
     .option('--seed <n>', 'seed of all random choices', '1')
     .option('--seeds <k>', 'number of seeds; shows the worst verdict and the medians', '1')
-    .option('--clients <n>', 'number of clients in all places together (default: 48; 240 with --sweep load)')
+    .option('--clients <n>', 'number of clients in all sites together (default: 48; 240 with --sweep load)')
     .option(
       '--requests <n>',
       'number of requests of all clients (default: 2000; fewer if requests conflict, or with --sweep)',
     )
     .option('--rate <n>', 'requests per second; max: clients never pause (default: all requests in 20 s)')
     .addOption(
-      new Option('--sweep <what>', 'run many times, with more and more load or servers').choices(['load', 'nodes']),
+      new Option('--sweep <what>', 'run many times, with increasing load or more servers').choices(['load', 'nodes']),
     )
     .option('--plant <bug>', 'put this bug into its system, to see how the checker finds it')
     .option('--submission <dir>', 'folder with your code (default: from grading.config.json)')
     .option('--config <file>', 'config file (default: grading.config.json in this folder or above)')
     .option('--list', 'list all systems, workloads, topologies, faults and planted bugs')
     .option('--html <file>', 'also write a page with plots')
-    .addOption(new Option('--reporter <name>', 'what to print').choices(['text', 'json']).default('text'))
+    .addOption(new Option('--reporter <name>', 'output format').choices(['text', 'json']).default('text'))
     .action(async (systems: string[], options: CompareOptions) => {
       const { runCompare } = await import('./run-compare.ts');
       process.exitCode = await runCompare(systems, options);

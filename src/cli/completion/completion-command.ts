@@ -5,7 +5,7 @@ import { packagePath } from '../../base/package-path.ts';
 /** `labs completion SHELL` */
 export function completionCommand(): Command {
   return new Command('completion')
-    .description('print a script with which your shell completes commands, parts and tests')
+    .description('print a shell completion script')
     .addArgument(new Argument('<shell>', 'your shell').choices(['bash', 'zsh', 'fish']))
     .action((shell: string) => {
       process.stdout.write(readFileSync(packagePath('templates', 'completion', `labs.${shell}`)));

@@ -4,7 +4,7 @@ import type { DemoOptions } from './run-demo.ts';
 /** `labs demo` */
 export function demoCommand(): Command {
   return new Command('demo')
-    .description('put a bug into a correct program, find it, and draw the failing run')
+    .description('plant a bug in a small program, and watch labs find it')
     .argument(
       '[bug]',
       'a bug from docs/reference/planted-bugs.md (default: a stale read in a small primary/backup store)',

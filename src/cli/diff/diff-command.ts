@@ -6,7 +6,7 @@ export function diffCommand(): Command {
     .description('compare two gradings of a class, lowered scores first')
     .argument('<before>', 'folder of a run')
     .argument('<after>', 'folder of another run')
-    .addOption(new Option('--reporter <name>', 'what to print').choices(['text', 'json']).default('text'))
+    .addOption(new Option('--reporter <name>', 'output format').choices(['text', 'json']).default('text'))
     .action(async (before: string, after: string, options: { reporter: string }) => {
       const { runDiff } = await import('./run-diff.ts');
       process.exitCode = runDiff(before, after, options);

@@ -3,7 +3,7 @@ import { Command } from 'commander';
 /** `labs doctor` */
 export function doctorCommand(): Command {
   return new Command('doctor')
-    .description('check whether this machine has everything that labs needs')
+    .description('check that this machine has what labs needs')
     .option('--json', 'print JSON')
     .action(async (options: { json?: boolean }) => {
       const { runDoctor } = await import('./run-doctor.ts');

@@ -5,20 +5,15 @@ import type { ExplainOptions } from './explain-options.ts';
 /** `labs explain TOKEN|FILE`, and `labs explain PART --coverage` */
 export function explainCommand(): Command {
   const command = new Command('explain')
-    .description(
-      'show the events that led to a failure, or those of a run that passed, with your own variables and lines',
-    )
+    .description('show the events, lines and variables behind a failure')
     .argument(
       '<token>',
-      'test and seed, from a failure’s replay line; the file of a shrunk run; or a part, for --coverage',
+      'test and seed, from a failure’s replay line; a file from labs shrink; or a part, for --coverage',
     )
     .option('--html <file>', 'also write the whole run as a web page')
-    .option(
-      '--at <event>',
-      'show the statements and the variables of an event; `end`: the last variables of each server',
-    )
+    .option('--at <event>', 'show an event’s statements and variables; `end`: the last variables of each server')
     .option('--var <name>', 'list the changes of a variable on all servers; with --at: show what last wrote it')
-    .option('--line <file:line>', 'list the events in which a line ran')
+    .option('--line <file:line>', 'list the events that ran a line')
     .option('--coverage', 'run the tests of a part, and list the lines that none of them reached')
     .option('--lcov <file>', 'like --coverage, and write the result in the format of lcov')
     .option('--coverprofile <file>', 'like --coverage, and write a profile for `go tool cover`')

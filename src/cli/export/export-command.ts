@@ -4,7 +4,7 @@ import type { CanvasOptions, CsvExportOptions, MoodleOptions } from './export-gr
 
 /** `labs export WHAT` */
 export function exportCommand(): Command {
-  const command = new Command('export').description('write gradebooks and autograders for other systems');
+  const command = new Command('export').description('export gradebooks and autograders');
   for (const subcommand of [csv(), canvas(), moodle(), gradescope(), classroom50(), autolab()]) {
     // Commander does not pass the settings of a parent on by itself.
     command.addCommand(subcommand.copyInheritedSettings(command).exitOverride());

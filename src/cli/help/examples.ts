@@ -3,17 +3,17 @@ export type Example = readonly [line: string, purpose: string];
 
 /** The first thing to type for each kind of user. */
 export const FIRST_STEPS: readonly Example[] = [
-  ['labs test raft/election', 'in the course’s hand-out: test your Go code'],
+  ['labs test raft/election', 'in the course’s handout: test your Go code'],
   ['labs init my-labs --course 2026', 'start the labs in TypeScript'],
   ['labs ui', 'see your tests in the browser while you write'],
-  ['labs demo', 'see a bug being found'],
+  ['labs demo', 'watch labs find a bug'],
   ['labs lecture', 'list the questions of the lectures'],
   ['labs grade submissions --parts raft', 'grade a class'],
 ];
 
 /** Each example is shown by the command that it runs. A test checks them against the commands' options. */
 export const EXAMPLES: readonly Example[] = [
-  ['labs test', 'the labs that you have code for'],
+  ['labs test', 'the labs that you have started'],
   ['labs test raft/log', 'a part; its number works too, such as 3B'],
   ['labs test raft/log --seeds 100', 'a hundred different runs of each test'],
   ['labs test raft --watch --bail', 'whenever you save, up to the first failure'],
@@ -25,7 +25,7 @@ export const EXAMPLES: readonly Example[] = [
   ['labs ci raft --seeds 10', 'a lab, with ten runs of each test'],
   ['labs list raft/log', 'the tests of one part'],
   ['labs init my-labs --course 2026', 'in TypeScript'],
-  ['labs init my-labs --go', 'in Go, without the course’s hand-out'],
+  ['labs init my-labs --go', 'in Go, without the course’s handout'],
   ['labs replay raft/log/backup@17 -v', 'with what your servers print'],
   ['labs replay raft/log/backup@17 --inspect', 'TypeScript in a debugger'],
   ['labs fuzz raft/persistence', 'search one part'],
@@ -38,7 +38,7 @@ export const EXAMPLES: readonly Example[] = [
   ['labs explain raft/log/backup@17 --html run.html', 'as a web page'],
   ['labs grade submissions --parts raft --out week-4', 'one lab of all students'],
   ['labs grade submissions.zip --assignment lab3 --out fall', 'an assignment of a term'],
-  ['labs term fall', 'all marks and late days'],
+  ['labs term fall', 'all scores and late days'],
   ['labs grade submissions --shard 2/8 --out shard-2', 'on one of 8 machines'],
   ['labs merge-reports shard-1 shard-2 --out week-4', 'join the run folders'],
   ['labs worker --redis redis://localhost:6379', 'work for labs grade --redis'],
@@ -47,7 +47,7 @@ export const EXAMPLES: readonly Example[] = [
   ['labs diff week-4 week-4-2', 'lowered scores come first'],
   ['labs verify week-4 --cells 50', 'also repeat 50 runs'],
   ['labs selfcheck R01', 'one planted bug'],
-  ['labs check store/latest', 'a test of Jepsen or Maelstrom'],
+  ['labs check store/latest', 'a Jepsen or Maelstrom test'],
   ['labs check history.edn --model snapshot-isolation', 'another level'],
   ['labs check history.jsonl --html history.html', 'with a picture'],
   ['labs export csv week-4', 'grades for a spreadsheet'],

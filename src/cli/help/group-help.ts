@@ -32,12 +32,12 @@ const OPTION_GROUPS: Readonly<Record<string, Groups>> = {
   explain: { 'Coverage:': ['coverage', 'lcov', 'coverprofile', 'jobs'], ...OF_ONE_RUN },
   shrink: OF_ONE_RUN,
   fuzz: OF_ONE_RUN,
-  ui: { 'For course staff:': ['lecture', 'class', 'allow-weaker-sandbox', 'allow-weaker-jail'], ...OF_ONE_RUN },
+  ui: { 'For course staff:': ['lecture', 'class', 'allow-weaker-jail'], ...OF_ONE_RUN },
   grade: {
     'What counts as a failure:': VERDICT,
     'Continuing a run:': ['keep-policy', 'fresh', 'forget', 'keep-time'],
     'Secrecy:': ['secret-file', 'anonymous', 'no-anonymous'],
-    'Machines:': ['jobs', 'shard', 'timings', 'redis', 'strict-isolation', 'allow-weaker-sandbox', 'allow-weaker-jail'],
+    'Machines:': ['jobs', 'shard', 'timings', 'redis', 'strict-isolation', 'allow-weaker-jail'],
   },
 };
 

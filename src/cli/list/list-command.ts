@@ -5,7 +5,7 @@ import type { ListOptions } from './run-list.ts';
 /** `labs list [part]` */
 export function listCommand(): Command {
   const command = new Command('list')
-    .description('list the tests with their points, and what each of them checks')
+    .description('list the tests, their points, and what they check')
     .argument('[part...]', 'parts to list (default: all)')
     .option('--json', 'print JSON');
   return addSuiteOptions(addConfigOptions(command)).action(async (parts: string[], options: ListOptions) => {

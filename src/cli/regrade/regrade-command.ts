@@ -6,7 +6,7 @@ import type { RegradeOptions } from './regrade-options.ts';
 /** `labs regrade <run>` */
 export function regradeCommand(): Command {
   const command = new Command('regrade')
-    .description('grade a class again, keep the old run, and list the marks that change')
+    .description('grade again, and list the scores that change')
     .argument('<run>', 'folder of the run; in a term, TERM/ID')
     .option('--out <folder>', 'folder of the new run (default: beside the old one; in a term, in its place)')
     .option('--recount', 'apply today’s points, rule and late policy to everybody; alone, it repeats no test')

@@ -6,9 +6,9 @@ import type { TermOptions } from './run-term.ts';
 /** `labs term [folder]` */
 export function termCommand(): Command {
   const command = new Command('term')
-    .description('show the marks and late days of all assignments, and write their table and page')
+    .description('show the scores and late days of all assignments')
     .argument('[folder]', 'folder of the term: --out of `labs grade --assignment`', 'labs-grades')
-    .addOption(new Option('--reporter <name>', 'what to print').choices(['text', 'json']).default('text'));
+    .addOption(new Option('--reporter <name>', 'output format').choices(['text', 'json']).default('text'));
   return addConfigOptions(command).action(async (folder: string, options: TermOptions) => {
     const { runTerm } = await import('./run-term.ts');
     process.exitCode = await runTerm(folder, options).catch(explainDisk);

@@ -7,10 +7,7 @@ export function workerCommand(): Command {
     .description('run tests for `labs grade --redis` on other machines')
     .requiredOption('--redis <url>', 'address of the Redis or Valkey server with the queue')
     .option('--jobs <j>', 'number of tests at a time (default: one per core)')
-    .option(
-      '--allow-weaker-sandbox, --allow-weaker-jail',
-      'work even if the jail for submissions is incomplete (`labs doctor`)',
-    )
+    .option('--allow-weaker-sandbox, --allow-weaker-jail', 'work even if the sandbox is incomplete (`labs doctor`)')
     .action(async (options: WorkerCommandOptions) => {
       const { runWorker } = await import('./run-worker.ts');
       process.exitCode = await runWorker(options);
