@@ -25,6 +25,8 @@ interface Write {
 const OF_TIME = /time|deadline|heartbeat|heard|elapsed|tick/i;
 /** A write is routine in a step if its statement writes so many times as often as another one of the step. */
 const ROUTINE_FACTOR = 3;
+/** A condition so few statements before the one that decided is a part of the decision. */
+const NEAR_MAX = 2;
 
 /**
  * The condition that led to a step's main change. A refusal is a decision, too: so it is the condition of a handler's early
@@ -51,7 +53,8 @@ export function decisionFor(ran: readonly Ran[], statement: Statement): Decision
   const wrote = ran[position];
   if (wrote === undefined) return undefined;
   const guard = guardOf(ran, position);
-  const chain = [ran[guard < 0 ? -1 : guardOf(ran, guard)], ran[guard], wrote].filter((each) => each !== undefined);
+  const before = guard < 0 ? -1 : guardOf(ran, guard);
+  const chain = [ran[guard - before <= NEAR_MAX ? before : -1], ran[guard], wrote].filter((each) => each !== undefined);
   const isRepeated = ({ statement }: Ran, place: number) =>
     chain
       .slice(0, place)

@@ -27,9 +27,19 @@ export function Answer({ page, code, step }: CodeProps) {
     </p>
   );
   const quoted = decision?.shown.map((ran) => quote(ran.statement, [ran]));
+  const toListing = (
+    <button
+      type="button"
+      class="down"
+      onClick={() => document.querySelector('.code .marked')?.scrollIntoView({ block: 'center' })}
+    >
+      all lines ↓
+    </button>
+  );
   if (asked === undefined) {
     return decision === undefined ? null : (
       <section class="answer" aria-label="The statement that decided">
+        {toListing}
         {quoted}
       </section>
     );
@@ -44,6 +54,7 @@ export function Answer({ page, code, step }: CodeProps) {
           Follow it on all servers
         </button>
       </p>
+      {statement === undefined ? null : toListing}
       {statement === undefined ? null : decision?.wrote === undefined ? quote(statement, []) : quoted}
     </section>
   );

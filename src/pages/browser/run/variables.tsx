@@ -36,7 +36,7 @@ export function Variables({ page, code, step }: CodeProps) {
   return (
     <section class="variables">
       <h2>
-        Variables of {page.run.name(node)} <span>click a value for its last writer</span>
+        Variables of {page.run.name(node)} <span>click for the last writer</span>
       </h2>
       <ul class="changes" aria-label="Changes">
         {listed.slice(0, most).map(({ path, before: old, after: value, site }, place) => {
@@ -106,7 +106,7 @@ function Field({ name, ...held }: Held & { name: string }) {
       {name}
     </button>
   );
-  if (isInline(variable, path.at(-1)?.startsWith('[') ? VALUE_CHARS : INLINE_CHARS)) {
+  if (isInline(variable, path.at(-1)?.startsWith('[') || variable.text === 'struct' ? VALUE_CHARS : INLINE_CHARS)) {
     return (
       <span class="field" data-path={showPath(path)}>
         {label} <Inline {...held} />
