@@ -145,17 +145,17 @@ describe.skipIf(!hasChromium('the pages of runs'))('the page of a run', () => {
           - button "server 0 t2 · cut off" [expanded]
           - button "server 1 t2 · cut off" [expanded]
           - button "server 2 t2 · cut off" [expanded]
-          - button "Show 1 election without a winner · 6 events": 420 ms
+          - button "Show 1 election without a winner · 6 events": +420 ms
           - button "420.8 ms server 2 becomes leader of term 1"
-          - button "Show 8 events": 46 ms
+          - button "Show 8 events": +46 ms
           - button "468.0 ms run the clock of server 0 at 2 times its speed"
-          - button "Show 11 events": 106 ms
+          - button "Show 11 events": +106 ms
           - 'button "668.0 ms drop all RPCs from server 2 to server 0, server 1 · partition {server 0} | {server 1}"'
-          - button "Show 2 events": 100 ms
+          - button "Show 2 events": +100 ms
           - button "833.3 ms server 0 starts an election for term 2"
           - button "A 834.8 ms server 2 votes for candidate 0 in term 2"
           - button "836.2 ms server 0 becomes leader of term 2"
-          - button "Show 18 events": 251 ms
+          - button "Show 18 events": +251 ms
           - button "1.120 s server 1 starts an election for term 2"
           - button "B 1.122 s server 2 also votes for candidate 1 in term 2""
     `);
