@@ -1,5 +1,5 @@
 /** The first line of a page that `npm run manual` writes. */
-export const GENERATED = '<!-- Generated from the code by `npm run manual`. Do not edit. -->';
+const GENERATED = '<!-- Generated from the code by `npm run manual`. Do not edit. -->';
 
 /** A table of Markdown. Outside code spans, `<` would begin a tag. */
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {

@@ -45,7 +45,7 @@ export const EXAMPLES: readonly Example[] = [
   ['labs report week-4', 'write the pages into week-4/report'],
   ["labs regrade week-4 --where 'score<max'", 'everybody without full points'],
   ['labs diff week-4 week-4-2', 'lowered scores come first'],
-  ['labs verify week-4 --cells 50', 'also repeat 50 runs'],
+  ['labs verify week-4 --runs 50', 'also repeat 50 runs'],
   ['labs selfcheck R01', 'one planted bug'],
   ['labs check store/latest', 'a Jepsen or Maelstrom test'],
   ['labs check history.edn --model snapshot-isolation', 'another level'],
