@@ -1,3 +1,5 @@
+import { isAbsolute } from 'node:path';
+
 /** An instruction as the compiler lists it. */
 export interface ListedInstruction {
   /** The 16 lowest bits of its address in Go's code. */
@@ -59,8 +61,9 @@ export function withoutListing(output: string): string {
 /** Older versions of Go name the copy that they read (`overlay.ts`, `src/sdk/go/prepare/main.go`). */
 function importPathOf(file: string, module: string): string {
   const name = file.slice(Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1);
-  if (name.includes('+')) return `${module}/${name.replaceAll('+', '/')}`;
-  return /^[0-9a-f]{16}\.go$/.test(name) ? 'labs_copy.go' : file;
+  if (/^[0-9a-f]{16}\.go$/.test(name)) return 'labs_copy.go';
+  // The copy of a file at the top of the module has no plus. `-trimpath` leaves no other path absolute.
+  return name.includes('+') || isAbsolute(file) ? `${module}/${name.replaceAll('+', '/')}` : file;
 }
 
 /** The linker keeps few characters of a name. */
