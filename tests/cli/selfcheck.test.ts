@@ -144,7 +144,7 @@ test('a planted bug is looked for where it is: in a lab or in a system', async (
   expect(asLab.exitCode).toBe(2);
   const asSystem = await labs(['compare', '--plant', 's01']);
   expect(asSystem.stderr).toMatchInlineSnapshot(`
-    "error: S01 is a planted bug of a lab, not of a system
+    "error: S01 is a bug planted in a lab solution, but labs compare runs only the systems of the lectures
     hint:  labs selfcheck S01 shows which tests of part shardkv catch that bug
     "
   `);

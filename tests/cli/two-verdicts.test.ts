@@ -233,7 +233,7 @@ describe('the first hour', () => {
       "
       Lab 3B (raft) is not begun: start in raft.ts, which is still the stub.
 
-      next: labs test 3B/basic-agree   # runs the first test all the same
+      next: labs test 3B/basic-agree   # runs the first test anyway
 
       The course’s tests: 0 of 10. Further checks: 0 of 11.
       0 passed, 0 failed, 21 skipped   0 of 23 points   N s"

@@ -30,7 +30,7 @@ export async function checkJepsen(file: OpenedFile, request: CheckRequest): Prom
   // Under a level that ignores real time, the writes that stand for the initial value could come last.
   if (initial !== undefined && !['register', 'cas-register', 'strict-serializability'].includes(subject.id)) {
     throw new LabsError('bad-option', `--initial cannot be used with ${subject.id}`, {
-      hint: 'it is for registers that are checked for linearizability or strict serializability',
+      hint: '--initial sets the initial value of registers that are checked for linearizability or strict serializability',
     });
   }
   const history = initial === undefined ? recorded : withInitial(recorded, asInHistory(initial, recorded));

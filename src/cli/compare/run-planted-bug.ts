@@ -18,9 +18,13 @@ export async function findSystemBug(id: string, systems: readonly string[]): Pro
   const labBugs = findReference('planted-bugs', 'labs', 'index.ts') === undefined ? [] : await loadLabBugs();
   const ofLab = labBugs.find((bug) => bug.id.toLowerCase() === id.toLowerCase());
   if (ofLab !== undefined) {
-    throw new LabsError('unknown-name', `${ofLab.id} is a planted bug of a lab, not of a system`, {
-      hint: `labs selfcheck ${ofLab.id} shows which tests of part ${ofLab.part} catch that bug`,
-    });
+    throw new LabsError(
+      'unknown-name',
+      `${ofLab.id} is a bug planted in a lab solution, but labs compare runs only the systems of the lectures`,
+      {
+        hint: `labs selfcheck ${ofLab.id} shows which tests of part ${ofLab.part} catch that bug`,
+      },
+    );
   }
   const bug = find('planted bug', id, await loadSystemBugs());
   if (systems.length === 0) return bug;

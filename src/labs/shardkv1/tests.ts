@@ -69,24 +69,24 @@ export const SHARDKV1_TESTS: readonly LabTest[] = [
   partitionControllerJoin,
   partitionRecoveryTest({
     name: 'shardkv1/concurrent/partition-recovery-reliable-no-clerk',
-    title: 'controllers that come back',
+    title: 'partitioned controllers reconnect',
     turns: 5,
   }),
   partitionRecoveryTest({
     name: 'shardkv1/concurrent/partition-recovery-unreliable-no-clerk',
-    title: 'controllers that come back, unreliable net',
+    title: 'partitioned controllers reconnect, unreliable net',
     turns: 3,
     isUnreliable: true,
   }),
   partitionRecoveryTest({
     name: 'shardkv1/concurrent/partition-recovery-reliable-clerks',
-    title: 'controllers that come back while clients work',
+    title: 'partitioned controllers reconnect under client load',
     turns: 5,
     hasClerks: true,
   }),
   partitionRecoveryTest({
     name: 'shardkv1/concurrent/partition-recovery-unreliable-clerks',
-    title: 'controllers that come back while clients work, unreliable net',
+    title: 'partitioned controllers reconnect under client load, unreliable net',
     turns: 3,
     isUnreliable: true,
     hasClerks: true,

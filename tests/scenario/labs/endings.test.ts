@@ -75,7 +75,9 @@ test('backup counts the steps back, however many heartbeats there are, and howev
     find: 'if (pacing.isWaiting) return;',
     replace: 'if (pacing.isWaiting || (nextIndex > 1 && server.matchIndex[peer] === 0)) return;',
   };
-  expect((await runReference(backup, [onePerHeartbeat, onlyWhenMatched])).failure?.property).toBe('fast backup');
+  expect((await runReference(backup, [onePerHeartbeat, onlyWhenMatched], { checks: 'strict' })).failure?.property).toBe(
+    'fast backup',
+  );
 });
 
 test('a command that comes again is forgiven in 2021, and not in 2022', async () => {
