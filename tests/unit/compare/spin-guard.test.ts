@@ -18,7 +18,7 @@ function play(phase: SpinGuard['phase'], seconds: number, { events = 0, answers 
 
 test('much work for few answers is spinning', () => {
   expect(play('load', 40, { events: 100_000, answers: 5 })).toBe(
-    '500,000 messages and timers in 5.0 s produced only 25 answers',
+    '500,000 messages and timers in 5.0 s produced 25 answers',
   );
 });
 
