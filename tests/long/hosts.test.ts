@@ -74,7 +74,7 @@ describe('a weak jail', () => {
   it('is refused for code that nobody trusts, with what to do', () => {
     const found = { ...findIsolation(request), missing: [part] };
     expect(() => requireIsolation({ ...request, allowWeaker: false }, found)).toThrowErrorMatchingInlineSnapshot(`
-      [LabsError: the jail for submissions is incomplete on this machine:
+      [LabsError: the sandbox for submissions is incomplete on this machine:
         bubblewrap: it is not installed; code gets out]
     `);
     expect(requireIsolation({ ...request, allowWeaker: true }, found)).toBe(found.isolation);
