@@ -56,7 +56,7 @@ describe.skipIf(!hasGo())('labs test points to labs go test', () => {
         found     func Make(name string, peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg) *Raft
       hint:  if your handout is newer than labs, or from another course, run its own tests: \`labs go test ./raft1\`. If you have changed a name, a parameter or a result yourself, change it back"
     `);
-    expect(await stderrOf(src, '4A')).toContain("the package 'raft1' differs from MIT’s hand-outs");
+    expect(await stderrOf(src, '4A')).toContain("the package 'raft1' differs from MIT’s handouts");
   });
 
   test('for a package with another name', async () => {
