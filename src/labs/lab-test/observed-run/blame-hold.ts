@@ -57,7 +57,7 @@ function naming(run: TestRun, named: readonly TakenHold[], remark: string): Test
     failure: {
       ...failure,
       actual: [failure.actual, ...lines].join('\n') + remark,
-      ...(failure.stack === '' && { hint: HINT }),
+      ...(failure.stack === '' && { hint: [failure.hint, HINT].filter(Boolean).join('. ') }),
       stack: [failure.stack, ...frames].filter((text) => text !== '').join('\n'),
       holds: named,
     },
