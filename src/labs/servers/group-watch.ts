@@ -31,7 +31,7 @@ export class GroupWatch implements Observer {
   readonly #votes: VoteOnce;
   readonly refusals: RefusalLog;
   readonly #majorities: ElectedByMajority;
-  /** Only a run with holds has it: the runs of released tokens must end as they did. */
+  /** Only a run with holds has it, and checks candidacies: the runs of released tokens must end as they did. */
   readonly #senders: OneSender | undefined;
   readonly #roles = new Map<SimNode, RaftState>();
   readonly #waiting = new Set<Waiting>();
@@ -113,7 +113,9 @@ export class GroupWatch implements Observer {
     this.refusals.onSend(rpc);
     if (!this.#servers.has(rpc.from)) return;
     this.#majorities.onSend(rpc);
-    this.#senders?.onSend(rpc);
+    if (this.#senders === undefined) return;
+    this.#senders.onSend(rpc);
+    this.#votes.checkCandidacy(rpc);
   }
 
   onReply(rpc: Rpc, value: string): void {

@@ -11,6 +11,8 @@ interface Vote {
   candidateId: number;
   incarnation: number;
   event: number;
+  /** Had the candidate been elected already? */
+  isLate: boolean;
 }
 
 /** A server never grants its vote of one term to two candidates, whatever becomes of its replies. */
@@ -25,6 +27,28 @@ export class VoteOnce implements Observer {
     this.#elections = elections;
   }
 
+  /** A candidate has voted for itself. A server in Go breaks this if it reads its term in one critical section, and raises it in the next. */
+  checkCandidacy({ from: node, method, args }: Rpc): void {
+    const request = asVoteRequest(method, args);
+    const earlier = request && this.#votes.get(node)?.get(request.term);
+    if (request === undefined || earlier === undefined || earlier.isLate) return;
+    if (earlier.candidateId === request.candidateId) return;
+    const { term } = request;
+    throw new PropertyViolated(voteOnce, {
+      message: `${node.spec.name} is a candidate in term ${term}, in which it has voted for another one`,
+      expected: `a later term: ${node.spec.name} has voted for candidate ${earlier.candidateId} in term ${term}`,
+      actual: `${node.spec.name} asks for votes in term ${term}, so it has voted for itself too`,
+      evidence: [
+        evidence(
+          'before',
+          { node, event: earlier.event },
+          `votes for candidate ${earlier.candidateId} in term ${term}`,
+        ),
+        evidence('mistake', { node, event: this.#clock.event }, `asks for votes in term ${term}`),
+      ],
+    });
+  }
+
   onReply(rpc: Rpc, value: string): void {
     const request = asVoteRequest(rpc.method, rpc.args);
     if (request === undefined || !isGranted(request, value)) return;
@@ -34,9 +58,10 @@ export class VoteOnce implements Observer {
     const { term, candidateId } = request;
     const { event } = this.#clock;
     const earlier = votes.get(term);
+    const isLate = this.#elections.electionOf(rpc.from, term) !== undefined;
     if (earlier === undefined) {
-      votes.set(term, { candidateId, incarnation: voter.incarnation, event });
-    } else if (earlier.candidateId !== candidateId && this.#elections.electionOf(rpc.from, term) === undefined) {
+      votes.set(term, { candidateId, incarnation: voter.incarnation, event, isLate });
+    } else if (earlier.candidateId !== candidateId && !isLate) {
       const isAfterRestart = earlier.incarnation !== voter.incarnation;
       throw new PropertyViolated(voteOnce, {
         message: `${voter.spec.name} voted for two candidates in term ${term}`,

@@ -80,7 +80,7 @@ func (d *holdDraws) next(from, site string) (hold, bool) {
 		gap.ambushEndMs, gap.releaseMs = d.ambushEndMs, d.ambushEndMs+d.below(2)
 		return hold{ms: gap.releaseMs - box.now}, true
 	case box.now >= gap.nextTurnMs && d.below(2) == 0:
-		return d.turn(gap)
+		return d.turn(gap, isQuiet)
 	}
 	return hold{}, false
 }
@@ -101,9 +101,12 @@ func (d *holdDraws) inAmbush(gap *siteEntry, isQuiet bool) (hold, bool) {
 	return hold{ms: gap.releaseMs - box.now}, gap.releaseMs > 0
 }
 
-func (d *holdDraws) turn(gap *siteEntry) (hold, bool) {
+func (d *holdDraws) turn(gap *siteEntry, isQuiet bool) (hold, bool) {
 	next := hold{}
-	if kind := d.below(4); kind > 0 {
+	if isQuiet {
+		// The gap may not be passed again, and a timer needs longer than a reply to fall into it.
+		next.ms = turnMsMax - d.below(turnMsMax/2)
+	} else if kind := d.below(4); kind > 0 {
 		next = hold{ms: d.upTo(turnMsMax), untilMessage: kind == 1}
 	}
 	// A gap that has had many turns leaves credit for the others.
