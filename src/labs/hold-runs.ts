@@ -17,7 +17,6 @@ export const HOLD_RUNS: ReadonlyMap<string, number> = new Map(
     'kvraft/snapshots/swarm': 1,
     'kvraft/snapshots/restarts-under-load': 1,
     'shardctrler/swarm': 1,
-    'shardkv/concurrent-3': 1,
     'shardkv/swarm': 1,
     'kvappend/unreliable': 1,
     'kvsrv/put-concurrent-reliable': 1,
