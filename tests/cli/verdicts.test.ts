@@ -116,7 +116,7 @@ describe('labs list', () => {
                                                    checks: a connected majority elects a leader within about five election timeouts (Raft §5.2)
         2A/re-election                          2  election after network failure  [TestReElection2A]
                                                    checks: a connected majority elects a leader within about five election timeouts (Raft §5.2)
-                                                   faults: leader disconnected; majority lost
+                                                   faults: leader disconnected; two of three servers disconnected
         2A/many-elections                       2  multiple elections  [TestManyElections2A]
                                                    checks: a connected majority elects a leader within about five election timeouts (Raft §5.2)
                                                    faults: three servers disconnected at a time, the leader among them
@@ -125,19 +125,19 @@ describe('labs list', () => {
                                                    faults: slow links, so that two nearly simultaneous candidates split the vote; clock rates that make fixed election timeouts coincide; leaders disconnected
         2A/two-candidates                       1  a server votes for only one of two candidates in the same term  [extra]
                                                    checks: a server votes for at most one candidate in a term, even across restarts (Raft §5.2)
-                                                   faults: two servers cannot reach each other, only a third one that sends no RPCs itself; a fast clock
+                                                   faults: two candidates can reach a third server, which only replies to RPCs, but not each other; one candidate’s clock runs fast
         2A/stale-leader                         1  heartbeats from a stale leader do not prevent a new election  [extra]
                                                    checks: a connected majority elects a leader within about five election timeouts (Raft §5.2)
                                                    faults: one-way partition: an old leader can send, but receives nothing; leaders disconnected
-        2A/later-term                           1  a higher term in a reply makes the sender step down  [extra]
+        2A/later-term                           1  a leader or candidate steps down when an RPC reply has a higher term  [extra]
                                                    checks: a connected majority elects a leader within about five election timeouts (Raft §5.2)
                                                    faults: a disconnected server with a fast clock starts many elections; then, with a slow clock, it only replies to RPCs
         2A/late-requests                        1  a RequestVote with a stale term is rejected  [extra]
                                                    checks: a server votes for at most one candidate in a term, even across restarts (Raft §5.2)
-                                                   faults: two candidates request the vote of a third server, whose clock is slow, in the same terms; the loser’s requests arrive again 8 s later
+                                                   faults: two candidates request the vote of a third server, whose clock is slow, in the same terms; the losing candidate’s RequestVote RPCs are delivered again 8 s later
         2A/one-voter                            1  duplicate and delayed votes from one server do not add up to a majority  [extra]
                                                    checks: a server that cannot reach a majority does not become leader (Raft §5.2)
-                                                   faults: a candidate reaches only one voter, and in later terms only another one; the first voter’s replies take 0.15 or 1.5 s; the voters’ clocks run slow
+                                                   faults: a candidate reaches only one voter, and in later terms only another one; one voter’s RequestVote replies take 0.15 or 1.5 s; the voters’ clocks run slow
         2A/swarm                                1  elections under random network faults  [extra]
                                                    checks: at most one leader is elected in a term (Raft §5.2)
                                                    faults: random faults, two at a time"

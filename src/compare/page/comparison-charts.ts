@@ -45,7 +45,7 @@ export function comparisonCharts(results: readonly ComparedSystem[]): TitledChar
       },
     },
     {
-      title: 'Bytes on the network',
+      title: 'Network bytes per request',
       note: 'per request, including background traffic',
       chart: {
         ...{ id: 'bytes', kind: 'bars', labels, x, y: { title: 'bytes per request', scale: 'linear' } },

@@ -32,7 +32,7 @@ const STILL_TOLERANT = {
 
 function replicated(flags: Flags): Challenge['tests'] {
   return {
-    replication: { title: 'writes reach the other node', flags, isReplicated: true },
+    replication: { title: 'a write at one of two nodes reaches the other', flags, isReplicated: true },
     partition: {
       title: 'both nodes stay available during a partition, and converge after it',
       // The partition lasts longer than a client waits.
@@ -145,7 +145,7 @@ export const CHALLENGES: readonly Challenge[] = [
     tests: {
       rush: { title: 'no concurrent add is lost', flags: { ...COUNTER, 'time-limit': 0.2, rate: 1_000 } },
       partition: {
-        title: 'all nodes read the sum after a partition',
+        title: 'after a partition, all nodes read the sum of all adds',
         flags: { ...COUNTER, ...PARTITIONS },
         hasLastingPartition: true,
       },
@@ -165,7 +165,7 @@ export const CHALLENGES: readonly Challenge[] = [
     title: 'Kafka-style log: several nodes',
     seeds: 4,
     workload: 'kafka',
-    tests: { logs: { title: 'two nodes keep the same logs', flags: BUSY } },
+    tests: { logs: { title: 'two nodes return the same messages at the same offsets', flags: BUSY } },
   },
   {
     id: '5c',
@@ -174,8 +174,11 @@ export const CHALLENGES: readonly Challenge[] = [
     seeds: 2,
     workload: 'kafka',
     tests: {
-      logs: { title: 'two nodes keep the same logs', flags: BUSY },
-      'one-key': { title: 'all clients send to the same log', flags: { ...BUSY, 'key-count': 1 } },
+      logs: { title: 'two nodes return the same messages at the same offsets', flags: BUSY },
+      'one-key': {
+        title: 'no message is lost when all clients send to the same log',
+        flags: { ...BUSY, 'key-count': 1 },
+      },
     },
   },
   {
@@ -215,7 +218,7 @@ export const CHALLENGES: readonly Challenge[] = [
 
 /** The workloads of Maelstrom's own tutorial, which fly.io does not use, with the titles of their tests. */
 const TUTORIAL: readonly (readonly [WorkloadName, string])[] = [
-  ['g-set', 'every element reaches all nodes'],
+  ['g-set', 'every element added to the set reaches all nodes'],
   ['pn-counter', 'all nodes read the sum of additions and subtractions'],
   ['txn-list-append', 'transactions on lists are strictly serializable'],
   ['lin-kv', 'reads, writes and compare-and-sets are linearizable'],

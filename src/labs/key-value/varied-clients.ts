@@ -51,7 +51,7 @@ export async function variedClients(cluster: AnyGroup, ending: Ending): Promise<
   }
 
   const chars = ending.draw('chars', LARGE_VALUE_CHARS);
-  ending.stage(`a value has ${chars} characters, and all servers restart`);
+  ending.stage(`a client writes a value of ${chars} characters, and all servers restart`);
   await cluster.soon(cluster.create(reader, 'large', 'end'.padStart(chars, 'a long line ')));
   cluster.restartAll();
   await cluster.soon(reader.get('large'));

@@ -7,7 +7,7 @@ const ARRIVAL_MS = 20;
 
 export const lostReplies = defineKvappendTest({
   name: 'kvappend/lost-replies',
-  title: 'a write whose reply is lost takes effect once, even if another client writes before the retry',
+  title: 'a write retried after a lost reply and another client’s write takes effect once',
   property: oneAtATime,
   isExtra: true,
   faults: ['the server’s replies lost, while requests still arrive'],

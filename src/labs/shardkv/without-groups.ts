@@ -27,7 +27,9 @@ export async function withoutGroups(cluster: ShardKvCluster, ending: Ending): Pr
   await handOver(GIDS, 100, () => {});
   await handOver([100], 101, () => {});
   ending.isOptional = false;
-  ending.stage('no group owns the shards, and all servers restart; without the restart the data survived this');
+  ending.stage(
+    'all groups leave, their servers restart, and one group joins; the same steps without a restart lost no data',
+  );
   await handOver([101], 102, () => {
     for (const group of cluster.groups.values()) group.restartAll();
   });

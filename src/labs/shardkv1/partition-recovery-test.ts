@@ -23,7 +23,9 @@ export function partitionRecoveryTest(options: {
     ...options,
     property: linearizability,
     groups: 2,
-    faults: ['controller partitioned in the middle of a change, and reconnected after another one has finished it'],
+    faults: [
+      'controller partitioned in the middle of a configuration change, and reconnected after another controller has finished it',
+    ],
     minimum: {
       operations: (1 + turns) * KEYS + (hasClerks ? 20 * CLIENTS : 0),
       faults: { isolate: turns, reconnect: turns, crash: 3 * turns },

@@ -16,7 +16,9 @@ test.each([
 
 test('a failure in an ending says what happened there', async () => {
   const { failure } = await runReference(definedTest(R65.scenario), R65.patches);
-  expect(failure?.actual).toMatch(/\nin the test’s final phase, since [\d.]+ s: a new cluster has four servers/);
+  expect(failure?.actual).toMatch(
+    /\nin the test’s final phase, since [\d.]+ s: the test starts a fresh cluster of four servers/,
+  );
 });
 
 test('a variation makes the workload of an ending smaller', async () => {

@@ -14,7 +14,7 @@ interface VersionedService extends Cluster {
 
 /** Expects ErrVersion for a put whose only request was refused. ErrMaybe would fit every history, so no checker minds it. */
 export async function certainRefusal(cluster: VersionedService, ending: Ending): Promise<void> {
-  ending.stage('no faults, and a put has a stale version');
+  ending.stage('a client sends a put with a stale version, on a network without faults');
   const clerk = cluster.newClerk();
   for (const value of ['first', 'second']) await cluster.soon(clerk.overwrite(KEY, value));
   let requests = 0;

@@ -7,7 +7,7 @@ const APPENDS = 20;
 
 export const duplicatedRequests = defineKvTest({
   name: 'kvraft/service/duplicated-requests',
-  title: 'duplicated requests take effect once',
+  title: 'duplicated client requests take effect once',
   property: exactlyOnce,
   servers: 3,
   isExtra: true,

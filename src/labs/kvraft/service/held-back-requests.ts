@@ -8,11 +8,11 @@ const APPENDS = 6;
 
 export const heldBackRequests = defineKvTest({
   name: 'kvraft/service/held-back-requests',
-  title: 'requests delayed for seconds, past their own retries and later requests, take effect once',
+  title: 'a client request that arrives after its retry and later requests takes effect once',
   property: exactlyOnce,
   servers: 3,
   isExtra: true,
-  faults: ['half of the clients’ requests delayed by 0.6 to 3 s', 'leader crashed meanwhile'],
+  faults: ['half of the clients’ requests delayed by 0.6 to 3 s', 'leader crashed while requests are delayed'],
   minimum: { operations: CLIENTS * APPENDS + 1, faults: { 'link-quality': CLIENTS, crash: 2 } },
   async run({ cluster }) {
     const appends = Array.from({ length: CLIENTS }, (_, client) =>

@@ -8,7 +8,7 @@ const HEARTBEATS_MS = 250;
 
 export const indexReuse = defineKvTest({
   name: 'kvraft/service/index-reuse',
-  title: 'a waiting request does not succeed when a different entry commits at its index',
+  title: 'a pending request does not succeed when a different entry commits at its log index',
   property: durableWrites,
   servers: 3,
   isExtra: true,

@@ -19,7 +19,7 @@ export const lateConfirmation = defineKvTest({
   hint: 'put gets through the log too: a majority that once acknowledged an entry may have a new leader by now, so a lease counts from when the entry was sent',
   servers: 3,
   isExtra: true,
-  faults: ['replies to a leader delayed by 3 s, until there is a new leader', 'leader partitioned away'],
+  faults: ['followers’ replies to the leader delayed by 3 s, until there is a new leader', 'leader partitioned away'],
   minimum: { operations: 4 * ROUNDS, faults: { partition: 2 * ROUNDS, 'link-quality': 2 * ROUNDS } },
   async run({ cluster }) {
     const { world } = cluster;

@@ -15,7 +15,7 @@ export const lateRetry = defineKvTest({
   hint: 'keep every client’s last request number forever: there is no bound on how long a client retries, or on how many others write meanwhile',
   servers: 3,
   isExtra: true,
-  faults: ['a client’s replies lost, and then all its messages, for 18 s'],
+  faults: ['replies to a client lost, then all messages to and from that client for 18 s'],
   minimum: { operations: OTHERS + 4, faults: { cut: 2, mute: 1 } },
   async run({ cluster }) {
     const { clerk, append, value } = await appendUnanswered(cluster);

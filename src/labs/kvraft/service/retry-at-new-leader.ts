@@ -7,11 +7,11 @@ const REPLICATION_MS = 150;
 
 export const retryAtNewLeader = defineKvTest({
   name: 'kvraft/service/retry-at-new-leader',
-  title: 'a retry at a new leader does not repeat a request that the old leader replicated',
+  title: 'a request that the old leader replicated runs once, even if retried at the new leader',
   property: exactlyOnce,
   servers: 3,
   isExtra: true,
-  faults: ['leader crashed after its followers stored the entry, before their replies arrived'],
+  faults: ['leader crashed after its followers stored a client’s request, before their replies arrived'],
   minimum: { operations: 2 * ROUNDS + 1, faults: { cut: 2 * ROUNDS, crash: ROUNDS } },
   async run({ cluster }) {
     const clerk = cluster.newClerk();

@@ -6,7 +6,7 @@ import { untilStored } from '../until-stored.ts';
 
 export const requestOvertakenBySnapshot = defineKvTest({
   name: 'kvraft/snapshots/request-overtaken-by-snapshot',
-  title: 'a request at a deposed leader completes exactly once when a snapshot replaces its entry',
+  title: 'a deposed leader’s pending request runs once when a snapshot replaces its log entry',
   property: exactlyOnce,
   servers: 3,
   maxRaftState: 1000,

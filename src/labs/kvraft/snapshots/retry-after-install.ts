@@ -6,14 +6,14 @@ import { appendUnanswered, fillLog } from '../unanswered-append.ts';
 
 export const retryAfterInstall = defineKvTest({
   name: 'kvraft/snapshots/retry-after-install',
-  title: 'a new leader detects a duplicate that it knows only from an installed snapshot',
+  title: 'a new leader detects a duplicate request known only from an installed snapshot',
   property: exactlyOnce,
   servers: 3,
   maxRaftState: 1000,
   isExtra: true,
   faults: [
-    'a server partitioned until the others have trimmed their logs, then the only one that can be elected',
-    'a client’s replies lost meanwhile',
+    'a server partitioned until the others have trimmed their logs, then reconnected and made leader',
+    'replies to a client lost during the partition',
   ],
   minimum: { operations: 49, faults: { cut: 2, partition: 2, mute: 3 } },
   async run({ cluster }) {

@@ -10,7 +10,7 @@ export const retryAfterRestore = defineKvTest({
   servers: 3,
   maxRaftState: 1000,
   isExtra: true,
-  faults: ['a client’s replies lost until all servers have trimmed its entry and restarted'],
+  faults: ['replies to a client lost until all servers have trimmed its request from their logs and restarted'],
   minimum: { operations: 49, faults: { cut: 2, restart: 3 } },
   async run({ cluster }) {
     const { clerk, append, value } = await appendUnanswered(cluster);

@@ -12,7 +12,7 @@ export const retryAtNewLeader = defineKvraft1Test({
   property: maybeAfterRetry,
   servers: 3,
   isExtra: true,
-  faults: ['leader crashed after its followers stored the entry, before their replies arrived'],
+  faults: ['leader crashed after its followers stored a client’s request, before their replies arrived'],
   minimum: { operations: 3 * ROUNDS, faults: { cut: 2 * ROUNDS, crash: ROUNDS } },
   async run({ cluster }) {
     const clerk = cluster.newClerk();

@@ -13,7 +13,7 @@ export const staleRead = defineKvraft1Test({
   property: freshReads,
   servers: 3,
   isExtra: true,
-  faults: ['leader partitioned right after a read, with a client on its side'],
+  faults: ['leader partitioned together with a client, right after a read'],
   minimum: { operations: 4 * ROUNDS, faults: { partition: 2 * ROUNDS } },
   async run({ cluster }) {
     for (let round = 0; round < ROUNDS; round++) {

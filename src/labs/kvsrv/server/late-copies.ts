@@ -11,7 +11,7 @@ export const lateCopies = defineKvsrvTest({
   title: 'duplicated and delayed requests do not undo later writes',
   property: oneWriterPerVersion,
   isExtra: true,
-  faults: ['every request delivered again, up to 1.5 s later', 'a fifth of the requests delayed by as much'],
+  faults: ['every request delivered again, up to 1.5 s later', 'a fifth of the requests delayed by up to 1.5 s'],
   minimum: { operations: CLIENTS * PUTS, faults: { 'link-quality': CLIENTS } },
   async run({ cluster }) {
     const clients = Array.from({ length: CLIENTS }, async (_, client) => {

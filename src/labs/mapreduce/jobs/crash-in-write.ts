@@ -9,8 +9,8 @@ export const crashInWrite = defineMapReduceTest({
   application: 'indexer',
   isExtra: true,
   faults: [
-    'a worker killed in the middle of a write, by a map and by a reduce task',
-    'a worker killed between write and rename, and one right after the rename',
+    'workers killed while writing a file, in a map task and in a reduce task',
+    'a worker killed between writing and renaming a file, and another right after renaming one',
   ],
   minimumFaults: { crash: 2 },
   async run({ cluster }) {

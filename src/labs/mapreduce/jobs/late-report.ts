@@ -18,7 +18,7 @@ export const lateReport = defineMapReduceTest({
   isExtra: true,
   faults: [
     'three map tasks stalled until other workers have redone them and started to reduce',
-    'the report of the last reduce task lost',
+    'a worker’s completion report for the last reduce task lost',
   ],
   async run({ cluster }) {
     if (!isFirstEdition(cluster.world)) loseLastReport(cluster);

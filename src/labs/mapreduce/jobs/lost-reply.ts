@@ -12,7 +12,7 @@ export const lostReply = defineMapReduceTest({
   application: 'jobcount',
   mustRunOnce: true,
   isExtra: true,
-  faults: ['the coordinator’s reply to a finished map task lost, three times'],
+  faults: ['the coordinator’s reply lost when a worker reports a finished map task, three times'],
   minimumFaults: { cut: 2 * LOST_REPLIES },
   async run({ cluster }) {
     loseReplies(cluster);

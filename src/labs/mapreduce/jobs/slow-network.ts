@@ -11,7 +11,7 @@ export const slowNetwork = defineMapReduceTest({
   application: 'jobcount',
   mustRunOnce: true,
   isExtra: true,
-  faults: ['half a second of latency'],
+  faults: ['half a second of network latency'],
   minimumFaults: { 'link-quality': 2 },
   async run({ cluster }) {
     cluster.launchSeveral(2);

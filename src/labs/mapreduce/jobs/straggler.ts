@@ -15,7 +15,7 @@ export const straggler = defineMapReduceTest({
   property: stableOutput,
   application: 'wc',
   isExtra: true,
-  faults: ['two map tasks and a reduce task stalled until another worker has them too'],
+  faults: ['two map tasks and a reduce task stalled until they are reassigned to other workers'],
   async run({ cluster }) {
     const slow = [cluster.launch(['map', 'reduce']), cluster.launch(['map', 'reduce'])];
     for (let i = 0; i < 2; i++) cluster.launch(['reduce']);

@@ -23,7 +23,7 @@ export const lateRequests = defineRaftTest({
   isExtra: true,
   faults: [
     'two candidates request the vote of a third server, whose clock is slow, in the same terms',
-    'the loser’s requests arrive again 8 s later',
+    'the losing candidate’s RequestVote RPCs are delivered again 8 s later',
   ],
   minimum: { faults: { partition: 2 * ROUNDS, mute: ROUNDS, 'link-quality': 2 * ROUNDS } },
   async run({ cluster }) {

@@ -18,7 +18,7 @@ const ELECTION_MS = 10_000;
 
 export const laterTerm = defineRaftTest({
   name: 'raft/election/later-term',
-  title: 'a higher term in a reply makes the sender step down',
+  title: 'a leader or candidate steps down when an RPC reply has a higher term',
   property: leaderElection,
   hint: 'replies carry a term too: a server that sees a higher one in a RequestVote or AppendEntries reply adopts it and becomes a follower (Figure 2, All Servers)',
   servers: 3,

@@ -22,7 +22,7 @@ export const oneVoter = defineRaftTest({
   isExtra: true,
   faults: [
     'a candidate reaches only one voter, and in later terms only another one',
-    'the first voter’s replies take 0.15 or 1.5 s',
+    'one voter’s RequestVote replies take 0.15 or 1.5 s',
     'the voters’ clocks run slow',
   ],
   minimum: { faults: { partition: 4, 'link-quality': 2, clock: 4 } },

@@ -6,7 +6,7 @@ export const reElection = defineRaftTest({
   title: 'election after network failure',
   property: leaderElection,
   servers: 3,
-  faults: ['leader disconnected', 'majority lost'],
+  faults: ['leader disconnected', 'two of three servers disconnected'],
   minimum: { elections: 2, faults: { isolate: 3 } },
   async run({ cluster }) {
     const first = await cluster.electedLeader();

@@ -17,12 +17,17 @@ export const twoCandidates = defineRaftTest({
   property: voteOnce,
   servers: 3,
   isExtra: true,
-  faults: ['two servers cannot reach each other, only a third one that sends no RPCs itself', 'a fast clock'],
+  faults: [
+    'two candidates can reach a third server, which only replies to RPCs, but not each other',
+    'one candidate’s clock runs fast',
+  ],
   minimum: { faults: { mute: ROUNDS, partition: ROUNDS, clock: 2 * ROUNDS } },
   run: ({ cluster }) => contests(cluster),
   async end(cluster, ending) {
     const lateMs = ending.draw('pauseMs', COPY_MS);
-    ending.stage(`the same elections, with every request delivered again up to ${lateMs} ms later`);
+    ending.stage(
+      `two candidates compete for one server’s vote, and every RPC request is delivered again up to ${lateMs} ms later`,
+    );
     cluster.changeLinks({ duplicateProbability: 1, duplicateDelayMs: [0, lateMs] });
     await contests(cluster);
   },

@@ -14,7 +14,7 @@ export async function evenGroup(
   ending: Ending,
   { hasCommands }: { hasCommands: boolean },
 ): Promise<void> {
-  ending.stage('a new cluster has four servers, so a majority is three, not two');
+  ending.stage('the test starts a fresh cluster of four servers and splits it 2–2: neither half is a majority');
   const cluster = before.replaceByNewGroup(SERVERS);
   if (hasCommands) await cluster.agree(PATIENTLY);
   await cluster.electedLeader(PATIENCE);

@@ -13,7 +13,7 @@ const ALONE_MS = 1_000;
 const LATE_MS = [3_000, 4_000] as const;
 
 export async function firstEntryAlone(before: RaftCluster, ending: Ending): Promise<void> {
-  ending.stage('the leader of a new cluster is disconnected before its first command');
+  ending.stage('the test starts a fresh cluster, disconnects its leader, and gives that leader the first command');
   const cluster = before.replaceByNewGroup(SERVERS);
   const leader = await cluster.electedLeader(PATIENCE);
   cluster.disconnect(leader);
@@ -30,7 +30,9 @@ export async function firstEntryAlone(before: RaftCluster, ending: Ending): Prom
 }
 
 export async function firstEntriesAgain(before: RaftCluster, ending: Ending): Promise<void> {
-  ending.stage('a new cluster’s first requests are delivered again after the whole log has been compacted');
+  ending.stage(
+    'the test starts a fresh cluster, and delivers its first RPCs again after the whole log has been compacted',
+  );
   const cluster = before.replaceByNewGroup(SERVERS, { takesSnapshots: true });
   cluster.changeLinks({ duplicateProbability: 1, duplicateDelayMs: LATE_MS });
   await cluster.agree(PATIENTLY);

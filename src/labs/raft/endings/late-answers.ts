@@ -14,7 +14,7 @@ const LATE_MS = [2_000, 2_200] as const;
 export async function lateAnswers(cluster: RaftCluster, ending: Ending): Promise<void> {
   for (let round = 1; round <= ROUNDS; round++) {
     const lateMs = ending.draw('distanceMs', LATE_MS);
-    ending.stage(`one follower’s replies take ${lateMs} ms`);
+    ending.stage(`one follower’s replies to the leader take ${lateMs} ms`);
     await cluster.agree(PATIENTLY);
     const leader = await cluster.electedLeader();
     const follower = cluster.random.pick(cluster.others(leader));

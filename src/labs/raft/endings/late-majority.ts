@@ -13,7 +13,7 @@ const SLOW_RATE = 0.02;
 export async function lateMajority(cluster: RaftCluster, ending: Ending): Promise<void> {
   const { watch } = cluster;
   const lateMs = ending.draw('pauseMs', LATE_MS);
-  ending.stage(`all votes for a candidate are delayed by ${lateMs} ms, and its later requests are lost`);
+  ending.stage(`all votes for a candidate are delayed by ${lateMs} ms, and the candidate’s later RPCs are lost`);
   const candidate = cluster.random.pick(cluster.others(await cluster.electedLeader()));
   const voters = cluster.others(candidate);
   const term = () => watch.roleOf(candidate)?.term ?? 0;

@@ -20,7 +20,7 @@ export async function quietAtSnapshots(cluster: RaftCluster, ending: Ending): Pr
       const leader = await cluster.currentLeader();
       const away = cluster.random.pick(cluster.others(leader));
       ending.stage(
-        `${away.spec.name} ${crashes ? 'restarts' : 'comes back'} when the last entry is ${place} a snapshot, and no command follows`,
+        `${away.spec.name} ${crashes ? 'restarts' : 'reconnects'} needing a snapshot; the last log entry is ${place} that snapshot, and no command follows`,
       );
       cluster.disconnect(away);
       if (crashes) cluster.crash(away);

@@ -20,7 +20,9 @@ export async function crashAtInstall(cluster: RaftCluster, ending: Ending): Prom
   for (let skip = 0; skip < SAVES; skip++) {
     const leader = await cluster.currentLeader();
     const [follower, other] = cluster.random.shuffled(cluster.others(leader)) as [SimNode, SimNode];
-    ending.stage(`${follower.spec.name} needs a snapshot, and crashes right after persist number ${skip + 1}`);
+    ending.stage(
+      `${follower.spec.name} needs a snapshot, and crashes while catching up, right after persist number ${skip + 1}`,
+    );
     // The follower's log has entries, which must not be applied on top of the snapshot.
     await agreeUntilDue(cluster, SNAPSHOT_INTERVAL / 2);
     cluster.service.withoutSnapshots.add(other);
@@ -41,7 +43,7 @@ export async function crashAtInstall(cluster: RaftCluster, ending: Ending): Prom
 
 /** A snapshot arrives that is later than the follower's own, and earlier than what the follower has applied. */
 export async function snapshotBehindService(cluster: RaftCluster, ending: Ending): Promise<void> {
-  ending.stage('a follower that takes no snapshots receives its leader’s, after it has already applied later entries');
+  ending.stage('a follower that takes no snapshots receives the leader’s snapshot after applying later entries');
   await agreeUntilDue(cluster, 1);
   const leader = await cluster.currentLeader();
   const follower = cluster.random.pick(cluster.others(leader));

@@ -11,7 +11,7 @@ const AHEAD_MS = 0.1;
 /** A leader that is deposed during `start` must append nothing in the new term. */
 export async function startWhileDeposed(before: RaftCluster, ending: Ending): Promise<void> {
   ending.stage(
-    'in a new cluster, commands reach leaders just before they learn of a higher term; goroutines run in random order',
+    'in a fresh cluster, commands reach leaders just before they learn of a higher term; goroutines run in random order',
   );
   const { world } = before;
   // Servers learn of this when they boot.

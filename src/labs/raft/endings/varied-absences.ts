@@ -66,7 +66,7 @@ export async function variedAbsences(
   }
 
   const chars = ending.draw('chars', LARGE_COMMAND_CHARS);
-  ending.stage(`a command has ${chars} characters`);
+  ending.stage(`the test submits a command of ${chars} characters`);
   await cluster.start(await cluster.currentLeader(), cluster.freshCommand().padEnd(chars, '.'));
   await cluster.agree(PATIENTLY);
 }

@@ -3,14 +3,14 @@ import { agreement } from '../properties.ts';
 
 export const deadPeer = defineRaftTest({
   name: 'raft/log/dead-peer',
-  title: 'an unresponsive follower blocks nobody, and later catches up without a new command',
+  title: 'an unresponsive follower delays no commit, and later catches up without a new command',
   property: agreement,
   servers: 3,
   isExtra: true,
   faults: [
     'a follower disconnected for a moment',
-    'one server after the other disconnected',
-    'RPCs to it take up to 7 s to fail',
+    'each server disconnected in turn',
+    'RPCs to a disconnected server take up to 7 s to fail',
   ],
   minimum: { commits: 10, elections: 1, faults: { isolate: 4 } },
   async run({ cluster }) {

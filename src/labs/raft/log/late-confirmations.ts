@@ -16,8 +16,8 @@ export const lateConfirmations = defineRaftTest({
   servers: 5,
   isExtra: true,
   faults: [
-    'replies to a leader delayed by 5 s, until it is leader again',
-    'successive partitions of two, three and two servers',
+    'a follower’s AppendEntries replies delayed by 5 s, until the leader has been deposed and re-elected',
+    'successive partitions: the leader and a follower; the other three; that leader and another follower',
   ],
   minimum: {
     commits: 3 * ROUNDS,

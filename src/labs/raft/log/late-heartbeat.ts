@@ -14,7 +14,7 @@ export const lateHeartbeat = defineRaftTest({
   property: stateMachineSafety,
   servers: 3,
   isExtra: true,
-  faults: ['leaders disconnected with uncommitted entries', 'requests to them delayed by up to 0.35 s'],
+  faults: ['leaders disconnected with uncommitted entries', 'RPCs to a reconnected old leader delayed by up to 0.35 s'],
   minimum: { commits: ROUNDS * 3, elections: ROUNDS, faults: { isolate: ROUNDS, 'link-quality': 2 * ROUNDS } },
   async run({ cluster }) {
     const holdRequests = (to: SimNode, holdProbability: number) =>

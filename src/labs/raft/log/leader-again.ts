@@ -14,8 +14,8 @@ export const leaderAgain = defineRaftTest({
   servers: 5,
   isExtra: true,
   faults: [
-    'successive partitions of two, three and two servers',
-    'only one server may send RPCs, so that it is elected',
+    'successive partitions: the leader and a follower; the other three; that leader and another follower',
+    'only the old leader can send RPCs, so that it is re-elected',
   ],
   minimum: { commits: 3 * ROUNDS, elections: ROUNDS, faults: { partition: 3 * ROUNDS, mute: ROUNDS } },
   async run({ cluster }) {

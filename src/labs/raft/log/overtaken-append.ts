@@ -13,7 +13,10 @@ export const overtakenAppend = defineRaftTest({
   property: leaderCompleteness,
   servers: 3,
   isExtra: true,
-  faults: ['requests arrive again up to 60 ms later', 'the leader disconnected right after that'],
+  faults: [
+    'every RPC request delivered again, up to 60 ms later',
+    'the leader disconnected right after committing entries with one follower',
+  ],
   minimum: { commits: ROUNDS * ENTRIES, elections: ROUNDS, faults: { isolate: 2 * ROUNDS } },
   async run({ cluster }) {
     cluster.changeLinks({ duplicateProbability: 1, duplicateDelayMs: LATE_MS });

@@ -11,7 +11,7 @@ export const slowService = defineRaftTest({
   servers: 3,
   isServiceSlow: true,
   isExtra: true,
-  faults: ['a service that takes up to 20 ms for an entry'],
+  faults: ['the service takes up to 20 ms to apply each committed entry'],
   minimum: { commits: ROUNDS * COMMANDS, elections: 1 },
   async run({ cluster }) {
     for (let round = 0; round < ROUNDS; round++) {

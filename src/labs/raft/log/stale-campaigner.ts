@@ -23,9 +23,9 @@ export const staleCampaigner = defineRaftTest({
   servers: 3,
   isExtra: true,
   faults: [
-    'a slow clock',
+    'the up-to-date follower’s clock runs slow',
     'a leader disconnected before it can announce that an entry is committed',
-    'a server without that entry repeatedly requests the only other server’s vote',
+    'a candidate that lacks a committed entry repeatedly requests the up-to-date follower’s vote',
   ],
   minimum: { commits: 2 * ROUNDS, elections: ROUNDS, faults: { isolate: 2 * ROUNDS, clock: 2 * ROUNDS } },
   async run({ cluster }) {

@@ -29,7 +29,7 @@ export const figure8Commit = defineRaftTest({
   property: leaderCompleteness,
   servers: 5,
   isExtra: true,
-  faults: ['a changing three of the five servers are connected'],
+  faults: ['successive partitions, each leaving at most three of the five servers connected'],
   minimum: { commits: 2 * ROUNDS, elections: ROUNDS, faults: { partition: 5 * ROUNDS } },
   async run({ cluster }) {
     let competed = 0;
@@ -43,7 +43,7 @@ export const figure8Commit = defineRaftTest({
     for (const range of OLDER_ENTRIES) {
       const entries = ending.draw('operations', range);
       ending.stage(
-        `Figure 8 with ${entries} of the older entries, and a command for the new leader that reaches no majority`,
+        `the Figure 8 scenario, with ${entries} of the entries from an earlier term; the new leader’s own entry reaches no majority`,
       );
       await compete(cluster, replicateOlderOnly, entries);
       await cluster.agree(PATIENTLY);

@@ -11,7 +11,7 @@ export const figure8Unreliable = defineRaftTest({
   property: leaderCompleteness,
   servers: 5,
   isUnreliable: true,
-  faults: ['every other leader disconnected', 'two in three replies delayed by up to 2.2 s'],
+  faults: ['leaders disconnected at random', 'two in three replies delayed by up to 2.2 s'],
   minimum: { commits: 2, elections: 3, faults: { isolate: 5, 'network-mode': 1 } },
   async run({ cluster }) {
     const { random } = cluster;

@@ -11,7 +11,7 @@ export const persist2 = defineRaftTest({
   title: 'more persistence',
   property: leaderCompleteness,
   servers: 5,
-  faults: ['majorities that overlap only in a restarted server'],
+  faults: ['disconnections and restarts, so that successive majorities share only one restarted server'],
   minimum: { commits: 3 * ROUNDS + 1, elections: ROUNDS, crashes: 3 * ROUNDS, faults: { isolate: 5 * ROUNDS } },
   async run({ cluster }) {
     for (let round = 0; round < ROUNDS; round++) {

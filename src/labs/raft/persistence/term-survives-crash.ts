@@ -12,7 +12,7 @@ export const termSurvivesCrash = defineRaftTest({
   property: termMonotonic,
   servers: 3,
   isExtra: true,
-  faults: ['a server crashes right after replying to a candidate with that candidate’s term'],
+  faults: ['a server crashes right after denying its vote to a candidate with a higher term'],
   minimum: { commits: 2 * ROUNDS, faults: { 'crash-point': ROUNDS, isolate: ROUNDS } },
   async run({ cluster }) {
     for (let round = 0; round < ROUNDS; round++) {

@@ -8,7 +8,7 @@ export const voteSurvivesCrash = defineRaftTest({
   property: voteOnce,
   servers: 3,
   isExtra: true,
-  faults: ['a voter crashes right after its reply, or when its candidate becomes leader'],
+  faults: ['a server crashes right after granting its vote, or when the candidate becomes leader'],
   minimum: { commits: ROUNDS, elections: ROUNDS, faults: { mute: ROUNDS, restart: ROUNDS / 2 } },
   run: ({ cluster }) => electionMemory(cluster, 'voter'),
 });

@@ -17,14 +17,14 @@ const APPLIED_MS = 1_000;
 
 export const followerTrimsFirst = defineRaftTest({
   name: 'raft/snapshots/follower-trims-first',
-  title: 'an AppendEntries that overlaps a follower’s snapshot still appends the entries after it',
+  title: 'a follower appends the new entries of an AppendEntries that overlaps its snapshot',
   property: leaderCompleteness,
   servers: 3,
   takesSnapshots: true,
   isExtra: true,
   faults: [
     'a leader whose service is slow, so that a follower takes its snapshot first',
-    'replies of that follower lost',
+    'a follower’s AppendEntries replies lost',
   ],
   minimum: { commits: ROUNDS * SNAPSHOT_INTERVAL, faults: { cut: 2 * ROUNDS, isolate: 3 * ROUNDS } },
   async run({ cluster }) {

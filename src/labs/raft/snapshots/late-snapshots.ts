@@ -15,7 +15,10 @@ export const lateSnapshots = defineRaftTest({
   limits: ROUNDS_LIMITS,
   takesSnapshots: true,
   isExtra: true,
-  faults: ['a server disconnected while the others take snapshots', 'requests arrive again up to 3 s later'],
+  faults: [
+    'a server disconnected while the others take snapshots',
+    'half of the RPC requests delivered again, up to 3 s later',
+  ],
   minimum: { commits: ROUNDS * 8, snapshotsInstalled: 10, faults: { isolate: ROUNDS } },
   async run({ cluster }) {
     cluster.changeLinks({ duplicateProbability: 0.5, duplicateDelayMs: LATE_MS });

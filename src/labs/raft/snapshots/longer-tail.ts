@@ -21,7 +21,7 @@ export const longerTailThanSnapshot = defineRaftTest({
   isExtra: true,
   faults: [
     'a leader disconnected with more uncommitted entries than the others commit and compact',
-    'another server disconnected until the first is leader again',
+    'a follower disconnected until the old leader has installed a snapshot',
   ],
   minimum: { commits: 2 * SNAPSHOT_INTERVAL, snapshotsInstalled: 1, faults: { isolate: 2, mute: 4 } },
   async run({ cluster }) {

@@ -28,7 +28,10 @@ export const overtakenSnapshot = defineRaftTest({
   servers: 3,
   takesSnapshots: true,
   isExtra: true,
-  faults: ['slow links, on which a snapshot arrives right after the entries that it covers', 'slow clocks'],
+  faults: [
+    'slow links, on which a snapshot arrives right after the entries that it covers',
+    'the followers’ clocks run slow',
+  ],
   minimum: {
     commits: ROUNDS * SNAPSHOT_INTERVAL,
     faults: { 'link-quality': 5 * ROUNDS, cut: 2 * ROUNDS, isolate: 2 * ROUNDS },

@@ -18,7 +18,7 @@ export const snapshotInTurn = defineRaftTest({
   servers: 3,
   takesSnapshots: true,
   isExtra: true,
-  faults: ['a server disconnected while the others take snapshots', 'a slow service'],
+  faults: ['a server disconnected while the others take snapshots', 'the service is slow to receive applied entries'],
   minimum: { commits: ROUNDS * 2 * COMMANDS, snapshotsInstalled: ROUNDS / 2, faults: { isolate: ROUNDS } },
   async run({ cluster }) {
     cluster.changeLinks({ latencyMs: LATENCY_MS });

@@ -10,13 +10,13 @@ const SNAPSHOT_MS = 50;
 
 export const voteAfterSnapshot = defineRaftTest({
   name: 'raft/snapshots/vote-after-snapshot',
-  title: 'the election restriction holds when a voter’s whole log is in its snapshot, even after a restart',
+  title: 'a voter with a fully compacted log rejects stale candidates, even after a restart',
   property: leaderCompleteness,
   servers: 3,
   takesSnapshots: true,
   isExtra: true,
   faults: [
-    'a restart right after a snapshot',
+    'a server restarted right after taking a snapshot',
     'an election between a server whose log is fully compacted and one that missed entries',
   ],
   minimum: { commits: 2 * ROUNDS, elections: ROUNDS, faults: { isolate: ROUNDS, partition: ROUNDS, restart: ROUNDS } },

@@ -9,7 +9,7 @@ const HEARTBEATS_MS = 250;
 
 export const indexReuse = defineRsmTest({
   name: 'rsm/index-reuse',
-  title: 'a waiting request does not succeed when an identical one commits at its index',
+  title: 'a pending request does not succeed when an identical one commits at its log index',
   property: ownResult,
   isExtra: true,
   faults: [

@@ -8,7 +8,7 @@ export const restartSubmit = defineRsmTest({
   name: 'rsm/restart-submit',
   title: 'Test Restart and submit',
   property: replicasAgree,
-  faults: ['all servers restarted, then crashed with a hundred requests and restarted'],
+  faults: ['all servers restarted, then restarted again while a hundred requests are in progress'],
   minimum: { sums: REQUESTS + 2, faults: { restart: 6 } },
   async run({ cluster }) {
     for (let sum = 0; sum < REQUESTS; sum++) await cluster.submit();

@@ -10,7 +10,7 @@ export const shutdown = defineRsmTest({
   name: 'rsm/shutdown',
   title: 'Test Shutdown',
   property: durableWrites,
-  faults: ['all servers crashed with a hundred requests'],
+  faults: ['all servers crashed while a hundred requests are in progress'],
   minimum: { sums: 2 * ROUNDS, faults: { crash: 3 * ROUNDS } },
   async run({ cluster }) {
     for (let round = 0; round < ROUNDS; round++) {

@@ -12,7 +12,7 @@ const HEARTBEATS_MS = 250;
 
 export const deposedLeader = defineShardCtrlerTest({
   name: 'shardctrler/deposed-leader',
-  title: 'a join at a deposed leader takes effect once, even if another change takes its index',
+  title: 'a Join at a deposed leader takes effect once, even if its log entry is overwritten',
   property: administration,
   isExtra: true,
   faults: ['leader partitioned with a pending join, and reconnected once there is a new leader'],

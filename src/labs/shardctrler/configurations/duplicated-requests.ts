@@ -4,10 +4,10 @@ import { exactlyOnce } from '../properties.ts';
 
 export const duplicatedRequests = defineShardCtrlerTest({
   name: 'shardctrler/duplicated-requests',
-  title: 'a duplicated request changes nothing, even after later requests',
+  title: 'a duplicated clerk request takes effect once, even if it arrives after later ones',
   property: exactlyOnce,
   isExtra: true,
-  faults: ['requests duplicated, the copies up to 100 ms late'],
+  faults: ['clerks’ requests delivered again, up to 100 ms later'],
   minimum: { configs: 60, faults: { 'link-quality': 4 } },
   async run({ cluster, admin }) {
     const outcome = await changeConcurrently(cluster, {

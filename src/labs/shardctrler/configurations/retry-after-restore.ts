@@ -14,7 +14,7 @@ export const retryAfterRestore = defineShardCtrlerTest({
   title: 'restarted servers do not reapply a join whose reply was lost',
   property: exactlyOnce,
   isExtra: true,
-  faults: ['a clerk’s replies lost until all servers have restarted'],
+  faults: ['replies to a clerk lost until all servers have restarted'],
   minimum: { configs: MOVES + 2, faults: { cut: 2, restart: 3 } },
   async run({ cluster, admin }) {
     await admin.join({ 1: ['1'.padEnd(LONG_NAME_CHARS, 'a')] });

@@ -11,7 +11,7 @@ export const staleLeader = defineShardCtrlerTest({
   title: 'a partitioned leader does not answer queries with a stale configuration',
   property: freshQueries,
   isExtra: true,
-  faults: ['leader partitioned, with a clerk on its side'],
+  faults: ['leader partitioned together with a clerk'],
   minimum: { configs: 3, faults: { isolate: 1, mute: 2 } },
   async run({ cluster, admin }) {
     await admin.join({ 1: ['1a'] });

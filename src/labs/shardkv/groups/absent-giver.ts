@@ -13,7 +13,7 @@ export const absentGiver = defineShardKvTest({
   property: handoverSafety,
   hint: 'serve a shard only after its data has arrived, however long that takes: nobody else has it',
   isExtra: true,
-  faults: ['the group that has the shards is down'],
+  faults: ['the shards’ old owner is down when a new group joins'],
   minimum: { operations: 4 * KEYS, faults: { crash: 3, restart: 3 } },
   async run({ cluster }) {
     await cluster.join(100);

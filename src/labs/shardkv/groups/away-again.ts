@@ -10,11 +10,11 @@ const HANDOVER_MS = 700;
 
 export const awayAgain = defineShardKvTest({
   name: 'shardkv/away-again',
-  title: 'a late acknowledgment of an earlier migration does not delete a shard that is moving again',
+  title: 'a group keeps a migrating shard when an earlier migration is acknowledged late',
   property: shardProgress,
   hint: 'an acknowledgment is for one migration: identify it by shard and configuration number, and keep data that belongs to a later migration',
   isExtra: true,
-  faults: ['messages between two groups lost, one direction after the other', 'the third group down'],
+  faults: ['messages between two groups lost, one direction after the other', 'the shard’s next owner down'],
   minimum: { operations: 2 * ROUNDS, faults: { cut: 4 * ROUNDS, crash: 3 * ROUNDS, restart: 3 * ROUNDS } },
   async run({ cluster }) {
     await cluster.join(...GIDS);

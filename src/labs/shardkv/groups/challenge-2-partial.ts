@@ -10,7 +10,7 @@ export const challenge2Partial = defineShardKvTest({
   property: unaffectedShards,
   maxRaftState: 100,
   isUnreliable: true,
-  faults: ['one of two groups that a third is waiting for is down'],
+  faults: ['a group needs shards from two groups, one of which is down'],
   minimum: { operations: KEYS + 9, faults: { crash: 3 } },
   async run({ cluster }) {
     await cluster.join(100, 101, 102);

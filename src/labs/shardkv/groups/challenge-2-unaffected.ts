@@ -10,7 +10,7 @@ export const challenge2Unaffected = defineShardKvTest({
   property: unaffectedShards,
   maxRaftState: 100,
   isUnreliable: true,
-  faults: ['the group that others are waiting for is down'],
+  faults: ['a group that must hand over shards is down'],
   minimum: { operations: 3 * KEYS, faults: { crash: 3 } },
   async run({ cluster }) {
     await cluster.join(100);

@@ -14,7 +14,7 @@ export const configAgain = defineShardKvTest({
   property: durableWrites,
   hint: 'check a configuration’s number when its entry is applied, not only when you append it: a new leader has not yet applied everything in its log',
   isExtra: true,
-  faults: ['a group restarted, then slow until it has a leader'],
+  faults: ['a group restarted, with slow links between its servers until it has a leader'],
   minimum: {
     operations: (2 * RESTARTED.length + 1) * KEYS,
     faults: { restart: 3 * RESTARTED.length, 'link-quality': 2 * RESTARTED.length },

@@ -9,12 +9,12 @@ const LATE_MS = [20, 2_000] as const;
 
 export const lateCopies = defineShardKvTest({
   name: 'shardkv/late-copies',
-  title: 'delayed duplicates change nothing after a shard has been written to or has moved',
+  title: 'late duplicates of shard transfers and client requests do not overwrite newer data',
   property: durableWrites,
   hint: 'install a shard only if it belongs to the current configuration and is still missing: a late duplicate is older than the writes since',
   maxRaftState: 1000,
   isExtra: true,
-  faults: ['every request between groups, and of a client, delivered again up to 2 s later'],
+  faults: ['every request from a server or a client to a group delivered again, up to 2 s later'],
   minimum: { operations: (2 * ROUNDS + 2) * KEYS, faults: { 'link-quality': 2 } },
   async run({ cluster }) {
     await cluster.join(100);

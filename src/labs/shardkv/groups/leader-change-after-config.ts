@@ -10,7 +10,7 @@ export const leaderChangeAfterConfig = defineShardKvTest({
   title: 'a group’s configuration and shards survive a change of leader',
   property: durableWrites,
   isExtra: true,
-  faults: ['the leaders of all groups crashed after each change'],
+  faults: ['the leaders of all groups crashed after each configuration change'],
   minimum: { operations: KEYS * (1 + 3 * CHANGES), faults: { crash: 3 * CHANGES, restart: 3 * CHANGES } },
   async run({ cluster }) {
     await cluster.join(100);

@@ -10,7 +10,7 @@ export const missChange = defineShardKvTest({
   title: 'servers miss configuration changes',
   property: durableWrites,
   maxRaftState: 1000,
-  faults: ['one server of each group down during changes, then another one'],
+  faults: ['one server of each group down during configuration changes, then another one'],
   minimum: { operations: 10 * KEYS, faults: { crash: 6, restart: 6 } },
   async run({ cluster }) {
     await cluster.join(100);

@@ -20,12 +20,15 @@ const ELECTION_MS_MAX = 3_000;
 
 export const offeredToNewLeader = defineShardKvTest({
   name: 'shardkv/offered-to-new-leader',
-  title: 'a shard that is sent again after a restart does not undo later writes',
+  title: 'a shard that is sent again after its new owner restarts does not undo later writes',
   property: durableWrites,
   hint: 'install a shard only if it is still missing when its entry is applied: a new leader has not yet applied everything in its log',
   maxRaftState: MAX_RAFT_STATE,
   isExtra: true,
-  faults: ['acknowledgments of a shard lost', 'the receiving group restarted, then slow until it has a leader'],
+  faults: [
+    'acknowledgments of a shard transfer lost',
+    'the shard’s new owner restarted, with slow links between its servers until it has a leader',
+  ],
   minimum: { operations: 4 * ROUNDS, faults: { cut: 4 * ROUNDS, restart: 3 * ROUNDS, 'link-quality': 2 * ROUNDS } },
   async run({ cluster }) {
     const { world } = cluster;

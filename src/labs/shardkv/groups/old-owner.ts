@@ -19,7 +19,7 @@ export const oldOwner = defineShardKvTest({
   property: freshReads,
   hint: 'stop serving a shard, gets included, at the log entry that gives it away: the new owner accepts writes before the old one hears from it',
   isExtra: true,
-  faults: ['slow links from the new owner to the old one'],
+  faults: ['slow links from a shard’s new owner to its old owner'],
   minimum: { operations: 4 * ROUNDS + 1, faults: { 'link-quality': 2 * ROUNDS } },
   async run({ cluster }) {
     const { world } = cluster;

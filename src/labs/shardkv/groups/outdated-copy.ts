@@ -17,7 +17,7 @@ const IN_TIME: LinkQuality['change'] = { duplicateProbability: 0, latencyMs: und
 
 export const outdatedCopy = defineShardKvTest({
   name: 'shardkv/outdated-copy',
-  title: 'a group that is waiting for a shard rejects a delayed copy from an earlier migration',
+  title: 'a group waiting for a shard rejects that shard’s data from an earlier migration',
   property: durableWrites,
   hint: 'install a shard only if it belongs to the current configuration: a copy from an earlier one lacks the writes since',
   isExtra: true,

@@ -12,7 +12,7 @@ export const receiverCutOff = defineShardKvTest({
   property: handoverSafety,
   maxRaftState: 1000,
   isExtra: true,
-  faults: ['the receiving leader partitioned from its group as the shard arrives'],
+  faults: ['the leader of a shard’s new owner partitioned from its group as the shard arrives'],
   minimum: { operations: (2 * ROUNDS + 1) * KEYS, faults: { isolate: ROUNDS } },
   async run({ cluster }) {
     await cluster.join(100);

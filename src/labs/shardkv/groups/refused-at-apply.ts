@@ -8,11 +8,11 @@ const ROUNDS = 2;
 
 export const refusedAtApply = defineShardKvTest({
   name: 'shardkv/refused-at-apply',
-  title: 'an append rejected with ErrWrongGroup is not treated as a duplicate when the shard returns',
+  title: 'an append rejected with ErrWrongGroup takes effect if retried after the shard returns',
   property: durableWrites,
   hint: 'a rejected operation has not been executed: record it in the duplicate table only when it takes effect',
   isExtra: true,
-  faults: ['the shards’ next owner is down until they are moving back'],
+  faults: ['a group is down from when shards are assigned to it until they are reassigned to their old owner'],
   minimum: { operations: 10 * ROUNDS, faults: { crash: 3 * ROUNDS, restart: 3 * ROUNDS } },
   async run({ cluster }) {
     await cluster.join(100);

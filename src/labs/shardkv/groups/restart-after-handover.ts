@@ -15,7 +15,7 @@ export const restartAfterHandover = defineShardKvTest({
   hint: 'a new leader must commit an entry from its own term, or the entries that it inherited stay uncommitted (Raft §5.4.2)',
   maxRaftState: 1,
   isExtra: true,
-  faults: ['the receiving group crashes as it acknowledges the shard'],
+  faults: ['a group crashes as it acknowledges a shard transfer'],
   minimum: { operations: APPLIED.length + 1, faults: { crash: 3 * APPLIED.length, restart: 3 * APPLIED.length } },
   async run({ cluster }) {
     await cluster.join(...GIDS);

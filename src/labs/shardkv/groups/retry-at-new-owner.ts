@@ -13,7 +13,7 @@ export const retryAtNewOwner = defineShardKvTest({
   hint: 'the duplicate table belongs to the shard: migrate it with the data; and a clerk reuses the request number when it retries at another group',
   maxRaftState: 100,
   isExtra: true,
-  faults: ['replies lost', 'the new owner restarted'],
+  faults: ['replies from a shard’s old owner to clients lost', 'the shard’s new owner restarted'],
   minimum: { operations: 2 * KEYS + 10, faults: { cut: 2, crash: 6 } },
   async run({ cluster }) {
     await cluster.join(100, 101);

@@ -6,12 +6,12 @@ const KEYS = 10;
 
 export const unaffectedGiver = defineShardKvTest({
   name: 'shardkv/unaffected-giver',
-  title: 'a group whose migration is stuck serves its other shards, and keeps the stuck ones across a restart',
+  title: 'a group that cannot hand over some shards serves the rest, and loses none on restart',
   property: unaffectedShards,
   maxRaftState: 100,
   isUnreliable: true,
   isExtra: true,
-  faults: ['the receiving group is down', 'the other group restarted meanwhile'],
+  faults: ['the shards’ new owner is down', 'the shards’ old owner restarted before it can hand them over'],
   minimum: { operations: 3 * KEYS, faults: { crash: 3, restart: 6 } },
   async run({ cluster }) {
     await cluster.join(100);

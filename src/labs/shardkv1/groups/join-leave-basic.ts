@@ -23,7 +23,7 @@ export const joinLeaveBasic = defineShardkv1Test({
     await cluster.expectAll(values);
   },
   async end(cluster, ending) {
-    ending.stage('the group that a clerk has used last leaves, and shuts down');
+    ending.stage('the group that served a clerk’s last request leaves and shuts down');
     const key = `k${cluster.random.int(0, KEYS - 1)}`;
     const clerk = cluster.newClerk();
     await cluster.soon(clerk.get(key));

@@ -18,7 +18,7 @@ const SILENCE_MS = 300;
 
 export const lateSteps = defineShardkv1Test({
   name: 'shardkv1/groups/late-steps',
-  title: 'delayed FreezeShard, InstallShard and DeleteShard requests change nothing after the shard has moved on',
+  title: 'late duplicates of FreezeShard, InstallShard and DeleteShard change nothing',
   property: durableWrites,
   hint: 'for each shard a group remembers the latest configuration number: it rejects older requests, and executes none twice',
   groups: 2,

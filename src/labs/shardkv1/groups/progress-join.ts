@@ -14,7 +14,7 @@ const LEAST_SHARE = 0.5;
 
 export const progressJoin = defineShardkv1Test({
   name: 'shardkv1/groups/progress-join',
-  title: 'progress during a change',
+  title: 'progress during a configuration change',
   property: unaffectedShards,
   groups: 3,
   minimum: { operations: 2 * KEYS },

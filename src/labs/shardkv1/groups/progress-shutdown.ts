@@ -10,7 +10,7 @@ const GETS_MS = 2_000;
 
 export const progressShutdown = defineShardkv1Test({
   name: 'shardkv1/groups/progress-shutdown',
-  title: 'progress of the groups that run',
+  title: 'running groups make progress while others are down',
   property: unaffectedShards,
   groups: 5,
   faults: ['two of five groups down'],

@@ -12,7 +12,7 @@ export const recoverCtrler = defineShardkv1Test({
   title: 'recover controller',
   property: changesEnd,
   groups: 2,
-  faults: ['controller partitioned permanently in the middle of a change'],
+  faults: ['controller partitioned permanently in the middle of a configuration change'],
   minimum: { operations: (1 + TURNS) * KEYS, faults: { isolate: TURNS, crash: 3 * TURNS } },
   async run({ cluster, controller }) {
     const values = await cluster.putAll(KEYS);
