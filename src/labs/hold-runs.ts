@@ -22,7 +22,6 @@ export const HOLD_RUNS: ReadonlyMap<string, number> = new Map(
     'kvsrv/put-concurrent-reliable': 1,
     'kvsrv/many-clients-unreliable': 1,
     'rsm/basic': 2,
-    'rsm/concurrent': 1,
     'rsm/shutdown': 2,
     'rsm/swarm': 1,
     'kvraft1/service/swarm': 1,
