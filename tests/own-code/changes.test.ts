@@ -64,6 +64,8 @@ test('memory full of made-up types and pointers is read to an end', () => {
   fc.assert(
     fc.property(fc.array(word, { minLength: WORDS, maxLength: WORDS }), (list) => {
       const words = Uint32Array.from(list);
+      // The table of roots is full, and its own type, at 2,048, puts the names of types at 0.
+      Object.assign(words, { 0: 2_048, 4: 64, 523: 2_048, 524: 2_048 });
       const variables = new GoVariables(
         { words, bytes: Buffer.from(words.buffer), view: new DataView(words.buffer) },
         0,
@@ -71,7 +73,6 @@ test('memory full of made-up types and pointers is read to an end', () => {
       roots += variables.read().items.length;
       variables.pathOf(512);
     }),
-    { numRuns: 30 },
   );
   expect(roots).toBeGreaterThan(0);
 });
