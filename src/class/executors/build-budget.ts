@@ -21,7 +21,7 @@ export class BuildBudget {
       throw new LabsError(
         'build-budget',
         `this lab was not built, because ${RUNAWAYS_MAX} builds of the submission have reached the compiler’s limits`,
-        { hint: 'the next `labs grade` will continue with it' },
+        { hint: 'run `labs grade` again to build and test this lab' },
       );
     }
     try {

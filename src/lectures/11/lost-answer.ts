@@ -7,7 +7,7 @@ import { openAccounts, transferWithoutEnd } from './cast.ts';
 export const lostAnswer: Question = {
   id: 'lost-answer',
   question:
-    'T1 has committed, but the answer to its client gets lost. A and B acknowledge, and the coordinator TC forgets T1 with the next transaction. What is the client told when it asks again?',
+    'T1 has committed, but the answer to its client gets lost. A and B acknowledge. During another client’s transaction, the coordinator TC drops T1 from its list of commits. What is T1’s client told when it asks again?',
   system: twoPhaseCommit,
   topology: datacenter,
   async play(stage) {
