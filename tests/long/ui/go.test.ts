@@ -33,6 +33,6 @@ test.skipIf(!hasGo() || !hasChromium('the live page for Go'))(
     await button('smallest: failed').waitFor();
 
     writeFileSync(file, correct);
-    await page.getByText('1 verdict known already').waitFor();
+    await page.getByText('1 verdict cached').waitFor();
   },
 );

@@ -145,7 +145,7 @@ describe.skipIf(!hasChromium('a day of a student'))('a day of a student', () => 
 
   test('the mended code has its verdicts back without a run', async () => {
     edit(commitsOldTerms.file, commitsOldTerms.to, commitsOldTerms.from);
-    await page.getByText('2 verdicts known already').waitFor();
+    await page.getByText('2 verdicts cached').waitFor();
     await button('now: passed').waitFor();
     expect(await difference()).toMatch(/now: server \d applies nothing/);
     await button('Pause').click();
