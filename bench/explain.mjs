@@ -1,13 +1,13 @@
 // How often does labs explain show the wrong step? Every planted bug, except those of shardkv, is mended while it runs, to find that step.
 
-import { loadLabBugs } from '../dist/failures/selfcheck/load-lab-bugs.js';
-import { describeStep } from '../dist/failures/story/describe-step.js';
-import { keyRows } from '../dist/failures/story/key-rows.js';
-import { RecordedRun } from '../dist/failures/story/recorded-run.js';
-import { Story } from '../dist/failures/story/story.js';
+import { keyRows } from '../dist/failures/explain/key-rows.js';
+import { Story } from '../dist/failures/explain/story.js';
+import { describeStep } from '../dist/failures/record/describe-step.js';
+import { RecordedRun } from '../dist/failures/record/recorded-run.js';
 import { VmHost } from '../dist/harness/nodes/vm-host.js';
 import { observedRun } from '../dist/labs/lab-test/observed-run/observed-run.js';
 import { definedTest } from '../dist/labs/registry.js';
+import { loadLabBugs } from '../dist/selfcheck/load-lab-bugs.js';
 import { sized } from './sized.mjs';
 import { codeOf, findWrongStep } from './wrong-step.mjs';
 

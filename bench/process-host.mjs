@@ -3,10 +3,10 @@
 // a child is measured as well, and compared with that of Node alone.
 import { spawnSync } from 'node:child_process';
 import { cpuTimeMs } from '../dist/execution/cpu-time.js';
-import { findJail } from '../dist/harness/nodes/jail/find-jail.js';
 import { ChildPool } from '../dist/harness/nodes/process/child-pool.js';
 import { ProcessHost } from '../dist/harness/nodes/process/process-host.js';
 import { REQUEST as ASK } from '../dist/harness/nodes/process/request.js';
+import { findJail } from '../dist/jail/find-jail.js';
 import { BUNDLE, pingPong } from './ping-pong.mjs';
 import { sized } from './sized.mjs';
 

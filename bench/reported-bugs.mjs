@@ -1,6 +1,7 @@
 // Measures how many bugs from public reports a default run of their part catches (docs/reference/results.md).
-import { loadReference } from '../dist/failures/selfcheck/load-reference.js';
+
 import { definedTests, PARTS } from '../dist/labs/registry.js';
+import { loadReference } from '../dist/selfcheck/load-reference.js';
 import { firstFailure } from '../scripts/first-failure.mjs';
 import { codeWith } from './planted-bug.mjs';
 import { sized } from './sized.mjs';

@@ -1,8 +1,8 @@
 // Shows the size of ten planted bugs' failures after labs shrink, with its default limits.
 
+import { countFaults, formatMs, storyOf } from '../dist/failures/shrink/describe-faults.js';
 import { SHRINK_LIMITS } from '../dist/failures/shrink/limits.js';
 import { shrink } from '../dist/failures/shrink/shrink.js';
-import { countFaults, formatMs, storyOf } from '../dist/failures/shrink/story.js';
 import { definedTest } from '../dist/labs/registry.js';
 import { plantedBugs, runnerWith } from './planted-bug.mjs';
 import { sized } from './sized.mjs';

@@ -7,9 +7,9 @@ import { runOnSeeds } from '../dist/cli/compare/compare-systems.js';
 import { plansFor } from '../dist/compare/all-faults.js';
 import { bundleSystem } from '../dist/compare/bundle-system.js';
 import { planOf } from '../dist/compare/run-plan.js';
-import { loadReference } from '../dist/failures/selfcheck/load-reference.js';
 import { playQuestion } from '../dist/lectures/play-question.js';
 import { LECTURES } from '../dist/lectures/registry.js';
+import { loadReference } from '../dist/selfcheck/load-reference.js';
 import { sized } from './sized.mjs';
 
 /** System → its lecture, and its workloads. */

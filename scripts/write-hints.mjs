@@ -3,9 +3,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { loadConfig } from '../dist/config/load-config.js';
-import { SYMPTOMS_PATH } from '../dist/failures/hints/bug-symptoms.js';
-import { runBug, symptomsOf } from '../dist/failures/hints/observe-bug.js';
-import { loadLabBugs } from '../dist/failures/selfcheck/load-lab-bugs.js';
+import { SYMPTOMS_PATH } from '../dist/failures/diagnose/hints/bug-symptoms.js';
+import { loadLabBugs } from '../dist/selfcheck/load-lab-bugs.js';
+import { runBug, symptomsOf } from '../dist/selfcheck/observe-bug.js';
 
 const wanted = new Set(process.argv.slice(2));
 const before = new Map(JSON.parse(readFileSync(SYMPTOMS_PATH, 'utf8')).map((bug) => [bug.id, bug]));

@@ -1,9 +1,9 @@
 /** Paxos: agreement on one value, and a replicated log (docs/teaching/systems/paxos.md). */
 import type { NodeRuntime, Program } from 'labs/runtime';
-import { GroupClient } from './group-client.ts';
 import { Replica, type ReplicaOptions } from './paxos/replica.ts';
 import { acceptorProgram, proposerProgram } from './paxos/single-decree.ts';
-import { requestsOf } from './register-machine.ts';
+import { GroupClient } from './shared/group-client.ts';
+import { requestsOf } from './shared/register-machine.ts';
 
 export const programs = {
   acceptor: acceptorProgram,

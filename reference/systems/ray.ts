@@ -1,9 +1,9 @@
 /** Ray's distributed futures, managed by ownership (docs/teaching/systems/ray.md). */
 import type { Outcome, Request } from 'labs/baseline';
 import type { NodeRuntime, Program } from 'labs/runtime';
-import { callUntilAnswered } from './call-until-answered.ts';
 import type { Place, RayOptions } from './ray/future.ts';
 import { Worker } from './ray/worker.ts';
+import { callUntilAnswered } from './shared/call-until-answered.ts';
 
 /** The driver has no owner that would repeat its work, so its client does. */
 async function submit(runtime: NodeRuntime<{ driver: number }>, { steps }: Request<'call'>): Promise<Outcome> {

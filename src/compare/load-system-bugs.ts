@@ -1,4 +1,4 @@
-import { loadReference } from '../failures/selfcheck/load-reference.ts';
+import { loadReference } from '../selfcheck/load-reference.ts';
 import type { SystemBug } from './system-bug.ts';
 
 /** All planted bugs of systems, loaded from `reference/planted-bugs/systems`. */

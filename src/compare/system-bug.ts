@@ -1,4 +1,4 @@
-import type { PlantedBug } from '../failures/selfcheck/planted-bug.ts';
+import type { PlantedBug } from '../selfcheck/planted-bug.ts';
 
 /**
  * A bug planted in a system that `labs compare` runs. If the checker does not find the bug, the check of the broken

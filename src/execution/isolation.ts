@@ -1,6 +1,6 @@
 import { LabsError } from '../base/errors.ts';
 import type { Config } from '../config/schema.ts';
-import { findJail, type MissingPart } from '../harness/nodes/jail/find-jail.ts';
+import { findJail, type MissingPart } from '../jail/find-jail.ts';
 import type { ProcessIsolation } from './messages.ts';
 
 export interface IsolationRequest {

@@ -1,8 +1,8 @@
 import { explainedOrder } from '../checker/explained-order.ts';
 import type { KvOperation } from '../checker/kv-history.ts';
-import { type Operation, operationsOf } from '../failures/story/operations.ts';
-import type { Json, RecordedRun } from '../failures/story/recorded-run.ts';
-import { keyOf } from '../failures/story/writes.ts';
+import { type Operation, operationsOf } from '../failures/record/operations.ts';
+import type { Json, RecordedRun } from '../failures/record/recorded-run.ts';
+import { keyOf } from '../failures/record/writes.ts';
 
 /**
  * The operations on the key that a step is about, in the longest order that explains what the clients saw.

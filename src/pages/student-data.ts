@@ -1,5 +1,5 @@
 /** The messages between the student's page of `labs ui` and its server. This file imports only types, because both use it. */
-import type { Parting } from '../failures/parting.ts';
+import type { Parting } from '../failures/diff/parting.ts';
 import type { Variation } from '../harness/variation.ts';
 import type { Verdict } from '../report/points.ts';
 

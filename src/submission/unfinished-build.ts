@@ -1,5 +1,5 @@
 import { LabsError } from '../base/errors.ts';
-import type { ProgramFailed, ProgramFault } from '../harness/nodes/jail/run-program.ts';
+import type { ProgramFailed, ProgramFault } from '../jail/run-program.ts';
 
 /** Only `build-limit` costs points (`unbuiltStatus`). */
 const CODES: Readonly<Record<ProgramFault, string>> = {

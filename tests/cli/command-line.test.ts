@@ -7,9 +7,9 @@ import { openWorkspace } from '../../src/cli/code-options.ts';
 import { completions } from '../../src/cli/completion/completions.ts';
 import { EXAMPLES, FIRST_STEPS } from '../../src/cli/help/examples.ts';
 import { makeProgram } from '../../src/cli/main.ts';
-import { fromGoTest } from '../../src/cli/test/go-flags.ts';
-import { planFor } from '../../src/cli/test/run-tests.ts';
-import { testCommand } from '../../src/cli/test/test-command.ts';
+import { fromGoTest } from '../../src/cli/run-tests/go-flags.ts';
+import { planFor } from '../../src/cli/run-tests/run-tests.ts';
+import { testCommand } from '../../src/cli/run-tests/test-command.ts';
 import { labs } from './in-process.ts';
 import { folderWith, IDLE_RAFT, raftModule } from './labs.ts';
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../src/base/package-path.ts';
-import { findJail } from '../../src/harness/nodes/jail/find-jail.ts';
+import { findJail } from '../../src/jail/find-jail.ts';
 import { buggyMembers, correctMembers, writeClass } from '../class.ts';
 import { gradesIn } from '../hostile/thieves.ts';
 import { folderWith } from './labs.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../src/base/package-path.ts';
-import { findJail } from '../../src/harness/nodes/jail/find-jail.ts';
+import { findJail } from '../../src/jail/find-jail.ts';
 import { buggyReference, commitsOldTerms, votesTwice } from '../scenario/search/buggy.ts';
 import { type CliRun, folderWith, startLabs } from './labs.ts';
 

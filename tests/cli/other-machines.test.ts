@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../src/base/package-path.ts';
-import { findJail } from '../../src/harness/nodes/jail/find-jail.ts';
+import { findJail } from '../../src/jail/find-jail.ts';
 import { folderWith } from './labs.ts';
 
 const { jail } = findJail();

@@ -6,7 +6,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { LAB_BUGS } from '../../reference/planted-bugs/labs/index.ts';
 import { labsVersion } from '../../src/base/labs-version.ts';
 import { packagePath } from '../../src/base/package-path.ts';
-import { findJail } from '../../src/harness/nodes/jail/find-jail.ts';
+import { findJail } from '../../src/jail/find-jail.ts';
 import { folderWith } from '../cli/labs.ts';
 import { hasGo } from '../go/has-go.ts';
 import { addressOf, PATIENT } from '../ui/start-ui.ts';

@@ -1,4 +1,4 @@
-import type { LabBug } from '../../../src/failures/selfcheck/planted-bug.ts';
+import type { LabBug } from '../../../src/selfcheck/planted-bug.ts';
 import { G01 } from './raft/G01-vote-no-persist.ts';
 import { G02 } from './raft/G02-timer-reset-by-stale-leader.ts';
 import { G03 } from './raft/G03-match-from-last-index.ts';

@@ -1,4 +1,4 @@
-import type { LabBug } from '../../../src/failures/selfcheck/planted-bug.ts';
+import type { LabBug } from '../../../src/selfcheck/planted-bug.ts';
 import { GG01 } from './glomers/GG01-echo-of-nothing.ts';
 import { GG02 } from './glomers/GG02-id-without-node.ts';
 import { GG03 } from './glomers/GG03-id-from-clock.ts';

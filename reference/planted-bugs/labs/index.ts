@@ -1,4 +1,4 @@
-import type { LabBug } from '../../../src/failures/selfcheck/planted-bug.ts';
+import type { LabBug } from '../../../src/selfcheck/planted-bug.ts';
 import { GLOMERS_BUGS } from './glomers.ts';
 import { KA01 } from './kvappend/KA01-appends-retry-carried-out.ts';
 import { KA02 } from './kvappend/KA02-appends-retry-reads-again.ts';

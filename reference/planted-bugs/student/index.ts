@@ -1,4 +1,4 @@
-import type { Bug } from '../../../src/failures/selfcheck/planted-bug.ts';
+import type { Bug } from '../../../src/selfcheck/planted-bug.ts';
 import type { SourcePatch } from '../../../src/submission/source-patch.ts';
 
 /** A typical mistake of students, written again as a change of a reference in Go. The patterns are model-labelled. */

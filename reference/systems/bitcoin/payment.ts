@@ -1,5 +1,5 @@
 import { type DoneAccess, numberOf, type Request, taggedNumber } from 'labs/baseline';
-import { shardOf } from '../shard-of.ts';
+import { shardOf } from '../shared/shard-of.ts';
 import { sumOf } from './check-transaction.ts';
 import type { Coin } from './coins.ts';
 import { type KeyPair, keyPairOf, type PublicKey } from './keys.ts';

@@ -1,6 +1,6 @@
 import type { NodeRuntime, Program } from 'labs/runtime';
 import { hashOf } from '../bitcoin/hash.ts';
-import { callUntilAnswered } from '../call-until-answered.ts';
+import { callUntilAnswered } from '../shared/call-until-answered.ts';
 import { corruptible } from './corruptible.ts';
 
 export interface AtlasOptions {

@@ -1,7 +1,7 @@
 import type { NodeRuntime } from 'labs/runtime';
 import { hashOf } from '../bitcoin/hash.ts';
 import type { PublicKey } from '../bitcoin/keys.ts';
-import { callUntilAnswered } from '../call-until-answered.ts';
+import { callUntilAnswered } from '../shared/call-until-answered.ts';
 import { isFileOf } from './gaia.ts';
 import type { LookupReply, SignedFile } from './messages.ts';
 import type { Wallet } from './wallet.ts';

@@ -2,7 +2,7 @@ import type { NodeRuntime } from 'labs/runtime';
 import { hashOf } from '../bitcoin/hash.ts';
 import { type KeyPair, keyPairOf } from '../bitcoin/keys.ts';
 import type { Transaction } from '../bitcoin/transaction.ts';
-import { callUntilAnswered } from '../call-until-answered.ts';
+import { callUntilAnswered } from '../shared/call-until-answered.ts';
 import { signFile } from './gaia.ts';
 import { commitmentTo, priceOf } from './names.ts';
 import { PROFILE, type Profile, Reader, type Zone } from './reader.ts';

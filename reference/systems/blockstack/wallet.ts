@@ -3,7 +3,7 @@ import { sumOf } from '../bitcoin/check-transaction.ts';
 import type { KeyPair } from '../bitcoin/keys.ts';
 import type { SendTransactionReply, ViewReply } from '../bitcoin/messages.ts';
 import { idOf, signedTransaction, type Transaction } from '../bitcoin/transaction.ts';
-import { callUntilAnswered } from '../call-until-answered.ts';
+import { callUntilAnswered } from '../shared/call-until-answered.ts';
 import { BURN_ADDRESS, type NameRecord, outputWith } from './record.ts';
 
 /** Fee for the miner, unless somebody is in a hurry. */

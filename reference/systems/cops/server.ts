@@ -1,6 +1,6 @@
 import type { NodeRuntime, Program } from 'labs/runtime';
-import { callUntilAnswered } from '../call-until-answered.ts';
-import { shardOf } from '../shard-of.ts';
+import { callUntilAnswered } from '../shared/call-until-answered.ts';
+import { shardOf } from '../shared/shard-of.ts';
 import type {
   AwaitArgs,
   Dependencies,

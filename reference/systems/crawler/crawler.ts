@@ -1,5 +1,5 @@
 import type { NodeRuntime, Program } from 'labs/runtime';
-import { callUntilAnswered } from '../call-until-answered.ts';
+import { callUntilAnswered } from '../shared/call-until-answered.ts';
 import { Channel, interrupted, Mutex, WaitGroup } from './threads.ts';
 
 /** Returns the links of a page. */

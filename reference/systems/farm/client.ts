@@ -1,6 +1,6 @@
 import type { BaselineClient, DoneAccess, Outcome, Request } from 'labs/baseline';
 import type { NodeRuntime, Program } from 'labs/runtime';
-import { executeSteps } from '../execute-steps.ts';
+import { executeSteps } from '../shared/execute-steps.ts';
 import { FarmCoordinator, type FarmCoordinatorOptions } from './coordinator.ts';
 import type { ConfigureArgs, LockReply, ResumeArgs } from './messages.ts';
 import type { Transaction } from './transaction.ts';

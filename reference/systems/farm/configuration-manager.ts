@@ -1,5 +1,5 @@
 import type { NodeRuntime, Program } from 'labs/runtime';
-import { callUntilAnswered } from '../call-until-answered.ts';
+import { callUntilAnswered } from '../shared/call-until-answered.ts';
 import { LEASE_MS } from './lease.ts';
 import type {
   Configuration,

@@ -1,4 +1,4 @@
-import { shardOf } from '../shard-of.ts';
+import { shardOf } from '../shared/shard-of.ts';
 import type { Address } from './messages.ts';
 
 /** The address of the object for a key. Keys are distributed over the regions. */

@@ -1,7 +1,7 @@
 import type { NodeRuntime, Program } from 'labs/runtime';
-import { callFor } from '../call-for.ts';
-import { callUntilAnswered } from '../call-until-answered.ts';
-import { DurableMap } from '../durable-map.ts';
+import { callFor } from '../shared/call-for.ts';
+import { callUntilAnswered } from '../shared/call-until-answered.ts';
+import { DurableMap } from '../shared/durable-map.ts';
 import { CHUNK_SIZE, type Chunk, emptyChunk, isIntact, recordsIn, write } from './chunk.ts';
 import { LEASE_MS } from './lease.ts';
 import type {

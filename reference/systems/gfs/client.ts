@@ -1,6 +1,6 @@
 import type { BaselineClient, Outcome, Request } from 'labs/baseline';
 import type { NodeRuntime, Program } from 'labs/runtime';
-import { callUntilAnswered } from '../call-until-answered.ts';
+import { callUntilAnswered } from '../shared/call-until-answered.ts';
 import { CHUNK_SIZE, frame, recordsIn } from './chunk.ts';
 import type { AppendArgs, AppendReply, FileChunks, Handle, LastChunkArgs, Placement, PushArgs } from './messages.ts';
 

@@ -1,8 +1,8 @@
 import type { NodeRuntime, Program } from 'labs/runtime';
-import { callUntilAnswered } from '../call-until-answered.ts';
-import { DiskLog, type LoggedState } from '../disk-log.ts';
-import { shardOf } from '../shard-of.ts';
-import { Watermark } from '../watermark.ts';
+import { callUntilAnswered } from '../shared/call-until-answered.ts';
+import { DiskLog, type LoggedState } from '../shared/disk-log.ts';
+import { shardOf } from '../shared/shard-of.ts';
+import { Watermark } from '../shared/watermark.ts';
 import type { Change, InvalidateArgs, ReplicateArgs, WriteArgs } from './messages.ts';
 
 /** Pause after a replica has not answered, ms. */

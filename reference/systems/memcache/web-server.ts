@@ -1,7 +1,7 @@
 import type { BaselineClient, DoneAccess, Outcome, Request } from 'labs/baseline';
 import type { NodeRuntime, Program } from 'labs/runtime';
-import { callUntilAnswered } from '../call-until-answered.ts';
-import { shardOf } from '../shard-of.ts';
+import { callUntilAnswered } from '../shared/call-until-answered.ts';
+import { shardOf } from '../shared/shard-of.ts';
 import { CacheClient } from './cache-client.ts';
 import type { GetReply, WriteArgs } from './messages.ts';
 

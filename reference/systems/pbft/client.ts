@@ -1,6 +1,6 @@
 import type { NodeRuntime, Program } from 'labs/runtime';
-import { type Command, requestsOf } from '../register-machine.ts';
-import { within } from '../within.ts';
+import { type Command, requestsOf } from '../shared/register-machine.ts';
+import { within } from '../shared/within.ts';
 import { Group, type GroupOptions } from './group.ts';
 import { type Message, sign } from './messages.ts';
 

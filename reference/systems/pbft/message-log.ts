@@ -1,5 +1,5 @@
 import type { Persister } from 'labs/rpc';
-import { DiskLog } from '../disk-log.ts';
+import { DiskLog } from '../shared/disk-log.ts';
 import type { Message, Prepared } from './messages.ts';
 
 type Kept = Message<'ViewChange' | 'NewView' | 'PrePrepare' | 'State'> | ({ type: 'Prepared' } & Prepared);

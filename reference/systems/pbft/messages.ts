@@ -1,5 +1,5 @@
 import { fnv1a } from 'labs/fnv1a';
-import type { Command, MachineState, Result } from '../register-machine.ts';
+import type { Command, MachineState, Result } from '../shared/register-machine.ts';
 
 /** The messages of Castro & Liskov 1999, section 4. `n` is a sequence number. */
 export type Body =

@@ -1,5 +1,5 @@
 import type { NodeRuntime, Program } from 'labs/runtime';
-import { within } from '../within.ts';
+import { within } from '../shared/within.ts';
 
 const PATIENCE_MS = 1_000;
 

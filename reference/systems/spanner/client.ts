@@ -1,8 +1,8 @@
 import type { BaselineClient, DoneAccess, Outcome, Request } from 'labs/baseline';
 import { TrueTime } from 'labs/programs/true-time';
 import type { NodeRuntime, Program } from 'labs/runtime';
-import { executeSteps } from '../execute-steps.ts';
-import { GroupClient } from '../group-client.ts';
+import { executeSteps } from '../shared/execute-steps.ts';
+import { GroupClient } from '../shared/group-client.ts';
 import type { Priority, Timestamp } from './messages.ts';
 import { readAt } from './read-only.ts';
 import { Transaction } from './transaction.ts';

@@ -1,5 +1,5 @@
 import type { TrueTime } from 'labs/programs/true-time';
-import type { GroupClient } from '../group-client.ts';
+import type { GroupClient } from '../shared/group-client.ts';
 import type { GroupState } from './group-state.ts';
 import type { LockTable } from './lock-table.ts';
 import type { GroupRecord, Timestamp, VoteArgs, VoteReply } from './messages.ts';

@@ -1,6 +1,6 @@
 import type { TrueTime } from 'labs/programs/true-time';
-import type { GroupClient } from '../group-client.ts';
-import { type LeadContext, Term } from '../led-replica.ts';
+import type { GroupClient } from '../shared/group-client.ts';
+import { type LeadContext, Term } from '../shared/led-replica.ts';
 import { Coordinator } from './coordinator.ts';
 import type { GroupState } from './group-state.ts';
 import type { LeaderContext } from './leader-context.ts';

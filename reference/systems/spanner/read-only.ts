@@ -1,6 +1,6 @@
 import type { NodeRuntime } from 'labs/runtime';
-import { byShard } from '../shard-of.ts';
-import { within } from '../within.ts';
+import { byShard } from '../shared/shard-of.ts';
+import { within } from '../shared/within.ts';
 import type { SnapshotReadArgs, SnapshotReadReply, Timestamp } from './messages.ts';
 
 /** Time after which another replica is asked, ms. A replica without an answer by then is far behind, or cut off. */

@@ -1,5 +1,5 @@
-import type { GroupClient } from '../group-client.ts';
-import { byShard, shardOf } from '../shard-of.ts';
+import type { GroupClient } from '../shared/group-client.ts';
+import { byShard, shardOf } from '../shared/shard-of.ts';
 import type {
   CommitArgs,
   Outcome,

@@ -1,6 +1,6 @@
 import type { BaselineClient, Outcome, Request } from 'labs/baseline';
 import type { NodeRuntime, Program } from 'labs/runtime';
-import { callUntilAnswered } from '../call-until-answered.ts';
+import { callUntilAnswered } from '../shared/call-until-answered.ts';
 import type { SubmitArgs } from './messages.ts';
 
 /** A user who submits programs. A program changes nothing, so it may run again when the driver has crashed. */

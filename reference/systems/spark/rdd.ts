@@ -1,4 +1,4 @@
-import { shardOf } from '../shard-of.ts';
+import { shardOf } from '../shared/shard-of.ts';
 
 export type Pair<K, V> = readonly [K, V];
 

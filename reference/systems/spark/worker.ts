@@ -1,6 +1,6 @@
 import type { NodeRuntime, Program } from 'labs/runtime';
 import { GfsClient, type GfsClientOptions } from '../gfs/client.ts';
-import { within } from '../within.ts';
+import { within } from '../shared/within.ts';
 import type { FetchArgs, TaskArgs, TaskReply } from './messages.ts';
 import { readPartition, writePartition } from './partition-file.ts';
 import { nameOf, type Pair, partitionOf, type Rdd } from './rdd.ts';

@@ -1,7 +1,7 @@
 import type { BaselineClient, Outcome, Request } from 'labs/baseline';
 import type { NodeRuntime, Program } from 'labs/runtime';
 import { type KeyPair, keyPairOf } from '../bitcoin/keys.ts';
-import { executeSteps } from '../execute-steps.ts';
+import { executeSteps } from '../shared/execute-steps.ts';
 import { Blocks, type Hash } from './blocks.ts';
 import { Connection, type UserOptions } from './connection.ts';
 import { FileSystem } from './file-system.ts';

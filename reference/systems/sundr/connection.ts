@@ -1,5 +1,5 @@
 import type { NodeRuntime } from 'labs/runtime';
-import { callUntilAnswered } from '../call-until-answered.ts';
+import { callUntilAnswered } from '../shared/call-until-answered.ts';
 import type { Hash } from './blocks.ts';
 import type { EndArgs, Signed, Turn, User } from './messages.ts';
 

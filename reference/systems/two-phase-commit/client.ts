@@ -1,7 +1,7 @@
 import type { BaselineClient, DoneAccess, Outcome, Request } from 'labs/baseline';
 import type { NodeRuntime, Program } from 'labs/runtime';
-import { executeSteps } from '../execute-steps.ts';
-import { GroupClient } from '../group-client.ts';
+import { executeSteps } from '../shared/execute-steps.ts';
+import { GroupClient } from '../shared/group-client.ts';
 import { Aborted, Transaction } from './transaction.ts';
 
 /** Number of attempts for a transaction that is aborted, before its application gets an error. */

@@ -1,8 +1,8 @@
 import type { NodeRuntime } from 'labs/runtime';
-import { callUntilAnswered } from '../call-until-answered.ts';
-import { type LeadContext, Term } from '../led-replica.ts';
-import { shardOf } from '../shard-of.ts';
-import { within } from '../within.ts';
+import { callUntilAnswered } from '../shared/call-until-answered.ts';
+import { type LeadContext, Term } from '../shared/led-replica.ts';
+import { shardOf } from '../shared/shard-of.ts';
+import { within } from '../shared/within.ts';
 import type { CoordinatorRecord, CoordinatorState } from './coordinator-state.ts';
 import { victimOf } from './deadlock.ts';
 import type {

@@ -1,4 +1,4 @@
-import type { LoggedState } from '../disk-log.ts';
+import type { LoggedState } from '../shared/disk-log.ts';
 import type { BranchId, TransactionId } from './messages.ts';
 
 /** A branch that has voted YES: all that the participant needs to commit it, even after a crash. */

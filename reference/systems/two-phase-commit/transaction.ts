@@ -1,4 +1,4 @@
-import type { GroupClient } from '../group-client.ts';
+import type { GroupClient } from '../shared/group-client.ts';
 import type { AccessArgs, AccessReply, CommitArgs, TransactionId } from './messages.ts';
 
 /** Thrown in the application when its transaction is aborted. */

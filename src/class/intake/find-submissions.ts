@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync, readdirSync, type Stats, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
-import type { Jail } from '../../harness/nodes/jail/jail.ts';
+import type { Jail } from '../../jail/jail.ts';
 import { fileAt } from '../../submission/file-at.ts';
 import { SIGNS } from '../../submission/find-submission.ts';
 import { withWholeLogins } from './blackboard-logins.ts';

@@ -1,9 +1,9 @@
 import { tmpdir } from 'node:os';
 import * as z from 'zod';
 import { LabsError } from '../../base/errors.ts';
-import type { Jail } from '../../harness/nodes/jail/jail.ts';
-import { askScript } from '../../harness/nodes/jail/jailed-script.ts';
-import { ProgramFailed } from '../../harness/nodes/jail/run-program.ts';
+import type { Jail } from '../../jail/jail.ts';
+import { askScript } from '../../jail/jailed-script.ts';
+import { ProgramFailed } from '../../jail/run-program.ts';
 import type { HandIn } from './read-hand-in.ts';
 import { BYTES_MAX, digestOf, FILES_MAX, type SubmissionFiles } from './submission-files.ts';
 import { type Download, UPLOAD_BYTES_MAX } from './unpack-download.ts';

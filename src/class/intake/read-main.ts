@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
-import { answerRequest } from '../../harness/nodes/jail/jailed-script.ts';
+import { answerRequest } from '../../jail/jailed-script.ts';
 import { type HandIn, readHandIn } from './read-hand-in.ts';
 import type { ReadAnswer } from './read-in-jail.ts';
 import { unreadable } from './submission-files.ts';

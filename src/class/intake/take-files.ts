@@ -2,7 +2,7 @@ import { accessSync, constants, cpSync, existsSync, rmSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
-import type { Jail } from '../../harness/nodes/jail/jail.ts';
+import type { Jail } from '../../jail/jail.ts';
 import { SIGNS } from '../../submission/find-submission.ts';
 import type { Sign } from '../../submission/submission.ts';
 import type { ClassEntry } from '../record/journal-record.ts';

@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import { addExecutionOptions } from '../test/test-command.ts';
+import { addExecutionOptions } from '../run-tests/test-command.ts';
 import type { CiOptions } from './run-ci.ts';
 
 /** `labs ci [part…]` */

@@ -10,16 +10,16 @@ import { packagePath } from '../../base/package-path.ts';
 import { referencePath } from '../../base/reference-path.ts';
 import { suggest } from '../../base/suggest.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
-import { bugsOf } from '../../failures/selfcheck/load-lab-bugs.ts';
-import type { LabBug } from '../../failures/selfcheck/planted-bug.ts';
 import { COURSES } from '../../labs/courses/registry.ts';
+import { bugsOf } from '../../selfcheck/load-lab-bugs.ts';
+import type { LabBug } from '../../selfcheck/planted-bug.ts';
 import { writePatched } from '../../submission/source-patch.ts';
 import { runExplain } from '../explain/run-explain.ts';
 import { labsCommand } from '../labs-command.ts';
 import { openBrowser } from '../open-browser.ts';
 import { checkOutput } from '../output-file.ts';
+import { runTests } from '../run-tests/run-tests.ts';
 import { shellWord } from '../shell-word.ts';
-import { runTests } from '../test/run-tests.ts';
 
 /** A correct program, a bug for it, and the test that finds the bug. */
 interface Demo {

@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import { addCodeOptions } from '../test/test-command.ts';
+import { addCodeOptions } from '../run-tests/test-command.ts';
 import type { ExplainOptions } from './explain-options.ts';
 
 /** `labs explain TOKEN|FILE`, and `labs explain PART --coverage` */

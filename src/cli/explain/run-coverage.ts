@@ -21,8 +21,8 @@ import { loadCode, openWorkspace } from '../code-options.ts';
 import { findRun } from '../find-run.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
 import { parseJobs } from '../parse-count.ts';
+import { chooseTests } from '../run-tests/choose-tests.ts';
 import { terminalSpinner } from '../spinner.ts';
-import { chooseTests } from '../test/choose-tests.ts';
 import { type ExplainOptions, hasQuestion } from './explain-options.ts';
 import { hanging } from './tell-code.ts';
 

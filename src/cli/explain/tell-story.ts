@@ -2,10 +2,10 @@ import chalk from 'chalk';
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { wrapText } from '../../base/wrap-text.ts';
+import { keyRows, turnAt, wordsOf } from '../../failures/explain/key-rows.ts';
+import type { Story } from '../../failures/explain/story.ts';
 import type { CodeOfRun } from '../../failures/own-code/code-of-run.ts';
 import { decisionIn } from '../../failures/own-code/decision.ts';
-import { keyRows, turnAt, wordsOf } from '../../failures/story/key-rows.ts';
-import type { Story } from '../../failures/story/story.ts';
 import { windowColumns } from '../window-columns.ts';
 import { hanging, placeOf, tellDecision } from './tell-code.ts';
 

@@ -9,20 +9,15 @@ import { loadSystemBugs } from '../../compare/load-system-bugs.ts';
 import { type LoadedConfig, loadConfig } from '../../config/load-config.ts';
 import { type Cell, partsCalled, planCells } from '../../execution/plan.ts';
 import { runCells } from '../../execution/run-cells.ts';
-import {
-  isSound,
-  type ReferenceReport,
-  type SelfcheckDocument,
-  selfcheckDocument,
-} from '../../failures/selfcheck/document.ts';
-import { bugsOf } from '../../failures/selfcheck/load-lab-bugs.ts';
-import { loadReference } from '../../failures/selfcheck/load-reference.ts';
-import { describeHints, selfcheckPage } from '../../failures/selfcheck/page.ts';
-import type { LabBug } from '../../failures/selfcheck/planted-bug.ts';
-import { type BugReport, checkBug } from '../../failures/selfcheck/selfcheck.ts';
-import type { Variant } from '../../failures/selfcheck/variant.ts';
 import { type Course, testsOf } from '../../labs/courses/course.ts';
 import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
+import { isSound, type ReferenceReport, type SelfcheckDocument, selfcheckDocument } from '../../selfcheck/document.ts';
+import { bugsOf } from '../../selfcheck/load-lab-bugs.ts';
+import { loadReference } from '../../selfcheck/load-reference.ts';
+import { describeHints, selfcheckPage } from '../../selfcheck/page.ts';
+import type { LabBug } from '../../selfcheck/planted-bug.ts';
+import { type BugReport, checkBug } from '../../selfcheck/selfcheck.ts';
+import type { Variant } from '../../selfcheck/variant.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
 import type { LoadOptions } from '../../submission/submission.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';

@@ -1,6 +1,6 @@
 import { Command } from 'commander';
 import { SHRINK_LIMITS } from '../../failures/shrink/limits.ts';
-import { addCodeOptions } from '../test/test-command.ts';
+import { addCodeOptions } from '../run-tests/test-command.ts';
 import type { ShrinkCommandOptions } from './run-shrink.ts';
 
 /** `labs shrink TOKEN|FILE` */

@@ -7,8 +7,8 @@ import { findHandOut } from '../../submission/go/hand-out.ts';
 import type { Project } from '../../ui/student/project.ts';
 import { type CodeOptions, loadCode, openWorkspace, replayOptions, type Workspace } from '../code-options.ts';
 import { parseJobs } from '../parse-count.ts';
-import { whereToStart } from '../test/not-begun.ts';
-import { planFor } from '../test/run-tests.ts';
+import { whereToStart } from '../run-tests/not-begun.ts';
+import { planFor } from '../run-tests/run-tests.ts';
 
 export interface ProjectOptions extends CodeOptions {
   seeds?: string;

@@ -24,7 +24,7 @@ export const powerFailure: Question = {
   ruleOff: {
     rule: 'replicas write records and version numbers to their disks before the client is told (lecture 3)',
     bug: 'Chunkservers keep their chunks in memory only.',
-    patches: [{ file: 'durable-map.ts', find: 'this.#persister.saveState(', replace: 'String(' }],
+    patches: [{ file: 'shared/durable-map.ts', find: 'this.#persister.saveState(', replace: 'String(' }],
   },
   anomaly: 'no: a reader gets no answer',
 };

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync, statSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeWhole } from '../../base/write-whole.ts';
-import type { Jail } from '../../harness/nodes/jail/jail.ts';
+import type { Jail } from '../../jail/jail.ts';
 import { OWN, writableFolder } from '../cache.ts';
 import { pruneCache } from '../prune-cache.ts';
 import { type BuildRequest, buildSubmission } from './build.ts';

@@ -1,4 +1,4 @@
-import { RecordedRun } from '../../failures/story/recorded-run.ts';
+import { RecordedRun } from '../../failures/record/recorded-run.ts';
 import type { RunRecord } from '../../labs/lab-test/observed-run/run-record.ts';
 import type { PlayedRun } from '../../pages/lecture-data.ts';
 import type { Request } from '../../sdk/baseline.ts';

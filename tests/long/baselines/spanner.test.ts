@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { shardOf } from '../../../reference/systems/shard-of.ts';
+import { shardOf } from '../../../reference/systems/shared/shard-of.ts';
 import { spanner } from '../../../src/compare/systems/spanner.ts';
 import { FaultInjector } from '../../../src/harness/faults/injector.ts';
 import type { SimNode } from '../../../src/harness/nodes/sim-node.ts';

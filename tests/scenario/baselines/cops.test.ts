@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { shardOf } from '../../../reference/systems/shard-of.ts';
+import { shardOf } from '../../../reference/systems/shared/shard-of.ts';
 import type { System } from '../../../src/compare/system.ts';
 import { copsGt, eventual } from '../../../src/compare/systems/cops.ts';
 import type { SimNode } from '../../../src/harness/nodes/sim-node.ts';

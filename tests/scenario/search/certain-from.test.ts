@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findCertainFrom } from '../../../src/failures/certain-from.ts';
+import { findCertainFrom } from '../../../src/failures/explain/certain-from.ts';
 import type { Variation } from '../../../src/harness/variation.ts';
 import { RunRecorder } from '../../../src/labs/lab-test/observed-run/run-recorder.ts';
 import { type Patch, raftBundle, raftTest, runRaft } from '../harness/raft-run.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { hintFromStory } from '../../../src/failures/hints/hint-from-story.ts';
-import { Story } from '../../../src/failures/story/story.ts';
+import { hintFromStory } from '../../../src/failures/diagnose/hints/hint-from-story.ts';
+import { Story } from '../../../src/failures/explain/story.ts';
 import { mistakeWith, recordedRun } from './broken-rules.ts';
 
 const inFile = (file: string) => (find: string, replace: string) => ({ file, find, replace });

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
-import { hintFor } from '../../../src/failures/hints/hint-for.ts';
-import { runBug, symptomsOf } from '../../../src/failures/hints/observe-bug.ts';
-import { loadLabBugs } from '../../../src/failures/selfcheck/load-lab-bugs.ts';
-import type { LabBug } from '../../../src/failures/selfcheck/planted-bug.ts';
+import { hintFor } from '../../../src/failures/diagnose/hints/hint-for.ts';
+import { loadLabBugs } from '../../../src/selfcheck/load-lab-bugs.ts';
+import { runBug, symptomsOf } from '../../../src/selfcheck/observe-bug.ts';
+import type { LabBug } from '../../../src/selfcheck/planted-bug.ts';
 
 /** A seed from which no hints were made. */
 const SEED = 11;

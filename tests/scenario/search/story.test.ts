@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
-import { describeStep } from '../../../src/failures/story/describe-step.ts';
-import { RecordedRun } from '../../../src/failures/story/recorded-run.ts';
-import { DETAIL, type Row, Story } from '../../../src/failures/story/story.ts';
+import { DETAIL, type Row, Story } from '../../../src/failures/explain/story.ts';
+import { describeStep } from '../../../src/failures/record/describe-step.ts';
+import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { RunRecorder } from '../../../src/labs/lab-test/observed-run/run-recorder.ts';
 import type { RunFailure, TestRun } from '../../../src/labs/lab-test/test-run.ts';
 import { type Patch, raftBundle, raftTest, runRaft } from '../harness/raft-run.ts';

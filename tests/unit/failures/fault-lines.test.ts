@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { faultLines } from '../../../src/failures/story/fault-lines.ts';
+import { faultLines } from '../../../src/failures/record/fault-lines.ts';
 
 const name = (id: number) => `server ${id}`;
 const told = (atMs: number, text: string, ...nodes: number[]) => ({ atMs, text, groups: [nodes] });

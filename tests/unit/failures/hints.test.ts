@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { type BugSymptoms, bugSymptoms } from '../../../src/failures/hints/bug-symptoms.ts';
-import { nearestBug, type Outcome } from '../../../src/failures/hints/nearest-bug.ts';
-import { loadLabBugs } from '../../../src/failures/selfcheck/load-lab-bugs.ts';
+import { type BugSymptoms, bugSymptoms } from '../../../src/failures/diagnose/hints/bug-symptoms.ts';
+import { nearestBug, type Outcome } from '../../../src/failures/diagnose/hints/nearest-bug.ts';
 import { TESTS } from '../../../src/labs/registry.ts';
+import { loadLabBugs } from '../../../src/selfcheck/load-lab-bugs.ts';
 
 const TWICE = 'one vote per term: server N voted for two candidates in term N';
 const NOT_AGREED = 'agreement: the servers failed to reach agreement on "…"';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { bubblewrapRemedy } from '../../../src/harness/nodes/jail/find-jail.ts';
+import { bubblewrapRemedy } from '../../../src/jail/find-jail.ts';
 
 test.each([
   [

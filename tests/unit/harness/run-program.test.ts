@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { findJail } from '../../../src/harness/nodes/jail/find-jail.ts';
-import type { JailedProgram, Mount } from '../../../src/harness/nodes/jail/jail.ts';
-import { runProgram } from '../../../src/harness/nodes/jail/run-program.ts';
+import { findJail } from '../../../src/jail/find-jail.ts';
+import type { JailedProgram, Mount } from '../../../src/jail/jail.ts';
+import { runProgram } from '../../../src/jail/run-program.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 

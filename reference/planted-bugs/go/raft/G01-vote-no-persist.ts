@@ -1,4 +1,4 @@
-import type { LabBug } from '../../../../src/failures/selfcheck/planted-bug.ts';
+import type { LabBug } from '../../../../src/selfcheck/planted-bug.ts';
 import { R02 } from '../../labs/raft/R02-vote-no-persist.ts';
 
 export const G01: LabBug = {

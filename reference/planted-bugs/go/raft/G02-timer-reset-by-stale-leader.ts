@@ -1,4 +1,4 @@
-import type { LabBug } from '../../../../src/failures/selfcheck/planted-bug.ts';
+import type { LabBug } from '../../../../src/selfcheck/planted-bug.ts';
 import { R12 } from '../../labs/raft/R12-timer-reset-by-stale-leader.ts';
 
 export const G02: LabBug = {

@@ -1,4 +1,4 @@
-import type { LabBug } from '../../../../src/failures/selfcheck/planted-bug.ts';
+import type { LabBug } from '../../../../src/selfcheck/planted-bug.ts';
 import { R22 } from '../../labs/raft/R22-match-from-last-index.ts';
 
 export const G03: LabBug = {

@@ -1,4 +1,4 @@
-import type { LabBug } from '../../../../src/failures/selfcheck/planted-bug.ts';
+import type { LabBug } from '../../../../src/selfcheck/planted-bug.ts';
 
 export const R59: LabBug = {
   id: 'R59',

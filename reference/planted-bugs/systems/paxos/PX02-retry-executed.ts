@@ -15,5 +15,5 @@ export const PX02: SystemBug = {
     requests: 6000,
     ratePerS: 400,
   },
-  patches: [{ file: 'register-machine.ts', find: ' || this.resultOf(command) !== undefined', replace: '' }],
+  patches: [{ file: 'shared/register-machine.ts', find: ' || this.resultOf(command) !== undefined', replace: '' }],
 };

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { describeStep, nameOf } from '../../../failures/story/describe-step.ts';
+import { describeStep, nameOf } from '../../../failures/record/describe-step.ts';
 import type { RecordedMessage, RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import { fitText, widthOf } from './fit-name.ts';
 import { formatSpan } from './format.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
-import { nameOf } from '../../../failures/story/describe-step.ts';
-import type { RecordedRun } from '../../../failures/story/recorded-run.ts';
+import { nameOf } from '../../../failures/record/describe-step.ts';
+import type { RecordedRun } from '../../../failures/record/recorded-run.ts';
 import type { RecordedMessage, RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import { describeLoss } from './arrows.tsx';
 import { formatSpan } from './format.ts';

@@ -1,5 +1,5 @@
-import { faultLines } from '../../../failures/story/fault-lines.ts';
-import type { RecordedRun } from '../../../failures/story/recorded-run.ts';
+import { faultLines } from '../../../failures/record/fault-lines.ts';
+import type { RecordedRun } from '../../../failures/record/recorded-run.ts';
 import type { RecordedFault } from '../../../labs/lab-test/observed-run/run-record.ts';
 import type { Geometry } from './geometry.ts';
 

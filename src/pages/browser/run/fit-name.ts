@@ -1,4 +1,4 @@
-import { cutMiddle } from '../../../failures/story/describe-step.ts';
+import { cutMiddle } from '../../../failures/record/describe-step.ts';
 import { shortName } from './format.ts';
 
 const canvas = document.createElement('canvas').getContext('2d');

@@ -1,4 +1,4 @@
-import type { LogEntry } from '../../../failures/story/saved-state.ts';
+import type { LogEntry } from '../../../failures/record/saved-state.ts';
 import { termClass } from './format.ts';
 
 const SHOWN = 4;

@@ -1,7 +1,7 @@
-import { nameOf, shorten, showValue } from '../../../failures/story/describe-step.ts';
-import type { Operation } from '../../../failures/story/operations.ts';
-import type { Json, RecordedRun } from '../../../failures/story/recorded-run.ts';
-import { keyOf } from '../../../failures/story/writes.ts';
+import { nameOf, shorten, showValue } from '../../../failures/record/describe-step.ts';
+import type { Operation } from '../../../failures/record/operations.ts';
+import type { Json, RecordedRun } from '../../../failures/record/recorded-run.ts';
+import { keyOf } from '../../../failures/record/writes.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import type { PageState } from './page-state.ts';
 

@@ -1,4 +1,4 @@
-import type { RecordedRun } from '../../../failures/story/recorded-run.ts';
+import type { RecordedRun } from '../../../failures/record/recorded-run.ts';
 
 /** Height of a line with a name. */
 const NAME_PX = 12;

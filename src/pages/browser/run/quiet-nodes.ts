@@ -1,4 +1,4 @@
-import type { Story } from '../../../failures/story/story.ts';
+import type { Story } from '../../../failures/explain/story.ts';
 
 /** With so few lanes there is room for all. */
 const LANES_MAX = 8;

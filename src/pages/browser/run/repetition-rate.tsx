@@ -1,5 +1,5 @@
-import type { RecordedRun } from '../../../failures/story/recorded-run.ts';
-import type { Repetition } from '../../../failures/story/repetitions.ts';
+import type { RecordedRun } from '../../../failures/record/recorded-run.ts';
+import type { Repetition } from '../../../failures/record/repetitions.ts';
 
 const BARS = 48;
 const HEIGHT = 26;

@@ -1,7 +1,7 @@
 import { showTimes } from '../../../base/show-number.ts';
-import { describeStep } from '../../../failures/story/describe-step.ts';
-import type { Exhibit } from '../../../failures/story/exhibit.ts';
-import type { FaultRow, FoldRow, Row, StepRow } from '../../../failures/story/story.ts';
+import type { Exhibit } from '../../../failures/diagnose/exhibit.ts';
+import type { FaultRow, FoldRow, Row, StepRow } from '../../../failures/explain/story.ts';
+import { describeStep } from '../../../failures/record/describe-step.ts';
 import { Arrows } from './arrows.tsx';
 import { FaultMarks, faultWords } from './fault-marks.tsx';
 import { fitText } from './fit-name.ts';

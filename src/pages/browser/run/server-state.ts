@@ -1,7 +1,7 @@
-import { field } from '../../../failures/story/describe-step.ts';
-import type { Json, RecordedRun } from '../../../failures/story/recorded-run.ts';
-import { stateAt } from '../../../failures/story/saved-state.ts';
-import { CONFIGURATION } from '../../../failures/story/writes.ts';
+import { field } from '../../../failures/record/describe-step.ts';
+import type { Json, RecordedRun } from '../../../failures/record/recorded-run.ts';
+import { stateAt } from '../../../failures/record/saved-state.ts';
+import { CONFIGURATION } from '../../../failures/record/writes.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 
 /** A field whose value differs after a step. */

@@ -1,5 +1,5 @@
-import type { Parting } from '../../../failures/parting.ts';
-import { DETAIL } from '../../../failures/story/story.ts';
+import type { Parting } from '../../../failures/diff/parting.ts';
+import { DETAIL } from '../../../failures/explain/story.ts';
 import { counted, formatMoment } from '../run/format.ts';
 import type { PageState } from '../run/page-state.ts';
 import type { Tab } from './student-page.ts';

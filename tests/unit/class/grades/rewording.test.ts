@@ -7,7 +7,7 @@ import { migratedFailure } from '../../../../src/class/record/migrated-failure.t
 import { unitsOf } from '../../../../src/class/record/units.ts';
 import { blameHarness } from '../../../../src/execution/machine-fault.ts';
 import { unbuiltRun, unbuiltStatus } from '../../../../src/execution/submission-fault.ts';
-import { runProgram } from '../../../../src/harness/nodes/jail/run-program.ts';
+import { runProgram } from '../../../../src/jail/run-program.ts';
 import { explainDeath } from '../../../../src/labs/lab-test/explain-death.ts';
 import { electionSafety } from '../../../../src/labs/servers/properties.ts';
 import { unsupportedGo } from '../../../../src/submission/go/go-versions.ts';

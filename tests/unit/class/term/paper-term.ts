@@ -18,7 +18,7 @@ import type { RegradeOptions } from '../../../../src/cli/regrade/regrade-options
 import { regradeSpec } from '../../../../src/cli/regrade/regrade-spec.ts';
 import { assignmentsOf } from '../../../../src/config/assignments.ts';
 import { type LoadedConfig, loadConfig } from '../../../../src/config/load-config.ts';
-import type { Jail } from '../../../../src/harness/nodes/jail/jail.ts';
+import type { Jail } from '../../../../src/jail/jail.ts';
 import { folderWith } from '../../../cli/labs.ts';
 import { type Files, writeFiles } from '../../../hand-ins.ts';
 import { recordOf, run } from '../grades/small-class.ts';

@@ -1,0 +1,63 @@
+import { Command, Option } from 'commander';
+import type { HintLevel } from '../../failures/diagnose/hints/hint-for.ts';
+import { addConfigOptions, addSuiteOptions } from '../config-options.ts';
+import { addReportOptions } from '../report-options.ts';
+import { addIdleGoFlags } from './go-flags.ts';
+import type { TestOptions } from './test-options.ts';
+
+const HINT_LEVELS: HintLevel[] = ['off', 'rule', 'scenario'];
+
+/** Adds the options that decide which code runs. */
+export function addCodeOptions(command: Command): Command {
+  return addSuiteOptions(addConfigOptions(command))
+    .option('--submission <dir>', 'folder with the code to test (default: from grading.config.json)')
+    .option('--with <lab=dir...>', 'take one lab from another folder, or from the reference solution: raft=reference')
+    .addOption(new Option('--go <version>', 'Go version of the original run, from its replay line').hideHelp());
+}
+
+/** Adds the options of all commands that run tests and report. */
+export function addExecutionOptions(command: Command): Command {
+  return addReportOptions(addCodeOptions(command))
+    .addOption(
+      new Option('--hints <level>', 'how much a failure reveals (default: from the config)').choices(HINT_LEVELS),
+    )
+    .addOption(
+      new Option('--host <name>', 'run servers in the tester’s process (vm) or in a sandbox (process)').choices([
+        'vm',
+        'process',
+      ]),
+    )
+    .option('--strict-isolation', 'give each server its own sandbox, instead of one per test')
+    .option('-v, --verbose', 'show what the servers print, with server and virtual time');
+}
+
+/** Adds the options that `test` and `replay` share. */
+export function addRunOptions(command: Command): Command {
+  return addExecutionOptions(command).option(
+    '--inspect [[host:]port]',
+    'wait for a debugger, by default at 127.0.0.1:9229',
+  );
+}
+
+/** `labs test <part…>` */
+export function testCommand(): Command {
+  const command = new Command('test')
+    .description('test a part, a lab, or everything')
+    .argument(
+      '[part...]',
+      'parts (raft/log, or 3B), labs (raft, or 3), tests (raft/log/backup, or TestBackup3B), or all (default: the labs that you have started)',
+    )
+    .option('--run <pattern>', 'like go test -run: only tests whose name matches this regular expression')
+    .option('--test <pattern>', 'only tests whose name contains this string')
+    .option('--seed <n>', 'seed of the first run')
+    .option('--seeds <k>', 'number of different runs of each test')
+    .option('--jobs <j>', 'worker processes (default: one per core)')
+    .option('--bail', 'stop at the first failure')
+    .option('--check-determinism', 'run each test twice, and show the first event that differs')
+    .option('--html <dir>', 'write a web page about each failure into this folder')
+    .option('--watch', 'rerun the tests whenever you save a file');
+  return addIdleGoFlags(addRunOptions(command)).action(async (parts: string[], options: TestOptions) => {
+    const { runTests } = await import('./run-tests.ts');
+    process.exitCode = await runTests(parts, options);
+  });
+}

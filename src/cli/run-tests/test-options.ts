@@ -1,0 +1,23 @@
+import type { HintLevel } from '../../failures/diagnose/hints/hint-for.ts';
+import type { CodeOptions } from '../code-options.ts';
+import type { ReportOptions } from '../reports.ts';
+
+/** The options as commander delivers them: text, or a boolean for a flag. */
+export interface TestOptions extends CodeOptions, ReportOptions {
+  verbose?: boolean;
+  inspect?: string | true;
+  /** A regular expression for names of tests, as `go test -run` takes it. */
+  run?: string;
+  test?: string;
+  seed?: string;
+  seeds?: string;
+  jobs?: string;
+  bail?: boolean;
+  watch?: boolean;
+  checkDeterminism?: boolean;
+  /** Folder for the pages of runs that failed. */
+  html?: string;
+  hints?: HintLevel;
+  host?: 'vm' | 'process';
+  strictIsolation?: boolean;
+}

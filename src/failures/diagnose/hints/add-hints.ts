@@ -1,0 +1,81 @@
+import { runInNewContext } from 'node:vm';
+import { known } from '../../../base/assert.ts';
+import type { CellRun } from '../../../execution/cell-run.ts';
+import { CellRunner, type CellRunnerOptions } from '../../../execution/cell-runner.ts';
+import type { CellResult } from '../../../execution/run-cells.ts';
+import { exactlyOnce } from '../../../labs/key-value/properties.ts';
+import { signatureOf } from '../../../labs/lab-test/signature.ts';
+import type { RunFailure } from '../../../labs/lab-test/test-run.ts';
+import { RecordedRun } from '../../record/recorded-run.ts';
+import { exhibitsOf } from '../exhibits.ts';
+import { findersOf } from '../mistakes/find-mistake.ts';
+import { grouped } from '../mistakes/finder.ts';
+import { hintFromStory } from './hint-from-story.ts';
+
+/** The events of all runs that one command repeats for their hints. They take a few seconds. */
+const EVENTS_MAX = 100_000;
+/** A run whose messages are larger together is not recorded. */
+const BYTES_MAX = 100_000_000;
+/** The story of a long run takes a second. This limit ends the reading of a run that was made to be slow to read. */
+const READING_MS_MAX = 10_000;
+
+/**
+ * Gives the first failing run of each test the hint that follows from its story. If that would take long, each kind of failure
+ * has its turn before any has a second one.
+ */
+export async function addHints(results: readonly CellResult[], options: CellRunnerOptions): Promise<CellResult[]> {
+  const firsts = grouped(
+    results.filter(({ run }) => mayHaveStory(run)),
+    ({ cell }) => cell.test.id,
+  ).map(([first]) => first);
+  const kinds = grouped(firsts, ({ run }) => signatureOf(known(endOf(run), 'failure with a story'))).map(
+    ([first]) => first,
+  );
+  const hinted = new Map<CellResult, CellResult>();
+  const runner = new CellRunner(options);
+  let eventsLeft = EVENTS_MAX;
+  try {
+    for (const result of new Set([...kinds, ...firsts])) {
+      if (result.run.events > eventsLeft) continue;
+      eventsLeft -= result.run.events;
+      hinted.set(result, { cell: result.cell, run: await withHint(result, runner) });
+    }
+  } finally {
+    runner.close();
+  }
+  return results.map((result) => hinted.get(result) ?? result);
+}
+
+/** Repeats a run that failed, and takes its hint from its story. Nothing else changes, however the repetition ends. */
+export async function withHint({ cell, run }: CellResult, runner: CellRunner): Promise<CellRun> {
+  const failure = endOf(run);
+  // The tests of standalone programs follow the messages themselves.
+  if (failure === undefined || !mayHaveStory(run) || cell.test.entry.standalone) return run;
+  try {
+    const { run: again, findings } = await runner.run(cell, 'events');
+    if (findings.record === undefined || again.digest !== run.digest) return run;
+    const recorded = new RecordedRun(findings.record);
+    const find = () => exhibitsOf(recorded, failure, undefined);
+    const exhibits: ReturnType<typeof find> = runInNewContext('find()', { find }, { timeout: READING_MS_MAX });
+    const hint = hintFromStory({ run: recorded, exhibits }, failure);
+    if (run.failure !== null) return { ...run, failure: { ...failure, hint } };
+    return { ...run, findings: (run.findings ?? []).map((each) => (each === failure ? { ...each, hint } : each)) };
+  } catch {
+    // A submission can send anything, such as values that are nested too deeply to read. Its verdict stands without a hint.
+    return run;
+  }
+}
+
+/** The failure that ended a run, also where it has turned out to be advice. */
+function endOf({ failure, findings }: CellRun): RunFailure | undefined {
+  return failure ?? findings?.find(({ conditions }) => conditions !== undefined);
+}
+
+function mayHaveStory(run: CellRun): boolean {
+  const { status, digest, bytes } = run;
+  const failure = endOf(run);
+  if (failure === undefined || failure.stack !== '' || digest === '' || bytes > BYTES_MAX) return false;
+  // Code that has reached a limit of the machine would take as long again. Its failure has a hint of its own.
+  if (status === 'livelock' || (status === 'timeout' && failure.hint !== '')) return false;
+  return findersOf(failure).length > 0 || failure.property === exactlyOnce.name;
+}

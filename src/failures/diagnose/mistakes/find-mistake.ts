@@ -1,0 +1,116 @@
+import { durableWrites, freshReads, linearizability, wholeValues } from '../../../labs/key-value/properties.ts';
+import { maybeAfterRetry, oneWriterPerVersion, rightErrors } from '../../../labs/key-value/versioned/properties.ts';
+import { locksAreFree, mutualExclusion } from '../../../labs/kvsrv/properties.ts';
+import {
+  cleanOutput,
+  exitWhenFinished,
+  jobCompletion,
+  oneReducePerKey,
+  reExecution,
+  sequentialEquivalence,
+} from '../../../labs/mapreduce/properties.ts';
+import { commitNeedsMajority, leaderCompleteness, termStability } from '../../../labs/raft/properties.ts';
+import { ownResult, replicasAgree } from '../../../labs/rsm/properties.ts';
+import {
+  applyOrder,
+  electionSafety,
+  leaderNeedsMajority,
+  stateMachineSafety,
+  termMonotonic,
+  voteOnce,
+} from '../../../labs/servers/properties.ts';
+import { freshQueries } from '../../../labs/shardctrler/properties.ts';
+import { speaksMaelstrom } from '../../record/maelstrom-steps.ts';
+import { type Finder, firstOf, type ToldFailure } from './finder.ts';
+import {
+  deposesItself,
+  electionStorm,
+  failedElections,
+  hidesTerm,
+  ignoresHigherTerm,
+  needlessElection,
+  nobodyStands,
+} from './no-leader.ts';
+import { replacedEntry } from './replaced-entry.ts';
+import { endlessCall, silentLeader } from './standstill.ts';
+import { neverApplies, neverCommits, stuckFollower } from './stuck-follower.ts';
+import { asksOneServer, deniedPut, localRead, lostInSnapshot, owedAnswer } from './wrong-answer.ts';
+import { leadsOn, secondVote, termFalls, tooFewVotes } from './wrong-election.ts';
+import { ignoredReport, unknownMethod, unreadFiles, writtenInPlace } from './wrong-job.ts';
+import { falseHolder, waitsForItself } from './wrong-lock.ts';
+import { acceptsMismatch, confirmedEntryGone, keptTail, snapshotOutOfTurn } from './wrong-log.ts';
+import { absentShard, orphanedShard, refusedShard, wrongShardAnswer } from './wrong-shard.ts';
+import { wrongCount, wrongSubmit } from './wrong-submit.ts';
+
+const ELECTION = [leadsOn, tooFewVotes, secondVote];
+const LOG = [acceptsMismatch, keptTail, confirmedEntryGone, replacedEntry];
+const ANSWER = [localRead, wrongShardAnswer, lostInSnapshot];
+const JOB = [unknownMethod, ignoredReport, unreadFiles];
+
+/** Raft comes before the service on top of it, and that before its clients: each waits when the one below does. */
+const STANDSTILL = [
+  deposesItself,
+  ignoresHigherTerm,
+  hidesTerm,
+  endlessCall,
+  nobodyStands,
+  electionStorm,
+  failedElections,
+  confirmedEntryGone,
+  stuckFollower,
+  neverCommits,
+  silentLeader,
+  neverApplies,
+  wrongSubmit,
+  owedAnswer,
+  asksOneServer,
+  orphanedShard,
+  refusedShard,
+  absentShard,
+];
+
+/** The name of a property → the mistakes that can break it. A mistake comes before those that it can cause. */
+const FINDERS: Readonly<Record<string, readonly Finder[]>> = {
+  [electionSafety.name]: ELECTION,
+  [leaderNeedsMajority.name]: ELECTION,
+  [voteOnce.name]: [secondVote],
+  [termMonotonic.name]: [termFalls],
+  [termStability.name]: [deposesItself, needlessElection],
+  [stateMachineSafety.name]: LOG,
+  [commitNeedsMajority.name]: LOG,
+  [leaderCompleteness.name]: LOG,
+  [applyOrder.name]: [snapshotOutOfTurn],
+  [linearizability.name]: ANSWER,
+  [freshQueries.name]: ANSWER,
+  [freshReads.name]: ANSWER,
+  [durableWrites.name]: ANSWER,
+  [oneWriterPerVersion.name]: ANSWER,
+  [rightErrors.name]: ANSWER,
+  [wholeValues.name]: ANSWER,
+  [maybeAfterRetry.name]: [deniedPut],
+  [mutualExclusion.name]: [falseHolder],
+  [locksAreFree.name]: [waitsForItself],
+  [ownResult.name]: [wrongSubmit],
+  [replicasAgree.name]: [wrongCount, wrongSubmit, stuckFollower],
+  [jobCompletion.name]: JOB,
+  [reExecution.name]: JOB,
+  [sequentialEquivalence.name]: [unknownMethod, unreadFiles],
+  [exitWhenFinished.name]: [unknownMethod],
+  [oneReducePerKey.name]: [writtenInPlace],
+  [cleanOutput.name]: [writtenInPlace],
+};
+
+/** Looks for the mistake behind a failure in what the nodes sent, saved and applied. */
+export const findMistake: Finder = (run, failure) =>
+  firstOf(speaksMaelstrom(run) ? [] : findersOf(failure), (find) => find(run, failure));
+
+/** The finders that may explain a failure; none where only its checker can. */
+export function findersOf({ kind, property }: Pick<ToldFailure, 'kind' | 'property'>): readonly Finder[] {
+  if (kind === 'vacuous') return [deposesItself, electionStorm];
+  const own = FINDERS[property] ?? [];
+  // A test that runs out of time names the property that it is about, which need not be broken.
+  if (kind === 'liveness') return [...own.filter((find) => WHILE_WAITING.includes(find)), ...STANDSTILL];
+  return kind === 'safety' || kind === 'performance' ? own : [];
+}
+
+const WHILE_WAITING = [...JOB, deposesItself, needlessElection, waitsForItself];

@@ -1,0 +1,82 @@
+import { known } from '../../../base/assert.ts';
+import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import type { RunFailure } from '../../../labs/lab-test/test-run.ts';
+import { oncePerRun } from '../../record/once-per-run.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
+import type { Exhibit } from '../exhibit.ts';
+import type { RuleName } from '../hints/rules.ts';
+
+/** The part of a failure that its story needs. */
+export type ToldFailure = Pick<
+  RunFailure,
+  'kind' | 'event' | 'evidence' | 'property' | 'expected' | 'actual' | 'holds'
+>;
+
+/**
+ * Looks for one kind of mistake in a run that failed.
+ *
+ * @returns the mistake, and the steps that show why it is one; undefined unless the run shows it.
+ */
+export type Finder = (run: RecordedRun, failure: ToldFailure) => readonly Exhibit[] | undefined;
+
+/** @param what a clause without its subject, which is the node of the event. */
+export function mistake(run: RecordedRun, event: number, what: string, rule?: RuleName): Exhibit {
+  return { ...seen(run, event, what), role: 'mistake', isSupposed: true, ...(rule === undefined ? {} : { rule }) };
+}
+
+/** A step that was right, and that the mistake contradicts. */
+export function seen(run: RecordedRun, event: number, what: string): Exhibit {
+  const { node } = known(run.record.steps[run.positionAt(event)], `step of event ${event}`);
+  return { event, node, role: 'before', text: `${run.name(node)} ${what}` };
+}
+
+/** The first answer that one of the items gives. */
+export function firstOf<Item, Answer>(
+  items: Iterable<Item>,
+  ask: (item: Item) => Answer | undefined,
+): Answer | undefined {
+  for (const item of items) {
+    const answer = ask(item);
+    if (answer !== undefined) return answer;
+  }
+  return undefined;
+}
+
+/** The items with equal keys, in the order of their first ones. */
+export function grouped<Item>(items: readonly Item[], keyOf: (item: Item) => string | number): [Item, ...Item[]][] {
+  const groups = new Map<string | number, [Item, ...Item[]]>();
+  for (const item of items) {
+    const group = groups.get(keyOf(item));
+    if (group === undefined) groups.set(keyOf(item), [item]);
+    else group.push(item);
+  }
+  return [...groups.values()];
+}
+
+const stepsByNode = oncePerRun(
+  (run) => new Map(grouped(run.record.steps, ({ node }) => node).map((steps) => [steps[0].node, steps])),
+);
+
+/** The steps of a node after one event, and up to another. */
+export function stepsOf(run: RecordedRun, node: number, after = 0, until = Number.POSITIVE_INFINITY): RecordedStep[] {
+  return (stepsByNode(run).get(node) ?? []).filter(({ event }) => event > after && event <= until);
+}
+
+/** The last start of a node from its disk after one event, and up to another. */
+export function restartOf(run: RecordedRun, node: number, after: number, until: number): number | undefined {
+  return stepsOf(run, node, after, until).findLast(({ isRestart }) => isRestart)?.event;
+}
+
+/** Tests wait longer than this before they give up, so nothing has disturbed the servers in this time. */
+const END_MS = 4_000;
+
+/** The first event of the last seconds of a run. What keeps a run from going on shows there. */
+export function endOf({ record: { steps, endMs } }: RecordedRun): number {
+  return steps.find(({ atMs }) => atMs >= endMs - END_MS)?.event ?? Number.POSITIVE_INFINITY;
+}
+
+/** The time from one event to another, or to the end of the run. */
+export function msBetween(run: RecordedRun, from: number, to?: number): number {
+  const timeOf = (event: number) => run.record.steps[run.positionAt(event)]?.atMs ?? 0;
+  return (to === undefined ? run.record.endMs : timeOf(to)) - timeOf(from);
+}

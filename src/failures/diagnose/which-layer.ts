@@ -1,0 +1,104 @@
+import { findReference } from '../../base/reference-path.ts';
+import type { LoadedConfig } from '../../config/load-config.ts';
+import type { CellRun } from '../../execution/cell-run.ts';
+import type { ProcessIsolation } from '../../execution/messages.ts';
+import type { Cell } from '../../execution/plan.ts';
+import { type CellResult, runCells } from '../../execution/run-cells.ts';
+import type { LabEntry } from '../../labs/lab-test/lab-entry.ts';
+import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
+import type { Submission } from '../../submission/submission.ts';
+
+/** Number of seeds with which each layer is tried. A single run may pass with other code by chance. */
+const SEEDS = 2;
+
+export interface LayerSearch {
+  results: readonly CellResult[];
+  submission: Submission;
+  limits: LoadedConfig['limits'];
+  jobs: number;
+  /** The isolation of the nodes in the failing runs. */
+  isolation: ProcessIsolation | undefined;
+}
+
+/**
+ * Finds the layer to which failing runs of a service point: its Raft or the service itself. Each layer in turn is
+ * replaced by the reference's. The answer is clear when all runs pass with one replacement, and the same property is
+ * broken with the other. Any other failure may come from the replacement itself: a service that calls a method which
+ * only its own Raft has crashes on the reference's. Without the references, which students do not have, there is no
+ * answer.
+ *
+ * @returns sentences for people, by cell. Of the first failing runs of its tests, only the quickest of each lab is examined, and has a sentence if
+ * the answer is clear.
+ */
+export async function whichLayer({ results, ...search }: LayerSearch): Promise<Map<Cell, string>> {
+  const found = new Map<Cell, string>();
+  const firstFailures = [
+    ...new Map(
+      results
+        .toReversed()
+        .filter(({ run }) => breaksProperty(run))
+        .map((result) => [result.cell.test, result]),
+    ).values(),
+  ];
+  const failing = firstFailures.filter(({ cell }) => cell.test.entry.observesRaft);
+  for (const entry of new Set(failing.map(({ cell }) => cell.test.entry))) {
+    const [quickest] = failing
+      .filter(({ cell }) => cell.test.entry === entry)
+      .sort((a, b) => a.run.events - b.run.events);
+    const { cell, run } = quickest as CellResult;
+    const sentence = await layerOf(cell, run, search);
+    if (sentence !== undefined) found.set(cell, sentence);
+  }
+  return found;
+}
+
+async function layerOf(
+  cell: Cell,
+  original: CellRun,
+  { submission, limits, jobs, isolation }: Omit<LayerSearch, 'results'>,
+): Promise<string | undefined> {
+  const { test, seed } = cell;
+  const reference = findReference('labs');
+  if (reference === undefined) return undefined;
+  if (!submission.canReplaceLabs || submission.folder.startsWith(reference)) return undefined;
+  const outcomeWith = async (replaced: LabEntry): Promise<'passes' | 'fails alike' | 'unclear'> => {
+    const substitutes = new Map([[replaced, reference]]);
+    const cells = Array.from({ length: SEEDS }, (_, i) => ({ ...cell, seed: seed + i }));
+    const results = await runCells({
+      submission: await submission.load([test.entry], { substitutes, jail: isolation?.jail }),
+      cells,
+      jobs,
+      bail: false,
+      limits,
+      consoleFd: undefined,
+      isolation,
+    });
+    if (results.every(({ run }) => run.status === 'passed')) return 'passes';
+    const others = results.filter(({ run }) => run.status !== 'passed');
+    return others.every(({ run }) => failsAlike(run, original)) ? 'fails alike' : 'unclear';
+  };
+  const withReferenceRaft = await outcomeWith(RAFT_ENTRY);
+  if (withReferenceRaft === 'unclear') return undefined;
+  const withReferenceService = await outcomeWith(test.entry);
+  if (withReferenceRaft === 'passes' && withReferenceService === 'fails alike') {
+    return 'the same runs pass with the reference Raft, and fail with the reference service on top of your Raft: look at your Raft first';
+  }
+  if (withReferenceRaft === 'fails alike' && withReferenceService === 'passes') {
+    return 'the same runs fail with the reference Raft, too, and pass with the reference service: your Raft is not to blame';
+  }
+  return undefined;
+}
+
+/** Tells whether a run shows a fault of the submission's protocol. A crash names the line to look at by itself. */
+function breaksProperty({ status, failure }: CellRun): boolean {
+  const saysNothing = ['skipped', 'inconclusive', 'harness-error', 'build-error'];
+  return failure !== null && failure.kind !== 'crash' && !saysNothing.includes(status);
+}
+
+function failsAlike(run: CellRun, original: CellRun): boolean {
+  return (
+    breaksProperty(run) &&
+    run.failure?.property === original.failure?.property &&
+    run.failure?.kind === original.failure?.kind
+  );
+}

@@ -1,0 +1,146 @@
+import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { Exhibit } from '../diagnose/exhibit.ts';
+import { describeStep, field } from '../record/describe-step.ts';
+import type { RecordedRun } from '../record/recorded-run.ts';
+import { writesBefore } from '../record/writes.ts';
+
+/** So many steps are told that led to an exhibit, one by the other. */
+const CHAIN_MAX = 5;
+/** So many steps are looked at for that: a worker reads a file for each task. */
+const CHAIN_LENGTH_MAX = 40;
+/** A timer of a server that ran for longer belongs to a routine: heartbeats, elections. */
+const TIMER_MS = 20;
+/** So many earlier attempts of a client are told. */
+const RETRIES_MAX = 2;
+/** So many steps of an election are told. */
+const ELECTION_MAX = 4;
+
+/**
+ * The events that led to an exhibit, and are worth telling: what caused it, one step after the other; the beginning of the operation
+ * that it ends; the election that it wins; and where the state comes from on which it is based.
+ */
+export function causesOf(run: RecordedRun, { event, isSupposed }: Pick<Exhibit, 'event' | 'isSupposed'>): number[] {
+  const step = run.step(event);
+  if (step === undefined) return [];
+  const chain = chainTo(run, step);
+  // What a client is told was decided by the server that replied.
+  const decided = run.isClient(step.node) ? (run.step(run.causeOf(step)) ?? step) : step;
+  return [
+    ...chain,
+    ...callsOf(step),
+    ...electionOf(run, step),
+    // One wrong vote alone elects nobody.
+    ...(isSupposed ? votesBeside(run, step) : []),
+    ...snapshotsOf(run, step),
+    ...retriesOf(run, [step, ...chain.map((event) => run.step(event)!)]),
+    ...restoredFrom(run, decided),
+    ...writesBefore(run, step),
+  ];
+}
+
+/**
+ * The events that came of an exhibit in a run that hangs: the other side learns of a refusal; a server that owes a client an answer
+ * loses its role or gets a snapshot; the client tries for the last time.
+ */
+export function sequelsOf(run: RecordedRun, { event: exhibit }: Exhibit): number[] {
+  const step = run.step(exhibit);
+  const message = step && run.messageOf(step);
+  if (step?.told !== 'rpc' || message === undefined) return [];
+  if (!run.isClient(message.from)) {
+    const learned = run.step(message.returned);
+    return learned === undefined || !describeStep(run, step).isRefusal || describeStep(run, learned).isRoutine
+      ? []
+      : [learned.event];
+  }
+  if (message.replied !== undefined) return [];
+  const later = run.record.steps.filter(({ event }) => event > exhibit);
+  const ofServer = later.filter(({ node }) => node === step.node);
+  return [
+    ofServer.find(({ role }) => role !== undefined),
+    ofServer.find(({ installs }) => installs !== undefined),
+    later.findLast((sent) => sent.node === message.from && !describeStep(run, sent).isRoutine),
+  ].flatMap((sequel) => (sequel === undefined ? [] : [sequel.event]));
+}
+
+/** The sending of the message, the request for it, and so on; but not the setting of an election's timer. */
+function chainTo(run: RecordedRun, exhibit: RecordedStep): number[] {
+  const causes: number[] = [];
+  let step = exhibit;
+  for (let length = 0; length < CHAIN_LENGTH_MAX && causes.length < CHAIN_MAX; length++) {
+    const cause = run.step(run.causeOf(step));
+    if (cause === undefined) break;
+    const isServer = run.statusAt(step.node, step.event).term > 0;
+    if (isServer && step.told === 'timer' && cause.atMs < step.atMs - TIMER_MS) break;
+    if (!describeStep(run, cause).isRoutine) causes.push(cause.event);
+    // A server that replies later has taken the request in an earlier step.
+    const taken = step.told === 'reply' ? run.step(run.messageOf(step)?.arrived) : undefined;
+    if (taken !== undefined && taken !== cause && !describeStep(run, taken).isRoutine) causes.push(taken.event);
+    step = taken ?? cause;
+  }
+  return causes;
+}
+
+/** The calls of operations that end with the step. */
+function callsOf({ returns = [] }: RecordedStep): number[] {
+  return returns.map(({ calledAt }) => calledAt);
+}
+
+/** The steps by which a server was elected: its candidacy, and the votes that it got. */
+function electionOf(run: RecordedRun, { node, event, role }: RecordedStep): number[] {
+  if (!role?.isLeader) return [];
+  const steps: number[] = [];
+  for (let place = run.positionAt(event) - 1; place >= 0; place--) {
+    const step = run.record.steps[place]!;
+    if (step.node !== node) continue;
+    if (run.statusAt(node, step.event).term !== role.term) break;
+    if (!describeStep(run, step).isRoutine) steps.push(step.event);
+  }
+  return [...steps.slice(0, ELECTION_MAX - 1), ...steps.slice(-1)];
+}
+
+/** The other votes for the candidate that a server votes for. */
+function votesBeside(run: RecordedRun, step: RecordedStep): number[] {
+  const message = run.messageOf(step);
+  if (message?.replied !== step.event || field(run.value(message.value), 'voteGranted') !== true) return [];
+  return run.record.messages.flatMap(({ from, args, value, replied }) => {
+    const isBeside = from === message.from && args === message.args && value === message.value;
+    return isBeside && replied !== undefined && replied !== step.event ? [replied] : [];
+  });
+}
+
+/** The steps in which the snapshots were made that the step hands to its service. */
+function snapshotsOf({ record: { steps } }: RecordedRun, { event, installs = [] }: RecordedStep): number[] {
+  return installs.flatMap(({ snapshot }) => {
+    const made = steps.find(({ persists }) => persists?.some((saved) => saved.snapshot === snapshot));
+    return made === undefined || made.event >= event ? [] : [made.event];
+  });
+}
+
+/** The times before that a client sent the request which the steps are about. */
+function retriesOf(run: RecordedRun, steps: readonly RecordedStep[]): number[] {
+  const request = steps.map((step) => run.messageOf(step)).find((message) => message && run.isClient(message.from));
+  if (request === undefined) return [];
+  const retries: number[] = [];
+  for (let place = run.positionAt(request.sent) - 1; place >= 0 && retries.length < RETRIES_MAX; place--) {
+    const step = run.record.steps[place]!;
+    if (step.node !== request.from) continue;
+    if (step.call !== undefined) break;
+    if (step.sends !== undefined && !describeStep(run, step).isRoutine) retries.push(step.event);
+  }
+  return retries;
+}
+
+/**
+ * The origins of a server's state, if the server has not made it step by step: the snapshot of another server, or the last state on its
+ * own disk before it started again.
+ */
+function restoredFrom({ record: { steps } }: RecordedRun, { node, event }: RecordedStep): number[] {
+  const own = steps.filter((step) => step.node === node && step.event < event);
+  const installed = own.findLast(({ installs }) => installs !== undefined);
+  const restart = own.findLast(({ isRestart }) => isRestart);
+  const before = own.filter((step) => step.event < (restart?.event ?? 0));
+  const saved =
+    before.findLast(({ persists }) => persists?.some(({ snapshot }) => snapshot !== undefined)) ??
+    before.findLast(({ persists }) => persists !== undefined);
+  return [installed, saved].flatMap((step) => (step === undefined ? [] : [step.event]));
+}

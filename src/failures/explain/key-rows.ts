@@ -1,0 +1,86 @@
+import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import { describeStep } from '../record/describe-step.ts';
+import { faultLines } from '../record/fault-lines.ts';
+import type { RecordedRun } from '../record/recorded-run.ts';
+import type { FaultRow, StepRow, Story } from './story.ts';
+
+/** The rows that fit on a screen, together with what failed. */
+const ROWS_MAX = 12;
+
+/** The rows of a story that matter most, in the order of time: the exhibits, what led to them, then faults and leaders. */
+export function keyRows(story: Story): (StepRow | FaultRow)[] {
+  const told = story.rows().filter((row) => row.kind !== 'fold');
+  if (story.exhibits.length === 0) return told.slice(0, ROWS_MAX);
+  const isExplained = story.exhibits.some(({ role }) => role === 'mistake');
+  const more = isExplained ? [] : earlierRows(story, ROWS_MAX - told.length);
+  const rows = new Map([...notedRows(story), ...more, ...told].map((row) => [row.moment, row]));
+  const decisive = story.decisiveEvent;
+  const byWeight = [...rows.values()].sort(
+    (a, b) => weightOf(b) - weightOf(a) || Math.abs(a.moment - decisive) - Math.abs(b.moment - decisive),
+  );
+  return byWeight.slice(0, ROWS_MAX).sort((a, b) => a.moment - b.moment);
+}
+
+/** Earlier steps of the nodes that the last exhibit is about. Of steps that are the same, the last is enough. */
+function earlierRows(story: Story, most: number): StepRow[] {
+  const { run, exhibits } = story;
+  const last = run.step(exhibits.at(-1)?.event);
+  if (last === undefined) return [];
+  const message = run.messageOf(last);
+  const nodes = new Set([last.node, message?.from, message?.to]);
+  const rows = new Map<string, StepRow>();
+  const { steps } = run.record;
+  for (let place = run.positionAt(last.event) - 1; place >= 0 && rows.size < most; place--) {
+    const step = steps[place]!;
+    if (!nodes.has(step.node) || describeStep(run, step).isRoutine) continue;
+    const name = `${step.node} ${describeStep(run, step).text}`;
+    if (!rows.has(name)) rows.set(name, story.rowAt(step.event) as StepRow);
+  }
+  return [...rows.values()];
+}
+
+/** The steps that the student has marked in the code. */
+function notedRows(story: Story): (StepRow | FaultRow)[] {
+  const noted = story.run.record.steps.filter((step) => notesOf(step).length > 0);
+  return noted.map(({ event }) => story.rowAt(event)).filter((row) => row !== undefined);
+}
+
+function notesOf({ prints = [] }: RecordedStep): string[] {
+  return prints.flatMap(({ level, text }) => (level === 'note' ? [text] : []));
+}
+
+/** The faults just before the event, or at once after a question that the event answered; or else the event itself. */
+export function turnAt(story: Story, event: number): StepRow | FaultRow | undefined {
+  const own = story.rowAt(event);
+  const between = (from: number, to: number) => story.faults.find(({ moment }) => moment > from && moment < to);
+  const before = between(event - 1, event);
+  if (before !== undefined || own?.kind !== 'step' || !describeStep(story.run, own.step).isRoutine)
+    return before ?? own;
+  const after = between(event, event + 1);
+  return after?.atMs === own.atMs ? after : own;
+}
+
+const EXHIBIT_WEIGHT = 2;
+
+function weightOf(row: StepRow | FaultRow): number {
+  if (row.kind === 'fault') return 0;
+  if (row.exhibit !== undefined) return EXHIBIT_WEIGHT;
+  return row.step.role?.isLeader ? 0 : 1;
+}
+
+/** The words for a row: for an exhibit those of its checker. */
+export function wordsOf({ run, exhibits }: Story, row: StepRow | FaultRow): { who: string; text: string } {
+  if (row.kind === 'fault') return { who: '', text: faultsText(run, row.faults) };
+  const who = run.name(row.step.node);
+  const text = exhibits[row.exhibit ?? -1]?.text ?? describeStep(run, row.step).text;
+  const notes = notesOf(row.step).map((note) => ` “${note}”`);
+  return { who, text: `${text.startsWith(`${who} `) ? text.slice(who.length + 1) : text}${notes.join('')}` };
+}
+
+const FAULTS_SHOWN = 3;
+
+function faultsText(run: RecordedRun, faults: FaultRow['faults']): string {
+  const lines = faultLines(faults, (id) => run.name(id));
+  const shown = lines.slice(0, FAULTS_SHOWN).map(({ text }) => text);
+  return [...shown, ...(lines.length > FAULTS_SHOWN ? [`${lines.length - FAULTS_SHOWN} more`] : [])].join('; ');
+}

@@ -1,0 +1,64 @@
+import { CellRunner, type CellRunnerOptions } from '../../execution/cell-runner.ts';
+import type { CellResult } from '../../execution/run-cells.ts';
+import type { RunRecord } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RunFailure } from '../../labs/lab-test/test-run.ts';
+import type { StackMap } from '../../submission/stack-map.ts';
+
+/**
+ * Adds to each violated safety property the place in the submission's code from which the violating effect comes. For this, the
+ * first failing run of each test runs again, as with `labs explain`. Liveness properties have no such place, and neither have
+ * violations of which nobody knows the event.
+ */
+export async function locateViolations(
+  results: readonly CellResult[],
+  options: CellRunnerOptions,
+): Promise<CellResult[]> {
+  const { submission } = options;
+  const runner = new CellRunner(options);
+  const seen = new Set<string>();
+  const located: CellResult[] = [];
+  try {
+    for (const result of results) {
+      const { cell, run } = result;
+      const isWanted = run.failure?.kind === 'safety' && run.failure.stack === '' && !seen.has(cell.test.id);
+      if (!isWanted || run.failure === null) {
+        located.push(result);
+        continue;
+      }
+      seen.add(cell.test.id);
+      const { record } = (await runner.run(cell, 'record')).findings;
+      const frames =
+        record === undefined ? [] : violatingFrames(record, run.failure, submission.sourceMap(cell.test.entry.name));
+      located.push({ cell, run: { ...run, failure: { ...run.failure, stack: frames.join('\n') } } });
+    }
+  } finally {
+    runner.close();
+  }
+  return located;
+}
+
+/** The frames of the mistake, or else of the event at which the failure was noticed, if the failure speaks of its node. */
+function violatingFrames(
+  { steps, stacks, nodes }: RunRecord,
+  { event, message, expected, actual, evidence }: RunFailure,
+  map: StackMap,
+): readonly string[] {
+  const mistake = evidence.find(({ role }) => role === 'mistake')?.event;
+  const step = steps.find((candidate) => candidate.event === (mistake ?? event));
+  const [place] = step?.places ?? [];
+  const name = nodes[step?.node ?? -1]?.name;
+  const isNamed = name !== undefined && [message, expected, actual].some((text) => text.includes(name));
+  if (place === undefined || (mistake === undefined && !isNamed)) return [];
+  const framesOf = (stack: string) => map.mapStack(stack).frames;
+  return withoutHelpers(framesOf(stacks[place.stack] ?? ''), stacks.map(framesOf));
+}
+
+/** Removes innermost frames that have several callers: they belong to a general function that saves or sends. */
+function withoutHelpers(frames: readonly string[], stacks: readonly (readonly string[])[]): readonly string[] {
+  const [innermost, caller] = frames;
+  const isHelper = stacks.some((stack) => {
+    const at = stack.indexOf(innermost as string);
+    return at >= 0 && stack[at + 1] !== caller;
+  });
+  return isHelper && caller !== undefined ? withoutHelpers(frames.slice(1), stacks) : frames;
+}

@@ -1,0 +1,50 @@
+import { showNumber } from '../../base/show-number.ts';
+import type { RecordedFault, RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import { nameOf } from '../record/describe-step.ts';
+import type { RecordedRun } from '../record/recorded-run.ts';
+import type { Repetition } from '../record/repetitions.ts';
+
+interface Summary {
+  text: string;
+  isRoutine: boolean;
+  repetition: { text: string; times: number } | undefined;
+}
+
+/** So many events are worth a word, even if nothing else happened. */
+const MANY_EVENTS = 60;
+/** Fewer elections without a winner belong to every change of leader. */
+const MANY_ELECTIONS = 3;
+
+/** Says what some steps hold, the most telling first: `1 leader elected · 3 faults · 44 events`. */
+export function summarise(
+  run: RecordedRun,
+  steps: readonly RecordedStep[],
+  { faults, repetition }: { faults: readonly RecordedFault[]; repetition: Repetition | undefined },
+): Summary {
+  const [first, last] = [steps[0]?.event ?? 0, steps.at(-1)?.event ?? -1];
+  const times = repetition?.events.filter((event) => event >= first && event <= last).length ?? 0;
+  const leaders = steps.filter(({ role }) => role?.isLeader).length;
+  const elections = leaders > 0 ? 0 : steps.filter((step) => isCandidacy(run, step)).length;
+  const applied = steps.flatMap(({ applies = [] }) => applies.map(({ index }) => index));
+  const parts = [
+    ...many(leaders, 'leader elected', 'leaders elected'),
+    ...many(elections, 'election without a winner', 'elections without a winner'),
+    ...many(faults.length, 'fault', 'faults'),
+    ...(applied.length > 0 ? [`log applied up to index ${applied.reduce((a, b) => Math.max(a, b))}`] : []),
+    ...many(steps.length, 'event', 'events'),
+  ];
+  return {
+    text: parts.join(' · '),
+    isRoutine: leaders + faults.length + times === 0 && elections < MANY_ELECTIONS && steps.length < MANY_EVENTS,
+    repetition: repetition === undefined || times === 0 ? undefined : { text: repetition.text, times },
+  };
+}
+
+function isCandidacy(run: RecordedRun, { told, sends }: RecordedStep): boolean {
+  const sent = run.record.messages[sends?.[0] ?? -1];
+  return told === 'timer' && sent !== undefined && nameOf(sent) === 'RequestVote';
+}
+
+function many(count: number, one: string, more: string): string[] {
+  return count === 0 ? [] : [`${showNumber(count)} ${count === 1 ? one : more}`];
+}

@@ -1,0 +1,181 @@
+import { constants } from 'node:os';
+import { known } from '../base/assert.ts';
+import { FIXED_LOCALE } from '../base/child-environment.ts';
+import { SHORT_LIVED_CODE } from '../base/engine-options.ts';
+
+/**
+ * The parts of a jail, which leaves a child process nothing but its pipes. Each part is used where the machine has it.
+ */
+export interface JailParts {
+  /** bubblewrap: no files but the child's own, no network, no other processes. */
+  hasBubblewrap: boolean;
+  /** prlimit (util-linux): bounds on memory, CPU time and files. */
+  hasLimits: boolean;
+}
+
+/** A jail as data, from which the command of a child is made. */
+export interface Jail extends JailParts {
+  /** The script that a child runs, absolute. */
+  main: string;
+  /** Files that Node itself needs, at their own paths. */
+  libraries: readonly string[];
+}
+
+/** The resources that one child may use. */
+export interface ChildLimits {
+  /** Heap, MB. Buffers may take as much again. */
+  memoryMb: number;
+  /** Memory besides, which nodes have from their start, MB: Go's. */
+  nodesMb?: number;
+  /** CPU time, s. */
+  cpuS: number;
+}
+
+/** A file or folder of this machine that is mounted into a jail. */
+export interface Mount {
+  path: string;
+  /** The path inside the jail; absent: the same. */
+  at?: string;
+  /** `empty`: a folder of the program's own, for as long as it runs, whatever lies there outside. */
+  as: 'readable' | 'writable' | 'empty';
+}
+
+/** A program that looks at what people have handed in: a bundler, a compiler, whatever opens their files. */
+export interface JailedProgram {
+  /** An executable and its arguments. */
+  command: readonly [string, ...string[]];
+  environment: Readonly<Record<string, string>>;
+  /** The working folder; the program sees nothing of it but what is among `mounts`. */
+  folder: string;
+  /** Nothing else is there; later ones lie over earlier ones. */
+  mounts: readonly Mount[];
+  limits: ProgramLimits;
+}
+
+/** Limits of each process of a program. */
+export interface ProgramLimits {
+  /** Memory that it writes to, MB. */
+  dataMb: number;
+  /** CPU time, s. */
+  cpuS: number;
+  /** Length of a file that it writes, bytes. */
+  fileBytes: number;
+  openFiles: number;
+}
+
+/** The memory that Node needs beside the heap, MB: code, the threads' stacks, allocations at the start. */
+const NODE_DATA_MB = 320;
+const OPEN_FILES_MAX = 64;
+/** The largest size of the file that takes a child's standard error. */
+export const STDERR_BYTES_MAX = 65_536;
+/** The first limit on CPU time sends a signal that tells why; the second one, so much later, s, cannot be ignored. */
+const CPU_GRACE_S = 1;
+/** A child's folder inside the jail. */
+const HOME = '/labs';
+const NOBODY = '65534';
+
+const ENVIRONMENT = { ...FIXED_LOCALE, UV_THREADPOOL_SIZE: '1' };
+
+export interface ChildCommand {
+  file: string;
+  args: string[];
+  env: Record<string, string>;
+}
+
+/** The command that starts a child in this jail. Its standard input and output are its only way out. */
+export function childCommand(jail: Jail, limits: ChildLimits): ChildCommand {
+  const { main } = jail;
+  const { memoryMb, nodesMb = 0, cpuS } = limits;
+  const node = jail.hasBubblewrap ? `${HOME}/node` : process.execPath;
+  const script = jail.hasBubblewrap ? `${HOME}/main.cjs` : main;
+  return programCommand(jail, {
+    command: [node, ...nodeArguments(script, limits)],
+    environment: ENVIRONMENT,
+    folder: HOME,
+    mounts: [
+      { path: process.execPath, at: node, as: 'readable' },
+      { path: main, at: script, as: 'readable' },
+    ],
+    limits: {
+      dataMb: 2 * memoryMb + nodesMb + NODE_DATA_MB,
+      cpuS,
+      fileBytes: STDERR_BYTES_MAX,
+      openFiles: OPEN_FILES_MAX,
+    },
+  });
+}
+
+/** The command that starts a program in this jail. */
+export function programCommand(jail: Jail, program: JailedProgram): ChildCommand {
+  const { command, environment, limits } = program;
+  const [file, ...args] = [
+    ...(jail.hasLimits ? limitArguments(limits) : []),
+    ...(jail.hasBubblewrap ? bubblewrapArguments(jail, program) : []),
+    ...command,
+  ];
+  return { file: known(file, 'command to run in the sandbox'), args, env: environment };
+}
+
+function limitArguments({ dataMb, cpuS, fileBytes, openFiles }: ProgramLimits): string[] {
+  return [
+    'prlimit',
+    // Not the address space, of which V8 reserves far more than it uses.
+    `--data=${dataMb * 1024 * 1024}`,
+    `--cpu=${cpuS}:${cpuS + CPU_GRACE_S}`,
+    `--fsize=${fileBytes}`,
+    `--nofile=${openFiles}`,
+    '--core=0',
+    '--',
+  ];
+}
+
+function bubblewrapArguments({ libraries }: Jail, { environment, mounts, folder }: JailedProgram): string[] {
+  return [
+    'bwrap',
+    '--unshare-all',
+    '--die-with-parent',
+    '--new-session',
+    '--clearenv',
+    ...Object.entries(environment).flatMap(([name, value]) => ['--setenv', name, value]),
+    ...libraries.flatMap((path) => ['--ro-bind', path, path]),
+    ...mounts.flatMap(mountArguments),
+    ...['--dir', folder],
+    ...['--remount-ro', '/'],
+    ...['--cap-drop', 'ALL'],
+    ...['--uid', NOBODY, '--gid', NOBODY],
+    ...['--chdir', folder],
+    '--',
+  ];
+}
+
+function mountArguments({ path, at = path, as }: Mount): string[] {
+  switch (as) {
+    case 'readable':
+      // Whatever is missing, the program says so.
+      return ['--ro-bind-try', path, at];
+    case 'writable':
+      // Also for /dev/null, without which few compilers work.
+      return ['--dev-bind', path, at];
+    case 'empty':
+      return ['--tmpfs', at];
+  }
+}
+
+/** The signal that a process has ended with, as bubblewrap reports it: 128 and its number. */
+export function signalBehind(exitCode: number | null): string | undefined {
+  return Object.entries(constants.signals).find(([, number]) => number + 128 === exitCode)?.[0];
+}
+
+function nodeArguments(main: string, { memoryMb }: ChildLimits): string[] {
+  const isStable = process.allowedNodeEnvironmentFlags.has('--permission');
+  return [
+    ...SHORT_LIVED_CODE,
+    `--max-old-space-size=${memoryMb}`,
+    '--no-warnings',
+    // For code that escapes from its context: the functions of Node's own realm do not turn text into code either.
+    '--disallow-code-generation-from-strings',
+    isStable ? '--permission' : '--experimental-permission',
+    `--allow-fs-read=${main}`,
+    main,
+  ];
+}

@@ -1,0 +1,95 @@
+import { readFileSync } from 'node:fs';
+import type { ZodType } from 'zod';
+import { FIXED_LOCALE } from '../base/child-environment.ts';
+import { LabsError } from '../base/errors.ts';
+import { packagePath } from '../base/package-path.ts';
+import type { Jail, Mount, ProgramLimits } from './jail.ts';
+import { ProgramFailed, runProgram } from './run-program.ts';
+
+/** A script of ours that works on what somebody has handed in, afresh for each piece of work. */
+export interface JailedScript {
+  /** The script's name in `dist`. */
+  name: string;
+  /** Files and folders that the script needs, beside itself and Node. */
+  mounts: readonly Mount[];
+  environment?: Readonly<Record<string, string>>;
+  /** Greatest length of the answer. */
+  answerBytes: number;
+  /** Limits of each of its processes; absent: what a bundler needs. */
+  limits?: ProgramLimits;
+  /** Real time; absent: what a bundler needs. */
+  realMs?: number;
+}
+
+const STDIN = 0;
+const HEAP_MB = 512;
+const LIMITS: ProgramLimits = { dataMb: 1_024, cpuS: 4, fileBytes: 100_000_000, openFiles: 1_024 };
+/** Long enough for the CPU time above where twenty programs share a core. */
+const REAL_MS = 90_000;
+
+type Answer = { result: unknown } | { refusal: { code: string; message: string; hint?: string } } | { error: string };
+
+/**
+ * Has a script work on a request, in the jail. Somebody may have taken the script over, so its answer is checked.
+ *
+ * @param schema the shape of the answer.
+ * @throws LabsError as the script does.
+ * @throws ProgramFailed when the script does not come to its end, or gives another answer.
+ */
+export async function askScript<Result>(
+  jail: Jail,
+  script: JailedScript,
+  request: unknown,
+  schema: ZodType<Result>,
+): Promise<Result> {
+  const path = packagePath('dist', script.name);
+  const own = [process.execPath, packagePath('package.json'), path].map(
+    (each) => ({ path: each, as: 'readable' }) as const,
+  );
+  const program = {
+    command: [process.execPath, `--max-old-space-size=${HEAP_MB}`, '--no-warnings', path],
+    environment: { ...FIXED_LOCALE, ...script.environment },
+    // Messages name files as seen from here.
+    folder: process.cwd(),
+    mounts: [...script.mounts, ...own],
+    limits: script.limits ?? LIMITS,
+    realMs: script.realMs ?? REAL_MS,
+    outputBytes: script.answerBytes,
+  } as const;
+  const answer = parseAnswer((await runProgram(jail, program, JSON.stringify(request))).toString('utf8'));
+  if ('error' in answer) throw new Error(answer.error);
+  if ('refusal' in answer) {
+    const { code, message, hint } = answer.refusal;
+    throw new LabsError(code, message, hint === undefined ? {} : { hint });
+  }
+  const { data, success } = schema.safeParse(answer.result);
+  if (!success) throw malformed();
+  return data;
+}
+
+function parseAnswer(text: string): Answer {
+  try {
+    return JSON.parse(text) as Answer;
+  } catch {
+    throw malformed();
+  }
+}
+
+function malformed(): ProgramFailed {
+  return new ProgramFailed('limit', 'gave a malformed answer');
+}
+
+/** The other end: answers the request on standard input, on standard output. */
+export async function answerRequest(answer: (request: never) => Promise<unknown>): Promise<void> {
+  const request = JSON.parse(readFileSync(STDIN, 'utf8')) as never;
+  const text = JSON.stringify(await answer(request).then((result) => ({ result }), refusalOf));
+  // An answer of megabytes has to wait for its reader. Whatever still runs here then is of no use to anybody.
+  process.stdout.write(text, () => process.exit());
+}
+
+function refusalOf(error: unknown): Answer {
+  if (!(error instanceof LabsError))
+    return { error: error instanceof Error ? (error.stack ?? error.message) : String(error) };
+  const { code, message, hint } = error;
+  return { refusal: { code, message, ...(hint === undefined ? {} : { hint }) } };
+}

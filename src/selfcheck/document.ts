@@ -1,0 +1,142 @@
+import { known } from '../base/assert.ts';
+import { type BugReport, type Catch, type HintVerdict, idleTests, isCaught } from './selfcheck.ts';
+
+/** The output of `labs selfcheck --reporter json`. */
+export interface SelfcheckDocument {
+  version: 1;
+  references: readonly ReferenceReport[];
+  plantedBugs: readonly BugEntry[];
+  /** Tests that caught none of the planted bugs. Such a test is suspect, or made for a bug that is not planted. */
+  idleTests: readonly string[];
+  summary: {
+    caught: number;
+    total: number;
+    asExpected: number;
+    /** The hints of failures, with each bug on the list of bugs and with that bug left out of it. */
+    hints: HintCounts;
+    hintsUnlisted: HintCounts;
+    falseAlarms: number;
+  };
+}
+
+/** Numbers of failures whose hint names the broken rule, another rule, or none in particular. */
+export type HintCounts = Readonly<Record<HintVerdict, number>>;
+
+export interface ReferenceReport {
+  id: string;
+  runs: number;
+  failures: number;
+  /** A text `2B/backup at seed 7: …` for each failure. */
+  failed: readonly string[];
+}
+
+export interface BugEntry {
+  id: string;
+  name: string;
+  part: string;
+  isControl: boolean;
+  /**
+   * True when the directed test caught the bug on every seed, and the part on 95 % of them. Always false for a control.
+   */
+  caught: boolean;
+  /** The same as `caught`, counting only properties that the bug breaks. */
+  asExpected: boolean;
+  scenario: string;
+  /** Number of seeds on which the part caught the bug. The second count is of expected properties only. */
+  partCaught: number;
+  partCaughtAsExpected: number;
+  seeds: number;
+  /** Tests that failed, the directed test first. */
+  tests: readonly string[];
+  /** The same tests, with the seeds on which each of them caught the bug. */
+  catches: readonly CatchesOfTest[];
+  /** The properties that were reported as broken. */
+  properties: readonly string[];
+  /** Number of events until the directed test failed, median over the seeds; null when the test never failed. */
+  events: number | null;
+}
+
+/** A cell of the matrix of tests and bugs: the number of times that one test caught one bug. */
+export interface CatchesOfTest {
+  test: string;
+  /** Number of seeds with which the test ran, on which it failed, and on which it failed for an expected property. */
+  runs: number;
+  seeds: number;
+  seedsAsExpected: number;
+  /** Number of events until the failure, median over the seeds. */
+  events: number;
+}
+
+export function selfcheckDocument(
+  reports: readonly BugReport[],
+  references: readonly ReferenceReport[],
+  parts: readonly string[],
+): SelfcheckDocument {
+  const plantedBugs = reports.map(entryOf);
+  const bugs = plantedBugs.filter(({ isControl }) => !isControl);
+  const catches = reports.filter(({ bug }) => bug.control === undefined).flatMap((report) => report.catches);
+  const hints = catches.flatMap((each) => each.hints ?? []);
+  const controlAlarms = plantedBugs.filter(({ isControl, partCaught }) => isControl && partCaught > 0).length;
+  return {
+    version: 1,
+    references,
+    plantedBugs,
+    idleTests: idleTests(reports, parts),
+    summary: {
+      caught: bugs.filter(({ caught }) => caught).length,
+      total: bugs.length,
+      asExpected: bugs.filter(({ asExpected }) => asExpected).length,
+      hints: countHints(hints.map(({ listed }) => listed)),
+      hintsUnlisted: countHints(hints.map(({ unlisted }) => unlisted)),
+      falseAlarms: controlAlarms + references.reduce((sum, { failures }) => sum + failures, 0),
+    },
+  };
+}
+
+function countHints(verdicts: readonly HintVerdict[]): HintCounts {
+  const count = (verdict: HintVerdict) => verdicts.filter((each) => each === verdict).length;
+  return { right: count('right'), wrong: count('wrong'), general: count('general') };
+}
+
+/** True when every bug is caught as it should be, and nothing else fails. */
+export function isSound({ summary }: SelfcheckDocument): boolean {
+  return summary.asExpected === summary.total && summary.falseAlarms === 0;
+}
+
+function entryOf(report: BugReport): BugEntry {
+  const { bug, catches, seeds, partSeeds, partCaught, partCaughtAsExpected } = report;
+  const isControl = bug.control !== undefined;
+  const directed = catches.filter(({ test }) => test === bug.scenario);
+  const tests = [...new Set([...directed, ...catches].map(({ test }) => test))];
+  const byTest = tests.map((test) => ({
+    test,
+    runs: test === bug.scenario ? seeds : partSeeds,
+    ...countCatches(catches.filter((each) => each.test === test)),
+  }));
+  return {
+    id: bug.id,
+    name: bug.name,
+    part: bug.part,
+    isControl,
+    caught: !isControl && isCaught(report, false),
+    asExpected: isCaught(report, true),
+    scenario: bug.scenario,
+    partCaught,
+    partCaughtAsExpected,
+    seeds,
+    tests,
+    catches: byTest,
+    properties: [...new Set(catches.map(({ property }) => property))].sort(),
+    events: byTest.find(({ test }) => test === bug.scenario)?.events ?? null,
+  };
+}
+
+/** @param catches of one test; at least one. */
+function countCatches(catches: readonly Catch[]): Pick<CatchesOfTest, 'seeds' | 'seedsAsExpected' | 'events'> {
+  const events = catches.map((each) => each.events).sort((a, b) => a - b);
+  return {
+    seeds: catches.length,
+    seedsAsExpected: catches.filter(({ isExpected }) => isExpected).length,
+    events: known(events[Math.floor(events.length / 2)], 'run that caught the bug'),
+  };
+}

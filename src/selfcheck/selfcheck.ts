@@ -1,0 +1,124 @@
+import type { CellRunnerOptions } from '../execution/cell-runner.ts';
+import type { Cell } from '../execution/plan.ts';
+import { type CellResult, runCells } from '../execution/run-cells.ts';
+import { type BugSymptoms, bugSymptoms } from '../failures/diagnose/hints/bug-symptoms.ts';
+import { likelyBug } from '../failures/diagnose/hints/hint-for.ts';
+import { type Course, testsOf } from '../labs/courses/course.ts';
+import { type LabTest, partOf } from '../labs/lab-test/lab-test.ts';
+import type { LoadedSubmission } from '../submission/loaded-submission.ts';
+import type { LabBug } from './planted-bug.ts';
+
+/** Least share of the seeds on which a part must catch a planted bug. */
+export const CATCH_SHARE_MIN = 0.95;
+
+/** A test that failed with a planted bug, on one seed. */
+export interface Catch {
+  test: string;
+  seed: number;
+  /** Name of the broken property. */
+  property: string;
+  isExpected: boolean;
+  /** Number of events until the failure. */
+  events: number;
+  /** Absent where only the directed test ran, which is too little for a specific hint. */
+  hints?: {
+    listed: HintVerdict;
+    /** The same for a list of bugs that lacks this one, as it lacks most of what students do. */
+    unlisted: HintVerdict;
+  };
+}
+
+/** The rule that a failure's hint names: the broken one, another one, or none in particular. */
+export type HintVerdict = 'right' | 'wrong' | 'general';
+
+export interface BugReport {
+  bug: LabBug;
+  /** Number of seeds of the directed test. The second count is of the other tests of its part. */
+  seeds: number;
+  partSeeds: number;
+  catches: readonly Catch[];
+  /** Number of seeds on which the directed test failed. The second count is of expected properties only. */
+  scenarioCaught: number;
+  scenarioCaughtAsExpected: number;
+  /** Number of seeds on which at least one test failed. The second count is of expected properties only. */
+  partCaught: number;
+  partCaughtAsExpected: number;
+}
+
+export interface SelfcheckOptions {
+  course: Course;
+  /** Seeds for the directed test of each bug. */
+  seeds: readonly number[];
+  /** Number of these seeds for the other tests of the bug's part. */
+  partSeeds: number;
+  limits: CellRunnerOptions['limits'];
+  load(bug: LabBug, tests: readonly LabTest[]): Promise<LoadedSubmission>;
+}
+
+/** Runs a planted bug against its directed test and the rest of its part. */
+export async function checkBug(bug: LabBug, options: SelfcheckOptions): Promise<BugReport> {
+  const { course, seeds, limits } = options;
+  // One test shows that a bug is caught, but only all of them show that a control passes.
+  const partSeeds = bug.control === undefined ? options.partSeeds : Math.max(1, options.partSeeds);
+  const isScenario = ({ id }: LabTest) => id === bug.scenario;
+  const directed = testsOf(course, partOf(bug.scenario)).filter(isScenario);
+  const others = partSeeds === 0 ? [] : testsOf(course, bug.part).filter((test) => !isScenario(test));
+  const submission = await options.load(bug, [...directed, ...others]);
+  // A bug that only gets advice is found, too.
+  const variation = { checks: 'strict' } as const;
+  const cells: Cell[] = [
+    ...seeds.flatMap((seed) => directed.map((test) => ({ test, seed, variation }))),
+    ...seeds.slice(0, partSeeds).flatMap((seed) => others.map((test) => ({ test, seed, variation }))),
+  ];
+  const results = await runCells({ submission, cells, jobs: 1, bail: false, limits, consoleFd: undefined });
+  const withPart = new Set(seeds.slice(0, partSeeds));
+  const catches = results.flatMap((result) => {
+    const caught = catchOf(bug, result);
+    if (caught === undefined) return [];
+    return withPart.has(caught.seed) ? { ...caught, hints: judgeHints(bug, result, results) } : caught;
+  });
+  const seedsOf = (wanted: (each: Catch) => boolean) => new Set(catches.filter(wanted).map(({ seed }) => seed)).size;
+  const isDirected = ({ test }: Catch) => test === bug.scenario;
+  return {
+    bug,
+    seeds: seeds.length,
+    partSeeds,
+    catches,
+    scenarioCaught: seedsOf(isDirected),
+    scenarioCaughtAsExpected: seedsOf((each) => isDirected(each) && each.isExpected),
+    partCaught: seedsOf(() => true),
+    partCaughtAsExpected: seedsOf(({ isExpected }) => isExpected),
+  };
+}
+
+function catchOf(bug: LabBug, { cell: { test, seed }, run }: CellResult): Catch | undefined {
+  const { failure, events } = run;
+  if (failure === null) return undefined;
+  const { property } = failure;
+  return { test: test.id, seed, property, isExpected: bug.expected.includes(property), events };
+}
+
+function judgeHints(bug: LabBug, result: CellResult, results: readonly CellResult[]): NonNullable<Catch['hints']> {
+  const judge = (bugs: readonly BugSymptoms[]): HintVerdict => {
+    const named = likelyBug(result, results, bugs);
+    if (named === undefined) return 'general';
+    return named.hint === bug.hint ? 'right' : 'wrong';
+  };
+  return { listed: judge(bugSymptoms()), unlisted: judge(bugSymptoms().filter(({ id }) => id !== bug.id)) };
+}
+
+/** Tells whether a bug is caught as it should be. For a control, that means that nothing fails. */
+export function isCaught(report: BugReport, isAsExpected: boolean): boolean {
+  if (report.bug.control !== undefined) return report.partCaught === 0;
+  const { seeds } = report;
+  const [scenario, part] = isAsExpected
+    ? [report.scenarioCaughtAsExpected, report.partCaughtAsExpected]
+    : [report.scenarioCaught, report.partCaught];
+  return scenario === seeds && part >= CATCH_SHARE_MIN * seeds;
+}
+
+/** Those of some tests that caught none of the planted bugs. */
+export function idleTests(reports: readonly BugReport[], tests: readonly string[]): string[] {
+  const busy = new Set(reports.flatMap(({ catches }) => catches.map(({ test }) => test)));
+  return tests.filter((id) => !busy.has(id));
+}
