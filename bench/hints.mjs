@@ -90,7 +90,7 @@ async function judge(mistake, handOut) {
     const { failure } = run;
     if (failure === null) continue;
     const story = new Story(new RecordedRun(findings.record), failure);
-    const marked = keyRows(story).filter(({ exhibit }) => story.exhibits[exhibit]?.role === 'mistake');
+    const marked = keyRows(story).filter(({ keyEvent }) => story.keyEvents[keyEvent]?.role === 'mistake');
     const seconds = await secondsUntil(mistake.cause, `${mistake.test}@${seed}`, handOut);
     // A program that is stuck says the cause itself, with its place.
     const told = failure.stack === '' ? marked.map((row) => wordsOf(story, row).text).join('\n') : failure.message;

@@ -41,6 +41,6 @@ function cannotWrite(path: string, cause: unknown): LabsError {
 }
 
 /** Says where the page of a run has been written. */
-export function tellPage(path: string): void {
+export function printPage(path: string): void {
   console.log(`\nThe whole run is in ${chalk.bold(path)}: open it in a browser.`);
 }

@@ -1,5 +1,5 @@
 /**
- * Kinds of faults. A system says which kinds it bears, so that a new plan changes no system:
+ * Kinds of faults. A system says which kinds it tolerates, so that a new plan changes no system:
  *
  * - `crash`: one server stops, and comes back with what it has stored;
  * - `crashes`: a second server stops before the first one has come back;

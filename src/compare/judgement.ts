@@ -23,7 +23,7 @@ export function judgeRun(
   run: SystemRun,
 ): Judgement {
   const isTouched = run.faultPeriodMs !== null;
-  const isBorne = faults.kind === undefined || !isTouched || faults.judgesAll || system.bears.includes(faults.kind);
+  const isBorne = faults.kind === undefined || !isTouched || faults.judgesAll || system.tolerates.includes(faults.kind);
   const usual = claimsAbout(system, workload);
   const claims = isBorne ? usual : [];
   const broken = firstBroken(usual, run);

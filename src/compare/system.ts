@@ -26,9 +26,9 @@ export interface DeployedSystem extends DeployedLectureSystem {
   roles: Readonly<Record<string, () => SimNode>>;
   /**
    * Deeds of an adversary against this system, beyond crashes and the network, by the id of the fault plan that asks for
-   * it. A deed returns the function that ends it.
+   * it. A effect returns the function that ends it.
    */
-  deeds?: Readonly<Record<string, () => () => void>>;
+  effectKinds?: Readonly<Record<string, () => () => void>>;
   /** Work to do after that time, before clients make requests. */
   prepare?(): Promise<void>;
 }
@@ -61,7 +61,7 @@ export interface System extends LectureSystem {
    */
   claims: readonly string[];
   /** Kinds of faults under which the promises hold. */
-  bears: readonly FaultClass[];
+  tolerates: readonly FaultClass[];
   /** Kinds of steps that its clients support. A workload with other kinds leaves the system out. */
   steps: readonly StepKind[];
   severalSteps: SeveralSteps;

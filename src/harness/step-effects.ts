@@ -1,7 +1,7 @@
 import { shownLine, shownText } from '../base/shown-text.ts';
 import type { Holds } from './holds.ts';
 import type { Network } from './network/network.ts';
-import type { Complaint } from './nodes/complaint.ts';
+import type { Diagnostic } from './nodes/diagnostic.ts';
 import type { EffectSink } from './nodes/effects/read-effects.ts';
 import { HOLD_LEVEL } from './nodes/hold.ts';
 import { NodeError } from './nodes/node-error.ts';
@@ -31,7 +31,7 @@ interface ChangedWorld {
   readonly scheduler: Scheduler;
   readonly holds: Holds;
   stop(node: SimNode): void;
-  complaintsOf(node: SimNode): Complaint[];
+  diagnosticsOf(node: SimNode): Diagnostic[];
   completeCall(node: SimNode, callId: number, value: string): void;
 }
 
@@ -183,7 +183,7 @@ export class StepEffects implements EffectSink {
     if (observers.onExit === undefined) {
       throw new ProtocolViolation(`the server exited with code ${code}`);
     }
-    if (code !== 0) this.#node.lastWords = this.#world.complaintsOf(this.#node).find(({ kind }) => kind === 'exit');
+    if (code !== 0) this.#node.lastWords = this.#world.diagnosticsOf(this.#node).find(({ kind }) => kind === 'exit');
     this.#world.stop(this.#node);
     observers.onExit(this.#node, code);
     return false;

@@ -1,5 +1,5 @@
 /** The messages between the student's page of `labs ui` and its server. This file imports only types, because both use it. */
-import type { Parting } from '../failures/diff/parting.ts';
+import type { Divergence } from '../failures/diff/divergence.ts';
 import type { Variation } from '../harness/variation.ts';
 import type { Verdict } from '../report/points.ts';
 
@@ -150,7 +150,7 @@ export interface StudentActions {
   moreSeeds(test: string): null;
   run(request: RunRequest): RunView;
   /** Null: the runs are the same. */
-  compare(requests: readonly [RunRequest, RunRequest]): Parting | null;
+  compare(requests: readonly [RunRequest, RunRequest]): Divergence | null;
   shrink(request: RunRequest): RunRequest;
   certainFrom(request: RunRequest): number | null;
 }

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeWhole } from '../base/write-whole.ts';
 import { OWN, writableFolder } from '../submission/cache.ts';
-import { keyOf } from './recent.ts';
+import { keyOf } from './lru-cache.ts';
 
 export interface Address {
   /** 0: any port that is free. */

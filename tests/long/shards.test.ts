@@ -18,7 +18,7 @@ const CONFIG = {
 };
 
 /** Writes three submissions: a correct one, one with a bug, and one that does not build. */
-function handIn(): void {
+function upload(): void {
   const members = [
     ...correctMembers(REFERENCE, 1),
     ...buggyMembers(REFERENCE, ['2A']).slice(0, 1),
@@ -39,7 +39,7 @@ function results(out: string): string[] {
 }
 
 beforeAll(async () => {
-  handIn();
+  upload();
   await grade('whole/run');
 });
 

@@ -6,8 +6,8 @@ import { openProject } from '../../src/cli/ui/open-project.ts';
 import { EMPTY_RUN } from '../../src/execution/cell-run.ts';
 import { unbuiltRun } from '../../src/execution/submission-fault.ts';
 import type { Status } from '../../src/pages/student-data.ts';
-import { Board } from '../../src/ui/student/board.ts';
 import { caveatOf } from '../../src/ui/student/caveat.ts';
+import { ResultGrid } from '../../src/ui/student/result-grid.ts';
 import { studentState } from '../../src/ui/student/student-state.ts';
 import { Tester } from '../../src/ui/student/tester.ts';
 import { folderWith } from '../cli/labs.ts';
@@ -46,7 +46,7 @@ describe('after a save', () => {
   });
 
   test('the run in view comes first, then what failed, then the rest', async () => {
-    tester.board.focus = { test: '2A/initial-election', seed: 2 };
+    tester.grid.focus = { test: '2A/initial-election', seed: 2 };
     expect(await save(correct)).toMatchObject({
       runs: ['initial-election@2', 'two-candidates@1', 'two-candidates@2', 'initial-election@1'],
       next: undefined,
@@ -70,7 +70,7 @@ describe('after a save', () => {
 
   test('questions that wait for the same build all get it', async () => {
     tester.onSave(file, Date.now());
-    const row = tester.board.rows[0]!;
+    const row = tester.grid.rows[0]!;
     const builds = await Promise.all([1, 2].map(() => tester.buildOf(row, new AbortController().signal)));
     expect(builds.map((build) => build === row.lab.build)).toEqual([true, true]);
   });
@@ -86,12 +86,12 @@ describe('after a save', () => {
 });
 
 test('a part waits until a test of the parts below it passes, unless the student switches it on', () => {
-  const board = new Board(openProject([], OPTIONS).cells, undefined);
-  const active = () => [...new Set(board.activeRows().map(({ part }) => part))];
+  const grid = new ResultGrid(openProject([], OPTIONS).cells, undefined);
+  const active = () => [...new Set(grid.activeRows().map(({ part }) => part))];
   expect(active()).toEqual(['1', '2A']);
-  board.find('2A/re-election')!.slots[0]!.run = PASSED;
-  board.watch('3B', true);
-  board.watch('1', false);
+  grid.find('2A/re-election')!.slots[0]!.run = PASSED;
+  grid.watch('3B', true);
+  grid.watch('1', false);
   expect(active()).toEqual(['2A', '2B', '3B']);
 });
 

@@ -4,7 +4,7 @@ import { EDGE, type EdgeKind } from '../graph/graph.ts';
 import { PathFinder } from '../graph/shortest-path.ts';
 import type { Illegal } from '../verdict.ts';
 import type { DependencyGraph } from './dependency-graph.ts';
-import { type CycleStep, tellCycle } from './tell-cycle.ts';
+import { type CycleStep, describeCycle } from './describe-cycle.ts';
 
 /** Nodes, and anti-dependencies, from which shortest cycles are looked for: beyond, a short one will do. */
 const STARTS_MAX = 500;
@@ -27,7 +27,7 @@ export function cycleAnomaly(dependencies: DependencyGraph): Illegal | undefined
   if (!components(dependencies.graph).sizeOf.some((size) => size > 1)) return undefined;
   for (const stage of stages(dependencies)) {
     const cycle = stage.isSingle ? singleCycle(dependencies, stage.kinds) : shortestCycle(dependencies, stage.kinds);
-    if (cycle !== undefined) return tellCycle(dependencies, stepsOf(dependencies, cycle));
+    if (cycle !== undefined) return describeCycle(dependencies, stepsOf(dependencies, cycle));
   }
   return undefined;
 }
@@ -55,10 +55,10 @@ function shortestCycle({ graph }: DependencyGraph, kinds: ReadonlySet<EdgeKind>)
   const { componentOf, sizeOf } = found;
   const inCycles = Array.from(componentOf.keys()).filter((node) => sizeOf[componentOf[node]!]! > 1);
   const starts = inCycles.sort((a, b) => sizeOf[componentOf[a]!]! - sizeOf[componentOf[b]!]! || a - b);
-  const finder = new PathFinder(graph, found, counts);
+  const detector = new PathFinder(graph, found, counts);
   let best: number[] | undefined;
   for (const start of starts.slice(0, STARTS_MAX)) {
-    const cycle = finder.find(start, start, best === undefined ? undefined : lengthOf(graph.kind, best));
+    const cycle = detector.find(start, start, best === undefined ? undefined : lengthOf(graph.kind, best));
     if (cycle !== undefined && (best === undefined || lengthOf(graph.kind, cycle) < lengthOf(graph.kind, best))) {
       best = cycle;
     }
@@ -69,14 +69,14 @@ function shortestCycle({ graph }: DependencyGraph, kinds: ReadonlySet<EdgeKind>)
 function singleCycle({ graph }: DependencyGraph, kinds: ReadonlySet<EdgeKind>): number[] | undefined {
   const found = components(graph, (kind) => kinds.has(kind) || kind === EDGE.rw);
   const { componentOf } = found;
-  const finder = new PathFinder(graph, found, (kind) => kinds.has(kind));
+  const detector = new PathFinder(graph, found, (kind) => kinds.has(kind));
   let best: number[] | undefined;
   let starts = 0;
   for (let edge = 0; edge < graph.kind.length && starts < STARTS_MAX; edge++) {
     const [from, to] = [graph.from[edge]!, graph.to[edge]!];
     if (graph.kind[edge] !== EDGE.rw || componentOf[from] !== componentOf[to]) continue;
     starts++;
-    const path = finder.find(to, from, best === undefined ? undefined : lengthOf(graph.kind, best) - 1);
+    const path = detector.find(to, from, best === undefined ? undefined : lengthOf(graph.kind, best) - 1);
     if (path !== undefined && (best === undefined || lengthOf(graph.kind, path) + 1 < lengthOf(graph.kind, best))) {
       best = [edge, ...path];
     }

@@ -6,7 +6,7 @@ import { type ClassDocument, classSchema } from './class-document.ts';
 
 const GRADES_NAME = 'grades.json';
 
-/** Number of complaints shown about a malformed file. */
+/** Number of diagnostics shown about a malformed file. */
 const ISSUES_MAX = 5;
 
 /** The path of a run's `grades.json`, given the run's folder or the file itself. */

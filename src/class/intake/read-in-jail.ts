@@ -4,7 +4,7 @@ import { LabsError } from '../../base/errors.ts';
 import type { Jail } from '../../jail/jail.ts';
 import { askScript } from '../../jail/jailed-script.ts';
 import { ProgramFailed } from '../../jail/run-program.ts';
-import type { HandIn } from './read-hand-in.ts';
+import type { Upload } from './read-upload.ts';
 import { BYTES_MAX, digestOf, FILES_MAX, type SubmissionFiles } from './submission-files.ts';
 import { type Download, UPLOAD_BYTES_MAX } from './unpack-download.ts';
 
@@ -22,8 +22,8 @@ export type ReadAnswer = z.input<typeof answerSchema>;
  *
  * @throws LabsError when it cannot be read, also when it keeps its reader busy for ever.
  */
-export async function readInJail(handIn: HandIn, jail: Jail): Promise<SubmissionFiles> {
-  const { path } = handIn;
+export async function readInJail(upload: Upload, jail: Jail): Promise<SubmissionFiles> {
+  const { path } = upload;
   const script = {
     name: 'jailed-reader.cjs',
     // The submission over the folder for temporary files: it may be in there.
@@ -36,7 +36,7 @@ export async function readInJail(handIn: HandIn, jail: Jail): Promise<Submission
     answerBytes: 2 * BYTES_MAX,
   } as const;
   try {
-    const { files, ...facts } = await askScript(jail, script, handIn, answerSchema);
+    const { files, ...facts } = await askScript(jail, script, upload, answerSchema);
     const contents = new Map(files.map(([name, base64]) => [name, Buffer.from(base64, 'base64')]));
     return { files: contents, digest: digestOf(contents), ...facts };
   } catch (error) {

@@ -4,15 +4,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { answerRequest } from '../../jail/jailed-script.ts';
-import { type HandIn, readHandIn } from './read-hand-in.ts';
 import type { ReadAnswer } from './read-in-jail.ts';
+import { readUpload, type Upload } from './read-upload.ts';
 import { unreadable } from './submission-files.ts';
 import { type Download, unpackDownload } from './unpack-download.ts';
 
-async function read(handIn: HandIn): Promise<ReadAnswer> {
+async function read(upload: Upload): Promise<ReadAnswer> {
   const scratch = mkdtempSync(join(tmpdir(), 'labs-unpacked-'));
   try {
-    const { files, leftOut, isArranged = false } = await readHandIn(handIn, scratch);
+    const { files, leftOut, isArranged = false } = await readUpload(upload, scratch);
     return { files: [...files].map(([name, content]) => [name, content.toString('base64')]), leftOut, isArranged };
   } catch (error) {
     throw error instanceof LabsError ? error : unreadable(error);
@@ -21,4 +21,4 @@ async function read(handIn: HandIn): Promise<ReadAnswer> {
   }
 }
 
-void answerRequest((request: HandIn | Download) => ('into' in request ? unpackDownload(request) : read(request)));
+void answerRequest((request: Upload | Download) => ('into' in request ? unpackDownload(request) : read(request)));

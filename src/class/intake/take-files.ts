@@ -37,12 +37,12 @@ export async function takeFiles(
   try {
     path = resolve(inOnePlace(uploads, joined));
     const configured = Object.values(entries).map((file): Sign => [file.toLowerCase(), file]);
-    const handIn = {
+    const upload = {
       path,
       signs: [...SIGNS, ...configured],
       hasCanvasNumbers: platform === 'Canvas' && path === joined,
     };
-    const { files, digest, leftOut, isArranged } = await readInJail(handIn, jail);
+    const { files, digest, leftOut, isArranged } = await readInJail(upload, jail);
     const folder = join(codeFolder, digest);
     if (!existsSync(folder)) storeFiles(files, folder);
     return {

@@ -6,7 +6,7 @@ import { takeFiles } from '../../class/intake/take-files.ts';
 import { findIsolation } from '../../execution/isolation.ts';
 import { SIGNS } from '../../submission/find-submission.ts';
 import type { Workspace } from '../code-options.ts';
-import { tellNotes } from '../grade/tell-notes.ts';
+import { printNotes } from '../grade/print-notes.ts';
 
 /**
  * A copy of the code that `labs grade` would find in the submission: in a subfolder, in an archive, or in loose Go files.
@@ -24,6 +24,6 @@ export async function findCode({
   const { jail } = findIsolation({ limits, isStrict: false }).isolation;
   const taken = await takeFiles(submissionAt(folder), { entries, codeFolder, jail }, codeFolder);
   if ('digest' in taken) return join(codeFolder, taken.digest);
-  tellNotes('note', [taken.question]);
+  printNotes('note', [taken.question]);
   return undefined;
 }

@@ -4,7 +4,7 @@ import type { LoadedConfig } from '../../config/load-config.ts';
 import { type Cell, partsCalled, testsCalled } from '../../execution/plan.ts';
 import { partOf } from '../../labs/lab-test/lab-test.ts';
 import type { ReportDocument } from '../../report/document.ts';
-import { tellNotes } from '../grade/tell-notes.ts';
+import { printNotes } from '../grade/print-notes.ts';
 
 const TOLD_MAX = 5;
 
@@ -36,7 +36,7 @@ export class Gate {
         hint: 'list them under "parts" in the config, or run them with `labs test`',
       });
     }
-    if (leftOut.length > 0) tellNotes('note', [`not run, because the config leaves them out: ${told}`]);
+    if (leftOut.length > 0) printNotes('note', [`not run, because the config leaves them out: ${told}`]);
     return listed;
   }
 

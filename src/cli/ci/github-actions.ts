@@ -33,7 +33,7 @@ export async function withoutCommands<T>(isLog: boolean, work: () => Promise<T>)
  *
  * @param gated the part of the document that has to pass.
  */
-export function tellGithub(
+export function reportToGithub(
   { document, gated }: { document: ReportDocument; gated: ReportDocument },
   facts: ReportFacts,
   { isLog }: { isLog: boolean },

@@ -19,7 +19,7 @@ import { createProgress } from '../run-tests/progress.ts';
 import { planFor, runContext, unbuiltResults } from '../run-tests/run-tests.ts';
 import type { TestOptions } from '../run-tests/test-options.ts';
 import { Gate } from './gate.ts';
-import { tellGithub, withoutCommands } from './github-actions.ts';
+import { reportToGithub, withoutCommands } from './github-actions.ts';
 
 /** The options as commander delivers them. */
 export interface CiOptions extends Omit<TestOptions, 'inspect' | 'watch' | 'checkDeterminism'> {
@@ -64,7 +64,7 @@ export async function runCi(parts: readonly string[], options: CiOptions): Promi
   writeReports(document, reports, facts);
   if (isText) console.log(`reports: ${reports.files.map(({ path }) => path).join(', ')}`);
   const gated = gate.countingPart(document);
-  tellGithub({ document, gated }, facts, { isLog: isText });
+  reportToGithub({ document, gated }, facts, { isLog: isText });
   return exitCodeOf(statusesOf(gated));
 }
 

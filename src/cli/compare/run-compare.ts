@@ -14,7 +14,7 @@ import { TOPOLOGIES } from '../../compare/topologies/registry.ts';
 import { WORKLOADS } from '../../compare/workloads/registry.ts';
 import { loadConfig } from '../../config/load-config.ts';
 import { parseSeed } from '../../execution/token.ts';
-import { tellNotes } from '../grade/tell-notes.ts';
+import { printNotes } from '../grade/print-notes.ts';
 import { parseCount } from '../parse-count.ts';
 import { chooseSystems, findConditions, roleWarnings } from './compare-choice.ts';
 import { CompareReport } from './compare-report.ts';
@@ -69,7 +69,7 @@ export async function runCompare(names: readonly string[], options: CompareOptio
   const plan = parsePlan(options);
   const seeds = parseCount('--seeds', options.seeds, 10_000);
   const systems = chooseSystems(names, plan.workload);
-  tellNotes('warning', roleWarnings(systems, plan));
+  printNotes('warning', roleWarnings(systems, plan));
   const running = { submission, seeds, exitsOnLoop: true };
   return options.sweep === undefined
     ? compare(systems, plan, running, options)

@@ -4,7 +4,7 @@ import { shownLine } from '../../base/shown-text.ts';
 import { classWarnings } from '../../class/grades/class-warnings.ts';
 import { type ClassComparison, compareClasses, type GradeChange } from '../../class/grades/compare-classes.ts';
 import { RunFolder } from '../../class/run/run-folder.ts';
-import { tellNotes } from '../grade/tell-notes.ts';
+import { printNotes } from '../grade/print-notes.ts';
 
 /** Runs `labs diff` and returns the exit code. */
 export function runDiff(before: string, after: string, { reporter }: { reporter: string }): number {
@@ -12,8 +12,8 @@ export function runDiff(before: string, after: string, { reporter }: { reporter:
   const comparison = compareClasses(first, second);
   const [was, is] = [first.run.labsVersion, second.run.labsVersion];
   if (was !== is)
-    tellNotes('note', [`${before} was made by labs ${was}, and ${after} by labs ${is}, whose tests differ`]);
-  tellNotes('warning', new Set([first, second].flatMap(classWarnings)));
+    printNotes('note', [`${before} was made by labs ${was}, and ${after} by labs ${is}, whose tests differ`]);
+  printNotes('warning', new Set([first, second].flatMap(classWarnings)));
   console.log(
     reporter === 'json' ? JSON.stringify({ version: 1, ...comparison }, null, 2) : comparisonText(comparison),
   );

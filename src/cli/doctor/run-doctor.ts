@@ -14,7 +14,7 @@ import { howToGetGo, isTested } from '../../submission/go/go-versions.ts';
 import { findHandOut } from '../../submission/go/hand-out.ts';
 import { probeToolchain } from '../../submission/go/probe.ts';
 import { findToolchain } from '../../submission/go/toolchain.ts';
-import { tellWait } from '../code-options.ts';
+import { printWait } from '../code-options.ts';
 import { windowColumns } from '../window-columns.ts';
 
 interface Check {
@@ -56,8 +56,8 @@ async function go(): Promise<Check> {
   let worksWithoutFiles = false;
   try {
     const toolchain = findToolchain();
-    await probeToolchain(toolchain, { usesFiles: true, onWait: tellWait }).catch(async (error: unknown) => {
-      await probeToolchain(toolchain, { usesFiles: false, onWait: tellWait });
+    await probeToolchain(toolchain, { usesFiles: true, onWait: printWait }).catch(async (error: unknown) => {
+      await probeToolchain(toolchain, { usesFiles: false, onWait: printWait });
       worksWithoutFiles = true;
       throw error;
     });

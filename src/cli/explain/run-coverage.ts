@@ -24,7 +24,7 @@ import { parseJobs } from '../parse-count.ts';
 import { chooseTests } from '../run-tests/choose-tests.ts';
 import { terminalSpinner } from '../spinner.ts';
 import { type ExplainOptions, hasQuestion } from './explain-options.ts';
-import { hanging } from './tell-code.ts';
+import { hanging } from './format-code.ts';
 
 /** `labs explain PART --coverage` runs each test once, and tells the lines that none has reached. Returns the exit code. */
 export async function runCoverage(part: string, options: ExplainOptions): Promise<number> {
@@ -87,7 +87,7 @@ export async function runCoverage(part: string, options: ExplainOptions): Promis
   const summary = `${cells.length === 1 ? '1 test reaches' : `${cells.length} tests reach`} ${sum(countReached)} of ${sum((file) => file.reached.size)} lines`;
   const caveat = failed === 0 ? '' : `${failed} of the tests failed, and may have ended before they got further.`;
   console.log(
-    [...files.flatMap(tellFile), chalk.bold(`${part}: ${summary}`), ...(caveat ? [hanging('', caveat)] : [])].join(
+    [...files.flatMap(formatFile), chalk.bold(`${part}: ${summary}`), ...(caveat ? [hanging('', caveat)] : [])].join(
       '\n',
     ),
   );
@@ -102,7 +102,7 @@ export async function runCoverage(part: string, options: ExplainOptions): Promis
   return EXIT.passed;
 }
 
-function tellFile(coverage: FileCoverage): string[] {
+function formatFile(coverage: FileCoverage): string[] {
   const { file, lines, reached } = coverage;
   const stretches = unreachedIn(coverage);
   if (stretches.length === 0) return [];

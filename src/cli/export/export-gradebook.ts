@@ -12,7 +12,7 @@ import { plainCsv } from '../../class/gradebooks/plain-csv.ts';
 import { numberIn, Table } from '../../class/tables/table.ts';
 import { termCsv } from '../../class/term/term-csv.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
-import { tellNotes } from '../grade/tell-notes.ts';
+import { printNotes } from '../grade/print-notes.ts';
 import { writeOutput } from '../output-file.ts';
 import { readGradebook, readGradebooks } from './read-gradebooks.ts';
 
@@ -65,7 +65,7 @@ export function exportMoodle(run: string, options: MoodleOptions): number {
     const { text, leftOut } = moodleTermCsv(gradebooks, { by, hasBom });
     write(text, out);
     if (leftOut.length > 0)
-      tellNotes('warning', [
+      printNotes('warning', [
         `left out, because a blank would erase a grade; export each assignment for them: ${leftOut.join(', ')}`,
       ]);
     return EXIT.passed;
@@ -73,7 +73,7 @@ export function exportMoodle(run: string, options: MoodleOptions): number {
   write(moodleCsv(gradebook, { by, hasBom }), out);
   for (const reason of new Set(gradebook.submissions.flatMap((grade) => whyNoMark(grade) ?? []))) {
     const ids = gradebook.submissions.filter((grade) => whyNoMark(grade) === reason).map(({ id }) => id);
-    tellNotes('note', [`left out (${reason}): ${ids.join(', ')}`]);
+    printNotes('note', [`left out (${reason}): ${ids.join(', ')}`]);
   }
   return EXIT.passed;
 }
@@ -122,17 +122,17 @@ function deliver(
   } else {
     write(text, out);
     const replaced = changed.filter(({ before }) => before !== '');
-    tellNotes(
+    printNotes(
       'note',
       replaced.map(({ student, before, after }) => `replaces a score of ${student}: ${before} → ${after}`),
     );
   }
-  tellNotes('note', table.describe([]));
-  tellNotes(
+  printNotes('note', table.describe([]));
+  printNotes(
     'note',
     [...leftAlone].map(([reason, students]) => `left alone (${reason}): ${students.join(', ')}`),
   );
-  tellNotes(
+  printNotes(
     'warning',
     questions.map((question) => `no score is written for ${question}`),
   );

@@ -5,7 +5,7 @@ import { classWarnings } from '../../class/grades/class-warnings.ts';
 import { findGrades, readClassDocument } from '../../class/grades/read-class-document.ts';
 import { withNames } from '../../class/run/private-names.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
-import { tellNotes } from '../grade/tell-notes.ts';
+import { printNotes } from '../grade/print-notes.ts';
 
 /** The grades of a run. `title` is that of its assignment, if it counts in a term. */
 export type TitledGradebook = Gradebook & { title: string | undefined };
@@ -20,7 +20,7 @@ export function readGradebook(run: string): TitledGradebook {
   const title = counts ? term.readDocument().assignments.find(({ id }) => id === assignment)?.title : undefined;
   const outside =
     assignment !== undefined && !counts ? [`${folder} is not the run that counts as ${assignment} in a term`] : [];
-  tellNotes('warning', [...classWarnings(gradebook), ...outside]);
+  printNotes('warning', [...classWarnings(gradebook), ...outside]);
   return { ...gradebook, title };
 }
 

@@ -6,7 +6,7 @@ import type { StackMap } from '../../submission/stack-map.ts';
 
 /** Characters shown of a process's command line. */
 const COMMAND_MAX = 32;
-/** All servers run the same code, so a few complaints say everything. */
+/** All servers run the same code, so a few diagnostics say everything. */
 const COMPLAINTS_MAX = 2;
 const SERVERS_MAX = 7;
 const FIELDS_CHARS_MAX = 1_000;
@@ -31,8 +31,8 @@ export function describeEnd({ end, goroutines }: BinaryEnd, timeout: string, map
 }
 
 /** The deadlocks and endless loops that the processes of a failed test had. */
-export function describeComplaints({ complaints }: BinaryEnd, map: StackMap): string[] {
-  const placed = complaints.filter(({ kind }) => kind !== 'unplaced');
+export function describeDiagnostics({ diagnostics }: BinaryEnd, map: StackMap): string[] {
+  const placed = diagnostics.filter(({ kind }) => kind !== 'unplaced');
   const different = placed.filter(({ message }, at) => placed.findIndex((other) => other.message === message) === at);
   return different
     .slice(0, COMPLAINTS_MAX)

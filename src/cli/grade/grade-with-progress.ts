@@ -21,7 +21,7 @@ import { parseJobs } from '../parse-count.ts';
 import { terminalSpinner } from '../spinner.ts';
 import type { Conclusion } from './conclude-run.ts';
 import { createGradeProgress, type GradeProgress } from './grade-progress.ts';
-import { tellNotes } from './tell-notes.ts';
+import { printNotes } from './print-notes.ts';
 
 /** Options of the commands that run a class, as commander delivers them. */
 export interface ClassOptions extends ConfigOptions {
@@ -65,18 +65,18 @@ export async function gradeWithProgress({
       folder,
       executor,
       onStart: (start) => {
-        tellStart(start, folder);
+        printStart(start, folder);
         progress = createGradeProgress(start.units, start.settled, spinner);
       },
       onResult: (isSettled) => progress?.onResult(isSettled),
     });
     progress?.finish();
-    if (document === undefined) return isComplete ? tellShard(folder) : tellInterrupted(undefined, folder);
+    if (document === undefined) return isComplete ? printShard(folder) : printInterrupted(undefined, folder);
     const end = await conclude(gradedClass(folder, run.entries, document), isComplete);
     if (end === undefined) return INTERRUPTED;
-    if (isComplete) return tellEnd(end, options);
+    if (isComplete) return printEnd(end, options);
     if (end.changes?.length) console.error(changesText(end.changes));
-    return tellInterrupted(end.document, folder);
+    return printInterrupted(end.document, folder);
   } finally {
     progress?.finish();
     process.off('SIGINT', onInterrupt);
@@ -107,11 +107,11 @@ async function executorFor(folder: RunFolder, options: ClassOptions): Promise<Ex
   return new LocalExecutor({ spec: folder.spec, folderOf, jobs, isolation });
 }
 
-function tellStart({ units, settled, cutBytes, changes }: ClassRunStart, folder: RunFolder): void {
+function printStart({ units, settled, cutBytes, changes }: ClassRunStart, folder: RunFolder): void {
   if (cutBytes > 0) console.error(`the journal ended in the middle of a line: its last ${cutBytes} bytes were cut off`);
-  tellNotes('note', changes);
+  printNotes('note', changes);
   if (folder.spec.labsVersion !== labsVersion()) {
-    tellNotes('note', [
+    printNotes('note', [
       `labs ${folder.spec.labsVersion} began this run; labs ${labsVersion()} keeps its results, tests, seeds and limits`,
     ]);
   }
@@ -119,13 +119,13 @@ function tellStart({ units, settled, cutBytes, changes }: ClassRunStart, folder:
   console.error(`grading into ${shown(folder)}: ${units} ${units === 1 ? 'run' : 'runs'} to grade${known}`);
 }
 
-function tellShard({ shard, path }: RunFolder): number {
+function printShard({ shard, path }: RunFolder): number {
   console.log(`shard ${shard?.index} of ${shard?.count} is complete: ${shown(path)}`);
   console.log('labs merge-reports joins the folders of all shards');
   return EXIT.passed;
 }
 
-function tellInterrupted(document: ClassDocument | undefined, folder: RunFolder): number {
+function printInterrupted(document: ClassDocument | undefined, folder: RunFolder): number {
   if (document === undefined) console.error(`interrupted: the results so far are in ${shown(folder)}`);
   else {
     const { graded, submissions } = document.summary;
@@ -137,14 +137,14 @@ function tellInterrupted(document: ClassDocument | undefined, folder: RunFolder)
 }
 
 /** Prints the grades, and at the end the marks that have changed. Returns the exit code. */
-export function tellEnd(
+export function printEnd(
   { document, folder, changes, termFiles, warnings }: Conclusion,
   { reporter }: Pick<ClassOptions, 'reporter'>,
 ): number {
   const isJson = reporter === 'json';
   if (isJson) process.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
   else console.log([classText(document, chalk), shownFiles(folder), termFiles ?? []].flat().join('\n'));
-  tellNotes('warning', [...classWarnings(document), ...warnings]);
+  printNotes('warning', [...classWarnings(document), ...warnings]);
   if (changes !== undefined) (isJson ? console.error : console.log)(changesText(changes));
   return exitCodeOfClass(document);
 }

@@ -12,7 +12,7 @@ import { recordQuestion } from '../../lectures/record-question.ts';
 import { LECTURES } from '../../lectures/registry.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
 import { EnterKey } from './enter-key.ts';
-import { printQuestion, type Telling, tellRun } from './tell-question.ts';
+import { printQuestion, printRun, type Telling } from './print-question.ts';
 
 export interface LectureOptions {
   all?: true;
@@ -99,10 +99,10 @@ async function tell(telling: Telling, { withoutRule }: LectureOptions, enter: En
   const isRuleOff = (withoutRule ?? question.whatIf) === true;
   printQuestion(name, question);
   await enter?.before('the answer');
-  const outcomes = [await tellRun(telling, isRuleOff, false)];
+  const outcomes = [await printRun(telling, isRuleOff, false)];
   if (enter !== undefined || (question.whatIf && !withoutRule)) {
     await enter?.before(`the run ${isRuleOff ? 'with' : 'without'} the rule`);
-    outcomes.push(await tellRun(telling, !isRuleOff, true));
+    outcomes.push(await printRun(telling, !isRuleOff, true));
   } else if (!isRuleOff) console.log(chalk.dim(`  without that rule: labs lecture ${name} --without-rule`));
   console.log('');
   return !outcomes.includes(false);

@@ -10,7 +10,7 @@ import { TermFolder } from '../../class/term/term-folder.ts';
 import { findAssignment } from '../../config/assignments.ts';
 import { loadConfig } from '../../config/load-config.ts';
 import { concludeRun, inTerm, type Term } from '../grade/conclude-run.ts';
-import { tellEnd } from '../grade/grade-with-progress.ts';
+import { printEnd } from '../grade/grade-with-progress.ts';
 
 export interface MergeReportsOptions {
   out: string;
@@ -34,7 +34,7 @@ export async function runMergeReports(paths: readonly string[], options: MergeRe
       console.error(`nondeterminism: two runs of the same code with the same seed differ: ${each}`);
     }
     const whole = runs.filter(({ shard }) => shard === undefined).map((run) => classIn(run));
-    return tellEnd(await concludeRun(folder, { before: together(whole), after, term }), options);
+    return printEnd(await concludeRun(folder, { before: together(whole), after, term }), options);
   });
 }
 

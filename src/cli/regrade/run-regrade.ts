@@ -20,7 +20,7 @@ import { expandParts } from '../../execution/plan.ts';
 import { partOf } from '../../labs/lab-test/lab-test.ts';
 import { type Conclusion, concludeRun, inTerm, type Term } from '../grade/conclude-run.ts';
 import { gradeWithProgress, hostOf } from '../grade/grade-with-progress.ts';
-import { tellNotes } from '../grade/tell-notes.ts';
+import { printNotes } from '../grade/print-notes.ts';
 import type { RegradeOptions } from './regrade-options.ts';
 import { regradeSpec } from './regrade-spec.ts';
 
@@ -97,7 +97,7 @@ async function regrade(
       `the new run does not count in a term; \`labs regrade RUN --recount --assignment ${id} --out TERM\` puts it there`,
     );
   if (old.spec.labsVersion !== spec.labsVersion && selected.length > 0) {
-    tellNotes('note', [
+    printNotes('note', [
       `the run is of labs ${old.spec.labsVersion}; labs ${spec.labsVersion} may judge the same code differently`,
     ]);
   }

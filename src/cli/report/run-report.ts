@@ -6,7 +6,7 @@ import { classPages } from '../../class/pages/class-pages.ts';
 import { writePages } from '../../class/pages/write-pages.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
 import { termPage } from '../../class/term/term-page.ts';
-import { tellNotes } from '../grade/tell-notes.ts';
+import { printNotes } from '../grade/print-notes.ts';
 
 /** `labs report` writes the pages of a run. Returns the exit code. */
 export function runReport(run: string, options: { out?: string }): number {
@@ -26,6 +26,6 @@ export function runReport(run: string, options: { out?: string }): number {
   console.log(
     `${join(folder, 'index.html')}: the class, with ${submissions} ${submissions === 1 ? 'page' : 'pages'} of submissions`,
   );
-  tellNotes('warning', classWarnings(document));
+  printNotes('warning', classWarnings(document));
   return EXIT.passed;
 }

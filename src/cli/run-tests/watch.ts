@@ -4,7 +4,7 @@ import { watch as watchFiles } from 'chokidar';
 import { shownPath } from '../../base/shown-path.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { concernsOneLab } from '../../execution/submission-fault.ts';
-import { tellError } from '../tell-error.ts';
+import { printError } from '../print-error.ts';
 
 /** A run that `labs test --watch` may repeat. */
 export interface PlannedRun {
@@ -46,7 +46,7 @@ export async function watch(folder: string, run: (only: readonly string[]) => Pr
       last = await run(isFailedOnly ? last.failed : []);
     } catch (error) {
       if (!concernsOneLab(error)) throw error;
-      last = { ...last, exitCode: tellError(error) };
+      last = { ...last, exitCode: printError(error) };
     }
     const wish = await nextWish(last.inputs, startMs);
     if (wish === 'quit') return last.exitCode;

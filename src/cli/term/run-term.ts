@@ -9,7 +9,7 @@ import { assignmentsOf } from '../../config/assignments.ts';
 import { loadConfig } from '../../config/load-config.ts';
 import type { ConfigOptions } from '../config-options.ts';
 import { inTerm, termFiles } from '../grade/conclude-run.ts';
-import { tellNotes } from '../grade/tell-notes.ts';
+import { printNotes } from '../grade/print-notes.ts';
 import { termWarnings } from './term-warnings.ts';
 
 export interface TermOptions extends ConfigOptions {
@@ -34,7 +34,7 @@ export async function runTerm(path: string, options: TermOptions): Promise<numbe
   const { document, classes, changes } = await inTerm({ folder, config }, () => settleTerm(folder, config));
   const isJson = options.reporter === 'json';
   console.log(isJson ? JSON.stringify(document, null, 2) : `${termText(document)}\n${termFiles(folder)}`);
-  tellNotes('warning', termWarnings(classes, config));
+  printNotes('warning', termWarnings(classes, config));
   if (changes.length > 0) (isJson ? console.error : console.log)(changesText(changes));
   return document.students.some(({ score }) => score === null) ? EXIT.inconclusive : EXIT.passed;
 }

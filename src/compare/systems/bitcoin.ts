@@ -66,7 +66,7 @@ export function bitcoinWith(changes: Partial<BitcoinSettings>): System {
     title: `Bitcoin, ${confirmations === USUAL.confirmations ? 'six' : confirmations} confirmation${confirmations === 1 ? '' : 's'}`,
     // Holds for confirmed blocks. Peers hear of a block at different times, so a read may miss the latest block.
     claims: ['sequential-consistency'],
-    bears: ['crash', 'delivery'],
+    tolerates: ['crash', 'delivery'],
     steps: ['read', 'write', 'add'],
     severalSteps: 'always',
     // A second for other systems corresponds to six blocks here: the time of a confirmed payment.
@@ -97,7 +97,7 @@ export function bitcoinWith(changes: Partial<BitcoinSettings>): System {
         ),
         perform: (client, request) => deployment.request(client, request),
         roles: { peer: () => known(peers[0], 'peer') },
-        deeds: {
+        effectKinds: {
           'attacker-majority': () => {
             // The attacker continues until it has won, which always happens if it has most of the hash power.
             void world.call(attacker, 'attack', [{ seeds: TILLS, confirmations: confirmations + 1 }]);

@@ -50,7 +50,7 @@ export const blockstack: System = {
   title: 'Blockstack: names in Bitcoin’s chain',
   // Holds for confirmed records. Name servers hear of a block at different times.
   claims: ['sequential-consistency'],
-  bears: ['crash', 'delivery'],
+  tolerates: ['crash', 'delivery'],
   steps: ['read', 'create'],
   severalSteps: 'never',
   // A run of 20 s becomes ten hours, in which a registration takes more than one.

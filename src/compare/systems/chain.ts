@@ -15,7 +15,7 @@ function replicated(id: string, title: string, roles: Readonly<Record<string, nu
     title,
     claims: ['linearizability'],
     // Servers hold their data in memory, so that a power cut of all of them loses everything.
-    bears: ['crash', 'crashes', 'partition', 'delivery', 'client-crash', 'drift'],
+    tolerates: ['crash', 'crashes', 'partition', 'delivery', 'client-crash', 'drift'],
     steps: ['read', 'write'],
     severalSteps: 'never',
     programs: { module: 'chain' },

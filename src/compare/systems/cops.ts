@@ -18,7 +18,7 @@ function cops({ id, title, claims, hasTransactions, isEventual }: Variant): Syst
     title,
     claims,
     // A server that crashes loses its data. The paper replicates servers within a data centre, which is left out here.
-    bears: ['partition', 'delivery'],
+    tolerates: ['partition', 'delivery'],
     steps: ['read', 'write'],
     severalSteps: 'reads',
     programs: { module: 'cops' },

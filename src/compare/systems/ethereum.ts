@@ -61,7 +61,7 @@ export const ethereum: System = {
   title: 'Ethereum, a bank in a contract',
   // As with Bitcoin: holds for confirmed blocks, and a read may miss the latest one.
   claims: ['serializability', 'sequential-consistency'],
-  bears: ['crash', 'delivery'],
+  tolerates: ['crash', 'delivery'],
   // A contract holds numbers, and no long values: every word of storage is dear.
   steps: ['read', 'add'],
   severalSteps: 'always',

@@ -14,7 +14,7 @@ export const farm: System = {
   title: 'FaRM',
   claims: ['strict-serializability'],
   // Its leases last 20 ms. On a network that loses messages, machines are given up and admitted all the time.
-  bears: ['crash', 'partition', 'delivery', 'power-cut'],
+  tolerates: ['crash', 'partition', 'delivery', 'power-cut'],
   steps: ['read', 'write', 'add'],
   severalSteps: 'always',
   programs: { module: 'farm' },

@@ -13,7 +13,7 @@ export const frangipani: System = {
   id: 'frangipani',
   title: 'Frangipani on Petal: workstations that share a virtual disk',
   claims: ['linearizability', 'file-system'],
-  bears: ['crash', 'partition', 'delivery', 'power-cut', 'client-crash'],
+  tolerates: ['crash', 'partition', 'delivery', 'power-cut', 'client-crash'],
   steps: ['read', 'write', 'append', 'call file-system'],
   severalSteps: 'never',
   programs: { module: 'frangipani' },

@@ -10,7 +10,7 @@ export const gfs: System = {
   id: 'gfs',
   title: 'GFS',
   claims: ['record-append'],
-  bears: ['crash', 'partition', 'delivery', 'power-cut', 'client-crash'],
+  tolerates: ['crash', 'partition', 'delivery', 'power-cut', 'client-crash'],
   steps: ['read', 'append'],
   severalSteps: 'never',
   programs: { module: 'gfs' },

@@ -31,7 +31,7 @@ export function memcacheWith({ clusters = 1, coldCluster = 0, gutter = 1, region
     title: 'memcached in front of databases',
     claims: ['read-your-writes', 'settles'],
     // A cache that crashes loses the marks by which clients of other regions see their own writes.
-    bears: ['partition', 'delivery'],
+    tolerates: ['partition', 'delivery'],
     steps: ['read', 'write'],
     severalSteps: 'reads',
     settings: { clusters, coldCluster, gutter, regionalPool },

@@ -30,7 +30,7 @@ export const paxos: System = {
   id: 'paxos',
   title: 'Multi-Paxos',
   claims: ['linearizability'],
-  bears: ['crash', 'partition', 'delivery', 'power-cut'],
+  tolerates: ['crash', 'partition', 'delivery', 'power-cut'],
   steps: ['read', 'write'],
   severalSteps: 'never',
   programs: { module: 'paxos' },

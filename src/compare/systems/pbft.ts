@@ -9,7 +9,7 @@ export const pbft: System = {
   id: 'pbft',
   title: 'PBFT: one of four replicas may be Byzantine',
   claims: ['linearizability'],
-  bears: ['crash', 'partition', 'delivery', 'power-cut', 'lies'],
+  tolerates: ['crash', 'partition', 'delivery', 'power-cut', 'lies'],
   steps: ['read', 'write'],
   severalSteps: 'never',
   // A request takes 29 messages, each of which is signed and checked.
@@ -32,7 +32,7 @@ export const pbft: System = {
     return {
       ...deployed,
       roles: { primary: leader, backup: follower },
-      deeds: { 'lying-primary': letPrimaryLie },
+      effectKinds: { 'lying-primary': letPrimaryLie },
       warmUpMs: 0,
     };
   },

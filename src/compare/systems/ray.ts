@@ -9,7 +9,7 @@ export const ray: System = {
   id: 'ray',
   title: 'Ray: futures with owners',
   claims: ['batch-job'],
-  bears: ['crash', 'crashes', 'partition', 'delivery', 'power-cut'],
+  tolerates: ['crash', 'crashes', 'partition', 'delivery', 'power-cut'],
   steps: ['call batch-job'],
   severalSteps: 'never',
   programs: { module: 'ray' },

@@ -5,17 +5,17 @@ import type { System } from '../system.ts';
 interface Variant {
   id: string;
   title: string;
-  bears: readonly FaultClass[];
+  tolerates: readonly FaultClass[];
   isBestEffort: boolean;
   handlerMs?: number;
 }
 
-function oneServer({ id, title, bears, isBestEffort, handlerMs = 0 }: Variant): System {
+function oneServer({ id, title, tolerates, isBestEffort, handlerMs = 0 }: Variant): System {
   return {
     id,
     title,
     claims: ['linearizability'],
-    bears,
+    tolerates,
     steps: ['read', 'write', 'append'],
     severalSteps: 'never',
     programs: { module: 'rpc' },
@@ -43,7 +43,7 @@ function oneServer({ id, title, bears, isBestEffort, handlerMs = 0 }: Variant): 
 export const atMostOnce = oneServer({
   id: 'at-most-once',
   title: 'one server, at-most-once RPC',
-  bears: ['crash', 'crashes', 'partition', 'delivery', 'power-cut', 'client-crash'],
+  tolerates: ['crash', 'crashes', 'partition', 'delivery', 'power-cut', 'client-crash'],
   isBestEffort: false,
 });
 
@@ -51,7 +51,7 @@ export const atMostOnce = oneServer({
 export const slowServer = oneServer({
   id: 'slow-server',
   title: 'one slow server, at-most-once RPC',
-  bears: [],
+  tolerates: [],
   isBestEffort: false,
   handlerMs: 1_000,
 });
@@ -60,6 +60,6 @@ export const slowServer = oneServer({
 export const bestEffort = oneServer({
   id: 'best-effort',
   title: 'one server, best-effort RPC',
-  bears: [],
+  tolerates: [],
   isBestEffort: true,
 });

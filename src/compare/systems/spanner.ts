@@ -27,7 +27,7 @@ export function spannerWith({
     id: 'spanner',
     title: uncertaintyMs === UNCERTAINTY_MS ? 'Spanner' : `Spanner, clocks within ${uncertaintyMs} ms`,
     claims: ['strict-serializability'],
-    bears: ['crash', 'partition', 'delivery', 'power-cut'],
+    tolerates: ['crash', 'partition', 'delivery', 'power-cut'],
     steps: ['read', 'write', 'add'],
     severalSteps: 'always',
     settings: { uncertaintyMs, promiseEveryMs },

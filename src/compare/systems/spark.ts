@@ -12,7 +12,7 @@ export const spark: System = {
   id: 'spark',
   title: 'Spark on GFS',
   claims: ['batch-job'],
-  bears: ['crash', 'crashes', 'partition', 'delivery', 'power-cut'],
+  tolerates: ['crash', 'crashes', 'partition', 'delivery', 'power-cut'],
   steps: ['call batch-job'],
   severalSteps: 'never',
   programs: { module: 'spark' },

@@ -48,7 +48,7 @@ export const sundr: System = {
   id: 'sundr',
   title: 'SUNDR: files on an untrusted server',
   claims: ['fork-consistency'],
-  bears: ['crash', 'partition', 'delivery', 'power-cut', 'lies'],
+  tolerates: ['crash', 'partition', 'delivery', 'power-cut', 'lies'],
   steps: ['read', 'write', 'add'],
   severalSteps: 'always',
   // One user acts at a time, and every user checks the signatures of all others.
@@ -62,7 +62,7 @@ export const sundr: System = {
     return {
       ...deployed,
       roles: { server: () => server },
-      deeds: {
+      effectKinds: {
         'forking-server': () => {
           attack('fork');
           return () => attack('join');

@@ -22,7 +22,7 @@ export function twoPhaseCommitWith({ coordinatorReplicas = 1, simpleLocking = 0 
     id: '2pc',
     title: coordinatorReplicas === 1 ? title : `${title}, ${coordinatorReplicas} replicas of each coordinator`,
     claims: ['strict-serializability'],
-    bears: ['crash', 'crashes', 'partition', 'delivery', 'power-cut', 'client-crash'],
+    tolerates: ['crash', 'crashes', 'partition', 'delivery', 'power-cut', 'client-crash'],
     steps: ['read', 'write', 'add'],
     severalSteps: 'always',
     settings: { coordinatorReplicas, simpleLocking },

@@ -43,7 +43,7 @@ export const vmFt: System = {
   id: 'vm-ft',
   title: 'VMware FT: the at-most-once server on a primary and a backup',
   claims: ['linearizability'],
-  bears: ['crash', 'crashes', 'partition', 'delivery', 'power-cut', 'client-crash', 'drift'],
+  tolerates: ['crash', 'crashes', 'partition', 'delivery', 'power-cut', 'client-crash', 'drift'],
   steps: ['read', 'write', 'append'],
   severalSteps: 'never',
   programs: { module: 'vm-ft' },

@@ -12,7 +12,7 @@ export const zooKeeper: System = {
   id: 'zookeeper',
   title: 'ZooKeeper',
   claims: ['fifo-client-order', 'watches-first'],
-  bears: ['crash', 'partition', 'delivery', 'power-cut', 'drift'],
+  tolerates: ['crash', 'partition', 'delivery', 'power-cut', 'drift'],
   steps: ['read', 'write', 'add', 'create', 'watch', 'sync'],
   severalSteps: 'reads',
   programs: { module: 'zookeeper' },

@@ -30,7 +30,7 @@ export class BinaryRunner {
       if ('death' in outcome) {
         this.#worker = undefined;
         if (outcome.death.report === undefined && !this.#isClosed) throw new HarnessBug(outcome.death.description);
-        return { end: 'stuck', nowMs: 0, complaints: [], races: [], servers: [], goroutines: '' };
+        return { end: 'stuck', nowMs: 0, diagnostics: [], races: [], servers: [], goroutines: '' };
       }
       const { output, needs, end }: FromGoWorker = outcome.message;
       if (output !== '') onOutput(output);

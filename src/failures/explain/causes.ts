@@ -1,10 +1,10 @@
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
-import type { Exhibit } from '../diagnose/exhibit.ts';
+import type { KeyEvent } from '../diagnose/key-event.ts';
 import { describeStep, field } from '../record/describe-step.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import { writesBefore } from '../record/writes.ts';
 
-/** So many steps are told that led to an exhibit, one by the other. */
+/** So many steps are told that led to a key event, one by the other. */
 const CHAIN_MAX = 5;
 /** So many steps are looked at for that: a worker reads a file for each task. */
 const CHAIN_LENGTH_MAX = 40;
@@ -16,10 +16,10 @@ const RETRIES_MAX = 2;
 const ELECTION_MAX = 4;
 
 /**
- * The events that led to an exhibit, and are worth telling: what caused it, one step after the other; the beginning of the operation
+ * The events that led to a key event, and are worth telling: what caused it, one step after the other; the beginning of the operation
  * that it ends; the election that it wins; and where the state comes from on which it is based.
  */
-export function causesOf(run: RecordedRun, { event, isSupposed }: Pick<Exhibit, 'event' | 'isSupposed'>): number[] {
+export function causesOf(run: RecordedRun, { event, isSupposed }: Pick<KeyEvent, 'event' | 'isSupposed'>): number[] {
   const step = run.step(event);
   if (step === undefined) return [];
   const chain = chainTo(run, step);
@@ -39,11 +39,11 @@ export function causesOf(run: RecordedRun, { event, isSupposed }: Pick<Exhibit, 
 }
 
 /**
- * The events that came of an exhibit in a run that hangs: the other side learns of a refusal; a server that owes a client an answer
+ * The events that came of a key event in a run that hangs: the other side learns of a refusal; a server that owes a client an answer
  * loses its role or gets a snapshot; the client tries for the last time.
  */
-export function sequelsOf(run: RecordedRun, { event: exhibit }: Exhibit): number[] {
-  const step = run.step(exhibit);
+export function sequelsOf(run: RecordedRun, { event: keyEvent }: KeyEvent): number[] {
+  const step = run.step(keyEvent);
   const message = step && run.messageOf(step);
   if (step?.told !== 'rpc' || message === undefined) return [];
   if (!run.isClient(message.from)) {
@@ -53,7 +53,7 @@ export function sequelsOf(run: RecordedRun, { event: exhibit }: Exhibit): number
       : [learned.event];
   }
   if (message.replied !== undefined) return [];
-  const later = run.record.steps.filter(({ event }) => event > exhibit);
+  const later = run.record.steps.filter(({ event }) => event > keyEvent);
   const ofServer = later.filter(({ node }) => node === step.node);
   return [
     ofServer.find(({ role }) => role !== undefined),
@@ -63,9 +63,9 @@ export function sequelsOf(run: RecordedRun, { event: exhibit }: Exhibit): number
 }
 
 /** The sending of the message, the request for it, and so on; but not the setting of an election's timer. */
-function chainTo(run: RecordedRun, exhibit: RecordedStep): number[] {
+function chainTo(run: RecordedRun, keyEvent: RecordedStep): number[] {
   const causes: number[] = [];
-  let step = exhibit;
+  let step = keyEvent;
   for (let length = 0; length < CHAIN_LENGTH_MAX && causes.length < CHAIN_MAX; length++) {
     const cause = run.step(run.causeOf(step));
     if (cause === undefined) break;

@@ -7,11 +7,11 @@ import type { FaultRow, StepRow, Story } from './story.ts';
 /** The rows that fit on a screen, together with what failed. */
 const ROWS_MAX = 12;
 
-/** The rows of a story that matter most, in the order of time: the exhibits, what led to them, then faults and leaders. */
+/** The rows of a story that matter most, in the order of time: the key events, what led to them, then faults and leaders. */
 export function keyRows(story: Story): (StepRow | FaultRow)[] {
   const told = story.rows().filter((row) => row.kind !== 'fold');
-  if (story.exhibits.length === 0) return told.slice(0, ROWS_MAX);
-  const isExplained = story.exhibits.some(({ role }) => role === 'mistake');
+  if (story.keyEvents.length === 0) return told.slice(0, ROWS_MAX);
+  const isExplained = story.keyEvents.some(({ role }) => role === 'mistake');
   const more = isExplained ? [] : earlierRows(story, ROWS_MAX - told.length);
   const rows = new Map([...notedRows(story), ...more, ...told].map((row) => [row.moment, row]));
   const decisive = story.decisiveEvent;
@@ -21,10 +21,10 @@ export function keyRows(story: Story): (StepRow | FaultRow)[] {
   return byWeight.slice(0, ROWS_MAX).sort((a, b) => a.moment - b.moment);
 }
 
-/** Earlier steps of the nodes that the last exhibit is about. Of steps that are the same, the last is enough. */
+/** Earlier steps of the nodes that the last key event is about. Of steps that are the same, the last is enough. */
 function earlierRows(story: Story, most: number): StepRow[] {
-  const { run, exhibits } = story;
-  const last = run.step(exhibits.at(-1)?.event);
+  const { run, keyEvents } = story;
+  const last = run.step(keyEvents.at(-1)?.event);
   if (last === undefined) return [];
   const message = run.messageOf(last);
   const nodes = new Set([last.node, message?.from, message?.to]);
@@ -64,15 +64,15 @@ const EXHIBIT_WEIGHT = 2;
 
 function weightOf(row: StepRow | FaultRow): number {
   if (row.kind === 'fault') return 0;
-  if (row.exhibit !== undefined) return EXHIBIT_WEIGHT;
+  if (row.keyEvent !== undefined) return EXHIBIT_WEIGHT;
   return row.step.role?.isLeader ? 0 : 1;
 }
 
-/** The words for a row: for an exhibit those of its checker. */
-export function wordsOf({ run, exhibits }: Story, row: StepRow | FaultRow): { who: string; text: string } {
+/** The words for a row: for a key event those of its checker. */
+export function wordsOf({ run, keyEvents }: Story, row: StepRow | FaultRow): { who: string; text: string } {
   if (row.kind === 'fault') return { who: '', text: faultsText(run, row.faults) };
   const who = run.name(row.step.node);
-  const text = exhibits[row.exhibit ?? -1]?.text ?? describeStep(run, row.step).text;
+  const text = keyEvents[row.keyEvent ?? -1]?.text ?? describeStep(run, row.step).text;
   const notes = notesOf(row.step).map((note) => ` “${note}”`);
   return { who, text: `${text.startsWith(`${who} `) ? text.slice(who.length + 1) : text}${notes.join('')}` };
 }

@@ -1,8 +1,8 @@
 import { known } from '../../base/assert.ts';
 import type { RecordedFault, RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
-import type { Exhibit } from '../diagnose/exhibit.ts';
-import { exhibitsOf } from '../diagnose/exhibits.ts';
-import type { ToldFailure } from '../diagnose/mistakes/finder.ts';
+import type { KeyEvent } from '../diagnose/key-event.ts';
+import { keyEventsOf } from '../diagnose/key-events.ts';
+import type { ToldFailure } from '../diagnose/mistakes/detector.ts';
 import { describeStep } from '../record/describe-step.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import { findRepetitions, type Repetition } from '../record/repetitions.ts';
@@ -31,7 +31,7 @@ export interface StepRow {
   atMs: number;
   step: RecordedStep;
   /** Position of the evidence that the step is; absent: the step is none. */
-  exhibit?: number;
+  keyEvent?: number;
 }
 
 /** The faults that were injected at the same time. */
@@ -72,11 +72,11 @@ const LANDMARKS_AROUND = 3;
 export class Story {
   readonly run: RecordedRun;
   /** The steps that prove the failure, in the order of time. */
-  readonly exhibits: readonly Exhibit[];
-  /** Repetitions that went on until the end of a run that hung, and that an exhibit is a part of. The most frequent comes first. */
+  readonly keyEvents: readonly KeyEvent[];
+  /** Repetitions that went on until the end of a run that hung, and that a key event is a part of. The most frequent comes first. */
   readonly repetitions: readonly Repetition[];
   readonly #items: readonly Item[];
-  /** Event → position of its exhibit. */
+  /** Event → position of its key event. */
   readonly #positions: ReadonlyMap<number, number>;
   /** Positions of items that the story tells. */
   readonly #told: Set<number>;
@@ -88,22 +88,22 @@ export class Story {
   constructor(run: RecordedRun, failure: ToldFailure | null, rowsMax = Number.POSITIVE_INFINITY) {
     this.run = run;
     const repetitions = failure?.kind === 'liveness' ? findRepetitions(run) : [];
-    this.exhibits = failure === null ? [] : exhibitsOf(run, failure, repetitions[0]);
+    this.keyEvents = failure === null ? [] : keyEventsOf(run, failure, repetitions[0]);
     // Healthy servers repeat things, too.
     // And a repetition is beside the point when another mistake is known.
-    const isExplained = this.exhibits.some(({ rule }) => rule !== undefined && rule !== 'go-back');
+    const isExplained = this.keyEvents.some(({ rule }) => rule !== undefined && rule !== 'go-back');
     this.repetitions = isExplained
       ? []
-      : repetitions.filter(({ events }) => this.exhibits.some(({ event }) => events.includes(event)));
+      : repetitions.filter(({ events }) => this.keyEvents.some(({ event }) => events.includes(event)));
     this.#items = inOrder(run);
-    this.#positions = new Map(this.exhibits.map(({ event }, position) => [event, position]));
+    this.#positions = new Map(this.keyEvents.map(({ event }, position) => [event, position]));
     this.#told =
       failure === null ? this.#outline(rowsMax) : this.#nearest(this.#choose(failure.kind === 'liveness'), rowsMax);
   }
 
   /** The event at which to begin: the mistake, or else what came of it. A run that passed begins with its story. */
   get decisiveEvent(): number {
-    const decisive = this.exhibits.find(({ role }) => role === 'mistake') ?? this.exhibits.at(-1);
+    const decisive = this.keyEvents.find(({ role }) => role === 'mistake') ?? this.keyEvents.at(-1);
     const first = [...this.#told]
       .map((place) => this.#items[place]!)
       .find((item): item is RecordedStep => !isFault(item));
@@ -170,9 +170,9 @@ export class Story {
 
   #rowOf(item: Item): StepRow | FaultRow {
     if (isFault(item)) return item;
-    const exhibit = this.#positions.get(item.event);
+    const keyEvent = this.#positions.get(item.event);
     const row: StepRow = { kind: 'step', moment: item.event, atMs: item.atMs, step: item };
-    return exhibit === undefined ? row : { ...row, exhibit };
+    return keyEvent === undefined ? row : { ...row, keyEvent };
   }
 
   #fold(span: readonly [number, number], detail: Detail, opened: ReadonlySet<string>): Row[] {
@@ -236,12 +236,12 @@ export class Story {
     return new Set(places.slice(0, rowsMax));
   }
 
-  /** The exhibits, what led to each of them, and the leaders and faults near these. */
+  /** The key events, what led to each of them, and the leaders and faults near these. */
   #choose(isHang: boolean): Set<number> {
     const steps = new Set<number>();
-    for (const exhibit of this.exhibits) {
-      const sequels = isHang ? sequelsOf(this.run, exhibit) : [];
-      for (const cause of [exhibit.event, ...causesOf(this.run, exhibit), ...sequels]) {
+    for (const keyEvent of this.keyEvents) {
+      const sequels = isHang ? sequelsOf(this.run, keyEvent) : [];
+      for (const cause of [keyEvent.event, ...causesOf(this.run, keyEvent), ...sequels]) {
         const place = this.#placeOf(cause);
         if (place !== undefined) steps.add(place);
       }
@@ -276,14 +276,14 @@ export class Story {
     return end && this.#placeOf(end.at);
   }
 
-  /** The exhibits, leaders and faults between them, and then what is nearest to an exhibit. */
+  /** The key events, leaders and faults between them, and then what is nearest to a key event. */
   #nearest(told: Set<number>, rowsMax: number): Set<number> {
     if (told.size <= rowsMax) return told;
-    const exhibits = this.exhibits.flatMap(({ event }) => this.#placeOf(event) ?? []);
-    const [first = 0, last = 0] = [exhibits[0], exhibits.at(-1)];
+    const keyEvents = this.keyEvents.flatMap(({ event }) => this.#placeOf(event) ?? []);
+    const [first = 0, last = 0] = [keyEvents[0], keyEvents.at(-1)];
     const distance = (place: number) => {
       const isBetween = place > first && place < last && isLandmark(this.#items[place]!);
-      return isBetween ? 1 : Math.min(...exhibits.map((exhibit) => Math.abs(exhibit - place)));
+      return isBetween ? 1 : Math.min(...keyEvents.map((keyEvent) => Math.abs(keyEvent - place)));
     };
     return new Set([...told].sort((a, b) => distance(a) - distance(b)).slice(0, rowsMax));
   }

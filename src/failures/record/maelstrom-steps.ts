@@ -1,6 +1,6 @@
 import { firstNames } from '../../base/first-names.ts';
 import { type Message, parseMessage } from '../../labs/glomers/message.ts';
-import { tellBody, typeOf } from '../../labs/glomers/words.ts';
+import { formatBody, typeOf } from '../../labs/glomers/words.ts';
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
 import type { Json, RecordedRun } from './recorded-run.ts';
 
@@ -19,8 +19,8 @@ export function describeLines(
 ): { text: string; label: string; isRoutine: boolean } {
   const input = run.value(step.call?.args ?? run.messageOf(step)?.args);
   const got = messageIn(Array.isArray(input) ? input[0] : input);
-  const sends = tellSends(run, step);
-  const gets = got === undefined ? [] : [`gets ${tellBody(got.body)} from ${got.src}`];
+  const sends = formatSends(run, step);
+  const gets = got === undefined ? [] : [`gets ${formatBody(got.body)} from ${got.src}`];
   const idle = step.told === 'boot' ? 'starts' : step.told === 'timer' ? 'wakes on a timer' : 'gets a long message';
   return {
     text: [...gets, ...firstNames(sends, CLAUSES_MAX)].join('; ') || idle,
@@ -30,11 +30,12 @@ export function describeLines(
 }
 
 /** One clause for each message of a step, with all its receivers. */
-export function tellSends(run: RecordedRun, step: RecordedStep): string[] {
+export function formatSends(run: RecordedRun, step: RecordedStep): string[] {
   const receivers = new Map<string, string[]>();
   for (const { topic, value } of step.observes ?? []) {
     const sent = messageIn(run.value(value));
-    const what = topic === 'unended' ? 'output without a newline' : sent === undefined ? 'a line' : tellBody(sent.body);
+    const what =
+      topic === 'unended' ? 'output without a newline' : sent === undefined ? 'a line' : formatBody(sent.body);
     receivers.set(what, [...(receivers.get(what) ?? []), sent?.dest ?? 'standard output']);
   }
   return [...receivers].map(([what, to]) => `sends ${what} to ${firstNames(to, RECEIVERS_MAX).join(', ')}`);

@@ -2,7 +2,7 @@ import type { Load } from '../machine/load.ts';
 import type { Machine } from '../machine/machine.ts';
 import type { SimEvent } from '../simulation/sim-event.ts';
 import type { Disk } from '../storage/disk.ts';
-import type { Complaint } from './complaint.ts';
+import type { Diagnostic } from './diagnostic.ts';
 import type { NodeClock } from './node-clock.ts';
 
 /** The definition of a node, apart from the content of its disk. */
@@ -31,7 +31,7 @@ export class SimNode {
   /** Absent: the node's clock shows the simulation's time. */
   clock: NodeClock | undefined;
   /** The last printed line and the stack of a program that has ended itself with an error. */
-  lastWords: Complaint | undefined;
+  lastWords: Diagnostic | undefined;
   /** Counts boots; an event for an earlier incarnation is void. */
   incarnation = 0;
   isAlive = false;

@@ -4,7 +4,7 @@ import { evidence } from '../lab-test/evidence.ts';
 import { PropertyViolated } from '../lab-test/failure.ts';
 import type { Message } from './message.ts';
 import { wellFormed } from './properties.ts';
-import { tellBody, typeOf } from './words.ts';
+import { formatBody, typeOf } from './words.ts';
 
 const BOUNCES_MAX = 1_000;
 
@@ -39,7 +39,7 @@ export class Bounces {
     throw new PropertyViolated(wellFormed, {
       message: `${rpc.to.spec.name} and ${dest} keep replying to each other’s replies`,
       expected: 'no reply to a message that has in_reply_to',
-      actual: `${count} replies in a row, the last one ${tellBody(body)}`,
+      actual: `${count} replies in a row, the last one ${formatBody(body)}`,
       hint: 'a message with in_reply_to is a reply: pass it to the code that waits for it, or ignore it',
       evidence: [evidence('mistake', { event, node: rpc.to }, `answers ${typeOf(body)} with ${typeOf(body)}`)],
     });

@@ -11,7 +11,7 @@ import { isHealed, partitionNodes } from './partitions.ts';
 import { efficientBroadcast } from './properties.ts';
 import { Router } from './router.ts';
 import { type Demands, readSettings, type Settings } from './settings.ts';
-import { tellCost } from './targets.ts';
+import { formatCost } from './targets.ts';
 import type { Scene, Workload, WorkloadRun } from './workload.ts';
 import { WORKLOADS, type WorkloadName } from './workloads/registry.ts';
 
@@ -76,7 +76,7 @@ function prepare(world: World, { forms, begin }: Workload, settings: Settings): 
         peers: router.nodes.length,
         commits: history.filter(({ status }) => status === 'ok').length,
         faults: faults.schedule,
-        ...(isCounted ? { figures: workload.figures?.() ?? tellCost(router.serverMessages / operations) } : {}),
+        ...(isCounted ? { figures: workload.figures?.() ?? formatCost(router.serverMessages / operations) } : {}),
       };
     },
   };

@@ -1,7 +1,7 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { type Evidence, evidence } from '../lab-test/evidence.ts';
 import type { Body } from './message.ts';
-import { tellBody } from './words.ts';
+import { formatBody } from './words.ts';
 
 /** A request of a client, and what came of it. */
 export interface Exchange {
@@ -28,9 +28,9 @@ export function succeeded(history: readonly Exchange[], type: string): Exchange[
 /** The step in which a node answered a request, or else took it. @param what a clause in place of the usual one. */
 export function shown(role: Evidence['role'], exchange: Exchange, what?: string): Evidence {
   const { node, client, request, reply, takenIn, repliedIn } = exchange;
-  const asked = `${tellBody(request)} of ${client}`;
+  const asked = `${formatBody(request)} of ${client}`;
   const usual =
-    repliedIn === undefined ? `receives ${asked}, and does not reply` : `answers ${asked} with ${tellBody(reply)}`;
+    repliedIn === undefined ? `receives ${asked}, and does not reply` : `answers ${asked} with ${formatBody(reply)}`;
   return evidence(role, { node, event: repliedIn ?? takenIn }, what ?? usual);
 }
 

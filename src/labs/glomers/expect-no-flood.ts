@@ -2,8 +2,8 @@ import { showNumber } from '../../base/show-number.ts';
 import { evidence } from '../lab-test/evidence.ts';
 import { PropertyViolated } from '../lab-test/failure.ts';
 import { efficientBroadcast } from './properties.ts';
-import { FEWER_MESSAGES, type Targets, tellCost } from './targets.ts';
-import { tellTime } from './words.ts';
+import { FEWER_MESSAGES, formatCost, type Targets } from './targets.ts';
+import { formatTime } from './words.ts';
 import type { Scene } from './workload.ts';
 
 /** Passing every value to all neighbours in the grid stays below this, so that such a program learns all its figures. */
@@ -16,8 +16,8 @@ export function expectNoFlood({ world, router, settings, operations }: Scene, ta
   const last = sent?.at(-1);
   throw new PropertyViolated(efficientBroadcast, {
     message: 'the nodes send too many messages',
-    expected: `less than ${tellCost(targets.messagesPerOp)}`,
-    actual: `${tellCost(serverMessages / Math.max(1, operations))} after ${tellTime(world.nowMs)}, when the test gave up`,
+    expected: `less than ${formatCost(targets.messagesPerOp)}`,
+    actual: `${formatCost(serverMessages / Math.max(1, operations))} after ${formatTime(world.nowMs)}, when the test gave up`,
     hint: FEWER_MESSAGES,
     evidence:
       last === undefined ? [] : [evidence('consequence', last, `sends one of ${showNumber(serverMessages)} messages`)],

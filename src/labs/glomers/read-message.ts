@@ -1,7 +1,7 @@
 import { shownLine } from '../../base/shown-text.ts';
 import type { FailureDetails } from '../lab-test/failure.ts';
 import { isInteger, type Message, messageOf, parseLine } from './message.ts';
-import { tellValue } from './words.ts';
+import { formatValue } from './words.ts';
 
 /** The fault of a line, as the end of the sentence `n0 wrote …`. */
 export interface Malformed extends Omit<FailureDetails, 'message'> {
@@ -37,7 +37,7 @@ export function readMessage(line: string): (Message & { id?: unknown }) | Malfor
     what:
       extra === undefined
         ? 'a message whose id is not an integer'
-        : `a message with an unexpected field: ${tellValue(extra)}`,
+        : `a message with an unexpected field: ${formatValue(extra)}`,
     expected: 'src, dest and body, and optionally an integer id',
     actual: actual(),
     hint: 'put your own fields into body',

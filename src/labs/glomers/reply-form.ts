@@ -2,7 +2,7 @@ import { PropertyViolated } from '../lab-test/failure.ts';
 import { type Exchange, shown } from './exchange.ts';
 import { type Body, ENVELOPE, isInteger } from './message.ts';
 import { wellFormed } from './properties.ts';
-import { tellBody, tellValue, typeOf } from './words.ts';
+import { formatBody, formatValue, typeOf } from './words.ts';
 
 /** The values that a field of a reply may have. */
 export interface FieldForm {
@@ -29,7 +29,7 @@ export function expectForm(exchange: Exchange, forms: ReplyForms): void {
     throw new PropertyViolated(wellFormed, {
       message: `the reply of ${node.spec.name} to ${typeOf(request)} ${problem}`,
       expected: `${request.type}_ok with ${wanted}no other field but in_reply_to and msg_id`,
-      actual: tellBody(reply),
+      actual: formatBody(reply),
       hint,
       evidence: [shown('mistake', exchange)],
     });
@@ -40,8 +40,8 @@ export function expectForm(exchange: Exchange, forms: ReplyForms): void {
     if (!fits(reply[name], request)) refuse(`has a wrong field ${name}`, `${name} must be ${is}`);
   }
   if (form !== undefined && reply.msg_id !== undefined && !isInteger(reply.msg_id)) {
-    refuse('has a wrong field msg_id', `msg_id must be an integer or absent, but is ${tellValue(reply.msg_id)}`);
+    refuse('has a wrong field msg_id', `msg_id must be an integer or absent, but is ${formatValue(reply.msg_id)}`);
   }
   const extra = form && Object.keys(reply).find((name) => !ENVELOPE.includes(name) && !Object.hasOwn(form, name));
-  if (extra !== undefined) refuse(`has an unexpected field: ${tellValue(extra)}`);
+  if (extra !== undefined) refuse(`has an unexpected field: ${formatValue(extra)}`);
 }

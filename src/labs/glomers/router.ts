@@ -13,7 +13,7 @@ import { wellFormed } from './properties.ts';
 import { type Malformed, NO_LINE_END, readMessage } from './read-message.ts';
 import { makeServices, type Service } from './services.ts';
 import type { Settings } from './settings.ts';
-import { tellTime, tellValue, typeOf } from './words.ts';
+import { formatTime, formatValue, typeOf } from './words.ts';
 
 /** Time that a line takes from one process to another when the network takes none. */
 const PIPE_MS = [0.05, 0.5] as const;
@@ -97,7 +97,7 @@ export class Router {
   expectLineEnded(node: SimNode, beforeMs: number): void {
     const begun = this.#unended.get(node);
     if (begun === undefined || begun.atMs > beforeMs) return;
-    const actual = `output at ${tellTime(begun.atMs)}, and no newline until ${tellTime(this.#world.nowMs)}`;
+    const actual = `output at ${formatTime(begun.atMs)}, and no newline until ${formatTime(this.#world.nowMs)}`;
     throw this.#malformed(node, { ...NO_LINE_END, actual }, begun.event);
   }
 
@@ -112,12 +112,12 @@ export class Router {
     const [other, service, client] = [this.#byName.get(dest), this.#services.get(dest), this.clients.get(dest)];
     this.#log(node.spec.name, 'sends', text);
     // A node may pass a request on under the name of its client.
-    if (!this.#exists(src)) throw this.#unknownName(node, 'from a sender', `${typeOf(body)} from ${tellValue(src)}`);
+    if (!this.#exists(src)) throw this.#unknownName(node, 'from a sender', `${typeOf(body)} from ${formatValue(src)}`);
     if (service !== undefined || client !== undefined) this.#log(dest, 'gets', line);
     if (other !== undefined) this.#send(node, other, message, line);
     else if (service !== undefined) this.#ask(node, service, message);
     else if (client !== undefined) client(body, node);
-    else throw this.#unknownName(node, 'to a receiver', `${typeOf(body)} to ${tellValue(dest)}`);
+    else throw this.#unknownName(node, 'to a receiver', `${typeOf(body)} to ${formatValue(dest)}`);
   }
 
   #exists(name: string): boolean {
@@ -127,7 +127,7 @@ export class Router {
   #unknownName(node: SimNode, role: string, actual: string): PropertyViolated {
     return this.#malformed(node, {
       what: `a message ${role} that does not exist`,
-      expected: `a node (${tellValue(this.#settings.nodes)}), a client, or one of ${[...this.#services.keys()].join(', ')}`,
+      expected: `a node (${formatValue(this.#settings.nodes)}), a client, or one of ${[...this.#services.keys()].join(', ')}`,
       actual,
       hint: 'take the names of the nodes from node_id and node_ids in the message init',
     });

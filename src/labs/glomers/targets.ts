@@ -2,7 +2,7 @@ import { showNumber } from '../../base/show-number.ts';
 import type { Evidence } from '../lab-test/evidence.ts';
 import { PropertyViolated } from '../lab-test/failure.ts';
 import { efficientBroadcast } from './properties.ts';
-import { tellTime } from './words.ts';
+import { formatTime } from './words.ts';
 
 /** Figures of a broadcast, or the limits below which they must stay. */
 export interface Targets {
@@ -21,11 +21,11 @@ export function meets(figures: Targets, { messagesPerOp, medianMs, maximumMs }: 
   return figures.messagesPerOp < messagesPerOp && figures.medianMs < medianMs && figures.maximumMs < maximumMs;
 }
 
-export function tellFigures({ messagesPerOp, medianMs, maximumMs }: Targets): string {
-  return `${tellCost(messagesPerOp)}, median latency ${tellTime(medianMs)}, maximum ${tellTime(maximumMs)}`;
+export function formatFigures({ messagesPerOp, medianMs, maximumMs }: Targets): string {
+  return `${formatCost(messagesPerOp)}, median latency ${formatTime(medianMs)}, maximum ${formatTime(maximumMs)}`;
 }
 
-export function tellCost(messagesPerOp: number): string {
+export function formatCost(messagesPerOp: number): string {
   return `${showNumber(messagesPerOp)} messages per operation`;
 }
 
@@ -52,8 +52,8 @@ export function expectTargets(figures: Measured, targets: Targets, slowest: read
   if (!isCostly && late <= LATE_SHARE_MAX * latenciesMs.length && maximumMs < targets.maximumMs) return;
   throw new PropertyViolated(efficientBroadcast, {
     message: isCostly ? 'the nodes send too many messages' : 'broadcasts take too long to reach every node',
-    expected: `less than ${tellFigures(targets)}`,
-    actual: tellFigures(figures),
+    expected: `less than ${formatFigures(targets)}`,
+    actual: formatFigures(figures),
     hint: isCostly
       ? FEWER_MESSAGES
       : 'every hop and every wait for a batch adds to the latency: this test offers the grid, so build a topology with fewer hops from node_ids',

@@ -8,9 +8,9 @@ const TEXT_CHARS_MAX = 60;
 const CONTENT_CHARS_MAX = 100;
 
 /** A message for a sentence: `gossip (messages 3, 4)`. */
-export function tellBody(body: Body): string {
+export function formatBody(body: Body): string {
   const fields = Object.entries(body).filter(([name]) => !ENVELOPE.includes(name));
-  const content = fields.map(([name, value]) => (name === body.type ? '' : `${name} `) + tellValue(value)).join('; ');
+  const content = fields.map(([name, value]) => (name === body.type ? '' : `${name} `) + formatValue(value)).join('; ');
   return content === '' ? typeOf(body) : `${typeOf(body)} (${shownLine(content, CONTENT_CHARS_MAX)})`;
 }
 
@@ -19,18 +19,18 @@ export function typeOf({ type }: Body): string {
 }
 
 /** A value without the brackets of JSON: `3, 4`, `r 1 null, w 1 6`. */
-export function tellValue(value: unknown, separator = ', '): string {
+export function formatValue(value: unknown, separator = ', '): string {
   if (typeof value === 'string') {
     const text = shownLine(value.replace(LONG_NUMBER, ''), TEXT_CHARS_MAX);
     return value.startsWith(LONG_NUMBER) || /^[a-z]+\d*$/.test(value) ? text : `"${text}"`;
   }
   if (!Array.isArray(value) && !isObject(value)) return String(value);
   const items = Array.isArray(value)
-    ? value.map((item) => tellValue(item, ' '))
-    : Object.entries(value).map(([name, item]) => `${shownLine(name, TEXT_CHARS_MAX)}: ${tellValue(item)}`);
+    ? value.map((item) => formatValue(item, ' '))
+    : Object.entries(value).map(([name, item]) => `${shownLine(name, TEXT_CHARS_MAX)}: ${formatValue(item)}`);
   return items.length === 0 ? 'none' : firstNames(items, ITEMS_MAX).join(separator);
 }
 
-export function tellTime(ms: number): string {
+export function formatTime(ms: number): string {
   return `${showNumber(ms, 0)} ms`;
 }

@@ -1,35 +1,35 @@
 import type { ServerGroup } from '../servers/server-group.ts';
-import type { Rush } from './rush.ts';
+import type { Burst } from './burst.ts';
 
 /** Operations that clients begin together, again and again. */
-export interface RushSize {
+export interface BurstSize {
   operations: number;
   everyMs: number;
 }
 
 export interface Busy {
-  rush: Rush;
-  size?: RushSize;
+  burst: Burst;
+  size?: BurstSize;
   forMs: number;
-  /** Something that happens to the servers during about every second rush, while its operations are under way. */
+  /** Something that happens to the servers during about every second burst, while its operations are under way. */
   disturb?: () => void | Promise<void>;
   /** Absent: the work goes on until the time is over. */
   isOver?: () => boolean;
 }
 
-/** The servers are disturbed at most this long after a rush began. */
+/** The servers are disturbed at most this long after a burst began. */
 const UNDER_WAY_MS = 20;
 /** Time between two disturbances: a correct group gets over a change of the network within it. */
 const CALM_MS = 1_000;
 
-/** Starts one rush after the other. */
+/** Starts one burst after the other. */
 export async function keepBusy(cluster: ServerGroup, busy: Busy): Promise<void> {
   const { random, world } = cluster;
-  const { rush, size = { operations: 10, everyMs: 250 }, forMs, disturb, isOver = () => false } = busy;
+  const { burst, size = { operations: 10, everyMs: 250 }, forMs, disturb, isOver = () => false } = busy;
   const endMs = world.nowMs + forMs;
   let nextDisturbanceMs = world.nowMs;
   while (world.nowMs < endMs && !isOver()) {
-    rush.start(size.operations);
+    burst.start(size.operations);
     if (disturb !== undefined && world.nowMs >= nextDisturbanceMs) {
       await cluster.elapse(random.between(0, UNDER_WAY_MS));
       await disturb();

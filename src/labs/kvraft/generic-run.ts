@@ -1,5 +1,5 @@
-import { keepBusy, type RushSize, splitAtRandom } from '../key-value/keep-busy.ts';
-import { Rush } from '../key-value/rush.ts';
+import { Burst } from '../key-value/burst.ts';
+import { type BurstSize, keepBusy, splitAtRandom } from '../key-value/keep-busy.ts';
 import { ELECTION_MS } from '../key-value/service-group.ts';
 import { expectSizes } from '../key-value/sizes.ts';
 import type { KvCluster } from './cluster.ts';
@@ -15,7 +15,7 @@ export interface GenericRunOptions {
   partitions?: boolean;
   /** Is a single server restarted again and again while clients work? */
   restartsUnderLoad?: boolean;
-  rush?: RushSize;
+  burst?: BurstSize;
 }
 
 export const ROUNDS = 3;
@@ -69,17 +69,17 @@ export class GenericRun {
   }
 
   async #work(): Promise<void> {
-    const rush = new Rush();
+    const burst = new Burst();
     const allDone = Promise.all(
       this.#clients.map(async (client) => {
-        if (!(await client.work(rush))) this.#victim = client;
+        if (!(await client.work(burst))) this.#victim = client;
       }),
     );
     // An error of a client is thrown when the driver awaits all of them.
     allDone.catch(() => {});
     const cluster = this.#cluster;
     const isOver = () => this.#victim !== undefined;
-    const busy = { rush, isOver, ...(this.#options.rush === undefined ? {} : { size: this.#options.rush }) };
+    const busy = { burst, isOver, ...(this.#options.burst === undefined ? {} : { size: this.#options.burst }) };
     if (this.#options.partitions) {
       await keepBusy(cluster, { ...busy, forMs: PEACE_MS });
       await keepBusy(cluster, { ...busy, forMs: ROUND_MS, disturb: () => splitAtRandom(cluster) });
@@ -90,7 +90,7 @@ export class GenericRun {
     } else {
       await keepBusy(cluster, { ...busy, forMs: ROUND_MS });
     }
-    rush.end();
+    burst.end();
     await this.#cluster.soon(allDone);
   }
 

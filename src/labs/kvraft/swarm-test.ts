@@ -1,6 +1,6 @@
 import { drawsHolds } from '../../harness/holds.ts';
+import { Burst } from '../key-value/burst.ts';
 import { linearizability } from '../key-value/properties.ts';
-import { Rush } from '../key-value/rush.ts';
 import { ELECTION_MS } from '../key-value/service-group.ts';
 import { variedClients } from '../key-value/varied-clients.ts';
 import { background } from '../lab-test/background.ts';
@@ -16,7 +16,7 @@ const ROUNDS = 3;
 const STEPS = 6;
 /** Operations that clients begin together at every step, and before the first and behind the last. */
 const RUSH = 12;
-/** With holds of goroutines, rushes come several times in each step. */
+/** With holds of goroutines, bursts come several times in each step. */
 const RUSH_WITH_HOLDS = 3;
 
 /** Clients that share keys, while the servers are disturbed in ways that the seed chooses. */
@@ -31,23 +31,23 @@ export function swarmTest({ name, maxRaftState }: { name: string; maxRaftState?:
     faults: ['five kinds of random faults, two at a time'],
     minimum: { operations: (ROUNDS + 1) * RUSH, faults: { restart: SERVERS } },
     async run({ cluster }) {
-      const rush = new Rush();
+      const burst = new Burst();
       const clients = Array.from({ length: CLIENTS }, (_, i) => {
         const options = { clients: CLIENTS, hasRandomKeys: true };
         return new WorkloadClient(i, cluster.newClerk(), options, cluster.world.stream(`client ${i}`));
       });
-      const work = background(Promise.all(clients.map((client) => client.work(rush))));
+      const work = background(Promise.all(clients.map((client) => client.work(burst))));
       const swarm = new Swarm(cluster);
       const workInPeace = async () => {
-        rush.start(RUSH);
+        burst.start(RUSH);
         await cluster.elapse(ELECTION_MS);
       };
       await workInPeace();
       for (let round = 0; round < ROUNDS; round++) {
-        await swarm.run(STEPS, () => rush.start(drawsHolds(cluster.world.variation) ? RUSH_WITH_HOLDS : RUSH));
+        await swarm.run(STEPS, () => burst.start(drawsHolds(cluster.world.variation) ? RUSH_WITH_HOLDS : RUSH));
         await workInPeace();
       }
-      rush.end();
+      burst.end();
       await cluster.soon(work);
 
       // What everybody has seen must be on the disks by now.

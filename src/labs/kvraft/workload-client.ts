@@ -1,6 +1,6 @@
 import type { RandomStream } from '../../base/random.ts';
+import type { Burst } from '../key-value/burst.ts';
 import type { KvClerk } from '../key-value/kv-clerk.ts';
-import type { Rush } from '../key-value/rush.ts';
 
 export interface WorkloadOptions {
   /** Do clients choose among as many keys as there are clients? Otherwise each client has a key of its own. */
@@ -28,13 +28,13 @@ export class WorkloadClient {
   }
 
   /** @returns false when the client found another value under its own key than it wrote. */
-  async work(rush: Rush): Promise<boolean> {
+  async work(burst: Burst): Promise<boolean> {
     const { hasRandomKeys } = this.#options;
     if (!hasRandomKeys) {
       this.#own = this.#freshText();
       await this.#clerk.put(this.key, this.#own);
     }
-    while (await rush.turn()) {
+    while (await burst.turn()) {
       if (hasRandomKeys) await this.#useRandomKey();
       else if (!(await this.#useOwnKey())) return false;
     }

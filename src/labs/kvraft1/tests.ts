@@ -45,7 +45,7 @@ export const KVRAFT1_TESTS: readonly LabTest[] = [
     crashes: true,
     partitions: true,
     keys: 100,
-    rush: { operations: 15, everyMs: 400 },
+    burst: { operations: 15, everyMs: 400 },
   }),
   staleRead,
   retryAtNewLeader,
@@ -69,7 +69,7 @@ export const KVRAFT1_TESTS: readonly LabTest[] = [
     servers: 5,
     crashes: true,
     maxRaftState: 1_000,
-    rush: { operations: 20, everyMs: 500 },
+    burst: { operations: 20, everyMs: 500 },
   }),
   genericTest({
     name: 'kvraft1/snapshots/snapshot-unreliable',
@@ -104,7 +104,7 @@ export const KVRAFT1_TESTS: readonly LabTest[] = [
     partitions: true,
     keys: 100,
     maxRaftState: 1_000,
-    rush: { operations: 15, everyMs: 400 },
+    burst: { operations: 15, everyMs: 400 },
   }),
   swarmTest({ name: 'kvraft1/snapshots/swarm', maxRaftState: 1_000 }),
 ];

@@ -31,14 +31,14 @@ export interface Exchange {
   write(): Promise<void>;
 }
 
-/** The two groups when all changes with mishaps are over. */
-export interface AfterMishaps extends Pick<Exchange, 'cluster' | 'ending' | 'controller' | 'write'> {
+/** The two groups when all changes with faults are over. */
+export interface AfterStepFaults extends Pick<Exchange, 'cluster' | 'ending' | 'controller' | 'write'> {
   /** Lets the groups exchange the two shards once more. */
   exchange(): Promise<void>;
 }
 
 /** Something that happens in the middle of a change. */
-export interface Mishap {
+export interface StepFault {
   /** A clause for the student: `the controller is cut off`. */
   what: string;
   /** Lets it happen, and sees the change to its end. @returns the controller that makes the next change. */
@@ -46,12 +46,12 @@ export interface Mishap {
 }
 
 /**
- * Makes an ending that repeats a change, with a mishap at its first step, then at its second one, and so on. A step is
+ * Makes an ending that repeats a change, with a fault at its first step, then at its second one, and so on. A step is
  * a request that the controller has not sent before, whatever a submission calls its requests.
  */
 export function atEveryStep(
-  { what, happen }: Mishap,
-  afterwards?: (groups: AfterMishaps) => Promise<void>,
+  { what, happen }: StepFault,
+  afterwards?: (groups: AfterStepFaults) => Promise<void>,
 ): (cluster: Shardkv1Cluster, ending: Ending) => Promise<void> {
   return async (cluster, ending) => {
     ending.stage('all shards move to two new groups, which take snapshots');

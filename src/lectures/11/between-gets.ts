@@ -1,6 +1,6 @@
 import { twoPhaseCommit } from '../../compare/systems/two-phase-commit.ts';
 import { datacenter } from '../../compare/topologies/datacenter.ts';
-import { Hand } from '../hand.ts';
+import { ManualTransaction } from '../manual-transaction.ts';
 import type { Question } from '../question.ts';
 import { BANK, inWords, openAccounts, TRANSFER } from './cast.ts';
 
@@ -11,7 +11,7 @@ export const betweenGets: Question = {
   topology: datacenter,
   async play(stage) {
     const { one, two } = await openAccounts(stage);
-    const t2 = new Hand(stage, two);
+    const t2 = new ManualTransaction(stage, two);
     const x = await t2.read('x');
     const t1 = stage.request(one, ...TRANSFER);
     await stage.sleep(50);

@@ -1,7 +1,7 @@
 import { known } from '../../base/assert.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Step } from '../../sdk/baseline.ts';
-import { Hand } from '../hand.ts';
+import { ManualTransaction } from '../manual-transaction.ts';
 import type { Stage } from '../stage.ts';
 
 /** The lecture's bank: x is at A and y at B. T1 and its client `one` have the coordinator `tc`, others have their own. */
@@ -45,8 +45,8 @@ export const TRANSFER: readonly Step[] = [
 ];
 
 /** T1 up to its END-X. */
-export async function transferWithoutEnd(stage: Stage, client: SimNode): Promise<Hand> {
-  const t1 = new Hand(stage, client);
+export async function transferWithoutEnd(stage: Stage, client: SimNode): Promise<ManualTransaction> {
+  const t1 = new ManualTransaction(stage, client);
   await t1.read('x');
   await t1.write('x', '11');
   await t1.read('y');

@@ -1,6 +1,6 @@
 import { twoPhaseCommit } from '../../compare/systems/two-phase-commit.ts';
 import { datacenter } from '../../compare/topologies/datacenter.ts';
-import { Hand } from '../hand.ts';
+import { ManualTransaction } from '../manual-transaction.ts';
 import type { Question } from '../question.ts';
 import { openAccounts } from './cast.ts';
 
@@ -12,7 +12,7 @@ export const crashBetweenAccesses: Question = {
   topology: datacenter,
   async play(stage) {
     const { b, one, two } = await openAccounts(stage);
-    const t1 = new Hand(stage, one);
+    const t1 = new ManualTransaction(stage, one);
     await t1.read('y');
     stage.restart(b);
     await stage.write(two, 'y', '20');

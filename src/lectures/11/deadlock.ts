@@ -1,6 +1,6 @@
 import { twoPhaseCommit } from '../../compare/systems/two-phase-commit.ts';
 import { datacenter } from '../../compare/topologies/datacenter.ts';
-import { Hand } from '../hand.ts';
+import { ManualTransaction } from '../manual-transaction.ts';
 import type { Question } from '../question.ts';
 import { openAccounts, SETTLED_MS } from './cast.ts';
 
@@ -11,7 +11,7 @@ export const deadlock: Question = {
   topology: datacenter,
   async play(stage) {
     const { one, two } = await openAccounts(stage);
-    const [t1, t2] = [new Hand(stage, one), new Hand(stage, two)];
+    const [t1, t2] = [new ManualTransaction(stage, one), new ManualTransaction(stage, two)];
     await Promise.all([t1.read('x'), t2.read('y')]);
     const gets = Promise.all([t1.read('y'), t2.read('x')]);
     const values = await Promise.race([gets, stage.sleep(SETTLED_MS)]);

@@ -1,6 +1,6 @@
 import { twoPhaseCommit } from '../../compare/systems/two-phase-commit.ts';
 import { datacenter } from '../../compare/topologies/datacenter.ts';
-import { Hand } from '../hand.ts';
+import { ManualTransaction } from '../manual-transaction.ts';
 import type { Question } from '../question.ts';
 import { openAccounts } from './cast.ts';
 
@@ -12,7 +12,7 @@ export const forbidden: Question = {
   topology: datacenter,
   async play(stage) {
     const { one, two } = await openAccounts(stage);
-    const [t1, t2] = [new Hand(stage, one), new Hand(stage, two)];
+    const [t1, t2] = [new ManualTransaction(stage, one), new ManualTransaction(stage, two)];
     await t1.read('x');
     const second = (async () => {
       await t2.read('x');

@@ -1,6 +1,6 @@
 import { spanner } from '../../compare/systems/spanner.ts';
 import { threeRegions } from '../../compare/topologies/three-regions.ts';
-import { Hand } from '../hand.ts';
+import { ManualTransaction } from '../manual-transaction.ts';
 import type { Question } from '../question.ts';
 import { leaderOf, nameParties } from './leader-of.ts';
 
@@ -12,9 +12,10 @@ export const lostReadLocks: Question = {
   topology: threeRegions,
   async play(stage) {
     const [one, two] = [stage.clientAt('us-east'), stage.clientAt('us-west')];
-    const [t1, t2] = [new Hand(stage, one), new Hand(stage, two)];
+    const [t1, t2] = [new ManualTransaction(stage, one), new ManualTransaction(stage, two)];
     nameParties(stage, { T1: one, T2: two });
-    const increment = async (hand: Hand) => hand.write('x', String(Number((await hand.read('x')) ?? 0) + 1));
+    const increment = async (hand: ManualTransaction) =>
+      hand.write('x', String(Number((await hand.read('x')) ?? 0) + 1));
     await increment(t1);
     stage.crash(await leaderOf(stage, 'x'));
     await increment(t2);

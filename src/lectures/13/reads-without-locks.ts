@@ -1,6 +1,6 @@
 import { spanner } from '../../compare/systems/spanner.ts';
 import { threeRegions } from '../../compare/topologies/three-regions.ts';
-import { Hand } from '../hand.ts';
+import { ManualTransaction } from '../manual-transaction.ts';
 import type { Question } from '../question.ts';
 import { nameParties } from './leader-of.ts';
 
@@ -14,7 +14,7 @@ export const readsWithoutLocks: Question = {
     const [writer, reader] = [stage.clientAt('us-east'), stage.clientAt('eu')];
     nameParties(stage, { writer, reader });
     await stage.write(writer, 'x', 'value');
-    await new Hand(stage, writer).read('x');
+    await new ManualTransaction(stage, writer).read('x');
     await stage.sleep(1_000);
     stage.begin();
     const beganMs = stage.world.nowMs;

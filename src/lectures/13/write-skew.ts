@@ -1,6 +1,6 @@
 import { spanner } from '../../compare/systems/spanner.ts';
 import { threeRegions } from '../../compare/topologies/three-regions.ts';
-import { Hand } from '../hand.ts';
+import { ManualTransaction } from '../manual-transaction.ts';
 import type { Question } from '../question.ts';
 import { nameParties } from './leader-of.ts';
 
@@ -13,7 +13,7 @@ export const writeSkew: Question = {
   async play(stage) {
     const [one, two] = [stage.clientAt('us-east'), stage.clientAt('eu')];
     await stage.request(one, { op: 'write', key: 'x', value: 'on call' }, { op: 'write', key: 'y', value: 'on call' });
-    const [t1, t2] = [new Hand(stage, one), new Hand(stage, two)];
+    const [t1, t2] = [new ManualTransaction(stage, one), new ManualTransaction(stage, two)];
     nameParties(stage, { 'doctor x': one, 'doctor y': two });
     stage.begin();
     const seen = await Promise.all([t1.read('y'), t2.read('x')]);

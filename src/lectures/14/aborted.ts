@@ -1,7 +1,7 @@
 import { farm } from '../../compare/systems/farm.ts';
 import { rack } from '../../compare/topologies/rack.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { Hand } from '../hand.ts';
+import { ManualTransaction } from '../manual-transaction.ts';
 import type { Question } from '../question.ts';
 import { namePrimaries } from './memory.ts';
 
@@ -13,7 +13,7 @@ export const aborted: Question = {
   async play(stage) {
     const [one, two, reader] = stage.system.clients as [SimNode, SimNode, SimNode];
     namePrimaries(stage, { T1: one, T2: two, reader });
-    const hand = new Hand(stage, one);
+    const hand = new ManualTransaction(stage, one);
     await hand.read('x');
     await hand.write('y', 'from the aborted one');
     await stage.write(two, 'x', 'changed');

@@ -1,7 +1,7 @@
 import { farm } from '../../compare/systems/farm.ts';
 import { rack } from '../../compare/topologies/rack.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { Hand } from '../hand.ts';
+import { ManualTransaction } from '../manual-transaction.ts';
 import type { Question } from '../question.ts';
 import { KEY, nameReplicas } from './memory.ts';
 
@@ -17,7 +17,7 @@ export const crashAfterLock: Question = {
   async play(stage) {
     const [one, two, reader] = stage.system.clients as [SimNode, SimNode, SimNode];
     nameReplicas(stage, { T1: one, T2: two, reader });
-    const hand = new Hand(stage, one);
+    const hand = new ManualTransaction(stage, one);
     await hand.read('y');
     await hand.write(KEY, 'based on an old y');
     await stage.write(two, 'y', 'changed');

@@ -1,7 +1,7 @@
 import { farm } from '../../compare/systems/farm.ts';
 import { rack } from '../../compare/topologies/rack.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { Hand } from '../hand.ts';
+import { ManualTransaction } from '../manual-transaction.ts';
 import type { Question } from '../question.ts';
 import { namePrimaries } from './memory.ts';
 
@@ -13,8 +13,9 @@ export const inStep: Question = {
   async play(stage) {
     const [one, two, reader] = stage.system.clients as [SimNode, SimNode, SimNode];
     namePrimaries(stage, { T1: one, T2: two, reader });
-    const hands = [new Hand(stage, one), new Hand(stage, two)];
-    const increment = async (hand: Hand) => hand.write('x', String(Number((await hand.read('x')) ?? 0) + 1));
+    const hands = [new ManualTransaction(stage, one), new ManualTransaction(stage, two)];
+    const increment = async (hand: ManualTransaction) =>
+      hand.write('x', String(Number((await hand.read('x')) ?? 0) + 1));
     await Promise.all(hands.map(increment));
     const committed = (await Promise.all(hands.map((hand) => hand.commit()))).filter(Boolean).length;
     const { x } = await stage.read(reader, 'x');

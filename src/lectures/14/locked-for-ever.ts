@@ -1,7 +1,7 @@
 import { farm } from '../../compare/systems/farm.ts';
 import { rack } from '../../compare/topologies/rack.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { Hand } from '../hand.ts';
+import { ManualTransaction } from '../manual-transaction.ts';
 import type { Question } from '../question.ts';
 import { KEY, nameReplicas } from './memory.ts';
 
@@ -16,7 +16,7 @@ export const lockedForEver: Question = {
   async play(stage) {
     const [one, two] = stage.system.clients as [SimNode, SimNode];
     nameReplicas(stage, { T1: one, T2: two });
-    const hand = new Hand(stage, one);
+    const hand = new ManualTransaction(stage, one);
     await hand.write(KEY, 'never committed');
     void hand.commit();
     await stage.sleep(LOCKED_MS);

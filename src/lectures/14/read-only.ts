@@ -1,7 +1,7 @@
 import { farm } from '../../compare/systems/farm.ts';
 import { rack } from '../../compare/topologies/rack.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { Hand } from '../hand.ts';
+import { ManualTransaction } from '../manual-transaction.ts';
 import type { Question } from '../question.ts';
 import { namePrimaries } from './memory.ts';
 
@@ -14,7 +14,7 @@ export const readOnly: Question = {
   async play(stage) {
     const [writer, reader] = stage.system.clients as [SimNode, SimNode];
     namePrimaries(stage, { writer, reader });
-    const hand = new Hand(stage, reader);
+    const hand = new ManualTransaction(stage, reader);
     await stage.request(writer, { op: 'write', key: 'x', value: '1' }, { op: 'write', key: 'y', value: '0' });
     stage.begin();
     const x = await hand.read('x');

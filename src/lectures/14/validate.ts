@@ -1,7 +1,7 @@
 import { farm } from '../../compare/systems/farm.ts';
 import { rack } from '../../compare/topologies/rack.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { Hand } from '../hand.ts';
+import { ManualTransaction } from '../manual-transaction.ts';
 import type { Question } from '../question.ts';
 import { namePrimaries } from './memory.ts';
 
@@ -14,7 +14,7 @@ export const validate: Question = {
     const [one, two, reader] = stage.system.clients as [SimNode, SimNode, SimNode];
     namePrimaries(stage, { T1: one, T2: two, reader });
     const run = async (client: SimNode, reads: string, writes: string) => {
-      const hand = new Hand(stage, client);
+      const hand = new ManualTransaction(stage, client);
       if ((await hand.read(reads)) === null) await hand.write(writes, '1');
       await stage.sleep(0.05);
       return hand.commit();

@@ -5,7 +5,7 @@ import { classPages } from '../../class/pages/class-pages.ts';
 import { unitsOf } from '../../class/record/units.ts';
 import { RunFolder } from '../../class/run/run-folder.ts';
 import type { GradedRun, GradingActions, GradingState } from '../../pages/grading-data.ts';
-import { Recent } from '../recent.ts';
+import { LruCache } from '../lru-cache.ts';
 import { type Action, action, type Site } from '../site.ts';
 import { type GradedClass, gradingState, readGradedClass } from './graded-class.ts';
 import { type JailedRun, jailedRun } from './jailed-run.ts';
@@ -18,7 +18,7 @@ const RUNS_MAX = 20;
 /** The page of a class for its staff. It only reads the run folder. @throws LabsError when the path is no run folder. */
 export function classSite(path: string, allowWeaker: boolean): Site {
   const folder = RunFolder.open(path);
-  const runs = new Recent<JailedRun>(RUNS_MAX);
+  const runs = new LruCache<JailedRun>(RUNS_MAX);
   let graded: GradedClass | undefined;
   let state: GradingState = { overview: null, error: null };
   let report: ReadonlyMap<string, string> | undefined;

@@ -7,7 +7,7 @@ import { ruleOffOf } from '../../lectures/play-question.ts';
 import type { Question, RuleOff } from '../../lectures/question.ts';
 import { questionsOf } from '../../lectures/questions-of.ts';
 import type { LectureActions, LectureState, Played, QuestionView } from '../../pages/lecture-data.ts';
-import { keyOf, Recent } from '../recent.ts';
+import { keyOf, LruCache } from '../lru-cache.ts';
 import { type Action, action, type Site } from '../site.ts';
 import { Player, type PlayerRequest } from './player.ts';
 import { slidersOf } from './sliders.ts';
@@ -20,7 +20,7 @@ const PLAY = z.strictObject({ name: z.string(), numbers: z.record(z.string(), z.
 export async function lectureSite(name: string): Promise<Site> {
   const state = await lectureState(name);
   const player = new Player();
-  const results = new Recent<Played | string>(RESULTS_MAX);
+  const results = new LruCache<Played | string>(RESULTS_MAX);
   const play = async (request: PlayerRequest, signal: AbortSignal) =>
     results.get(keyOf(request)) ?? results.set(keyOf(request), await player.play(request, signal));
   return {

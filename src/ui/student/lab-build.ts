@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
-import { keyOf } from '../recent.ts';
+import { keyOf } from '../lru-cache.ts';
 
 /** The code of one lab at one moment. */
 export interface LabBuild {

@@ -8,7 +8,7 @@ import type { Problem, StudentActions } from '../../pages/student-data.ts';
 import { type Action, action, type Site } from '../site.ts';
 import { problemOf } from './problem.ts';
 import type { Project } from './project.ts';
-import { RunDesk } from './run-desk.ts';
+import { RunQueries } from './run-queries.ts';
 import { nameOf, studentState } from './student-state.ts';
 import { Tester } from './tester.ts';
 import { watchFolder } from './watch-folder.ts';
@@ -21,7 +21,7 @@ const RUN = CELL.extend({ variation: variation.optional(), code: z.enum(['refere
 /** The page for people who write code. @param open reads the config, at the start and whenever it has been saved. */
 export function studentSite(open: () => Project): Site {
   let tester = new Tester(open());
-  let desk = new RunDesk(tester);
+  let queries = new RunQueries(tester);
   let configProblems: Problem[] = [];
   let watcher: FSWatcher | undefined;
   const { folder, config } = tester.project;
@@ -29,9 +29,9 @@ export function studentSite(open: () => Project): Site {
   function reopen(onChange: () => void): void {
     try {
       const next = new Tester(open()).on('change', onChange);
-      next.board.focus = tester.board.focus;
+      next.grid.focus = tester.grid.focus;
       tester.close();
-      [tester, desk, configProblems] = [next, new RunDesk(next), []];
+      [tester, queries, configProblems] = [next, new RunQueries(next), []];
     } catch (error) {
       configProblems = [problemOf(error, tester.project)];
     }
@@ -51,16 +51,16 @@ export function studentSite(open: () => Project): Site {
     title: `${nameOf(folder)} · labs`,
     subject: folder,
     actions: {
-      focus: steering(CELL.nullable(), (cell) => (tester.board.focus = cell)),
+      focus: steering(CELL.nullable(), (cell) => (tester.grid.focus = cell)),
       watch: steering(z.strictObject({ part: z.string(), isOn: z.boolean() }), ({ part, isOn }) =>
-        tester.board.watch(part, isOn),
+        tester.grid.watch(part, isOn),
       ),
       pause: steering(z.boolean(), (isPaused) => (tester.isPaused = isPaused)),
-      moreSeeds: steering(z.string(), (test) => tester.board.addSeeds(desk.rowOf(test), MORE_SEEDS)),
-      run: action(RUN, (request, signal) => desk.view(request, signal)),
-      compare: action(z.tuple([RUN, RUN]), (requests, signal) => desk.compare(requests, signal)),
-      shrink: action(RUN, (request, signal) => desk.shrink(request, signal)),
-      certainFrom: action(RUN, (request, signal) => desk.certainFrom(request, signal)),
+      moreSeeds: steering(z.string(), (test) => tester.grid.addSeeds(queries.rowOf(test), MORE_SEEDS)),
+      run: action(RUN, (request, signal) => queries.view(request, signal)),
+      compare: action(z.tuple([RUN, RUN]), (requests, signal) => queries.compare(requests, signal)),
+      shrink: action(RUN, (request, signal) => queries.shrink(request, signal)),
+      certainFrom: action(RUN, (request, signal) => queries.certainFrom(request, signal)),
     } satisfies Record<keyof StudentActions, Action>,
     start(onChange) {
       tester.on('change', onChange);
@@ -72,7 +72,7 @@ export function studentSite(open: () => Project): Site {
       watcher.once('ready', () => tester.update());
     },
     state: () => studentState(tester, configProblems),
-    page: (path) => desk.page(path),
+    page: (path) => queries.page(path),
     async close() {
       tester.close();
       await watcher?.close();

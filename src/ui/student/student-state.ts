@@ -3,31 +3,31 @@ import { findReference } from '../../base/reference-path.ts';
 import { formatToken } from '../../execution/token.ts';
 import type { Problem, SeedView, Status, StudentState, TestView } from '../../pages/student-data.ts';
 import { earnedShare, roundPoints, VERDICTS } from '../../report/points.ts';
-import { hasFailed, hasReachedLimit, isCurrent, type Row, type Slot } from './board.ts';
+import { hasFailed, hasReachedLimit, isCurrent, type Row, type Slot } from './result-grid.ts';
 import { studentVerdicts } from './student-verdicts.ts';
 import type { Tester } from './tester.ts';
 
 /** Everything that the student's page shows. @param problems besides those of the labs. */
 export function studentState(tester: Tester, problems: readonly Problem[]): StudentState {
-  const { board, project } = tester;
+  const { grid, project } = tester;
   const { config, language, replayOptions } = project;
-  const waits = board.waits();
+  const waits = grid.waits();
   const parts = config.course.parts.flatMap(({ id, title }) => {
-    const rows = board.rows.filter(({ part }) => part === id);
+    const rows = grid.rows.filter(({ part }) => part === id);
     if (rows.length === 0) return [];
     const reason = rows.every(({ lab }) => lab.problem === 'absent')
       ? rows[0]?.lab.start === undefined
         ? 'no code yet'
         : 'not begun'
       : waits.get(id) && `after ${waits.get(id)}`;
-    return [{ id, title, tests: rows.map(({ test }) => test.id), isWatched: board.watched.has(id), waits: reason }];
+    return [{ id, title, tests: rows.map(({ test }) => test.id), isWatched: grid.watched.has(id), waits: reason }];
   });
   const hasReference = findReference('labs') !== undefined;
   return {
     folder: { name: nameOf(project.folder), course: config.title, language, hasReference, replayOptions },
     parts,
     status: statusOf(tester, problems),
-    ...Object.fromEntries(board.rows.map((row) => [`test ${row.test.id}`, testView(row, tester)])),
+    ...Object.fromEntries(grid.rows.map((row) => [`test ${row.test.id}`, testView(row, tester)])),
   };
 }
 
@@ -37,19 +37,19 @@ export function nameOf(folder: string): string {
 }
 
 function statusOf(tester: Tester, others: readonly Problem[]): Status {
-  const { board, building, change, isPaused } = tester;
-  const rows = board.activeRows();
+  const { grid, building, change, isPaused } = tester;
+  const rows = grid.activeRows();
   const done = rows.flatMap(({ slots }) => slots.filter(isCurrent)).length;
   const problems = [...new Set(rows.map(({ lab }) => lab))].flatMap(({ problem }) =>
     typeof problem === 'object' ? [problem] : [],
   );
   // The parts of a lab build on each other, and so do the tests of a part. The most frequent failure is often a consequence.
   const [next] = rows.flatMap((row) => failedSlotOf(row) ?? []);
-  const stub = board.rows.find(({ lab }) => lab.start !== undefined);
+  const stub = grid.rows.find(({ lab }) => lab.start !== undefined);
   return {
     building: (building ?? rows.find(({ lab }) => lab.isStale)?.lab)?.entry.name,
     done,
-    total: done + board.due().length,
+    total: done + grid.due().length,
     // An error in Raft is an error of every lab above it.
     problems: [...new Map([...others, ...problems].map((problem) => [JSON.stringify(problem), problem])).values()],
     change,
@@ -60,7 +60,7 @@ function statusOf(tester: Tester, others: readonly Problem[]): Status {
   };
 }
 
-function testView(row: Row, { project: { config }, running, board, building }: Tester): TestView {
+function testView(row: Row, { project: { config }, running, grid, building }: Tester): TestView {
   const { test, part, lab, slots } = row;
   const points = config.parts[part]?.tests[test.id] ?? 0;
   const statuses = slots.flatMap(({ run, isExtra }) => (isExtra ? [] : [run?.status ?? 'skipped']));
@@ -76,7 +76,7 @@ function testView(row: Row, { project: { config }, running, board, building }: T
       isRunning: running.has(slot),
     };
   };
-  const failed = board.watched.has(part) ? failedSlotOf(row) : undefined;
+  const failed = grid.watched.has(part) ? failedSlotOf(row) : undefined;
   const { message = '', property = '' } = failed?.run?.failure ?? {};
   return {
     id: test.id,

@@ -5,8 +5,8 @@ import { makeDocument } from '../../report/document.ts';
 import { FINDING_WORDS, findingsOf, type MetFinding } from '../../report/findings.ts';
 import { gradedPart } from '../../report/points.ts';
 import { verdictsText } from '../../report/verdicts.ts';
-import type { Row } from './board.ts';
 import type { Project } from './project.ts';
+import type { Row } from './result-grid.ts';
 
 /** The two verdicts and the findings of some tests, as `labs test` would report them. */
 export function studentVerdicts(rows: readonly Row[], project: Project): Pick<Status, 'verdicts' | 'findings'> {

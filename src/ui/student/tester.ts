@@ -5,10 +5,10 @@ import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { judgeCell, type RunCell } from '../../execution/judge-cell.ts';
 import type { Change } from '../../pages/student-data.ts';
-import { Board, cellOf, type Lab, type Row, type Slot } from './board.ts';
 import { type LabBuild, labBuild } from './lab-build.ts';
 import { problemOf } from './problem.ts';
 import type { Project } from './project.ts';
+import { cellOf, type Lab, ResultGrid, type Row, type Slot } from './result-grid.ts';
 import { Workers } from './workers.ts';
 
 /** Time for which somebody waits until a run of the board ends by itself. Then that run is stopped, and repeated later. */
@@ -22,7 +22,7 @@ const HEAD_START_MS = 500;
  */
 export class Tester extends EventEmitter {
   readonly project: Project;
-  readonly board: Board;
+  readonly grid: ResultGrid;
   readonly workers: Workers;
   readonly running = new Map<Slot, AbortController>();
   building: Lab | undefined;
@@ -41,18 +41,18 @@ export class Tester extends EventEmitter {
     super();
     this.setMaxListeners(0);
     this.project = project;
-    this.board = new Board(project.cells, project.parts);
+    this.grid = new ResultGrid(project.cells, project.parts);
     // A search takes turns with the student's code and the reference.
     this.workers = new Workers(project.config.limits, Math.max(2, project.jobs));
   }
 
   onSave(path: string, atMs: number): void {
-    const { board } = this;
+    const { grid } = this;
     const file = relative(this.project.folder, path);
     this.change = { file, atMs, hasEffect: false, restored: 0 };
     const isEdited = ({ entry }: Lab) => file.split(sep).some((name) => name.startsWith(entry.name));
-    board.labs = [...board.labs.filter(isEdited), ...board.labs.filter((lab) => !isEdited(lab))];
-    for (const lab of board.labs) lab.isStale = true;
+    grid.labs = [...grid.labs.filter(isEdited), ...grid.labs.filter((lab) => !isEdited(lab))];
+    for (const lab of grid.labs) lab.isStale = true;
     // The compiler gets the processor and the memory.
     for (const run of this.running.values()) run.abort();
     this.workers.release();
@@ -61,17 +61,15 @@ export class Tester extends EventEmitter {
 
   update(): void {
     if (this.#isClosed) return;
-    const { board, running, change } = this;
-    const due = this.isPaused ? [] : board.due().filter(({ row }) => this.#isBuilt(row.lab));
+    const { grid, running, change } = this;
+    const due = this.isPaused ? [] : grid.due().filter(({ row }) => this.#isBuilt(row.lab));
     const [first] = due;
     if (first !== undefined && change !== this.#begun && change?.restored === 0 && !running.has(first)) {
       this.#begun = change;
       void this.#runAlone(first);
     }
     if (!this.#hasHeadStart) {
-      const stale = [...this.#asked, board.find(board.focus?.test), ...board.activeRows()].find(
-        (row) => row?.lab.isStale,
-      );
+      const stale = [...this.#asked, grid.find(grid.focus?.test), ...grid.activeRows()].find((row) => row?.lab.isStale);
       if (stale !== undefined && this.building === undefined) void this.#build(stale);
       const free = this.project.jobs - this.#lent - running.size - (this.building === undefined ? 0 : 1);
       for (const slot of due.filter((each) => !running.has(each)).slice(0, Math.max(0, free))) void this.#run(slot);
@@ -146,7 +144,7 @@ export class Tester extends EventEmitter {
 
   #adopt(lab: Lab, build: LabBuild, change: Change | undefined): void {
     const hasEffect = lab.build?.code !== build.code;
-    const restored = this.board.adopt(lab, build);
+    const restored = this.grid.adopt(lab, build);
     if (change === undefined) return;
     change.hasEffect ||= hasEffect;
     change.restored += restored;
@@ -170,7 +168,7 @@ export class Tester extends EventEmitter {
     try {
       const cell = cellOf(slot);
       const runCell: RunCell = async (each) => (await this.workers.run({ build, cell: each, signal: stop.signal })).run;
-      this.board.note(slot, build, await judgeCell(cell, await runCell(cell), runCell));
+      this.grid.note(slot, build, await judgeCell(cell, await runCell(cell), runCell));
     } catch (error) {
       if (!stop.signal.aborted) lab.problem = problemOf(error, this.project);
     }

@@ -4,7 +4,7 @@ import { decide } from '../../../reference/systems/farm/recovery.ts';
 import { farm } from '../../../src/compare/systems/farm.ts';
 import { rack } from '../../../src/compare/topologies/rack.ts';
 import type { SimNode } from '../../../src/harness/nodes/sim-node.ts';
-import { Hand as TransactionHand } from '../../../src/lectures/hand.ts';
+import { Hand as TransactionHand } from '../../../src/lectures/manual-transaction.ts';
 import { onStage, type Stage } from '../../../src/lectures/stage.ts';
 import type { DoneAccess, Outcome, Step } from '../../../src/sdk/baseline.ts';
 

@@ -3,7 +3,7 @@ import { shardOf } from '../../../reference/systems/shared/shard-of.ts';
 import { spanner } from '../../../src/compare/systems/spanner.ts';
 import { FaultInjector } from '../../../src/harness/faults/injector.ts';
 import type { SimNode } from '../../../src/harness/nodes/sim-node.ts';
-import { Hand } from '../../../src/lectures/hand.ts';
+import { Hand } from '../../../src/lectures/manual-transaction.ts';
 import { onStage, type Stage } from '../../../src/lectures/stage.ts';
 import type { Outcome, Step } from '../../../src/sdk/baseline.ts';
 

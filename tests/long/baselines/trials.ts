@@ -95,8 +95,8 @@ export const TRIALS: readonly Trial[] = [
 ];
 
 /** The ids of the plan without faults, and of the fault plans that a system bears. */
-export function plansBorneBy({ bears }: System): string[] {
-  return FAULT_PLANS.filter(({ kind }) => kind === undefined || bears.includes(kind)).map(({ id }) => id);
+export function plansBorneBy({ tolerates }: System): string[] {
+  return FAULT_PLANS.filter(({ kind }) => kind === undefined || tolerates.includes(kind)).map(({ id }) => id);
 }
 
 export async function expectKept(trial: Trial, faults: string): Promise<void> {

@@ -116,10 +116,10 @@ describe.skipIf(!hasChromium('a day of a student'))('a day of a student', () => 
     const moment = (place: number) => run(place).locator('.grip .when').innerText();
     await page.keyboard.press('c');
     await run(1).getByRole('button', { name: 'All', pressed: true }).waitFor();
-    const parting = await moment(0);
-    expect(await moment(1)).toBe(parting);
+    const divergence = await moment(0);
+    expect(await moment(1)).toBe(divergence);
     await page.keyboard.press('ArrowUp');
-    await expect.poll(() => moment(1), PATIENT).not.toBe(parting);
+    await expect.poll(() => moment(1), PATIENT).not.toBe(divergence);
     expect(await moment(1)).toBe(await moment(0));
     await expectSoundLayout(page);
     await button('Compare c').click();

@@ -2,8 +2,8 @@ import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
-import type { Exhibit } from '../../../src/failures/diagnose/exhibit.ts';
 import type { RuleName } from '../../../src/failures/diagnose/hints/rules.ts';
+import type { KeyEvent } from '../../../src/failures/diagnose/key-event.ts';
 import { Story } from '../../../src/failures/explain/story.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { hostFor } from '../../../src/harness/nodes/host-for.ts';
@@ -75,13 +75,13 @@ export async function recordedRun(
 }
 
 /** The mistake that the story of a test finds in the reference with changes. */
-export async function mistakeWith(name: string, patches: readonly SourcePatch[]): Promise<Exhibit | undefined> {
+export async function mistakeWith(name: string, patches: readonly SourcePatch[]): Promise<KeyEvent | undefined> {
   const { run, failure } = await recordedRun(name, patches);
-  return new Story(run, failure).exhibits.find(({ role }) => role === 'mistake');
+  return new Story(run, failure).keyEvents.find(({ role }) => role === 'mistake');
 }
 
 /** The same for a planted bug, in its directed test. */
-export function mistakeOf(id: string): Promise<Exhibit | undefined> {
+export function mistakeOf(id: string): Promise<KeyEvent | undefined> {
   const { scenario, patches } = known(
     LAB_BUGS.find((bug) => bug.id === id),
     `bug ${id}`,

@@ -83,8 +83,8 @@ test('a mistake that no checker sees is found in what servers save and send', as
   for (const { id, scenario, patches } of LAB_BUGS.filter(({ id }) => /^R(20|30|37|52|53)$/.test(id))) {
     const bug = patches.map(({ file, find, replace }) => ({ file, from: find, to: replace }));
     const { run, recorded } = await record(scenario, ...bug);
-    const { exhibits } = new Story(recorded, run.failure as RunFailure);
-    found[id] = exhibits.find(({ role, isSupposed }) => role === 'mistake' && isSupposed)?.text;
+    const { keyEvents } = new Story(recorded, run.failure as RunFailure);
+    found[id] = keyEvents.find(({ role, isSupposed }) => role === 'mistake' && isSupposed)?.text;
   }
   expect(found).toMatchInlineSnapshot(`
     {
@@ -100,8 +100,8 @@ test('a mistake that no checker sees is found in what servers save and send', as
 test('a leader that repeats itself until the test gives up is one repetition', async () => {
   const { run, recorded } = await record('raft/persistence/figure-8-commit', REPEATS_ITSELF);
   expect(run.failure?.kind).toBe('liveness');
-  const { repetitions, exhibits } = new Story(recorded, run.failure as RunFailure);
-  expect(exhibits.map(({ role, text }) => `${role}: ${text}`)).toMatchInlineSnapshot(`
+  const { repetitions, keyEvents } = new Story(recorded, run.failure as RunFailure);
+  expect(keyEvents.map(({ role, text }) => `${role}: ${text}`)).toMatchInlineSnapshot(`
     [
       "before: server 0 rejects AppendEntries from server 1: its log does not match at index 2",
       "mistake: server 1 is rejected, and sends server 0 the same AppendEntries 3,239 times",

@@ -10,8 +10,8 @@ function play(phase: SpinGuard['phase'], seconds: number, { events = 0, answers 
     world.nowMs += 1_000;
     world.event += events;
     for (let answer = 0; answer < answers; answer++) guard.onAnswer();
-    const complaint = guard.check();
-    if (complaint !== null) return complaint;
+    const diagnostic = guard.check();
+    if (diagnostic !== null) return diagnostic;
   }
   return null;
 }

@@ -7,9 +7,9 @@ import { exactlyOnce } from '../../../labs/key-value/properties.ts';
 import { signatureOf } from '../../../labs/lab-test/signature.ts';
 import type { RunFailure } from '../../../labs/lab-test/test-run.ts';
 import { RecordedRun } from '../../record/recorded-run.ts';
-import { exhibitsOf } from '../exhibits.ts';
-import { findersOf } from '../mistakes/find-mistake.ts';
-import { grouped } from '../mistakes/finder.ts';
+import { keyEventsOf } from '../key-events.ts';
+import { grouped } from '../mistakes/detector.ts';
+import { detectorsOf } from '../mistakes/find-mistake.ts';
 import { hintFromStory } from './hint-from-story.ts';
 
 /** The events of all runs that one command repeats for their hints. They take a few seconds. */
@@ -55,9 +55,9 @@ export async function withHint({ cell, run }: CellResult, runner: CellRunner): P
     const { run: again, findings } = await runner.run(cell, 'events');
     if (findings.record === undefined || again.digest !== run.digest) return run;
     const recorded = new RecordedRun(findings.record);
-    const find = () => exhibitsOf(recorded, failure, undefined);
-    const exhibits: ReturnType<typeof find> = runInNewContext('find()', { find }, { timeout: READING_MS_MAX });
-    const hint = hintFromStory({ run: recorded, exhibits }, failure);
+    const find = () => keyEventsOf(recorded, failure, undefined);
+    const keyEvents: ReturnType<typeof find> = runInNewContext('find()', { find }, { timeout: READING_MS_MAX });
+    const hint = hintFromStory({ run: recorded, keyEvents }, failure);
     if (run.failure !== null) return { ...run, failure: { ...failure, hint } };
     return { ...run, findings: (run.findings ?? []).map((each) => (each === failure ? { ...each, hint } : each)) };
   } catch {
@@ -77,5 +77,5 @@ function mayHaveStory(run: CellRun): boolean {
   if (failure === undefined || failure.stack !== '' || digest === '' || bytes > BYTES_MAX) return false;
   // Code that has reached a limit of the machine would take as long again. Its failure has a hint of its own.
   if (status === 'livelock' || (status === 'timeout' && failure.hint !== '')) return false;
-  return findersOf(failure).length > 0 || failure.property === exactlyOnce.name;
+  return detectorsOf(failure).length > 0 || failure.property === exactlyOnce.name;
 }

@@ -3,7 +3,7 @@ import { shownLine } from '../../../base/shown-text.ts';
 import { withGoNames } from '../../../labs/lab-test/go-names.ts';
 import type { RunFailure } from '../../../labs/lab-test/test-run.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import type { Exhibit } from '../exhibit.ts';
+import type { KeyEvent } from '../key-event.ts';
 import { RULES } from './rules.ts';
 
 const SEEN_CHARS_MAX = 240;
@@ -13,10 +13,10 @@ const SEEN_CHARS_MAX = 240;
  * failure keeps its own hint. If it has none, the hint says what was seen, or stays empty.
  */
 export function hintFromStory(
-  { run, exhibits }: { run: RecordedRun; exhibits: readonly Exhibit[] },
+  { run, keyEvents }: { run: RecordedRun; keyEvents: readonly KeyEvent[] },
   failure: RunFailure,
 ): string {
-  const mistake = exhibits.find(({ role }) => role === 'mistake');
+  const mistake = keyEvents.find(({ role }) => role === 'mistake');
   // A program that has named the place where it is stuck knows more than its messages show.
   if (mistake === undefined || failure.stack !== '') return failure.hint;
   const seen = `at ${showNumber(run.step(mistake.event)?.atMs ?? 0)} ms, ${shownLine(mistake.text, SEEN_CHARS_MAX)}`;

@@ -2,7 +2,7 @@ import { known } from '../../../base/assert.ts';
 import type { TextId } from '../../../labs/lab-test/observed-run/run-record.ts';
 import { showCommand } from '../../record/describe-step.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import type { Exhibit } from '../exhibit.ts';
+import type { KeyEvent } from '../key-event.ts';
 
 interface Application {
   event: number;
@@ -16,7 +16,7 @@ interface Application {
  *
  * @param told what was returned, and what was expected. A command whose texts are quoted there comes first.
  */
-export function findDoubledEntry(run: RecordedRun, told: readonly string[]): Exhibit[] {
+export function findDoubledEntry(run: RecordedRun, told: readonly string[]): KeyEvent[] {
   const first = new Map<TextId, Application>();
   const doubled = new Map<TextId, Application>();
   for (const { event, node, applies = [] } of run.record.steps) {
@@ -37,15 +37,15 @@ export function findDoubledEntry(run: RecordedRun, told: readonly string[]): Exh
   const what = showCommand(run.value(command));
   const once = known(first.get(command), `first time that ${what} was applied`);
   return [
-    { ...exhibit(run, once, `applies ${what} at index ${once.index}`), role: 'before', index: once.index },
+    { ...keyEvent(run, once, `applies ${what} at index ${once.index}`), role: 'before', index: once.index },
     {
-      ...exhibit(run, again, `receives ${what} again, at index ${again.index}`),
+      ...keyEvent(run, again, `receives ${what} again, at index ${again.index}`),
       role: 'mistake',
       index: again.index,
     },
   ];
 }
 
-function exhibit(run: RecordedRun, { event, node }: Application, what: string): Omit<Exhibit, 'role'> {
+function keyEvent(run: RecordedRun, { event, node }: Application, what: string): Omit<KeyEvent, 'role'> {
   return { event, node, text: `${run.name(node)} ${what}`, isSupposed: true };
 }

@@ -21,7 +21,7 @@ import {
 } from '../../../labs/servers/properties.ts';
 import { freshQueries } from '../../../labs/shardctrler/properties.ts';
 import { speaksMaelstrom } from '../../record/maelstrom-steps.ts';
-import { type Finder, firstOf, type ToldFailure } from './finder.ts';
+import { firstOf, type MistakeDetector, type ToldFailure } from './detector.ts';
 import {
   deposesItself,
   electionStorm,
@@ -70,7 +70,7 @@ const STANDSTILL = [
 ];
 
 /** The name of a property → the mistakes that can break it. A mistake comes before those that it can cause. */
-const FINDERS: Readonly<Record<string, readonly Finder[]>> = {
+const DETECTORS: Readonly<Record<string, readonly MistakeDetector[]>> = {
   [electionSafety.name]: ELECTION,
   [leaderNeedsMajority.name]: ELECTION,
   [voteOnce.name]: [secondVote],
@@ -101,13 +101,13 @@ const FINDERS: Readonly<Record<string, readonly Finder[]>> = {
 };
 
 /** Looks for the mistake behind a failure in what the nodes sent, saved and applied. */
-export const findMistake: Finder = (run, failure) =>
-  firstOf(speaksMaelstrom(run) ? [] : findersOf(failure), (find) => find(run, failure));
+export const findMistake: MistakeDetector = (run, failure) =>
+  firstOf(speaksMaelstrom(run) ? [] : detectorsOf(failure), (find) => find(run, failure));
 
-/** The finders that may explain a failure; none where only its checker can. */
-export function findersOf({ kind, property }: Pick<ToldFailure, 'kind' | 'property'>): readonly Finder[] {
+/** The detectors that may explain a failure; none where only its checker can. */
+export function detectorsOf({ kind, property }: Pick<ToldFailure, 'kind' | 'property'>): readonly MistakeDetector[] {
   if (kind === 'vacuous') return [deposesItself, electionStorm];
-  const own = FINDERS[property] ?? [];
+  const own = DETECTORS[property] ?? [];
   // A test that runs out of time names the property that it is about, which need not be broken.
   if (kind === 'liveness') return [...own.filter((find) => WHILE_WAITING.includes(find)), ...STANDSTILL];
   return kind === 'safety' || kind === 'performance' ? own : [];

@@ -1,7 +1,7 @@
 import type { Evidence } from '../../../labs/lab-test/evidence.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import type { Exhibit } from '../exhibit.ts';
+import type { KeyEvent } from '../key-event.ts';
 
 /**
  * An operation was in the log twice, and took effect twice at a server that has the first time from a snapshot only. Then the
@@ -9,7 +9,7 @@ import type { Exhibit } from '../exhibit.ts';
  *
  * @param evidence the two entries, and perhaps a server's answer that shows both.
  */
-export function findForgetfulSnapshot(run: RecordedRun, evidence: readonly Evidence[]): Exhibit | undefined {
+export function findForgetfulSnapshot(run: RecordedRun, evidence: readonly Evidence[]): KeyEvent | undefined {
   const [first, second] = evidence.map(({ index }) => index);
   const answer = evidence.at(-1);
   if (!first || !second || answer === undefined || answer.node === null) return undefined;

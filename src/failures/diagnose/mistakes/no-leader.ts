@@ -3,8 +3,8 @@ import { nameOf } from '../../record/describe-step.ts';
 import { type AnsweredCall, answeredCalls, type RaftCall, raftCalls, raftGroups } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { stateAt } from '../../record/saved-state.ts';
-import type { Exhibit } from '../exhibit.ts';
-import { endOf, type Finder, firstOf, grouped, mistake, msBetween, seen, stepsOf } from './finder.ts';
+import type { KeyEvent } from '../key-event.ts';
+import { endOf, firstOf, grouped, type MistakeDetector, mistake, msBetween, seen, stepsOf } from './detector.ts';
 
 /** Less often it may be chance. */
 const TIMES_MIN = 3;
@@ -14,7 +14,7 @@ const TIMEOUT_MS_MIN = 100;
 const TIMEOUT_MS_MAX = 3_000;
 
 /** No Raft server sends anything, as in the stub of the hand-out. */
-export const nobodyStands: Finder = (run, { actual }) => {
+export const nobodyStands: MistakeDetector = (run, { actual }) => {
   const first = run.record.steps.find(({ role }) => role !== undefined);
   // Go's encoder may have refused the messages, and then the failure says so.
   if (first === undefined || run.record.endMs < TIMEOUT_MS_MAX || /gob\b/.test(actual)) return undefined;
@@ -23,7 +23,7 @@ export const nobodyStands: Finder = (run, { actual }) => {
 };
 
 /** A leader is deposed by a message of its own. */
-export const deposesItself: Finder = (run) =>
+export const deposesItself: MistakeDetector = (run) =>
   firstOf(run.record.messages, (message) => {
     const { from, to, arrived } = message;
     if (from !== to || arrived === undefined) return undefined;
@@ -32,7 +32,7 @@ export const deposesItself: Finder = (run) =>
   });
 
 /** A server hears of a higher term in a reply, and goes on calling with a lower one. */
-export const ignoresHigherTerm: Finder = (run) => {
+export const ignoresHigherTerm: MistakeDetector = (run) => {
   const end = endOf(run);
   const unheeded = answeredCalls(run).filter(
     ({ from, term, replyTerm, returned = 0 }) =>
@@ -58,7 +58,7 @@ export const ignoresHigherTerm: Finder = (run) => {
 };
 
 /** A server refuses calls of an earlier term, and does not tell its own. */
-export const hidesTerm: Finder = (run) => {
+export const hidesTerm: MistakeDetector = (run) => {
   const end = endOf(run);
   const mute = answeredCalls(run).filter(
     ({ to, arrived, term, replyTerm, isAccepted, returned = 0 }) =>
@@ -74,7 +74,7 @@ export const hidesTerm: Finder = (run) => {
 const STORM_MIN = 20;
 
 /** A candidate stands again and again without waiting. */
-export const electionStorm: Finder = (run) => {
+export const electionStorm: MistakeDetector = (run) => {
   // A clock that runs fast shortens every timeout.
   if (run.record.faults.some(({ kind }) => kind === 'clock')) return undefined;
   const stands = candidaciesIn(raftCalls(run)).map(([call]) => call);
@@ -92,7 +92,7 @@ export const electionStorm: Finder = (run) => {
 };
 
 /** A follower stands for election although its leader is there. */
-export const needlessElection: Finder = (run) =>
+export const needlessElection: MistakeDetector = (run) =>
   firstOf(candidaciesIn(raftCalls(run)).reverse(), ([{ from, sent }]) => {
     const leader = run.record.nodes.findIndex((_node, id) => id !== from && run.statusAt(id, sent).isLeader);
     if (leader < 0) return undefined;
@@ -120,7 +120,7 @@ interface Vacancy {
 }
 
 /** The reason why the elections at the end of a run have no winner. */
-export const failedElections: Finder = (run) => {
+export const failedElections: MistakeDetector = (run) => {
   const end = endOf(run);
   if (run.record.endMs < TIMEOUT_MS_MAX) return undefined;
   return firstOf(raftGroups(run), (group) => {
@@ -146,7 +146,7 @@ function candidaciesIn(calls: readonly RaftCall[]): [RaftCall, ...RaftCall[]][] 
   );
 }
 
-function unusedMajority({ run, size, candidacies }: Vacancy): Exhibit[] | undefined {
+function unusedMajority({ run, size, candidacies }: Vacancy): KeyEvent[] | undefined {
   const won = candidacies.flatMap((calls) => {
     const [{ from, term }] = calls;
     const votes = calls.filter(
@@ -166,7 +166,7 @@ function unusedMajority({ run, size, candidacies }: Vacancy): Exhibit[] | undefi
   return won.length < TIMES_MIN ? undefined : won.slice(0, 1);
 }
 
-function unjustRefusal({ run, candidacies, answered }: Vacancy): Exhibit[] | undefined {
+function unjustRefusal({ run, candidacies, answered }: Vacancy): KeyEvent[] | undefined {
   // Without a leader no log changes, so a voter's own requests say how its log ends.
   const logs = new Map(candidacies.map(([call]) => [call.from, call]));
   const isEmpty =
@@ -185,7 +185,7 @@ function unjustRefusal({ run, candidacies, answered }: Vacancy): Exhibit[] | und
   return [mistake(run, replied, what, 'grant-vote')];
 }
 
-function askedInTurn({ run, present, candidacies }: Vacancy): Exhibit[] | undefined {
+function askedInTurn({ run, present, candidacies }: Vacancy): KeyEvent[] | undefined {
   const stuck = candidacies.flatMap((calls) => {
     const [{ from, sent }] = calls;
     const prompt = calls.filter((call) => msBetween(run, sent, call.sent) < TIMEOUT_MS_MIN);
@@ -202,7 +202,7 @@ function askedInTurn({ run, present, candidacies }: Vacancy): Exhibit[] | undefi
   return stuck.length * 2 > candidacies.length ? stuck.slice(0, 1) : undefined;
 }
 
-function neverStands({ run, present, candidacies, answered }: Vacancy): Exhibit[] | undefined {
+function neverStands({ run, present, candidacies, answered }: Vacancy): KeyEvent[] | undefined {
   return firstOf(present, (node) => {
     const steps = stepsOf(run, node, endOf(run));
     const own = answered.filter(({ to }) => to === node);
@@ -233,7 +233,7 @@ function neverStands({ run, present, candidacies, answered }: Vacancy): Exhibit[
   });
 }
 
-function splitVotes({ run, candidacies }: Vacancy): Exhibit[] | undefined {
+function splitVotes({ run, candidacies }: Vacancy): KeyEvent[] | undefined {
   const terms = grouped(
     candidacies.map(([call]) => call),
     ({ term }) => term,

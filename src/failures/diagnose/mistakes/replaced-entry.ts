@@ -10,8 +10,8 @@ import {
 } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { stateAt } from '../../record/saved-state.ts';
-import type { Exhibit } from '../exhibit.ts';
-import { type Finder, firstOf, mistake, restartOf, seen } from './finder.ts';
+import type { KeyEvent } from '../key-event.ts';
+import { firstOf, type MistakeDetector, mistake, restartOf, seen } from './detector.ts';
 
 /** An entry that a server has applied. Its index is that of the messages, which also count entries without a command. */
 interface Entry {
@@ -25,7 +25,7 @@ interface Entry {
  * Finds the step by which an entry was applied too early, or could be replaced afterwards. The logs are taken from the
  * messages, because a solution saves nothing before the part about persistence.
  */
-export const replacedEntry: Finder = (run, { evidence }) => {
+export const replacedEntry: MistakeDetector = (run, { evidence }) => {
   const steps = evidence.flatMap(({ event }) => run.step(event) ?? []).filter(({ applies }) => applies !== undefined);
   const index = Number(/ at index (\d+)$/.exec(evidence.at(-1)?.text ?? '')?.[1]);
   const entries = steps.map((step) => entryIn(run, step, index));
@@ -69,7 +69,7 @@ function confirmationsOf(run: RecordedRun, { index, node }: Entry): AnsweredCall
 }
 
 /** A follower applies an entry that no leader has called committed. */
-function uncommitted(run: RecordedRun, entry: Entry): Exhibit[] | undefined {
+function uncommitted(run: RecordedRun, entry: Entry): KeyEvent[] | undefined {
   const { node, event, index, term } = entry;
   const vouches = (call: RaftCall) =>
     call.kind === 'append' &&
@@ -92,7 +92,7 @@ function uncommitted(run: RecordedRun, entry: Entry): Exhibit[] | undefined {
 }
 
 /** A leader applies an entry that too few servers have confirmed in its term. */
-function withoutMajority(run: RecordedRun, entry: Entry): Exhibit[] | undefined {
+function withoutMajority(run: RecordedRun, entry: Entry): KeyEvent[] | undefined {
   const { node, event, index } = entry;
   const { term } = run.statusAt(node, event);
   if (!leadsIn(run, entry) || wasCommitted(run, entry)) return undefined;
@@ -133,7 +133,7 @@ function wasCommitted(run: RecordedRun, { node, event, index }: Entry): boolean 
 }
 
 /** A leader applies an entry of an earlier term before a majority has one of its own. */
-function olderTerm(run: RecordedRun, entry: Entry): Exhibit[] | undefined {
+function olderTerm(run: RecordedRun, entry: Entry): KeyEvent[] | undefined {
   const { node, event, index } = entry;
   const { term } = run.statusAt(node, event);
   if (!leadsIn(run, entry) || !(entry.term < term) || wasCommitted(run, entry)) return undefined;
@@ -152,7 +152,7 @@ function olderTerm(run: RecordedRun, entry: Entry): Exhibit[] | undefined {
 }
 
 /** The entry was committed, so the first leader without it has the vote of a server that had it. */
-function lostByVoter(run: RecordedRun, entry: Entry): Exhibit[] | undefined {
+function lostByVoter(run: RecordedRun, entry: Entry): KeyEvent[] | undefined {
   const { index, term } = entry;
   const committedIn = run.statusAt(entry.node, entry.event).term;
   const confirmed = confirmationsOf(run, entry).filter((call) => call.term === committedIn);

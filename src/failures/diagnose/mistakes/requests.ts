@@ -3,7 +3,7 @@ import { field, nameOf } from '../../record/describe-step.ts';
 import { oncePerRun } from '../../record/once-per-run.ts';
 import { type Operation, operationsOf } from '../../record/operations.ts';
 import type { Json, RecordedRun } from '../../record/recorded-run.ts';
-import { grouped } from './finder.ts';
+import { grouped } from './detector.ts';
 
 /** An RPC of a client, with the fields that the hand-outs give it. */
 export interface Request extends RecordedMessage {

@@ -1,7 +1,7 @@
 import type { RecordedMessage, RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import { nameOf, showCall } from '../../record/describe-step.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import { type Finder, mistake, msBetween, seen, stepsOf } from './finder.ts';
+import { type MistakeDetector, mistake, msBetween, seen, stepsOf } from './detector.ts';
 
 /** A leader sends something several times in such a span, if only heartbeats. */
 const SILENCE_MS = 400;
@@ -9,7 +9,7 @@ const SILENCE_MS = 400;
 const NOTICE_MS = 2_000;
 
 /** The first call of a server's own API that never returned, although the server went on running. */
-export const endlessCall: Finder = (run) => {
+export const endlessCall: MistakeDetector = (run) => {
   const { steps, stops } = run.record;
   const returned = new Set(steps.flatMap(({ returns = [] }) => returns.map(({ calledAt }) => calledAt)));
   const step = steps.find(
@@ -35,7 +35,7 @@ export const endlessCall: Finder = (run) => {
 };
 
 /** A leader that sends nothing to anybody while it waits for a reply: the longest such wait. */
-export const silentLeader: Finder = (run) => {
+export const silentLeader: MistakeDetector = (run) => {
   // A clock that runs slow makes every leader silent.
   if (run.record.faults.some(({ kind }) => kind === 'clock' || kind === 'pause')) return undefined;
   const { steps, endMs } = run.record;

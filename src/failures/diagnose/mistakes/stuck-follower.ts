@@ -2,8 +2,8 @@ import { showTimes } from '../../../base/show-number.ts';
 import { nameOf } from '../../record/describe-step.ts';
 import { type AnsweredCall, answeredCalls, groupOf, termAt } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import type { Exhibit } from '../exhibit.ts';
-import { endOf, type Finder, firstOf, grouped, mistake, msBetween, seen } from './finder.ts';
+import type { KeyEvent } from '../key-event.ts';
+import { endOf, firstOf, grouped, type MistakeDetector, mistake, msBetween, seen } from './detector.ts';
 
 /** Less often it is no pattern. */
 const TIMES_MIN = 10;
@@ -23,10 +23,10 @@ function lastSeries(run: RecordedRun): AnsweredCall[][] {
 }
 
 /** A leader does not get its log to a follower that answers. */
-export const stuckFollower: Finder = (run) =>
+export const stuckFollower: MistakeDetector = (run) =>
   firstOf(lastSeries(run), (series) => keepsRefusing(run, series) ?? onlyHeartbeats(run, series));
 
-function keepsRefusing(run: RecordedRun, series: readonly AnsweredCall[]): Exhibit[] | undefined {
+function keepsRefusing(run: RecordedRun, series: readonly AnsweredCall[]): KeyEvent[] | undefined {
   const since = series.slice(series.findLastIndex(({ kind, isAccepted }) => kind === 'append' && isAccepted) + 1);
   const refused = since.filter(({ kind, isAccepted }) => kind === 'append' && isAccepted === false);
   const last = refused.at(-1);
@@ -91,7 +91,7 @@ function lasting(
     : undefined;
 }
 
-function onlyHeartbeats(run: RecordedRun, series: readonly AnsweredCall[]): Exhibit[] | undefined {
+function onlyHeartbeats(run: RecordedRun, series: readonly AnsweredCall[]): KeyEvent[] | undefined {
   const call = lasting(run, series, ({ entries, leaderCommit, index }) => entries.length === 0 && leaderCommit > index);
   if (call === undefined || run.appliedAt(call.to, Number.POSITIVE_INFINITY) >= call.leaderCommit) return undefined;
   const follower = run.name(call.to);
@@ -106,7 +106,7 @@ function onlyHeartbeats(run: RecordedRun, series: readonly AnsweredCall[]): Exhi
 }
 
 /** A majority has an entry of the leader's term, and the leader does not commit it. */
-export const neverCommits: Finder = (run) => {
+export const neverCommits: MistakeDetector = (run) => {
   const waiting = lastSeries(run).flatMap((series) => {
     const committed = series.at(-1)?.leaderCommit ?? Number.NaN;
     return (
@@ -126,7 +126,7 @@ export const neverCommits: Finder = (run) => {
 };
 
 /** A follower has committed entries, and does not apply them. */
-export const neverApplies: Finder = (run) => {
+export const neverApplies: MistakeDetector = (run) => {
   // Under a service, a server also stops applying when the service takes nothing.
   const hasService = run.record.steps.every(({ call }) => call?.method !== 'start');
   const isNothingApplied = !hasService && run.record.steps.every(({ applies }) => applies === undefined);

@@ -1,7 +1,7 @@
 import { showTimes } from '../../../base/show-number.ts';
 import { field, operationIn, shorten } from '../../record/describe-step.ts';
 import { groupOf, raftGroups } from '../../record/raft-calls.ts';
-import { endOf, type Finder, firstOf, mistake, msBetween, seen, stepsOf } from './finder.ts';
+import { endOf, firstOf, type MistakeDetector, mistake, msBetween, seen, stepsOf } from './detector.ts';
 import { answeredIn, attemptsOf, pendingOf } from './requests.ts';
 
 /** A clerk may try a server so often before it turns to the next. */
@@ -10,7 +10,7 @@ const TRIES_MAX = 5;
 const NOTICE_MS = 2_000;
 
 /** A server that is behind answers a read from its own state. */
-export const localRead: Finder = (run, { evidence }) => {
+export const localRead: MistakeDetector = (run, { evidence }) => {
   const wrong = evidence.find(({ role }) => role === 'mistake');
   return firstOf(answeredIn(run, wrong === undefined ? [] : [wrong]), ({ name, to, arrived, replied = 0 }) => {
     const isBehind = groupOf(run, to).some((node) =>
@@ -22,7 +22,7 @@ export const localRead: Finder = (run, { evidence }) => {
 };
 
 /** A clerk returns ErrVersion, although an earlier request of the same put may have been carried out. */
-export const deniedPut: Finder = (run, { expected, actual, evidence }) => {
+export const deniedPut: MistakeDetector = (run, { expected, actual, evidence }) => {
   const told = [expected, actual, ...evidence.map(({ text }) => text)].join('\n');
   const denied = attemptsOf(run)
     .filter(({ value }) => run.value(value) === 'ErrVersion')
@@ -43,7 +43,7 @@ export const deniedPut: Finder = (run, { expected, actual, evidence }) => {
 };
 
 /** A clerk that waits keeps asking one server, which does not lead or cannot be reached. */
-export const asksOneServer: Finder = (run) =>
+export const asksOneServer: MistakeDetector = (run) =>
   firstOf(pendingOf(run), ({ requests }) => {
     const last = requests.at(-1);
     if (last === undefined || groupOf(run, last.to).length === 1) return undefined;
@@ -64,7 +64,7 @@ export const asksOneServer: Finder = (run) =>
   });
 
 /** A server owes a client an answer long after it has stopped leading. */
-export const owedAnswer: Finder = (run) =>
+export const owedAnswer: MistakeDetector = (run) =>
   firstOf(pendingOf(run), ({ requests }) => {
     const last = requests.at(-1);
     if (last?.arrived === undefined || last.replied !== undefined || last.failed !== undefined) return undefined;
@@ -84,7 +84,7 @@ export const owedAnswer: Finder = (run) =>
   });
 
 /** A server's answer lacks a write that the server knows from a snapshot alone. */
-export const lostInSnapshot: Finder = (run, { evidence }) => {
+export const lostInSnapshot: MistakeDetector = (run, { evidence }) => {
   // With several groups, a write may also have been lost on its way from one to another.
   if (raftGroups(run).length !== 1) return undefined;
   const log = new Map(

@@ -2,10 +2,10 @@ import { nameOf } from '../../record/describe-step.ts';
 import { answeredCalls, groupOf, raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { stateAt } from '../../record/saved-state.ts';
-import { type Finder, firstOf, grouped, mistake, restartOf, seen, stepsOf } from './finder.ts';
+import { firstOf, grouped, type MistakeDetector, mistake, restartOf, seen, stepsOf } from './detector.ts';
 
 /** A leader takes a higher term, and stays leader without an election. */
-export const leadsOn: Finder = (run) =>
+export const leadsOn: MistakeDetector = (run) =>
   firstOf(run.record.steps, (step) => {
     const { node, event, role } = step;
     if (!role?.isLeader) return undefined;
@@ -17,7 +17,7 @@ export const leadsOn: Finder = (run) =>
   });
 
 /** The last leader of the run has too few votes of its term. */
-export const tooFewVotes: Finder = (run) => {
+export const tooFewVotes: MistakeDetector = (run) => {
   const elections = run.record.steps.filter(({ role }) => role?.isLeader);
   const term = elections.at(-1)?.role?.term ?? 0;
   return firstOf(
@@ -71,7 +71,7 @@ export const tooFewVotes: Finder = (run) => {
 };
 
 /** A server votes twice in one term. Its own candidacy is a vote, too. */
-export const secondVote: Finder = (run, { evidence }) => {
+export const secondVote: MistakeDetector = (run, { evidence }) => {
   const granted = answeredCalls(run).filter(({ kind, isAccepted }) => kind === 'vote' && isAccepted);
   const votes = [
     ...raftCalls(run).flatMap((call) => (call.kind === 'vote' ? { voter: call.from, event: call.sent, call } : [])),
@@ -133,7 +133,7 @@ function clearedVote(
 }
 
 /** The term of a server falls: at its start, or because of a message. */
-export const termFalls: Finder = (run, failure) => {
+export const termFalls: MistakeDetector = (run, failure) => {
   const step = run.step(failure.event);
   if (step?.role === undefined) return undefined;
   const { node, event, role, isRestart } = step;

@@ -1,10 +1,10 @@
 import { field, nameOf, shorten } from '../../record/describe-step.ts';
 import { operationsOf } from '../../record/operations.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import { type Finder, firstOf, grouped, mistake, msBetween, seen } from './finder.ts';
+import { firstOf, grouped, type MistakeDetector, mistake, msBetween, seen } from './detector.ts';
 
 /** Go's `net/rpc` does not know the method that a worker calls. */
-export const unknownMethod: Finder = (run, { actual }) =>
+export const unknownMethod: MistakeDetector = (run, { actual }) =>
   firstOf(run.record.messages, ({ value, sent, method }) => {
     const error = run.record.texts[value ?? -1]?.startsWith('{"error":') ? field(run.value(value), 'error') : undefined;
     if (typeof error !== 'string' || !error.startsWith("rpc: can't find")) return undefined;
@@ -19,7 +19,7 @@ const IN_TIME_MS = 5_000;
 const ROUNDS_MIN = 3;
 
 /** A task is done and reported in time, again and again. */
-export const ignoredReport: Finder = (run) => {
+export const ignoredReport: MistakeDetector = (run) => {
   const tasks = [...operationsOf(run).values()]
     .flat()
     .filter(({ call, end }) => end !== undefined && msBetween(run, call, end) < IN_TIME_MS);
@@ -69,7 +69,7 @@ function fileUses(run: RecordedRun): FileUse[] {
 }
 
 /** The maps have written files, and nobody reads any of them. */
-export const unreadFiles: Finder = (run) => {
+export const unreadFiles: MistakeDetector = (run) => {
   const uses = fileUses(run);
   const made = uses.filter(
     ({ operation, target }) => /^(write|append|rename)$/.test(operation) && !target.includes('mr-out'),
@@ -97,7 +97,7 @@ export const unreadFiles: Finder = (run) => {
 };
 
 /** A file that the failure names was written under a name of the output, beside another one or by two workers. */
-export const writtenInPlace: Finder = (run, { actual }) => {
+export const writtenInPlace: MistakeDetector = (run, { actual }) => {
   const named = new Set(actual.match(/mr-out[\w.-]*/g));
   const uses = fileUses(run);
   const isRenaming = uses.some(({ operation, name }) => operation === 'rename' && name.startsWith('mr-out'));

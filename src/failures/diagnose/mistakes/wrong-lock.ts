@@ -1,6 +1,6 @@
 import { field, shorten, showCall } from '../../record/describe-step.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import { type Finder, firstOf, mistake, msBetween, seen } from './finder.ts';
+import { firstOf, type MistakeDetector, mistake, msBetween, seen } from './detector.ts';
 import { attemptsOf, pendingOf, type Request } from './requests.ts';
 
 /** A client finds out what became of its put within this time, also on a network that loses much. */
@@ -19,7 +19,7 @@ function writesOf(run: RecordedRun, key: Request['key']): Request[] {
 }
 
 /** One of two clients that hold a lock has not taken it by the rules. */
-export const falseHolder: Finder = (run, { evidence }) => {
+export const falseHolder: MistakeDetector = (run, { evidence }) => {
   const acquired = attemptsOf(run).filter(
     ({ method, end }) => method === 'acquire' && evidence.some(({ event }) => event === end),
   );
@@ -57,7 +57,7 @@ export const falseHolder: Finder = (run, { evidence }) => {
 };
 
 /** A client waits for something that it has done itself. */
-export const waitsForItself: Finder = (run) =>
+export const waitsForItself: MistakeDetector = (run) =>
   firstOf(pendingOf(run), ({ node, method, args, requests, call }) => {
     const operation = showCall(run.method(method), run.value(args));
     const own = requests.findLast(isWrite);

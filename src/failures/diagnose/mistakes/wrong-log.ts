@@ -2,14 +2,14 @@ import { nameOf } from '../../record/describe-step.ts';
 import { type AnsweredCall, answeredCalls, raftCalls, termAt } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { stateAt } from '../../record/saved-state.ts';
-import type { Exhibit } from '../exhibit.ts';
-import { type Finder, firstOf, grouped, mistake, restartOf, seen, stepsOf } from './finder.ts';
+import type { KeyEvent } from '../key-event.ts';
+import { firstOf, grouped, type MistakeDetector, mistake, restartOf, seen, stepsOf } from './detector.ts';
 
 /** So many characters of saved states are read in search of one mistake. */
 const READ_CHARS_MAX = 3_000_000;
 
 /** A follower is found to lack an entry that it has confirmed, and that no other leader has replaced. */
-export const confirmedEntryGone: Finder = (run) => {
+export const confirmedEntryGone: MistakeDetector = (run) => {
   const calls = answeredCalls(run).filter(({ kind, term, replyTerm }) => kind !== 'vote' && !(replyTerm > term));
   const budget = { chars: READ_CHARS_MAX };
   return firstOf(grouped(calls, ({ to, term }) => `${to} ${term}`).reverse(), (series) => {
@@ -58,7 +58,7 @@ function shrinks(
   return endAt(arrived - 1) >= index && endAt(replied) === lastIndex;
 }
 
-function removal(run: RecordedRun, confirmed: AnsweredCall, cut: AnsweredCall): Exhibit[] {
+function removal(run: RecordedRun, confirmed: AnsweredCall, cut: AnsweredCall): KeyEvent[] {
   const what = `removes index ${confirmed.lastIndex} from its log, because an ${nameOf(cut)} of the same leader ends at index ${cut.lastIndex}`;
   return [
     seen(run, confirmed.replied, `acknowledges index ${confirmed.lastIndex} to ${run.name(confirmed.from)}`),
@@ -67,7 +67,7 @@ function removal(run: RecordedRun, confirmed: AnsweredCall, cut: AnsweredCall): 
 }
 
 /** A follower accepts a call although its entry at prevLogIndex is of another term. */
-export const acceptsMismatch: Finder = (run) => {
+export const acceptsMismatch: MistakeDetector = (run) => {
   const sightings = raftCalls(run)
     .filter(({ kind }) => kind !== 'vote')
     .flatMap((call) => [
@@ -106,7 +106,7 @@ export const acceptsMismatch: Finder = (run) => {
 };
 
 /** A server takes an entry of a later term and keeps older ones behind it. */
-export const keptTail: Finder = (run) => {
+export const keptTail: MistakeDetector = (run) => {
   let chars = READ_CHARS_MAX;
   const storing = answeredCalls(run).filter(({ isAccepted, entries }) => isAccepted && entries.length > 0);
   return firstOf(
@@ -124,7 +124,7 @@ export const keptTail: Finder = (run) => {
 };
 
 /** An entry is applied out of order next to a snapshot. */
-export const snapshotOutOfTurn: Finder = (run, failure) => {
+export const snapshotOutOfTurn: MistakeDetector = (run, failure) => {
   const step = run.step(failure.event);
   const index = step?.applies?.at(-1)?.index;
   if (step === undefined || index === undefined) return undefined;

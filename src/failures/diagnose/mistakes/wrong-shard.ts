@@ -3,8 +3,8 @@ import { field, shorten } from '../../record/describe-step.ts';
 import { oncePerRun } from '../../record/once-per-run.ts';
 import { groupOf, numberIn } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import type { Exhibit } from '../exhibit.ts';
-import { type Finder, firstOf, mistake, seen } from './finder.ts';
+import type { KeyEvent } from '../key-event.ts';
+import { firstOf, type MistakeDetector, mistake, seen } from './detector.ts';
 import { answeredIn, attemptsOf, pendingOf, type Request, requestOf } from './requests.ts';
 
 /** A step of a change of configuration, in the sharded service since 2025, that a group has answered with OK. */
@@ -55,13 +55,13 @@ function isInstall({ name }: Move): boolean {
   return name.startsWith('Install');
 }
 
-function lateStep(run: RecordedRun, latest: Move, late: Move): Exhibit[] {
+function lateStep(run: RecordedRun, latest: Move, late: Move): KeyEvent[] {
   const what = `replies OK to ${show(late)} ${late.num < latest.num ? `after a request with num ${latest.num}` : 'a second time, after writes to the shard'}`;
   return [seen(run, latest.replied, `executes ${show(latest)}`), mistake(run, late.replied, what, 'shard-number')];
 }
 
 /** A wrong answer comes from a shard that the group has given away, or that a late step has changed. */
-export const wrongShardAnswer: Finder = (run, { evidence }) => {
+export const wrongShardAnswer: MistakeDetector = (run, { evidence }) => {
   const told = evidence.map(({ text }) => text).join('\n');
   const wrong = answeredIn(
     run,
@@ -110,7 +110,7 @@ export const wrongShardAnswer: Finder = (run, { evidence }) => {
 };
 
 /** The first handover of a shard that lacks the last write, although an earlier one had it. */
-function lostOnTheWay(run: RecordedRun, write: Request | undefined, wrong: Request): Exhibit[] | undefined {
+function lostOnTheWay(run: RecordedRun, write: Request | undefined, wrong: Request): KeyEvent[] | undefined {
   if (typeof write?.key !== 'string' || typeof write.written !== 'string') return undefined;
   const { key, written, replied: since = 0 } = write;
   const moves = movesOf(run).filter(
@@ -175,7 +175,7 @@ function isComingBack(run: RecordedRun, { shard, num, to }: Move, { replied = 0 
 }
 
 /** A group refuses a shard that it has been given, and that no later change has taken away. */
-export const refusedShard: Finder = (run) =>
+export const refusedShard: MistakeDetector = (run) =>
   firstOf(pendingOf(run), ({ requests }) => {
     const refused = requests.findLast(
       ({ err, to }) => typeof err === 'string' && err !== 'ErrWrongLeader' && groupOf(run, to).length > 1,
@@ -195,7 +195,7 @@ export const refusedShard: Finder = (run) =>
   });
 
 /** A client waits for a shard at a group that has not been given it. */
-export const absentShard: Finder = (run) =>
+export const absentShard: MistakeDetector = (run) =>
   firstOf(pendingOf(run), ({ requests }) => {
     const refused = requests.findLast(
       ({ err, to }) => typeof err === 'string' && err !== 'ErrWrongLeader' && groupOf(run, to).length > 1,
@@ -210,7 +210,7 @@ export const absentShard: Finder = (run) =>
   });
 
 /** The controller of the older lab hands out a configuration in which some shards have a group and others have none. */
-export const orphanedShard: Finder = (run) =>
+export const orphanedShard: MistakeDetector = (run) =>
   firstOf(run.record.messages, ({ method, value, replied = 0 }) => {
     if (!/query|command/i.test(method) || !/"shards":/i.test(run.record.texts[value ?? -1] ?? '')) return undefined;
     const config = Object.values(run.value(value) ?? {}).find((part) => field(part, 'shards') !== undefined);

@@ -1,12 +1,12 @@
 import { field, shorten } from '../../record/describe-step.ts';
 import { stateAt } from '../../record/saved-state.ts';
-import { type Finder, firstOf, mistake, seen, stepsOf } from './finder.ts';
+import { firstOf, type MistakeDetector, mistake, seen, stepsOf } from './detector.ts';
 
 /** So many of the last submissions are compared with the log. */
 const SUBMISSIONS_MAX = 40;
 
 /** The answer of `submit` does not fit what became of its entry. */
-export const wrongSubmit: Finder = (run, { kind }) => {
+export const wrongSubmit: MistakeDetector = (run, { kind }) => {
   const ends = run.record.steps.flatMap(({ node, event, returns = [] }) =>
     returns.filter(({ method }) => method === 'submit').map((end) => ({ ...end, node, event })),
   );
@@ -45,7 +45,7 @@ export const wrongSubmit: Finder = (run, { kind }) => {
 };
 
 /** The counter of a replica is not the number of increments in its log. */
-export const wrongCount: Finder = (run) => {
+export const wrongCount: MistakeDetector = (run) => {
   const applied = run.record.steps.flatMap(({ applies = [] }) => applies);
   const increments = [
     ...new Set(

@@ -1,4 +1,4 @@
-import type { Complaint } from '../complaint.ts';
+import type { Diagnostic } from '../diagnostic.ts';
 
 /** Warnings of labgob (`src/sdk/go/labgob/check.go`) and net/rpc (`src/sdk/go/net/register.go`), with advice. */
 const WARNINGS: readonly (readonly [RegExp, (...groups: string[]) => string])[] = [
@@ -23,7 +23,7 @@ export function isWarning(line: string): boolean {
   return USED_REPLY.test(line) || WARNINGS.some(([pattern]) => pattern.test(line));
 }
 
-export function describeWarning(line: string): Complaint {
+export function describeWarning(line: string): Diagnostic {
   const hint = WARNINGS.flatMap(([pattern, advise]) => {
     const match = pattern.exec(line);
     return match === null ? [] : [advise(...match.slice(1))];

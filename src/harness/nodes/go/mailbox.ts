@@ -59,7 +59,7 @@ export const HOST_EVENT = {
   /** Asks for the functions and lines of frames. */
   frames: 23,
   /** Asks who has and wants which lock, and for a loop that never pauses. */
-  trouble: 24,
+  stall: 24,
   /** a: the number of the copy, b: a seed. The program is a copy now, in which the event's node goes on alone. */
   apart: 25,
   /** a: the number of a case. Runs it in `src/sdk/go/canary`. */

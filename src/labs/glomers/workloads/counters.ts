@@ -30,7 +30,7 @@ function counter({ leastDelta, addShare }: { leastDelta: number; addShare: numbe
 }
 
 /** The sums that the counter may have: an addition without a reply may count or not. */
-function tellSums(history: readonly Exchange[]): string {
+function formatSums(history: readonly Exchange[]): string {
   const adds = history.filter(({ request, status }) => request.type === 'add' && status !== 'refused');
   const [least, most] = [Math.min, Math.max].map((pick) =>
     adds.reduce(
@@ -52,7 +52,7 @@ function expectSum({ history, router }: Scene, reads: readonly Exchange[]): void
     : 'messages are lost during a partition: resend your counts periodically, and merge them so that a stale count never wins';
   throw new PropertyViolated(rightSum, {
     message: right === undefined ? 'no node reads the sum of the additions' : 'the nodes end with different counters',
-    expected: `every node reads ${tellSums(history)}, ${RECOVERY_MS / 1_000} s after the last addition`,
+    expected: `every node reads ${formatSums(history)}, ${RECOVERY_MS / 1_000} s after the last addition`,
     actual: reads.map(({ node, reply }) => `${node.spec.name} reads ${reply.value}`).join(', '),
     hint: right === undefined && !router.sent?.some(({ isLost }) => isLost) ? rightSum.hint : behind,
     evidence: shownClash([...succeeded(history, 'add').slice(-1), ...(right === undefined ? [] : [right]), wrong]),

@@ -3,7 +3,7 @@ import { shownClash, succeeded } from '../exchange.ts';
 import { expectAnswers } from '../expect-answers.ts';
 import { sameEcho } from '../properties.ts';
 import { ANYTHING } from '../reply-form.ts';
-import { tellValue } from '../words.ts';
+import { formatValue } from '../words.ts';
 import type { Workload } from '../workload.ts';
 
 export const echo: Workload = {
@@ -16,8 +16,8 @@ export const echo: Workload = {
       if (wrong === undefined) return;
       throw new PropertyViolated(sameEcho, {
         message: `${wrong.node.spec.name} echoed a different string`,
-        expected: tellValue(wrong.request.echo),
-        actual: tellValue(wrong.reply.echo),
+        expected: formatValue(wrong.request.echo),
+        actual: formatValue(wrong.reply.echo),
         evidence: shownClash([wrong]),
       });
     },

@@ -4,7 +4,7 @@ import { type Exchange, shownClash, succeeded } from '../exchange.ts';
 import { isObject } from '../message.ts';
 import { oneLog, wellFormed } from '../properties.ts';
 import { type FieldForm, INTEGER } from '../reply-form.ts';
-import { tellBody } from '../words.ts';
+import { formatBody } from '../words.ts';
 import { RECOVERY_STEPS_MS, type Workload } from '../workload.ts';
 import { KeyPool } from './key-pool.ts';
 import { Logs, type Offsets, polledIn } from './logs.ts';
@@ -93,7 +93,7 @@ function expectSomeOffsets(history: readonly Exchange[]): void {
   throw new PropertyViolated(wellFormed, {
     message: 'every reply to list_committed_offsets has null as its offsets',
     expected: 'an object, which may be empty',
-    actual: tellBody(last.reply),
+    actual: formatBody(last.reply),
     hint: 'in Go, a map that was never made becomes null: use map[string]int{}',
     evidence: shownClash([last]),
   });

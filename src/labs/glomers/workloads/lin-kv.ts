@@ -1,7 +1,7 @@
 import { casRegisterModel } from 'porcupine-ts';
 import { checkLinearizable } from '../../../checker/check-linearizable.ts';
 import type { Exchange } from '../exchange.ts';
-import { tellsOfKey } from '../expect-answers.ts';
+import { mentionsKey } from '../expect-answers.ts';
 import { linearizableKeys } from '../properties.ts';
 import { ANYTHING } from '../reply-form.ts';
 import type { Workload } from '../workload.ts';
@@ -28,7 +28,7 @@ export const linKv: Workload = {
 };
 
 function judgeKey(all: readonly Exchange[]): void {
-  const exchanges = all.filter((each) => each.status !== 'refused' || tellsOfKey(each));
+  const exchanges = all.filter((each) => each.status !== 'refused' || mentionsKey(each));
   const operations = exchanges.map((exchange) => {
     const { client, request, reply, status } = exchange;
     const op = request.type as 'read' | 'write' | 'cas';

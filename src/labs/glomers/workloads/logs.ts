@@ -2,7 +2,7 @@ import { PropertyViolated } from '../../lab-test/failure.ts';
 import { type Exchange, shownClash, succeeded } from '../exchange.ts';
 import { identityOf } from '../message.ts';
 import { oneLog } from '../properties.ts';
-import { tellTime, tellValue } from '../words.ts';
+import { formatTime, formatValue } from '../words.ts';
 
 export type Offsets = Record<string, number>;
 
@@ -142,8 +142,8 @@ function nameOf({ key, msg }: Pick<Entry, 'key' | 'msg'>): string {
 
 function clash(message: string, expected: string, entries: readonly Entry[]): PropertyViolated {
   const lines = entries.map(({ key, offset, msg, exchange: { node, request, returnAt } }) => {
-    const place = `message ${tellValue(msg)} at offset ${offset} of key ${key}`;
-    return `${node.spec.name} answered a ${request.type} at ${tellTime(returnAt)} with ${place}`;
+    const place = `message ${formatValue(msg)} at offset ${offset} of key ${key}`;
+    return `${node.spec.name} answered a ${request.type} at ${formatTime(returnAt)} with ${place}`;
   });
   const evidence = shownClash(entries.map(({ exchange }) => exchange));
   return new PropertyViolated(oneLog, { message, expected, actual: lines.join('\n'), evidence });

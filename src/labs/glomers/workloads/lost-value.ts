@@ -5,7 +5,7 @@ import { type Exchange, inOrder, shown } from '../exchange.ts';
 import { type Body, ENVELOPE, parseMessage } from '../message.ts';
 import { reachesAll } from '../properties.ts';
 import type { Router, Sent } from '../router.ts';
-import { tellBody, tellTime, tellValue } from '../words.ts';
+import { formatBody, formatTime, formatValue } from '../words.ts';
 
 /** A value that some nodes lack in the end. */
 export interface Loss {
@@ -34,12 +34,12 @@ interface Cause {
 export function lostValue(router: Router, loss: Loss): PropertyViolated {
   const { name, add, misses, others } = loss;
   const { miss, message, story, hint, mistake } = findCause(router, loss);
-  const lacking = tellValue(misses.map(({ node }) => node.spec.name));
+  const lacking = formatValue(misses.map(({ node }) => node.spec.name));
   const more = others === 0 ? '' : ` (${others} more ${others === 1 ? 'is' : 'are'} missing somewhere)`;
   return new PropertyViolated(reachesAll, {
     message,
-    expected: `every node has ${name}, which ${add.node.spec.name} got from a client at ${tellTime(add.callAt)}`,
-    actual: `at ${tellTime(miss.callAt)} it is still missing on ${lacking}${more}\n${story}`,
+    expected: `every node has ${name}, which ${add.node.spec.name} got from a client at ${formatTime(add.callAt)}`,
+    actual: `at ${formatTime(miss.callAt)} it is still missing on ${lacking}${more}\n${story}`,
     hint,
     evidence: inOrder([shown('before', add), mistake, shown('consequence', miss, `still lacks ${name}`)]),
   });
@@ -73,7 +73,7 @@ function findCause({ sent }: Router, { name, numbers, add, misses }: Loss): Caus
       mistake: shown('mistake', add),
     };
   }
-  const [from, body, at] = [last.node.spec.name, tellBody(bodyOf(last)), tellTime(last.atMs)];
+  const [from, body, at] = [last.node.spec.name, formatBody(bodyOf(last)), formatTime(last.atMs)];
   if (!last.isLost) {
     return {
       miss,

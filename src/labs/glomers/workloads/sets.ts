@@ -8,9 +8,9 @@ import { expectAnswers } from '../expect-answers.ts';
 import { expectNoFlood } from '../expect-no-flood.ts';
 import { nothingInvented, reachesAll } from '../properties.ts';
 import { LIST } from '../reply-form.ts';
-import { expectTargets, type Measured, meets, TARGETS, type Targets, tellFigures } from '../targets.ts';
+import { expectTargets, formatFigures, type Measured, meets, TARGETS, type Targets } from '../targets.ts';
 import { neighboursIn } from '../topologies.ts';
-import { tellTime, tellValue } from '../words.ts';
+import { formatTime, formatValue } from '../words.ts';
 import { RECOVERY_MS, RECOVERY_STEPS_MS, type Scene, type Workload, type WorkloadRun } from '../workload.ts';
 import { findAnomaly } from './find-anomaly.ts';
 import { lostValue } from './lost-value.ts';
@@ -86,7 +86,7 @@ class GrowingSet implements WorkloadRun {
     throw new PropertyViolated(nothingInvented, {
       message: `${read.node.spec.name} has a value that no client has sent`,
       expected: `numbers from 0 to ${this.#added - 1}`,
-      actual: tellValue(this.#valuesIn(read).find((value) => asValue(value) === found.element)),
+      actual: formatValue(this.#valuesIn(read).find((value) => asValue(value) === found.element)),
       evidence: shownClash([read]),
     });
   }
@@ -108,7 +108,7 @@ class GrowingSet implements WorkloadRun {
     };
     if (this.#targets === undefined) return;
     const { add, value, lastMiss = add } = slowest;
-    const late = shown('mistake', lastMiss, `still lacks ${value}, ${tellTime(this.#figures.maximumMs)} later`);
+    const late = shown('mistake', lastMiss, `still lacks ${value}, ${formatTime(this.#figures.maximumMs)} later`);
     expectTargets(this.#figures, this.#targets, inOrder([shown('before', add), late]));
   }
 
@@ -116,12 +116,12 @@ class GrowingSet implements WorkloadRun {
     const figures = this.#figures;
     if (figures === undefined) return undefined;
     const { nodes, rate, latencyMs, hasPartitions, targets } = this.#scene.settings;
-    if (this.#targets && !meets(figures, this.#targets)) return `${tellFigures(figures)}: at the limit`;
+    if (this.#targets && !meets(figures, this.#targets)) return `${formatFigures(figures)}: at the limit`;
     // fly.io has one command for both challenges, so its verdict cannot depend on the targets of either.
     const isOfBoth =
       nodes.length === 25 && rate === 100 && latencyMs === 100 && !hasPartitions && targets === undefined;
     const verdicts = Object.entries(TARGETS).map(([id, each]) => `${meets(figures, each) ? 'meets' : 'misses'} ${id}`);
-    return `${tellFigures(figures)}${isOfBoth ? `: ${verdicts.join(', ')}` : ''}`;
+    return `${formatFigures(figures)}${isOfBoth ? `: ${verdicts.join(', ')}` : ''}`;
   }
 
   /** Reads as often as before. Without reads, the last values of a short test would seem to arrive at once. */

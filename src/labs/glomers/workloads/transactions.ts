@@ -5,7 +5,7 @@ import { type Exchange, shownClash, succeeded } from '../exchange.ts';
 import { expectAnswers } from '../expect-answers.ts';
 import { isolated } from '../properties.ts';
 import type { FieldForm } from '../reply-form.ts';
-import { tellBody } from '../words.ts';
+import { formatBody } from '../words.ts';
 import { RECOVERY_STEPS_MS, type Scene, type Workload } from '../workload.ts';
 import { expectLegal, timesOf } from './expect-legal.ts';
 import { KeyPool } from './key-pool.ts';
@@ -97,7 +97,7 @@ function expectOwnWrites(exchange: Exchange): void {
     throw new PropertyViolated(isolated, {
       message: 'a transaction does not see its own write',
       expected: `the read of key ${key} shows ${written.get(key)}`,
-      actual: tellBody(exchange.reply),
+      actual: formatBody(exchange.reply),
       hint: 'if you buffer writes until the end of a transaction, its reads must check the buffer first',
       evidence: shownClash([exchange]),
     });

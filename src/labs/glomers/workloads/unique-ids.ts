@@ -4,7 +4,7 @@ import { type Exchange, shownClash } from '../exchange.ts';
 import { identityOf, LONG_NUMBER } from '../message.ts';
 import { distinctIds } from '../properties.ts';
 import { ANYTHING } from '../reply-form.ts';
-import { tellTime, tellValue } from '../words.ts';
+import { formatTime, formatValue } from '../words.ts';
 import type { Workload } from '../workload.ts';
 import { findAnomaly } from './find-anomaly.ts';
 
@@ -23,12 +23,12 @@ export const uniqueIds: Workload = {
 
 function givenTwice(first: Exchange, second: Exchange): PropertyViolated {
   const { id } = first.reply;
-  const [one, other] = [first, second].map(({ node, returnAt }) => `by ${node.spec.name} at ${tellTime(returnAt)}`);
+  const [one, other] = [first, second].map(({ node, returnAt }) => `by ${node.spec.name} at ${formatTime(returnAt)}`);
   const isLong = typeof id === 'string' && id.startsWith(LONG_NUMBER);
   return new PropertyViolated(distinctIds, {
     message: first.node === second.node ? 'a node generated the same id twice' : 'two nodes generated the same id',
     expected: 'a new id for every request',
-    actual: `${tellValue(id)} was generated ${one}, and ${other}`,
+    actual: `${formatValue(id)} was generated ${one}, and ${other}`,
     hint: isLong
       ? 'send long ids as strings: a number beyond 53 bits loses its last digits in JavaScript, and in the Go library’s Reply'
       : distinctIds.hint,

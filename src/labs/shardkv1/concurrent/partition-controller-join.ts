@@ -1,8 +1,8 @@
 import { background } from '../../lab-test/background.ts';
 import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import { atEveryStep } from '../every-step.ts';
-import { controllerComesBack } from '../mishaps.ts';
 import { changesEnd } from '../properties.ts';
+import { controllerComesBack } from '../step-faults.ts';
 
 const KEYS = 60;
 const LATE_STEPS_MS = 2_000;

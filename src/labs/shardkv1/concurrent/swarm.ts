@@ -5,7 +5,7 @@ import { requireMinimum } from '../../lab-test/require-minimum.ts';
 import { Swarm } from '../../servers/swarm.ts';
 import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import { atEveryStep } from '../every-step.ts';
-import { rivalAppears } from '../mishaps.ts';
+import { rivalAppears } from '../step-faults.ts';
 
 const CLIENTS = 4;
 const KEYS = Array.from({ length: 12 }, (_, i) => `k${i}`);

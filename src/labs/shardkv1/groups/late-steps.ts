@@ -3,8 +3,8 @@ import { certainRefusal } from '../../key-value/versioned/certain-refusal.ts';
 import { workUntil } from '../../key-value/versioned/work-until.ts';
 import { background } from '../../lab-test/background.ts';
 import { defineShardkv1Test } from '../define-shardkv1-test.ts';
-import { type AfterMishaps, atEveryStep } from '../every-step.ts';
-import { answersLost } from '../mishaps.ts';
+import { type AfterStepFaults, atEveryStep } from '../every-step.ts';
+import { answersLost } from '../step-faults.ts';
 
 const CHANGES = 12;
 const CLIENTS = 3;
@@ -48,7 +48,7 @@ export const lateSteps = defineShardkv1Test({
 });
 
 /** A shard leaves a group, comes back, and is about to leave again when the steps of its first move arrive once more. */
-async function copiesMeetFrozenShard({ cluster, ending, controller, write, exchange }: AfterMishaps): Promise<void> {
+async function copiesMeetFrozenShard({ cluster, ending, controller, write, exchange }: AfterStepFaults): Promise<void> {
   ending.stage(
     'the requests of an old configuration change arrive again while a shard is frozen, and replies to the controller are lost',
   );

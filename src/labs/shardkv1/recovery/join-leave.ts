@@ -3,8 +3,8 @@ import { within } from '../../lab-test/within.ts';
 import type { Shardkv1Cluster } from '../cluster.ts';
 import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import { atEveryStep } from '../every-step.ts';
-import { groupsRestart } from '../mishaps.ts';
 import { changeWaitsForGroups } from '../properties.ts';
+import { groupsRestart } from '../step-faults.ts';
 
 const KEYS = 60;
 /** A change whose groups all answer takes far less. */

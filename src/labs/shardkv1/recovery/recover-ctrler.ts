@@ -1,8 +1,8 @@
 import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import { atEveryStep } from '../every-step.ts';
 import { loseController } from '../lost-controller.ts';
-import { controllerLost } from '../mishaps.ts';
 import { changesEnd } from '../properties.ts';
+import { controllerLost } from '../step-faults.ts';
 
 const KEYS = 60;
 const TURNS = 5;

@@ -4,8 +4,8 @@ import type { RecordedMessage, RecordedStep } from '../../../labs/lab-test/obser
 import { fitText, widthOf } from './fit-name.ts';
 import { formatSpan } from './format.ts';
 import type { Geometry } from './geometry.ts';
+import { EVENT_Y } from './lifelines.tsx';
 import type { PageState } from './page-state.ts';
-import { EVENT_Y } from './spines.tsx';
 
 /** A message that is under way for so long is drawn as a late one. */
 const LATE_MS = 40;

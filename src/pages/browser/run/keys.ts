@@ -20,8 +20,8 @@ function actionFor(page: PageState, key: string): (() => void) | undefined {
     if (moment !== undefined) page.select(moment, { opensPanel: false });
   };
   const { run, story, step } = page;
-  const exhibit = story.exhibits[Number(key) - 1];
-  if (exhibit !== undefined) return go(exhibit.event);
+  const keyEvent = story.keyEvents[Number(key) - 1];
+  if (keyEvent !== undefined) return go(keyEvent.event);
   switch (key) {
     case 'ArrowDown':
     case 'j':

@@ -41,7 +41,7 @@ export function OperationList({ page, step }: { page: PageState; step: RecordedS
           const { call, end = Number.POSITIVE_INFINITY, node } = operation;
           const [from, to] = [moments.indexOf(call), moments.indexOf(end)];
           return (
-            <li key={`${node} ${call}`} class={page.isExhibit(operation) ? 'shown' : ''}>
+            <li key={`${node} ${call}`} class={page.isKeyEvent(operation) ? 'shown' : ''}>
               <button type="button" onClick={() => page.select(operation.end ?? call)}>
                 <span class="who">{run.name(node)}</span>
                 <span class="track">

@@ -10,7 +10,7 @@ const LANES_MAX = 8;
 export function quietNodes(story: Story): ReadonlySet<number> {
   const { run } = story;
   const { nodes } = run.record;
-  const [first] = story.exhibits;
+  const [first] = story.keyEvents;
   const isOver = (node: number) =>
     first !== undefined &&
     run.changesOf(node).every(({ at }) => at < first.event) &&

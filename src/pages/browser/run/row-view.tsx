@@ -1,5 +1,5 @@
 import { showTimes } from '../../../base/show-number.ts';
-import type { Exhibit } from '../../../failures/diagnose/exhibit.ts';
+import type { KeyEvent } from '../../../failures/diagnose/key-event.ts';
 import type { FaultRow, FoldRow, Row, StepRow } from '../../../failures/explain/story.ts';
 import { describeStep } from '../../../failures/record/describe-step.ts';
 import { Arrows } from './arrows.tsx';
@@ -7,8 +7,8 @@ import { FaultMarks, faultWords } from './fault-marks.tsx';
 import { fitText } from './fit-name.ts';
 import { formatMoment, formatSpan, letterOf } from './format.ts';
 import type { Geometry } from './geometry.ts';
+import { Lifelines } from './lifelines.tsx';
 import type { PageState } from './page-state.ts';
-import { Spines } from './spines.tsx';
 import type { Trail } from './trail.ts';
 
 /** Printed lines that a row shows. The panel has the others. */
@@ -57,7 +57,7 @@ function Fold({ page, row, top, height, geometry }: Props<FoldRow>) {
         aria-hidden="true"
       >
         {row.isRoutine ? (
-          <Spines page={page} moment={row.lastMoment} height={height} geometry={geometry} />
+          <Lifelines page={page} moment={row.lastMoment} height={height} geometry={geometry} />
         ) : (
           page.run.record.nodes.map((_, node) => (
             <line key={node} x1={geometry.x(node)} x2={geometry.x(node)} y1={2} y2={height} />
@@ -87,7 +87,7 @@ function Faults({ page, row, top, height, geometry }: Props<FaultRow>) {
         {shownTime(formatMoment(row.atMs, page.digits), geometry)}
       </span>
       <svg class="picture" width={geometry.width} height={height} aria-hidden="true">
-        <Spines page={page} moment={row.moment} height={height} geometry={geometry} />
+        <Lifelines page={page} moment={row.moment} height={height} geometry={geometry} />
         <FaultMarks faults={row.faults} geometry={geometry} />
       </svg>
       <span class="text alone">
@@ -101,7 +101,7 @@ function Step({ page, row, top, height, geometry }: Props<StepRow>) {
   const { run, story, selected } = page;
   const { step } = row;
   const { text, isRefusal } = describeStep(run, step);
-  const exhibit = row.exhibit === undefined ? undefined : story.exhibits[row.exhibit];
+  const keyEvent = row.keyEvent === undefined ? undefined : story.keyEvents[row.keyEvent];
   const isSelected = selected.value === row.moment;
   const name = run.name(step.node);
   const trail = page.trail.value;
@@ -109,18 +109,18 @@ function Step({ page, row, top, height, geometry }: Props<StepRow>) {
   return (
     <button
       type="button"
-      class={`row step ${exhibit === undefined ? '' : `exhibit ${exhibit.role}`} ${step.role?.isLeader ? 'wins' : ''}`}
+      class={`row step ${keyEvent === undefined ? '' : `exhibit ${keyEvent.role}`} ${step.role?.isLeader ? 'wins' : ''}`}
       style={placed({ top, height })}
       tabIndex={isSelected ? 0 : -1}
       aria-current={isSelected}
       onClick={() => page.select(row.moment)}
     >
       <span class="at">
-        {exhibit === undefined ? <TurnMark page={page} row={row} /> : <i class="pin">{letterOf(row.exhibit!)}</i>}
+        {keyEvent === undefined ? <TurnMark page={page} row={row} /> : <i class="pin">{letterOf(row.keyEvent!)}</i>}
         {shownTime(formatMoment(row.atMs, page.digits), geometry)}
       </span>
       <svg class="picture" width={geometry.width} height={height} aria-hidden="true">
-        <Spines page={page} moment={row.moment} height={height} geometry={geometry} />
+        <Lifelines page={page} moment={row.moment} height={height} geometry={geometry} />
         {trail?.valueAt === undefined ? (
           <Arrows page={page} step={step} isRefusal={isRefusal} geometry={geometry} />
         ) : (
@@ -130,7 +130,7 @@ function Step({ page, row, top, height, geometry }: Props<StepRow>) {
       <span class="text alone">
         <span class="what">
           <b>{name}</b> {noted ? <samp>{noted}</samp> : null}{' '}
-          {exhibit === undefined ? text : withoutName(exhibit, name)}
+          {keyEvent === undefined ? text : withoutName(keyEvent, name)}
         </span>
       </span>
       {step.prints === undefined ? null : (
@@ -167,7 +167,7 @@ function TurnMark({ page: { turn }, row }: { page: PageState; row: Row }) {
   return row.moment === turn?.moment ? <i class="turn" /> : null;
 }
 
-function withoutName({ text }: Exhibit, name: string): string {
+function withoutName({ text }: KeyEvent, name: string): string {
   return text.startsWith(`${name} `) ? text.slice(name.length + 1) : text;
 }
 

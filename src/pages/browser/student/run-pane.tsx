@@ -19,7 +19,7 @@ export function RunPane({ page, cell, test: { build, title } }: { page: StudentP
   const own = server.useAnswer('run', shown.request, build);
   const theirs = server.useAnswer('run', own.answer && other?.request, build);
   const pair = other && own.answer?.page && theirs.answer?.page ? ([other.request, shown.request] as const) : undefined;
-  const parting = server.useAnswer('compare', pair, build).answer;
+  const divergence = server.useAnswer('compare', pair, build).answer;
   const isLost = own.answer?.state === 'failed' && !isBusy(status);
   const certainFrom = server.useAnswer('certainFrom', isLost ? shown.request : undefined, build).answer;
 
@@ -32,13 +32,13 @@ export function RunPane({ page, cell, test: { build, title } }: { page: StudentP
     if (typeof certainFrom === 'number') ownRun?.page.showCertainty(certainFrom);
   }, [ownRun, certainFrom]);
   useEffect(() => {
-    if (ownRun === undefined || parting === undefined) return undefined;
-    if (theirRun !== undefined) return moveTogether([theirRun.page, ownRun.page], parting);
+    if (ownRun === undefined || divergence === undefined) return undefined;
+    if (theirRun !== undefined) return moveTogether([theirRun.page, ownRun.page], divergence);
     // A run that passes has no decisive step. The effect of the change is what there is to see in it.
-    if (parting !== null && own.answer?.state === 'passed' && ownRun.page.isIdle.value)
-      ownRun.page.jumpTo(parting.sides[1].event);
+    if (divergence !== null && own.answer?.state === 'passed' && ownRun.page.isIdle.value)
+      ownRun.page.jumpTo(divergence.sides[1].event);
     return undefined;
-  }, [ownRun, theirRun, parting]);
+  }, [ownRun, theirRun, divergence]);
 
   const { caveat, failure } = own.answer ?? {};
   return (
@@ -52,8 +52,8 @@ export function RunPane({ page, cell, test: { build, title } }: { page: StudentP
       ) : null}
       <WhatIf key={keyOf(cell)} page={page} views={{ ...views }} build={build} />
       <div aria-live="polite">
-        {other && parting !== undefined ? (
-          <Difference parting={parting} tabs={[other, shown]} isCompared={beside !== undefined} />
+        {other && divergence !== undefined ? (
+          <Difference divergence={divergence} tabs={[other, shown]} isCompared={beside !== undefined} />
         ) : null}
         {caveat === undefined ? null : <p class="warning">{caveat}</p>}
       </div>

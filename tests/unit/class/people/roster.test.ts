@@ -17,7 +17,7 @@ function file(content: string | Buffer): string {
 }
 
 /** The error about a file, without the file's place. */
-function complaint(read: (path: string, policy: typeof IN_UTC) => unknown, text: string): string {
+function diagnostic(read: (path: string, policy: typeof IN_UTC) => unknown, text: string): string {
   const path = file(text);
   try {
     read(path, IN_UTC);
@@ -57,7 +57,7 @@ describe('a roster', () => {
       'id,submitted_at\nann,2026-10-01 10:00\n',
       'id,name\nann,"Ann\n',
     ];
-    expect(wrong.map((text) => complaint(readRoster, text))).toMatchInlineSnapshot(`
+    expect(wrong.map((text) => diagnostic(readRoster, text))).toMatchInlineSnapshot(`
       [
         "FILE:1: no column identifies the student; the columns are who",
         "FILE:1: two columns are called 'id'",
@@ -167,7 +167,7 @@ describe('extensions', () => {
 
   it('are refused with line and column where they make no sense', () => {
     const wrong = ['id,dedline\nann,x\n', 'id,days\nann,-1\n', 'id,days,deadline\nann,1,2026-10-05T00:00:00Z\n'];
-    expect(wrong.map((text) => complaint(readExtensions, text))).toMatchInlineSnapshot(`
+    expect(wrong.map((text) => diagnostic(readExtensions, text))).toMatchInlineSnapshot(`
       [
         "FILE:1: the column 'dedline' is unknown",
         "FILE:2, column 2 (days): expected a number of days, but got '-1'",

@@ -1,11 +1,11 @@
-import type { Complaint } from '../complaint.ts';
+import type { Diagnostic } from '../diagnostic.ts';
 import { isOurQuestion, studentStack } from './describe-panic.ts';
 
-/** The texts of a complaint, without its places. */
-type Trouble = Pick<Complaint, 'message' | 'actual' | 'hint'>;
+/** The texts of a diagnostic, without its places. */
+type Stall = Pick<Diagnostic, 'message' | 'actual' | 'hint'>;
 
 /** A goroutine that wants a lock, or one that has it; or a loop. */
-interface Claim {
+interface LockEvent {
   kind: string;
   goroutine: string;
   /** Virtual time. Of a loop: the number of times that it had to be stopped in a row. */
@@ -20,7 +20,7 @@ const STOPS_MIN = 100;
 /** Goroutines shown that wait for one lock. */
 const WAITING_MAX = 3;
 
-export interface Testimony {
+export interface GoroutineDump {
   /** Owners of locks and those who want them, and the loop that spins (`src/sdk/go/node/locks.go`). */
   claims: string;
   /** Stacks of all goroutines, as Go's runtime prints them. */
@@ -33,18 +33,18 @@ export interface Testimony {
 }
 
 /** A goroutine waits for a lock. Who has it is noted only in a run that notes places. */
-export const UNPLACED: Complaint = { kind: 'unplaced', message: '', actual: '', hint: '', stack: '' };
+export const UNPLACED: Diagnostic = { kind: 'unplaced', message: '', actual: '', hint: '', stack: '' };
 
 /** Finds the lock or the loop that keeps a program from going on; undefined: neither does. */
-export function describeTrouble(testimony: Testimony): Complaint | undefined {
-  const claims = testimony.claims.split('\n\n').flatMap(readClaim);
+export function describeStall(goroutineDump: GoroutineDump): Diagnostic | undefined {
+  const claims = goroutineDump.claims.split('\n\n').flatMap(readLockEvent);
   const loop = claims.find(({ kind, since }) => kind === 'loop' && since >= STOPS_MIN);
   if (loop !== undefined) return { kind: 'standstill', ...LOOP, stack: loop.stack };
-  return describeLock(claims, testimony) ?? describeWait(testimony);
+  return describeLock(claims, goroutineDump) ?? describeWait(goroutineDump);
 }
 
 /** Finds a goroutine that waits where none should. */
-function describeWait({ goroutines, runningMs, isOver }: Testimony): Complaint | undefined {
+function describeWait({ goroutines, runningMs, isOver }: GoroutineDump): Diagnostic | undefined {
   const stacks = goroutines.split('\n\n').filter((text) => studentStack(text) !== '');
   const atNil = stacks.find((text) => /^goroutine \d+ \[chan \w+ \(nil chan\)/.test(text));
   // Other goroutines may be left behind at such a channel without harm, so this is no more than a warning.
@@ -63,10 +63,10 @@ function describeWait({ goroutines, runningMs, isOver }: Testimony): Complaint |
 }
 
 /** Tells of the last time that a server's term or role changed between two locks of one call (`src/sdk/go/node/order.go`). */
-export function describeGap(claims: string): Complaint[] {
+export function describeGap(claims: string): Diagnostic[] {
   const [unlock, lock] = claims
     .split('\n\n')
-    .flatMap(readClaim)
+    .flatMap(readLockEvent)
     .filter(({ kind }) => kind === 'gap');
   if (!unlock?.stack || !lock?.stack) return [];
   const message = `at ${lock.since} ms, other goroutines changed a server’s term or role between an Unlock and the next Lock in the same call; this interleaving is rare`;
@@ -82,7 +82,10 @@ export function describeGap(claims: string): Complaint[] {
   return [{ kind: 'warning', message, actual: message, hint, stack: stack.join('\n') }];
 }
 
-function describeLock(claims: readonly Claim[], { goroutines, nowMs, isOver }: Testimony): Complaint | undefined {
+function describeLock(
+  claims: readonly LockEvent[],
+  { goroutines, nowMs, isOver }: GoroutineDump,
+): Diagnostic | undefined {
   const blocked = claims.flatMap((claim, index) => {
     if (claim.kind !== 'wants' || !(isOver || nowMs - claim.since >= PATIENCE_MS)) return [];
     const next = claims.findIndex(({ kind }, at) => at > index && kind !== 'has');
@@ -108,16 +111,12 @@ function describeLock(claims: readonly Claim[], { goroutines, nowMs, isOver }: T
         stack === '' ? [] : [`goroutine ${goroutine} is also waiting`, stack],
       ),
   ];
-  const trouble = isTwice(first)
-    ? TWICE
-    : !isBusy
-      ? GONE
-      : (OWNERS.find(([pattern]) => pattern.test(now))?.[1] ?? BUSY);
-  return { kind: 'standstill', ...trouble, stack: places.filter((text) => text !== '').join('\n') };
+  const stall = isTwice(first) ? TWICE : !isBusy ? GONE : (OWNERS.find(([pattern]) => pattern.test(now))?.[1] ?? BUSY);
+  return { kind: 'standstill', ...stall, stack: places.filter((text) => text !== '').join('\n') };
 }
 
 /** Paragraphs begin with a line: `wants`, `has`, `gap` or `loop`, a goroutine's number, and since when or how often. */
-function readClaim(paragraph: string): Claim[] {
+function readLockEvent(paragraph: string): LockEvent[] {
   const [head = '', ...frames] = paragraph.split('\n');
   const [kind = '', goroutine = '', since] = head.split(' ');
   const stack = studentStack(frames.join('\n'));
@@ -127,44 +126,44 @@ function readClaim(paragraph: string): Claim[] {
     : [{ kind, goroutine, since: Number(since), stack: isOurQuestion(stack.split('\n')) ? '' : stack }];
 }
 
-const LOOP: Trouble = {
+const LOOP: Stall = {
   message: 'a busy loop never yields',
   actual: 'a loop keeps running without sleeping or blocking',
   hint: 'put time.Sleep(10 * time.Millisecond) into the loop, or let it wait for a channel or a sync.Cond',
 };
 
-const NIL_CHANNEL: Trouble = {
+const NIL_CHANNEL: Stall = {
   message: 'a goroutine blocks forever on a nil channel',
   actual: 'the channel was never initialized',
   hint: 'initialize the channel in the constructor: make(chan …), or the applyCh passed to Make',
 };
 
-const CONSTRUCTOR: Trouble = {
+const CONSTRUCTOR: Stall = {
   message: 'the constructor does not return',
   actual: 'the server handles no requests until its constructor returns',
   hint: 'start long-running work in a goroutine: `go rf.ticker()`',
 };
 
-const TWICE: Trouble = {
+const TWICE: Stall = {
   message: 'a lock is taken twice',
   actual: 'a goroutine is waiting for a lock that it already holds',
   hint: 'Go’s mutexes are not reentrant: unlock before you call a function that locks, or write that function for callers that hold the lock',
 };
 
-const GONE: Trouble = {
+const GONE: Stall = {
   message: 'a lock is never released',
   actual: 'the goroutine that took the lock has returned without Unlock',
   hint: 'write `defer rf.mu.Unlock()` right after the Lock, or look for a return between the two',
 };
 
-const BUSY: Trouble = {
+const BUSY: Stall = {
   message: 'a lock is held for too long',
   actual: 'the goroutine that holds the lock is blocked on something else',
   hint: 'unlock before you wait for anything, and lock again afterwards',
 };
 
 /** Reasons why the goroutine that has a lock does not go on, by a pattern in its stack. */
-const OWNERS: readonly (readonly [RegExp, Trouble])[] = [
+const OWNERS: readonly (readonly [RegExp, Stall])[] = [
   [
     /\.\(\*(?:ClientEnd|Clnt)\)\.Call\(/,
     {

@@ -2,7 +2,7 @@ import { FieldReader } from './effects/field-reader.ts';
 import { NOTE } from './effects/format.ts';
 
 /** Something that a node's program knows to be wrong with itself. Programs are asked when a run has failed. */
-export interface Complaint {
+export interface Diagnostic {
   /**
    * `warning`: the program has printed it. `standstill`: the program cannot go on. `unplaced`: the same, but the places in
    * the code are known only in a run that notes them. `exit`: the program has ended itself with an error.
@@ -16,27 +16,27 @@ export interface Complaint {
   stack: string;
 }
 
-/** The level of the notes that are complaints. */
+/** The level of the notes that are diagnostics. */
 const LEVEL = 'complaint';
 
-/** A complaint as a note of a step. */
-export function complaintNote(complaint: Complaint): string {
-  return `${NOTE.log}0\t${LEVEL}\t${JSON.stringify(JSON.stringify(complaint))}\n`;
+/** A diagnostic as a note of a step. */
+export function diagnosticNote(diagnostic: Diagnostic): string {
+  return `${NOTE.log}0\t${LEVEL}\t${JSON.stringify(JSON.stringify(diagnostic))}\n`;
 }
 
-/** The complaints among a step's notes. What a node says is hostile until proven otherwise. */
-export function complaintsIn(notes: string): Complaint[] {
-  const complaints: Complaint[] = [];
+/** The diagnostics among a step's notes. What a node says is hostile until proven otherwise. */
+export function diagnosticsIn(notes: string): Diagnostic[] {
+  const diagnostics: Diagnostic[] = [];
   for (const reader = new FieldReader(notes); !reader.isAtEnd; ) {
     const isLog = reader.letter() === NOTE.log;
     reader.integer();
-    if (isLog && reader.word() === LEVEL) complaints.push(readComplaint(reader.rest()));
+    if (isLog && reader.word() === LEVEL) diagnostics.push(readDiagnostic(reader.rest()));
     else reader.rest();
   }
-  return complaints;
+  return diagnostics;
 }
 
-function readComplaint(json: string): Complaint {
+function readDiagnostic(json: string): Diagnostic {
   const { kind, message, actual, hint, stack } = JSON.parse(String(JSON.parse(json)));
   return {
     kind: kind === 'standstill' || kind === 'unplaced' || kind === 'exit' ? kind : 'warning',

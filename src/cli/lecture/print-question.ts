@@ -20,7 +20,7 @@ export function printQuestion(name: string, { question, figure = [] }: Question)
  * @param isSecond the run does not answer the question, but follows the one that does.
  * @returns false if the outcome is not the one that was expected.
  */
-export async function tellRun(
+export async function printRun(
   { question, ruleOff: { rule, bug }, play }: Telling,
   isRuleOff: boolean,
   isSecond: boolean,

@@ -15,7 +15,7 @@ const OPERATION_PX = 16;
 export const EVENT_Y = 24;
 
 /** The lanes in one row: a band for a leader, a line in the colour of the term for others, nothing for a node that is down. */
-export function Spines({ page, moment, height, geometry }: Props) {
+export function Lifelines({ page, moment, height, geometry }: Props) {
   const { run, folded } = page;
   return (
     <>
@@ -63,7 +63,7 @@ function ClientSpine({ page, node, moment, height, x, isFolded }: ClientProps) {
       <line class="spine client" x1={x} x2={x} y1={0} y2={height} />
       {operation === undefined ? null : (
         <rect
-          class={`operation ${page.isExhibit(operation) ? 'shown' : ''}`}
+          class={`operation ${page.isKeyEvent(operation) ? 'shown' : ''}`}
           x={x - OPERATION_PX / 2}
           width={OPERATION_PX}
           y={from}

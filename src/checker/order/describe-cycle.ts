@@ -15,7 +15,7 @@ export interface CycleStep {
 }
 
 /** Operations that must come before each other in a circle, as a verdict. */
-export function tellCycle(dependencies: DependencyGraph, steps: readonly CycleStep[]): Illegal {
+export function describeCycle(dependencies: DependencyGraph, steps: readonly CycleStep[]): Illegal {
   const { history } = dependencies.observed;
   const culprits = steps.map(({ before }) => before);
   const label = labels(history);

@@ -1,6 +1,6 @@
 import { within } from '../lab-test/within.ts';
 import type { Controller } from './controller.ts';
-import type { Exchange, Mishap } from './every-step.ts';
+import type { Exchange, StepFault } from './every-step.ts';
 
 /** A step is carried out in this time, or it is still on its way. */
 const UNDER_WAY_MS = [0, 15] as const;
@@ -10,7 +10,7 @@ const ARRIVAL_MS = 50;
 /** A controller that comes back does whatever it still wants to do in this time. */
 const LATE_STEPS_MS = 2_000;
 
-export const answersLost: Mishap = {
+export const answersLost: StepFault = {
   what: 'replies to the controller are briefly lost',
   async happen(exchange) {
     const { cluster, ending, controller } = exchange;
@@ -21,7 +21,7 @@ export const answersLost: Mishap = {
   },
 };
 
-export const groupsRestart: Mishap = {
+export const groupsRestart: StepFault = {
   what: 'both groups restart',
   async happen(exchange) {
     await exchange.cluster.elapse(exchange.ending.draw('pauseMs', UNDER_WAY_MS));
@@ -30,7 +30,7 @@ export const groupsRestart: Mishap = {
   },
 };
 
-export const controllerLost: Mishap = {
+export const controllerLost: StepFault = {
   what: 'the controller is partitioned permanently, and another one takes over',
   happen(exchange) {
     exchange.cluster.cutOff(exchange.controller);
@@ -38,7 +38,7 @@ export const controllerLost: Mishap = {
   },
 };
 
-export const controllerComesBack: Mishap = {
+export const controllerComesBack: StepFault = {
   what: 'the controller is partitioned, and reconnects after another one has taken over and the groups have restarted',
   async happen(exchange) {
     const { cluster, controller, groups, before, config, keys, done, write } = exchange;
@@ -62,7 +62,7 @@ export const controllerComesBack: Mishap = {
   },
 };
 
-export const rivalAppears: Mishap = {
+export const rivalAppears: StepFault = {
   what: 'another controller starts, and proposes a different configuration with the same number',
   async happen({ cluster, controller, before, config, done }) {
     const rival = cluster.newController();

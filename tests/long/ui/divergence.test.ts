@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { GO_BUGS } from '../../../reference/planted-bugs/go/index.ts';
 import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { partingOf } from '../../../src/failures/diff/parting.ts';
+import { divergenceOf } from '../../../src/failures/diff/divergence.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { hostFor } from '../../../src/harness/nodes/host-for.ts';
 import { observedRun } from '../../../src/labs/lab-test/observed-run/observed-run.ts';
@@ -48,8 +48,8 @@ describe('the comparison of broken and mended code', () => {
     const { name, scenario, patches } = [...LAB_BUGS, ...GO_BUGS].find((bug) => bug.id === id)!;
     test.skipIf(isGo && !hasGo())(`${id} ${name}`, async () => {
       const reference = packagePath('reference', isGo ? 'go' : 'labs');
-      const parting = partingOf(await record(reference, scenario, patches), await record(reference, scenario));
-      const told = [parting?.occasion, parting?.sides[0].text, parting?.sides[1].text].join(' | ');
+      const divergence = divergenceOf(await record(reference, scenario, patches), await record(reference, scenario));
+      const told = [divergence?.occasion, divergence?.sides[0].text, divergence?.sides[1].text].join(' | ');
       expect(told).toMatch(wrongStep);
     });
   }
@@ -61,6 +61,8 @@ describe('the comparison of broken and mended code', () => {
       find: 'const voteGranted =',
       replace: 'console.log(1); const voteGranted =',
     };
-    expect(partingOf(await record(reference, scenario, [printing]), await record(reference, scenario))).toBeUndefined();
+    expect(
+      divergenceOf(await record(reference, scenario, [printing]), await record(reference, scenario)),
+    ).toBeUndefined();
   });
 });

@@ -1,8 +1,8 @@
 /**
- * Tells clients when to work. A rush is a number of operations that clients may begin, all at the same time and as fast
- * as they can. Then they rest until the next rush. So operations overlap, and the cost of a test is bounded.
+ * Tells clients when to work. A burst is a number of operations that clients may begin, all at the same time and as fast
+ * as they can. Then they rest until the next burst. So operations overlap, and the cost of a test is bounded.
  */
-export class Rush {
+export class Burst {
   #left = 0;
   #isOver = false;
   readonly #waiting: ((mayWork: boolean) => void)[] = [];
@@ -19,7 +19,7 @@ export class Rush {
     });
   }
 
-  /** Lets clients begin that many operations. Operations that are left of the last rush are void. */
+  /** Lets clients begin that many operations. Operations that are left of the last burst are void. */
   start(operations: number): void {
     this.#left = operations;
     while (this.#left > 0 && this.#waiting.length > 0) {

@@ -3,8 +3,8 @@ import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-recor
 import type { RunFailure } from '../../../labs/lab-test/test-run.ts';
 import { oncePerRun } from '../../record/once-per-run.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import type { Exhibit } from '../exhibit.ts';
 import type { RuleName } from '../hints/rules.ts';
+import type { KeyEvent } from '../key-event.ts';
 
 /** The part of a failure that its story needs. */
 export type ToldFailure = Pick<
@@ -17,15 +17,15 @@ export type ToldFailure = Pick<
  *
  * @returns the mistake, and the steps that show why it is one; undefined unless the run shows it.
  */
-export type Finder = (run: RecordedRun, failure: ToldFailure) => readonly Exhibit[] | undefined;
+export type MistakeDetector = (run: RecordedRun, failure: ToldFailure) => readonly KeyEvent[] | undefined;
 
 /** @param what a clause without its subject, which is the node of the event. */
-export function mistake(run: RecordedRun, event: number, what: string, rule?: RuleName): Exhibit {
+export function mistake(run: RecordedRun, event: number, what: string, rule?: RuleName): KeyEvent {
   return { ...seen(run, event, what), role: 'mistake', isSupposed: true, ...(rule === undefined ? {} : { rule }) };
 }
 
 /** A step that was right, and that the mistake contradicts. */
-export function seen(run: RecordedRun, event: number, what: string): Exhibit {
+export function seen(run: RecordedRun, event: number, what: string): KeyEvent {
   const { node } = known(run.record.steps[run.positionAt(event)], `step of event ${event}`);
   return { event, node, role: 'before', text: `${run.name(node)} ${what}` };
 }

@@ -39,7 +39,7 @@ export function placeOf(statement: Statement | undefined): string {
 }
 
 /** The statement that decided a step, with what it led to. */
-export function tellDecision(code: CodeOfRun, step: RecordedStep, indent: string): string[] {
+export function formatDecision(code: CodeOfRun, step: RecordedStep, indent: string): string[] {
   const decision = decisionIn(code, step);
   if (decision === undefined) return [];
   const { decided, shown, wrote = decided } = decision;
@@ -62,7 +62,7 @@ function wordsOf(code: CodeOfRun, { statement, outcome }: Ran): string {
 }
 
 /** The statements of a step in order, each with its changes. */
-export function tellStatements(code: CodeOfRun, step: RecordedStep): string[] {
+export function formatStatements(code: CodeOfRun, step: RecordedStep): string[] {
   const helpers = code.helpersIn(step);
   // A statement goes on after each of its calls. Without the calls, its last part stands for all.
   const all = code
@@ -106,7 +106,7 @@ export function tellStatements(code: CodeOfRun, step: RecordedStep): string[] {
 }
 
 /** The variables of a node after an event. Those that the event has changed have a mark. */
-export function tellVariables(code: CodeOfRun, node: number, event: number): string[] {
+export function formatVariables(code: CodeOfRun, node: number, event: number): string[] {
   const shown = fieldsOf(code.variables.at(node, event)).map(
     ([path, part]) => [shownLine(showPath(path), 40), part] as const,
   );
@@ -122,14 +122,14 @@ export function tellVariables(code: CodeOfRun, node: number, event: number): str
 }
 
 /** The last variables of all servers. In a short form they are a line for each server: its numbers, flags and lengths. */
-export function tellLastState(code: CodeOfRun, run: RecordedRun, isShort: boolean): string[] {
+export function formatLastState(code: CodeOfRun, run: RecordedRun, isShort: boolean): string[] {
   const end = Number.POSITIVE_INFINITY;
   return run.record.nodes.flatMap(({ name }, node) => {
     const { isUp } = run.statusAt(node, end);
     const root = code.variables.at(node, end);
     if (!root.parts?.size || (isShort && (!isUp || run.isClient(node)))) return [];
     if (isShort) return [hanging(`  ${name}  `, plainFields(root).join(', '))];
-    return ['', chalk.bold(`${name}${isUp ? '' : ', when it stopped'}`), ...tellVariables(code, node, end)];
+    return ['', chalk.bold(`${name}${isUp ? '' : ', when it stopped'}`), ...formatVariables(code, node, end)];
   });
 }
 

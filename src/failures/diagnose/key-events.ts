@@ -6,36 +6,36 @@ import { describeStep } from '../record/describe-step.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Repetition } from '../record/repetitions.ts';
 import { writesBefore } from '../record/writes.ts';
-import type { Exhibit } from './exhibit.ts';
+import type { KeyEvent } from './key-event.ts';
+import type { ToldFailure } from './mistakes/detector.ts';
 import { findDoubledEntry } from './mistakes/doubled-entry.ts';
 import { findMistake } from './mistakes/find-mistake.ts';
-import type { ToldFailure } from './mistakes/finder.ts';
 import { findForgetfulSnapshot } from './mistakes/forgetful-snapshot.ts';
 
 /**
  * The steps that show a failure, in the order of time: those that its checker named, together with the mistake that made them possible,
  * where it can be found in the run; or else what was repeated until the end.
  */
-export function exhibitsOf(
+export function keyEventsOf(
   run: RecordedRun,
   failure: ToldFailure,
   repetition: Repetition | undefined,
-): readonly Exhibit[] {
+): readonly KeyEvent[] {
   const proof = proofOf(run, failure, repetition);
   if (failure.holds === undefined) return proof;
-  const exhibits = new Map(proof.map((each) => [each.event, each]));
+  const keyEvents = new Map(proof.map((each) => [each.event, each]));
   for (const taken of failure.holds) {
     const { event, hold } = taken;
     // A killed server has no steps.
     if (run.step(event)?.node !== hold.node) continue;
-    const known = exhibits.get(event);
+    const known = keyEvents.get(event);
     const text = `${known === undefined ? run.name(hold.node) : `${known.text}, and`} ${describeHold(taken)}`;
-    exhibits.set(event, { event, node: hold.node, role: 'before', ...known, text, isHold: true });
+    keyEvents.set(event, { event, node: hold.node, role: 'before', ...known, text, isHold: true });
   }
-  return inOrder([...exhibits.values()]);
+  return inOrder([...keyEvents.values()]);
 }
 
-function proofOf(run: RecordedRun, failure: ToldFailure, repetition: Repetition | undefined): readonly Exhibit[] {
+function proofOf(run: RecordedRun, failure: ToldFailure, repetition: Repetition | undefined): readonly KeyEvent[] {
   const named = failure.evidence.filter(({ event }) => run.step(event) !== undefined);
   const proven = findMistake(run, failure)?.filter(({ event }) => run.step(event) !== undefined);
   // Of a run that hangs, the checker knows only how it ended.
@@ -47,8 +47,8 @@ function proofOf(run: RecordedRun, failure: ToldFailure, repetition: Repetition 
   return found.length === 0 ? inOrder(shown) : merged(shown, found);
 }
 
-/** One exhibit for each event. A mistake that was found in the run replaces the checker's words. */
-function merged(named: readonly Exhibit[], found: readonly Exhibit[]): readonly Exhibit[] {
+/** One key event for each event. A mistake that was found in the run replaces the checker's words. */
+function merged(named: readonly KeyEvent[], found: readonly KeyEvent[]): readonly KeyEvent[] {
   const mistakes = found.filter(({ role }) => role === 'mistake');
   const all = [...found, ...withoutMistake(named), ...mistakes];
   return inOrder([...new Map(all.map((each) => [each.event, each])).values()]);
@@ -58,10 +58,10 @@ function merged(named: readonly Exhibit[], found: readonly Exhibit[]): readonly 
 function mistakesBehind(
   run: RecordedRun,
   { kind, property, expected, actual }: ToldFailure,
-  shown: readonly Exhibit[],
+  shown: readonly KeyEvent[],
   repetition: Repetition | undefined,
-): readonly Exhibit[] {
-  const list = (found: Exhibit | undefined) => (found === undefined ? [] : [found]);
+): readonly KeyEvent[] {
+  const list = (found: KeyEvent | undefined) => (found === undefined ? [] : [found]);
   if (shown.some(({ role }) => role === 'mistake')) {
     if (kind === 'liveness') return [];
     return list(findForgetfulSnapshot(run, shown));
@@ -75,42 +75,42 @@ function mistakesBehind(
   return forgetful === undefined ? doubled : [...withoutMistake(doubled), forgetful];
 }
 
-/** The exhibits once an earlier mistake is known, of which theirs is a consequence. */
-function withoutMistake(exhibits: readonly Exhibit[]): Exhibit[] {
-  return exhibits.map((exhibit) => (exhibit.role === 'mistake' ? { ...exhibit, role: 'consequence' } : exhibit));
+/** The key events once an earlier mistake is known, of which theirs is a consequence. */
+function withoutMistake(keyEvents: readonly KeyEvent[]): KeyEvent[] {
+  return keyEvents.map((keyEvent) => (keyEvent.role === 'mistake' ? { ...keyEvent, role: 'consequence' } : keyEvent));
 }
 
 /** The last change of what a client read, if nothing is known but that the client should not have read it. */
-function changeBehind(run: RecordedRun, shown: readonly Exhibit[]): Exhibit | undefined {
+function changeBehind(run: RecordedRun, shown: readonly KeyEvent[]): KeyEvent | undefined {
   const read = run.step(shown[0]?.event);
   if (shown.length !== 1 || read === undefined || !run.isClient(read.node)) return undefined;
   const change = writesBefore(run, read).at(-1);
-  return change === undefined ? undefined : exhibit(run, change, 'mistake');
+  return change === undefined ? undefined : keyEvent(run, change, 'mistake');
 }
 
-function inOrder(exhibits: readonly Exhibit[]): readonly Exhibit[] {
-  return [...exhibits].sort((a, b) => a.event - b.event);
+function inOrder(keyEvents: readonly KeyEvent[]): readonly KeyEvent[] {
+  return [...keyEvents].sort((a, b) => a.event - b.event);
 }
 
-function lastStep(run: RecordedRun, { event }: ToldFailure): Exhibit[] {
+function lastStep(run: RecordedRun, { event }: ToldFailure): KeyEvent[] {
   const last = run.step(event) ?? run.record.steps.at(-1);
-  return last === undefined ? [] : [exhibit(run, last.event, 'consequence')];
+  return last === undefined ? [] : [keyEvent(run, last.event, 'consequence')];
 }
 
 /** The first time, the moment from which on it is the same again, and the last time. */
-function repeated(run: RecordedRun, { text, events, learnedAt }: Repetition): Exhibit[] {
+function repeated(run: RecordedRun, { text, events, learnedAt }: Repetition): KeyEvent[] {
   const [first, last] = [events[0]!, known(events.at(-1), 'event that repeats')];
-  const learned = learnedAt === undefined ? undefined : exhibit(run, learnedAt, 'mistake');
+  const learned = learnedAt === undefined ? undefined : keyEvent(run, learnedAt, 'mistake');
   // Where the step does nothing that could be told, that is the mistake.
   const isIdle = learned !== undefined && describeStep(run, run.step(learned.event)!).isRoutine;
   return [
-    exhibit(run, first, 'before'),
+    keyEvent(run, first, 'before'),
     ...(learned === undefined ? [] : [isIdle ? { ...learned, text } : learned]),
-    exhibit(run, last, 'consequence'),
+    keyEvent(run, last, 'consequence'),
   ];
 }
 
-function exhibit(run: RecordedRun, event: number, role: Exhibit['role']): Exhibit {
+function keyEvent(run: RecordedRun, event: number, role: KeyEvent['role']): KeyEvent {
   const step = run.step(event)!;
   const text = `${run.name(step.node)} ${describeStep(run, step).text}`;
   return { event, node: step.node, role, text, isSupposed: true };

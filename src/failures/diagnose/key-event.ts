@@ -2,7 +2,7 @@ import type { Evidence } from '../../labs/lab-test/evidence.ts';
 import type { RuleName } from './hints/rules.ts';
 
 /** A step that is shown as proof of a failure. */
-export interface Exhibit extends Evidence {
+export interface KeyEvent extends Evidence {
   /** Is its role a supposition, because no checker has said so? */
   isSupposed?: true;
   /** The rule that the step breaks; absent: the run does not show which. */

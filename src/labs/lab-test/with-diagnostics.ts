@@ -1,4 +1,4 @@
-import type { Complaint } from '../../harness/nodes/complaint.ts';
+import type { Diagnostic } from '../../harness/nodes/diagnostic.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { HeldUp } from './lab-test.ts';
 import type { RunFailure } from './test-run.ts';
@@ -10,12 +10,12 @@ const WARNINGS_MAX = 3;
  * A failure with what the nodes' programs know to be wrong with themselves. A program that cannot go on is the reason why
  * nothing happens; a warning may be the reason for anything.
  */
-export function withComplaints(
+export function withDiagnostics(
   failure: RunFailure,
-  complaints: readonly (Complaint & { node: SimNode })[],
+  diagnostics: readonly (Diagnostic & { node: SimNode })[],
   heldUp: readonly HeldUp[] = [],
 ): RunFailure {
-  const standstills = complaints.filter(({ kind }) => kind === 'standstill');
+  const standstills = diagnostics.filter(({ kind }) => kind === 'standstill');
   const excuseOf = (node: SimNode) => heldUp.find((held) => held.node === node)?.text;
   const trouble = standstills.find(({ node }) => excuseOf(node) === undefined);
   if (trouble !== undefined && (failure.kind === 'liveness' || failure.kind === 'crash')) {
@@ -36,7 +36,7 @@ export function withComplaints(
       ...failure,
       actual: `${failure.actual}\n${excuseOf(excused.node)}, and meanwhile, on ${excused.node.spec.name}, ${excused.message}`,
     };
-  const warnings = complaints.filter(({ kind }) => kind === 'warning');
+  const warnings = diagnostics.filter(({ kind }) => kind === 'warning');
   const first = warnings.find(({ hint }) => hint !== '') ?? warnings[0];
   if (first === undefined || failure.kind === 'crash' || failure.kind === 'harness') return failure;
   const lines = [...new Set(warnings.map(({ message }) => message))].slice(0, WARNINGS_MAX);

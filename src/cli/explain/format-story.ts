@@ -7,14 +7,14 @@ import type { Story } from '../../failures/explain/story.ts';
 import type { CodeOfRun } from '../../failures/own-code/code-of-run.ts';
 import { decisionIn } from '../../failures/own-code/decision.ts';
 import { windowColumns } from '../window-columns.ts';
-import { hanging, placeOf, tellDecision } from './tell-code.ts';
+import { formatDecision, hanging, placeOf } from './format-code.ts';
 
 const MARKS = { before: chalk.green('✓'), mistake: chalk.red.bold('✗'), consequence: chalk.red('→') };
 const TURN = chalk.magenta('●');
 const TEXT_CHARS_MAX = 200;
 
 /** The lines of a story for a terminal: a dozen at most, and the student's statement that decided below the mistake. */
-export function tellStory(story: Story, code: CodeOfRun | undefined): string[] {
+export function formatStory(story: Story, code: CodeOfRun | undefined): string[] {
   const rows = keyRows(story);
   const widest = Math.max(0, ...rows.map((row) => wordsOf(story, row).who.length));
   const lines = rows.flatMap((row) => {
@@ -24,15 +24,15 @@ export function tellStory(story: Story, code: CodeOfRun | undefined): string[] {
     const indent = ' '.repeat(18 + widest);
     const wrapped = (words: string) => wrapText(indent, words, windowColumns()).slice(indent.length);
     if (row.kind === 'fault') return [`  ${at}  ${' '.repeat(widest)}  ${chalk.yellow(wrapped(told))}`];
-    const { role, isHold } = story.exhibits[row.exhibit ?? -1] ?? {};
+    const { role, isHold } = story.keyEvents[row.keyEvent ?? -1] ?? {};
     const place = isHold ? '' : placeOf(code && decisionIn(code, row.step)?.decided.statement);
     const words = wrapped(place === '' ? told : `${told}  [${place}]`);
     const line = `${role === undefined ? ' ' : MARKS[role]} ${at}  ${chalk.bold(who.padEnd(widest))}  `;
     if (role !== 'mistake') return [line + words];
-    return [line + chalk.red(words), ...(code === undefined ? [] : tellDecision(code, row.step, indent))];
+    return [line + chalk.red(words), ...(code === undefined ? [] : formatDecision(code, row.step, indent))];
   });
   const { length } = story.run.record.steps;
-  const roles = new Set(story.exhibits.map(({ role }) => role));
+  const roles = new Set(story.keyEvents.map(({ role }) => role));
   const legend = [
     ...(roles.has('before') ? [`${MARKS.before} correct so far`] : []),
     ...(roles.has('mistake') ? [`${MARKS.mistake} the mistake`] : []),
@@ -46,7 +46,7 @@ export function tellStory(story: Story, code: CodeOfRun | undefined): string[] {
  *
  * @param certainFrom its event; 0: the failure needs no fault; undefined: unknown.
  */
-export function tellTurn(story: Story, certainFrom: number | undefined): string[] {
+export function formatTurn(story: Story, certainFrom: number | undefined): string[] {
   if (certainFrom === 0) return ['No fault is needed: the run fails on every schedule that was tried.'];
   const turn = certainFrom === undefined ? undefined : turnAt(story, certainFrom);
   if (turn === undefined) return [];

@@ -20,7 +20,7 @@ const PROSE = /(\.(md|txt|pdf|tex|docx?|odt|png|jpe?g)|(^|\/)(README|\.[^/]*))$/
 /** A file in a package by which a hand-out in Go is known. */
 const IN_HAND_OUT = /^(src\/)?(raft1?|mr)\//;
 
-export interface HandIn {
+export interface Upload {
   /** A folder or an archive. */
   path: string;
   /** Files by which a folder with code is known. */
@@ -35,10 +35,10 @@ export interface HandIn {
  * @param scratch a folder that does not exist yet, for what has to be unpacked.
  * @throws LabsError when it cannot be read, or it is unclear which code counts.
  */
-export async function readHandIn(handIn: HandIn, scratch: string): Promise<SubmissionFiles> {
-  const found = await findCode(handIn, scratch, 0);
+export async function readUpload(upload: Upload, scratch: string): Promise<SubmissionFiles> {
+  const found = await findCode(upload, scratch, 0);
   const names = [...found.files.keys()];
-  if ((glomersFolderIn(found.files) ?? codeFolderIn(names, handIn.signs)) !== undefined) return found;
+  if ((glomersFolderIn(found.files) ?? codeFolderIn(names, upload.signs)) !== undefined) return found;
   // A report without code earns nothing. Anything else may be work in a form that we do not understand.
   const others =
     found.leftOut.length > 0
@@ -52,7 +52,7 @@ export async function readHandIn(handIn: HandIn, scratch: string): Promise<Submi
 }
 
 async function findCode(
-  { path, signs, hasCanvasNumbers }: HandIn,
+  { path, signs, hasCanvasNumbers }: Upload,
   scratch: string,
   depth: number,
 ): Promise<SubmissionFiles> {

@@ -1,20 +1,20 @@
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
 import { describeStep, labelOf, nameOf, shorten, showCommand } from '../record/describe-step.ts';
-import { speaksMaelstrom, tellSends } from '../record/maelstrom-steps.ts';
+import { formatSends, speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import type { Json, RecordedRun } from '../record/recorded-run.ts';
 import { stateAt } from '../record/saved-state.ts';
 
 /** The first event in which two runs differ. */
-export interface Parting {
+export interface Divergence {
   /** Number of events before it. */
   same: number;
   atMs: number;
   /** The thing that happens in both runs, and that a node answers in two ways; empty when the events themselves differ. */
   occasion: string;
-  sides: readonly [PartingSide, PartingSide];
+  sides: readonly [DivergenceSide, DivergenceSide];
 }
 
-export interface PartingSide {
+export interface DivergenceSide {
   event: number;
   /** The thing that happens in this run, and not in the other. */
   text: string;
@@ -27,12 +27,12 @@ interface Moment {
 }
 
 /** A kind of thing that a node does. */
-interface Deed {
+interface EffectKind {
   /** The data by which steps are compared; undefined when the step does nothing of the kind. */
   of(moment: Moment): unknown;
-  /** The deed in words, with the details in which it differs from the other step's. */
+  /** The effect in words, with the details in which it differs from the other step's. */
   say(own: Moment, other: Moment): string;
-  /** The words for a step without the deed. */
+  /** The words for a step without the effect. */
   lack: string;
 }
 
@@ -40,7 +40,7 @@ const CLAUSES_MAX = 2;
 const FIELDS_MAX = 3;
 
 /** Everything that can be seen of a step from outside, the most telling first. Printed lines change no run. */
-const DEEDS: readonly Deed[] = [
+const EFFECT_KINDS: readonly EffectKind[] = [
   {
     of: ({ step }) => step.role,
     say: ({ step: { role } }) =>
@@ -123,10 +123,10 @@ const DEEDS: readonly Deed[] = [
 ];
 
 /** A program for Maelstrom only writes lines. */
-const LINES: Deed = {
+const LINES: EffectKind = {
   of: ({ run, step }) => step.observes?.map(({ value }) => run.value(value)),
   say({ run, step }, other) {
-    const [own, others] = [tellSends(run, step), tellSends(other.run, other.step)];
+    const [own, others] = [formatSends(run, step), formatSends(other.run, other.step)];
     return own.find((clause) => !others.includes(clause)) ?? own.slice(0, CLAUSES_MAX).join('; ');
   },
   lack: 'sends nothing',
@@ -136,8 +136,8 @@ const LINES: Deed = {
  * Finds the first event that two runs do not have in common; undefined when there is none. For code with and without a
  * bug, this is the first step in which the bug shows. A wrong variable or timer shows only when the node acts on it.
  */
-export function partingOf(left: RecordedRun, right: RecordedRun): Parting | undefined {
-  const visible = speaksMaelstrom(left) ? [LINES] : DEEDS;
+export function divergenceOf(left: RecordedRun, right: RecordedRun): Divergence | undefined {
+  const visible = speaksMaelstrom(left) ? [LINES] : EFFECT_KINDS;
   for (let same = 0; ; same++) {
     const [a, b] = [left, right].map((run): Moment | undefined => {
       const step = run.record.steps[same];
@@ -148,10 +148,10 @@ export function partingOf(left: RecordedRun, right: RecordedRun): Parting | unde
       const atMs = Math.min(a?.step.atMs ?? left.record.endMs, b?.step.atMs ?? right.record.endMs);
       return { same, atMs, occasion: '', sides: [otherEvent(left, a, b), otherEvent(right, b, a)] };
     }
-    const deeds = visible.filter(({ of }) => !isEqual(of(a), of(b))).slice(0, CLAUSES_MAX);
-    if (deeds.length === 0) continue;
-    const side = (own: Moment, other: Moment): PartingSide => {
-      const clauses = deeds.map(({ of, say, lack }) => (of(own) === undefined ? lack : say(own, other)));
+    const effectKinds = visible.filter(({ of }) => !isEqual(of(a), of(b))).slice(0, CLAUSES_MAX);
+    if (effectKinds.length === 0) continue;
+    const side = (own: Moment, other: Moment): DivergenceSide => {
+      const clauses = effectKinds.map(({ of, say, lack }) => (of(own) === undefined ? lack : say(own, other)));
       return { event: own.step.event, text: `${own.run.name(own.step.node)} ${clauses.join('; ')}` };
     };
     return { same, atMs: a.step.atMs, occasion: occasionOf(a), sides: [side(a, b), side(b, a)] };
@@ -177,7 +177,7 @@ function occasionOf({ run, step }: Moment): string {
 }
 
 /** One of two different events. The earlier one is the difference: the later one may yet happen in both runs. */
-function otherEvent(run: RecordedRun, own: Moment | undefined, other: Moment | undefined): PartingSide {
+function otherEvent(run: RecordedRun, own: Moment | undefined, other: Moment | undefined): DivergenceSide {
   if (own === undefined) return { event: run.record.steps.at(-1)?.event ?? 0, text: 'the run has ended' };
   const { event, node, atMs } = own.step;
   if (other !== undefined && other.step.atMs < atMs) {

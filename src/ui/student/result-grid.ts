@@ -8,7 +8,7 @@ import { type LabTest, partOf } from '../../labs/lab-test/lab-test.ts';
 import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
 import type { CellName, Problem } from '../../pages/student-data.ts';
 import { VERDICTS } from '../../report/points.ts';
-import { Recent } from '../recent.ts';
+import { LruCache } from '../lru-cache.ts';
 import type { LabBuild } from './lab-build.ts';
 
 /** Number of verdicts that are kept, of today's code and of earlier code. */
@@ -52,7 +52,7 @@ export interface Slot {
  * All tests with their seeds, and their verdicts. A run is a function of code, test and seed. So verdicts are kept by
  * the code that they are about, and an undone change brings them back without a run.
  */
-export class Board {
+export class ResultGrid {
   readonly rows: readonly Row[];
   /** The lab that the student has changed last comes first. */
   labs: readonly Lab[];
@@ -61,7 +61,7 @@ export class Board {
   focus: CellName | null = null;
   /** Parts that the student has asked for. They wait for no other part. */
   readonly #chosen: Set<string>;
-  readonly #verdicts = new Recent<CellRun>(VERDICTS_MAX);
+  readonly #verdicts = new LruCache<CellRun>(VERDICTS_MAX);
 
   constructor(cells: readonly Cell[], chosen: readonly string[] | undefined) {
     this.labs = [...new Set(cells.map(({ test }) => test.entry))].map((entry) => ({ entry, isStale: true }));

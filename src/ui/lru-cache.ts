@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 
 /** A map of limited size that forgets the entry which has not been used for the longest time. */
-export class Recent<Value> {
+export class LruCache<Value> {
   readonly #values = new Map<string, Value>();
   readonly #sizeMax: number;
 

@@ -2,7 +2,7 @@ import type { SimNode } from '../harness/nodes/sim-node.ts';
 import type { Stage } from './stage.ts';
 
 /** A transaction of two-phase commit, Spanner or FaRM that a script moves forward step by step. A client has one at a time. */
-export class Hand {
+export class ManualTransaction {
   readonly #stage: Stage;
   readonly #client: SimNode;
 

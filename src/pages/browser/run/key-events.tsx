@@ -1,5 +1,5 @@
 import { showNumber } from '../../../base/show-number.ts';
-import type { Exhibit } from '../../../failures/diagnose/exhibit.ts';
+import type { KeyEvent } from '../../../failures/diagnose/key-event.ts';
 import { summarise } from '../../../failures/explain/summarise.ts';
 import { describeStep, field, nameOf } from '../../../failures/record/describe-step.ts';
 import { stateAt } from '../../../failures/record/saved-state.ts';
@@ -16,9 +16,9 @@ import { fieldsAround } from './server-state.ts';
 const LONG_CHARS = 100;
 
 /** The head of the page: the sentence that says what went wrong, and the steps that prove it. */
-export function Exhibits({ page }: { page: PageState }) {
+export function KeyEvents({ page }: { page: PageState }) {
   const { token, title, failure } = page.data;
-  const { exhibits } = page.story;
+  const { keyEvents } = page.story;
   if (failure === null) return <Passed page={page} />;
   return (
     <header class="head">
@@ -45,8 +45,8 @@ export function Exhibits({ page }: { page: PageState }) {
         </div>
       </dl>
       <ol class="exhibits">
-        {exhibits.map((exhibit, position) => (
-          <Card key={position} page={page} exhibit={exhibit} position={position} />
+        {keyEvents.map((keyEvent, position) => (
+          <Card key={position} page={page} keyEvent={keyEvent} position={position} />
         ))}
       </ol>
     </header>
@@ -88,12 +88,12 @@ const REPEATED_TAGS = {
   consequence: 'the last time',
 };
 
-function Card({ page, exhibit, position }: { page: PageState; exhibit: Exhibit; position: number }) {
+function Card({ page, keyEvent, position }: { page: PageState; keyEvent: KeyEvent; position: number }) {
   const { run, story, selected } = page;
-  const { event, role, text, isSupposed } = exhibit;
+  const { event, role, text, isSupposed } = keyEvent;
   const step = run.step(event)!;
-  const before = run.step(story.exhibits[position - 1]?.event);
-  const isRepeated = story.repetitions.length > 0 && story.exhibits.length > 1;
+  const before = run.step(story.keyEvents[position - 1]?.event);
+  const isRepeated = story.repetitions.length > 0 && story.keyEvents.length > 1;
   const mistake = role === 'mistake' ? `${isSupposed ? 'probably ' : ''}the mistake` : '';
   const tag = isRepeated ? REPEATED_TAGS[role] : mistake;
   return (
