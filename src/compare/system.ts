@@ -28,7 +28,7 @@ export interface DeployedSystem extends DeployedLectureSystem {
    * Deeds of an adversary against this system, beyond crashes and the network, by the id of the fault plan that asks for
    * it. A effect returns the function that ends it.
    */
-  effectKinds?: Readonly<Record<string, () => () => void>>;
+  actions?: Readonly<Record<string, () => () => void>>;
   /** Work to do after that time, before clients make requests. */
   prepare?(): Promise<void>;
 }

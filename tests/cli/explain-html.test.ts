@@ -61,7 +61,7 @@ describe.skipIf(!hasChromium('the page of a run'))('the page of a run', () => {
     await page.locator('.row').first().waitFor();
     expect(noticed).toEqual(['file:///']);
     expect(await selected(page)).toBe('server 6 also votes for candidate 4 in term 2');
-    expect(await page.locator('.exhibits li').allInnerTexts()).toMatchInlineSnapshot(`
+    expect(await page.locator('.key-events li').allInnerTexts()).toMatchInlineSnapshot(`
       [
         "A
       843.3 ms
@@ -114,7 +114,7 @@ describe.skipIf(!hasChromium('the page of a run'))('the page of a run', () => {
     const page = await open(390);
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
     expect(await page.locator('.panel').isVisible()).toBe(false);
-    await page.locator('.exhibits button').first().click();
+    await page.locator('.key-events button').first().click();
     expect(await page.locator('.panel .inside').isVisible()).toBe(true);
     await page.keyboard.press('Escape');
     expect(await page.locator('.panel .inside').isVisible()).toBe(false);

@@ -17,7 +17,7 @@ const FLAWS = `(() => {
   });
   for (const group of ['.lane-names b, .lane-names small', '.overview text', '.toolbar > *', '.row .what, .row text', '.bar > *']) apart(shown(group));
   if (document.documentElement.scrollWidth > innerWidth) flaws.push('the page scrolls sideways');
-  for (const { firstChild: text } of shown('.exhibits strong')) {
+  for (const { firstChild: text } of shown('.key-events strong')) {
     for (const word of text.data.matchAll(/(?<=^| )[A-Za-z]{2,12}(?= |$)/g)) {
       const range = new Range();
       range.setStart(text, word.index);

@@ -55,10 +55,10 @@ function shortestCycle({ graph }: DependencyGraph, kinds: ReadonlySet<EdgeKind>)
   const { componentOf, sizeOf } = found;
   const inCycles = Array.from(componentOf.keys()).filter((node) => sizeOf[componentOf[node]!]! > 1);
   const starts = inCycles.sort((a, b) => sizeOf[componentOf[a]!]! - sizeOf[componentOf[b]!]! || a - b);
-  const detector = new PathFinder(graph, found, counts);
+  const finder = new PathFinder(graph, found, counts);
   let best: number[] | undefined;
   for (const start of starts.slice(0, STARTS_MAX)) {
-    const cycle = detector.find(start, start, best === undefined ? undefined : lengthOf(graph.kind, best));
+    const cycle = finder.find(start, start, best === undefined ? undefined : lengthOf(graph.kind, best));
     if (cycle !== undefined && (best === undefined || lengthOf(graph.kind, cycle) < lengthOf(graph.kind, best))) {
       best = cycle;
     }
@@ -69,14 +69,14 @@ function shortestCycle({ graph }: DependencyGraph, kinds: ReadonlySet<EdgeKind>)
 function singleCycle({ graph }: DependencyGraph, kinds: ReadonlySet<EdgeKind>): number[] | undefined {
   const found = components(graph, (kind) => kinds.has(kind) || kind === EDGE.rw);
   const { componentOf } = found;
-  const detector = new PathFinder(graph, found, (kind) => kinds.has(kind));
+  const finder = new PathFinder(graph, found, (kind) => kinds.has(kind));
   let best: number[] | undefined;
   let starts = 0;
   for (let edge = 0; edge < graph.kind.length && starts < STARTS_MAX; edge++) {
     const [from, to] = [graph.from[edge]!, graph.to[edge]!];
     if (graph.kind[edge] !== EDGE.rw || componentOf[from] !== componentOf[to]) continue;
     starts++;
-    const path = detector.find(to, from, best === undefined ? undefined : lengthOf(graph.kind, best) - 1);
+    const path = finder.find(to, from, best === undefined ? undefined : lengthOf(graph.kind, best) - 1);
     if (path !== undefined && (best === undefined || lengthOf(graph.kind, path) + 1 < lengthOf(graph.kind, best))) {
       best = [edge, ...path];
     }

@@ -91,7 +91,7 @@ function dependence({ history, versions, reads }: Observations, before: number, 
 function dependencyChain(observed: Observations, before: number, after: number): number[] {
   const graph = new Graph(observed.history.length);
   for (const [from, to] of directPast(observed)) graph.addEdge(from, to, EDGE.session);
-  // One component for all: the path detector stays inside a component.
+  // One component for all: the path finder stays inside a component.
   const everything = { componentOf: new Int32Array(graph.nodes), sizeOf: [graph.nodes] };
   const path = new PathFinder(graph, everything, () => true).find(before, after) ?? [];
   return path.map((edge) => graph.to[edge]!);
@@ -119,9 +119,9 @@ function disagreement(observed: Observations, conflicts: readonly Conflict[]): I
 
 function circle(observed: Observations, graph: Graph, anomaly: string, tell: (edge: number) => string): Illegal {
   const found = components(graph);
-  const detector = new PathFinder(graph, found, () => true);
+  const finder = new PathFinder(graph, found, () => true);
   const start = found.componentOf.findIndex((component) => found.sizeOf[component]! > 1);
-  const cycle = known(detector.find(start, start), 'circle in a component of several nodes');
+  const cycle = known(finder.find(start, start), 'circle in a component of several nodes');
   const readers = cycle.filter((edge) => graph.kind[edge] === EDGE.forced).map((edge) => graph.first[edge]!);
   const culprits = [...new Set([...cycle.map((edge) => graph.from[edge]!), ...readers])];
   const reason = `these form a dependency cycle: ${cycle.map(tell).join('; ')}`;

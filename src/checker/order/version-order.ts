@@ -62,8 +62,8 @@ export class VersionOrder {
   /** @param isStrict false when an event may have the very version that is in its past. */
   cycle(anomaly: string, { isStrict }: { isStrict: boolean }): Illegal | undefined {
     const found = components(this.#graph);
-    const detector = new PathFinder(this.#graph, found, () => true);
-    const path = (from: number, to: number) => known(detector.find(from, to), 'path inside a component');
+    const finder = new PathFinder(this.#graph, found, () => true);
+    const path = (from: number, to: number) => known(finder.find(from, to), 'path inside a component');
     const firstIn = new Int32Array(found.sizeOf.length).fill(NONE);
     for (const [node, component] of found.componentOf.entries()) {
       if (this.#versionAt[node] === NONE || found.sizeOf[component] === 1) continue;

@@ -5,6 +5,6 @@ export const attackerMajority: FaultPlan = {
   title: 'an attacker with most of the hash power mines a secret chain, and then replaces the public one (Bitcoin)',
   kind: 'majority',
   inject({ system }) {
-    return system.effectKinds?.['attacker-majority']?.() ?? null;
+    return system.actions?.['attacker-majority']?.() ?? null;
   },
 };

@@ -5,6 +5,6 @@ export const forkingServer: FaultPlan = {
   title: 'the server hides one client and the others from each other, and later shows everything again (SUNDR)',
   kind: 'lies',
   inject({ system }) {
-    return system.effectKinds?.['forking-server']?.() ?? null;
+    return system.actions?.['forking-server']?.() ?? null;
   },
 };

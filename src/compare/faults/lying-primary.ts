@@ -5,6 +5,6 @@ export const lyingPrimary: FaultPlan = {
   title: 'the primary returns wrong results, equivocates to its backups, and forges requests (PBFT)',
   kind: 'lies',
   inject({ system }) {
-    return system.effectKinds?.['lying-primary']?.() ?? null;
+    return system.actions?.['lying-primary']?.() ?? null;
   },
 };

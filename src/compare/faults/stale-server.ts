@@ -5,6 +5,6 @@ export const staleServer: FaultPlan = {
   title: 'the server shows one client a stale state, without the client’s last operation (SUNDR)',
   kind: 'lies',
   inject({ system }) {
-    return system.effectKinds?.['stale-server']?.() ?? null;
+    return system.actions?.['stale-server']?.() ?? null;
   },
 };

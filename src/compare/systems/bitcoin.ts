@@ -97,7 +97,7 @@ export function bitcoinWith(changes: Partial<BitcoinSettings>): System {
         ),
         perform: (client, request) => deployment.request(client, request),
         roles: { peer: () => known(peers[0], 'peer') },
-        effectKinds: {
+        actions: {
           'attacker-majority': () => {
             // The attacker continues until it has won, which always happens if it has most of the hash power.
             void world.call(attacker, 'attack', [{ seeds: TILLS, confirmations: confirmations + 1 }]);

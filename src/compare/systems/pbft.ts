@@ -32,7 +32,7 @@ export const pbft: System = {
     return {
       ...deployed,
       roles: { primary: leader, backup: follower },
-      effectKinds: { 'lying-primary': letPrimaryLie },
+      actions: { 'lying-primary': letPrimaryLie },
       warmUpMs: 0,
     };
   },

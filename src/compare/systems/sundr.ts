@@ -62,7 +62,7 @@ export const sundr: System = {
     return {
       ...deployed,
       roles: { server: () => server },
-      effectKinds: {
+      actions: {
         'forking-server': () => {
           attack('fork');
           return () => attack('join');

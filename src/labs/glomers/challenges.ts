@@ -59,7 +59,7 @@ export const CHALLENGES: readonly Challenge[] = [
     seeds: 2,
     workload: 'unique-ids',
     tests: {
-      burst: {
+      rush: {
         title: 'ids are unique at a thousand requests per second',
         flags: { 'node-count': 3, 'time-limit': 3, rate: 1_000, availability: 'total' },
       },
@@ -143,7 +143,7 @@ export const CHALLENGES: readonly Challenge[] = [
     seeds: 6,
     workload: 'g-counter',
     tests: {
-      burst: { title: 'no concurrent add is lost', flags: { ...COUNTER, 'time-limit': 0.2, rate: 1_000 } },
+      rush: { title: 'no concurrent add is lost', flags: { ...COUNTER, 'time-limit': 0.2, rate: 1_000 } },
       partition: {
         title: 'after a partition, all nodes read the sum of all adds',
         flags: { ...COUNTER, ...PARTITIONS },

@@ -15,9 +15,9 @@ const CLIENTS = 6;
 const ROUNDS = 3;
 const STEPS = 6;
 /** Operations that clients begin together at every step, and before the first and behind the last. */
-const RUSH = 12;
+const BURST = 12;
 /** With holds of goroutines, bursts come several times in each step. */
-const RUSH_WITH_HOLDS = 3;
+const BURST_WITH_HOLDS = 3;
 
 /** Clients that share keys, while the servers are disturbed in ways that the seed chooses. */
 export function swarmTest({ name, maxRaftState }: { name: string; maxRaftState?: number }): LabTest {
@@ -29,7 +29,7 @@ export function swarmTest({ name, maxRaftState }: { name: string; maxRaftState?:
     isExtra: true,
     ...(maxRaftState === undefined ? {} : { maxRaftState }),
     faults: ['five kinds of random faults, two at a time'],
-    minimum: { operations: (ROUNDS + 1) * RUSH, faults: { restart: SERVERS } },
+    minimum: { operations: (ROUNDS + 1) * BURST, faults: { restart: SERVERS } },
     async run({ cluster }) {
       const burst = new Burst();
       const clients = Array.from({ length: CLIENTS }, (_, i) => {
@@ -39,12 +39,12 @@ export function swarmTest({ name, maxRaftState }: { name: string; maxRaftState?:
       const work = background(Promise.all(clients.map((client) => client.work(burst))));
       const swarm = new Swarm(cluster);
       const workInPeace = async () => {
-        burst.start(RUSH);
+        burst.start(BURST);
         await cluster.elapse(ELECTION_MS);
       };
       await workInPeace();
       for (let round = 0; round < ROUNDS; round++) {
-        await swarm.run(STEPS, () => burst.start(drawsHolds(cluster.world.variation) ? RUSH_WITH_HOLDS : RUSH));
+        await swarm.run(STEPS, () => burst.start(drawsHolds(cluster.world.variation) ? BURST_WITH_HOLDS : BURST));
         await workInPeace();
       }
       burst.end();

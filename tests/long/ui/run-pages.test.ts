@@ -85,7 +85,7 @@ describe.skipIf(!hasChromium('the pages of runs'))('the page of a run', () => {
 
   test.each(Object.entries(DECISIVE))('of %s opens at the decisive event', async (id, decisive) => {
     await open(await explainedRun(id));
-    const marked = page.locator('.exhibits button[aria-pressed="true"] strong').last();
+    const marked = page.locator('.key-events button[aria-pressed="true"] strong').last();
     expect((await marked.innerText()).toLowerCase()).toContain(decisive.toLowerCase());
     expect(await page.locator('.panel .grip strong .pin').count()).toBe(1);
     expect(noticed).toEqual([]);

@@ -44,7 +44,7 @@ export function KeyEvents({ page }: { page: PageState }) {
           </dd>
         </div>
       </dl>
-      <ol class="exhibits">
+      <ol class="key-events">
         {keyEvents.map((keyEvent, position) => (
           <Card key={position} page={page} keyEvent={keyEvent} position={position} />
         ))}
@@ -97,7 +97,7 @@ function Card({ page, keyEvent, position }: { page: PageState; keyEvent: KeyEven
   const mistake = role === 'mistake' ? `${isSupposed ? 'probably ' : ''}the mistake` : '';
   const tag = isRepeated ? REPEATED_TAGS[role] : mistake;
   return (
-    <li class={`exhibit ${role}`}>
+    <li class={`key-event ${role}`}>
       <button type="button" aria-pressed={selected.value === event} onClick={() => page.select(event)}>
         <span class="when">
           <i class="pin">{letterOf(position)}</i>

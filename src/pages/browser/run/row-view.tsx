@@ -109,7 +109,7 @@ function Step({ page, row, top, height, geometry }: Props<StepRow>) {
   return (
     <button
       type="button"
-      class={`row step ${keyEvent === undefined ? '' : `exhibit ${keyEvent.role}`} ${step.role?.isLeader ? 'wins' : ''}`}
+      class={`row step ${keyEvent === undefined ? '' : `key-event ${keyEvent.role}`} ${step.role?.isLeader ? 'wins' : ''}`}
       style={placed({ top, height })}
       tabIndex={isSelected ? 0 : -1}
       aria-current={isSelected}

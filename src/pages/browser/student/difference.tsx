@@ -16,7 +16,7 @@ export function Difference({
 }) {
   const isChange = tabs.every(({ request }) => request.variation === undefined && request.code !== 'reference');
   return (
-    <section class={`parting ${isCompared ? '' : 'brief'}`} aria-label="The first difference">
+    <section class={`divergence ${isCompared ? '' : 'brief'}`} aria-label="The first difference">
       <p class="until">{sentenceOf(divergence, isChange)}</p>
       {divergence?.sides.map(({ text }, side) => (
         <p key={side}>
