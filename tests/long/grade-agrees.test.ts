@@ -134,7 +134,7 @@ describe('labs grade and labs test agree in TypeScript', () => {
     expectFullMarks(['2026', 'raft', copyOf('second-raft')], 'second-raft', context));
 
   test.concurrent.each([
-    ['M01', '2020'],
+    ['M02', '2020'],
     ['R21', '2022'],
     ['K01', '2022'],
     ['KA01', '2024'],
