@@ -153,7 +153,7 @@ describe.skipIf(!HAS_JAIL)('labs grade', () => {
     expect({ exitCode, stderr }).toMatchInlineSnapshot(`
       {
         "exitCode": 0,
-        "stderr": "grading into run: 16 verdicts to find; 16 are in its journal already
+        "stderr": "grading into run: 16 runs to grade; 16 are in its journal already
       ",
       }
     `);

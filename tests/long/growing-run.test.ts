@@ -51,7 +51,7 @@ describe.skipIf(!HAS_JAIL)('a run only grows', () => {
 
   test('other points are counted without grading', async () => {
     const { stderr } = await desk.labs('regrade run --recount --config doubled.json --out doubled');
-    expect(stderr).toContain('4 verdicts to find; 4 are in its journal already');
+    expect(stderr).toContain('4 runs to grade; 4 are in its journal already');
     expect(desk.scores('doubled')).toEqual({ 1: 6, 2: 4, 3: 8 });
   });
 
@@ -102,7 +102,7 @@ describe.skipIf(!HAS_JAIL).each(['ff4e6b4', '40df7da'])('a run of %s', (version)
   });
 
   test('is counted anew with the same marks', async () => {
-    expect((await desk.labs('regrade run --recount --out again')).stderr).toMatch(/ (\d+) verdicts to find; \1 are in/);
+    expect((await desk.labs('regrade run --recount --out again')).stderr).toMatch(/ (\d+) runs to grade; \1 are in/);
     expect(desk.scores('again')).toEqual(before);
   });
 

@@ -26,9 +26,7 @@ test('Figure 8 shrinks to its partitions, and the file shows the same failure', 
 
   const explained = await labs(['explain', file, ...options], { cwd });
   expect(explained.exitCode).toBe(1);
-  expect(explained.stdout).toMatch(
-    /^→ .* ms {2}server \d {2}applies "command \d+" at index 2 .*raft\/\w+\.ts:\d+:\d+/m,
-  );
+  expect(explained.stdout).toMatch(/^→ .* ms {2}server \d {2}applies "command \d+" at index 2 .*raft\/\w+\.ts:\d+\]/m);
 });
 
 test('a fault that the test relies on is not left out', async () => {

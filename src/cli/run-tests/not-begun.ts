@@ -28,7 +28,7 @@ export const ALL_BEGUN: NotBegun = { cells: [], notes: [], next: [] };
 
 /**
  * Finds the cells of stubs, whose failures would only say that they are stubs. They run all the same for a user who has
- * named a test or wants to see printed lines, and for a program that reads a report.
+ * named a test, has replaced a lab or wants to see printed lines, and for a program that reads a report.
  */
 export function notBegun(
   cells: readonly Cell[],
@@ -38,7 +38,11 @@ export function notBegun(
 ): NotBegun {
   const { run, test, verbose, inspect, html, report, reporter } = options;
   const isNamed = names.some((name) => /^Test|\w\/\w/.test(name) && partsCalled(config.course, name).length === 0);
-  if (isNamed || reporter !== 'text' || (run ?? test ?? verbose ?? inspect ?? html ?? report) !== undefined)
+  if (
+    isNamed ||
+    reporter !== 'text' ||
+    (run ?? test ?? verbose ?? inspect ?? html ?? report ?? options.with) !== undefined
+  )
     return ALL_BEGUN;
   const stubs = [...new Set(cells.map((cell) => cell.test.entry))].flatMap((entry) => {
     const start = whereToStart(entry, submission);

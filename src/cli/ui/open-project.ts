@@ -44,7 +44,7 @@ export function openProject(names: readonly string[], options: ProjectOptions): 
     editor,
     replayOptions: replayOptions(options, workspace.submission),
     whereToStart: (lab) =>
-      names.length > 0 && named.some(({ test }) => test.entry === lab)
+      options.with !== undefined || (names.length > 0 && named.some(({ test }) => test.entry === lab))
         ? undefined
         : whereToStart(lab, workspace.submission),
     load: (test) => loadCode([{ test, seed: 0 }], { ...options, looks: true }, workspace),

@@ -44,7 +44,16 @@ export function decisionIn(code: CodeOfRun, step: RecordedStep): Decision | unde
     return { decided: refusal, shown: [refusal], wrote: undefined };
   if (main !== undefined) return decisionFor(ran, main.ran.statement);
   const decided = ofHandler(own).findLast(isCondition) ?? own.at(-1);
-  return decided && { decided, shown: [decided], wrote: undefined };
+  return decided && { decided, shown: [decided, ...actOn(code, ofHandler(own), decided)], wrote: undefined };
+}
+
+/** The first thing that a handler did because a condition held, such as a send; nothing if the condition did not hold. */
+function actOn(code: CodeOfRun, handler: readonly Ran[], condition: Ran): Ran[] {
+  if (condition.outcome !== OUTCOME.yes) return [];
+  const act = handler
+    .slice(handler.indexOf(condition) + 1)
+    .find(({ statement }) => !/^\s*for\b/.test(code.textOf(statement)));
+  return act !== undefined && act.statement.line > condition.statement.line ? [act] : [];
 }
 
 /** The last execution of a statement, with the condition that led to it. */
