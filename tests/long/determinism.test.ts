@@ -25,7 +25,8 @@ test('--check-determinism names the first event that differs, and the line', asy
       where      at DIR/raft.ts:10:19
       noticed    event N, at N ms of virtual time
       replay     labs replay 2A/initial-election@1 --submission DIR
-      hint       look for what depends on the machine and not on the events: how deep the stack is when a recursion overflows, how much memory there is"
+      hint       look for what depends on the machine and not on the events: how deep the stack is when a recursion overflows, how much memory there is
+    "
   `);
 });
 
