@@ -4,7 +4,7 @@ import { decide } from '../../../reference/systems/farm/recovery.ts';
 import { farm } from '../../../src/compare/systems/farm.ts';
 import { rack } from '../../../src/compare/topologies/rack.ts';
 import type { SimNode } from '../../../src/harness/nodes/sim-node.ts';
-import { Hand as TransactionHand } from '../../../src/lectures/manual-transaction.ts';
+import { ManualTransaction } from '../../../src/lectures/manual-transaction.ts';
 import { onStage, type Stage } from '../../../src/lectures/stage.ts';
 import type { DoneAccess, Outcome, Step } from '../../../src/sdk/baseline.ts';
 
@@ -38,10 +38,10 @@ test('a transaction over two regions takes some tens of microseconds, one that o
 
 /** A transaction on numbers. */
 class Hand {
-  readonly #hand: TransactionHand;
+  readonly #hand: ManualTransaction;
 
   constructor(stage: Stage, client: number) {
-    this.#hand = new TransactionHand(stage, stage.system.clients[client] as SimNode);
+    this.#hand = new ManualTransaction(stage, stage.system.clients[client] as SimNode);
   }
 
   async read(key: string): Promise<number> {

@@ -3,7 +3,7 @@ import { shardOf } from '../../../reference/systems/shared/shard-of.ts';
 import { spanner } from '../../../src/compare/systems/spanner.ts';
 import { FaultInjector } from '../../../src/harness/faults/injector.ts';
 import type { SimNode } from '../../../src/harness/nodes/sim-node.ts';
-import { Hand } from '../../../src/lectures/manual-transaction.ts';
+import { ManualTransaction } from '../../../src/lectures/manual-transaction.ts';
 import { onStage, type Stage } from '../../../src/lectures/stage.ts';
 import type { Outcome, Step } from '../../../src/sdk/baseline.ts';
 
@@ -134,7 +134,7 @@ test('lecture 13, a timestamp that is too small: the read misses what had been c
 
 test('read-only transactions take no locks: they neither wait for read/write ones nor hold them up', async () => {
   const { read, committed, x } = await onStage(spanner, async (stage) => {
-    const t1 = new Hand(stage, stage.clientAt('us-east'));
+    const t1 = new ManualTransaction(stage, stage.clientAt('us-east'));
     await stage.write(stage.clientAt('us-east'), X, '1');
     await t1.read(X);
     await t1.write(X, '2');
@@ -153,7 +153,10 @@ for (const [name, y] of [
 ] as const) {
   test(`two transactions that each hold what the other wants, ${name}: the older one wins, and nobody waits forever`, async () => {
     const result = await onStage(spanner, async (stage) => {
-      const [t1, t2] = [new Hand(stage, stage.clientAt('us-east')), new Hand(stage, stage.clientAt('eu'))];
+      const [t1, t2] = [
+        new ManualTransaction(stage, stage.clientAt('us-east')),
+        new ManualTransaction(stage, stage.clientAt('eu')),
+      ];
       await t1.read(X);
       // The pause is longer than the greatest difference between clocks, so all nodes agree that t1 is older.
       await stage.world.sleep(20);
@@ -248,7 +251,7 @@ test('the past can be read while its versions are kept', async () => {
 
 test('a client that dies does not keep its locks', async () => {
   const { result, ms } = await onStage(spanner, async (stage) => {
-    const t1 = new Hand(stage, stage.clientAt('us-east'));
+    const t1 = new ManualTransaction(stage, stage.clientAt('us-east'));
     await t1.read(X);
     stage.world.stop(stage.clientAt('us-east'));
     return timed(stage, stage.write(stage.clientAt('eu'), X, 'value'));
