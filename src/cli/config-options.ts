@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander';
-import type { Suite, SuiteChoice } from '../labs/courses/suite.ts';
+import { SUITES, type SuiteChoice } from '../labs/courses/suite.ts';
 
 /** The options that decide the course and its settings, as commander delivers them. */
 export interface ConfigOptions extends SuiteChoice {
@@ -12,8 +12,6 @@ export function addConfigOptions(command: Command): Command {
     .option('--config <file>', 'config file (default: grading.config.json in this folder or above)')
     .option('--course <year>', 'year of the labs, such as 2026 (default: from the config, or the handout)');
 }
-
-const SUITES: Suite[] = ['course', 'extra', 'all'];
 
 /** Adds the options that choose the tests, and the checks that fail them. */
 export function addSuiteOptions(command: Command): Command {

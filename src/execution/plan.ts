@@ -135,6 +135,11 @@ export function partsCalled({ parts }: Course, text: string): readonly Part[] {
   );
 }
 
+/** Tells whether a name of the command line means a single test, and no part or list of parts. */
+export function namesOneTest(course: Course, name: string): boolean {
+  return /^Test|\w\/\w/.test(name) && partsCalled(course, name.split(',')[0] ?? '').length === 0;
+}
+
 function unknownPart({ name: year, parts }: Course, text: string): LabsError {
   const elsewhere = new Set(COURSES.flatMap((course) => partsCalled(course, text)).map(({ name }) => name));
   const meant = parts.filter(({ name }) => elsewhere.has(name)).map(({ id }) => id);
@@ -166,8 +171,6 @@ export function findTest({ tests, fuzzTests, makeTest }: Course, id: string): La
     ),
   });
 }
-
-export { goNames };
 
 function plain(name: string): string {
   return name.replaceAll(/[^a-z0-9/]/gi, '').toLowerCase();

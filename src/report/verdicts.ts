@@ -1,3 +1,4 @@
+import { groupBy } from '../base/group-by.ts';
 import { wilsonInterval } from '../base/wilson-interval.ts';
 import type { TestReport, Verdicts } from './schema.ts';
 
@@ -56,11 +57,5 @@ export function chanceText(runs: readonly TestReport[]): string | undefined {
 }
 
 function byTest(runs: readonly TestReport[]): TestReport[][] {
-  const tests = new Map<string, TestReport[]>();
-  for (const run of runs) {
-    const own = tests.get(run.id);
-    if (own === undefined) tests.set(run.id, [run]);
-    else own.push(run);
-  }
-  return [...tests.values()];
+  return [...groupBy(runs, ({ id }) => id).values()];
 }

@@ -1,7 +1,7 @@
 import { LabsError } from '../../base/errors.ts';
 import { firstNames } from '../../base/first-names.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
-import { type Cell, partsCalled, testsCalled } from '../../execution/plan.ts';
+import { type Cell, namesOneTest, testsCalled } from '../../execution/plan.ts';
 import { partOf } from '../../labs/lab-test/lab-test.ts';
 import type { ReportDocument } from '../../report/document.ts';
 import { printNotes } from '../grade/print-notes.ts';
@@ -19,9 +19,7 @@ export class Gate {
   /** @param names the parts and tests that were asked for. */
   constructor(names: readonly string[], { course, parts }: LoadedConfig) {
     this.#parts = parts;
-    const ofTests = names.filter(
-      (name) => /^Test|\w\/\w/.test(name) && partsCalled(course, name.split(',')[0] ?? '').length === 0,
-    );
+    const ofTests = names.filter((name) => namesOneTest(course, name));
     this.#named = new Set(testsCalled(course, ofTests).map(({ id }) => id));
   }
 

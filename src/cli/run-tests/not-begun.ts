@@ -1,5 +1,5 @@
 import { shownPath } from '../../base/shown-path.ts';
-import { type Cell, partsCalled } from '../../execution/plan.ts';
+import { type Cell, namesOneTest } from '../../execution/plan.ts';
 import type { LabEntry } from '../../labs/lab-test/lab-entry.ts';
 import { partOf } from '../../labs/lab-test/lab-test.ts';
 import type { NextStep } from '../../report/formats/text.ts';
@@ -37,7 +37,7 @@ export function notBegun(
   { config, submission }: Workspace,
 ): NotBegun {
   const { run, test, verbose, inspect, html, report, reporter } = options;
-  const isNamed = names.some((name) => /^Test|\w\/\w/.test(name) && partsCalled(config.course, name).length === 0);
+  const isNamed = names.some((name) => namesOneTest(config.course, name));
   if (
     isNamed ||
     reporter !== 'text' ||
