@@ -65,8 +65,8 @@ export async function run() {
     const test = definedTest(id);
     const buggy = await codeOf(bug, test);
     const before = process.cpuUsage();
-    const { run: failed, findings } = await observedRun(test, 'record', () => ({ seed, host: new VmHost(buggy) }));
-    const story = new Story(new RecordedRun(findings.record), failed.failure);
+    const { run: failed, observations } = await observedRun(test, 'record', () => ({ seed, host: new VmHost(buggy) }));
+    const story = new Story(new RecordedRun(observations.record), failed.failure);
     const rows = keyRows(story);
     const { user, system } = process.cpuUsage(before);
     seconds.push((user + system) / 1e6);

@@ -82,14 +82,14 @@ async function secondsUntil(cause, token, cwd) {
 async function judge(mistake, handOut) {
   const bundle = await build(mistake, handOut);
   for (let seed = 1; seed <= SEEDS; seed++) {
-    const { run, findings } = await observedRun(definedTest(mistake.test), 'record', () => ({
+    const { run, observations } = await observedRun(definedTest(mistake.test), 'record', () => ({
       seed,
       host: hostFor(bundle),
       variation: { checks: 'strict' },
     }));
     const { failure } = run;
     if (failure === null) continue;
-    const story = new Story(new RecordedRun(findings.record), failure);
+    const story = new Story(new RecordedRun(observations.record), failure);
     const marked = keyRows(story).filter(({ keyEvent }) => story.keyEvents[keyEvent]?.role === 'mistake');
     const seconds = await secondsUntil(mistake.cause, `${mistake.test}@${seed}`, handOut);
     // A program that is stuck says the cause itself, with its place.

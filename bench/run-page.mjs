@@ -37,12 +37,12 @@ async function longPage() {
   const test = definedTest(scenario);
   const { submission } = await codeWith(patches, test.entry);
   const bundle = readBundle(submission.bundleFiles[test.entry.name]);
-  const { run, findings } = await observedRun(test, 'steps', () => ({ seed: 1, host: hostFor(bundle) }));
+  const { run, observations } = await observedRun(test, 'steps', () => ({ seed: 1, host: hostFor(bundle) }));
   return renderRunPage({
     token: `${scenario}@1`,
     title: test.title,
     failure: run.failure,
-    record: repeated(findings.record, EVENTS),
+    record: repeated(observations.record, EVENTS),
     submission,
     map: submission.sourceMap(test.entry.name),
   });

@@ -24,9 +24,11 @@ async function expectSameRuns(folder: string, roots: readonly string[][]): Promi
   const [plain, looking] = [await runnerOf(false), await runnerOf(true)];
   try {
     for (const [position, cell] of cells.entries()) {
-      const { run, findings } = await looking.run(cell, 'steps');
+      const { run, observations } = await looking.run(cell, 'steps');
       expect([run.status, run.digest]).toEqual(['passed', (await plain.run(cell)).run.digest]);
-      const names = findings.record?.steps.flatMap(({ changes = [] }) => changes.map(([[root = '']]) => root.slice(1)));
+      const names = observations.record?.steps.flatMap(({ changes = [] }) =>
+        changes.map(([[root = '']]) => root.slice(1)),
+      );
       expect(names).toEqual(expect.arrayContaining(roots[position] ?? []));
     }
   } finally {

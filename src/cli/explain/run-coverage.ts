@@ -66,7 +66,7 @@ export async function runCoverage(part: string, options: ExplainOptions): Promis
     return { run: (cell: Cell) => runner.run(cell, 'coverage'), close: () => runner.close() };
   };
   await new WorkerPool(jobs)
-    .run([{ tasks: [...cells], startWorker }], ({ test }, { run, findings: { coverage } }) => {
+    .run([{ tasks: [...cells], startWorker }], ({ test }, { run, observations: { coverage } }) => {
       if (run.failure !== null) failed++;
       if (spinner !== undefined) spinner.text = `running test ${++done} of ${cells.length}`;
       const before = reached.get(test.entry.name)?.reached ?? [];

@@ -27,9 +27,9 @@ export async function writeRunPages(
   const paths: string[] = [];
   try {
     for (const { cell } of first) {
-      const { run, findings } = await runner.run(cell, 'steps');
+      const { run, observations } = await runner.run(cell, 'steps');
       const { failure } = run;
-      const { record } = findings;
+      const { record } = observations;
       if (failure === null || record === undefined) continue;
       const { id, title, entry } = cell.test;
       const token = formatToken(id, cell.seed, cell.variation?.strategy);

@@ -26,7 +26,7 @@ export async function locateViolations(
         continue;
       }
       seen.add(cell.test.id);
-      const { record } = (await runner.run(cell, 'record')).findings;
+      const { record } = (await runner.run(cell, 'record')).observations;
       const frames =
         record === undefined ? [] : violatingFrames(record, run.failure, submission.sourceMap(cell.test.entry.name));
       located.push({ cell, run: { ...run, failure: { ...run.failure, stack: frames.join('\n') } } });

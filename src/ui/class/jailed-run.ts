@@ -46,7 +46,7 @@ export async function jailedRun(
   signal.addEventListener('abort', () => runner.close());
   const {
     run,
-    findings: { record },
+    observations: { record },
   } = await runner.run(cell, 'steps').finally(() => runner.close());
   if (record === undefined)
     throw new LabsError('nothing-to-show', 'the process ended before it could report its events');

@@ -38,8 +38,8 @@ async function record(reference: string, scenario: string, patches: readonly Sou
   const labTest = definedTest(scenario);
   const { bundleFiles } = await findSubmission(folder).load([labTest.entry]);
   const host = hostFor(readBundle(bundleFiles[labTest.entry.name]!));
-  const { findings } = await observedRun(labTest, 'record', () => ({ seed: 1, host }));
-  return new RecordedRun(findings.record!);
+  const { observations } = await observedRun(labTest, 'record', () => ({ seed: 1, host }));
+  return new RecordedRun(observations.record!);
 }
 
 describe('the comparison of broken and mended code', () => {

@@ -70,8 +70,8 @@ export async function recordedRun(
     patches,
   });
   const bundle = readBundle(known(bundleFiles[test.entry.name], 'bundle'));
-  const { run, findings } = await observedRun(test, 'events', () => ({ seed: 1, host: hostFor(bundle) }));
-  return { run: new RecordedRun(known(findings.record, 'record')), failure: run.failure };
+  const { run, observations } = await observedRun(test, 'events', () => ({ seed: 1, host: hostFor(bundle) }));
+  return { run: new RecordedRun(known(observations.record, 'record')), failure: run.failure };
 }
 
 /** The mistake that the story of a test finds in the reference with changes. */

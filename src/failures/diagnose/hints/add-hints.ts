@@ -52,9 +52,9 @@ export async function withHint({ cell, run }: CellResult, runner: CellRunner): P
   // The tests of standalone programs follow the messages themselves.
   if (failure === undefined || !mayHaveStory(run) || cell.test.entry.standalone) return run;
   try {
-    const { run: again, findings } = await runner.run(cell, 'events');
-    if (findings.record === undefined || again.digest !== run.digest) return run;
-    const recorded = new RecordedRun(findings.record);
+    const { run: again, observations } = await runner.run(cell, 'events');
+    if (observations.record === undefined || again.digest !== run.digest) return run;
+    const recorded = new RecordedRun(observations.record);
     const find = () => keyEventsOf(recorded, failure, undefined);
     const keyEvents: ReturnType<typeof find> = runInNewContext('find()', { find }, { timeout: READING_MS_MAX });
     const hint = hintFromStory({ run: recorded, keyEvents }, failure);

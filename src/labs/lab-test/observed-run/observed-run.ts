@@ -18,7 +18,7 @@ import { SituationCounter, type Situations } from './situations.ts';
 export type Aspect = 'determinism' | 'record' | 'events' | 'steps' | 'coverage' | 'situations';
 
 /** The answers. Those that nobody asked for are absent. */
-export interface Findings {
+export interface Observations {
   record?: RunRecord;
   coverage?: RecordedCode | undefined;
   situations?: Situations;
@@ -26,7 +26,7 @@ export interface Findings {
 
 export interface ObservedRun {
   run: TestRun;
-  findings: Findings;
+  observations: Observations;
 }
 
 /**
@@ -40,7 +40,7 @@ export async function observedRun(
   options: () => RunOptions,
 ): Promise<ObservedRun> {
   let variation: Variation = {};
-  const { run, findings } = await runWithAspect(test, aspect, () => {
+  const { run, observations } = await runWithAspect(test, aspect, () => {
     const made = options();
     variation = made.variation ?? {};
     return made;
@@ -49,7 +49,7 @@ export async function observedRun(
   const isSearch = aspect === 'situations' || variation.calm !== undefined || variation.holds !== undefined;
   const runWith = (holds: Hold[]) =>
     runOnce(test, { ...options(), variation: { ...variation, holds }, onLog: () => {} });
-  return { run: await blameHold(run, isSearch ? undefined : runWith), findings };
+  return { run: await blameHold(run, isSearch ? undefined : runWith), observations };
 }
 
 async function runWithAspect(
@@ -59,20 +59,20 @@ async function runWithAspect(
 ): Promise<ObservedRun> {
   switch (aspect) {
     case undefined:
-      return { run: await runPlaced(test, options), findings: {} };
+      return { run: await runPlaced(test, options), observations: {} };
     case 'determinism':
-      return { run: await runTwice((more) => runOnce(test, { ...options(), ...more })), findings: {} };
+      return { run: await runTwice((more) => runOnce(test, { ...options(), ...more })), observations: {} };
     case 'events':
     case 'record': {
       const recorder = new RunRecorder();
       const less = aspect === 'events' ? { notesPlaces: false, onLog: () => {} } : {};
       const run = await runOnce(test, { ...options(), ...recorder.options, ...less });
-      return { run, findings: { record: recorder.recordOf(run) } };
+      return { run, observations: { record: recorder.recordOf(run) } };
     }
     case 'steps': {
       const recorder = new RunRecorder();
       const run = await runPlaced(test, options, { ...recorder.options, notesPlaces: false, look: aspect });
-      return { run, findings: { record: recorder.recordOf(run) } };
+      return { run, observations: { record: recorder.recordOf(run) } };
     }
     case 'coverage': {
       const recorder = new CodeRecorder();
@@ -81,7 +81,7 @@ async function runWithAspect(
         look: aspect,
         onTrace: ({ event, notes }) => recorder.add(event, notes),
       });
-      return { run, findings: { coverage: recorder.code } };
+      return { run, observations: { coverage: recorder.code } };
     }
     case 'situations': {
       const counter = new SituationCounter();
@@ -89,7 +89,7 @@ async function runWithAspect(
         ...options(),
         onWorld: (world) => world.observers.add(counter),
       });
-      return { run, findings: { situations: counter.counts } };
+      return { run, observations: { situations: counter.counts } };
     }
   }
 }
