@@ -14,6 +14,7 @@ export const BENCHMARKS = [
   'looking',
   'hints',
   'fuzz',
+  'search',
   'hosts',
   'go',
   'go-build',

@@ -54,6 +54,11 @@ export function conditionsOf({ faults, nodes, failure }: Run, entry: LabEntry): 
         for (const from of fault.from) for (const to of fault.to) set(`latency ${from} ${to}`, fault, text, isLocal);
         break;
       }
+      case 'intercept':
+        if (fault.action === 'duplicate') set('copies', fault, 'the network duplicates requests', isLocal);
+        else if (fault.action === 'delay') set('late', fault, 'some messages are delayed for a long time', isLocal);
+        else if (isLocal) set('dropped', fault, 'messages are lost', true);
+        break;
       case 'crash-point':
         set('crash', fault, 'a server may crash between a persist, a send, a reply and an apply');
         break;

@@ -2,6 +2,7 @@ import { known } from '../../base/assert.ts';
 import type { RandomStream } from '../../base/random.ts';
 import type { Quantity } from '../../harness/variation.ts';
 import type { World } from '../../harness/world.ts';
+import { drawQuantity } from './draw-quantity.ts';
 
 /**
  * The second half of a test. The scenario, which comes first, has the same form with every seed. The ending asks whether
@@ -34,14 +35,9 @@ export class Ending {
     this.note = `in the test’s final phase, since ${(this.#world.nowMs / 1000).toFixed(1)} s: ${what}`;
   }
 
-  /** A whole number from a range, in which 1 to 10 is about as likely as 10 to 100. `labs shrink` makes it smaller. */
-  draw(quantity: Quantity, [least, most]: readonly [number, number]): number {
-    // Only exact arithmetic is the same in every version of Node, so this doubles, and takes no logarithm.
-    const bounds = [least];
-    for (let bound = 2 * least + 1; bound < most; bound = 2 * bound + 1) bounds.push(bound);
-    const from = this.#random.pick(bounds);
-    const drawn = this.#random.int(from, Math.min(most, 2 * from + 1));
-    return least + Math.floor((drawn - least) * (this.#world.variation.workload?.[quantity] ?? 1));
+  /** See {@link drawQuantity}. */
+  draw(quantity: Quantity, range: readonly [number, number]): number {
+    return drawQuantity(this.#random, this.#world.variation, quantity, range);
   }
 
   /** Deals choices like cards: in an order that the seed draws, and each of them once before any comes again. */

@@ -1,3 +1,4 @@
+import type { World } from '../../harness/world.ts';
 import { beyondCourse } from '../lab-test/checks.ts';
 import type { Ending } from '../lab-test/ending.ts';
 import { type LabTest, partOf } from '../lab-test/lab-test.ts';
@@ -14,7 +15,8 @@ import { logCompaction } from './properties.ts';
 const BEFORE_PERSISTENCE = ['raft/election', 'raft/log'];
 
 export interface RaftTestDefinition extends TestDefinition {
-  servers: number;
+  /** The size of the group, or a way to draw it. */
+  servers: number | ((world: World) => number);
   takesSnapshots?: boolean;
   isServiceSlow?: boolean;
   /** A run that did less than this has tested nothing, and gets no verdict. */
@@ -39,7 +41,8 @@ export function defineRaftTest(definition: RaftTestDefinition): LabTest {
     ...describeTest(definition),
     entry: RAFT_ENTRY,
     prepare(world) {
-      const servers = world.variation.servers ?? definition.servers;
+      const size = definition.servers;
+      const servers = world.variation.servers ?? (typeof size === 'number' ? size : size(world));
       const cluster = new RaftCluster(world, {
         servers,
         isReliable: !definition.isUnreliable,

@@ -1,0 +1,23 @@
+import type { LabTest } from '../lab-test/lab-test.ts';
+
+export interface SearchSize {
+  /** The number of runs in a default `labs test` of the part in TypeScript. */
+  runs: number;
+  /** A run that needs more events is judged as far as it has got, and does not count. */
+  events: number;
+}
+
+/** The part of a test's definition that is the same for the generic scenarios of all parts. */
+export function searchOf(part: string): { name: string; title: string; isExtra: true; faults: string[] } {
+  return {
+    name: `${part}/search`,
+    title: 'random search over faults and workloads',
+    isExtra: true,
+    faults: ['a random subset of all faults, aimed at what has just happened'],
+  };
+}
+
+/** Makes a test the generic scenario of its part. It has no final phase, and is worth no points. */
+export function asSearch(test: LabTest, { runs, events }: SearchSize): LabTest {
+  return { ...test, searchRuns: runs, limits: { virtualMs: 600_000, ...test.limits, events } };
+}

@@ -1,0 +1,236 @@
+import type { RandomStream } from '../../base/random.ts';
+import { drawsHolds } from '../../harness/holds.ts';
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { type Cluster, idsOf } from '../servers/cluster.ts';
+import { repair } from '../servers/repair.ts';
+import type { ServerGroup } from '../servers/server-group.ts';
+import { Draws } from './draws.ts';
+import { RiggedElections } from './rigged-elections.ts';
+import type { Aim, Strike } from './strike.ts';
+import { CRASH_POINT_MS, CRASHING, DEPOSING, DUPLICATING, OF_MESSAGES, TO_OUTSIDERS, WITHIN_GROUP } from './strikes.ts';
+import { type Trigger, Triggers } from './triggers.ts';
+
+export interface NemesisOptions {
+  /** The Raft groups that are in service at present. */
+  groups?: () => readonly ServerGroup[];
+  /** Servers outside of Raft groups. Only their messages are disturbed, unless the lab has faults of its own. */
+  servers?: () => readonly SimNode[];
+  clients?: () => readonly SimNode[];
+  /** True if the servers of the groups persist their state. */
+  crashes?: boolean;
+  /** False if the network must never deliver a request twice. */
+  duplicates?: boolean;
+  /** False if no message is lost or late: there are only the lab's own faults then. */
+  disturbsNetwork?: boolean;
+  /** True if no correct program can rely on clocks for its safety, as one with leases does. */
+  skewsClocks?: boolean;
+  /** The share of the runs in which elections are rigged. */
+  riggedShare?: number;
+  /** The lab's own faults, which are drawn and aimed like the others. */
+  ownFaults?: Readonly<Record<string, Strike>>;
+}
+
+export interface Round {
+  /** No fault begins after so many events of this round. */
+  events: number;
+  /** The most faults. Absent: the events decide. */
+  faults?: number;
+  /** Gives the system work. It is called around each fault, so that requests are in flight when the fault begins. */
+  work?(trigger: Trigger | undefined): void;
+  /** True ends the round early. */
+  isOver?(): boolean;
+}
+
+/** A system that is silent spends no events. */
+const FAULTS_MAX = 60;
+const ACTIVE_MAX = 3;
+/** The longest wait for a trigger. Most groups elect a leader within it. */
+const TRIGGER_MS = 900;
+
+/**
+ * Injects the faults of the search, in every lab. The seed draws a few kinds of faults for a run. Each fault begins and
+ * ends at a trigger, and is mostly aimed at the node of that trigger. The name is Jepsen's.
+ */
+export class Nemesis {
+  readonly triggers: Triggers;
+  readonly #cluster: Cluster;
+  readonly #options: NemesisOptions;
+  readonly #draws: Draws;
+  readonly #random: RandomStream;
+  readonly #rigged = new Map<ServerGroup, RiggedElections>();
+  /** The ends of the faults that last. */
+  #active: (() => void)[] = [];
+  #lastFaultMs = 0;
+
+  constructor(cluster: Cluster, options: NemesisOptions) {
+    this.#cluster = cluster;
+    this.#options = options;
+    this.#draws = new Draws(cluster.world, 'nemesis');
+    this.#random = this.#draws.random;
+    this.triggers = new Triggers(cluster.world);
+  }
+
+  /** Draws a mix of faults, and injects them. Those that last at the end go on until {@link heal}. */
+  async disturb(round: Round): Promise<void> {
+    const { world } = this.#cluster;
+    const lastEvent = world.event + round.events;
+    const isOver = () => world.event >= lastEvent || (round.isOver?.() ?? false);
+    const { disturbsNetwork = true, riggedShare = 0.2 } = this.#options;
+    const isRigged = disturbsNetwork && this.#groups.length > 0 && this.#random.chance(riggedShare);
+    if (disturbsNetwork) this.#drawNetwork(isRigged);
+    await (isRigged ? this.#rigElections(round, isOver) : this.#strike(round, isOver));
+  }
+
+  /** Ends all faults, restarts the crashed servers of the groups, and delivers the delayed messages. */
+  async heal(): Promise<void> {
+    const cluster = this.#cluster;
+    const { faults, world } = cluster;
+    for (const end of this.#active.splice(0).reverse()) end();
+    const pendingMs = this.#lastFaultMs + CRASH_POINT_MS - world.nowMs;
+    if (pendingMs > 0 && faults.count('crash-point') > 0) await cluster.elapse(pendingMs);
+    repair(cluster, this.#groups);
+    const slow = world.nodes.filter((from) => world.nodes.some((to) => world.network.link(from.id, to.id).latencyMs));
+    if (slow.length > 0) cluster.changeLinks({ latencyMs: undefined }, slow, world.nodes);
+    if (faults.count('intercept') > 0) faults.inject({ kind: 'release' });
+  }
+
+  get #groups(): readonly ServerGroup[] {
+    return this.#options.groups?.() ?? [];
+  }
+
+  get #servers(): SimNode[] {
+    return [...this.#groups.flatMap(({ servers }) => servers), ...(this.#options.servers?.() ?? [])];
+  }
+
+  get #nodes(): SimNode[] {
+    return [...this.#servers, ...(this.#options.clients?.() ?? [])];
+  }
+
+  /** Draws the behaviour of the whole network for a round. Rigged elections need an ordinary latency. */
+  #drawNetwork(isRigged: boolean): void {
+    const random = this.#random;
+    const { faults } = this.#cluster;
+    const nodes = this.#nodes;
+    if (!isRigged) {
+      if (random.chance(0.3)) this.#cluster.changeLinks({ latencyMs: [1, random.pick([15, 15, 60])] }, nodes, nodes);
+      const [isReliable, isReorderingReplies] = [random.chance(0.75), random.chance(0.1)];
+      if (!isReliable || isReorderingReplies) faults.inject({ kind: 'network-mode', isReliable, isReorderingReplies });
+    }
+    const rules = [
+      ['delay', 'request'],
+      ['delay', 'reply'],
+      ...(this.#options.duplicates === false ? [] : [['duplicate', 'request'] as const]),
+    ] as const;
+    const all = idsOf(nodes);
+    for (const [action, direction] of rules.filter(() => random.chance(0.25))) {
+      const probability = random.pick(action === 'duplicate' ? [0.1, 0.5] : [0.03, 0.1, 0.3]);
+      faults.inject({ kind: 'intercept', action, direction, callers: all, callees: all, probability, count: 200 });
+    }
+  }
+
+  /** The faults of a round. Little goes wrong without a change of leaders, so one of them can bring that about. */
+  #drawStrikes(): Strike[] {
+    const { crashes = false, duplicates = true, disturbsNetwork = true, ownFaults = {} } = this.#options;
+    const groups = this.#groups;
+    const hasOutsiders = this.#nodes.length > (groups[0]?.servers.length ?? 1);
+    const of = (applies: boolean, strikes: Readonly<Record<string, Strike>>) => (applies ? Object.values(strikes) : []);
+    const deposing = [...of(disturbsNetwork && groups.length > 0, DEPOSING), ...of(crashes, CRASHING).slice(0, 2)];
+    const all = [
+      ...deposing,
+      ...of(crashes, CRASHING),
+      ...of(disturbsNetwork && groups.length > 0, WITHIN_GROUP),
+      ...of(disturbsNetwork && hasOutsiders, TO_OUTSIDERS),
+      ...of(disturbsNetwork, OF_MESSAGES),
+      ...of(disturbsNetwork && duplicates, DUPLICATING),
+    ];
+    const some = (strikes: readonly Strike[], most: number) => this.#draws.some(strikes, most);
+    return [...some(deposing, 2), ...some(all, 4), ...some(Object.values(ownFaults), 3)];
+  }
+
+  async #strike({ faults = FAULTS_MAX, work }: Round, isOver: () => boolean): Promise<void> {
+    const random = this.#random;
+    const { triggers } = this;
+    const strikes = this.#drawStrikes();
+    const paceMs = random.pick([50, 300, 800]);
+    const endShare = random.pick([0.3, 0.6, 0.9]);
+    const releaseShare = random.pick([0.1, 0.3, 0.7]);
+    // A gap between two critical sections mostly does harm only if the term changes in it.
+    const electionShare = this.#groups.length === 0 ? 0 : drawsHolds(this.#cluster.world.variation) ? 0.6 : 0.25;
+    for (let step = 0; step < faults && !isOver(); step++) {
+      work?.(undefined);
+      const kind = this.#awaitsElection(electionShare) ? 'elected' : random.chance(0.8) ? triggers.draw() : undefined;
+      const trigger = await triggers.next(kind, kind === undefined ? random.between(0, paceMs) : TRIGGER_MS);
+      if (isOver()) return;
+      if (random.chance(0.5)) work?.(trigger);
+      if (random.chance(0.3)) await this.#cluster.elapse(random.between(0, 6));
+      this.#endSome(endShare);
+      if (random.chance(releaseShare)) this.#release(trigger);
+      if (strikes.length > 0 && random.chance(0.8)) {
+        const end = random.pick(strikes)(this.#aim(trigger));
+        if (end !== undefined) this.#active.push(end);
+        this.#lastFaultMs = this.#cluster.world.nowMs;
+      }
+      if (random.chance(0.5)) work?.(trigger);
+      await triggers.next(undefined, random.between(0, paceMs) * random.float());
+    }
+  }
+
+  #awaitsElection(share: number): boolean {
+    return this.#random.chance(this.#groups.some(({ leader }) => leader === undefined) ? 0.6 : share);
+  }
+
+  async #rigElections({ faults = FAULTS_MAX, work }: Round, isOver: () => boolean): Promise<void> {
+    const random = this.#random;
+    const { crashes = false, skewsClocks = false } = this.#options;
+    const group = random.pick(this.#groups);
+    const restartShare = crashes ? random.pick([0, 0.15, 0.5]) : 0;
+    const rigged =
+      this.#rigged.get(group) ?? new RiggedElections(group, { random, triggers: this.triggers, skewsClocks });
+    this.#rigged.set(group, rigged);
+    this.#active.push(() => rigged.stop());
+    const meanwhile = (leader: SimNode | undefined) => {
+      if (random.chance(0.7)) work?.(leader && { kind: 'elected', node: leader });
+      if (random.chance(0.3)) this.#release(undefined);
+    };
+    for (let term = 0; term < faults && !isOver() && this.#groups.includes(group); term++) {
+      group.restart(...group.servers.filter(({ isAlive }) => random.chance(restartShare) || !isAlive));
+      await rigged.playTerm(meanwhile, isOver);
+    }
+  }
+
+  #endSome(share: number): void {
+    const random = this.#random;
+    const ending = this.#active.filter((_, place) => random.chance(share) || place <= this.#active.length - ACTIVE_MAX);
+    this.#active = this.#active.filter((end) => !ending.includes(end));
+    for (const end of ending) end();
+    for (const group of this.#options.crashes ? this.#groups : []) {
+      group.restart(...group.others(...group.running).filter(() => random.chance(share)));
+    }
+  }
+
+  /** Delivers the delayed messages of one node: that of the trigger, if it has any. */
+  #release(trigger: Trigger | undefined): void {
+    const { faults, world } = this.#cluster;
+    const { receivers } = world.network.interceptor;
+    if (receivers.length === 0) return;
+    const anyone = this.#random.pick(receivers);
+    faults.inject({ kind: 'release', to: [trigger && receivers.includes(trigger.node.id) ? trigger.node.id : anyone] });
+  }
+
+  #aim(trigger: Trigger | undefined): Aim {
+    const random = this.#random;
+    const servers = this.#servers;
+    const groupOf = (node: SimNode) => this.#groups.find((each) => each.servers.includes(node));
+    const involved = [trigger?.node, trigger?.node, trigger?.rpc?.from, trigger?.rpc?.to].filter(
+      (each): each is SimNode => each !== undefined && servers.includes(each),
+    );
+    const anyone = random.pick(servers);
+    const near = involved.length > 0 ? random.pick(involved) : undefined;
+    const leader = groupOf(near ?? anyone)?.leader;
+    const node = random.pick([near, near, near ?? leader, leader, anyone]) ?? anyone;
+    const group = groupOf(node);
+    const peers = group?.others(node) ?? [];
+    const outsiders = this.#nodes.filter((each) => each !== node && !peers.includes(each));
+    return { cluster: this.#cluster, random, triggers: this.triggers, trigger, node, group, peers, outsiders };
+  }
+}

@@ -1,0 +1,124 @@
+import type { Interception } from '../../harness/network/interceptor.ts';
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { idsOf } from '../servers/cluster.ts';
+import { type Aim, type Strike, someOf } from './strike.ts';
+
+/** A crash point that has not been reached by then is given up. */
+export const CRASH_POINT_MS = 200;
+
+/** Faults after which a Raft group elects another leader, if they hit the leader. */
+export const DEPOSING: Readonly<Record<string, Strike>> = {
+  isolate: (aim) => cutBothWays(aim, [aim.node], aim.peers),
+  'minority partition'(aim) {
+    const { random, node, peers } = aim;
+    const companions = random.shuffled(peers).slice(0, Math.floor((peers.length - 1) / 2));
+    const rest = peers.filter((peer) => !companions.includes(peer));
+    return cutBothWays(aim, [node, ...companions], rest);
+  },
+  'random partition'({ random, node, peers, group }) {
+    const side = [node, ...someOf(random, peers).slice(1)];
+    group?.partition(side, group.others(...side));
+    return () => group?.heal();
+  },
+  'one candidate'({ random, node, peers, group }) {
+    // The RPCs of only one server get through, so nobody else can be elected. A stale server is a telling choice.
+    const progress = (server: SimNode) => group?.log.progressOf(server)?.index ?? 0;
+    const order = random.shuffled(peers);
+    if (random.chance(0.6)) order.sort((a, b) => progress(a) - progress(b));
+    group?.heal();
+    group?.mute(node, ...order.slice(1));
+    return () => group?.heal();
+  },
+  'no majority': (aim) => {
+    const all = [aim.node, ...aim.peers];
+    return aim.cluster.cut(all, all);
+  },
+};
+
+/** Faults of the links between a server and its peers. */
+export const WITHIN_GROUP: Readonly<Record<string, Strike>> = {
+  'partial partition': (aim) => cutBothWays(aim, [aim.node], someOf(aim.random, aim.peers)),
+  'cannot send': ({ cluster, random, node, peers }) => cluster.cut([node], someOf(random, peers)),
+  'cannot receive': ({ cluster, random, node, peers }) =>
+    cluster.cut(random.chance(0.5) ? peers : someOf(random, peers), [node]),
+  'slow link': (aim) => slowDown(aim, someOf(aim.random, aim.peers)),
+};
+
+/** Faults of the links between a server, or its whole group, and clients or other groups. */
+export const TO_OUTSIDERS: Readonly<Record<string, Strike>> = {
+  unreachable: (aim) => cutBothWays(aim, side(aim), someOf(aim.random, aim.outsiders)),
+  'replies lost': (aim) => aim.cluster.cut(side(aim), someOf(aim.random, aim.outsiders)),
+  'slow outside link': (aim) => slowDown(aim, someOf(aim.random, aim.outsiders)),
+};
+
+/** Faults of single messages, for an RPC of any name. */
+export const OF_MESSAGES: Readonly<Record<string, Strike>> = {
+  'drop requests': intercepting('drop', 'request'),
+  'drop replies': intercepting('drop', 'reply'),
+  'delay requests': intercepting('delay', 'request'),
+  'delay replies': intercepting('delay', 'reply'),
+};
+
+export const DUPLICATING: Readonly<Record<string, Strike>> = {
+  'duplicate requests': intercepting('duplicate', 'request'),
+};
+
+/** Faults of servers that persist their state. The nemesis restarts the crashed ones. */
+export const CRASHING: Readonly<Record<string, Strike>> = {
+  crash: ({ group, node }) => void group?.crash(node),
+  restart: ({ group, node }) => void group?.restart(node),
+  'restart several'({ group, random, node, peers }) {
+    group?.restart(node, ...(random.chance(0.5) ? peers : someOf(random, peers)));
+    return undefined;
+  },
+  'crash between effects'({ group, random, node }) {
+    const after = random.pick(['send', 'reply', 'persist', 'persist', 'apply'] as const);
+    group?.crashAfter(node, after, { skip: random.int(0, 2), withinMs: CRASH_POINT_MS });
+    return undefined;
+  },
+};
+
+/** The node alone, or with its peers. */
+function side({ random, node, peers }: Aim): SimNode[] {
+  return random.chance(0.5) ? [node] : [node, ...peers];
+}
+
+function cutBothWays({ cluster }: Aim, a: readonly SimNode[], b: readonly SimNode[]): () => void {
+  const ends = [cluster.cut(a, b), cluster.cut(b, a)];
+  return () => {
+    for (const end of ends) end();
+  };
+}
+
+function slowDown({ cluster, random, node }: Aim, others: readonly SimNode[]): () => void {
+  const [from, to] = random.chance(0.5) ? [[node], others] : [others, [node]];
+  const mostMs = random.pick([60, 150, 600, 2_000]);
+  cluster.changeLinks({ latencyMs: [mostMs / 10, mostMs] }, from, to);
+  return () => cluster.changeLinks({ latencyMs: undefined }, from, to);
+}
+
+/** Hits the RPC of the trigger and its like, or the next RPCs of some method to or from the node. */
+function intercepting(action: Interception['action'], direction: Interception['direction']): Strike {
+  return ({ cluster, random, triggers, trigger, node, peers, outsiders }) => {
+    const all = [node, ...peers, ...outsiders];
+    const rpc = random.chance(0.6) ? trigger?.rpc : undefined;
+    const method = rpc?.method ?? (triggers.methods.length > 0 ? random.pick(triggers.methods) : undefined);
+    const [callers, callees] = rpc
+      ? [[rpc.from], random.chance(0.5) ? [rpc.to] : all]
+      : random.pick([
+          [[node], all],
+          [all, [node]],
+          [all, all],
+        ] as const);
+    cluster.faults.inject({
+      kind: 'intercept',
+      action,
+      direction,
+      callers: idsOf(callers),
+      callees: idsOf(callees),
+      ...(method !== undefined && { method }),
+      count: random.pick([1, 1, 2, 4, 8]),
+    });
+    return undefined;
+  };
+}
