@@ -191,7 +191,7 @@ export const configSchema = z.strictObject({
     .enum(['off', 'rule', 'scenario'])
     .default('rule')
     .describe(
-      'How much a failure reveals: only the facts; also the mistake and its rule; or also a similar planted bug.',
+      'How much a failure reveals: only the facts; also the mistake and its rule; or also the shortest test that fails alike.',
     ),
   ci: z
     .strictObject({

@@ -1,5 +1,5 @@
 import { known } from '../base/assert.ts';
-import { type BugReport, type Catch, type HintVerdict, idleTests, isCaught } from './selfcheck.ts';
+import { type BugReport, type Catch, idleTests, isCaught } from './selfcheck.ts';
 
 /** The output of `labs selfcheck --reporter json`. */
 export interface SelfcheckDocument {
@@ -12,15 +12,9 @@ export interface SelfcheckDocument {
     caught: number;
     total: number;
     asExpected: number;
-    /** The hints of failures, with each bug on the list of bugs and with that bug left out of it. */
-    hints: HintCounts;
-    hintsUnlisted: HintCounts;
     falseAlarms: number;
   };
 }
-
-/** Numbers of failures whose hint names the broken rule, another rule, or none in particular. */
-export type HintCounts = Readonly<Record<HintVerdict, number>>;
 
 export interface ReferenceReport {
   id: string;
@@ -74,8 +68,6 @@ export function selfcheckDocument(
 ): SelfcheckDocument {
   const plantedBugs = reports.map(entryOf);
   const bugs = plantedBugs.filter(({ isControl }) => !isControl);
-  const catches = reports.filter(({ bug }) => bug.control === undefined).flatMap((report) => report.catches);
-  const hints = catches.flatMap((each) => each.hints ?? []);
   const controlAlarms = plantedBugs.filter(({ isControl, partCaught }) => isControl && partCaught > 0).length;
   return {
     version: 1,
@@ -86,16 +78,9 @@ export function selfcheckDocument(
       caught: bugs.filter(({ caught }) => caught).length,
       total: bugs.length,
       asExpected: bugs.filter(({ asExpected }) => asExpected).length,
-      hints: countHints(hints.map(({ listed }) => listed)),
-      hintsUnlisted: countHints(hints.map(({ unlisted }) => unlisted)),
       falseAlarms: controlAlarms + references.reduce((sum, { failures }) => sum + failures, 0),
     },
   };
-}
-
-function countHints(verdicts: readonly HintVerdict[]): HintCounts {
-  const count = (verdict: HintVerdict) => verdicts.filter((each) => each === verdict).length;
-  return { right: count('right'), wrong: count('wrong'), general: count('general') };
 }
 
 /** True when every bug is caught as it should be, and nothing else fails. */

@@ -1,7 +1,7 @@
 import { known } from '../base/assert.ts';
 import type { Course } from '../labs/courses/course.ts';
 import type { LabTest } from '../labs/lab-test/lab-test.ts';
-import type { BugEntry, CatchesOfTest, HintCounts, SelfcheckDocument } from './document.ts';
+import type { BugEntry, CatchesOfTest, SelfcheckDocument } from './document.ts';
 import type { LabBug } from './planted-bug.ts';
 
 /** The page of `labs selfcheck --page`, which shows for every planted bug the tests that catch it. */
@@ -22,8 +22,6 @@ export function selfcheckPage(
     `This page was made by \`${command}\` in ${Math.ceil(seconds / 60)} min, on ${machine}.`,
     '',
     `- Caught: ${summary.asExpected} of ${summary.total} bugs. If any reported property counts: ${summary.caught}.`,
-    `- Hints in these failures: ${describeHints(summary.hints)}.`,
-    `- The same hints if \`labs\` did not know the bug beforehand: ${describeHints(summary.hintsUnlisted)}.`,
     `- False alarms: ${summary.falseAlarms}.`,
     ...references.map(({ id, runs, failures }) => `- Reference \`${id}\`: ${runs} runs, ${failures} failures.`),
     '',
@@ -42,11 +40,6 @@ export function selfcheckPage(
     ...matrix(document.plantedBugs, course.tests),
     ...idle(document.idleTests),
   ].join('\n');
-}
-
-/** Says how many hints are specific, and how many of these are right and wrong. */
-export function describeHints({ right, wrong, general }: HintCounts): string {
-  return `${right} name the broken rule, ${wrong} name another rule, ${general} only say what the property requires`;
 }
 
 /** The rows of the matrix, one per test that caught any bug. */

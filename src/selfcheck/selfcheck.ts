@@ -1,8 +1,6 @@
 import type { CellRunnerOptions } from '../execution/cell-runner.ts';
 import type { Cell } from '../execution/plan.ts';
 import { type CellResult, runCells } from '../execution/run-cells.ts';
-import { type BugSymptoms, bugSymptoms } from '../failures/diagnose/hints/bug-symptoms.ts';
-import { likelyBug } from '../failures/diagnose/hints/hint-for.ts';
 import { type Course, testsOf } from '../labs/courses/course.ts';
 import { type LabTest, partOf } from '../labs/lab-test/lab-test.ts';
 import type { LoadedSubmission } from '../submission/loaded-submission.ts';
@@ -20,16 +18,7 @@ export interface Catch {
   isExpected: boolean;
   /** Number of events until the failure. */
   events: number;
-  /** Absent where only the directed test ran, which is too little for a specific hint. */
-  hints?: {
-    listed: HintVerdict;
-    /** The same for a list of bugs that lacks this one, as it lacks most of what students do. */
-    unlisted: HintVerdict;
-  };
 }
-
-/** The rule that a failure's hint names: the broken one, another one, or none in particular. */
-export type HintVerdict = 'right' | 'wrong' | 'general';
 
 export interface BugReport {
   bug: LabBug;
@@ -71,12 +60,7 @@ export async function checkBug(bug: LabBug, options: SelfcheckOptions): Promise<
     ...seeds.slice(0, partSeeds).flatMap((seed) => others.map((test) => ({ test, seed, variation }))),
   ];
   const results = await runCells({ submission, cells, jobs: 1, bail: false, limits, consoleFd: undefined });
-  const withPart = new Set(seeds.slice(0, partSeeds));
-  const catches = results.flatMap((result) => {
-    const caught = catchOf(bug, result);
-    if (caught === undefined) return [];
-    return withPart.has(caught.seed) ? { ...caught, hints: judgeHints(bug, result, results) } : caught;
-  });
+  const catches = results.flatMap((result) => catchOf(bug, result) ?? []);
   const seedsOf = (wanted: (each: Catch) => boolean) => new Set(catches.filter(wanted).map(({ seed }) => seed)).size;
   const isDirected = ({ test }: Catch) => test === bug.scenario;
   return {
@@ -96,15 +80,6 @@ function catchOf(bug: LabBug, { cell: { test, seed }, run }: CellResult): Catch 
   if (failure === null) return undefined;
   const { property } = failure;
   return { test: test.id, seed, property, isExpected: bug.expected.includes(property), events };
-}
-
-function judgeHints(bug: LabBug, result: CellResult, results: readonly CellResult[]): NonNullable<Catch['hints']> {
-  const judge = (bugs: readonly BugSymptoms[]): HintVerdict => {
-    const named = likelyBug(result, results, bugs);
-    if (named === undefined) return 'general';
-    return named.hint === bug.hint ? 'right' : 'wrong';
-  };
-  return { listed: judge(bugSymptoms()), unlisted: judge(bugSymptoms().filter(({ id }) => id !== bug.id)) };
 }
 
 /** Tells whether a bug is caught as it should be. For a control, that means that nothing fails. */

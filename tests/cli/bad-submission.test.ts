@@ -180,7 +180,6 @@ describe('a submission that misbehaves while it runs fails its test, with the re
         where      at DIR/raft.ts:4:11
         noticed    event 4, at 5 ms of virtual time
         replay     labs replay 2A/initial-election@1 --submission DIR
-        hint       the stack shows where the error comes from; \`labs test --verbose\` shows what the servers printed before it
         seeds      6 of 6 fail: 1, 2, 3, 4, 5, 6
 
       next: labs explain 2A/initial-election@1 --submission DIR   # shows what led to the failure

@@ -13,8 +13,6 @@ test('a planted bug runs against its part; the page says which test caught it, a
   expect(stdout.trim().split('\n').sort().join('\n')).toMatchInlineSnapshot(`
     "
     caught as expected: 1 of 1; false alarms: 0
-    hints if the bug was not known beforehand: 0 name the broken rule, 0 name another rule, 9 only say what the property requires
-    hints: 9 name the broken rule, 0 name another rule, 0 only say what the property requires
     tests that caught none of these bugs: 2A/initial-election
     ✓ R04 self-vote-not-recorded       control: 0 of 1 seeds failed
     ✓ R09 no-step-down                 scenario 1/1, part 1/1"
@@ -31,8 +29,6 @@ test('a planted bug runs against its part; the page says which test caught it, a
     This page was made by \`labs selfcheck R09 R04 --seeds 1 --part-seeds 1 --reference-seeds 0\` in N min, on N cores.
 
     - Caught: 1 of 1 bugs. If any reported property counts: 1.
-    - Hints in these failures: 9 name the broken rule, 0 name another rule, 0 only say what the property requires.
-    - The same hints if \`labs\` did not know the bug beforehand: 0 name the broken rule, 0 name another rule, 9 only say what the property requires.
     - False alarms: 0.
 
     | bug | mistake | its test | caught with | events until the failure | reported properties |
@@ -107,16 +103,6 @@ test('which test caught which bug is there for programs', async () => {
         "asExpected": 1,
         "caught": 1,
         "falseAlarms": 0,
-        "hints": {
-          "general": 0,
-          "right": 0,
-          "wrong": 0,
-        },
-        "hintsUnlisted": {
-          "general": 0,
-          "right": 0,
-          "wrong": 0,
-        },
         "total": 1,
       },
       "version": 1,

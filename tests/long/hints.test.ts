@@ -4,7 +4,7 @@ import { buggyReference, commitsOldTerms } from '../scenario/search/buggy.ts';
 
 const hintOf = (text: string) => /^ {2}hint +([\s\S]*?)\n\n/m.exec(text)?.[1]?.replaceAll(/\n +/g, '\n');
 
-test('a failure names the broken rule and the nearest planted bug, as far as the course wants it', async () => {
+test('a failure names the broken rule and the shortest test that shows it, as far as the course wants it', async () => {
   const args = ['test', '2C', '--seeds', '1', '--submission', buggyReference(commitsOldTerms), '--hints'];
   const [off, rule, scenario] = await Promise.all(['off', 'rule', 'scenario'].map((level) => labs([...args, level])));
   expect(off?.stdout).toContain('FAIL 2C/figure-8-commit');
@@ -15,8 +15,7 @@ test('a failure names the broken rule and the nearest planted bug, as far as the
   expect(hintOf(scenario?.stdout ?? '')).toBe(
     [
       hintOf(rule?.stdout ?? ''),
-      'the same tests fail with a planted bug: a leader may count replicas only for entries of its own term: older ones are committed along with those (Figure 8)',
-      'test for this bug: 2C/figure-8-commit, an entry from an earlier term is not committed by counting replicas (Figure 8)',
+      'the shortest test that violates this property: 2C/figure-8-commit, an entry from an earlier term is not committed by counting replicas (Figure 8)',
     ].join('\n'),
   );
 });

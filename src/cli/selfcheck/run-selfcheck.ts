@@ -14,7 +14,7 @@ import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
 import { isSound, type ReferenceReport, type SelfcheckDocument, selfcheckDocument } from '../../selfcheck/document.ts';
 import { bugsOf } from '../../selfcheck/load-lab-bugs.ts';
 import { loadReference } from '../../selfcheck/load-reference.ts';
-import { describeHints, selfcheckPage } from '../../selfcheck/page.ts';
+import { selfcheckPage } from '../../selfcheck/page.ts';
 import type { LabBug } from '../../selfcheck/planted-bug.ts';
 import { type BugReport, checkBug } from '../../selfcheck/selfcheck.ts';
 import type { Variant } from '../../selfcheck/variant.ts';
@@ -193,9 +193,7 @@ function line(report: BugReport): string {
   const counts = `scenario ${report.scenarioCaughtAsExpected}/${seeds}, part ${report.partCaughtAsExpected}/${seeds}`;
   const others = entry?.properties.filter((property) => !bug.expected.includes(property)) ?? [];
   const aside = others.length === 0 ? '' : chalk.dim(`; also reported: ${others.join(', ')}`);
-  const isMisled = report.catches.some(({ hints }) => hints?.listed === 'wrong');
-  const hint = isMisled ? chalk.dim('; hint of another rule') : '';
-  return `${mark} ${name} ${counts}${aside}${hint}`;
+  return `${mark} ${name} ${counts}${aside}`;
 }
 
 function printSummary({ summary, references, idleTests }: SelfcheckDocument): void {
@@ -206,6 +204,4 @@ function printSummary({ summary, references, idleTests }: SelfcheckDocument): vo
   }
   if (idleTests.length > 0) console.log(`tests that caught none of these bugs: ${idleTests.join(', ')}`);
   console.log(`caught as expected: ${summary.asExpected} of ${summary.total}; false alarms: ${summary.falseAlarms}`);
-  console.log(`hints: ${describeHints(summary.hints)}`);
-  console.log(`hints if the bug was not known beforehand: ${describeHints(summary.hintsUnlisted)}`);
 }

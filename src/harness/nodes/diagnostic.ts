@@ -5,9 +5,10 @@ import { NOTE } from './effects/format.ts';
 export interface Diagnostic {
   /**
    * `warning`: the program has printed it. `standstill`: the program cannot go on. `unplaced`: the same, but the places in
-   * the code are known only in a run that notes them. `exit`: the program has ended itself with an error.
+   * the code are known only in a run that notes them. `exit`: the program has ended itself with an error. `ignored`: the
+   * program has handed over a value that the harness had to drop.
    */
-  kind: 'warning' | 'standstill' | 'unplaced' | 'exit';
+  kind: 'warning' | 'standstill' | 'unplaced' | 'exit' | 'ignored';
   /** One sentence, without a name for the node. */
   message: string;
   actual: string;
@@ -39,7 +40,7 @@ export function diagnosticsIn(notes: string): Diagnostic[] {
 function readDiagnostic(json: string): Diagnostic {
   const { kind, message, actual, hint, stack } = JSON.parse(String(JSON.parse(json)));
   return {
-    kind: kind === 'standstill' || kind === 'unplaced' || kind === 'exit' ? kind : 'warning',
+    kind: ['standstill', 'unplaced', 'exit', 'ignored'].includes(kind) ? kind : 'warning',
     message: String(message),
     actual: String(actual),
     hint: String(hint),

@@ -4,75 +4,75 @@ export const wellFormed: Property = {
   name: 'well-formed messages',
   kind: 'safety',
   statement: 'every line of standard output is a message, and a reply has exactly the fields of its type (Maelstrom)',
-  hint: 'build a new body for each reply: a copy of the request has fields that the reply must not have',
+  hint: 'the reply is a copy of the request, and so has fields that a reply must not have; a field is missing or has another type',
 };
 
 export const answersRequests: Property = {
   name: 'requests are answered',
   kind: 'liveness',
   statement: 'nodes answer the requests of clients (Maelstrom, availability)',
-  hint: 'reply to the sender with its msg_id as in_reply_to, and do not wait for a node that may be partitioned away',
+  hint: 'the reply lacks the request’s msg_id as in_reply_to; the handler waits for a node that is partitioned away',
 };
 
 export const sameEcho: Property = {
   name: 'same echo',
   kind: 'safety',
   statement: 'a node replies to echo with the string that it received (Gossip Glomers, echo)',
-  hint: 'copy the field echo of the request into the reply',
+  hint: 'the field echo of the request is not copied into the reply',
 };
 
 export const distinctIds: Property = {
   name: 'unique ids',
   kind: 'safety',
   statement: 'no id is generated twice, on one node or across nodes (Gossip Glomers, unique ids)',
-  hint: 'build an id from one part that differs between nodes and one that differs between requests',
+  hint: 'an id lacks a part that differs between nodes, or one that differs between requests',
 };
 
 export const nothingInvented: Property = {
   name: 'nothing invented',
   kind: 'safety',
   statement: 'clients read only values that a client has sent',
-  hint: 'keep values as they arrive; in Go, make([]int, n) already holds n zeros before the first append',
+  hint: 'a value is converted on its way; in Go, make([]int, n) already holds n zeros before the first append',
 };
 
 export const reachesAll: Property = {
   name: 'eventual delivery',
   kind: 'liveness',
   statement: 'a value that one node has accepted reaches every node once the network works (Gossip Glomers)',
-  hint: 'forward every new value, and resend it until the receiver acknowledges it',
+  hint: 'a new value is not forwarded; a lost message is not sent again until its receiver acknowledges it',
 };
 
 export const efficientBroadcast: Property = {
   name: 'efficient broadcast',
   kind: 'performance',
   statement: 'messages per operation and latencies stay below the targets (Gossip Glomers, efficient broadcast)',
-  hint: 'use a topology with few hops, and send several values in one message',
+  hint: 'the topology has many hops; each value travels in a message of its own',
 };
 
 export const rightSum: Property = {
   name: 'counter converges',
   kind: 'safety',
   statement: 'in the end every node reads the sum of all additions (Gossip Glomers, counter)',
-  hint: 'count every addition once: change a shared value by compare-and-swap, or keep one count for each node',
+  hint: 'two nodes read and write a shared value without compare-and-swap; an addition that is retried is counted twice',
 };
 
 export const oneLog: Property = {
   name: 'one log for each key',
   kind: 'safety',
   statement: 'each message has a unique offset, and polls return messages in order and without gaps (Maelstrom)',
-  hint: 'assign an offset and store its message atomically, and start a poll at the requested offset',
+  hint: 'assigning an offset and storing its message are not atomic; a poll does not start at the requested offset',
 };
 
 export const isolated: Property = {
   name: 'isolation',
   kind: 'safety',
   statement: 'a transaction executes its operations in order, and satisfies the test’s consistency model (Adya 1999)',
-  hint: 'execute a transaction’s operations in order, and expose only its last write of each key to others',
+  hint: 'a transaction’s operations are executed out of order; others see a write that the same transaction later overwrites',
 };
 
 export const linearizableKeys: Property = {
   name: 'linearizable keys',
   kind: 'safety',
   statement: 'every request takes effect atomically between its invocation and its reply (Herlihy & Wing 1990)',
-  hint: 'a node’s local copy may be stale: order reads in the same way as writes',
+  hint: 'a read is answered from a node’s local copy, which may be stale',
 };

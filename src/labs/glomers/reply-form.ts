@@ -24,7 +24,7 @@ export function expectForm(exchange: Exchange, forms: ReplyForms): void {
   const { node, request, reply } = exchange;
   const form = forms[String(request.type)];
   const fields = Object.entries(form ?? {});
-  const refuse = (problem: string, hint = wellFormed.hint): never => {
+  const refuse = (problem: string, hint?: string): never => {
     const wanted = fields.map(([name, { is }]) => `${name} (${is}) and `).join('');
     throw new PropertyViolated(wellFormed, {
       message: `the reply of ${node.spec.name} to ${typeOf(request)} ${problem}`,

@@ -13,7 +13,7 @@ export const everyCallReturns: Property = {
   name: 'every call returns',
   kind: 'liveness',
   statement: 'a clerk retries until it gets a reply, and then returns (key/value server lab)',
-  hint: 'an RPC fails when its request or its reply is lost: retry after a short pause',
+  hint: 'the clerk does not retry an RPC whose request or reply was lost; it retries forever after a definite answer; it pauses for too long between attempts',
 };
 
 /** A key/value server on one machine and its clients, whichever operations these have. */

@@ -6,7 +6,7 @@ export const oddTexts = defineKvappendTest({
   name: 'kvappend/odd-texts',
   title: 'any string works as a key or value, and the same string may be appended twice',
   property: oneAtATime,
-  hint: 'detect a duplicate by its request number, not by its key and value; an empty value is a value like any other',
+  hint: 'a duplicate is recognized by its key and value, not by its request number; an empty value is taken for a missing one',
   isExtra: true,
   minimum: { operations: 3 * ODD_TEXTS.length },
   async run({ cluster }) {

@@ -4,7 +4,7 @@ export const mutualExclusion: Property = {
   name: 'mutual exclusion',
   kind: 'safety',
   statement: 'at most one client holds a lock (key/value server lab)',
-  hint: 'acquire the lock by a put with the version at which you saw it free; only OK means that you hold it, and after ErrMaybe the value tells who does',
+  hint: 'the put does not use the version at which the lock was seen free; ErrMaybe is taken for success; two clients write the same value into the lock; release() frees another client’s lock',
 };
 
 export const locksAreFree: Property = {
@@ -17,5 +17,5 @@ export const memoryless: Property = {
   name: 'no memory of clients',
   kind: 'performance',
   statement: 'the server’s memory does not grow with the number of clients (key/value server lab)',
-  hint: 'versions make a table of clients unnecessary: a duplicate put carries a stale version',
+  hint: 'the server keeps something for each client or request, although the version alone identifies a duplicate put',
 };

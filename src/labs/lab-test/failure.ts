@@ -12,8 +12,13 @@ export interface Property {
   kind: PropertyKind;
   /** In words, with the source: `at most one leader per term (Raft §5.2)`. */
   statement: string;
-  /** The rule to look at when the property does not hold. Absent where many mistakes break it: the run must show which. */
+  /** The usual causes of a violation, with semicolons between them. Absent where there are too many: the run must show which. */
   hint?: string;
+}
+
+/** The hint of a failure whose run does not show its cause. */
+export function usualCauses(causes: string | undefined): string {
+  return causes === undefined ? '' : `Usual causes: ${causes}`;
 }
 
 /** Names of the two properties that the harness checks in every test. */
@@ -25,8 +30,10 @@ export interface FailureDetails {
   message: string;
   expected: string;
   actual: string;
-  /** A closer hint than the property's own. */
+  /** Advice that follows from what the check has seen. Absent: the failure lists its usual causes. */
   hint?: string | undefined;
+  /** Present if the test waited in vain because of a value that the submission gave it. */
+  cause?: 'ignored-value';
   /** Places in the submission's bundle. */
   stack?: string;
   /** The steps that show the violation, in the order of time, where they are known. */
@@ -58,5 +65,15 @@ export class Inconclusive extends Error {
     super(message);
     this.property = property;
     this.details = details;
+  }
+}
+
+/** Runs a check that several labs share. Its violations get the usual causes of one lab. */
+export function withCauses(causes: ReadonlyMap<Property, string>, check: () => void): void {
+  try {
+    check();
+  } catch (error) {
+    if (!(error instanceof PropertyViolated && causes.has(error.property))) throw error;
+    throw new PropertyViolated(error.property, { ...error.details, hint: usualCauses(causes.get(error.property)) });
   }
 }

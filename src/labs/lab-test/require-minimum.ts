@@ -18,7 +18,6 @@ const enoughHappened: Property = {
   name: 'enough happened',
   kind: 'vacuous',
   statement: 'a test counts only if enough happened for it to be able to fail',
-  hint: 'no rule was broken, but too little happened for a verdict: another seed may get one',
 };
 
 /**
@@ -34,7 +33,7 @@ export function requireMinimum(minimums: readonly Minimum[]): void {
   if (owedTo !== undefined) throw new PropertyViolated(owedTo, { message: `there were too few ${what}`, ...details });
   throw new Inconclusive(enoughHappened, 'the run exercised too little for a verdict', {
     ...details,
-    hint: enoughHappened.hint,
+    hint: 'no rule was broken, but too little happened for a verdict: another seed may get one',
   });
 }
 

@@ -8,7 +8,7 @@ export interface TestDefinition {
   /** The name in the course's suite, without `Test` and the part, where ours is another one: `CrashWorker`. */
   goName?: string;
   property: Property;
-  /** A closer hint than the property's own. */
+  /** The usual causes in this test's scenario, in place of the property's own. */
   hint?: string;
   /** Does the network lose and delay messages from the start? */
   isUnreliable?: boolean;

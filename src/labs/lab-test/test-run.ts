@@ -17,8 +17,11 @@ export type RunStatus =
   | 'oom'
   | 'harness-error';
 
-/** Causes of a failure that its kind does not tell. `nondeterministic`: another run with the same seed ended differently. */
-export const FAILURE_CAUSES = [...END_CAUSES, 'nondeterministic'] as const;
+/**
+ * Causes of a failure that its kind does not tell. `nondeterministic`: another run with the same seed ended differently.
+ * `ignored-value`: the test waited in vain because of a value that the submission gave it, which the failure names.
+ */
+export const FAILURE_CAUSES = [...END_CAUSES, 'nondeterministic', 'ignored-value'] as const;
 
 /** The texts are for people, and may be reworded: whatever decides something reads the other fields. */
 export interface RunFailure {

@@ -3,6 +3,13 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { HeldUp } from './lab-test.ts';
 import type { RunFailure } from './test-run.ts';
 
+/** The state of a test when it failed. */
+export interface Circumstances {
+  heldUp?: readonly HeldUp[] | undefined;
+  /** Number of the commands that have been applied. */
+  commits?: number;
+}
+
 /** Warnings shown of a failure: all servers run the same code. */
 const WARNINGS_MAX = 3;
 
@@ -13,7 +20,7 @@ const WARNINGS_MAX = 3;
 export function withDiagnostics(
   failure: RunFailure,
   diagnostics: readonly (Diagnostic & { node: SimNode })[],
-  heldUp: readonly HeldUp[] = [],
+  { heldUp = [], commits = 0 }: Circumstances = {},
 ): RunFailure {
   const standstills = diagnostics.filter(({ kind }) => kind === 'standstill');
   const excuseOf = (node: SimNode) => heldUp.find((held) => held.node === node)?.text;
@@ -36,14 +43,18 @@ export function withDiagnostics(
       ...failure,
       actual: `${failure.actual}\n${excuseOf(excused.node)}, and meanwhile, on ${excused.node.spec.name}, ${excused.message}`,
     };
-  const warnings = diagnostics.filter(({ kind }) => kind === 'warning');
-  const first = warnings.find(({ hint }) => hint !== '') ?? warnings[0];
+  const ignored = failure.kind === 'liveness' ? diagnostics.find(({ kind }) => kind === 'ignored') : undefined;
+  // Some solutions mark their no-op entries as invalid on purpose. Their commands are applied.
+  if (ignored !== undefined && commits === 0)
+    return { ...failure, cause: 'ignored-value', actual: `${failure.actual}\n${ignored.message}`, hint: ignored.hint };
+  const warnings = diagnostics.filter((each) => each.kind === 'warning' || each === ignored);
+  const first = warnings.find(({ kind, hint }) => kind === 'warning' && hint !== '') ?? warnings[0];
   if (first === undefined || failure.kind === 'crash' || failure.kind === 'harness') return failure;
   const lines = [...new Set(warnings.map(({ message }) => message))].slice(0, WARNINGS_MAX);
   return {
     ...failure,
     actual: [failure.actual, ...lines].join('\n'),
-    hint: first.hint || failure.hint,
+    hint: (first !== ignored && first.hint) || failure.hint,
     stack: failure.stack || first.stack,
   };
 }

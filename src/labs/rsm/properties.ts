@@ -18,5 +18,5 @@ export const replicasAgree: Property = {
   name: 'replicas agree',
   kind: 'safety',
   statement: 'every replica executes every committed request, once and in log order (replicated state machine lab)',
-  hint: 'call doOp() for every entry that Raft delivers, on followers too, even if no request is waiting for it; after a restart, restore the snapshot first',
+  hint: 'doOp() is skipped on followers, or for entries that no request waits for; the snapshot is not restored after a restart; an entry is executed twice',
 };

@@ -10,7 +10,7 @@ export const onlyLeadersSend: Property = {
   name: 'only leaders send entries',
   kind: 'safety',
   statement: 'only the leader of a term sends AppendEntries and InstallSnapshot with that term (Raft, Figure 2)',
-  hint: 'check that the server is still leader in the same critical section that fills in the arguments',
+  hint: 'a server checks that it is leader, releases the lock, and then fills in the RPC’s arguments from a later term',
 };
 
 export const serversKeepUp: Property = {
@@ -23,14 +23,14 @@ export const voteOnce: Property = {
   name: 'one vote per term',
   kind: 'safety',
   statement: 'a server votes for at most one candidate in a term, even across restarts (Raft §5.2)',
-  hint: 'grant a vote only if votedFor is null or this candidate, and persist currentTerm and votedFor before replying (Figure 2, RequestVote)',
+  hint: 'votedFor is not set or not checked; it is cleared although the term stays the same; it is not persisted before the reply (Figure 2, RequestVote)',
 };
 
 export const leaderNeedsMajority: Property = {
   name: 'leader needs a majority',
   kind: 'safety',
   statement: 'a server that cannot reach a majority does not become leader (Raft §5.2)',
-  hint: 'a candidate wins with votes from a majority of all servers, not of the reachable ones (Figure 2, Rules for Servers)',
+  hint: 'the majority is miscalculated, or leaves out unreachable servers; a vote is counted twice, or in a later term; a deposed leader does not step down (Figure 2, Rules for Servers)',
 };
 
 export const leaderElection: Property = {
@@ -43,7 +43,7 @@ export const termMonotonic: Property = {
   name: 'term monotonicity',
   kind: 'safety',
   statement: 'a server’s term never decreases, even across restarts (Raft §5.1)',
-  hint: 'currentTerm only increases, and is persisted before any message that carries it (Figure 2, State)',
+  hint: 'the term of a stale request or reply is adopted; currentTerm is not persisted before a message carries it (Figure 2, State)',
 };
 
 export const stateMachineSafety: Property = {
@@ -56,26 +56,26 @@ export const applyOrder: Property = {
   name: 'apply order',
   kind: 'safety',
   statement: 'a server applies every index once, in order, starting after its snapshot (Raft §5.3)',
-  hint: 'deliver every committed index once, from a single loop; snapshots go through the same loop, each with the data for its index (Figure 2, All Servers)',
+  hint: 'several goroutines deliver entries or snapshots at once; lastApplied is off by one, or wrong after a snapshot or a restart (Figure 2, All Servers)',
 };
 
 export const persistBeforeReply: Property = {
   name: 'persist before reply',
   kind: 'safety',
   statement: 'term, vote and entries are on stable storage before a reply depends on them (Figure 2, State)',
-  hint: 'call persist after changing currentTerm, votedFor or log and before returning from the handler (Figure 2, State)',
+  hint: 'one path through a handler changes currentTerm, votedFor or the log, and replies without persisting (Figure 2, State)',
 };
 
 export const commitBeforeReply: Property = {
   name: 'commit before reply',
   kind: 'safety',
   statement: 'a write returns only after an entry committed since its call has been applied (Raft §8)',
-  hint: 'start() only appends the operation to the log: wait until Raft delivers that operation (not a different one at its index), apply it, and only then reply; a clerk retries until it gets such a reply; an operation is a duplicate only if the same client, identified by a random id, has had this request number applied',
+  hint: 'a server replies when start() returns, or when a different entry is applied at that index; two clerks have the same id, so a new request is taken for a duplicate; a clerk gives up and returns',
 };
 
 export const replication: Property = {
   name: 'replication',
   kind: 'liveness',
   statement: 'any majority of the servers can serve everything that was acknowledged (Raft §2)',
-  hint: 'every server applies every committed entry to its own state; a clerk stores no data, and tries the servers in turn until a leader replies',
+  hint: 'only the leader applies entries to its state; the clerk keeps data itself, or does not try the other servers',
 };

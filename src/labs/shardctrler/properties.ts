@@ -11,49 +11,49 @@ export const membership: Property = {
   name: 'membership',
   kind: 'safety',
   statement: 'a configuration has exactly the groups that have joined and not left, with the servers they joined with',
-  hint: 'a join or leave may name several groups; build every configuration from a deep copy of the previous one: a shared group map changes old configurations too',
+  hint: 'only one of several groups in a join or leave is handled; a new configuration shares its map of groups with the previous one',
 };
 
 export const everyShardServed: Property = {
   name: 'every shard is served',
   kind: 'safety',
   statement: 'every shard belongs to a group of its configuration, and to gid 0 only while there is no group',
-  hint: 'consider the last group leaving, the first one joining, and more groups than shards',
+  hint: 'rebalancing misses a special case: the last group leaves, the first one joins, or there are more groups than shards',
 };
 
 export const balance: Property = {
   name: 'balance',
   kind: 'safety',
   statement: 'after a join or leave no group has two shards more than another (shard controller lab)',
-  hint: 'with S shards and G groups every group gets ⌊S/G⌋ or ⌈S/G⌉ of them, groups without any shard so far included',
+  hint: 'groups that have no shard yet are not counted; the remainder of shards ÷ groups goes to a single group',
 };
 
 export const minimalTransfer: Property = {
   name: 'minimal transfer',
   kind: 'performance',
   statement: 'a join or leave moves as few shards as balance allows (shard controller lab)',
-  hint: 'start from the current assignment: move only the shards of groups that left, and those beyond a group’s share',
+  hint: 'shards are assigned from scratch; the larger shares do not go to the groups that already have the most shards',
 };
 
 export const exactPlacement: Property = {
   name: 'exact placement',
   kind: 'safety',
   statement: 'a move assigns that shard to that group, and nothing else changes',
-  hint: 'move() creates a new configuration and does not rebalance',
+  hint: 'move() rebalances afterwards; move() changes the latest configuration instead of creating a new one',
 };
 
 export const exactlyOnce: Property = {
   name: 'exactly once',
   kind: 'safety',
   statement: 'each join, leave and move creates one configuration, however often its request arrives',
-  hint: 'number the clerk’s requests and retry with the same number; servers remember each clerk’s last applied number, check it when an entry is applied (not only when a request arrives), and include it in any snapshot',
+  hint: 'a retry gets a new request number; duplicates are detected when a request arrives, but not when its entry is applied; the duplicate table is missing from the snapshot',
 };
 
 export const immutableHistory: Property = {
   name: 'immutable history',
   kind: 'safety',
   statement: 'every configuration can be queried by its number forever, unchanged, even after restarts',
-  hint: 'every configuration is a separate copy, and all are part of the replicated state; a server may be behind, so queries by number go through the log too',
+  hint: 'configurations share a map, so a later change alters an earlier one; a server that is behind answers a query without going through the log',
 };
 
 export const queryBeyond: Property = {
@@ -61,19 +61,19 @@ export const queryBeyond: Property = {
   kind: 'safety',
   statement:
     'a query for −1, or for a number that does not exist yet, returns the latest configuration (shard controller lab)',
-  hint: 'compare the number with the latest one when the query is applied',
+  hint: 'the requested number is compared with the latest configuration before the query’s entry is applied; −1 or a number that is too large is not handled',
 };
 
 export const replicaAgreement: Property = {
   name: 'replica agreement',
   kind: 'safety',
   statement: 'all controller replicas derive the same configurations from the same log',
-  hint: 'rebalancing must be deterministic: sort gids and break ties by gid, never by map iteration order or at random',
+  hint: 'rebalancing depends on map iteration order or on random numbers; ties between groups are not broken by gid',
 };
 
 export const freshQueries: Property = {
   name: 'linearizability of queries',
   kind: 'safety',
   statement: 'a query for the latest configuration sees every change that completed before it began',
-  hint: 'a deposed leader must not answer: put queries through the log too, or confirm leadership first (lecture 7)',
+  hint: 'a deposed leader answers a query from its own state, without going through the log (lecture 7)',
 };

@@ -11,26 +11,26 @@ export const shardsAreSpread: Property = {
   name: 'shards are spread',
   kind: 'safety',
   statement: 'only its own group serves a shard: while that group is down, requests for its keys wait (sharding lab)',
-  hint: 'a server answers only for shards that its group’s configuration assigns to it',
+  hint: 'a group answers for a shard that it does not own; the clerk sends every key to the same group',
 };
 
 export const unaffectedShards: Property = {
   name: 'unaffected shards stay available',
   kind: 'liveness',
   statement: 'a migration delays only the shards that it moves (sharding lab, challenge 2)',
-  hint: 'keep a state per shard: serve those that stay, and each that arrives as soon as it has arrived',
+  hint: 'a group stops serving all shards while one of them moves; a shard that has arrived waits for the others',
 };
 
 export const shardDeletion: Property = {
   name: 'shards are deleted',
   kind: 'performance',
   statement: 'a group keeps no data of a shard that it has migrated away (sharding lab, challenge 1)',
-  hint: 'once the new owner has committed the shard, delete it through the log, including its duplicate table',
+  hint: 'the old owner keeps a shard’s keys after the new owner has them; the deletion does not go through the log, so followers and snapshots keep them',
 };
 
 export const handoverSafety: Property = {
   name: 'safe handover',
   kind: 'safety',
   statement: 'a shard is never lost in transit: its old owner keeps it until the new one has committed it',
-  hint: 'the receiver acknowledges a shard only when its log entry is applied, and the sender deletes it only then; a leader that has only called start() may lose the entry',
+  hint: 'the new owner acknowledges a shard before its log entry is applied; the old owner deletes the shard before that acknowledgment',
 };

@@ -19,7 +19,7 @@ test('a write that is applied twice: which one, which get shows it, and where to
       clerk 0: append("k", "x 0 y"), called at 440.112 ms, returned at 1118.121 ms
       clerk 0: get("k") → "x start yx 0 yx 0 y", called at 1118.122 ms, returned at 1126.211 ms",
       "expected": "each appended string appears in the value exactly once",
-      "hint": "a clerk numbers its operations and reuses the number on a retry; servers keep each client’s last number in a duplicate table, check it when an entry is applied (not only when a request arrives), and include it in the snapshot",
+      "hint": "Usual causes: a retry gets a new request number; duplicates are detected when a request arrives, but not when its entry is applied; the duplicate table is missing from the snapshot",
       "message": "an append took effect twice",
     }
   `);
@@ -60,7 +60,7 @@ test('a shard that changes hands without its duplicate detection: the hint is ab
       clerk 1: append("2", "x retried 0 y"), called at 799.749 ms, returned at 1074.12 ms
       clerk 6: get("2") → "zzx2yx retried 0 yx retried 0 y", called at 2994.51 ms, returned at 3002.056 ms",
       "expected": "each appended string appears in the value exactly once",
-      "hint": "the duplicate table belongs to the shard: migrate it with the data; and a clerk reuses the request number when it retries at another group",
+      "hint": "Usual causes: the duplicate table does not migrate with the shard; the clerk takes a new request number when it retries at another group",
       "message": "an append took effect twice",
     }
   `);

@@ -177,6 +177,6 @@ test('a failure tells the whole story', async () => {
     "the map task of an unresponsive worker was not reassigned
     within 20 s another worker starts 'a-winter-in-the-observatory.txt'
     only worker 0 had it, since 1017 ms
-    record when a task was assigned, and reassign it if it is not reported complete within ten seconds"
+    Usual causes: a task is not reassigned ten seconds after it was assigned; a finished task is not reported, or its report is not counted; idle workers exit while another worker’s task may still fail"
   `);
 });

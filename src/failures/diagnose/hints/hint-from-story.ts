@@ -18,7 +18,7 @@ export function hintFromStory(
 ): string {
   const mistake = keyEvents.find(({ role }) => role === 'mistake');
   // A program that has named the place where it is stuck knows more than its messages show.
-  if (mistake === undefined || failure.stack !== '') return failure.hint;
+  if (mistake === undefined || failure.stack !== '' || failure.cause === 'ignored-value') return failure.hint;
   const seen = `at ${showNumber(run.step(mistake.event)?.atMs ?? 0)} ms, ${shownLine(mistake.text, SEEN_CHARS_MAX)}`;
   if (mistake.rule === undefined) return failure.hint || seen;
   const rule = RULES[mistake.rule];

@@ -105,7 +105,8 @@ export const findMistake: MistakeDetector = (run, failure) =>
   firstOf(speaksMaelstrom(run) ? [] : detectorsOf(failure), (find) => find(run, failure));
 
 /** The detectors that may explain a failure; none where only its checker can. */
-export function detectorsOf({ kind, property }: Pick<ToldFailure, 'kind' | 'property'>): readonly MistakeDetector[] {
+export function detectorsOf({ kind, property, cause }: ToldFailure): readonly MistakeDetector[] {
+  if (cause === 'ignored-value') return [];
   if (kind === 'vacuous') return [deposesItself, electionStorm];
   const own = DETECTORS[property] ?? [];
   // A test that runs out of time names the property that it is about, which need not be broken.

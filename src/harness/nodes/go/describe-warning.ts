@@ -19,11 +19,19 @@ const USED_REPLY = /^labgob warning: Decoding into a non-default variable\/field
 /** Many solutions that use a reply twice fail for another reason, so this does not take the place of the hint. */
 const NEW_REPLY = ': a field sent as its zero value keeps its old value, so use a new reply for every call';
 
+/** The warning of `src/sdk/go/labrpc/apply-msg.go`. */
+const IGNORED = /^labs warning: (an ApplyMsg .*)/;
+const VALID_APPLY =
+  'a service takes a command only from an ApplyMsg with CommandValid: true and a CommandIndex, which starts at 1';
+
 export function isWarning(line: string): boolean {
-  return USED_REPLY.test(line) || WARNINGS.some(([pattern]) => pattern.test(line));
+  return IGNORED.test(line) || USED_REPLY.test(line) || WARNINGS.some(([pattern]) => pattern.test(line));
 }
 
 export function describeWarning(line: string): Diagnostic {
+  const [, ignored] = IGNORED.exec(line) ?? [];
+  if (ignored !== undefined)
+    return { kind: 'ignored', message: ignored, actual: ignored, hint: VALID_APPLY, stack: '' };
   const hint = WARNINGS.flatMap(([pattern, advise]) => {
     const match = pattern.exec(line);
     return match === null ? [] : [advise(...match.slice(1))];

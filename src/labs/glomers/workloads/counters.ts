@@ -54,7 +54,7 @@ function expectSum({ history, router }: Scene, reads: readonly Exchange[]): void
     message: right === undefined ? 'no node reads the sum of the additions' : 'the nodes end with different counters',
     expected: `every node reads ${formatSums(history)}, ${RECOVERY_MS / 1_000} s after the last addition`,
     actual: reads.map(({ node, reply }) => `${node.spec.name} reads ${reply.value}`).join(', '),
-    hint: right === undefined && !router.sent?.some(({ isLost }) => isLost) ? rightSum.hint : behind,
+    hint: right === undefined && !router.sent?.some(({ isLost }) => isLost) ? undefined : behind,
     evidence: shownClash([...succeeded(history, 'add').slice(-1), ...(right === undefined ? [] : [right]), wrong]),
   });
 }

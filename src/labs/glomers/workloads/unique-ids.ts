@@ -31,7 +31,7 @@ function givenTwice(first: Exchange, second: Exchange): PropertyViolated {
     actual: `${formatValue(id)} was generated ${one}, and ${other}`,
     hint: isLong
       ? 'send long ids as strings: a number beyond 53 bits loses its last digits in JavaScript, and in the Go library’s Reply'
-      : distinctIds.hint,
+      : undefined,
     evidence: shownClash([first, second]),
   });
 }

@@ -11,7 +11,7 @@ export const rightErrors: Property = {
   kind: 'safety',
   statement:
     'a put returns ErrVersion if the key has a different version, and ErrNoKey if the key does not exist and the put’s version is not 0 (key/value server lab)',
-  hint: 'a put with version 0 creates the key; otherwise return ErrNoKey for a missing key, and ErrVersion for a version mismatch',
+  hint: 'a put with version 0 does not create the key; ErrNoKey (the key is missing) and ErrVersion (the version differs) are mixed up; the clerk changes the server’s answer',
 };
 
 export const maybeAfterRetry: Property = {
@@ -19,12 +19,12 @@ export const maybeAfterRetry: Property = {
   kind: 'safety',
   statement:
     'a clerk returns ErrVersion only if the put certainly had no effect, and otherwise ErrMaybe (key/value server lab)',
-  hint: 'if an earlier attempt got no reply, it may be the cause of the ErrVersion: return ErrMaybe then, and ErrVersion only if the first attempt got it',
+  hint: 'the clerk returns ErrVersion from a retry, although an earlier attempt may have been executed: that case is ErrMaybe',
 };
 
 export const knownOutcome: Property = {
   name: 'ErrMaybe only when in doubt',
   kind: 'safety',
   statement: 'a clerk returns ErrMaybe only if a retry was rejected with ErrVersion (key/value server lab)',
-  hint: 'retry until there is a reply; return OK for OK, even on a retry, and ErrVersion if the first attempt got it',
+  hint: 'the clerk returns ErrMaybe although its first attempt got ErrVersion, or a retry got OK; it gives up when an RPC fails',
 };

@@ -16,7 +16,7 @@ export const lateConfirmation = defineKvTest({
   name: 'kvraft/service/late-confirmation',
   title: 'a deposed leader does not serve stale reads after delayed AppendEntries replies',
   property: freshReads,
-  hint: 'put gets through the log too: a majority that once acknowledged an entry may have a new leader by now, so a lease counts from when the entry was sent',
+  hint: 'a get is answered without going through the log; a lease counts from when an acknowledgment arrived, not from when the entry was sent',
   servers: 3,
   isExtra: true,
   faults: ['followers’ replies to the leader delayed by 3 s, until there is a new leader', 'leader partitioned away'],

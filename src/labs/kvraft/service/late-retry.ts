@@ -12,7 +12,7 @@ export const lateRetry = defineKvTest({
   name: 'kvraft/service/late-retry',
   title: 'a retry is still detected as a duplicate after many other clients have written',
   property: exactlyOnce,
-  hint: 'keep every client’s last request number forever: there is no bound on how long a client retries, or on how many others write meanwhile',
+  hint: 'a client’s entry in the duplicate table expires or is evicted while that client still retries',
   servers: 3,
   isExtra: true,
   faults: ['replies to a client lost, then all messages to and from that client for 18 s'],

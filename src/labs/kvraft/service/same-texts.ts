@@ -1,6 +1,7 @@
 import type { KvClerk } from '../../key-value/kv-clerk.ts';
 import { wholeValues } from '../../key-value/properties.ts';
 import { readWithoutMinorities } from '../../key-value/read-without-minorities.ts';
+import { usualCauses } from '../../lab-test/failure.ts';
 import type { KvCluster } from '../cluster.ts';
 import { defineKvTest } from '../define-kv-test.ts';
 
@@ -8,11 +9,11 @@ const ROUNDS = 3;
 
 const REPEATED = {
   message: 'a string that a client wrote a second time is missing',
-  hint: 'detect a duplicate by client id and request number, not by what it writes',
+  hint: usualCauses('a duplicate is recognized by what it writes, not by client id and request number'),
 };
 const EMPTY = {
   message: 'a put of the empty string did not replace the value',
-  hint: 'an empty string is a value like any other: do not treat it as a missing one',
+  hint: usualCauses('an empty string is taken for a missing value'),
 };
 
 export const sameTexts = defineKvTest({

@@ -15,7 +15,7 @@ export const lostLockReplies = defineLockTest({
   name: 'kvsrv/lock-lost-replies',
   title: 'lock: acquiring and releasing work when replies are lost',
   property: mutualExclusion,
-  hint: 'a put that returns ErrMaybe may have succeeded: the key’s value tells who holds the lock',
+  hint: 'ErrMaybe from a put is taken for success or for failure, without reading the key again to see who holds the lock',
   isExtra: true,
   faults: ['the server’s replies lost for one client after another, while requests still arrive'],
   minimum: { uses: USES_MIN, faults: { cut: 2 * TURNS } },

@@ -8,7 +8,7 @@ export const reliableNested = defineLockTest({
   name: 'kvsrv/reliable-nested',
   title: 'lock: one client, two locks',
   property: locksAreFree,
-  hint: 'two locks have different names, and so different keys',
+  hint: 'locks with different names use the same key',
   minimum: { uses: 10 },
   async run({ cluster }) {
     const [client, other] = [cluster.newClient(), cluster.newClient()];

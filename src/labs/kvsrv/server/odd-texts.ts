@@ -8,7 +8,7 @@ export const oddTexts = defineKvsrvTest({
   name: 'kvsrv/odd-texts',
   title: 'any string works as a key or value: empty, __proto__, multi-line',
   property: wholeValues,
-  hint: 'if you keep values in a plain object, beware of inherited keys such as __proto__; an empty value is a value like any other',
+  hint: 'an empty value is taken for a missing key; in TypeScript, a plain object stands in for a Map, and has inherited keys such as __proto__',
   isExtra: true,
   minimum: { operations: 3 * ODD_TEXTS.length },
   async run({ cluster }) {

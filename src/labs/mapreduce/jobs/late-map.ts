@@ -12,7 +12,7 @@ export const lateMap = defineMapReduceTest({
   name: 'mapreduce/late-map',
   title: 'a straggler’s map output does not corrupt the files that reduce tasks are reading',
   property: sequentialEquivalence,
-  hint: 'write intermediate files under a temporary name, and rename them when they are complete: a reduce task may be reading them',
+  hint: 'a map task that runs a second time rewrites its intermediate files in place while a reduce task reads them; a late report is counted twice',
   application: 'wc',
   isExtra: true,
   faults: ['three map tasks stalled until other workers have redone them and read their output'],

@@ -13,7 +13,7 @@ export const lateReport = defineMapReduceTest({
   name: 'mapreduce/late-report',
   title: 'a straggler’s late report of a map task does not complete a reduce task',
   property: sequentialEquivalence,
-  hint: 'a completion report must name the task’s phase: map tasks and reduce tasks use the same numbers',
+  hint: 'a late report of a map task is taken for that of the reduce task with the same number; a task that is reported twice is counted twice',
   application: 'wc',
   isExtra: true,
   faults: [

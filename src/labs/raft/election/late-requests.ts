@@ -18,7 +18,7 @@ export const lateRequests = defineRaftTest({
   name: 'raft/election/late-requests',
   title: 'a RequestVote with a stale term is rejected',
   property: voteOnce,
-  hint: 'reject a RequestVote from an earlier term before looking at anything else: votedFor says nothing about that term (Figure 2, RequestVote, receiver 1)',
+  hint: 'a RequestVote from an earlier term is granted, or changes votedFor (Figure 2, RequestVote, receiver rule 1)',
   servers: 3,
   isExtra: true,
   faults: [

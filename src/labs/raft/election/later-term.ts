@@ -20,7 +20,7 @@ export const laterTerm = defineRaftTest({
   name: 'raft/election/later-term',
   title: 'a leader or candidate steps down when an RPC reply has a higher term',
   property: leaderElection,
-  hint: 'replies carry a term too: a server that sees a higher one in a RequestVote or AppendEntries reply adopts it and becomes a follower (Figure 2, All Servers)',
+  hint: 'a higher term in a reply to RequestVote or AppendEntries is ignored; a rejection does not carry the receiver’s term (Figure 2, All Servers)',
   servers: 3,
   isExtra: true,
   faults: [

@@ -17,7 +17,7 @@ export const oneVoter = defineRaftTest({
   name: 'raft/election/one-voter',
   title: 'duplicate and delayed votes from one server do not add up to a majority',
   property: leaderNeedsMajority,
-  hint: 'count voters, not replies: a retried RequestVote may be granted twice, and a vote from an earlier term does not count (§5.2)',
+  hint: 'a candidate counts replies instead of voters, although a retried RequestVote may be granted twice; it counts a vote from an earlier term (Raft §5.2)',
   servers: 5,
   isExtra: true,
   faults: [

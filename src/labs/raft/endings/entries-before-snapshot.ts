@@ -1,6 +1,7 @@
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import { background } from '../../lab-test/background.ts';
 import type { Ending } from '../../lab-test/ending.ts';
+import { usualCauses } from '../../lab-test/failure.ts';
 import { loseAnswersTo } from '../../servers/lose-answers.ts';
 import type { RaftCluster } from '../cluster.ts';
 import { catchUp } from '../properties.ts';
@@ -54,7 +55,9 @@ export async function entriesBeforeSnapshot(cluster: RaftCluster, ending: Ending
         message: `${follower.spec.name} accepts no more entries since its snapshot got ahead of the leader’s`,
         expected: `${follower.spec.name} applies index ${due + 1}, as ${other.spec.name} has`,
         actual: `it did not within ${PATIENTLY.withinMs / 1000} s`,
-        hint: 'if prevLogIndex falls within your snapshot, skip the entries that it covers and append the rest, or tell the leader where your log begins (Raft §7)',
+        hint: usualCauses(
+          'a follower rejects an AppendEntries whose prevLogIndex falls within its snapshot, instead of skipping the entries that the snapshot covers or telling the leader where its log begins (Raft §7)',
+        ),
       });
     }
     release();

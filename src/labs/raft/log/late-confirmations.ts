@@ -12,7 +12,7 @@ export const lateConfirmations = defineRaftTest({
   name: 'raft/log/late-confirmations',
   title: 'a leader ignores AppendEntries replies from an earlier term',
   property: commitNeedsMajority,
-  hint: 'ignore replies to RPCs sent in an earlier term: when a reply arrives, compare the request’s term with currentTerm; the follower may have overwritten those entries since',
+  hint: 'a reply to an AppendEntries from an earlier term updates matchIndex, although the follower may have overwritten those entries since',
   servers: 5,
   isExtra: true,
   faults: [

@@ -11,7 +11,7 @@ export const oneFollower = defineRaftTest({
   name: 'raft/log/one-follower',
   title: 'repeated acknowledgments from one follower do not add up to a majority',
   property: commitNeedsMajority,
-  hint: 'count servers, not replies: an entry is committed when matchIndex of a majority has reached it, and one follower may acknowledge it several times (Figure 2, Leaders)',
+  hint: 'the leader counts replies instead of servers, although one follower may acknowledge an entry several times; the majority is miscalculated (Figure 2, Leaders)',
   servers: 5,
   isExtra: true,
   faults: ['a leader reaches one follower only', 'two in three replies delayed by up to 2.2 s'],

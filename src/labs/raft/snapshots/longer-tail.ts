@@ -15,7 +15,7 @@ export const longerTailThanSnapshot = defineRaftTest({
   name: 'raft/snapshots/longer-tail',
   title: 'a server with many stale entries installs a snapshot, and sends it on as leader',
   property: agreement,
-  hint: 'whether a snapshot is new depends on commitIndex, not on the log’s length: uncommitted entries beyond it may have to be discarded (Figure 13, receiver 6 and 7)',
+  hint: 'a follower ignores a snapshot because its log is longer, although those entries are uncommitted and conflict with it (Figure 13, receiver rules 6 and 7)',
   servers: 5,
   takesSnapshots: true,
   isExtra: true,

@@ -24,7 +24,7 @@ export const overtakenSnapshot = defineRaftTest({
   name: 'raft/snapshots/overtaken-snapshot',
   title: 'InstallSnapshot keeps acknowledged entries that follow the snapshot',
   property: leaderCompleteness,
-  hint: 'if the log contains the snapshot’s last entry, keep the entries after it: they may have been acknowledged (Figure 13, receiver 6)',
+  hint: 'InstallSnapshot discards acknowledged entries that follow the snapshot’s last entry (Figure 13, receiver rule 6)',
   servers: 3,
   takesSnapshots: true,
   isExtra: true,

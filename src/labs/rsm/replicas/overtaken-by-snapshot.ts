@@ -8,7 +8,7 @@ export const overtakenBySnapshot = defineRsmTest({
   name: 'kvraft1/snapshots/overtaken-by-snapshot',
   title: 'requests at a deposed leader return when a snapshot replaces their entries',
   property: submissionsReturn,
-  hint: 'a snapshot from the leader replaces the state, and must wake the requests whose indices it covers: their entries will never be delivered',
+  hint: 'a request waits for an index that an installed snapshot covers, so its entry is never delivered; the snapshot is not restored',
   isExtra: true,
   maxRaftState: 1_000,
   faults: ['leader partitioned with pending requests until the others have trimmed their logs'],

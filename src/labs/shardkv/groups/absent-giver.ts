@@ -11,7 +11,7 @@ export const absentGiver = defineShardKvTest({
   name: 'shardkv/absent-giver',
   title: 'a group does not serve a shard until its data has arrived',
   property: handoverSafety,
-  hint: 'serve a shard only after its data has arrived, however long that takes: nobody else has it',
+  hint: 'a group serves a shard before its data has arrived, or gives up waiting for it',
   isExtra: true,
   faults: ['the shards’ old owner is down when a new group joins'],
   minimum: { operations: 4 * KEYS, faults: { crash: 3, restart: 3 } },

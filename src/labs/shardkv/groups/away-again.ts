@@ -12,7 +12,7 @@ export const awayAgain = defineShardKvTest({
   name: 'shardkv/away-again',
   title: 'a group keeps a migrating shard when an earlier migration is acknowledged late',
   property: shardProgress,
-  hint: 'an acknowledgment is for one migration: identify it by shard and configuration number, and keep data that belongs to a later migration',
+  hint: 'a late acknowledgment of one migration deletes the data of a later one, because its configuration number is not checked',
   isExtra: true,
   faults: ['messages between two groups lost, one direction after the other', 'the shard’s next owner down'],
   minimum: { operations: 2 * ROUNDS, faults: { cut: 4 * ROUNDS, crash: 3 * ROUNDS, restart: 3 * ROUNDS } },

@@ -12,7 +12,7 @@ export const configAgain = defineShardKvTest({
   name: 'shardkv/config-again',
   title: 'a new leader that is still replaying its log does not revert to an old configuration',
   property: durableWrites,
-  hint: 'check a configuration’s number when its entry is applied, not only when you append it: a new leader has not yet applied everything in its log',
+  hint: 'a configuration’s number is checked when its entry is appended, but not when it is applied: a new leader may append the same configuration again',
   isExtra: true,
   faults: ['a group restarted, with slow links between its servers until it has a leader'],
   minimum: {

@@ -8,7 +8,7 @@ export const configBurst = defineShardKvTest({
   name: 'shardkv/config-burst',
   title: 'configurations that change faster than groups poll are all processed, in order',
   property: shardProgress,
-  hint: 'process configurations one at a time, each only after all shards of the previous one have arrived; delete a shard only when the new owner confirms that it has it',
+  hint: 'a group skips a configuration, or adopts the next one before all shards of the previous one have arrived; it deletes a shard before the new owner has it',
   maxRaftState: 1000,
   isExtra: true,
   faults: ['a group is down while it gains shards and loses them again'],

@@ -11,7 +11,7 @@ export const controllerFaults = defineShardKvTest({
   name: 'shardkv/controller-faults',
   title: 'shards migrate despite crashes, partitions and restarts of the controller',
   property: shardProgress,
-  hint: 'give every controller clerk, in groups and in clients, all of the controller’s servers, and let it try them in turn',
+  hint: 'a controller clerk, in a group or in a client, does not try all of the controller’s servers in turn',
   maxRaftState: 1000,
   isExtra: true,
   faults: ['each server of the controller down', 'the controller’s leader partitioned away', 'controller restarted'],

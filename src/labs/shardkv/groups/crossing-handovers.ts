@@ -11,7 +11,7 @@ export const crossingHandovers = defineShardKvTest({
   name: 'shardkv/crossing-handovers',
   title: 'two groups that exchange shards recover from lost replies',
   property: shardProgress,
-  hint: 'avoid a cycle of groups waiting for each other: keep answering other groups while you wait; retry lost requests, and acknowledge duplicates again',
+  hint: 'two groups wait for each other, because neither answers while it waits for a shard; a lost request is not retried; a duplicate is not acknowledged again',
   isExtra: true,
   faults: ['messages between two groups lost in one direction, while a shard goes each way'],
   minimum: { operations: (2 * ROUNDS + 1) * KEYS, faults: { cut: 2 * ROUNDS } },

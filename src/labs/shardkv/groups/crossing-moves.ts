@@ -9,7 +9,7 @@ export const crossingMoves = defineShardKvTest({
   name: 'shardkv/crossing-moves',
   title: 'two groups that exchange shards do not deadlock',
   property: shardProgress,
-  hint: 'avoid a cycle of groups waiting for each other: keep answering other groups while you wait',
+  hint: 'two groups wait for each other, because neither answers while it waits for a shard',
   isExtra: true,
   minimum: { operations: (2 * ROUNDS + 1) * KEYS, faults: { 'link-quality': 6 } },
   async run({ cluster }) {

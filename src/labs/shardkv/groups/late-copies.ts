@@ -11,7 +11,7 @@ export const lateCopies = defineShardKvTest({
   name: 'shardkv/late-copies',
   title: 'late duplicates of shard transfers and client requests do not overwrite newer data',
   property: durableWrites,
-  hint: 'install a shard only if it belongs to the current configuration and is still missing: a late duplicate is older than the writes since',
+  hint: 'a late duplicate of a migration overwrites a shard that has already been installed and written to',
   maxRaftState: 1000,
   isExtra: true,
   faults: ['every request from a server or a client to a group delivered again, up to 2 s later'],

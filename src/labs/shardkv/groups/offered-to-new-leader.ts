@@ -22,7 +22,7 @@ export const offeredToNewLeader = defineShardKvTest({
   name: 'shardkv/offered-to-new-leader',
   title: 'a shard that is sent again after its new owner restarts does not undo later writes',
   property: durableWrites,
-  hint: 'install a shard only if it is still missing when its entry is applied: a new leader has not yet applied everything in its log',
+  hint: 'a group checks that a shard is missing when it appends the entry, but not when it applies it: a new leader may append the same shard again',
   maxRaftState: MAX_RAFT_STATE,
   isExtra: true,
   faults: [

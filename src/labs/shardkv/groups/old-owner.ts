@@ -17,7 +17,7 @@ export const oldOwner = defineShardKvTest({
   name: 'shardkv/old-owner',
   title: 'a client with an old configuration gets no stale reads from a shard’s previous owner',
   property: freshReads,
-  hint: 'stop serving a shard, gets included, at the log entry that gives it away: the new owner accepts writes before the old one hears from it',
+  hint: 'the old owner still answers gets after it has applied the configuration that gives the shard away',
   isExtra: true,
   faults: ['slow links from a shard’s new owner to its old owner'],
   minimum: { operations: 4 * ROUNDS + 1, faults: { 'link-quality': 2 * ROUNDS } },

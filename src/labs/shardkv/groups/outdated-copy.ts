@@ -19,7 +19,7 @@ export const outdatedCopy = defineShardKvTest({
   name: 'shardkv/outdated-copy',
   title: 'a group waiting for a shard rejects that shard’s data from an earlier migration',
   property: durableWrites,
-  hint: 'install a shard only if it belongs to the current configuration: a copy from an earlier one lacks the writes since',
+  hint: 'a group installs a copy of a shard from an earlier configuration, which lacks the writes since',
   isExtra: true,
   faults: ['messages from one group to the other delivered 4 s late', 'messages from one group to the other lost'],
   minimum: { operations: 5 * LATE.length, faults: { 'link-quality': 2 * LATE.length, cut: 2 * LATE.length } },

@@ -10,7 +10,7 @@ export const refusedAtApply = defineShardKvTest({
   name: 'shardkv/refused-at-apply',
   title: 'an append rejected with ErrWrongGroup takes effect if retried after the shard returns',
   property: durableWrites,
-  hint: 'a rejected operation has not been executed: record it in the duplicate table only when it takes effect',
+  hint: 'an operation that was rejected with ErrWrongGroup is recorded in the duplicate table, so its retry is skipped',
   isExtra: true,
   faults: ['a group is down from when shards are assigned to it until they are reassigned to their old owner'],
   minimum: { operations: 10 * ROUNDS, faults: { crash: 3 * ROUNDS, restart: 3 * ROUNDS } },

@@ -12,7 +12,7 @@ export const restartAfterHandover = defineShardKvTest({
   name: 'shardkv/restart-after-handover',
   title: 'a group that restarts while receiving a shard serves it, even with no other traffic',
   property: shardProgress,
-  hint: 'a new leader must commit an entry from its own term, or the entries that it inherited stay uncommitted (Raft §5.4.2)',
+  hint: 'a new leader appends no entry in its own term, so the entries that it inherited stay uncommitted (Raft §5.4.2)',
   maxRaftState: 1,
   isExtra: true,
   faults: ['a group crashes as it acknowledges a shard transfer'],

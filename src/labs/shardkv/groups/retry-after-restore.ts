@@ -14,7 +14,7 @@ export const retryAfterRestore = defineShardKvTest({
   name: 'shardkv/retry-after-restore',
   title: 'servers restarted from a snapshot do not reapply an append whose reply was lost',
   property: exactlyOnce,
-  hint: 'the duplicate table is part of a shard, in the snapshot too: a client may retry after all servers have restarted',
+  hint: 'a shard’s duplicate table is missing from the snapshot, or is not restored after a restart',
   maxRaftState: 1000,
   isExtra: true,
   faults: ['replies to several clients lost until the group has trimmed its log and restarted'],

@@ -10,7 +10,7 @@ export const retryAtNewOwner = defineShardKvTest({
   name: 'shardkv/retry-at-new-owner',
   title: 'a shard’s new owner does not reapply an append whose reply was lost',
   property: exactlyOnce,
-  hint: 'the duplicate table belongs to the shard: migrate it with the data; and a clerk reuses the request number when it retries at another group',
+  hint: 'the duplicate table does not migrate with the shard; the clerk takes a new request number when it retries at another group',
   maxRaftState: 100,
   isExtra: true,
   faults: ['replies from a shard’s old owner to clients lost', 'the shard’s new owner restarted'],

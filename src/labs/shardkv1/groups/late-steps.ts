@@ -20,7 +20,7 @@ export const lateSteps = defineShardkv1Test({
   name: 'shardkv1/groups/late-steps',
   title: 'late duplicates of FreezeShard, InstallShard and DeleteShard change nothing',
   property: durableWrites,
-  hint: 'for each shard a group remembers the latest configuration number: it rejects older requests, and executes none twice',
+  hint: 'a group executes a late or duplicate FreezeShard, InstallShard or DeleteShard, because it does not keep the latest configuration number for each shard',
   groups: 2,
   isExtra: true,
   faults: ['every request of the controller delivered again, up to 1.5 s later'],

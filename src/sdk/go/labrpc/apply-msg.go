@@ -1,6 +1,7 @@
 package labrpc
 
 import (
+	"fmt"
 	"reflect"
 	"strings"
 )
@@ -31,14 +32,25 @@ func ReadApplyMsg(applyMsg interface{}) (index int, snapshot *Snapshot) {
 		return 0, &Snapshot{IsOpaque: true}
 	}
 	if valid := m.FieldByName("CommandValid"); valid.IsValid() && !valid.Bool() {
+		warnOfIgnored(m, "neither CommandValid nor SnapshotValid is true")
 		return 0, nil
 	}
 	for _, name := range []string{"CommandIndex", "Index"} {
 		if field := m.FieldByName(name); field.IsValid() {
+			if field.Int() < 1 {
+				warnOfIgnored(m, name+" is less than 1")
+			}
 			return int(field.Int()), nil
 		}
 	}
 	panic("the package 'raft' has an ApplyMsg without CommandIndex")
+}
+
+// warnOfIgnored reports a command that no service will get. The harness reads the line (describe-warning.ts).
+func warnOfIgnored(m reflect.Value, reason string) {
+	if command := m.FieldByName("Command"); command.IsValid() && !command.IsZero() {
+		fmt.Printf("labs warning: an ApplyMsg with a command was ignored: %s\n", reason)
+	}
 }
 
 // holdsSnapshot tells whether a message has a snapshot in the student's own words.
