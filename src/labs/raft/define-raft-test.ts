@@ -15,10 +15,11 @@ import { logCompaction } from './properties.ts';
 const BEFORE_PERSISTENCE = ['raft/election', 'raft/log'];
 
 export interface RaftTestDefinition extends TestDefinition {
-  /** The size of the group, or a way to draw it. */
-  servers: number | ((world: World) => number);
+  servers: number;
   takesSnapshots?: boolean;
   isServiceSlow?: boolean;
+  /** Lets the seed decide, instead of the fields above. */
+  draw?(world: World): { servers: number; isServiceSlow: boolean };
   /** A run that did less than this has tested nothing, and gets no verdict. */
   minimum: {
     commits?: number;
@@ -41,13 +42,13 @@ export function defineRaftTest(definition: RaftTestDefinition): LabTest {
     ...describeTest(definition),
     entry: RAFT_ENTRY,
     prepare(world) {
-      const size = definition.servers;
-      const servers = world.variation.servers ?? (typeof size === 'number' ? size : size(world));
+      const shape = definition.draw?.(world) ?? definition;
+      const servers = world.variation.servers ?? shape.servers;
       const cluster = new RaftCluster(world, {
         servers,
         isReliable: !definition.isUnreliable,
         takesSnapshots: definition.takesSnapshots ?? false,
-        isServiceSlow: definition.isServiceSlow ?? false,
+        isServiceSlow: shape.isServiceSlow ?? false,
         persists: !BEFORE_PERSISTENCE.includes(partOf(definition.name)),
       });
       cluster.log.mindsRepeats = definition.takesSnapshots === true || definition.property === applyOrder;

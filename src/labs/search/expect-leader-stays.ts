@@ -1,27 +1,36 @@
 import { drawsHolds } from '../../harness/holds.ts';
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { termStability } from '../raft/properties.ts';
 import type { ServerGroup } from '../servers/server-group.ts';
 
+/** An election or two may still come from an RPC that was lost or delayed earlier. */
+const ELECTIONS = 3;
+const SETTLE_MS = 5_000;
+
 /**
- * Checks that a group keeps its leader while nothing is wrong. Call it without faults, when every server has just heard
- * from the leader. It checks nothing unless all servers are in the leader's term, since only then no later term can be in
- * flight.
+ * Checks that the connected servers of a group keep their leader while nothing is wrong.
  *
- * @param meanwhile the time without faults, with or without work.
+ * @param meanwhile the time without faults, with or without work. It is repeated if an election begins in it.
  */
 export async function expectLeaderStays(group: ServerGroup, meanwhile: () => Promise<unknown>): Promise<void> {
-  const { leader, servers, watch, world } = group;
-  const term = leader && watch.roleOf(leader)?.term;
-  const later = () => servers.find((server) => watch.roleOf(server)?.term !== term);
-  // A held goroutine can miss a heartbeat.
-  const isSettled = leader !== undefined && later() === undefined && !drawsHolds(world.variation);
+  const { watch, world } = group;
+  const termOf = (server: SimNode | undefined) => server && watch.roleOf(server)?.term;
+  const leaderOf = () => group.connected.find((server) => watch.leads(server));
+  const outside = (term: number | undefined) => group.connected.find((server) => termOf(server) !== term);
   const sinceMs = world.nowMs;
-  await meanwhile();
-  const candidate = later();
-  if (!isSettled || candidate === undefined) return;
-  group.failBeyondCourse('further check', termStability, {
-    message: 'a new election began although nothing failed',
-    expected: `${leader.spec.name} stays leader of term ${term}: there has been no fault since ${(sinceMs / 1_000).toFixed(1)} s`,
-    actual: `${candidate.spec.name} is in term ${watch.roleOf(candidate)?.term}`,
-  });
+  for (let elections = 1; elections <= ELECTIONS; elections++) {
+    const isSettled = await watch.until(() => leaderOf() !== undefined && !outside(termOf(leaderOf())), SETTLE_MS);
+    const leader = leaderOf();
+    const term = termOf(leader);
+    await meanwhile();
+    const candidate = outside(term);
+    // A held goroutine can miss a heartbeat.
+    if (!isSettled || leader === undefined || candidate === undefined || drawsHolds(world.variation)) return;
+    if (elections < ELECTIONS) continue;
+    group.failBeyondCourse('further check', termStability, {
+      message: 'new elections keep starting, although the leader’s RPCs reach its followers',
+      expected: `${leader.spec.name} stays leader of term ${term}`,
+      actual: `${candidate.spec.name} is in term ${termOf(candidate)}: that is the third election since ${(sinceMs / 1_000).toFixed(1)} s`,
+    });
+  }
 }

@@ -60,7 +60,6 @@ export class Nemesis {
   readonly #rigged = new Map<ServerGroup, RiggedElections>();
   /** The ends of the faults that last. */
   #active: (() => void)[] = [];
-  #lastFaultMs = 0;
 
   constructor(cluster: Cluster, options: NemesisOptions) {
     this.#cluster = cluster;
@@ -85,9 +84,10 @@ export class Nemesis {
   async heal(): Promise<void> {
     const cluster = this.#cluster;
     const { faults, world } = cluster;
+    const armedMs = faults.schedule.findLast(({ fault }) => fault.kind === 'crash-point')?.atMs;
+    const pendingMs = armedMs === undefined ? 0 : armedMs + CRASH_POINT_MS - world.nowMs;
+    if (pendingMs > 0) await cluster.elapse(pendingMs);
     for (const end of this.#active.splice(0).reverse()) end();
-    const pendingMs = this.#lastFaultMs + CRASH_POINT_MS - world.nowMs;
-    if (pendingMs > 0 && faults.count('crash-point') > 0) await cluster.elapse(pendingMs);
     repair(cluster, this.#groups);
     const slow = world.nodes.filter((from) => world.nodes.some((to) => world.network.link(from.id, to.id).latencyMs));
     if (slow.length > 0) cluster.changeLinks({ latencyMs: undefined }, slow, world.nodes);
@@ -112,7 +112,8 @@ export class Nemesis {
     const { faults } = this.#cluster;
     const nodes = this.#nodes;
     if (!isRigged) {
-      if (random.chance(0.3)) this.#cluster.changeLinks({ latencyMs: [1, random.pick([15, 15, 60])] }, nodes, nodes);
+      if (random.chance(0.3))
+        this.#cluster.changeLinks({ latencyMs: [1, random.pick([15, 15, 60, 150])] }, nodes, nodes);
       const [isReliable, isReorderingReplies] = [random.chance(0.75), random.chance(0.1)];
       if (!isReliable || isReorderingReplies) faults.inject({ kind: 'network-mode', isReliable, isReorderingReplies });
     }
@@ -168,7 +169,6 @@ export class Nemesis {
       if (strikes.length > 0 && random.chance(0.8)) {
         const end = random.pick(strikes)(this.#aim(trigger));
         if (end !== undefined) this.#active.push(end);
-        this.#lastFaultMs = this.#cluster.world.nowMs;
       }
       if (random.chance(0.5)) work?.(trigger);
       await triggers.next(undefined, random.between(0, paceMs) * random.float());

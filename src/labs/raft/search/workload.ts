@@ -1,0 +1,72 @@
+import type { SimNode } from '../../../harness/nodes/sim-node.ts';
+import type { Observer } from '../../../harness/observer.ts';
+import type { Draws } from '../../search/draws.ts';
+import type { RaftCluster } from '../cluster.ts';
+import { startContract } from '../properties.ts';
+
+/** Commands that careless code takes for no command, or for the same entry twice. */
+const ODD_COMMANDS = ['', 0, 'again', 'again'] as const;
+const LARGE_CHARS = 3_000;
+
+/** Submits the commands of a run of the search, and checks that each is applied at the index that `start` returned. */
+export class Workload implements Observer {
+  /** False if some commands are large. */
+  readonly isSmall: boolean;
+  readonly #cluster: RaftCluster;
+  readonly #draws: Draws;
+  readonly #oddShare: number;
+  /** A command that is unique in the run, as JSON → the leader that accepted it, and the index that it returned. */
+  readonly #promised = new Map<string, { leader: SimNode; index: number }>();
+  #commands = 0;
+
+  constructor(cluster: RaftCluster, draws: Draws) {
+    this.#cluster = cluster;
+    this.#draws = draws;
+    this.#oddShare = draws.random.pick([0, 0, 0, 0.3]);
+    this.isSmall = draws.random.chance(0.9);
+    cluster.world.observers.add(this);
+  }
+
+  /** Draws the load of a round. @returns a function that gives some commands to those who believe that they lead. */
+  drawLoad(): () => void {
+    const { random } = this.#draws;
+    const cluster = this.#cluster;
+    const burst = this.#draws.quantity('operations', random.chance(0.85) ? [1, 12] : [12, 120]);
+    const busy = burst > 12 ? 0.3 : random.pick([0.2, 0.6, 1]);
+    const followerShare = random.pick([0, 0.1]);
+    return () => {
+      for (const server of cluster.running) {
+        if (!cluster.watch.leads(server)) this.submit(server, random.chance(followerShare) ? 1 : 0);
+        else if (random.chance(busy)) this.submit(server, random.int(1, burst));
+      }
+    };
+  }
+
+  submit(server: SimNode, count: number): void {
+    const { random } = this.#draws;
+    for (let i = 0; i < count; i++) {
+      const chars = !this.isSmall && random.chance(0.05) ? LARGE_CHARS : 0;
+      const command = random.chance(this.#oddShare)
+        ? random.pick(ODD_COMMANDS)
+        : `command #${++this.#commands}#`.padEnd(chars, ', "é"\n');
+      void this.#cluster.world.call(server, 'start', [command]);
+    }
+  }
+
+  onReturn(node: SimNode, method: string, args: string, value: string): void {
+    if (method !== 'start' || !args.includes('#')) return;
+    const { isLeader, index } = (JSON.parse(value) ?? {}) as { isLeader?: unknown; index?: unknown };
+    if (isLeader === true && typeof index === 'number') this.#promised.set(args.slice(1, -1), { leader: node, index });
+  }
+
+  onApply(node: SimNode, index: number, command: string): void {
+    const promised = this.#promised.get(command);
+    if (promised === undefined || promised.index === index) return;
+    const shown = command.slice(0, command.lastIndexOf('#') + 1);
+    this.#cluster.fail(startContract, {
+      message: 'a command was applied at another index than start() had returned for it',
+      expected: `${shown}" is applied at index ${promised.index} or never, as ${promised.leader.spec.name} has promised`,
+      actual: `${node.spec.name} applied it at index ${index}`,
+    });
+  }
+}
