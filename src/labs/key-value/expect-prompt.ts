@@ -7,10 +7,15 @@ const MESSAGES = 4;
 /** The course's limit is a third of a heartbeat interval. */
 const LIMIT_MS = 100 / 3 + MESSAGES * Math.max(...LABRPC.latencyMs);
 
+/** Tells whether operations of a single client were fast enough since `startMs`, one after the other. */
+export function isPrompt({ world }: Cluster, operations: number, startMs: number): boolean {
+  return (world.nowMs - startMs) / operations <= LIMIT_MS;
+}
+
 /** @throws PropertyViolated when operations of a single client took too long since `startMs`, one after the other. */
 export function expectPrompt(cluster: Cluster, operations: number, startMs: number): void {
+  if (isPrompt(cluster, operations, startMs)) return;
   const averageMs = (cluster.world.nowMs - startMs) / operations;
-  if (averageMs <= LIMIT_MS) return;
   cluster.fail(promptReplication, {
     message: 'operations take too long',
     expected: `at most ${LIMIT_MS.toFixed(1)} ms each, with ${operations} of them one after the other`,

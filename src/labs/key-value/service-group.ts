@@ -17,6 +17,8 @@ export interface ServiceGroupOptions {
   isReliable: boolean;
   /** −1 means no snapshots. */
   maxRaftState: number;
+  /** Lower limits of single servers, by their number. */
+  lowerLimits?: readonly number[];
 }
 
 /** The records that all clerks of a group share. */
@@ -43,8 +45,9 @@ export abstract class ServiceGroup<
   readonly #commits: CommitCheck;
   readonly #answers: AnswerLog;
 
-  constructor(world: World, { servers, isReliable, maxRaftState }: ServiceGroupOptions) {
-    super(world, addServers(world, servers, maxRaftState));
+  constructor(world: World, options: ServiceGroupOptions) {
+    super(world, addServers(world, options));
+    const { isReliable, maxRaftState } = options;
     this.maxRaftState = maxRaftState;
     this.#commits = observingBeyondCourse(world, 'further check', new CommitCheck(world, [this.log]));
     this.#answers = new AnswerLog(world, [this.log]);
@@ -86,10 +89,10 @@ export abstract class ServiceGroup<
   }
 }
 
-function addServers(world: World, count: number, maxRaftState: number): SimNode[] {
+function addServers(world: World, { servers: count, maxRaftState, lowerLimits }: ServiceGroupOptions): SimNode[] {
   const servers = Array.from({ length: count }, (_, me) => me);
   return servers.map((me) => {
-    const options: KVServerOptions = { servers, me, maxRaftState };
+    const options: KVServerOptions = { servers, me, maxRaftState: lowerLimits?.[me] ?? maxRaftState };
     return world.addNode({ name: `server ${me}`, program: 'kvserver', options });
   });
 }

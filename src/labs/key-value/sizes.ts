@@ -7,9 +7,23 @@ const SLACK = 8;
 /** Smaller limits count as this one: a single entry can exceed them, and the course's tester does not check them. */
 const LEAST_LIMIT_BYTES = 1_000;
 
+interface Servers {
+  maxRaftState: number;
+  servers: readonly SimNode[];
+}
+
+function limitOf(maxRaftState: number): number {
+  return SLACK * Math.max(maxRaftState, LEAST_LIMIT_BYTES);
+}
+
+/** Tells whether all logs are within their limit. */
+export function isTrimmed({ maxRaftState, servers }: Servers): boolean {
+  return maxRaftState <= 0 || servers.every(({ disk }) => disk.stateSizeBytes <= limitOf(maxRaftState));
+}
+
 /** @throws PropertyViolated when a running server at rest keeps a longer log than it should, or a needless snapshot. */
-export function expectSizes({ maxRaftState, servers }: { maxRaftState: number; servers: readonly SimNode[] }): void {
-  const limit = SLACK * Math.max(maxRaftState, LEAST_LIMIT_BYTES);
+export function expectSizes({ maxRaftState, servers }: Servers): void {
+  const limit = limitOf(maxRaftState);
   for (const { disk, spec, isAlive } of servers) {
     if (!isAlive) continue;
     if (maxRaftState < 0 && disk.snapshot !== '') {

@@ -11,41 +11,51 @@ const APPENDS = 100;
 /** The course's tests give a server this time to tidy up. */
 const TIDY_MS = 1_000;
 
-interface MemoryTest {
-  name: string;
-  title: string;
+/** Work of clerks, and the memory that a server may keep of it. */
+export interface MemoryWork {
   /** The work, as the end of a sentence. */
   after: string;
-  growthBytesMax: number;
+  /** A function is called after the work. */
+  growthBytesMax: number | ((cluster: KvappendCluster) => number);
   work(one: AppendClerk, other: AppendClerk, cluster: KvappendCluster): Promise<void>;
 }
 
-function memoryTest({ after, growthBytesMax, work, ...definition }: MemoryTest): LabTest {
+type MemoryTest = MemoryWork & { name: string; title: string };
+
+function memoryTest({ name, title, ...work }: MemoryTest): LabTest {
   return defineKvappendTest({
-    ...definition,
+    name,
+    title,
     property: memoryIsFreed,
     minimum: { operations: 4 },
-    async run({ cluster }) {
-      const [one, other] = [cluster.newClerk(), cluster.newClerk()];
-      const weigh = async () => {
-        await cluster.elapse(TIDY_MS);
-        return Number(await cluster.world.call(cluster.server, 'weighKept', []));
-      };
-      // Tables of types and the like are made by the first call of each kind, and do not count.
-      for (const op of ['put', 'append', 'get'] as const) await one[op]('first', op);
-      const before = await weigh();
-      await work(one, other, cluster);
-      const growth = (await weigh()) - before;
-      // A server that keeps nothing at all must not pass.
-      await other.get('first');
-      await other.get('k');
-      if (growth <= growthBytesMax) return;
-      cluster.fail(memoryIsFreed, {
-        message: 'the server uses too much memory',
-        expected: `at most ${kilobytes(growthBytesMax)} more after ${after}`,
-        actual: `${kilobytes(growth)} more`,
-      });
-    },
+    run: ({ cluster }) => expectGrowth(cluster, work),
+  });
+}
+
+/** @throws PropertyViolated when the server keeps too much of the work. */
+export async function expectGrowth(
+  cluster: KvappendCluster,
+  { after, growthBytesMax, work }: MemoryWork,
+): Promise<void> {
+  const [one, other] = [cluster.newClerk(), cluster.newClerk()];
+  const weigh = async () => {
+    await cluster.elapse(TIDY_MS);
+    return Number(await cluster.world.call(cluster.server, 'weighKept', []));
+  };
+  // Tables of types and the like are made by the first call of each kind, and do not count.
+  for (const op of ['put', 'append', 'get'] as const) await one[op]('first', op);
+  const before = await weigh();
+  await work(one, other, cluster);
+  const growth = (await weigh()) - before;
+  const most = typeof growthBytesMax === 'number' ? growthBytesMax : growthBytesMax(cluster);
+  // A server that keeps nothing at all must not pass.
+  await other.get('first');
+  await other.get('k');
+  if (growth <= most) return;
+  cluster.fail(memoryIsFreed, {
+    message: 'the server uses too much memory',
+    expected: `at most ${kilobytes(most)} more after ${after}`,
+    actual: `${kilobytes(growth)} more`,
   });
 }
 
@@ -58,6 +68,24 @@ async function sendCrowd(cluster: KvappendCluster, op: 'get' | 'put'): Promise<v
   const crowd = cluster.addClient('crowd', 'kvappendCrowd');
   await cluster.soon(cluster.world.call(crowd, op, ['crowd', 'v'.repeat(SMALL_BYTES), CLIENTS]), CLIENTS * 50);
 }
+
+export const CROWD_WORK: readonly MemoryTest[] = [
+  {
+    name: 'kvappend/mem-put-many-clients',
+    title: 'memory use many put clients',
+    after: `${CLIENTS} clients have written one key`,
+    // The course allows 200 bytes. A hash table of another size may have twice the room for each entry.
+    growthBytesMax: 400 * CLIENTS,
+    work: (_one, _other, cluster) => sendCrowd(cluster, 'put'),
+  },
+  {
+    name: 'kvappend/mem-get-many-clients',
+    title: 'memory use many get clients',
+    after: `${CLIENTS} clients have read one key`,
+    growthBytesMax: 10 * CLIENTS,
+    work: (_one, _other, cluster) => sendCrowd(cluster, 'get'),
+  },
+];
 
 const DEFINITIONS: readonly MemoryTest[] = [
   {
@@ -93,21 +121,7 @@ const DEFINITIONS: readonly MemoryTest[] = [
       await other.append('k', 'b'.repeat(LARGE_BYTES));
     },
   },
-  {
-    name: 'kvappend/mem-put-many-clients',
-    title: 'memory use many put clients',
-    after: `${CLIENTS} clients have written one key`,
-    // The course allows 200 bytes. A hash table of another size may have twice the room for each entry.
-    growthBytesMax: 400 * CLIENTS,
-    work: (_one, _other, cluster) => sendCrowd(cluster, 'put'),
-  },
-  {
-    name: 'kvappend/mem-get-many-clients',
-    title: 'memory use many get clients',
-    after: `${CLIENTS} clients have read one key`,
-    growthBytesMax: 10 * CLIENTS,
-    work: (_one, _other, cluster) => sendCrowd(cluster, 'get'),
-  },
+  ...CROWD_WORK,
   {
     name: 'kvappend/mem-many-appends',
     title: 'memory use many appends',

@@ -34,6 +34,11 @@ export class SubmissionLog {
     return this.#sums.length;
   }
 
+  /** The least and the greatest count that the requests so far can have made. */
+  get counts(): [least: number, most: number] {
+    return [this.#sums.reduce((most, { value }) => Math.max(most, value), 0), this.#submitted];
+  }
+
   /** @throws PropertyViolated when no order of the requests explains the sums. */
   check(): void {
     const byValue = [...this.#sums].sort((a, b) => a.value - b.value);

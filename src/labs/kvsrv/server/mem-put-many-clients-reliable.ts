@@ -1,4 +1,5 @@
 import { everyCallReturns } from '../../key-value/one-server.ts';
+import type { KvsrvCluster } from '../cluster.ts';
 import { defineKvsrvTest } from '../define-kvsrv-test.ts';
 import { memoryless } from '../properties.ts';
 
@@ -11,26 +12,29 @@ export const memPutManyClientsReliable = defineKvsrvTest({
   title: 'memory use many put clients',
   property: memoryless,
   minimum: { operations: 0 },
-  async run({ cluster }) {
-    const { server, world } = cluster;
-    const crowd = cluster.addClient('crowd', 'kvsrvCrowd');
-    const countKept = async () => Number(await world.call(server, 'countKept', []));
-    const before = await countKept();
-    // All of them write one key, so only what is kept of clients or requests can grow.
-    const succeeded = await cluster.soon(world.call(crowd, 'put', [CLERKS]));
-    if (succeeded !== String(CLERKS)) {
-      cluster.fail(everyCallReturns, {
-        message: 'a put failed although no other client writes',
-        expected: `${CLERKS} puts that return OK`,
-        actual: `${succeeded}`,
-      });
-    }
-    const kept = (await countKept()) - before;
-    if (kept <= KEPT_MAX) return;
-    cluster.fail(memoryless, {
-      message: 'the server keeps state for every client',
-      expected: `at most ${KEPT_MAX} new entries in its tables after ${CLERKS} clients have written one key`,
-      actual: `${kept}`,
-    });
-  },
+  run: ({ cluster }) => expectMemoryless(cluster),
 });
+
+/** @throws PropertyViolated when the server grows while a crowd of clerks writes the key `k`, which must be new. */
+export async function expectMemoryless(cluster: KvsrvCluster): Promise<void> {
+  const { server, world } = cluster;
+  const crowd = cluster.addClient('crowd', 'kvsrvCrowd');
+  const countKept = async () => Number(await world.call(server, 'countKept', []));
+  const before = await countKept();
+  // All of them write one key, so only what is kept of clients or requests can grow.
+  const succeeded = await cluster.soon(world.call(crowd, 'put', [CLERKS]));
+  if (succeeded !== String(CLERKS)) {
+    cluster.fail(everyCallReturns, {
+      message: 'a put failed although no other client writes',
+      expected: `${CLERKS} puts that return OK`,
+      actual: `${succeeded}`,
+    });
+  }
+  const kept = (await countKept()) - before;
+  if (kept <= KEPT_MAX) return;
+  cluster.fail(memoryless, {
+    message: 'the server keeps state for every client',
+    expected: `at most ${KEPT_MAX} new entries in its tables after ${CLERKS} clients have written one key`,
+    actual: `${kept}`,
+  });
+}

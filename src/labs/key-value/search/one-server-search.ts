@@ -1,0 +1,40 @@
+import type { SimNode } from '../../../harness/nodes/sim-node.ts';
+import type { Draws } from '../../search/draws.ts';
+import { Nemesis, type NemesisOptions } from '../../search/nemesis.ts';
+import type { OneServer } from '../one-server.ts';
+import { ClientPool, type Workload } from './client-pool.ts';
+import { disturb, type Load } from './rounds.ts';
+
+export interface OneServerSearch<Client> {
+  workload: Workload<Client>;
+  clients: number;
+  /** The faults that the lab allows. The server keeps nothing on a disk, so it never crashes. */
+  faults: Pick<NemesisOptions, 'duplicates' | 'disturbsNetwork' | 'ownFaults'>;
+  /** Reads the state of the server. @throws PropertyViolated when that, or the history, is wrong. */
+  verify(client: Client): Promise<void>;
+}
+
+/** Plays rounds of faults on a server on one machine. After each round all calls must return. */
+export function searchOneServer<Client extends { readonly node: SimNode }>(
+  cluster: OneServer,
+  { random }: Draws,
+  { workload, clients, faults, verify }: OneServerSearch<Client>,
+): Promise<void> {
+  const servers = [cluster.server];
+  const pool = new ClientPool(cluster, workload, { size: clients, servers, serves: () => true });
+  const nemesis = new Nemesis(cluster, { servers: () => servers, clients: () => pool.nodes, ...faults });
+  const load: Load = {
+    work: () => pool.burst(),
+    rest: () => pool.rest(),
+    expectReturned: () => cluster.soon(pool.calls.returned()),
+    verify: () => cluster.soon(pool.with(verify)),
+  };
+  const play = async () => {
+    for (let rounds = random.int(1, 3); rounds > 0; rounds--) {
+      await disturb(cluster, nemesis, { load, events: random.pick([60, 200, 500]) });
+      await load.expectReturned();
+      await load.verify();
+    }
+  };
+  return pool.calls.during(play());
+}

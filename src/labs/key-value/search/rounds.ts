@@ -1,0 +1,80 @@
+import type { Draws } from '../../search/draws.ts';
+import { expectLeaderStays } from '../../search/expect-leader-stays.ts';
+import type { Nemesis } from '../../search/nemesis.ts';
+import type { Trigger } from '../../search/triggers.ts';
+import type { Cluster } from '../../servers/cluster.ts';
+import { serversKeepUp } from '../../servers/properties.ts';
+import type { ServerGroup } from '../../servers/server-group.ts';
+
+/** The clients of a service, and the checks of what they see. */
+export interface Load {
+  /** Begins some calls, or none. */
+  work(trigger: Trigger | undefined): void;
+  /** Begins no more calls, and ends the faults of the clients. */
+  rest(): void;
+  /** @throws PropertyViolated unless all calls return. */
+  expectReturned(): Promise<unknown>;
+  /** Reads the state of the service. @throws PropertyViolated when that, or the history, is wrong. */
+  verify(): Promise<unknown>;
+}
+
+/** The same for a service on Raft. */
+export interface ReplicatedLoad extends Load {
+  /** Commits a small entry. */
+  commit(): Promise<unknown>;
+  /** Checks the servers when all of them have applied the whole log. */
+  inspect?(): Promise<unknown>;
+}
+
+/** Some clerks of the tests wait 30 s for a call, and most of that must be left when the faults are over. */
+const ROUND_MS = 6_000;
+const QUIET_MS = 400;
+
+/** Lets the nemesis and the clients work for so many events, and then ends all faults. */
+export async function disturb(
+  { world }: Cluster,
+  nemesis: Nemesis,
+  { load, events }: { load: Load; events: number },
+): Promise<void> {
+  const endMs = world.nowMs + ROUND_MS;
+  await nemesis.disturb({ events, work: (trigger) => load.work(trigger), isOver: () => world.nowMs >= endMs });
+  await nemesis.heal();
+  load.rest();
+}
+
+/**
+ * Plays rounds of faults on a replicated service. After each round all calls must return, perhaps without a minority of
+ * the servers. In the end every server must catch up, and the state must survive a failover or a restart of all.
+ */
+export async function playRounds(
+  group: ServerGroup,
+  nemesis: Nemesis,
+  { load, draws: { random } }: { load: ReplicatedLoad; draws: Draws },
+): Promise<void> {
+  const minority = () => random.shuffled(group.servers).slice(0, Math.floor((group.servers.length - 1) / 2));
+  if (random.chance(0.7)) await group.watch.until(() => group.leader !== undefined, 2_000);
+  for (let rounds = random.pick([1, 2, 2, 3]); rounds > 0; rounds--) {
+    await disturb(group, nemesis, { load, events: random.pick([150, 400, 900]) });
+    if (random.chance(0.2)) group.restartAll();
+    if (random.chance(0.2)) group.crash(...minority());
+    await load.expectReturned();
+    await load.verify();
+    group.restart(...group.others(...group.running));
+  }
+  await load.commit();
+  await expectKeptUp(group);
+  // Servers that the harness cannot see applying may not have heard from the leader yet.
+  if (group.log.isObserving && random.chance(0.3)) await expectLeaderStays(group, () => group.elapse(QUIET_MS));
+  await load.inspect?.();
+  if (random.chance(0.5)) group.restartAll();
+  else group.crash(await group.currentLeader());
+  await load.verify();
+}
+
+/** @throws PropertyViolated unless every server applies what some server has applied. */
+export async function expectKeptUp(group: ServerGroup): Promise<void> {
+  const { log, servers } = group;
+  const index = log.lastIndex;
+  const what = `all servers have applied index ${index}`;
+  await group.until(serversKeepUp, what, () => servers.every((server) => log.mayHaveApplied(server, index)));
+}

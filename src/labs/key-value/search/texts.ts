@@ -1,0 +1,45 @@
+import { ODD_TEXTS } from '../../kvraft/odd-texts.ts';
+import type { Draws } from '../../search/draws.ts';
+import { EVERYDAY_TEXTS } from '../everyday-texts.ts';
+
+const ODD = [...new Set([...ODD_TEXTS, ...EVERYDAY_TEXTS])];
+/** With more concurrent clients, equal values leave the checker too many orders to try. */
+const CLIENTS_WITH_EQUAL_VALUES = 4;
+const LARGE_VALUES_MAX = 3;
+
+/** The keys and values of a run. Its values are all different and of some size, or else a few short ones that recur. */
+export class Texts {
+  readonly keys: readonly string[];
+  readonly #draws: Draws;
+  readonly #stems: readonly string[];
+  readonly #recurs: boolean;
+  readonly #chars: number;
+  #largeLeft: number;
+  #count = 0;
+
+  /** @param largeShare the share of the runs with a few values of up to 100 kB. */
+  constructor(draws: Draws, { clients, largeShare }: { clients: number; largeShare: number }) {
+    const { random } = draws;
+    this.#draws = draws;
+    this.keys = draws.texts(random.pick([1, 1, 2, 2, 4]), 'k', ODD);
+    this.#recurs = random.chance(0.25) && clients <= CLIENTS_WITH_EQUAL_VALUES;
+    const stems = draws.texts(3, 'v', ODD);
+    this.#stems = this.#recurs ? [...stems.slice(0, random.int(1, 3)), ''] : stems;
+    this.#chars = random.chance(0.3) ? draws.quantity('chars', [20, 600]) : 0;
+    this.#largeLeft = random.chance(largeShare) ? LARGE_VALUES_MAX : 0;
+  }
+
+  key(): string {
+    return this.#draws.random.pick(this.keys);
+  }
+
+  value(): string {
+    const { random } = this.#draws;
+    const stem = random.pick(this.#stems);
+    if (this.#recurs) return stem;
+    const isLarge = this.#largeLeft > 0 && random.chance(0.3);
+    if (isLarge) this.#largeLeft--;
+    const chars = isLarge ? this.#draws.quantity('chars', [10_000, 100_000]) : this.#chars;
+    return `${`x ${++this.#count} ${stem} `.padEnd(chars, '.')}y`;
+  }
+}

@@ -1,0 +1,58 @@
+import type { Rpc } from '../../../harness/network/rpc.ts';
+import type { SimNode } from '../../../harness/nodes/sim-node.ts';
+import type { Observer } from '../../../harness/observer.ts';
+import { evidence } from '../../lab-test/evidence.ts';
+import { within } from '../../lab-test/within.ts';
+import { submissionsReturn } from '../../rsm/properties.ts';
+import type { ServerGroup } from '../../servers/server-group.ts';
+
+const PATIENCE_MS = 30_000;
+
+/**
+ * The requests of clients whose handlers have not returned. A clerk that gives up on a server hides a call of `submit()`
+ * that is blocked for ever. The links of the clients must never be disabled: the network then discards replies unseen.
+ */
+export class UnansweredRequests implements Observer {
+  readonly #group: ServerGroup;
+  /** Request → the event of its arrival. */
+  readonly #open = new Map<Rpc, number>();
+  #onAnswered: (() => void) | undefined;
+
+  constructor(group: ServerGroup) {
+    this.#group = group;
+    group.world.observers.add(this);
+  }
+
+  onArrival(rpc: Rpc): void {
+    const { servers, world } = this.#group;
+    if (!servers.includes(rpc.from) && rpc.to.isAlive) this.#open.set(rpc, world.event);
+  }
+
+  onReply(rpc: Rpc): void {
+    if (this.#open.delete(rpc) && this.#open.size === 0) this.#onAnswered?.();
+  }
+
+  onStop(node: SimNode): void {
+    for (const rpc of this.#open.keys()) if (rpc.to === node) this.#open.delete(rpc);
+  }
+
+  /** Call it when every server has applied an entry of the latest term. @throws PropertyViolated if a handler stays blocked. */
+  async expectNone(): Promise<void> {
+    const group = this.#group;
+    const answered = new Promise<void>((resolve) => {
+      this.#onAnswered = resolve;
+    });
+    if (this.#open.size > 0) await within(group.world, PATIENCE_MS, answered);
+    const [first] = this.#open;
+    if (first === undefined) return;
+    const [{ from, to, method, deliveredAtMs }, event] = first;
+    group.fail(submissionsReturn, {
+      message: `a request is still blocked at ${to.spec.name}`,
+      expected: `the handler returns within ${PATIENCE_MS / 1000} s after the server has caught up with the leader`,
+      actual: `${method} from ${from.spec.name} arrived at ${deliveredAtMs.toFixed(1)} ms, and has no reply`,
+      evidence: [
+        evidence('mistake', { node: to, event }, `gets ${method} from ${from.spec.name}, and does not answer`),
+      ],
+    });
+  }
+}

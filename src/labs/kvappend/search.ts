@@ -1,0 +1,89 @@
+import { known } from '../../base/assert.ts';
+import { searchOneServer } from '../key-value/search/one-server-search.ts';
+import { Texts } from '../key-value/search/texts.ts';
+import { appendWorkload } from '../key-value/search/workloads.ts';
+import type { LabTest } from '../lab-test/lab-test.ts';
+import { asSearch, searchOf } from '../search/as-search.ts';
+import { Draws } from '../search/draws.ts';
+import type { Strike } from '../search/strike.ts';
+import { OF_MESSAGES, TO_OUTSIDERS } from '../search/strikes.ts';
+import type { KvappendCluster } from './cluster.ts';
+import { defineKvappendTest } from './define-kvappend-test.ts';
+import { CROWD_WORK, expectGrowth, type MemoryWork } from './memory.ts';
+import { oneAtATime } from './properties.ts';
+
+/** No request is late or duplicated: a server may forget a request as soon as its clerk says that it has the answer. */
+const FAULTS: Readonly<Record<string, Strike>> = {
+  ...Object.fromEntries(
+    ['drop requests', 'drop replies', 'delay replies', 'unreachable', 'replies lost'].map((name) => [
+      name,
+      known(OF_MESSAGES[name] ?? TO_OUTSIDERS[name], `fault ${name}`),
+    ]),
+  ),
+  'unreliable network'({ cluster }) {
+    cluster.faults.inject({ kind: 'network-mode', isReliable: false, isReorderingReplies: false });
+    return undefined;
+  },
+};
+
+/** A crowd that is large enough to weigh costs as much as ten runs. */
+const CROWD_SHARE = 0.08;
+/** Room for the tables, and for what Go's runtime keeps. */
+const SLACK_BYTES = 30_000;
+const BYTES_PER_CLIENT = 2_000;
+
+/**
+ * The most memory that a server needs: the values, and the last append of each client with its answer. A buffer that
+ * grows may have twice the room.
+ */
+function bytesNeeded({ history }: KvappendCluster): number {
+  const values = new Map<string, number>();
+  const appends = new Map<unknown, number>();
+  const clients = new Set<unknown>();
+  for (const { clientId, input, output = '' } of history.operations()) {
+    clients.add(clientId);
+    if (input.op === 'get') values.set(input.key, Buffer.byteLength(output));
+    if (input.op === 'append') appends.set(clientId, Buffer.byteLength(output + input.value));
+  }
+  const bytes = [...values.values(), ...appends.values()].reduce((sum, each) => sum + each, 0);
+  return SLACK_BYTES + BYTES_PER_CLIENT * clients.size + 2 * bytes;
+}
+
+function drawWork(draws: Draws): MemoryWork {
+  const clients = draws.clients([1, 8]);
+  const texts = new Texts(draws, { clients, largeShare: 0.4 });
+  return {
+    after: 'the operations of this run',
+    growthBytesMax: bytesNeeded,
+    async work(one, _other, cluster) {
+      const workload = appendWorkload(() => cluster.newClerk(), draws, texts);
+      await searchOneServer(cluster, draws, {
+        workload,
+        clients,
+        faults: { disturbsNetwork: false, ownFaults: FAULTS },
+        async verify(clerk) {
+          for (const key of texts.keys) await clerk.get(key);
+          cluster.expectLinearizable();
+        },
+      });
+      for (const key of texts.keys) {
+        if (draws.random.chance(0.5)) await one.put(key, '');
+        await one.get(key);
+      }
+    },
+  };
+}
+
+export const kvappendSearch: LabTest = asSearch(
+  defineKvappendTest({
+    ...searchOf('kvappend'),
+    property: oneAtATime,
+    minimum: { operations: 12 },
+    async run({ cluster }) {
+      const draws = new Draws(cluster.world);
+      await expectGrowth(cluster, drawWork(draws));
+      if (draws.random.chance(CROWD_SHARE)) await expectGrowth(cluster, draws.random.pick(CROWD_WORK));
+    },
+  }),
+  { runs: 20, events: 40_000 },
+);

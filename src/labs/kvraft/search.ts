@@ -1,0 +1,18 @@
+import type { KvClerk } from '../key-value/kv-clerk.ts';
+import { type ServiceLab, serviceSearch } from '../key-value/search/service-search.ts';
+import { appendWorkload } from '../key-value/search/workloads.ts';
+import { KvCluster } from './cluster.ts';
+import { KVRAFT_ENTRY } from './entry.ts';
+
+const LAB: ServiceLab<KvClerk> = {
+  entry: KVRAFT_ENTRY,
+  makeGroup: (world, options) => new KvCluster(world, options),
+  makeWorkload: appendWorkload,
+  duplicates: true,
+  answersAll: false,
+};
+
+export const KVRAFT_SEARCHES = [
+  serviceSearch(LAB, { part: 'kvraft/service', runs: 20, takesSnapshots: false }),
+  serviceSearch(LAB, { part: 'kvraft/snapshots', runs: 20, takesSnapshots: true }),
+];

@@ -1,0 +1,152 @@
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { Calls } from '../key-value/search/calls.ts';
+import { playRounds, type ReplicatedLoad } from '../key-value/search/rounds.ts';
+import { evidence, type Sighting } from '../lab-test/evidence.ts';
+import type { LabTest } from '../lab-test/lab-test.ts';
+import { requireMinimum } from '../lab-test/require-minimum.ts';
+import { describeTest } from '../lab-test/test-definition.ts';
+import { within } from '../lab-test/within.ts';
+import { asSearch, searchOf } from '../search/as-search.ts';
+import { Draws } from '../search/draws.ts';
+import { Nemesis } from '../search/nemesis.ts';
+import type { Trigger } from '../search/triggers.ts';
+import { lagOf } from '../servers/lag.ts';
+import { RsmCluster } from './cluster.ts';
+import { RSM_ENTRY } from './entry.ts';
+import { ownResult, submissionsReturn } from './properties.ts';
+
+/** Elections fit in, and servers that give up waiting only after seconds. */
+const PATIENCE_MS = 30_000;
+const RETRY_MS = 20;
+
+/** Submits requests at servers in every role. */
+class Submitter implements ReplicatedLoad {
+  readonly calls = new Calls();
+  readonly #cluster: RsmCluster;
+  readonly #draws: Draws;
+  readonly #burst: number;
+  readonly #shares: Record<'leader' | 'other' | 'null', number>;
+  /** The calls that have not returned, oldest first. */
+  readonly #waiting = new Set<Sighting & { atMs: number }>();
+  #isResting = true;
+
+  constructor(cluster: RsmCluster, draws: Draws) {
+    const { random } = draws;
+    this.#cluster = cluster;
+    this.#draws = draws;
+    this.#burst = draws.quantity('operations', [1, 16]);
+    this.#shares = {
+      leader: random.pick([0.3, 0.7, 1]),
+      other: random.pick([0, 0.3, 1]),
+      null: random.pick([0, 0, 0.3]),
+    };
+    cluster.world.observers.add({
+      onRole: (server) => {
+        if (!this.#isResting && random.chance(this.#shares.other / 2)) this.#submitAt(server, 1);
+      },
+    });
+  }
+
+  work(trigger: Trigger | undefined): void {
+    const { random } = this.#draws;
+    const { running, watch } = this.#cluster;
+    this.#isResting = false;
+    for (const server of running) {
+      if (!watch.leads(server)) {
+        if (random.chance(this.#shares.other * (server === trigger?.node ? 1 : 0.3))) this.#submitAt(server, 1);
+      } else if (random.chance(this.#shares.leader)) this.#submitAt(server, random.int(1, this.#burst));
+    }
+  }
+
+  rest(): void {
+    this.#isResting = true;
+  }
+
+  /** A request of an earlier term may still commit until an entry of the latest term has. */
+  async expectReturned(): Promise<void> {
+    await this.commit();
+    await this.#soon(this.calls.returned());
+  }
+
+  async verify(): Promise<void> {
+    await this.commit();
+    this.#cluster.submissions.check();
+  }
+
+  async commit(): Promise<void> {
+    const cluster = this.#cluster;
+    const endMs = cluster.world.nowMs + PATIENCE_MS;
+    while (cluster.world.nowMs < endMs) {
+      const leader = await cluster.currentLeader();
+      const term = cluster.watch.roleOf(leader)?.term;
+      const outcome = this.#submit(leader, 'inc');
+      this.calls.add(outcome);
+      const isDeposed = () => !cluster.watch.leads(leader) || cluster.watch.roleOf(leader)?.term !== term;
+      const deposed = cluster.watch.until(isDeposed, PATIENCE_MS).then(() => false);
+      if (await Promise.race([outcome, deposed])) return;
+      await cluster.elapse(RETRY_MS);
+    }
+    this.#failBlocked();
+  }
+
+  async inspect(): Promise<void> {
+    const cluster = this.#cluster;
+    await this.#soon(this.calls.returned());
+    const [least, most] = cluster.submissions.counts;
+    await cluster.expectCount(least, cluster.servers, most - least);
+  }
+
+  #submitAt(server: SimNode, requests: number): void {
+    for (let i = 0; i < requests; i++) {
+      this.calls.add(this.#submit(server, this.#draws.random.chance(this.#shares.null) ? 'null' : 'inc'));
+    }
+  }
+
+  async #submit(node: SimNode, request: 'inc' | 'null'): Promise<boolean | undefined> {
+    const { world } = this.#cluster;
+    const call = { node, event: world.event, atMs: world.nowMs };
+    this.#waiting.add(call);
+    const outcome = await this.#cluster.submitAt(node, request);
+    this.#waiting.delete(call);
+    return outcome;
+  }
+
+  async #soon(calls: Promise<unknown>): Promise<void> {
+    if ((await within(this.#cluster.world, PATIENCE_MS, calls)) === undefined) this.#failBlocked();
+  }
+
+  #failBlocked(): never {
+    const [first] = this.#waiting;
+    const seconds = PATIENCE_MS / 1000;
+    return this.#cluster.fail(submissionsReturn, {
+      message: first ? `a request is still blocked at ${first.node.spec.name}` : 'no server executed the request',
+      expected: `without faults, the leader executes a request and all earlier calls return within ${seconds} s`,
+      actual: first ? `submit() was called at ${first.atMs.toFixed(1)} ms, and has not returned` : 'none returns OK',
+      evidence: first ? [evidence('before', first, 'is about to get a request, which never returns')] : [],
+    });
+  }
+}
+
+export const rsmSearch: LabTest = asSearch(
+  {
+    ...describeTest({ ...searchOf('rsm'), property: ownResult }),
+    entry: RSM_ENTRY,
+    prepare(world) {
+      const draws = new Draws(world);
+      const servers = draws.servers();
+      const cluster = new RsmCluster(world, { servers, maxRaftState: -1 });
+      const load = new Submitter(cluster, draws);
+      const nemesis = new Nemesis(cluster, { groups: () => [cluster], crashes: true });
+      return {
+        async run() {
+          await load.calls.during(playRounds(cluster, nemesis, { load, draws }));
+          requireMinimum([{ what: 'requests', least: 6, count: cluster.submissions.counts[1] }]);
+        },
+        judge: () => cluster.submissions.check(),
+        lag: () => lagOf(cluster),
+        stats: () => ({ peers: servers, commits: cluster.submissions.succeeded, faults: cluster.faults.schedule }),
+      };
+    },
+  },
+  { runs: 20, events: 40_000 },
+);

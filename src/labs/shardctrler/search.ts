@@ -1,0 +1,161 @@
+import { known } from '../../base/assert.ts';
+import { type Config, SHARDS } from '../../sdk/shardctrler.ts';
+import { ClientPool, type Workload } from '../key-value/search/client-pool.ts';
+import { playRounds, type ReplicatedLoad } from '../key-value/search/rounds.ts';
+import type { LabTest } from '../lab-test/lab-test.ts';
+import { requireMinimum } from '../lab-test/require-minimum.ts';
+import { describeTest } from '../lab-test/test-definition.ts';
+import { asSearch, searchOf } from '../search/as-search.ts';
+import { Draws } from '../search/draws.ts';
+import { Nemesis } from '../search/nemesis.ts';
+import { lagOf } from '../servers/lag.ts';
+import { type Change, ChangeLog } from './change-log.ts';
+import { CtrlerCluster } from './cluster.ts';
+import { ConfigHistory } from './config-history.ts';
+import type { CtrlerClerk } from './ctrler-clerk.ts';
+import { SHARDCTRLER_ENTRY } from './entry.ts';
+import { exactlyOnce } from './properties.ts';
+
+/** Numbers as people choose them: their order as texts is another one. */
+const GIDS = [1, 2, 3, 5, 9, 10, 11, 42, 100, 101, 503, 1_001, 65_536, 2_000_000_000];
+/** Each of them is read by its number, at a cost. */
+const CHANGES_MAX = 80;
+
+/** Clerks that change and query configurations concurrently. */
+class Administrators implements Workload<CtrlerClerk>, ReplicatedLoad {
+  readonly log = new ChangeLog();
+  readonly pool: ClientPool<CtrlerClerk>;
+  readonly #cluster: CtrlerCluster;
+  readonly #draws: Draws;
+  readonly #seen: ConfigHistory;
+  readonly #configs: Config[] = [];
+  /** The groups that no change in progress names, by whether they have joined. */
+  readonly #absent: number[];
+  readonly #present: number[] = [];
+  readonly #moves = new Set<string>();
+  readonly #mix: readonly (Change['op'] | 'query')[];
+  /** The most groups in one join or leave. */
+  readonly #atOnce: number;
+  readonly #nameChars: number;
+  #latest = 0;
+
+  constructor(cluster: CtrlerCluster, draws: Draws) {
+    const { random } = draws;
+    const { servers, watch, world } = cluster;
+    this.#cluster = cluster;
+    this.#draws = draws;
+    this.#seen = new ConfigHistory(() => world.nowMs);
+    this.#absent = random.shuffled(GIDS).slice(0, random.pick([2, 4, 7, GIDS.length]));
+    this.#mix = ['join', 'leave', ...draws.some(['join', 'leave', 'move', 'move', 'query', 'query'] as const)];
+    this.#atOnce = random.pick([1, 3, GIDS.length]);
+    this.#nameChars = random.chance(0.3) ? draws.quantity('chars', [20, 300]) : 0;
+    const size = draws.clients([1, 5]);
+    this.pool = new ClientPool(cluster, this, { size, servers, serves: (server) => watch.leads(server) });
+  }
+
+  newClient(): CtrlerClerk {
+    return this.#cluster.newClerk();
+  }
+
+  async operate(clerk: CtrlerClerk): Promise<((reader: CtrlerClerk) => Promise<unknown>) | undefined> {
+    const { random } = this.#draws;
+    const op = this.log.changes < CHANGES_MAX ? random.pick(this.#mix) : 'query';
+    const anyNumber = () => random.pick([-1, random.int(0, this.#latest), this.#latest, this.#latest + 1, 1_000_000]);
+    if (op === 'query' || !(await this.#change(clerk, op))) return void (await this.#query(clerk, anyNumber()));
+    return (reader) => this.#query(reader, random.pick([-1, -1, anyNumber()]));
+  }
+
+  work(): void {
+    this.pool.burst();
+  }
+
+  rest(): void {
+    this.pool.rest();
+  }
+
+  /** A clerk fails the run by itself when a call takes too long. */
+  expectReturned(): Promise<unknown> {
+    return this.pool.calls.returned();
+  }
+
+  /** Reads the new configurations, and some of the others again: another server may answer by now. */
+  async verify(): Promise<void> {
+    const { random } = this.#draws;
+    const configs = this.#configs;
+    await this.pool.with(async (clerk) => {
+      const latest = await this.#query(clerk, -1);
+      const again = random.shuffled([...configs.keys()]).slice(0, 4);
+      for (const num of again) await this.#query(clerk, num);
+      // A controller may claim any number of configurations.
+      const last = Math.min(latest.num, 2 * CHANGES_MAX);
+      while (configs.length <= last) configs.push(await this.#query(clerk, configs.length));
+    });
+    this.log.check(configs);
+  }
+
+  commit(): Promise<unknown> {
+    return this.pool.with((clerk) => this.#change(clerk, 'join'));
+  }
+
+  /** Makes a change of this kind, or else one that is possible. @returns false if none is. */
+  async #change(clerk: CtrlerClerk, wanted: Change['op']): Promise<boolean> {
+    const { random } = this.#draws;
+    const op = this.#present.length === 0 ? 'join' : wanted === 'join' && this.#absent.length === 0 ? 'leave' : wanted;
+    const from = op === 'join' ? this.#absent : this.#present;
+    const gids = this.#draws.some(from, op === 'move' ? 1 : this.#atOnce);
+    const change = gids.length === 0 ? undefined : this.#drawChange(op, gids, random.int(0, SHARDS - 1));
+    if (change === undefined) return false;
+    for (const gid of gids) from.splice(from.indexOf(gid), 1);
+    const onReturn = this.log.onChange(change);
+    if (change.op === 'join') await clerk.join(change.groups);
+    else await (change.op === 'leave' ? clerk.leave(gids) : clerk.move(change.shard, change.gid));
+    onReturn();
+    (op === 'leave' ? this.#absent : this.#present).push(...gids);
+    return true;
+  }
+
+  #drawChange(op: Change['op'], gids: readonly number[], shard: number): Change | undefined {
+    if (op === 'leave') return { op, gids };
+    if (op === 'join') {
+      const name = (gid: number, i: number) => `${gid}-${this.log.changes}:${i}`.padEnd(this.#nameChars, '.');
+      const names = (gid: number) => [2, 0, 1].slice(0, this.#draws.random.int(1, 3)).map((i) => name(gid, i));
+      return { op, groups: Object.fromEntries(gids.map((gid) => [gid, names(gid)])) };
+    }
+    const gid = known(gids[0], 'group of a move');
+    if (this.#moves.has(`${shard} ${gid}`)) return undefined;
+    this.#moves.add(`${shard} ${gid}`);
+    return { op, shard, gid };
+  }
+
+  async #query(clerk: CtrlerClerk, num: number): Promise<Config> {
+    const onAnswer = this.log.onQuery(num);
+    const config = await clerk.queryAsIs(num);
+    onAnswer(config, clerk.wrongAnswer(config));
+    this.#seen.observe(config, clerk.node.spec.name);
+    this.#latest = Math.max(this.#latest, config.num);
+    return config;
+  }
+}
+
+export const shardctrlerSearch: LabTest = asSearch(
+  {
+    ...describeTest({ ...searchOf('shardctrler'), property: exactlyOnce }),
+    entry: SHARDCTRLER_ENTRY,
+    prepare(world) {
+      const draws = new Draws(world);
+      const servers = draws.servers();
+      const cluster = new CtrlerCluster(world, servers);
+      const load = new Administrators(cluster, draws);
+      const nemesis = new Nemesis(cluster, { groups: () => [cluster], clients: () => load.pool.nodes, crashes: true });
+      return {
+        async run() {
+          await load.pool.calls.during(playRounds(cluster, nemesis, { load, draws }));
+          requireMinimum([{ what: 'joins, leaves and moves', least: 2, count: load.log.changes }]);
+        },
+        lag: () => lagOf(cluster),
+        stats: () => ({ peers: servers, commits: load.log.completed, faults: cluster.faults.schedule }),
+      };
+    },
+  },
+  { runs: 20, events: 40_000 },
+);
