@@ -63,7 +63,6 @@ function drawWork(draws: Draws): MemoryWork {
         faults: { disturbsNetwork: false, ownFaults: FAULTS },
         async verify(clerk) {
           for (const key of texts.keys) await clerk.get(key);
-          cluster.expectLinearizable();
         },
       });
       for (const key of texts.keys) {

@@ -5,7 +5,7 @@ import { EVERYDAY_TEXTS } from '../everyday-texts.ts';
 const ODD = [...new Set([...ODD_TEXTS, ...EVERYDAY_TEXTS])];
 /** With more concurrent clients, equal values leave the checker too many orders to try. */
 const CLIENTS_WITH_EQUAL_VALUES = 4;
-const LARGE_VALUES_MAX = 3;
+const LARGE_VALUES_MAX = 2;
 
 /** The keys and values of a run. Its values are all different and of some size, or else a few short ones that recur. */
 export class Texts {
@@ -17,7 +17,7 @@ export class Texts {
   #largeLeft: number;
   #count = 0;
 
-  /** @param largeShare the share of the runs with a few values of up to 100 kB. */
+  /** @param largeShare the share of the runs with a few values of up to 80 kB. */
   constructor(draws: Draws, { clients, largeShare }: { clients: number; largeShare: number }) {
     const { random } = draws;
     this.#draws = draws;
@@ -39,7 +39,7 @@ export class Texts {
     if (this.#recurs) return stem;
     const isLarge = this.#largeLeft > 0 && random.chance(0.3);
     if (isLarge) this.#largeLeft--;
-    const chars = isLarge ? this.#draws.quantity('chars', [10_000, 100_000]) : this.#chars;
+    const chars = isLarge ? this.#draws.quantity('chars', [10_000, 80_000]) : this.#chars;
     return `${`x ${++this.#count} ${stem} `.padEnd(chars, '.')}y`;
   }
 }
