@@ -1,0 +1,81 @@
+import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import { showCall } from '../record/describe-step.ts';
+import { groupOf } from '../record/raft-calls.ts';
+import type { RecordedRun } from '../record/recorded-run.ts';
+import { describeDeposal, describeSeries, reactionTo, receiverOf, seriesOf } from './exchange.ts';
+import { eventBeforeEnd, lastFault, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
+
+/** RPCs are looked at for so long before the end: a failed one can take seconds, and a task is reassigned after ten. */
+const WINDOW_MS = 15_000;
+/** Fewer refusals belong to every change of leader or configuration. */
+const TIMES_MIN = 3;
+
+/** The calls of the test that have not returned for a long time, on nodes that still run. The oldest comes first. */
+export function pendingCalls(run: RecordedRun): RecordedStep[] {
+  const { steps, stops } = run.record;
+  const returned = new Set(steps.flatMap(({ returns = [] }) => returns.map(({ calledAt }) => calledAt)));
+  const recent = eventBeforeEnd(run, PATIENCE_MS);
+  return steps.filter(
+    ({ call, event, node }) =>
+      call !== undefined &&
+      event <= recent &&
+      !returned.has(event) &&
+      !stops.some((stop) => stop.node === node && stop.event >= event),
+  );
+}
+
+/** A call that does not return, and what its RPCs have met with. */
+export function callWaits(run: RecordedRun, step: RecordedStep): Wait[] {
+  const { node, event, call } = step;
+  if (call === undefined) return [];
+  const text = `has been in ${showCall(run.method(call.method), run.value(call.args))} since ${timeOf(run, event)}${describeDeposal(run, step)}`;
+  const own = run.record.messages.filter(({ from, sent }) => run.isClient(node) && from === node && sent >= event);
+  const since = Math.min(windowOf(run), own.at(-1)?.sent ?? 0);
+  const series = seriesOf(
+    run,
+    own.filter(({ sent }) => sent >= since),
+  );
+  const [first] = series;
+  const last = run.step(own.at(-1)?.returned);
+  // A clerk that has all its replies and sends nothing more is stuck in its own code.
+  if (first === undefined || (last !== undefined && last.event < windowOf(run) && first.end !== 'unanswered'))
+    return [{ node, text, questions: [{ kind: 'blocked', step: last ?? step }] }];
+  return [
+    { node, text: `${text}: ${describeSeries(run, series)}`, questions: reactionTo(run, first) },
+    ...receiverOf(run, first),
+  ];
+}
+
+/** The RPCs between servers of different groups, or between workers and their coordinator, that get nowhere. */
+export function serverWaits(run: RecordedRun): Wait[] {
+  const since = windowOf(run);
+  const isRaft = ({ from, to }: { from: number; to: number }) => groupOf(run, from).includes(to);
+  const messages = run.record.messages.filter(
+    (message) =>
+      (message.sent >= since || (message.replied === undefined && message.sent >= lastFault(run))) &&
+      !run.isClient(message.from) &&
+      !isRaft(message),
+  );
+  // Groups ask their controller all the time. Without clients, the polling is the wait.
+  const isPollingIdle = run.record.nodes.some(({ kind }) => kind === 'client');
+  const series = seriesOf(run, messages).find(
+    ({ end, messages: { length } }) =>
+      end === 'unanswered' || (length >= TIMES_MIN && (end === 'refused' || (end === 'answered' && !isPollingIdle))),
+  );
+  if (series === undefined) return [];
+  const text = `keeps waiting: ${describeSeries(run, [series])}`;
+  return [{ node: series.last.from, text, questions: reactionTo(run, series) }, ...receiverOf(run, series)];
+}
+
+/** The test's last question, if the answer was no: is the job done? */
+export function pollWaits(run: RecordedRun): Wait[] {
+  const step = run.record.steps.findLast(({ call }) => call !== undefined);
+  const answer = step?.returns?.find(({ calledAt }) => calledAt === step.event);
+  if (step === undefined || answer === undefined || run.value(answer.value) !== false) return [];
+  const text = `still returns false from ${run.method(answer.method)}() at ${timeOf(run, step.event)}`;
+  return [{ node: step.node, text, questions: [{ kind: 'reaction', step }] }];
+}
+
+function windowOf(run: RecordedRun): number {
+  return Math.max(lastFault(run), eventBeforeEnd(run, WINDOW_MS));
+}

@@ -1,0 +1,189 @@
+import { showTimes } from '../../base/show-number.ts';
+import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
+import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RunFailure } from '../../labs/lab-test/test-run.ts';
+import type { CodeOfRun, Ran } from '../own-code/code-of-run.ts';
+import type { Statement } from '../own-code/own-code.ts';
+import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
+import type { RecordedRun } from '../record/recorded-run.ts';
+import { callWaits, pendingCalls, pollWaits, serverWaits } from './call-waits.ts';
+import { needlessElection } from './election-waits.ts';
+import { raftWaits } from './raft-waits.ts';
+import { type Reading, valuesByPeer, valuesRead } from './values-read.ts';
+import { type Question, timeOf, type Wait } from './wait.ts';
+import { BLOCKING, type Obstacle, WhyNot } from './why-not.ts';
+
+/** A statement that keeps a wait from ending, with the variables that it reads; or these alone. */
+export interface Reason {
+  statement?: Statement;
+  /** `no, 40 times`, `blocked since 3,210 ms`. */
+  note?: string;
+  readings: readonly Reading[];
+}
+
+export interface ExplainedWait extends Pick<Wait, 'node' | 'text'> {
+  reasons: readonly Reason[];
+}
+
+const END = Number.POSITIVE_INFINITY;
+const WAITS_MAX = 3;
+/** Statements that wake a goroutine, or settle a promise. */
+const WAKING = /[\w\])] *<- *\S|\.(Signal|Broadcast)\(|\bclose\(|(?<!Promise\.)\b(resolve|settle)\w*\(/;
+
+/**
+ * Explains what never happened in a run that hangs: who waits for what, at which line, and which condition keeps saying no.
+ * Empty for any other failure, and for one that names its own cause.
+ */
+export function explainStall(
+  run: RecordedRun,
+  code: CodeOfRun | undefined,
+  { kind, stack, cause, evidence }: Pick<RunFailure, 'kind' | 'stack' | 'cause' | 'evidence'>,
+): ExplainedWait[] {
+  if (kind !== 'liveness' || stack !== '' || cause !== undefined || speaksMaelstrom(run)) return [];
+  const pending = pendingCalls(run);
+  // A test may leave a client in a minority on purpose, so the one that it names comes first.
+  const call = pending.find(({ node }) => evidence.some((each) => each.node === node)) ?? pending[0];
+  const [ofCall, ofRaft] = [call === undefined ? [] : callWaits(run, call), raftWaits(run)];
+  // A service waits whenever its Raft does.
+  const waits =
+    ofRaft.length > 0
+      ? [...ofCall.slice(0, 1).map((wait) => (run.isClient(wait.node) ? { ...wait, questions: [] } : wait)), ...ofRaft]
+      : [...ofCall, ...serverWaits(run).slice(ofCall.length > 1 ? -1 : 0), ...pollWaits(run)];
+  return (waits.length > 0 ? waits : needlessElection(run)).slice(0, WAITS_MAX).map(({ node, text, questions }) => ({
+    node,
+    text,
+    reasons: code === undefined ? [] : questions.flatMap((question) => answer({ run, code, node }, question)),
+  }));
+}
+
+interface Subject {
+  run: RecordedRun;
+  code: CodeOfRun;
+  node: number;
+}
+
+function answer(subject: Subject, question: Question): Reason[] {
+  const { run, code, node } = subject;
+  switch (question.kind) {
+    case 'peers':
+      return [{ readings: valuesByPeer(code.variables.at(node, END), question.size, question.position) }];
+    case 'reaction':
+      return decided(subject, question.step, lastDecision(subject, question.step));
+    case 'refusal':
+      return decided(subject, question.step, refusing(code, question) ?? lastDecision(subject, question.step));
+    case 'blocked':
+      return blocked(subject, question.step);
+    case 'latest': {
+      const whyNot = new WhyNot(code, run, node);
+      const last = whyNot.latest(whyNot.statementsLike(question.statement), 'first');
+      if (last === undefined) return [];
+      return [{ statement: last.ran.statement, note: `last ran at ${timeOf(run, last.step.event)}`, readings: [] }];
+    }
+    case 'missing': {
+      const { effect, since, until } = question;
+      const whyNot = new WhyNot(code, run, node, until);
+      const [first] = whyNot.obstacles(whyNot.statementsWith(effect), since);
+      if (first === undefined) return [];
+      const reasons = reasonsOf(subject, first);
+      const writers = effect.isIndirect ? writersOf(whyNot, reasons) : [];
+      const next = whyNot.obstacles(
+        writers.filter((each) => each.function !== first.ran.statement.function),
+        since,
+      )[0];
+      return next === undefined ? reasons : [...reasons, ...reasonsOf(subject, next)];
+    }
+  }
+}
+
+function decided({ code, node }: Subject, step: RecordedStep, ran: Ran | undefined, more = ''): Reason[] {
+  if (ran === undefined) return [];
+  const { statement, outcome } = ran;
+  const note = outcome === OUTCOME.none ? '' : `${outcome === OUTCOME.yes ? 'yes' : 'no'}${more}`;
+  return [{ statement, note, readings: valuesRead(code, statement, code.variables.at(node, step.event)) }];
+}
+
+/** A function that is blocked has the values of the end: they may have changed without waking it. */
+function reasonsOf(subject: Subject, { ran, step, times, blockedAt }: Obstacle): Reason[] {
+  const since = timeOf(subject.run, step.event);
+  if (blockedAt === undefined) return decided(subject, step, ran, times > 1 ? `, ${showTimes(times)}` : ` at ${since}`);
+  const note = `blocked since ${since}`;
+  const [condition] = decided(subject, { ...step, event: END }, ran);
+  if (ran.statement === blockedAt) return [{ readings: [], ...condition, note }];
+  return [{ readings: [], ...condition, note: `${condition?.note}, then ${note} in line ${blockedAt.line}` }];
+}
+
+/** The statements that assign to the variables of some reasons. */
+function writersOf(whyNot: WhyNot, reasons: readonly Reason[]): Statement[] {
+  const fields = reasons.flatMap(({ readings }) => readings.flatMap(({ name }) => /\w+$/.exec(name)?.[0] ?? []));
+  if (fields.length === 0) return [];
+  return whyNot.statementsLike(new RegExp(`\\b(${fields.join('|')})(\\[.*\\])? *(=[^=]|\\+[+=])`));
+}
+
+/** The last condition about a reply, or else about a variable, in the goroutine that the step's event has woken. */
+function lastDecision({ run, code, node }: Subject, step: RecordedStep): Ran | undefined {
+  const all = code.ranIn(step);
+  // A clerk does one thing at a time.
+  if (run.isClient(node)) return all.findLast(isCondition);
+  const { turn } = all.find(isCondition) ?? all[0] ?? {};
+  const own = all.filter((ran) => ran.turn === turn).reverse();
+  const root = code.variables.at(node, step.event);
+  const isOfReply = ({ statement }: Ran) =>
+    step.told === 'reply' && /\b(reply|resp|res)\w*\./i.test(code.textOf(statement));
+  const reads = ({ statement }: Ran) => valuesRead(code, statement, root).length > 0;
+  const conditions = own.filter(isCondition);
+  return conditions.find(isOfReply) ?? conditions.find(reads) ?? own.find(reads) ?? conditions[0];
+}
+
+/** The condition before the statement that names the error, or else the first that never goes this way in an accepting step. */
+function refusing(code: CodeOfRun, { step, error, accepted }: Extract<Question, { kind: 'refusal' }>): Ran | undefined {
+  const ran = code.ranIn(step);
+  const names = ({ statement }: Ran) =>
+    error !== undefined &&
+    code
+      .textOf(statement)
+      .split(/[=!]=+ *\S+/)
+      .join('')
+      .includes(error);
+  const position = ran.findIndex(names);
+  const isGuard = (each: Ran) => isCondition(each) && each.statement.function === ran[position]?.statement.function;
+  if (position >= 0) return ran.slice(0, position + 1).findLast(isGuard) ?? ran[position];
+  if (accepted.length === 0) return undefined;
+  const keyOf = ({ statement: { file, line }, outcome }: Ran) => `${file}:${line} ${outcome}`;
+  const paths = new Map(accepted.map((each) => [each.ran, each]));
+  const usual = new Set([...paths.values()].flatMap((each) => code.ranIn(each).map(keyOf)));
+  const unusual = ran.filter(
+    (each) => isCondition(each) && !usual.has(keyOf(each)) && !/\bthrow\b/.test(code.textOf(each.statement)),
+  );
+  // A helper also serves other callers, so its caller's condition says more.
+  return unusual.find(({ depth }) => unusual.every((other) => other.depth >= depth));
+}
+
+/** The line at which a call has stopped, the condition that it keeps checking, and the obstacle to its being woken. */
+function blocked(subject: Subject, step: RecordedStep): Reason[] {
+  const { run, code, node } = subject;
+  const last = code.ranIn(step).findLast(({ turn, statement }) => turn === 0 && BLOCKING.test(code.textOf(statement)));
+  if (last === undefined) return [];
+  const { statement } = last;
+  const whyNot = new WhyNot(code, run, node);
+  const waiting = decided(subject, { ...step, event: END }, last).map((reason) => ({ ...reason, note: 'waits here' }));
+  const conditions = whyNot.statementsLike(/^(\} else )?(if|for|while) /).filter(({ file }) => file === statement.file);
+  const check = [conditions.filter((each) => each.function === statement.function), conditions]
+    .map((some) => whyNot.latest(some, 'last'))
+    .find((found) => found !== undefined && found.step.event > step.event);
+  const wakers = whyNot.statementsLike(WAKING).filter(({ file }) => file === statement.file);
+  const [obstacle] = whyNot.obstacles(
+    wakers.filter((each) => each.function !== statement.function),
+    step.event,
+  );
+  return [
+    ...waiting,
+    ...(check === undefined || check.ran.statement === obstacle?.ran.statement
+      ? []
+      : decided(subject, check.step, check.ran, ` at ${timeOf(run, check.step.event)}`)),
+    ...(obstacle === undefined ? [] : reasonsOf(subject, obstacle)),
+  ];
+}
+
+function isCondition({ outcome }: Ran): boolean {
+  return outcome !== OUTCOME.none;
+}

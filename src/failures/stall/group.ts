@@ -1,0 +1,49 @@
+import { type RaftCall, raftCalls, raftGroups } from '../record/raft-calls.ts';
+import type { RecordedRun } from '../record/recorded-run.ts';
+import { type Effect, eventBeforeEnd, lastFault, PATIENCE_MS } from './wait.ts';
+
+/** No election timeout is longer. */
+export const TIMEOUT_MS_MAX = 3_000;
+
+/** A Raft group at the end of a run. */
+export interface Group {
+  run: RecordedRun;
+  servers: readonly number[];
+  /** The servers that are up and can reach a majority. */
+  present: readonly number[];
+  /** The one of them that has led all through the last moments. */
+  leader: number | undefined;
+  /** Their RPCs since the last fault. */
+  calls: readonly RaftCall[];
+  /** The event of the last fault. */
+  since: number;
+}
+
+/** The groups that have a connected majority at the end of a run, and so should make progress. */
+export function liveGroups(run: RecordedRun): Group[] {
+  const [since, recent] = [lastFault(run), eventBeforeEnd(run, PATIENCE_MS)];
+  const throughout = (node: number) => [
+    run.statusAt(node, recent),
+    ...run.changesOf(node).filter(({ at }) => at > recent),
+  ];
+  const withRole = [...new Set(run.record.steps.flatMap(({ node, role }) => (role === undefined ? [] : node)))];
+  const isSilent = run.record.messages.every(({ from }) => run.isClient(from));
+  return (isSilent ? [withRole] : raftGroups(run)).flatMap((servers) => {
+    const present = servers.filter((node) => throughout(node).every(({ isUp, isCutOff }) => isUp && !isCutOff));
+    if (present.length * 2 <= servers.length) return [];
+    const calls = raftCalls(run).filter(({ from, sent }) => sent > since && present.includes(from));
+    const term = Math.max(...present.map((node) => run.statusAt(node, recent).term));
+    const leader = present.find((node) => throughout(node).every((status) => status.isLeader && status.term >= term));
+    return { run, servers, present, leader, calls, since };
+  });
+}
+
+/** The effect of sending some RPCs. */
+export function sending(run: RecordedRun, isIt: (call: RaftCall) => boolean, statement: RegExp): Effect {
+  const events = new Set(raftCalls(run).flatMap((call) => (isIt(call) ? call.sent : [])));
+  return { isIn: ({ event }) => events.has(event), statement };
+}
+
+export function sendingAppends(run: RecordedRun, entriesMin = 0): Effect {
+  return sending(run, ({ kind, entries }) => kind === 'append' && entries.length >= entriesMin, /AppendEntries['"]/);
+}

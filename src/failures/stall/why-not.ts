@@ -1,0 +1,177 @@
+import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
+import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { CodeOfRun, Ran } from '../own-code/code-of-run.ts';
+import type { Statement } from '../own-code/own-code.ts';
+import type { RecordedRun } from '../record/recorded-run.ts';
+import { type Effect, msAt } from './wait.ts';
+
+/** The statement at which the way to another one ends. */
+export interface Obstacle {
+  /** Its last execution, and the step of that. */
+  ran: Ran;
+  step: RecordedStep;
+  /** Number of the steps in which it went this way. */
+  times: number;
+  /** The statement at which the function has been blocked since that step. */
+  blockedAt?: Statement | undefined;
+}
+
+/** A loop that only pauses goes on sooner. */
+const BLOCKED_MS = 300;
+/** Callers are followed so far. */
+const DISTANCE_MAX = 4;
+/** Of the statements that may have an effect, so many are looked at. */
+const TARGETS_MAX = 12;
+export const BLOCKING = /new Promise|\.Wait\(|<-|^select\b|\bawait\b|Sleep\(|\.R?Lock\(|\.Call\(|\brange \S*[cC]h/;
+
+/** Finds out why statements do not run on one node, from the conditions that did (Ko & Myers 2008, the Whyline). */
+export class WhyNot {
+  readonly #code: CodeOfRun;
+  readonly #run: RecordedRun;
+  /** The node's steps since its last boot. */
+  readonly #steps: readonly RecordedStep[];
+  readonly #ran = new Map<number | undefined, readonly Ran[]>();
+  readonly #untilMs: number;
+
+  constructor(code: CodeOfRun, run: RecordedRun, node: number, until: number = Number.POSITIVE_INFINITY) {
+    this.#code = code;
+    this.#run = run;
+    const steps = run.record.steps.filter((step) => step.node === node && step.event <= until);
+    this.#steps = steps.slice(
+      Math.max(
+        0,
+        steps.findLastIndex(({ told }) => told === 'boot'),
+      ),
+    );
+    this.#untilMs = msAt(run, until);
+  }
+
+  /** The statement that has an effect: the first of those that run whenever it happens, and hardly ever otherwise. */
+  statementsWith({ isIn, statement: pattern }: Effect): Statement[] {
+    const [inside, outside] = [new Map<Statement, number>(), new Map<Statement, number>()];
+    const paths = new Map<string, { step: RecordedStep; times: number }>();
+    for (const step of this.#run.record.steps) {
+      const key = `${step.ran} ${isIn(step)}`;
+      paths.set(key, { step, times: (paths.get(key)?.times ?? 0) + 1 });
+    }
+    for (const { step, times } of paths.values()) {
+      const counts = isIn(step) ? inside : outside;
+      for (const each of new Set(this.#ranIn(step).map(({ statement }) => statement)))
+        counts.set(each, (counts.get(each) ?? 0) + times);
+    }
+    const own = [...inside].filter(([each, times]) => (outside.get(each) ?? 0) * 10 <= times);
+    const [first] = own.sort((a, b) => b[1] - a[1]);
+    return first === undefined ? this.statementsLike(pattern) : [first[0]];
+  }
+
+  statementsLike(pattern: RegExp): Statement[] {
+    return this.#code.code.statements.filter((each) => pattern.test(this.#code.textOf(each).slice(0, 200)));
+  }
+
+  /** The obstacles on the ways to statements that have not run after an event, the nearest first. */
+  obstacles(targets: readonly Statement[], since: number): Obstacle[] {
+    const seen = new Set<Statement>();
+    let level = targets;
+    for (let distance = 0; distance <= DISTANCE_MAX && level.length > 0; distance++) {
+      const [found, callers]: [Obstacle[], Statement[]] = [[], []];
+      for (const target of level.filter((each) => !seen.has(each)).slice(0, TARGETS_MAX)) {
+        seen.add(target);
+        const visits = this.#visitsTo(target.function);
+        const blockedAt = this.#blockedIn(visits.at(-1), target.function);
+        const later = visits.filter(({ event }) => event > since);
+        if (later.some((step) => this.#ranIn(step).some(({ statement }) => statement === target))) continue;
+        if (later.length === 0 && blockedAt === undefined) callers.push(...this.#callersOf(target));
+        const obstacle = this.#furthest(later.length === 0 && blockedAt ? visits.slice(-1) : later, target);
+        const waiting = blockedAt && { ran: blockedAt, step: visits[visits.length - 1]!, times: 1 };
+        const stop = obstacle ?? waiting;
+        if (stop !== undefined) found.push({ ...stop, blockedAt: blockedAt?.statement });
+      }
+      if (found.length > 0) return found.sort((a, b) => b.step.event - a.step.event);
+      level = callers;
+    }
+    return [];
+  }
+
+  /** The first or the last of some statements, in the last step that ran one. */
+  latest(statements: readonly Statement[], which: 'first' | 'last'): Obstacle | undefined {
+    const isOne = ({ statement }: Ran) => statements.includes(statement);
+    const steps = this.#steps.filter((step) => this.#ranIn(step).some(isOne));
+    const step = steps.at(-1);
+    const ran =
+      step &&
+      this.#ranIn(step)
+        .filter(isOne)
+        .at(which === 'first' ? 0 : -1);
+    return step && ran && { ran, step, times: steps.length };
+  }
+
+  #ranIn(step: RecordedStep): readonly Ran[] {
+    if (!this.#ran.has(step.ran)) this.#ran.set(step.ran, this.#code.ranIn(step));
+    return this.#ran.get(step.ran) ?? [];
+  }
+
+  #visitsTo(inFunction: number): RecordedStep[] {
+    const paths = new Map<number | undefined, boolean>();
+    return this.#steps.filter((step) => {
+      if (!paths.has(step.ran))
+        paths.set(
+          step.ran,
+          this.#ranIn(step).some(({ statement }) => statement.function === inFunction),
+        );
+      return paths.get(step.ran);
+    });
+  }
+
+  /** The statement at which a function has stopped for good, if its last visit ended at one that can block. */
+  #blockedIn(visit: RecordedStep | undefined, inFunction: number): Ran | undefined {
+    if (visit === undefined || visit.atMs > this.#untilMs - BLOCKED_MS) return undefined;
+    const ran = this.#ranIn(visit);
+    const position = ran.findLastIndex(({ statement }) => statement.function === inFunction);
+    const last = ran[position]!;
+    return ran[position + 1]?.turn !== last.turn && BLOCKING.test(this.#code.textOf(last.statement)) ? last : undefined;
+  }
+
+  /** The condition nearest to the target that these steps have reached. */
+  #furthest(visits: readonly RecordedStep[], target: Statement): Obstacle | undefined {
+    const isOnWay = new Map<Statement, boolean>();
+    let best: Obstacle | undefined;
+    for (const step of visits) {
+      for (const ran of this.#ranIn(step)) {
+        const { statement, outcome } = ran;
+        if (outcome === OUTCOME.none || statement.function !== target.function) continue;
+        if (!isOnWay.has(statement)) isOnWay.set(statement, this.#leadsTo(statement, target));
+        if (!isOnWay.get(statement) || statement.line < (best?.ran.statement.line ?? 0)) continue;
+        const before = best?.ran.statement === statement ? best : undefined;
+        best = { ran, step, times: (before?.times ?? 0) + (before?.step === step ? 0 : 1) };
+      }
+    }
+    return best;
+  }
+
+  /** Is a condition above the target, and not inside another branch of the same `if` or `switch`? */
+  #leadsTo(condition: Statement, target: Statement): boolean {
+    const lines = this.#code.linesOf(target.file);
+    const indentOf = (text = '') => text.search(/\S/);
+    const outer = Math.min(indentOf(lines[condition.line - 1]), indentOf(lines[target.line - 1]));
+    const isOtherBranch = (text: string) => indentOf(text) < outer && /^\s*(\} ?else|case |default:)/.test(text);
+    return condition.line <= target.line && !lines.slice(condition.line, target.line).some(isOtherBranch);
+  }
+
+  /** The statements that call the target's function, or that create it if it has no name. */
+  #callersOf(target: Statement): Statement[] {
+    const { statements, functions } = this.#code.code;
+    const { name = '', firstLine = 0 } = functions[target.function] ?? {};
+    const word = /\w+$/.exec(name)?.[0];
+    const others = statements.filter((each) => each.function !== target.function);
+    if (word !== undefined && !/^func(tion)?\b/.test(name)) {
+      const call = new RegExp(`\\b${word}\\(`);
+      return others.filter((each) => call.test(this.#code.textOf(each)));
+    }
+    const isAround = ({ file, line, function: other }: Statement) =>
+      file === target.file && line <= firstLine && (functions[other]?.lastLine ?? 0) >= target.line;
+    return others
+      .filter(isAround)
+      .sort((a, b) => b.line - a.line)
+      .slice(0, 1);
+  }
+}
