@@ -161,7 +161,12 @@ function refusing(code: CodeOfRun, { step, error, accepted }: Extract<Question, 
 /** The line at which a call has stopped, the condition that it keeps checking, and the obstacle to its being woken. */
 function blocked(subject: Subject, step: RecordedStep): Reason[] {
   const { run, code, node } = subject;
-  const last = code.ranIn(step).findLast(({ turn, statement }) => turn === 0 && BLOCKING.test(code.textOf(statement)));
+  const last = code
+    .ranIn(step)
+    .findLast(
+      ({ turn, statement }) =>
+        turn === 0 && (BLOCKING.test(code.textOf(statement)) || code.textOf(statement).includes('Sleep(')),
+    );
   if (last === undefined) return [];
   const { statement } = last;
   const whyNot = new WhyNot(code, run, node);

@@ -39,11 +39,11 @@ export function liveGroups(run: RecordedRun): Group[] {
 }
 
 /** The effect of sending some RPCs. */
-export function sending(run: RecordedRun, isIt: (call: RaftCall) => boolean, statement: RegExp): Effect {
+export function sending(run: RecordedRun, isIt: (call: RaftCall) => boolean, statement?: RegExp): Effect {
   const events = new Set(raftCalls(run).flatMap((call) => (isIt(call) ? call.sent : [])));
   return { isIn: ({ event }) => events.has(event), statement };
 }
 
-export function sendingAppends(run: RecordedRun, entriesMin = 0): Effect {
-  return sending(run, ({ kind, entries }) => kind === 'append' && entries.length >= entriesMin, /AppendEntries['"]/);
+export function sendingAppends(run: RecordedRun): Effect {
+  return sending(run, ({ kind }) => kind === 'append', /AppendEntries['"]/);
 }

@@ -3,7 +3,7 @@ import { termAt } from '../record/raft-calls.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import { electionWaits } from './election-waits.ts';
 import { describeSeries, reactionTo, receiverOf, seriesOf, showRequest } from './exchange.ts';
-import { type Group, liveGroups, sendingAppends, TIMEOUT_MS_MAX } from './group.ts';
+import { type Group, liveGroups, sending, sendingAppends, TIMEOUT_MS_MAX } from './group.ts';
 import { type Effect, eventBeforeEnd, PATIENCE_MS, type Question, timeOf, type Wait } from './wait.ts';
 
 const END = Number.POSITIVE_INFINITY;
@@ -102,6 +102,10 @@ function followerWaits(
   if (Math.min(last.lastIndex, last.leaderCommit) > run.appliedAt(follower, END))
     return [...waits, { node: leader, text, questions: [] }];
   const quiet = own.findLast(({ entries }) => entries.length > 0)?.sent ?? since;
-  const missing: Question = { kind: 'missing', effect: sendingAppends(run, 1), since: quiet };
+  const missing: Question = {
+    kind: 'missing',
+    effect: sending(run, ({ entries }) => entries.length > 0),
+    since: quiet,
+  };
   return [{ node: leader, text, questions: [peers, missing] }, ...waits.map((wait) => ({ ...wait, questions: [] }))];
 }

@@ -5,8 +5,8 @@ import type { RecordedRun } from '../record/recorded-run.ts';
 /** Something that a node should do, and has not done for a long time. */
 export interface Effect {
   isIn(step: RecordedStep): boolean;
-  /** Matches the statement that has the effect, for a run in which no node ever had it. */
-  statement: RegExp;
+  /** Matches the statement that has the effect, as most students write it. */
+  statement?: RegExp | undefined;
   /** Does the statement wait for a variable that another function sets? */
   isIndirect?: true;
 }

@@ -16,13 +16,13 @@ export interface Obstacle {
   blockedAt?: Statement | undefined;
 }
 
-/** A loop that only pauses goes on sooner. */
+/** A loop that waits for its next tick goes on sooner. */
 const BLOCKED_MS = 300;
 /** Callers are followed so far. */
 const DISTANCE_MAX = 4;
 /** Of the statements that may have an effect, so many are looked at. */
 const TARGETS_MAX = 12;
-export const BLOCKING = /new Promise|\.Wait\(|<-|^select\b|\bawait\b|Sleep\(|\.R?Lock\(|\.Call\(|\brange \S*[cC]h/;
+export const BLOCKING = /new Promise|\.Wait\(|<-|^select\b|\bawait\b|\.R?Lock\(|\.Call\(|\brange \S*[cC]h/;
 
 /** Finds out why statements do not run on one node, from the conditions that did (Ko & Myers 2008, the Whyline). */
 export class WhyNot {
@@ -46,8 +46,10 @@ export class WhyNot {
     this.#untilMs = msAt(run, until);
   }
 
-  /** The statement that has an effect: the first of those that run whenever it happens, and hardly ever otherwise. */
+  /** The statements that have an effect: those that look like it, or else the first that runs with it and hardly ever otherwise. */
   statementsWith({ isIn, statement: pattern }: Effect): Statement[] {
+    const alike = pattern === undefined ? [] : this.statementsLike(pattern);
+    if (alike.length > 0) return alike;
     const [inside, outside] = [new Map<Statement, number>(), new Map<Statement, number>()];
     const paths = new Map<string, { step: RecordedStep; times: number }>();
     for (const step of this.#run.record.steps) {
@@ -61,7 +63,7 @@ export class WhyNot {
     }
     const own = [...inside].filter(([each, times]) => (outside.get(each) ?? 0) * 10 <= times);
     const [first] = own.sort((a, b) => b[1] - a[1]);
-    return first === undefined ? this.statementsLike(pattern) : [first[0]];
+    return first === undefined ? [] : [first[0]];
   }
 
   statementsLike(pattern: RegExp): Statement[] {
@@ -78,7 +80,7 @@ export class WhyNot {
         seen.add(target);
         const visits = this.#visitsTo(target.function);
         const blockedAt = this.#blockedIn(visits.at(-1), target.function);
-        const later = visits.filter(({ event }) => event > since);
+        const later = visits.filter(({ event, told }) => event > since && told !== 'boot');
         if (later.some((step) => this.#ranIn(step).some(({ statement }) => statement === target))) continue;
         if (later.length === 0 && blockedAt === undefined) callers.push(...this.#callersOf(target));
         const obstacle = this.#furthest(later.length === 0 && blockedAt ? visits.slice(-1) : later, target);
