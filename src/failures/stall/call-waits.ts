@@ -62,9 +62,25 @@ export function serverWaits(run: RecordedRun): Wait[] {
     ({ end, messages: { length } }) =>
       end === 'unanswered' || (length >= TIMES_MIN && (end === 'refused' || (end === 'answered' && !isPollingIdle))),
   );
-  if (series === undefined) return [];
+  if (series === undefined) return isPollingIdle ? [] : endedWaits(run);
   const text = `keeps waiting: ${describeSeries(run, [series])}`;
   return [{ node: series.last.from, text, questions: reactionTo(run, series) }, ...receiverOf(run, series)];
+}
+
+/** The last worker that has ended by itself, and the reply on which it did. */
+function endedWaits(run: RecordedRun): Wait[] {
+  const { stops, faults, steps, messages } = run.record;
+  const stop = stops.findLast(
+    ({ node, event }) => !faults.some((fault) => fault.event === event && fault.groups.flat().includes(node)),
+  );
+  const step = steps.findLast(({ node, event }) => node === stop?.node && event <= stop.event);
+  if (step === undefined || run.statusAt(step.node, step.event).term > 0) return [];
+  const series = seriesOf(run, messages.filter(({ from }) => from === step.node).slice(-1));
+  const text = `ended at ${timeOf(run, step.event)}${series.length === 0 ? '' : `, after ${describeSeries(run, series)}`}`;
+  return [
+    { node: step.node, text, questions: [{ kind: 'reaction', step }] },
+    ...series.flatMap((each) => receiverOf(run, each)),
+  ];
 }
 
 /** The test's last question, if the answer was no: is the job done? */

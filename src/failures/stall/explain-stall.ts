@@ -85,7 +85,9 @@ function answer(subject: Subject, question: Question): Reason[] {
       const [first] = whyNot.obstacles(whyNot.statementsWith(effect), since);
       if (first === undefined) return [];
       const reasons = reasonsOf(subject, first);
-      const writers = effect.isIndirect ? writersOf(whyNot, reasons) : [];
+      // If a variable has changed since the last look at it, then its writer is not what is missing.
+      const isStale = reasons.some(({ readings }) => readings.some(({ writer }) => writer.event > first.step.event));
+      const writers = effect.isIndirect && !isStale ? writersOf(whyNot, reasons) : [];
       const next = whyNot.obstacles(
         writers.filter((each) => each.function !== first.ran.statement.function),
         since,

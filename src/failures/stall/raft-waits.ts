@@ -25,9 +25,13 @@ export function raftWaits(run: RecordedRun): Wait[] {
 function logWaits(group: Group, leader: number): Wait[] {
   const { run, present, calls } = group;
   const recent = eventBeforeEnd(run, PATIENCE_MS);
-  const committed = Math.max(...present.map((node) => run.appliedAt(node, recent)));
+  const told = calls.findLast(({ from, sent, kind }) => from === leader && kind === 'append' && sent <= recent);
+  const known = isHeldUp(run, leader) ? told?.leaderCommit || 0 : 0;
+  const committed = Math.max(known, ...present.map((node) => run.appliedAt(node, recent)));
   const isBehind = (node: number) =>
-    run.appliedAt(node, END) < committed && run.appliedAt(node, END) === run.appliedAt(node, recent);
+    !isHeldUp(run, node) &&
+    run.appliedAt(node, END) < committed &&
+    run.appliedAt(node, END) === run.appliedAt(node, recent);
   const behind = isBehind(leader) ? undefined : present.find(isBehind);
   if (behind !== undefined) return followerWaits(group, { leader, follower: behind, committed });
   const last = Math.max(committed, lastOwnIndex(group, leader, recent));
@@ -38,8 +42,17 @@ function logWaits(group: Group, leader: number): Wait[] {
   const wait = notApplying(group, leader, `it is leader and has index ${last} in its log`);
   const lacking = present.find((node) => !has(node));
   if (lacking !== undefined && present.filter(has).length * 2 <= group.servers.length)
-    return [{ ...wait, questions: [] }, ...followerWaits(group, { leader, follower: lacking })];
+    return followerWaits(group, { leader, follower: lacking });
+  if (isHeldUp(run, leader)) return [];
   return [{ ...wait, questions: [...wait.questions, { kind: 'peers', size: group.servers.length }] }];
+}
+
+/** Has the test's service not yet taken the server's last message? That wait is the test's doing. */
+function isHeldUp({ record: { steps } }: RecordedRun, server: number): boolean {
+  const last = steps.findLast(
+    ({ node, told, applies, installs }) => node === server && (told === 'applied' || applies || installs),
+  );
+  return (last?.applies ?? last?.installs) !== undefined && steps.some(({ told }) => told === 'applied');
 }
 
 /** The leader's last index at an event, if the entry is of its term: older ones need not be committed. 0: there is none. */

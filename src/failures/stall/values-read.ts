@@ -18,7 +18,7 @@ interface Selection {
 }
 
 const EACH = '[*]';
-const VALUE_CHARS = 44;
+const VALUE_CHARS = 38;
 /** Locals and helpers are followed to this depth. */
 const DEPTH_MAX = 3;
 /** A longer function is no helper of a condition. */
@@ -158,5 +158,9 @@ function readingOf({ path, items }: Selection): Reading {
     (a, b) => (counts.get(a.text) ?? 0) - (counts.get(b.text) ?? 0) || b.writer.event - a.writer.event,
   );
   const value = whole === undefined ? { kind: 'list' as const, keys: [], items: items.map(asValue) } : asValue(whole);
-  return { name: showPath(path), value: showValue(value, VALUE_CHARS), writer: (odd ?? items[0]!).writer };
+  return {
+    name: showPath(path),
+    value: showValue(value, elements.every(({ parts }) => parts === undefined) ? 2 * VALUE_CHARS : VALUE_CHARS),
+    writer: (odd ?? items[0]!).writer,
+  };
 }

@@ -30,8 +30,27 @@ export function describePanic(output: string, reason: string): BundleError {
   const [, method] = /^panic: labrpc: Call\("([\w.]+)"/.exec(first ?? '') ?? [];
   return {
     message: first ?? reason,
-    stack: method === undefined ? studentFrames(lines).join('\n') : `call of ${method}`,
+    stack: method === undefined ? panicFrames(lines, first).join('\n') : `call of ${method}`,
   };
+}
+
+/**
+ * An index that is out of range in an accessor was chosen by its caller, so that frame comes first. Go prints `(...)` for the
+ * arguments of a function that was small enough to be inlined.
+ */
+function panicFrames(lines: readonly string[], message = ''): string[] {
+  const frames = studentFrames(lines);
+  const calls = lines.filter(
+    (line, index) => studentFrames([line, lines[index + 1] ?? '']).length > 0 && !line.startsWith('\t'),
+  );
+  const position = calls.findIndex((call) => !call.endsWith('(...)'));
+  const caller = frames[position];
+  if (caller === undefined || !message.includes('out of range') || calls[position]?.startsWith('created by'))
+    return frames;
+  const accessors = frames
+    .slice(0, position)
+    .map((frame) => frame.replace(/ \((?=[^ ]*$)/, ', called from the line above ('));
+  return [caller, ...accessors.reverse(), ...frames.slice(position + 1)];
 }
 
 /** The same for a program that cannot go on: what its goroutines wait for. */
