@@ -1,4 +1,5 @@
 import type { Rpc } from './network/rpc.ts';
+import type { NodeEvent } from './nodes/protocol.ts';
 import type { SimNode } from './nodes/sim-node.ts';
 
 /**
@@ -30,6 +31,8 @@ export interface Observer {
   onExit?(node: SimNode, code: number): void;
   /** A call of the node's own API has returned. */
   onReturn?(node: SimNode, method: string, args: string, value: string): void;
+  /** All effects of a step have been carried out. @param told the event that the node was given. */
+  onStepEnd?(node: SimNode, told: NodeEvent): void;
   /** A fault has been injected: one of `faults/registry.ts`. @param isRepair Does the fault only end others? */
   onFault?(fault: { readonly kind: string }, isRepair: boolean): void;
 }
@@ -58,6 +61,7 @@ export class ObserverList {
   onRequest: Observer['onRequest'];
   onExit: Observer['onExit'];
   onReturn: Observer['onReturn'];
+  onStepEnd: Observer['onStepEnd'];
   onFault: Observer['onFault'];
 
   /** Tells whether the machines have the device that an operation asks for. */

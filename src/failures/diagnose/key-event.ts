@@ -7,6 +7,10 @@ export interface KeyEvent extends Evidence {
   isSupposed?: true;
   /** The rule that the step breaks; absent: the run does not show which. */
   rule?: RuleName;
+  /** The site of the statement that wrote the wrong value. */
+  site?: number;
+  /** The field of a request that the step has filled wrongly. */
+  field?: string;
   /** Is a goroutine held in the step? Then the text names the statement. */
   isHold?: true;
 }

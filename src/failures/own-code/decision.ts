@@ -12,6 +12,12 @@ export interface Decision {
   wrote: Ran | undefined;
 }
 
+/** The part of a step that is known to be wrong: the site of a write, or a field of a request that it sends. */
+export interface Focus {
+  site?: number;
+  field?: string;
+}
+
 /** The last execution of a statement that has changed a field. */
 interface Write {
   ran: Ran;
@@ -27,13 +33,17 @@ const OF_TIME = /time|deadline|heartbeat|heard|elapsed|tick/i;
 const ROUTINE_FACTOR = 3;
 /** A condition so few statements before the one that decided is a part of the decision. */
 const NEAR_MAX = 2;
+const LITERAL_LINES_MAX = 12;
 
 /**
  * The condition that led to a step's main change. A refusal is a decision, too: so it is the condition of a handler's early
  * return, or the last one of a step without changes. This says where the step took its course, not that the line is wrong.
  */
-export function decisionIn(code: CodeOfRun, step: RecordedStep): Decision | undefined {
+export function decisionIn(code: CodeOfRun, step: RecordedStep, focus: Focus = {}): Decision | undefined {
   const ran = code.ranIn(step);
+  const wrong = code.statementAt(focus.site ?? -1);
+  const known = (wrong && decisionFor(ran, wrong)) ?? fillingOf(code, ran, focus.field);
+  if (known !== undefined) return known;
   const named = ran.findLast(({ statement: { file, line } }) => isAt(step.named, `${file}:${line}`));
   if (named !== undefined) return { decided: named, shown: [named], wrote: undefined };
   const main = mainWrite(code, ran, writesIn(code, ran, step.changes ?? []));
@@ -45,6 +55,24 @@ export function decisionIn(code: CodeOfRun, step: RecordedStep): Decision | unde
   if (main !== undefined) return decisionFor(ran, main.ran.statement);
   const decided = ofHandler(own).findLast(isCondition) ?? own.at(-1);
   return decided && { decided, shown: [decided, ...actOn(code, ofHandler(own), decided)], wrote: undefined };
+}
+
+/** The line that gives a field of a request its value. It may be a later line of a statement. */
+function fillingOf(code: CodeOfRun, ran: readonly Ran[], field: string | undefined): Decision | undefined {
+  if (field === undefined || !/^\w+$/.test(field)) return undefined;
+  const fills = new RegExp(`\\b${field}\\s*(:|=[^=])`, 'i');
+  for (const each of ran) {
+    const { file, line: first } = each.statement;
+    const isOpen = (line: number) => /[{,(]\s*(\/\/.*)?$/.test(code.textOf({ file, line }));
+    for (let line = first; line < first + LITERAL_LINES_MAX; line++) {
+      if (fills.test(code.textOf({ file, line }))) {
+        const decided = { ...each, outcome: OUTCOME.none, statement: { ...each.statement, line } };
+        return { decided, shown: [decided], wrote: undefined };
+      }
+      if (!isOpen(line) || isCondition(each)) break;
+    }
+  }
+  return undefined;
 }
 
 /** The first thing that a handler did because a condition held, such as a send; nothing if the condition did not hold. */

@@ -6,7 +6,8 @@
  * - `advice`: the check demands more than the hand-out, or the failure needs a fault that the course never has.
  * - `data race`: the course's grading does not look for data races either.
  * - `after Kill`: the server had left the run already, so the test could go on.
+ * - `suspicion`: a step seems to break a rule of Raft, but the run shows no harm.
  */
-export const FINDING_REASONS = ['further check', 'later part', 'advice', 'data race', 'after Kill'] as const;
+export const FINDING_REASONS = ['further check', 'later part', 'advice', 'data race', 'after Kill', 'suspicion'] as const;
 
 export type FindingReason = (typeof FINDING_REASONS)[number];

@@ -3,6 +3,7 @@ import { drawsHolds } from '../../harness/holds.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { type Cluster, idsOf } from '../servers/cluster.ts';
 import { repair } from '../servers/repair.ts';
+import { ruleWatchOf } from '../servers/rules/rule-watch.ts';
 import type { ServerGroup } from '../servers/server-group.ts';
 import { Draws } from './draws.ts';
 import { RiggedElections } from './rigged-elections.ts';
@@ -67,6 +68,10 @@ export class Nemesis {
     this.#draws = new Draws(cluster.world, 'nemesis');
     this.#random = this.#draws.random;
     this.triggers = new Triggers(cluster.world);
+    // Correct code raises the unsure ones again and again, so they take their turn like other triggers.
+    ruleWatchOf(cluster.world)?.listeners.push(({ node, isSure }) =>
+      this.triggers.fire({ kind: 'suspicion', node: cluster.world.node(node) }, isSure),
+    );
   }
 
   /** Draws a mix of faults, and injects them. Those that last at the end go on until {@link heal}. */

@@ -1,5 +1,8 @@
+import { STEP_RULES } from '../../../labs/servers/rules/statements.ts';
+
 /** The rules that a run can show to be broken (`story/mistakes`), as a hint states them. They fit both languages. */
 export const RULES = {
+  ...STEP_RULES,
   // Elections
   'start-election':
     'a follower or candidate starts an election whenever its election timeout elapses without hearing from a leader (Figure 2, Followers and Candidates)',
@@ -14,37 +17,11 @@ export const RULES = {
   'call-in-parallel':
     'send RPCs to all peers in parallel, without waiting for any one of them: an RPC to a disconnected server can take seconds to fail (Raft §5.1)',
   'skip-self': 'a server does not send RPCs to itself: the list of peers includes it, so skip its own index',
-  'grant-vote':
-    'votedFor is empty at first and in every new term, and a candidate whose log is as up-to-date as the voter’s gets the vote (Figure 2, RequestVote)',
-  'one-vote':
-    'set votedFor on every vote, including a candidate’s vote for itself; deny other candidates while it is set, and clear it only when currentTerm increases (Figure 2, RequestVote)',
-  'refuse-old-term': 'reject a request with a stale term before you look at anything else (Figure 2, receiver rule 1)',
-  'step-down':
-    'a server that sees a higher term, in a request or in a reply, adopts it and becomes a follower in the same step (Figure 2, All Servers)',
   'reply-term':
     'set the term in every reply, before any early return: that is how the sender learns that its term is stale (Figure 2, Results)',
-  'term-grows':
-    'currentTerm never decreases: adopt the term of a request or reply only if it is higher (Figure 2, All Servers)',
-  'late-reply':
-    'ignore replies to RPCs sent in an earlier term: when a reply arrives, compare the request’s term with currentTerm',
-  'count-voters':
-    'a candidate wins as soon as a majority of all servers has voted for it in this term: count each server once, including the candidate, and ignore votes from earlier terms (Raft §5.2)',
-  'up-to-date':
-    'vote only for a candidate whose log is at least as up-to-date as your whole log: the higher last term wins, and if those are equal, the longer log (Raft §5.4.1)',
   // Logs
-  persist:
-    'persist currentTerm, votedFor and the log after every change, before sending anything, and restore them on restart (Figure 2, State)',
-  'match-previous':
-    'reject an AppendEntries, even a heartbeat, unless your entry at prevLogIndex has term prevLogTerm (Figure 2, AppendEntries, rule 2)',
-  'truncate-on-conflict':
-    'truncate the log only at an entry that conflicts with the leader’s: an AppendEntries may be delayed, and you may have acknowledged later entries since (Figure 2, AppendEntries, rule 3)',
-  'truncate-all': 'delete a conflicting entry together with all that follow it (Figure 2, AppendEntries, rule 3)',
-  'follower-commit':
-    'a follower’s commitIndex starts at its snapshot, and advances only on an AppendEntries that matches its log, to min(leaderCommit, index of last new entry) (Figure 2, AppendEntries, rule 5)',
-  'count-replicas':
-    'commit an index once a majority of matchIndex has reached it: reset matchIndex to 0 after an election, and set it to prevLogIndex + the number of entries sent when an AppendEntries of this term succeeds (Figure 2, Leaders)',
-  'own-term':
-    'a leader commits by counting replicas only for entries from its current term: older entries are committed indirectly (Raft §5.4.2, Figure 8)',
+  'match-sent':
+    'when an AppendEntries succeeds, set matchIndex to its prevLogIndex + the number of entries that it carried, and nextIndex to the index after that: the log may have grown since it was sent (Figure 2, Leaders)',
   'go-back':
     'when a follower rejects an AppendEntries (even a heartbeat) because of a log mismatch, move its nextIndex back before the conflict and retry (Figure 2, Leaders)',
   'go-back-fast':
@@ -54,16 +31,8 @@ export const RULES = {
   apply:
     'update commitIndex from leaderCommit on every matching AppendEntries, and apply committed entries right away, also after a heartbeat or a snapshot (Figure 2, All Servers)',
   // Snapshots
-  'snapshot-term':
-    'keep and persist lastIncludedTerm: it is the prevLogTerm of the first entry after the snapshot (Raft §7)',
   'take-snapshot':
     'a follower installs every snapshot that goes beyond its commitIndex, however long its log is, and the leader continues with the entries after it (Figure 13)',
-  'keep-after-snapshot':
-    'if the log contains the snapshot’s last entry, keep the entries after it: they may have been acknowledged (Figure 13, rule 6)',
-  'snapshot-in-turn':
-    'snapshots and entries must reach the service in order: deliver both from one loop, and recheck lastApplied before each entry of a batch',
-  'snapshot-at-start':
-    'persist the snapshot and the trimmed log atomically, and start lastApplied at the snapshot after a restart (Raft §7)',
   'unlock-to-apply':
     'do not hold a lock while you deliver an entry to the service: the service calls snapshot() before it receives the next entry',
   // Services
@@ -72,8 +41,6 @@ export const RULES = {
   'stop-waiting':
     'a request must not wait forever: if the term changes, or a snapshot or another entry takes its index, reply that this server is not the leader',
   'next-server': 'a clerk tries the next server when an RPC fails, or when a server replies that it is not the leader',
-  'read-through-log':
-    'a server that believes it is leader may have been deposed, or may not have applied everything yet: put reads through the log too, and answer them when they are applied',
   'own-entry':
     'reply to a request when its own entry is applied: identify the entry by an id that is unique across servers and restarts',
   'do-op-request':

@@ -15,12 +15,15 @@ import {
   applyOrder,
   electionSafety,
   leaderNeedsMajority,
+  onlyLeadersSend,
   stateMachineSafety,
   termMonotonic,
   voteOnce,
 } from '../../../labs/servers/properties.ts';
 import { freshQueries } from '../../../labs/shardctrler/properties.ts';
 import { speaksMaelstrom } from '../../record/maelstrom-steps.ts';
+import { beforeCrash, inElection, inLog, inOrder } from '../steps/first-wrong-step.ts';
+import { stuckReplication } from '../steps/stuck-replication.ts';
 import { firstOf, type MistakeDetector, type ToldFailure } from './detector.ts';
 import {
   deposesItself,
@@ -31,19 +34,13 @@ import {
   needlessElection,
   nobodyStands,
 } from './no-leader.ts';
-import { replacedEntry } from './replaced-entry.ts';
 import { endlessCall, silentLeader } from './standstill.ts';
-import { neverApplies, neverCommits, stuckFollower } from './stuck-follower.ts';
 import { asksOneServer, deniedPut, localRead, lostInSnapshot, owedAnswer } from './wrong-answer.ts';
-import { leadsOn, secondVote, termFalls, tooFewVotes } from './wrong-election.ts';
 import { ignoredReport, unknownMethod, unreadFiles, writtenInPlace } from './wrong-job.ts';
 import { falseHolder, waitsForItself } from './wrong-lock.ts';
-import { acceptsMismatch, confirmedEntryGone, keptTail, snapshotOutOfTurn } from './wrong-log.ts';
 import { absentShard, orphanedShard, refusedShard, wrongShardAnswer } from './wrong-shard.ts';
 import { wrongCount, wrongSubmit } from './wrong-submit.ts';
 
-const ELECTION = [leadsOn, tooFewVotes, secondVote];
-const LOG = [acceptsMismatch, keptTail, confirmedEntryGone, replacedEntry];
 const ANSWER = [localRead, wrongShardAnswer, lostInSnapshot];
 const JOB = [unknownMethod, ignoredReport, unreadFiles];
 
@@ -56,11 +53,8 @@ const STANDSTILL = [
   nobodyStands,
   electionStorm,
   failedElections,
-  confirmedEntryGone,
-  stuckFollower,
-  neverCommits,
+  stuckReplication,
   silentLeader,
-  neverApplies,
   wrongSubmit,
   owedAnswer,
   asksOneServer,
@@ -71,15 +65,16 @@ const STANDSTILL = [
 
 /** The name of a property → the mistakes that can break it. A mistake comes before those that it can cause. */
 const DETECTORS: Readonly<Record<string, readonly MistakeDetector[]>> = {
-  [electionSafety.name]: ELECTION,
-  [leaderNeedsMajority.name]: ELECTION,
-  [voteOnce.name]: [secondVote],
-  [termMonotonic.name]: [termFalls],
+  [electionSafety.name]: [inElection],
+  [leaderNeedsMajority.name]: [inElection],
+  [voteOnce.name]: [inElection],
+  [onlyLeadersSend.name]: [inElection],
+  [termMonotonic.name]: [inElection],
   [termStability.name]: [deposesItself, needlessElection],
-  [stateMachineSafety.name]: LOG,
-  [commitNeedsMajority.name]: LOG,
-  [leaderCompleteness.name]: LOG,
-  [applyOrder.name]: [snapshotOutOfTurn],
+  [stateMachineSafety.name]: [inLog],
+  [commitNeedsMajority.name]: [inLog],
+  [leaderCompleteness.name]: [inLog],
+  [applyOrder.name]: [inOrder],
   [linearizability.name]: ANSWER,
   [freshQueries.name]: ANSWER,
   [freshReads.name]: ANSWER,
@@ -91,7 +86,7 @@ const DETECTORS: Readonly<Record<string, readonly MistakeDetector[]>> = {
   [mutualExclusion.name]: [falseHolder],
   [locksAreFree.name]: [waitsForItself],
   [ownResult.name]: [wrongSubmit],
-  [replicasAgree.name]: [wrongCount, wrongSubmit, stuckFollower],
+  [replicasAgree.name]: [wrongCount, wrongSubmit, stuckReplication],
   [jobCompletion.name]: JOB,
   [reExecution.name]: JOB,
   [sequentialEquivalence.name]: [unknownMethod, unreadFiles],
@@ -108,6 +103,7 @@ export const findMistake: MistakeDetector = (run, failure) =>
 export function detectorsOf({ kind, property, cause }: ToldFailure): readonly MistakeDetector[] {
   if (cause === 'ignored-value') return [];
   if (kind === 'vacuous') return [deposesItself, electionStorm];
+  if (kind === 'crash') return [beforeCrash];
   const own = DETECTORS[property] ?? [];
   // A test that runs out of time names the property that it is about, which need not be broken.
   if (kind === 'liveness') return [...own.filter((find) => WHILE_WAITING.includes(find)), ...STANDSTILL];

@@ -1,4 +1,5 @@
 import { isWhole } from '../../lab-test/is-whole.ts';
+import { parseMessage } from '../rules/parse-message.ts';
 
 /**
  * Messages in the vocabulary of Figure 2. A submission may name its fields as it likes. So the invariants that look
@@ -26,7 +27,7 @@ export function isVoteRequest(method: string): boolean {
 /** The arguments of RequestVote if they are those of Figure 2 and nothing else (so no pre-vote in disguise). */
 export function asVoteRequest(method: string, args: string): VoteRequest | undefined {
   if (!isVoteRequest(method)) return undefined;
-  const fields = asRecord(args);
+  const fields = parseMessage(args);
   if (fields === undefined || Object.keys(fields).sort().join() !== VOTE_REQUEST_FIELDS.join()) return undefined;
   const { term, candidateId } = fields;
   return isWhole(term) && isWhole(candidateId) ? { term, candidateId } : undefined;
@@ -34,20 +35,20 @@ export function asVoteRequest(method: string, args: string): VoteRequest | undef
 
 /** Does the reply grant the vote asked for? */
 export function isGranted(request: VoteRequest, value: string): boolean {
-  const reply = asRecord(value);
+  const reply = parseMessage(value);
   return reply?.voteGranted === true && reply.term === request.term;
 }
 
 /** The answer to a request for a vote, whatever term it names; undefined if the reply does not have the paper's name. */
 export function saysWhetherGranted(value: string): boolean | undefined {
-  const granted = asRecord(value)?.voteGranted;
+  const granted = parseMessage(value)?.voteGranted;
   return typeof granted === 'boolean' ? granted : undefined;
 }
 
 /** The arguments of AppendEntries with at least one entry, as far as Figure 2 names them. */
 export function asAppendRequest(method: string, args: string): AppendRequest | undefined {
   if (baseName(method) !== 'AppendEntries' || args.includes('"entries":[]')) return undefined;
-  const fields = asRecord(args);
+  const fields = parseMessage(args);
   if (fields === undefined) return undefined;
   const { term, prevLogIndex, entries } = fields;
   if (!isWhole(term) || !isIndex(prevLogIndex) || !isIndex(fields.leaderCommit) || !Array.isArray(entries))
@@ -62,14 +63,14 @@ function isIndex(value: unknown): value is number {
 }
 
 export function isSuccess(request: AppendRequest, value: string): boolean {
-  const reply = asRecord(value);
+  const reply = parseMessage(value);
   return reply?.success === true && reply.term === request.term;
 }
 
 /** The index that an InstallSnapshot covers, if the message has the names of Figure 13. */
 export function snapshotIndex(method: string, args: string): number | undefined {
   if (baseName(method) !== 'InstallSnapshot') return undefined;
-  const index = asRecord(args)?.lastIncludedIndex;
+  const index = parseMessage(args)?.lastIncludedIndex;
   return isWhole(index) ? index : undefined;
 }
 
@@ -86,21 +87,10 @@ export function messageTerm({ method, args }: { method: string; args: string }, 
   if (text.length > SHORT_MESSAGE_CHARS) return undefined;
   if (!['RequestVote', 'AppendEntries', 'InstallSnapshot'].includes(baseName(method))) return undefined;
   if (isVoteRequest(method) && asVoteRequest(method, args) === undefined) return undefined;
-  const term = asRecord(text)?.term;
+  const term = parseMessage(text)?.term;
   return isWhole(term) ? term : undefined;
 }
 
 function baseName(method: string): string {
   return method.slice(method.lastIndexOf('.') + 1);
-}
-
-function asRecord(text: string): Record<string, unknown> | undefined {
-  try {
-    const value: unknown = JSON.parse(text);
-    return typeof value === 'object' && value !== null && !Array.isArray(value)
-      ? (value as Record<string, unknown>)
-      : undefined;
-  } catch {
-    return undefined;
-  }
 }

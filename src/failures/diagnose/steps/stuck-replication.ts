@@ -1,0 +1,131 @@
+import { groupBy } from '../../../base/group-by.ts';
+import { showTimes } from '../../../base/show-number.ts';
+import { termIn } from '../../../labs/servers/rules/vocabulary.ts';
+import { type AnsweredCall, answeredCalls, groupOf } from '../../record/raft-calls.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
+import type { KeyEvent } from '../key-event.ts';
+import { endOf, firstOf, type MistakeDetector, mistake, msBetween, seen } from '../mistakes/detector.ts';
+import { LOSSES } from './first-wrong-step.ts';
+import { modelOf, overcountedMatch, tell } from './suspicions.ts';
+
+/** Less often it is no pattern. */
+const TIMES_MIN = 10;
+/** A correct server acts on what it knows within this time. */
+const PATIENCE_MS = 1_500;
+
+/** The answered calls of a leader to one follower, in the order of the replies. */
+type Series = readonly AnsweredCall[];
+
+/** Follows an entry from the leader to a follower, to its commit and to its apply, and finds the step at which it stops. */
+export const stuckReplication: MistakeDetector = (run) => {
+  const end = endOf(run);
+  const calls = answeredCalls(run).filter(
+    ({ kind, from, term, replyTerm, returned }) =>
+      kind !== 'vote' && returned !== undefined && !(replyTerm > term) && run.changesOf(from).at(-1)?.term === term,
+  );
+  const all = [...groupBy(calls, ({ to, term }) => `${to} ${term}`).values()].filter((series) =>
+    series.some(({ replied }) => replied >= end),
+  );
+  return firstOf([isRefused, isNotSent, isNotCommitted, isNotApplied], (stage) =>
+    firstOf(all, (series) => stage(run, series, all)),
+  );
+};
+
+function isRefused(run: RecordedRun, series: Series): KeyEvent[] | undefined {
+  const since = series.slice(series.findLastIndex(({ kind, isAccepted }) => kind === 'append' && isAccepted) + 1);
+  const refused = since.filter(({ kind, isAccepted }) => kind === 'append' && isAccepted === false);
+  const last = refused.at(-1);
+  if (last === undefined || refused.length < TIMES_MIN) return undefined;
+  const indices = new Set(refused.map(({ index }) => index));
+  if ([...indices].filter((index) => indices.has(index + 1)).length >= TIMES_MIN && last.index > 0) {
+    const what = `backs up one entry per rejection by ${run.name(last.to)}, from index ${refused[0]?.index} to ${last.index}`;
+    return [mistake(run, refused[0]?.returned ?? 0, what, 'go-back-fast')];
+  }
+  const same = refused.filter(({ index }) => index === last.index);
+  const first = same[0]!;
+  if (!lasts(run, same)) return undefined;
+  const { index, from, to, name, replied, returned = 0 } = first;
+  const rejects = `rejects ${name} with ${first.names.index} ${index + first.names.zero} ${showTimes(same.length)}`;
+  const cause = causeOfRefusal(run, series, first);
+  if (cause !== undefined) return [{ ...seen(run, replied, rejects), role: 'consequence' }, ...cause];
+  const snapshot = since.find((call) => call.kind === 'snapshot' && call.index === index);
+  if (snapshot !== undefined) {
+    const rule = run.appliedAt(to, last.replied) < index ? 'take-snapshot' : undefined;
+    return [mistake(run, snapshot.arrived, `gets a snapshot up to index ${index}, and then ${rejects}`, rule)];
+  }
+  if (index <= run.appliedAt(to, replied) || series.some((call) => call.isAccepted && call.lastIndex >= index))
+    return [mistake(run, replied, `${rejects}, although its log has matched the leader’s up to there`)];
+  const again = `is rejected, and sends ${run.name(to)} the same ${name} ${showTimes(same.length)}`;
+  return [
+    seen(run, replied, `rejects ${name} from ${run.name(from)}: its log does not match at index ${index}`),
+    mistake(run, returned, again, 'go-back'),
+  ];
+}
+
+/** The wrong step behind a refusal: the request is false, the follower has lost the entry, or the leader has skipped it. */
+function causeOfRefusal(run: RecordedRun, series: Series, refused: AnsweredCall): KeyEvent[] | undefined {
+  const { from, to, index, sent } = refused;
+  const { suspicions = [] } = modelOf(run, from) ?? {};
+  const wrong = suspicions.find(({ node, event, rule, field, indices: [first, last] = [0, 0] }) =>
+    node === from
+      ? event === sent && field !== undefined
+      : node === to && LOSSES.includes(rule) && event > series[0]!.arrived && first <= index && index <= last,
+  );
+  if (wrong !== undefined) return tell(run, wrong);
+  const accepted = series.filter((call) => call.isAccepted && call.lastIndex > 0);
+  if (accepted.some(({ lastIndex }) => lastIndex >= index)) return undefined;
+  const overcounted = overcountedMatch(run, from, sent, index, [to]);
+  if (overcounted !== undefined) return [overcounted];
+  const success = accepted.findLast(({ returned = 0 }) => returned <= sent);
+  if (success?.returned === undefined) return undefined;
+  const what = `gets a success from ${run.name(to)} for its log up to index ${success.lastIndex}, and goes on after index ${index}`;
+  return [mistake(run, success.returned, what, 'match-sent')];
+}
+
+function isNotSent(run: RecordedRun, series: Series): KeyEvent[] | undefined {
+  const call = lasting(run, series, ({ entries, leaderCommit, index }) => entries.length === 0 && leaderCommit > index);
+  if (call === undefined || run.appliedAt(call.to, Number.POSITIVE_INFINITY) >= call.leaderCommit) return undefined;
+  const follower = run.name(call.to);
+  const what = `sends ${follower} only heartbeats, although index ${call.index + 1} is committed and ${follower} lacks it`;
+  return [mistake(run, call.sent, what, 'send-again')];
+}
+
+function isNotCommitted(run: RecordedRun, [own]: Series, all: readonly Series[]): KeyEvent[] | undefined {
+  const calls = all.flatMap((series) => {
+    const committed = series.at(-1)?.leaderCommit ?? Number.NaN;
+    const isDue = (call: AnsweredCall) => call.lastIndex > committed && termIn(call, call.lastIndex) === call.term;
+    return (series[0]?.from === own?.from && lasting(run, series, isDue)) || [];
+  });
+  const [first] = calls;
+  const size = groupOf(run, first?.from ?? -1).length;
+  if (first === undefined || (calls.length + 1) * 2 <= size) return undefined;
+  const index = Math.min(...calls.map(({ lastIndex }) => lastIndex));
+  const what = `knows that ${calls.length + 1} of ${size} servers have index ${index}, and still sends ${first.names.commit} ${first.leaderCommit}`;
+  return [mistake(run, Math.max(...calls.map(({ returned = 0 }) => returned)), what, 'count-replicas')];
+}
+
+function isNotApplied(run: RecordedRun, series: Series): KeyEvent[] | undefined {
+  // Under a service, a server also stops applying when the service takes nothing.
+  const hasService = run.record.steps.every(({ call }) => call?.method !== 'start');
+  const isNothingApplied = !hasService && run.record.steps.every(({ applies }) => applies === undefined);
+  const applied = run.appliedAt(series[0]!.to, Number.POSITIVE_INFINITY);
+  const call = lasting(
+    run,
+    series,
+    ({ from, sent, leaderCommit, lastIndex }) =>
+      lastIndex >= leaderCommit && leaderCommit > applied && (isNothingApplied || run.appliedAt(from, sent) > applied),
+  );
+  if (call === undefined || !run.changesOf(call.to).at(-1)?.isUp) return undefined;
+  const what = `learns that index ${call.leaderCommit} is committed, and applies nothing${applied === 0 ? '' : ` after index ${applied}`}`;
+  return [mistake(run, call.replied, what, hasService ? undefined : 'apply')];
+}
+
+/** The first of the accepted calls at the end of a series for which something holds, if that lasts. */
+function lasting(run: RecordedRun, series: Series, holds: (call: AnsweredCall) => boolean): AnsweredCall | undefined {
+  const calls = series.slice(series.findLastIndex((call) => !(call.isAccepted && holds(call))) + 1);
+  return lasts(run, calls) ? calls[0] : undefined;
+}
+
+function lasts(run: RecordedRun, calls: Series): boolean {
+  return calls.length >= TIMES_MIN && msBetween(run, calls[0]!.replied, calls.at(-1)?.sent) > PATIENCE_MS;
+}

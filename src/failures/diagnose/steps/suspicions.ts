@@ -1,0 +1,114 @@
+import { checkStep } from '../../../labs/servers/rules/check-step.ts';
+import { GroupModel } from '../../../labs/servers/rules/group-model.ts';
+import type { Suspicion } from '../../../labs/servers/rules/suspicion.ts';
+import { overlaps } from '../../own-code/variable.ts';
+import { oncePerRun } from '../../record/once-per-run.ts';
+import { answeredCalls, groupOf } from '../../record/raft-calls.ts';
+import { raftStepsOf } from '../../record/raft-steps.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
+import { stateAt } from '../../record/saved-state.ts';
+import type { KeyEvent } from '../key-event.ts';
+import { firstOf, mistake, seen, stepsOf } from '../mistakes/detector.ts';
+import { lastName, type Path, raftVariables, slotOf, valueAt } from './raft-variables.ts';
+
+/** So many saved states after a vote are read. */
+const STATES_MAX = 50;
+
+/** The models of a run's Raft groups after its last step, with the suspicions that the rules for single steps have raised. */
+export const modelsOf = oncePerRun((run): readonly GroupModel[] =>
+  raftStepsOf(run).groups.map(({ servers, steps, vocabulary }) => {
+    const model = new GroupModel(servers, vocabulary, (node) => run.name(node));
+    const { log } = raftVariables(run);
+    for (const step of steps) {
+      const shortensLog = changeOf(run, step.event, log)?.[1] === null;
+      checkStep(model, shortensLog ? { ...step, shortensLog } : step);
+    }
+    return model;
+  }),
+);
+
+export function modelOf(run: RecordedRun, node: number | null | undefined): GroupModel | undefined {
+  return modelsOf(run).find(({ servers }) => servers.has(node ?? -1));
+}
+
+/** A suspicion as the mistake of a story. Where a variable went wrong before the step showed it, that write is the mistake. */
+export function tell(run: RecordedRun, suspicion: Suspicion): KeyEvent[] {
+  const { event, what, rule, basis = [], field } = suspicion;
+  const before = basis.map((deed) => seen(run, deed.event, deed.what));
+  const shown = { ...mistake(run, event, what, rule), ...(field && { field }) };
+  const write = wrongWrite(run, suspicion);
+  if (write === undefined) return [...before, shown];
+  if (write.event === event) return [...before, { ...write, ...(write.rule === rule && { text: shown.text }) }];
+  return [...before, write, { ...seen(run, event, what), role: 'consequence' }];
+}
+
+function wrongWrite(run: RecordedRun, suspicion: Suspicion): KeyEvent | undefined {
+  const { node, event, rule, what, indices: [from] = [0] } = suspicion;
+  const { log, commitIndex } = raftVariables(run);
+  if (rule === 'one-vote') return clearedVote(run, suspicion);
+  if (rule === 'truncate-on-conflict' || rule === 'keep-after-snapshot') {
+    const site = changeOf(run, event, log)?.[2];
+    return site === undefined ? undefined : { ...mistake(run, event, what, rule), site };
+  }
+  const overcounted = rule === 'count-replicas' ? overcountedMatch(run, node, event, from) : undefined;
+  if (overcounted !== undefined || !['count-replicas', 'own-term', 'follower-commit'].includes(rule)) return overcounted;
+  const variable = valueAt(run, node, event, commitIndex);
+  if (commitIndex === undefined || variable === undefined || !(Number(variable.text) >= from)) return undefined;
+  const { event: written, site } = variable.writer;
+  return { ...mistake(run, written, `sets ${lastName(commitIndex)} to ${variable.text}`, rule), site };
+}
+
+/** The write by which a leader takes a follower to have an index that the follower has not acknowledged in this term. */
+export function overcountedMatch(
+  run: RecordedRun,
+  leader: number,
+  event: number,
+  index: number,
+  followers: readonly number[] = groupOf(run, leader),
+): KeyEvent | undefined {
+  const { matchIndex } = raftVariables(run);
+  const list = valueAt(run, leader, event, matchIndex);
+  const { term } = run.statusAt(leader, event);
+  const elected = run.changesOf(leader).find((status) => status.isLeader && status.term === term)?.at;
+  if (matchIndex === undefined || list === undefined || elected === undefined) return undefined;
+  const calls = answeredCalls(run).filter(
+    (call) => call.kind !== 'vote' && call.from === leader && call.term === term && call.replied <= event,
+  );
+  return firstOf(followers, (to) => {
+    const variable = list.parts?.get(slotOf(run, { to }));
+    const own = calls.filter((call) => call.to === to && call.isAccepted !== false && !(call.replyTerm > term));
+    const acknowledged = own.reduce((most, { lastIndex }) => Math.max(most, lastIndex), 0);
+    if (to === leader || variable === undefined || !(Number(variable.text) >= index && acknowledged < index))
+      return undefined;
+    const name = `${lastName(matchIndex)}${slotOf(run, { to })}`;
+    const truth = `${run.name(to)} has acknowledged ${acknowledged > 0 ? `only index ${acknowledged}` : 'nothing'} in term ${term}`;
+    const { event: written, site } = variable.writer;
+    if (written < elected)
+      return mistake(run, elected, `becomes leader and leaves ${name} at ${variable.text}, although ${truth}`, 'count-replicas');
+    const rule = run.step(written)?.told === 'reply' ? 'match-sent' : 'count-replicas';
+    return { ...mistake(run, written, `sets ${name} to ${variable.text}, although ${truth}`, rule), site };
+  });
+}
+
+/** The step between two votes of a term that changed the record of the first, in the variables or on the disk. */
+function clearedVote(run: RecordedRun, { node, event, term, basis: [first] = [] }: Suspicion): KeyEvent | undefined {
+  if (first === undefined) return undefined;
+  const between = stepsOf(run, node, first.event, event - 1);
+  const { votedFor } = raftVariables(run);
+  const changes = (at: number, name: string, was: unknown, is: unknown) =>
+    was === is ? undefined : mistake(run, at, `changes ${name} from ${was} to ${is} within term ${term}`, 'one-vote');
+  if (votedFor !== undefined) {
+    const step = between.find((each) => changeOf(run, each.event, votedFor) !== undefined);
+    const [was, is] = [first, step].map((each) => each && valueAt(run, node, each.event, votedFor));
+    const found = step && changes(step.event, lastName(votedFor), was?.text, is?.text);
+    return found && is && { ...found, site: is.writer.site };
+  }
+  const voteAt = (at: number) => JSON.stringify(stateAt(run, node, at).fields.get('votedFor') ?? null);
+  const saving = between.filter(({ persists }) => persists !== undefined).slice(0, STATES_MAX);
+  return firstOf(saving, (step) => changes(step.event, 'votedFor', voteAt(first.event), voteAt(step.event)));
+}
+
+/** The last change of a variable, or of a part of it, in a step. */
+function changeOf(run: RecordedRun, event: number, path: Path | undefined) {
+  return path && run.step(event)?.changes?.findLast(([changed]) => overlaps(changed, path));
+}

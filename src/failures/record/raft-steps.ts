@@ -1,0 +1,67 @@
+import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import { groupByNames, type Message, type Step } from '../../labs/servers/rules/step.ts';
+import { Vocabulary } from '../../labs/servers/rules/vocabulary.ts';
+import { oncePerRun } from './once-per-run.ts';
+import type { RecordedRun } from './recorded-run.ts';
+
+/** The steps of a Raft group as the rules for single steps take them, and what the whole run teaches about its messages. */
+export interface RaftSteps {
+  servers: readonly number[];
+  steps: Step[];
+  vocabulary: Vocabulary;
+}
+
+/** The Raft groups of a run. The messages have the positions that they have in the record. */
+export const raftStepsOf = oncePerRun((run): { groups: readonly RaftSteps[]; messages: readonly Message[] } => {
+  const { record } = run;
+  const messages = record.messages.map(({ from, to, method, args, value }) => ({
+    from,
+    to,
+    method,
+    args: record.texts[args] ?? '',
+    reply: record.texts[value ?? -1] ?? '',
+  }));
+  const stops = new Set(record.stops.map(({ node, event }) => `${node} ${event}`));
+  const groups = new Map<number, RaftSteps>();
+  for (const recorded of record.steps) {
+    const { node, event, role } = recorded;
+    if (role !== undefined && !groups.has(node)) {
+      const servers = groupByNames(node, (id) => record.nodes[id]?.name);
+      const group = { servers, steps: [], vocabulary: new Vocabulary(servers) };
+      for (const server of servers) groups.set(server, group);
+    }
+    const group = groups.get(node);
+    if (group === undefined) continue;
+    const step = stepOf(run, recorded, messages, stops.has(`${node} ${event}`) || recorded === record.steps.at(-1));
+    group.steps.push(step);
+    group.vocabulary.learn(step);
+  }
+  return { groups: [...new Set(groups.values())], messages };
+});
+
+function stepOf(run: RecordedRun, step: RecordedStep, messages: readonly Message[], isCut: boolean): Step {
+  const { event, atMs, node, told, persists = [] } = step;
+  const message = messages[step.message ?? -1];
+  const saved = persists.at(-1);
+  return {
+    event,
+    atMs,
+    node,
+    isBoot: told === 'boot',
+    isCut,
+    arrived: told === 'rpc' ? message : undefined,
+    returned: run.messageOf(step)?.returned === event ? message : undefined,
+    sends: step.sends?.flatMap((place) => messages[place] ?? []) ?? [],
+    replies: step.replies?.flatMap((place) => messages[place] ?? []) ?? [],
+    applies: step.applies?.map(({ index }) => index) ?? [],
+    installs: step.installs?.map(({ index }) => index) ?? [],
+    role: step.role,
+    saved: saved && {
+      // The record has only the beginning of a very long text.
+      size: saved.rest.endsWith('…') ? Number.NaN : saved.kept + saved.rest.length,
+      text: () => run.savedAt(node, event),
+    },
+    savesSnapshot: persists.some(({ snapshot }) => snapshot !== undefined),
+    shortensLog: false,
+  };
+}

@@ -1,0 +1,95 @@
+import { checkApplyOrder, checkCommit, checkFollowerCommit, countReplicas } from './commit-rules.ts';
+import { checkCandidate, checkLeader, checkRole, checkVoter, countVote } from './election-rules.ts';
+import type { GroupModel } from './group-model.ts';
+import { checkArrival, checkFollower, checkMatch, checkRequest, checkRestart } from './log-rules.ts';
+import { checkServiceReply } from './service-rules.ts';
+import type { Step } from './step.ts';
+import { answerTo } from './vocabulary.ts';
+
+/** Checks the next step of a group against all rules, and brings the model up to date. */
+export function checkStep(group: GroupModel, step: Step): void {
+  const server = group.server(step.node);
+  const sizeBefore = server.saved?.size ?? Number.NaN;
+  if (step.isBoot) boot(group, step);
+  server.saved = step.saved ?? server.saved;
+  if (step.savesSnapshot) {
+    server.hasSnapshot = true;
+    // The service counts commands only, and the log may hold a no-op for each term.
+    const applied = Math.max(server.appliedMax, step.applies.at(-1) ?? 0);
+    server.trimmed = Math.max(server.trimmed, applied + group.leaderships.size);
+  }
+  receive(group, step, sizeBefore);
+  if (step.role !== undefined) checkRole(group, step, step.role);
+  const calls = step.sends.flatMap((message) => group.read(message) ?? []);
+  group.isBlind ||= server.isLeader && calls.length < step.sends.filter(({ to }) => group.servers.has(to)).length;
+  for (const call of calls) if (call.kind === 'vote') checkCandidate(group, step, call);
+  if (step.role?.isLeader) checkLeader(group, step, server.term);
+  apply(group, step);
+  for (const call of calls) {
+    server.told = Math.max(server.told, call.term);
+    if (call.kind === 'vote') continue;
+    checkLeader(group, step, call.term, call);
+    checkRequest(group, step, call);
+    const index = call.kind === 'snapshot' ? call.index : call.leaderCommit;
+    if (index > server.applied) checkCommit(group, step, call.term, index, `calls index ${index} committed`);
+  }
+  for (const message of step.replies) if (!group.servers.has(message.from)) checkServiceReply(group, step, message);
+}
+
+function boot(group: GroupModel, step: Step): void {
+  const server = group.server(step.node);
+  if (server.hasBooted) server.restartedIn = step.event;
+  Object.assign(server, { hasBooted: true, isLeader: false, applied: 0, snapshot: undefined });
+  checkRestart(group, step);
+}
+
+/** The request or reply that has arrived, and the step's replies to other servers. */
+function receive(group: GroupModel, step: Step, sizeBefore: number): void {
+  const { event } = step;
+  const server = group.server(step.node);
+  const [arrived, returned] = [group.read(step.arrived), group.read(step.returned)];
+  if (step.arrived !== undefined) {
+    const { term, least } = server;
+    group.arrivals.set(step.arrived, { event, term, least });
+  }
+  if (arrived !== undefined && arrived.kind !== 'vote') checkArrival(group, step, arrived, sizeBefore);
+  if (returned?.kind === 'vote') countVote(group, step, returned);
+  else if (returned !== undefined && answerTo(returned).isAccepted !== false) {
+    const leadership = group.leaderships.get(server.term);
+    if (returned.term === server.term) server.confirmedIn.set(returned.message.to, event);
+    else if (leadership?.leader === step.node) leadership.stale = { call: returned, event };
+  }
+  for (const message of step.replies) {
+    const call = group.read(message);
+    if (call === undefined) continue;
+    server.told = Math.max(server.told, Math.min(answerTo(call).replyTerm || 0, step.role?.term ?? server.term));
+    if (call.kind === 'vote') checkVoter(group, step, call);
+    else {
+      checkFollower(group, step, call);
+      countReplicas(group, call.term);
+    }
+  }
+  // A run ends in the middle of the step that applies a wrong entry, before the reply.
+  if (arrived?.kind === 'append' && step.isCut && step.replies.length === 0 && step.applies.length > 0)
+    checkMatch(group, step, arrived);
+}
+
+function apply(group: GroupModel, step: Step): void {
+  const server = group.server(step.node);
+  const arrived = group.read(step.arrived);
+  // A step that was cut off does not show that its server has stepped down.
+  const leads = server.isLeader && !(arrived !== undefined && arrived.term > server.term);
+  const [first] = step.applies;
+  for (const index of step.installs) if (!(index > (first ?? Number.NaN))) server.applied = index;
+  const raised = group.suspicions.length;
+  for (const index of step.applies) {
+    if (index !== server.applied + 1 && !step.installs.includes(index - 1)) checkApplyOrder(group, step, index);
+    server.applied = index;
+    server.appliedMax = Math.max(server.appliedMax, index);
+    if (!leads && group.suspicions.length === raised) checkFollowerCommit(group, step, index);
+  }
+  const last = step.applies.at(-1);
+  if (leads && last !== undefined) checkCommit(group, step, server.term, last, `applies index ${last}`);
+  server.applied = Math.max(server.applied, ...step.installs);
+  server.appliedMax = Math.max(server.appliedMax, server.applied);
+}

@@ -1,0 +1,202 @@
+import { EMPTY, type GroupModel, showPlace, showTip, type Tip } from './group-model.ts';
+import type { Step } from './step.ts';
+import { answerTo, type Call, termIn } from './vocabulary.ts';
+
+/** The rules of Figures 2 and 13 about the contents of logs. */
+
+/** A text of a command that any format saves as it is: `#17#`, `command 17`, or a value that a client has written. */
+const MARK = /#\d+#|command \d+|(?<=":")[\w ]{6,40}/;
+/** A saved state that shrinks by less may only have a shorter `votedFor`. */
+const ENTRY_CHARS_MIN = 6;
+
+/** Checks a leader's request against the leader's own log, before any follower can be blamed for its answer. */
+export function checkRequest(group: GroupModel, step: Step, call: Call): void {
+  const leadership = group.leaderships.get(call.term);
+  if (leadership?.leader !== step.node) return;
+  const { index, lastIndex, entries, term, names } = call;
+  group.isBlind ||= Number.isNaN(index) && (entries.length > 0 || call.kind === 'snapshot');
+  const isWrong = (at: number) => at > 0 && Math.abs(termIn(call, at) - group.termAt(term, at)) > 0;
+  const wrong = [index, index + 1, lastIndex].find(isWrong);
+  if (wrong !== undefined) blameRequest(group, step, call, wrong);
+  if (entries.length === 0 || !(lastIndex > leadership.sent)) return;
+  for (let at = Math.max(index, leadership.sent, leadership.base?.index ?? 0) + 1; at <= lastIndex; at++) {
+    const mark = MARK.exec(JSON.stringify(entries[at - index - 1]) ?? '')?.[0];
+    if (mark !== undefined) leadership.marks.set(at, mark);
+  }
+  leadership.sent = lastIndex;
+  if (names.index !== undefined) group.server(step.node).last = group.entryAt(term, lastIndex);
+}
+
+function blameRequest(group: GroupModel, step: Step, call: Call, index: number): void {
+  const [server, leadership] = [group.server(step.node), group.leaderships.get(call.term)];
+  const [said, known] = [{ index, term: termIn(call, index) }, group.entryAt(call.term, index)];
+  const candidacy = server.candidacies.get(call.term);
+  const indices = [1, Number.POSITIVE_INFINITY] as const;
+  // An older entry that the server may well have, beyond the end of the log that it claimed as a candidate.
+  const wasHidden = known.term === call.term && group.has(said, said) && (server.reached.get(said.term) ?? 0) >= index;
+  if (wasHidden && candidacy !== undefined && leadership !== undefined && index > call.index) {
+    const what = `asks for votes with ${showPlace(candidacy.call)}, although its log has ${showTip(said)}`;
+    const field = candidacy.call.names.index;
+    group.suspect({ ...step, event: candidacy.event }, 'true-vote-request', what, { indices, ...(field && { field }) });
+    leadership.base = said;
+    return;
+  }
+  const field = index === call.index ? call.names.logTerm : undefined;
+  const sends = field === undefined ? `an entry of term ${said.term} for index ${index}` : showPlace(call);
+  group.suspect(
+    step,
+    said.term <= 0 && server.hasSnapshot ? 'snapshot-term' : 'true-append-request',
+    `sends ${call.name} with ${sends}, although its entry at index ${index} has term ${known.term}`,
+    // Some programs fill these fields only if there are entries.
+    { indices, isSure: call.entries.length > 0 || call.kind === 'snapshot', ...(field && { field }) },
+  );
+}
+
+/** A leader's request has reached a server. This comes before the step's replies. */
+export function checkArrival(group: GroupModel, step: Step, call: Call, sizeBefore: number): void {
+  const server = group.server(step.node);
+  if (call.term >= server.heard) {
+    const shared = group.shared(server.least, call.term);
+    if (shared.index < server.least.index) {
+      server.least = shared;
+      server.shorter = undefined;
+      server.leastSince = undefined;
+    }
+    server.heard = call.term;
+  }
+  if (call.kind === 'snapshot') {
+    server.snapshot = { call, event: step.event };
+    server.trimmed = Math.max(server.trimmed, call.index || 0);
+  }
+  const isRefused = step.replies.includes(call.message) && answerTo(call).isAccepted === false;
+  if (isRefused) return;
+  group.reach(server, call.term, call.kind === 'snapshot' ? 0 : call.index, call.lastIndex);
+  if (!(call.lastIndex < server.least.index) || call.term < server.term) return;
+  server.shorter = { call, event: step.event };
+  const hasShrunk = step.shortensLog || sizeBefore - (step.saved?.size ?? sizeBefore) >= ENTRY_CHARS_MIN;
+  if (step.saved === undefined && !step.shortensLog) return;
+  const isSaved = group.isSaved(server, server.least);
+  // A snapshot shrinks the state, too, and so may the end of entries that were never acknowledged.
+  const isOnlyCause = !step.savesSnapshot && call.kind === 'append' && group.has(server.least, server.last);
+  if (isSaved === false || (isSaved === undefined && hasShrunk && isOnlyCause)) blameCut(group, step.node, true);
+}
+
+/** Checks the answer to a leader's request. */
+export function checkFollower(group: GroupModel, step: Step, call: Call): void {
+  const { node, event } = step;
+  const server = group.server(node);
+  const [arrival, leadership] = [group.arrivals.get(call.message), group.leaderships.get(call.term)];
+  const { isAccepted, replyTerm } = answerTo(call);
+  if (arrival === undefined || leadership === undefined || replyTerm > call.term) return;
+  const previous = group.entryAt(call.term, call.index);
+  if (isAccepted === false) {
+    const isHeld = call.logTerm === previous.term && group.has(arrival.least, previous) && call.term >= arrival.term;
+    if (isHeld && previous.index > server.trimmed && group.has(server.least, previous)) blameRefusal(group, step, call);
+    return;
+  }
+  if (isAccepted && call.term < arrival.term) {
+    const what = `accepts a stale ${call.name} from term ${call.term} while in term ${arrival.term}`;
+    const indices = [call.index + 1, Number.POSITIVE_INFINITY] as const;
+    group.suspect(step, 'refuse-old-term', what, { indices, isSure: call.entries.length > 0 });
+  }
+  if (isAccepted && call.kind === 'append' && !checkMatch(group, step, call) && call.entries.length === 0) return;
+  if (Number.isNaN(call.lastIndex)) return;
+  leadership.acknowledged.set(node, Math.max(call.lastIndex, leadership.acknowledged.get(node) ?? 0));
+  const entry = group.entryAt(call.term, call.lastIndex);
+  const isNews = call.entries.length > 0 && entry.index > server.least.index && entry.term > 0;
+  if (!isAccepted || !isNews || server.heard !== call.term) return;
+  checkTail(group, step, call);
+  server.least = entry;
+  if (!group.has(server.last, entry)) server.last = entry;
+  server.shorter = undefined;
+  server.leastSince = { node, event, what: `acknowledges ${showTip(entry)} to ${group.name(call.message.from)}` };
+}
+
+/** A follower accepts an AppendEntries. @returns false if it cannot have the entry before the new ones. */
+export function checkMatch(group: GroupModel, step: Step, call: Call): boolean {
+  const server = group.server(step.node);
+  if (group.mayHave(server, group.entryAt(call.term, call.index))) return true;
+  const { last } = server;
+  const has =
+    call.index > last.index
+      ? 'it has never received that entry'
+      : `its entry at index ${call.index} has term ${group.termAt(last.term, call.index)}`;
+  group.suspect(step, 'match-previous', `accepts ${call.name} with ${showPlace(call)}, although ${has}`, {
+    indices: [group.shared(last, call.term).index + 1, Number.POSITIVE_INFINITY],
+    // A heartbeat that nobody draws conclusions from need not be checked.
+    isSure: call.entries.length > 0,
+  });
+  return false;
+}
+
+/** Entries that follow a conflicting one must go with it. */
+function checkTail(group: GroupModel, step: Step, call: Call): void {
+  const server = group.server(step.node);
+  const { last } = server;
+  if (group.shared(last, call.term).index >= Math.min(last.index, call.lastIndex)) return;
+  server.conflictIn = step.event;
+  const mark = group.markOf(last);
+  if (last.index <= call.lastIndex || mark === undefined || !group.isSaved(server, last)) return;
+  // A command that was submitted again is in the log twice, and `command 1` is a part of `command 12`.
+  const all = [...group.leaderships.values()].flatMap(({ marks }) => [...marks.values()]);
+  if (all.filter((other) => other.includes(mark)).length > 1) return;
+  const what = `replaces a conflicting entry, but keeps ${showTip(last)} after ${showTip(group.entryAt(call.term, call.lastIndex))}`;
+  group.suspect(step, 'truncate-all', what, { indices: [1, last.index], isSure: /^(#|command)/.test(mark) });
+}
+
+function blameRefusal(group: GroupModel, step: Step, call: Call): void {
+  const server = group.server(step.node);
+  const isCut = (server.shorter?.call.lastIndex ?? Number.NaN) < call.index;
+  if (group.isSaved(server, server.least) === true) return;
+  if (server.restartedIn > (server.leastSince?.event ?? Number.NaN)) blameRestart(group, step.node, false);
+  else if (isCut) blameCut(group, step.node, false);
+}
+
+/** A server restarts. */
+export function checkRestart(group: GroupModel, step: Step): void {
+  const server = group.server(step.node);
+  if (group.isSaved(server, server.least) === false) blameRestart(group, step.node, true);
+}
+
+/**
+ * A server acts as if it lacked an entry that it has acknowledged. Blames the step that lost the entry.
+ *
+ * @param end the end of the server's log, if the server has told it.
+ * @returns false if no such step is known, and the server seems to have the entry still.
+ */
+export function blameLoss(group: GroupModel, { node }: Step, end: Tip | undefined): boolean {
+  const server = group.server(node);
+  const isSaved = group.isSaved(server, server.least);
+  const hasRestarted = server.restartedIn > (server.leastSince?.event ?? Number.NaN);
+  const isCut = end !== undefined && server.shorter?.call.lastIndex === end.index;
+  const isGone = end === undefined ? isSaved === false || server.saved === undefined : isSaved !== true || end === EMPTY;
+  if (isCut && isSaved !== true) blameCut(group, node, true);
+  else if (hasRestarted && isGone) blameRestart(group, node, true);
+  else return false;
+  return true;
+}
+
+function blameRestart(group: GroupModel, node: number, isSure: boolean): void {
+  const server = group.server(node);
+  const { least, leastSince, restartedIn } = server;
+  const what = `restarts without ${showTip(least)}, which it had acknowledged`;
+  const basis = leastSince ? [leastSince] : [];
+  group.suspect({ node, event: restartedIn }, 'persist', what, { indices: [1, least.index], basis, isSure });
+  server.least = EMPTY;
+}
+
+function blameCut(group: GroupModel, node: number, isSure: boolean): void {
+  const server = group.server(node);
+  const { least, leastSince, shorter } = server;
+  if (shorter === undefined) return;
+  const { call, event } = shorter;
+  group.suspect(
+    { node, event },
+    call.kind === 'snapshot' ? 'keep-after-snapshot' : 'truncate-on-conflict',
+    `removes index ${least.index} from its log because of an ${call.name} that ends at index ${call.lastIndex}, although no entry conflicts`,
+    { indices: [call.lastIndex + 1, least.index], basis: leastSince ? [leastSince] : [], isSure },
+  );
+  server.least = call.lastIndex > 0 ? group.entryAt(least.term, call.lastIndex) : EMPTY;
+  server.last = server.least;
+  server.shorter = undefined;
+}

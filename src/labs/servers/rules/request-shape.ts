@@ -1,0 +1,232 @@
+import { type Fields, numberAt } from './parse-message.ts';
+
+export type CallKind = 'vote' | 'append' | 'snapshot';
+
+/** The state of a server when it sends a request. */
+export interface Sender {
+  position: number;
+  term: number;
+  applied: number;
+  /** The terms that have had a leader. */
+  ledTerms: ReadonlySet<number>;
+}
+
+/** The names of the fields that have the paper's meanings. Undefined: no field has that one. */
+export interface Meanings {
+  term: string | undefined;
+  /** `lastLogIndex`, `prevLogIndex` or `lastIncludedIndex`. */
+  index: string | undefined;
+  /** The term of the entry at that index. */
+  logTerm: string | undefined;
+  commit: string | undefined;
+  entryTerm: string | undefined;
+  replyTerm: string | undefined;
+  /** The field of the reply that means yes, and its value then. */
+  yes: string | undefined;
+  yesValue: boolean | number;
+  /** The index and the commit index that stand for an empty log: −1, 0 or 1. */
+  zero: number;
+  commitZero: number;
+}
+
+/** Further numbers of a message are not looked at. */
+const FIELDS_MAX = 8;
+/** The misfit of a value that breaks a law of Raft. A value that is only unusual has a fraction of it. */
+const BREACH = 4;
+/** After so many requests, only a sample of them is learned from. */
+const ALL_UNTIL = 64;
+const SAMPLE = 16;
+
+/** Sums up how badly each field has fitted one meaning. */
+class Misfits {
+  readonly #sums = new Map<string, number>();
+  #times = 0;
+
+  /** @param misfit between 0 and {@link BREACH}. */
+  add(names: readonly string[], misfit: (name: string) => number): void {
+    this.#times++;
+    for (const name of names) this.#sums.set(name, (this.#sums.get(name) ?? 0) + misfit(name));
+  }
+
+  of(name: string): number {
+    return this.#sums.get(name) ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** The field that fits best, unless it breaks the law more often than not. */
+  best(names: Iterable<string> = this.#sums.keys()): string | undefined {
+    let best: string | undefined;
+    for (const name of names) if (best === undefined || this.of(name) < this.of(best)) best = name;
+    return best !== undefined && this.of(best) * 2 <= this.#times * BREACH + this.#times ? best : undefined;
+  }
+}
+
+/**
+ * Learns from their values what the fields of one kind of request mean: the term is the field that equals its sender's
+ * term, and so on.
+ *
+ * Names matter in two ways only. A field that is called a term is never an index: otherwise a sender that swaps the two
+ * would be read as correct, and its receiver would be blamed. And `term` and `commit` in a name decide between fields
+ * whose values fit equally well.
+ */
+export class RequestShape {
+  readonly kind: CallKind;
+  /** The field with the entries. */
+  readonly list: string | undefined;
+  meanings!: Meanings;
+  readonly #numbers: readonly string[];
+  readonly #term = new Misfits();
+  readonly #id = new Misfits();
+  readonly #commit = new Misfits();
+  /** By the field of the index: the misfits of the others as the term at that index. */
+  readonly #tips = new Map<string, Misfits>();
+  readonly #entryTerm = new Misfits();
+  readonly #replyTerm = new Misfits();
+  /** A flag of the reply → the replies that the sender took for a yes and that had it set, less those that had not. */
+  readonly #flags = new Map<string, { lead: number; isBoolean: boolean }>();
+  readonly #first: Fields;
+  #last: { fields: Fields; term: number } | undefined;
+  #requests = 0;
+  #replies = 0;
+
+  constructor(kind: CallKind, first: Fields, list: string | undefined) {
+    this.kind = kind;
+    this.list = list;
+    this.#first = first;
+    this.#numbers = numbersOf(first);
+    for (const name of this.#numbers) if (!/term$/i.test(name)) this.#tips.set(name, new Misfits());
+    this.decide();
+  }
+
+  /** @returns whether the request was learned from. */
+  learnRequest(fields: Fields, { position, term, applied, ledTerms }: Sender): boolean {
+    if (!isSampled(++this.#requests)) return false;
+    const names = this.#numbers;
+    const at = (name: string) => numberAt(fields, name);
+    const isLed = (value: number) => value <= term && ledTerms.has(value);
+    this.#term.add(names, (name) => (at(name) === term ? unlessNamed(name, /term/i) : BREACH));
+    this.#id.add(names, (name) => (at(name) === position ? 0 : BREACH * BREACH));
+    const last = this.#last?.term === term ? this.#last.fields : undefined;
+    this.#commit.add(names, (name) => {
+      const isBehind = at(name) < applied - 1 || at(name) < numberAt(last, name);
+      return (isBehind ? BREACH / 2 : Math.min(2, Math.abs(at(name) - applied)) / 4) + unlessNamed(name, /commit/i);
+    });
+    for (const [indexName, misfits] of this.#tips) {
+      const index = at(indexName);
+      const isEmpty = index <= Math.max(0, Math.min(1, numberAt(this.#first, indexName)));
+      // A candidate has what it has applied, and a snapshot ends not far from there.
+      const distance =
+        this.kind === 'append' ? 0 : Math.max(0, applied - 1 - index) / (applied + 1) + Number(index > 1e6);
+      misfits.add(names, (name) => {
+        const fits = at(name) > 0 ? index >= 0 && isLed(at(name)) : isEmpty;
+        return (fits ? unlessNamed(name, /term/i) : BREACH - 1) + distance;
+      });
+    }
+    const entry: unknown = entriesOf(fields, this.list).at(-1);
+    if (typeof entry === 'object' && entry !== null) {
+      this.#entryTerm.add(numbersOf(entry), (name) =>
+        isLed(numberAt(entry, name)) ? unlessNamed(name, /term/i) : BREACH,
+      );
+    }
+    this.#last = { fields, term };
+    return true;
+  }
+
+  /** @param terms those of the server that replies, before and after its step. */
+  learnReply(reply: Fields, terms: readonly number[]): boolean {
+    if (!isSampled(++this.#replies)) return false;
+    const misfit = (name: string) => (/term$/i.test(name) ? BREACH / 2 : BREACH);
+    this.#replyTerm.add(numbersOf(reply), (name) =>
+      terms.includes(numberAt(reply, name)) ? unlessNamed(name, /term/i) : misfit(name),
+    );
+    for (const name of Object.keys(reply).slice(0, FIELDS_MAX)) {
+      const isBoolean = typeof reply[name] === 'boolean';
+      if (isBoolean && !this.#flags.has(name)) this.#flags.set(name, { lead: 0, isBoolean });
+    }
+    return true;
+  }
+
+  /** Learns from a reply that has made its receiver lead, or commit. */
+  learnYes(reply: Fields): void {
+    for (const name of Object.keys(reply).slice(0, FIELDS_MAX)) {
+      const value = reply[name];
+      if (typeof value !== 'boolean' && typeof value !== 'number') continue;
+      const flag = this.#flags.get(name) ?? { lead: 0, isBoolean: typeof value === 'boolean' };
+      // A number that is a flag is 1 in every yes.
+      flag.lead += value === true || value === 1 ? 1 : flag.isBoolean ? -1 : Number.NEGATIVE_INFINITY;
+      if (this.#flags.size < FIELDS_MAX) this.#flags.set(name, flag);
+    }
+  }
+
+  /** Gives each meaning to the field that has fitted best. @returns whether that has changed anything. */
+  decide(): boolean {
+    const term = this.#term.best();
+    const others = this.#numbers.filter((name) => name !== term);
+    const id = this.#id.best(others);
+    const [index, logTerm, commit] = this.#placeInLog(others.filter((name) => name !== id));
+    const replyTerm = this.#replyTerm.best();
+    const isEmpty = numberAt(this.#first, logTerm) <= 0 && Math.abs(numberAt(this.#first, index)) === 1;
+    const before = this.meanings as Meanings | undefined;
+    const meanings: Meanings = {
+      term,
+      index,
+      logTerm,
+      commit,
+      entryTerm: this.#entryTerm.best(),
+      replyTerm,
+      ...this.#yes(replyTerm),
+      zero: isEmpty ? numberAt(this.#first, index) : 0,
+      commitZero: numberAt(this.#first, commit) === -1 ? -1 : 0,
+    };
+    const names = Object.keys(meanings) as (keyof Meanings)[];
+    if (names.every((name) => meanings[name] === before?.[name])) return false;
+    this.meanings = meanings;
+    return true;
+  }
+
+  /** The fields for an index, its term and the commit index that fit best together. */
+  #placeInLog(names: readonly string[]): (string | undefined)[] {
+    const commits = this.kind === 'append' ? names.filter((name) => this.#tips.has(name)) : [];
+    let [best, least]: [(string | undefined)[], number] = [[], Number.POSITIVE_INFINITY];
+    for (const index of names) {
+      for (const logTerm of names) {
+        const misfit = index === logTerm ? undefined : this.#tips.get(index)?.of(logTerm);
+        if (misfit === undefined) continue;
+        const rest = commits.filter((name) => name !== index && name !== logTerm);
+        for (const commit of rest.length > 0 ? rest : [undefined]) {
+          const sum = misfit + (commit === undefined ? 0 : this.#commit.of(commit));
+          if (sum < least) [best, least] = [[index, logTerm, commit], sum];
+        }
+      }
+    }
+    return best.length > 0 ? best : [undefined, undefined, this.#commit.best(commits)];
+  }
+
+  #yes(replyTerm: string | undefined): Pick<Meanings, 'yes' | 'yesValue'> {
+    const flags = [...this.#flags].filter(([name]) => name !== replyTerm);
+    const booleans = flags.filter(([, { isBoolean }]) => isBoolean).sort(([, a], [, b]) => b.lead - a.lead);
+    const [first] = booleans;
+    // One sender that mistakes a no for a yes does not turn the meaning around.
+    if (first !== undefined) return { yes: first[0], yesValue: first[1].lead > -2 };
+    const ones = flags.filter(([, { lead }]) => lead > 0);
+    return { yes: ones.length === 1 && this.kind !== 'snapshot' ? ones[0]?.[0] : undefined, yesValue: 1 };
+  }
+}
+
+export function entriesOf(fields: Fields, list: string | undefined): readonly unknown[] {
+  const entries = list === undefined ? undefined : fields[list];
+  return Array.isArray(entries) ? entries : [];
+}
+
+function numbersOf(value: object): string[] {
+  return Object.keys(value)
+    .filter((name) => Number.isSafeInteger((value as Fields)[name]))
+    .slice(0, FIELDS_MAX);
+}
+
+function unlessNamed(name: string, word: RegExp): number {
+  return word.test(name) ? 0 : 0.5;
+}
+
+function isSampled(count: number): boolean {
+  return count <= ALL_UNTIL || count % SAMPLE === 0;
+}

@@ -1,0 +1,194 @@
+import type { Rpc } from '../../../harness/network/rpc.ts';
+import { EVENT, type NodeEvent } from '../../../harness/nodes/protocol.ts';
+import type { SimNode } from '../../../harness/nodes/sim-node.ts';
+import type { Observer } from '../../../harness/observer.ts';
+import type { World } from '../../../harness/world.ts';
+import type { Finding } from '../../lab-test/test-run.ts';
+import { checkStep } from './check-step.ts';
+import { GroupModel } from './group-model.ts';
+import { STEP_RULES } from './statements.ts';
+import { groupByNames, type Message, type Step } from './step.ts';
+import type { Suspicion } from './suspicion.ts';
+import { Vocabulary } from './vocabulary.ts';
+
+/** The vocabulary is final after so many steps of a group, or so many changes. Until then the steps are kept. */
+const LEARNING = { steps: 4_000, changes: 40 };
+
+interface Group {
+  servers: readonly number[];
+  vocabulary: Vocabulary;
+  model: GroupModel;
+  /** Undefined once the vocabulary is final. */
+  steps: Step[] | undefined;
+  changes: number;
+}
+
+const watches = new WeakMap<World, RuleWatch>();
+
+/** The watch of a run of the search; undefined in other runs. */
+export function ruleWatchOf(world: World): RuleWatch | undefined {
+  return watches.get(world);
+}
+
+/** Checks every step of the Raft groups in a run. It only reads: the run is the same without it, unless somebody listens. */
+export class RuleWatch implements Observer {
+  /** Called with each suspicion at the end of the step that raises it. */
+  readonly listeners: ((suspicion: Suspicion) => void)[] = [];
+  readonly #world: World;
+  readonly #groups = new Map<number, Group>();
+  readonly #messages = new WeakMap<Rpc, Message>();
+  /** By node: the sender's id of an RPC → the RPC, until its reply or failure arrives. */
+  readonly #pending: Map<number, Message>[] = [];
+  readonly #snapshots: string[] = [];
+  /** The times of the events in which suspicions were raised. */
+  readonly #times = new Map<number, number>();
+  #step: Step | undefined;
+
+  /** Begins to watch. No server has started yet. */
+  constructor(world: World) {
+    this.#world = world;
+    watches.set(world, this);
+    world.observers.add(this);
+  }
+
+  get suspicions(): Suspicion[] {
+    return [...new Set(this.#groups.values())].flatMap(({ model }) => model.suspicions);
+  }
+
+  /** The note about the first sure suspicion of the run. Later ones may be its consequences. */
+  get findings(): Finding[] {
+    const first = this.suspicions.find(({ isSure }) => isSure);
+    if (first === undefined) return [];
+    const { rule, node, event, what, basis = [] } = first;
+    const name = (id: number) => this.#world.node(id).spec.name;
+    const text = `${name(node)} ${what}`;
+    const before = basis.map((deed) => ({ ...deed, role: 'before' as const, text: `${name(deed.node)} ${deed.what}` }));
+    const finding: Finding = {
+      reason: 'suspicion',
+      key: `suspicion ${rule}`,
+      kind: 'safety',
+      property: 'Raft’s rules',
+      statement: 'every step of a server follows Figures 2 and 13 of the Raft paper',
+      message: `${name(node)} may have broken a rule of Raft`,
+      expected: STEP_RULES[rule],
+      actual: `judging by the messages and the saved state, ${text}`,
+      hint: '',
+      atMs: this.#times.get(event) ?? this.#world.nowMs,
+      event,
+      stack: '',
+      evidence: [...before.map(({ what: _, ...each }) => each), { event, node, role: 'mistake', text }],
+    };
+    return [finding];
+  }
+
+  onBoot(node: SimNode): void {
+    this.#pending[node.id] = new Map();
+    this.#stepOf(node).isBoot = true;
+  }
+
+  onSend(rpc: Rpc): void {
+    const message = this.#messageOf(rpc);
+    this.#stepOf(rpc.from).sends.push(message);
+    if (this.#groups.has(rpc.from.id)) this.#pending[rpc.from.id]?.set(rpc.senderRpcId, message);
+  }
+
+  onArrival(rpc: Rpc): void {
+    this.#stepOf(rpc.to).arrived = this.#messageOf(rpc);
+  }
+
+  onReply(rpc: Rpc, value: string): void {
+    const message = this.#messageOf(rpc);
+    message.reply = value;
+    this.#stepOf(rpc.to).replies.push(message);
+  }
+
+  onPersist(node: SimNode, state: string, snapshot: string | undefined): void {
+    const step = this.#stepOf(node);
+    step.saved = { size: state.length, text: () => state };
+    if (snapshot === undefined || snapshot === (this.#snapshots[node.id] ?? '')) return;
+    this.#snapshots[node.id] = snapshot;
+    step.savesSnapshot = true;
+  }
+
+  onApply(node: SimNode, index: number): void {
+    this.#stepOf(node).applies.push(index);
+  }
+
+  onApplySnapshot(node: SimNode, index: number): void {
+    this.#stepOf(node).installs.push(index);
+  }
+
+  onRole(node: SimNode, term: number, isLeader: boolean): void {
+    this.#stepOf(node).role = { term, isLeader };
+    if (this.#groups.has(node.id)) return;
+    const servers = groupByNames(node.id, (id) => this.#world.nodes[id]?.spec.name);
+    const vocabulary = new Vocabulary(servers);
+    const group = { servers, vocabulary, model: this.#newModel(servers, vocabulary), steps: [], changes: 0 };
+    for (const server of servers) this.#groups.set(server, group);
+  }
+
+  onStepEnd(node: SimNode, { kind, id, detail }: NodeEvent): void {
+    const returned = kind === EVENT.reply ? this.#pending[node.id]?.get(id) : undefined;
+    if (returned !== undefined) {
+      this.#pending[node.id]?.delete(id);
+      if (detail === 1) this.#stepOf(node).returned = returned;
+    }
+    if (this.#step !== undefined) this.#check(this.#step, this.#step.node !== node.id || !node.isAlive);
+  }
+
+  #check(step: Step, isCut: boolean): void {
+    this.#step = undefined;
+    step.isCut = isCut;
+    const group = this.#groups.get(step.node);
+    if (group === undefined) return;
+    if (group.steps !== undefined && group.vocabulary.learn(step)) {
+      group.changes++;
+      group.model = this.#newModel(group.servers, group.vocabulary);
+      for (const earlier of group.steps) checkStep(group.model, earlier);
+    }
+    if ((group.steps?.push(step) ?? 0) > LEARNING.steps || group.changes > LEARNING.changes) group.steps = undefined;
+    const { suspicions } = group.model;
+    const known = suspicions.length;
+    checkStep(group.model, step);
+    this.#times.set(step.event, step.atMs);
+    for (const suspicion of suspicions.slice(known)) for (const listener of this.listeners) listener(suspicion);
+  }
+
+  #newModel(servers: readonly number[], vocabulary: Vocabulary): GroupModel {
+    return new GroupModel(servers, vocabulary, (node) => this.#world.node(node).spec.name);
+  }
+
+  #stepOf({ id: node }: SimNode): Step {
+    const { event, nowMs: atMs } = this.#world;
+    if (this.#step?.event === event && this.#step.node === node) return this.#step;
+    // A node that was stopped when a request arrived has not ended its step.
+    if (this.#step !== undefined) this.#check(this.#step, true);
+    this.#step = {
+      event,
+      atMs,
+      node,
+      isBoot: false,
+      isCut: false,
+      arrived: undefined,
+      returned: undefined,
+      sends: [],
+      replies: [],
+      applies: [],
+      installs: [],
+      role: undefined,
+      saved: undefined,
+      savesSnapshot: false,
+      shortensLog: false,
+    };
+    return this.#step;
+  }
+
+  #messageOf(rpc: Rpc): Message {
+    let message = this.#messages.get(rpc);
+    if (message === undefined) {
+      message = { from: rpc.from.id, to: rpc.to.id, method: rpc.method, args: rpc.args };
+      this.#messages.set(rpc, message);
+    }
+    return message;
+  }
+}

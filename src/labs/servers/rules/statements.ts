@@ -1,0 +1,49 @@
+/** The rules that a single step can break, as a hint or a note states them. They fit both languages. */
+export const STEP_RULES = {
+  'grant-vote':
+    'votedFor is empty at first and in every new term, and a candidate whose log is as up-to-date as the voter’s gets the vote (Figure 2, RequestVote)',
+  'one-vote':
+    'set votedFor on every vote, including a candidate’s vote for itself; deny other candidates while it is set, and clear it only when currentTerm increases (Figure 2, RequestVote)',
+  'refuse-old-term': 'reject a request with a stale term before you look at anything else (Figure 2, receiver rule 1)',
+  'step-down':
+    'a server that sees a higher term, in a request or in a reply, adopts it and becomes a follower in the same step (Figure 2, All Servers)',
+  'term-grows':
+    'currentTerm never decreases: adopt the term of a request or reply only if it is higher (Figure 2, All Servers)',
+  'late-reply':
+    'ignore replies to RPCs sent in an earlier term: when a reply arrives, compare the request’s term with currentTerm',
+  'count-voters':
+    'a candidate wins as soon as a majority of all servers has voted for it in this term: count each server once, including the candidate, and ignore votes from earlier terms (Raft §5.2)',
+  'up-to-date':
+    'vote only for a candidate whose log is at least as up-to-date as your whole log: the higher last term wins, and if those are equal, the longer log (Raft §5.4.1)',
+  persist:
+    'persist currentTerm, votedFor and the log after every change, before sending anything, and restore them on restart (Figure 2, State)',
+  'match-previous':
+    'reject an AppendEntries, even a heartbeat, unless your entry at prevLogIndex has term prevLogTerm (Figure 2, AppendEntries, rule 2)',
+  'truncate-on-conflict':
+    'truncate the log only at an entry that conflicts with the leader’s: an AppendEntries may be delayed, and you may have acknowledged later entries since (Figure 2, AppendEntries, rule 3)',
+  'truncate-all': 'delete a conflicting entry together with all that follow it (Figure 2, AppendEntries, rule 3)',
+  'follower-commit':
+    'a follower’s commitIndex starts at its snapshot, and advances only on an AppendEntries that matches its log, to min(leaderCommit, index of last new entry) (Figure 2, AppendEntries, rule 5)',
+  'count-replicas':
+    'commit an index once a majority of matchIndex has reached it: reset matchIndex to 0 after an election, and set it to prevLogIndex + the number of entries sent when an AppendEntries of this term succeeds (Figure 2, Leaders)',
+  'own-term':
+    'a leader commits by counting replicas only for entries from its current term: older entries are committed indirectly (Raft §5.4.2, Figure 8)',
+  'snapshot-term':
+    'keep and persist lastIncludedTerm: it is the prevLogTerm of the first entry after the snapshot (Raft §7)',
+  'keep-after-snapshot':
+    'if the log contains the snapshot’s last entry, keep the entries after it: they may have been acknowledged (Figure 13, rule 6)',
+  'snapshot-in-turn':
+    'snapshots and entries must reach the service in order: deliver both from one loop, and recheck lastApplied before each entry of a batch',
+  'snapshot-at-start':
+    'persist the snapshot and the trimmed log atomically, and start lastApplied at the snapshot after a restart (Raft §7)',
+  'read-through-log':
+    'a server that believes it is leader may have been deposed, or may not have applied everything yet: put reads through the log too, and answer them when they are applied',
+  'only-leader-sends':
+    'only the leader of a term sends AppendEntries and InstallSnapshot with that term: check the role and read the term in one critical section (Figure 2, Leaders)',
+  'true-vote-request':
+    'lastLogIndex and lastLogTerm are the index and the term of the last entry in the candidate’s log, or those of its snapshot if no entry follows it (Figure 2, RequestVote)',
+  'true-append-request':
+    'a leader takes prevLogIndex, prevLogTerm and a copy of the entries from its log in one critical section, and a snapshot keeps the term of its last entry (Figures 2 and 13)',
+} as const;
+
+export type StepRuleName = keyof typeof STEP_RULES;
