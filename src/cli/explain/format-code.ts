@@ -4,7 +4,7 @@ import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import type { CodeOfRun, Ran } from '../../failures/own-code/code-of-run.ts';
-import { decisionIn } from '../../failures/own-code/decision.ts';
+import { decisionIn, type Focus } from '../../failures/own-code/decision.ts';
 import type { Statement } from '../../failures/own-code/own-code.ts';
 import { asValue, fieldsOf, type Variable } from '../../failures/own-code/variable.ts';
 import { briefly, describeDifference } from '../../failures/own-code/variable-history.ts';
@@ -39,8 +39,8 @@ export function placeOf(statement: Statement | undefined): string {
 }
 
 /** The statement that decided a step, with what it led to. */
-export function formatDecision(code: CodeOfRun, step: RecordedStep, indent: string): string[] {
-  const decision = decisionIn(code, step);
+export function formatDecision(code: CodeOfRun, step: RecordedStep, indent: string, focus?: Focus): string[] {
+  const decision = decisionIn(code, step, focus);
   if (decision === undefined) return [];
   const { decided, shown, wrote = decided } = decision;
   const changes = code.variables.differencesIn(step).filter(({ site }) => code.statementAt(site) === wrote.statement);

@@ -24,12 +24,13 @@ export function formatStory(story: Story, code: CodeOfRun | undefined): string[]
     const indent = ' '.repeat(18 + widest);
     const wrapped = (words: string) => wrapText(indent, words, windowColumns()).slice(indent.length);
     if (row.kind === 'fault') return [`  ${at}  ${' '.repeat(widest)}  ${chalk.yellow(wrapped(told))}`];
-    const { role, isHold } = story.keyEvents[row.keyEvent ?? -1] ?? {};
-    const place = isHold ? '' : placeOf(code && decisionIn(code, row.step)?.decided.statement);
+    const keyEvent = story.keyEvents[row.keyEvent ?? -1];
+    const { role, isHold } = keyEvent ?? {};
+    const place = isHold ? '' : placeOf(code && decisionIn(code, row.step, keyEvent)?.decided.statement);
     const words = wrapped(place === '' ? told : `${told}  [${place}]`);
     const line = `${role === undefined ? ' ' : MARKS[role]} ${at}  ${chalk.bold(who.padEnd(widest))}  `;
     if (role !== 'mistake') return [line + words];
-    return [line + chalk.red(words), ...(code === undefined ? [] : formatDecision(code, row.step, indent))];
+    return [line + chalk.red(words), ...(code === undefined ? [] : formatDecision(code, row.step, indent, keyEvent))];
   });
   const { length } = story.run.record.steps;
   const roles = new Set(story.keyEvents.map(({ role }) => role));

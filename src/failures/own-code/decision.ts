@@ -39,7 +39,7 @@ const LITERAL_LINES_MAX = 12;
  * The condition that led to a step's main change. A refusal is a decision, too: so it is the condition of a handler's early
  * return, or the last one of a step without changes. This says where the step took its course, not that the line is wrong.
  */
-export function decisionIn(code: CodeOfRun, step: RecordedStep, focus: Focus = {}): Decision | undefined {
+export function decisionIn(code: CodeOfRun, step: RecordedStep, focus: Focus | undefined = {}): Decision | undefined {
   const ran = code.ranIn(step);
   const wrong = code.statementAt(focus.site ?? -1);
   const known = (wrong && decisionFor(ran, wrong)) ?? fillingOf(code, ran, focus.field);

@@ -8,6 +8,13 @@
  * - `after Kill`: the server had left the run already, so the test could go on.
  * - `suspicion`: a step seems to break a rule of Raft, but the run shows no harm.
  */
-export const FINDING_REASONS = ['further check', 'later part', 'advice', 'data race', 'after Kill', 'suspicion'] as const;
+export const FINDING_REASONS = [
+  'further check',
+  'later part',
+  'advice',
+  'data race',
+  'after Kill',
+  'suspicion',
+] as const;
 
 export type FindingReason = (typeof FINDING_REASONS)[number];

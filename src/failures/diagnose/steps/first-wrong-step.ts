@@ -37,7 +37,8 @@ export const inLog: MistakeDetector = (run, failure) => {
   const concerning = (noOps: number) =>
     past.filter(({ indices }) => indices !== undefined && indices[0] <= to + noOps && indices[1] >= from);
   const [exact, near] = [concerning(0), concerning(leaderships?.size ?? 0)];
-  const first = [...exact, ...near].find(({ isSure }) => isSure) ?? exact.find(({ rule }) => !rule.startsWith('snapshot-'));
+  const first =
+    [...exact, ...near].find(({ isSure }) => isSure) ?? exact.find(({ rule }) => !rule.startsWith('snapshot-'));
   // An unusual step is the mistake if it has led to a wrong one at once.
   return first && tell(run, exact.find(({ event }) => event === first.event) ?? first);
 };
@@ -55,7 +56,9 @@ export const beforeCrash: MistakeDetector = (run, failure) => {
   const step = run.step(failure.event);
   const server = step && modelOf(run, step.node)?.server(step.node);
   if (step === undefined || server === undefined) return undefined;
-  const loss = pastOf(run, failure).findLast(({ node, rule, isSure }) => node === step.node && isSure && LOSSES.includes(rule));
+  const loss = pastOf(run, failure).findLast(
+    ({ node, rule, isSure }) => node === step.node && isSure && LOSSES.includes(rule),
+  );
   if (loss?.indices === undefined || loss.event < server.restartedIn || server.least.index >= loss.indices[1])
     return undefined;
   const crash = { ...seen(run, step.event, 'crashes'), role: 'consequence' as const };

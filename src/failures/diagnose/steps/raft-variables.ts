@@ -22,37 +22,44 @@ const historyOf = oncePerRun((run) => new VariableHistory(run.record));
  * The student's variables that have the meanings of Figure 2, learned from their values. A meaning is undefined if no
  * variable has it, or nobody has looked at the code.
  */
-export const raftVariables = oncePerRun((run): Partial<Record<'votedFor' | 'log' | 'commitIndex' | 'matchIndex', Path>> => {
-  if (run.record.code === undefined) return {};
-  const accepted = answeredCalls(run).filter(({ isAccepted }) => isAccepted);
-  const stored = accepted.filter(({ entries }) => entries.length > 0);
-  const is = (value: number) => (variable: Variable | undefined) => variable?.text === String(value);
-  const samples = {
-    votedFor: accepted
-      .filter(({ kind }) => kind === 'vote')
-      .map(({ from, to, replied }) => ({
+export const raftVariables = oncePerRun(
+  (run): Partial<Record<'votedFor' | 'log' | 'commitIndex' | 'matchIndex', Path>> => {
+    if (run.record.code === undefined) return {};
+    const accepted = answeredCalls(run).filter(({ isAccepted }) => isAccepted);
+    const stored = accepted.filter(({ entries }) => entries.length > 0);
+    const is = (value: number) => (variable: Variable | undefined) => variable?.text === String(value);
+    const samples = {
+      votedFor: accepted
+        .filter(({ kind }) => kind === 'vote')
+        .map(({ from, to, replied }) => ({
+          node: to,
+          event: replied,
+          fits: (variable: Variable) => variable.writer.event === replied && is(positionOf(run, from))(variable),
+        })),
+      log: stored.map(({ to, replied, arrived }) => ({
         node: to,
         event: replied,
-        fits: (variable: Variable) => variable.writer.event === replied && is(positionOf(run, from))(variable),
+        fits: ({ text, writer, parts }: Variable) =>
+          text === 'list' && writer.event >= arrived && parts?.get('[0]')?.parts !== undefined,
       })),
-    log: stored.map(({ to, replied, arrived }) => ({
-      node: to,
-      event: replied,
-      fits: ({ text, writer, parts }: Variable) =>
-        text === 'list' && writer.event >= arrived && parts?.get('[0]')?.parts !== undefined,
-    })),
-    commitIndex: raftCalls(run)
-      .filter(({ leaderCommit }) => leaderCommit >= 0)
-      .map(({ from, sent, leaderCommit, names }) => ({ node: from, event: sent, fits: is(leaderCommit + names.commitZero) })),
-    matchIndex: stored.flatMap((call) => {
-      const fits = (variable: Variable) => is(call.lastIndex + call.names.zero)(variable.parts?.get(slotOf(run, call)));
-      return call.returned === undefined ? [] : { node: call.from, event: call.returned, fits };
-    }),
-  };
-  const words = { votedFor: /vote/i, log: /log|entries/i, commitIndex: /commit/i, matchIndex: /match/i };
-  const meanings = Object.keys(words) as (keyof typeof words)[];
-  return Object.fromEntries(meanings.map((meaning) => [meaning, learn(run, samples[meaning], words[meaning])]));
-});
+      commitIndex: raftCalls(run)
+        .filter(({ leaderCommit }) => leaderCommit >= 0)
+        .map(({ from, sent, leaderCommit, names }) => ({
+          node: from,
+          event: sent,
+          fits: is(leaderCommit + names.commitZero),
+        })),
+      matchIndex: stored.flatMap((call) => {
+        const fits = (variable: Variable) =>
+          is(call.lastIndex + call.names.zero)(variable.parts?.get(slotOf(run, call)));
+        return call.returned === undefined ? [] : { node: call.from, event: call.returned, fits };
+      }),
+    };
+    const words = { votedFor: /vote/i, log: /log|entries/i, commitIndex: /commit/i, matchIndex: /match/i };
+    const meanings = Object.keys(words) as (keyof typeof words)[];
+    return Object.fromEntries(meanings.map((meaning) => [meaning, learn(run, samples[meaning], words[meaning])]));
+  },
+);
 
 /** The variable that fits the most samples. A word in the name decides between those that fit equally well. */
 function learn(run: RecordedRun, all: readonly Sample[], word: RegExp): Path | undefined {

@@ -51,7 +51,8 @@ function wrongWrite(run: RecordedRun, suspicion: Suspicion): KeyEvent | undefine
     return site === undefined ? undefined : { ...mistake(run, event, what, rule), site };
   }
   const overcounted = rule === 'count-replicas' ? overcountedMatch(run, node, event, from) : undefined;
-  if (overcounted !== undefined || !['count-replicas', 'own-term', 'follower-commit'].includes(rule)) return overcounted;
+  if (overcounted !== undefined || !['count-replicas', 'own-term', 'follower-commit'].includes(rule))
+    return overcounted;
   const variable = valueAt(run, node, event, commitIndex);
   if (commitIndex === undefined || variable === undefined || !(Number(variable.text) >= from)) return undefined;
   const { event: written, site } = variable.writer;
@@ -84,7 +85,12 @@ export function overcountedMatch(
     const truth = `${run.name(to)} has acknowledged ${acknowledged > 0 ? `only index ${acknowledged}` : 'nothing'} in term ${term}`;
     const { event: written, site } = variable.writer;
     if (written < elected)
-      return mistake(run, elected, `becomes leader and leaves ${name} at ${variable.text}, although ${truth}`, 'count-replicas');
+      return mistake(
+        run,
+        elected,
+        `becomes leader and leaves ${name} at ${variable.text}, although ${truth}`,
+        'count-replicas',
+      );
     const rule = run.step(written)?.told === 'reply' ? 'match-sent' : 'count-replicas';
     return { ...mistake(run, written, `sets ${name} to ${variable.text}, although ${truth}`, rule), site };
   });

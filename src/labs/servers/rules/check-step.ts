@@ -62,7 +62,7 @@ function receive(group: GroupModel, step: Step, sizeBefore: number): void {
   for (const message of step.replies) {
     const call = group.read(message);
     if (call === undefined) continue;
-    server.told = Math.max(server.told, Math.min(answerTo(call).replyTerm || 0, step.role?.term ?? server.term));
+    server.told = Math.max(server.told, answerTo(call).replyTerm || 0);
     if (call.kind === 'vote') checkVoter(group, step, call);
     else {
       checkFollower(group, step, call);
@@ -83,7 +83,8 @@ function apply(group: GroupModel, step: Step): void {
   for (const index of step.installs) if (!(index > (first ?? Number.NaN))) server.applied = index;
   const raised = group.suspicions.length;
   for (const index of step.applies) {
-    if (index !== server.applied + 1 && !step.installs.includes(index - 1)) checkApplyOrder(group, step, index);
+    const follows = (server.applied > 0 && index === server.applied + 1) || step.installs.includes(index - 1);
+    if (!follows) checkApplyOrder(group, step, index);
     server.applied = index;
     server.appliedMax = Math.max(server.appliedMax, index);
     if (!leads && group.suspicions.length === raised) checkFollowerCommit(group, step, index);

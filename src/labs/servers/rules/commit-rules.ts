@@ -70,7 +70,7 @@ export function checkApplyOrder(group: GroupModel, step: Step, index: number): v
   const { node } = step;
   const { applied, snapshot, hasSnapshot, restartedIn } = group.server(node);
   const more = { indices: [index, index], isSure: false } as const;
-  if (snapshot?.call.index === (index > applied ? index - 1 : applied)) {
+  if (index !== applied + 1 && snapshot?.call.index === (index > applied ? index - 1 : applied)) {
     const upTo = `snapshot up to index ${snapshot.call.index}`;
     const what = `applies index ${index} ${index > applied ? 'before' : 'after'} delivering the ${upTo}`;
     const basis = [{ node, event: snapshot.event, what: `gets a ${upTo}` }];

@@ -91,7 +91,12 @@ export function checkCandidate(group: GroupModel, step: Step, call: Call): void 
     step,
     tip.term <= 0 && isTermWrong && server.hasSnapshot ? 'snapshot-term' : 'true-vote-request',
     `${claims}, although ${isPossible || tip.index === least.index ? truth : 'its log has no such entry'}`,
-    { electing: term, indices: [1, Number.POSITIVE_INFINITY], basis: leastSince ? [leastSince] : [], ...(field && { field }) },
+    {
+      electing: term,
+      indices: [1, Number.POSITIVE_INFINITY],
+      basis: leastSince ? [leastSince] : [],
+      ...(field && { field }),
+    },
   );
 }
 
@@ -106,7 +111,9 @@ export function checkVoter(group: GroupModel, step: Step, call: Call): void {
   const [tip, candidate] = [tipOf(call), group.name(message.from)];
   if (isAccepted === false && replyTerm === term && term > arrival.term && !isBehind(tip, server.last)) {
     const what = `denies its free vote of term ${term} to ${candidate}, whose log ends with ${showTip(tip)}`;
-    if (!server.votes.has(term)) group.suspect(step, 'grant-vote', what, { isSure: false });
+    // A former leader may have entries that it has never sent.
+    const hasLed = [...server.reached].some(([led, last]) => led >= tip.term && last === Number.POSITIVE_INFINITY);
+    if (!hasLed && !server.votes.has(term)) group.suspect(step, 'grant-vote', what, { isSure: false });
   }
   if (!isAccepted) return;
   if (term < arrival.term) {

@@ -169,7 +169,8 @@ export function blameLoss(group: GroupModel, { node }: Step, end: Tip | undefine
   const isSaved = group.isSaved(server, server.least);
   const hasRestarted = server.restartedIn > (server.leastSince?.event ?? Number.NaN);
   const isCut = end !== undefined && server.shorter?.call.lastIndex === end.index;
-  const isGone = end === undefined ? isSaved === false || server.saved === undefined : isSaved !== true || end === EMPTY;
+  const isGone =
+    end === undefined ? isSaved === false || server.saved === undefined : isSaved !== true || end === EMPTY;
   if (isCut && isSaved !== true) blameCut(group, node, true);
   else if (hasRestarted && isGone) blameRestart(group, node, true);
   else return false;

@@ -37,19 +37,18 @@ const BREACH = 4;
 const ALL_UNTIL = 64;
 const SAMPLE = 16;
 
-/** Sums up how badly each field has fitted one meaning. */
+/** Sums up how badly each field has fitted one meaning. A field that is absent breaks the law. */
 class Misfits {
   readonly #sums = new Map<string, number>();
   #times = 0;
 
-  /** @param misfit between 0 and {@link BREACH}. */
   add(names: readonly string[], misfit: (name: string) => number): void {
     this.#times++;
-    for (const name of names) this.#sums.set(name, (this.#sums.get(name) ?? 0) + misfit(name));
+    for (const name of names) this.#sums.set(name, (this.#sums.get(name) ?? 0) + misfit(name) - BREACH);
   }
 
   of(name: string): number {
-    return this.#sums.get(name) ?? Number.POSITIVE_INFINITY;
+    return (this.#sums.get(name) ?? Number.POSITIVE_INFINITY) + this.#times * BREACH;
   }
 
   /** The field that fits best, unless it breaks the law more often than not. */

@@ -51,8 +51,12 @@ export class RuleWatch implements Observer {
     world.observers.add(this);
   }
 
+  get models(): GroupModel[] {
+    return [...new Set(this.#groups.values())].map(({ model }) => model);
+  }
+
   get suspicions(): Suspicion[] {
-    return [...new Set(this.#groups.values())].flatMap(({ model }) => model.suspicions);
+    return this.models.flatMap(({ suspicions }) => suspicions);
   }
 
   /** The note about the first sure suspicion of the run. Later ones may be its consequences. */

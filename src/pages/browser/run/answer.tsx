@@ -14,8 +14,9 @@ export function Answer({ page, code, step }: CodeProps) {
   useEffect(() => {
     if (asked !== undefined) box.current?.closest('.panel')?.scrollTo({ top: 0 });
   }, [asked]);
+  const keyEvent = page.story.keyEvents.find(({ event }) => event === step.event);
   const decision =
-    asked?.statement === undefined ? decisionIn(code, step) : decisionFor(code.ranIn(step), asked.statement);
+    asked?.statement === undefined ? decisionIn(code, step, keyEvent) : decisionFor(code.ranIn(step), asked.statement);
   const quote = (statement: Statement, ran: readonly Ran[]) => (
     <p key={statement} class="quoted">
       <small>

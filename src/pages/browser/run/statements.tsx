@@ -18,7 +18,8 @@ const CHANGES_MAX = 3;
 export function Statements({ page, code, step }: CodeProps) {
   const ran = code.ranIn(step);
   const fullAt = page.data.record.code?.fullAt ?? Number.POSITIVE_INFINITY;
-  const marked = page.asked.value?.statement ?? decisionIn(code, step)?.decided.statement;
+  const keyEvent = page.story.keyEvents.find(({ event }) => event === step.event);
+  const marked = page.asked.value?.statement ?? decisionIn(code, step, keyEvent)?.decided.statement;
   const helpers = code.helpersIn(step);
   const rankOf = (position: number) => (position === marked?.function ? 0 : helpers.has(position) ? 2 : 1);
   const functions = [...groupBy(ran, ({ statement }) => statement.function)].sort(([a], [b]) => rankOf(a) - rankOf(b));
