@@ -1,5 +1,5 @@
+import { termIn } from '../../labs/servers/rules/vocabulary.ts';
 import { field } from '../record/describe-step.ts';
-import { termAt } from '../record/raft-calls.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import { electionWaits } from './election-waits.ts';
 import { describeSeries, reactionTo, receiverOf, seriesOf, showRequest } from './exchange.ts';
@@ -63,7 +63,7 @@ function lastOwnIndex({ run, calls, since }: Group, leader: number, until: numbe
     .map(({ value }) => run.value(value))
     .findLast((value) => field(value, 'isLeader') === true && field(value, 'term') === term && field(value, 'index'));
   const sent = calls.findLast(
-    (call) => call.from === leader && call.sent <= until && termAt(call, call.lastIndex) === term,
+    (call) => call.from === leader && call.sent <= until && termIn(call, call.lastIndex) === term,
   );
   return Math.max(Number(field(started, 'index')) || 0, sent?.lastIndex || 0);
 }

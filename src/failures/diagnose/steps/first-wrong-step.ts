@@ -23,7 +23,11 @@ export const inElection: MistakeDetector = (run, failure) => {
   const terms = [run.statusAt(node, event).term, ...calls.map(({ term }) => term)];
   const found = pastOf(run, failure).filter(({ term = Number.NaN }) => terms.includes(term));
   const first = found.find(({ isSure }) => isSure) ?? found.find((each) => each.event === event);
-  return first && tell(run, first);
+  // The checker has named both votes, in the same words.
+  const named = failure.evidence.find((each) => each.role === 'mistake' && each.event === first?.event);
+  const told = first && tell(run, first);
+  const isSame = named !== undefined && first?.rule === 'one-vote' && told?.at(-1)?.role === 'mistake';
+  return isSame ? [{ ...named, rule: first.rule }] : told;
 };
 
 /** The first wrong step that concerns the entry that was applied too early, replaced or lost. */
