@@ -13,24 +13,20 @@ import { CROWD_WORK, expectGrowth, type MemoryWork } from './memory.ts';
 import { oneAtATime } from './properties.ts';
 
 /** No request is late or duplicated: a server may forget a request as soon as its clerk says that it has the answer. */
-const FAULTS: Readonly<Record<string, Strike>> = {
-  ...Object.fromEntries(
-    ['drop requests', 'drop replies', 'delay replies', 'unreachable', 'replies lost'].map((name) => [
-      name,
-      known(OF_MESSAGES[name] ?? TO_OUTSIDERS[name], `fault ${name}`),
-    ]),
-  ),
-  'unreliable network'({ cluster }) {
-    cluster.faults.inject({ kind: 'network-mode', isReliable: false, isReorderingReplies: false });
-    return undefined;
-  },
-};
+const FAULTS: Readonly<Record<string, Strike>> = Object.fromEntries(
+  ['drop requests', 'drop replies', 'delay replies', 'unreachable', 'replies lost'].map((name) => [
+    name,
+    known(OF_MESSAGES[name] ?? TO_OUTSIDERS[name], `fault ${name}`),
+  ]),
+);
 
 /** A crowd that is large enough to weigh costs as much as ten runs. */
-const CROWD_SHARE = 0.08;
+const CROWD_SHARE = 0.12;
 /** Room for the tables, and for what Go's runtime keeps. */
-const SLACK_BYTES = 30_000;
-const BYTES_PER_CLIENT = 2_000;
+const SLACK_BYTES = 20_000;
+const BYTES_PER_CLIENT = 1_000;
+/** Only a value that is much larger than the slack shows whether it is freed. */
+const LARGE_CHARS = 60_000;
 
 /**
  * The most memory that a server needs: the values, and the last append of each client with its answer. A buffer that
@@ -51,11 +47,11 @@ function bytesNeeded({ history }: KvappendCluster): number {
 
 function drawWork(draws: Draws): MemoryWork {
   const clients = draws.clients([1, 8]);
-  const texts = new Texts(draws, { clients, largeShare: 0.4 });
+  const texts = new Texts(draws, { clients, largeShare: 0.05 });
   return {
     after: 'the operations of this run',
     growthBytesMax: bytesNeeded,
-    async work(one, _other, cluster) {
+    async work(one, other, cluster) {
       const workload = appendWorkload(() => cluster.newClerk(), draws, texts);
       await searchOneServer(cluster, draws, {
         workload,
@@ -65,10 +61,14 @@ function drawWork(draws: Draws): MemoryWork {
           for (const key of texts.keys) await clerk.get(key);
         },
       });
-      for (const key of texts.keys) {
-        if (draws.random.chance(0.5)) await one.put(key, '');
-        await one.get(key);
+      const { random } = draws;
+      const key = texts.key();
+      if (random.chance(0.5)) await one.put(key, texts.value().padEnd(LARGE_CHARS, '.'));
+      for (let n = random.int(1, 6); n > 0; n--) {
+        await random.pick([one, other])[random.pick(['get', 'put', 'append'] as const)](key, texts.value());
       }
+      // The history tells the size of the last value by this get.
+      await cluster.newClerk().get(key);
     },
   };
 }

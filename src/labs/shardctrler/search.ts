@@ -8,6 +8,7 @@ import { describeTest } from '../lab-test/test-definition.ts';
 import { asSearch, searchOf } from '../search/as-search.ts';
 import { Draws } from '../search/draws.ts';
 import { Nemesis } from '../search/nemesis.ts';
+import type { Trigger } from '../search/triggers.ts';
 import { lagOf } from '../servers/lag.ts';
 import { type Change, ChangeLog } from './change-log.ts';
 import { CtrlerCluster } from './cluster.ts';
@@ -65,8 +66,12 @@ class Administrators implements Workload<CtrlerClerk>, ReplicatedLoad {
     return (reader) => this.#query(reader, random.pick([-1, -1, anyNumber()]));
   }
 
-  work(): void {
-    this.pool.burst();
+  work(trigger: Trigger | undefined): void {
+    this.pool.burst(trigger);
+  }
+
+  overtake(): Promise<boolean> {
+    return this.pool.overtake();
   }
 
   rest(): void {

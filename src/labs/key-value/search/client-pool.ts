@@ -1,6 +1,8 @@
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
+import type { Observer } from '../../../harness/observer.ts';
 import { Draws } from '../../search/draws.ts';
+import type { Trigger } from '../../search/triggers.ts';
 import type { Cluster } from '../../servers/cluster.ts';
 import { Calls } from './calls.ts';
 
@@ -24,13 +26,18 @@ export interface PoolOptions {
 /** The nemesis disturbs only clients that exist. The others boot when they are needed. */
 const FIRST_CLIENTS = 4;
 /** Each new client costs a boot. */
-const CLIENTS_MAX = 48;
+const CLIENTS_MAX = 12;
+/** Clients beyond the drawn number, for a new leader and for reads while the others wait. */
+const EXTRA_CLIENTS = 2;
+/** So many entries fill a log that is trimmed at a kilobyte. */
+const OVERTAKING_MAX = 16;
 
 /**
  * The clients of a run of the search. The seed draws the size of their bursts, whether a read follows a write at once,
- * whether a client reaches only one server, and whether it is disconnected between its request and the reply.
+ * whether a client reaches only one server, and whether it is disconnected between its request and the reply. While two
+ * servers believe that they lead, a write at one is read at the other.
  */
-export class ClientPool<Client extends { readonly node: SimNode }> {
+export class ClientPool<Client extends { readonly node: SimNode }> implements Observer {
   readonly calls = new Calls();
   readonly nodes: SimNode[] = [];
   readonly #cluster: Cluster;
@@ -44,7 +51,11 @@ export class ClientPool<Client extends { readonly node: SimNode }> {
   /** Clients that are disconnected as soon as their request reaches a server that serves. */
   readonly #leaving = new Set<SimNode>();
   /** The ends of the cuts that last. */
-  readonly #cuts = new Set<() => void>();
+  readonly #ends = new Set<() => void>();
+  /** Caller → the server that has replied last. */
+  readonly #answerers = new Map<SimNode, SimNode>();
+  /** The number of clients that are disconnected. */
+  #away = 0;
   #isResting = false;
 
   constructor(cluster: Cluster, workload: Workload<Client>, options: PoolOptions) {
@@ -54,23 +65,36 @@ export class ClientPool<Client extends { readonly node: SimNode }> {
     this.#draws = new Draws(cluster.world, 'clients');
     const { random } = this.#draws;
     this.#shares = {
-      busy: random.pick([0.3, 0.7, 1, 1]),
+      busy: random.pick([0.4, 0.8, 1, 1]),
       readBack: random.pick([0, 0.5, 1]),
-      pinned: options.servers.length > 1 ? random.pick([0, 0.2, 0.6]) : 0,
-      disconnected: random.pick([0, 0.1, 0.3]),
+      pinned: options.servers.length > 1 ? random.pick([0, 0.1, 0.3]) : 0,
+      disconnected: random.pick([0, 0.1, 0.2, 0.4]),
       replaced: random.pick([0, 0, 0, 0.3]),
     };
     this.#streak = this.#draws.quantity('operations', [1, options.servers.length > 1 ? 6 : 12]);
     while (this.nodes.length < Math.min(options.size, FIRST_CLIENTS)) this.#idle.push(this.#newClient());
-    cluster.world.observers.add({ onArrival: (rpc) => this.#onArrival(rpc) });
+    cluster.world.observers.add(this);
   }
 
-  /** Lets some clients begin their operations at the same moment, or none. */
-  burst(): void {
+  /** Makes a few operations if some client is disconnected in the middle of a call. @returns false if none is. */
+  async overtake(): Promise<boolean> {
+    this.#isResting = true;
+    if (this.#away === 0) return false;
+    await this.with(async (client) => {
+      for (let left = this.#draws.random.int(1, OVERTAKING_MAX); left > 0; left--) await this.#workload.operate(client);
+    });
+    return true;
+  }
+
+  /** Lets some clients begin their operations at the same moment, or none. A new leader may get a client of its own. */
+  burst(trigger: Trigger | undefined): void {
     const { random } = this.#draws;
     this.#isResting = false;
+    if (trigger?.kind === 'elected' && this.#hasRoom(EXTRA_CLIENTS) && random.chance(this.#shares.busy)) {
+      this.#start((client) => this.#work(client, trigger.node));
+    }
     if (!random.chance(this.#shares.busy)) return;
-    for (let left = random.int(1, this.#options.size); left > 0 && this.calls.open < this.#options.size; left--) {
+    for (let left = random.int(1, this.#options.size); left > 0 && this.#hasRoom(0); left--) {
       this.#start((client) => this.#work(client));
     }
   }
@@ -79,8 +103,7 @@ export class ClientPool<Client extends { readonly node: SimNode }> {
   rest(): void {
     this.#isResting = true;
     this.#leaving.clear();
-    for (const end of this.#cuts) end();
-    this.#cuts.clear();
+    for (const end of this.#ends) end();
   }
 
   /** Lends a client that has no operation in progress. It may remember a former leader. */
@@ -103,49 +126,65 @@ export class ClientPool<Client extends { readonly node: SimNode }> {
     this.calls.add(this.with(use));
   }
 
-  async #work(client: Client): Promise<void> {
+  /** Disconnected clients do not keep the others from working. */
+  #hasRoom(extra: number): boolean {
+    return this.calls.open - Math.min(this.#away, EXTRA_CLIENTS) < this.#options.size + extra;
+  }
+
+  /** @param first the only server that the client reaches at first. */
+  async #work(client: Client, first?: SimNode): Promise<void> {
     const { random } = this.#draws;
-    for (let left = random.int(1, this.#streak); left > 0 && !this.#isResting; left--) {
-      if (random.chance(this.#shares.disconnected)) this.#leaving.add(client.node);
-      const readBack = await this.#maybePinned(client, () => this.#workload.operate(client));
-      this.#leaving.delete(client.node);
-      if (readBack === undefined || this.#isResting || this.calls.open > this.#options.size + 1) continue;
-      if (random.chance(this.#shares.readBack)) this.#start((other) => this.#maybePinned(other, () => readBack(other)));
+    const { servers, serves } = this.#options;
+    const { node } = client;
+    const operations = random.int(1, this.#streak);
+    for (let n = 0; n < operations && !this.#isResting; n++) {
+      if (random.chance(this.#shares.disconnected)) this.#leaving.add(node);
+      const serving = servers.filter(serves);
+      const anyone = random.pick(serving.length > 0 && random.chance(0.8) ? serving : servers);
+      const only = n === 0 && first ? first : random.chance(this.#shares.pinned) ? anyone : undefined;
+      const readBack = await this.#reaching(only, node, () => this.#workload.operate(client));
+      this.#leaving.delete(node);
+      if (readBack === undefined || this.#isResting || !this.#hasRoom(EXTRA_CLIENTS + 1)) continue;
+      const rival = servers.find((server) => serves(server) && server !== this.#answerers.get(node));
+      if (rival === undefined && !random.chance(this.#shares.readBack)) continue;
+      this.#start((reader) => this.#reaching(rival, reader.node, () => readBack(reader)));
     }
   }
 
-  /** In some operations a client first reaches only one server: mostly one that believes that it leads, rightly or not. */
-  async #maybePinned<T>({ node }: Client, operate: () => Promise<T>): Promise<T> {
-    const { random } = this.#draws;
-    const { servers, serves } = this.#options;
-    const serving = servers.filter(serves);
-    const isContested = serving.length > 1 && this.#shares.pinned > 0;
-    if (!random.chance(isContested ? 0.7 : this.#shares.pinned / 2)) return operate();
-    const only = random.pick(serving.length > 0 && random.chance(0.85) ? serving : servers);
-    const others = servers.filter((server) => server !== only);
-    const end = this.#cutFor(random.between(200, 1_500), [node], others);
+  /** Makes an operation during which the client reaches only one server for a while, if one is given. */
+  async #reaching<T>(only: SimNode | undefined, client: SimNode, operate: () => Promise<T>): Promise<T> {
+    if (only === undefined) return operate();
+    const others = this.#options.servers.filter((server) => server !== only);
+    const end = this.#during(this.#draws.random.between(200, 1_500), this.#cluster.cut([client], others));
     const result = await operate();
     end();
     return result;
   }
 
-  #onArrival({ from, to }: Rpc): void {
+  onArrival({ from, to }: Rpc): void {
     if (!this.#leaving.has(from) || !this.#options.serves(to)) return;
     this.#leaving.delete(from);
     const { servers } = this.#options;
     const { random } = this.#draws;
-    const ms = random.float() * random.pick([20, 200, 1_000, servers.length > 1 ? 60_000 : 200]);
-    this.#cutFor(ms, servers, [from]);
-    this.#cutFor(ms, [from], servers);
+    const mostMs = random.pick(servers.length > 1 ? [200, 1_000, 60_000, 60_000] : [20, 200, 1_000]);
+    const repairs = [this.#cluster.cut(servers, [from]), this.#cluster.cut([from], servers)];
+    this.#away++;
+    this.#during(random.between(0, mostMs), () => {
+      this.#away--;
+      for (const repair of repairs) repair();
+    });
   }
 
-  /** Loses the messages from some nodes to others, at most until {@link rest}. @returns what ends that sooner. */
-  #cutFor(ms: number, from: readonly SimNode[], to: readonly SimNode[]): () => void {
-    const repair = this.#cluster.cut(from, to);
-    this.#cuts.add(repair);
+  onReply({ from, to }: Rpc): void {
+    this.#answerers.set(from, to);
+  }
+
+  /** Repairs a fault after some time, or at {@link rest}. @returns what does so sooner. */
+  #during(ms: number, repair: () => void): () => void {
     const end = () => {
-      if (this.#cuts.delete(repair)) repair();
+      if (this.#ends.delete(end)) repair();
     };
+    this.#ends.add(end);
     this.#cluster.world.scheduler.scheduleTask(ms, end);
     return end;
   }

@@ -1,6 +1,7 @@
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Draws } from '../../search/draws.ts';
 import { Nemesis, type NemesisOptions } from '../../search/nemesis.ts';
+import { idsOf } from '../../servers/cluster.ts';
 import type { OneServer } from '../one-server.ts';
 import { ClientPool, type Workload } from './client-pool.ts';
 import { disturb, type Load } from './rounds.ts';
@@ -17,21 +18,38 @@ export interface OneServerSearch<Client> {
 /** Plays rounds of faults on a server on one machine. After each round all calls must return. */
 export function searchOneServer<Client extends { readonly node: SimNode }>(
   cluster: OneServer,
-  { random }: Draws,
+  draws: Draws,
   { workload, clients, faults, verify }: OneServerSearch<Client>,
 ): Promise<void> {
+  const { random } = draws;
   const servers = [cluster.server];
   const pool = new ClientPool(cluster, workload, { size: clients, servers, serves: () => true });
   const nemesis = new Nemesis(cluster, { servers: () => servers, clients: () => pool.nodes, ...faults });
   const load: Load = {
-    work: () => pool.burst(),
+    work: (trigger) => pool.burst(trigger),
     rest: () => pool.rest(),
     expectReturned: () => cluster.soon(pool.calls.returned()),
     verify: () => cluster.soon(pool.with(verify)),
   };
   const play = async () => {
     for (let rounds = random.int(1, 3); rounds > 0; rounds--) {
-      await disturb(cluster, nemesis, { load, events: random.pick([60, 200, 500]) });
+      // Lost messages are the main fault of these labs, so most rounds have many.
+      const probability = random.pick([0, 0.1, 0.3, 0.5]);
+      const [callers, callees] = [idsOf(pool.nodes), idsOf(servers)];
+      for (const direction of probability > 0 ? draws.some(['request', 'reply'] as const) : []) {
+        cluster.faults.inject({
+          kind: 'intercept',
+          action: 'drop',
+          direction,
+          callers,
+          callees,
+          probability,
+          count: 50,
+        });
+      }
+      await disturb(cluster, nemesis, { load, events: random.pick([60, 150, 400]) });
+      await nemesis.heal();
+      load.rest();
       await load.expectReturned();
       await load.verify();
     }

@@ -1,5 +1,6 @@
 import type { Draws } from '../../search/draws.ts';
 import { expectLeaderStays } from '../../search/expect-leader-stays.ts';
+import { failOver } from '../../search/fail-over.ts';
 import type { Nemesis } from '../../search/nemesis.ts';
 import type { Trigger } from '../../search/triggers.ts';
 import type { Cluster } from '../../servers/cluster.ts';
@@ -20,6 +21,8 @@ export interface Load {
 
 /** The same for a service on Raft. */
 export interface ReplicatedLoad extends Load {
+  /** Makes a few operations if some client is disconnected in the middle of a call. @returns false if none is. */
+  overtake?(): Promise<boolean>;
   /** Commits a small entry. */
   commit(): Promise<unknown>;
   /** Checks the servers when all of them have applied the whole log. */
@@ -30,16 +33,14 @@ export interface ReplicatedLoad extends Load {
 const ROUND_MS = 6_000;
 const QUIET_MS = 400;
 
-/** Lets the nemesis and the clients work for so many events, and then ends all faults. */
-export async function disturb(
+/** Lets the nemesis and the clients work for so many events. */
+export function disturb(
   { world }: Cluster,
   nemesis: Nemesis,
   { load, events }: { load: Load; events: number },
 ): Promise<void> {
   const endMs = world.nowMs + ROUND_MS;
-  await nemesis.disturb({ events, work: (trigger) => load.work(trigger), isOver: () => world.nowMs >= endMs });
-  await nemesis.heal();
-  load.rest();
+  return nemesis.disturb({ events, work: (trigger) => load.work(trigger), isOver: () => world.nowMs >= endMs });
 }
 
 /**
@@ -52,10 +53,16 @@ export async function playRounds(
   { load, draws: { random } }: { load: ReplicatedLoad; draws: Draws },
 ): Promise<void> {
   const minority = () => random.shuffled(group.servers).slice(0, Math.floor((group.servers.length - 1) / 2));
+  const failOverOptions = { random, triggers: nemesis.triggers, work: load.work.bind(load) };
   if (random.chance(0.7)) await group.watch.until(() => group.leader !== undefined, 2_000);
-  for (let rounds = random.pick([1, 2, 2, 3]); rounds > 0; rounds--) {
-    await disturb(group, nemesis, { load, events: random.pick([150, 400, 900]) });
-    if (random.chance(0.2)) group.restartAll();
+  for (let rounds = random.pick([1, 1, 2, 3]); rounds > 0; rounds--) {
+    if (random.chance(0.5)) await disturb(group, nemesis, { load, events: random.pick([150, 300, 700]) });
+    else for (let times = random.int(1, 2); times > 0; times--) await failOver(group, failOverOptions);
+    await nemesis.heal();
+    // The log moves on, perhaps into a snapshot, before the retries of the disconnected clients arrive.
+    const isOvertaken = random.chance(0.7) && (await load.overtake?.());
+    load.rest();
+    if (random.chance(isOvertaken ? 0.6 : 0.1)) group.restartAll();
     if (random.chance(0.2)) group.crash(...minority());
     await load.expectReturned();
     await load.verify();

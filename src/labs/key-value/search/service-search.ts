@@ -7,6 +7,7 @@ import { asSearch, searchOf } from '../../search/as-search.ts';
 import { Draws } from '../../search/draws.ts';
 import { expectLeaderStays } from '../../search/expect-leader-stays.ts';
 import { Nemesis } from '../../search/nemesis.ts';
+import type { Trigger } from '../../search/triggers.ts';
 import { lagOf } from '../../servers/lag.ts';
 import { expectPrompt, isPrompt } from '../expect-prompt.ts';
 import { linearizability } from '../properties.ts';
@@ -58,8 +59,12 @@ class ServiceLoad<Clerk extends Reader> implements ReplicatedLoad {
     this.pool = new ClientPool(group, this.#workload, { size, servers, serves: (server) => watch.leads(server) });
   }
 
-  work(): void {
-    this.pool.burst();
+  work(trigger: Trigger | undefined): void {
+    this.pool.burst(trigger);
+  }
+
+  overtake(): Promise<boolean> {
+    return this.#group.soon(this.pool.overtake());
   }
 
   rest(): void {

@@ -4,15 +4,16 @@ import { EVERYDAY_TEXTS } from '../everyday-texts.ts';
 
 const ODD = [...new Set([...ODD_TEXTS, ...EVERYDAY_TEXTS])];
 /** With more concurrent clients, equal values leave the checker too many orders to try. */
-const CLIENTS_WITH_EQUAL_VALUES = 4;
+const CLIENTS_WITH_EQUAL_VALUES = 6;
 const LARGE_VALUES_MAX = 2;
 
-/** The keys and values of a run. Its values are all different and of some size, or else a few short ones that recur. */
+/** The keys and values of a run. Its values are unique and of some size, or a few short ones that recur, or both. */
 export class Texts {
   readonly keys: readonly string[];
   readonly #draws: Draws;
   readonly #stems: readonly string[];
-  readonly #recurs: boolean;
+  readonly #recurring: readonly string[];
+  readonly #recurringShare: number;
   readonly #chars: number;
   #largeLeft: number;
   #count = 0;
@@ -22,9 +23,9 @@ export class Texts {
     const { random } = draws;
     this.#draws = draws;
     this.keys = draws.texts(random.pick([1, 1, 2, 2, 4]), 'k', ODD);
-    this.#recurs = random.chance(0.25) && clients <= CLIENTS_WITH_EQUAL_VALUES;
-    const stems = draws.texts(3, 'v', ODD);
-    this.#stems = this.#recurs ? [...stems.slice(0, random.int(1, 3)), ''] : stems;
+    this.#stems = draws.texts(3, 'v', ODD);
+    this.#recurring = [...this.#stems.slice(0, random.int(1, 2)), ''];
+    this.#recurringShare = clients <= CLIENTS_WITH_EQUAL_VALUES ? random.pick([0, 0.2, 0.5, 1]) : 0;
     this.#chars = random.chance(0.3) ? draws.quantity('chars', [20, 600]) : 0;
     this.#largeLeft = random.chance(largeShare) ? LARGE_VALUES_MAX : 0;
   }
@@ -35,8 +36,8 @@ export class Texts {
 
   value(): string {
     const { random } = this.#draws;
+    if (random.chance(this.#recurringShare)) return random.pick(this.#recurring);
     const stem = random.pick(this.#stems);
-    if (this.#recurs) return stem;
     const isLarge = this.#largeLeft > 0 && random.chance(0.3);
     if (isLarge) this.#largeLeft--;
     const chars = isLarge ? this.#draws.quantity('chars', [10_000, 80_000]) : this.#chars;

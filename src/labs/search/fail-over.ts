@@ -1,0 +1,77 @@
+import type { RandomStream } from '../../base/random.ts';
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { idsOf } from '../servers/cluster.ts';
+import type { ServerGroup } from '../servers/server-group.ts';
+import type { Trigger, Triggers } from './triggers.ts';
+
+export interface FailOverOptions {
+  random: RandomStream;
+  triggers: Triggers;
+  /** Gives the system work. */
+  work(trigger: Trigger | undefined): void;
+}
+
+const REPLIES_MAX = 200;
+const ELECTION_MS = 2_000;
+/** A client finds the leader in this time. */
+const REQUEST_MS = 150;
+/** An entry goes to the followers, and their replies come back. */
+const REPLICATION_MS = 5;
+
+/** Deposes a group's leader while its entries are in flight. In the end, none of its faults is left. */
+export async function failOver(group: ServerGroup, options: FailOverOptions): Promise<void> {
+  await group.watch.until(() => group.leader !== undefined, ELECTION_MS);
+  const { leader } = group;
+  if (leader === undefined) return;
+  await (options.random.chance(0.7) ? partition : disrupt)(group, leader, options);
+  group.faults.inject({ kind: 'release' });
+}
+
+/** Partitions the leader away, lets it lead beside its successor for a while, and reconnects it. */
+async function partition(group: ServerGroup, leader: SimNode, options: FailOverOptions): Promise<void> {
+  const { random, triggers, work } = options;
+  const peers = random.shuffled(group.others(leader));
+  const majority = peers.slice(random.int(0, Math.floor(peers.length / 2) - 1));
+  const minority = group.others(...majority);
+  const action = random.pick([undefined, undefined, 'drop', 'delay', 'delay'] as const);
+  if (action !== undefined) interceptReplies(group, action, leader, peers);
+  work(undefined);
+  for (let entries = random.pick([0, 1, 1, 3]); entries > 0; entries--) await triggers.next('persisted', REQUEST_MS);
+  await group.elapse(random.between(0, REPLICATION_MS));
+  const ends = [group.cut(minority, majority), group.cut(majority, minority)];
+  if (random.chance(0.6)) work({ kind: 'partitioned', node: leader });
+  await group.watch.until(() => majority.some((server) => server === group.leader), ELECTION_MS);
+  for (let turns = random.pick([0, 1, 2, 2]); turns > 0; turns--) {
+    if (action === 'delay' && random.chance(0.6)) group.faults.inject({ kind: 'release', to: [leader.id] });
+    work(group.leader && { kind: 'elected', node: group.leader });
+    await pause(group, random);
+  }
+  // The old leader learns of its successor from a reply, or from the successor's entries.
+  for (const end of random.shuffled(ends)) {
+    end();
+    if (random.chance(0.5)) work(undefined);
+    await pause(group, random);
+  }
+}
+
+/** Lets a follower come back with a later term, so that the leader steps down without any wait (Raft dissertation §9.6). */
+async function disrupt(group: ServerGroup, leader: SimNode, { random, work }: FailOverOptions): Promise<void> {
+  const termOf = (server: SimNode) => group.watch.roleOf(server)?.term ?? 0;
+  const follower = random.pick(group.others(leader));
+  const others = group.others(follower);
+  const ends = [group.cut([follower], others), group.cut(others, [follower])];
+  await group.watch.until(() => termOf(follower) > termOf(leader), ELECTION_MS / 2);
+  if (random.chance(0.7)) interceptReplies(group, 'delay', leader, group.others(leader, follower));
+  for (const end of ends) end();
+  work(undefined);
+  await pause(group, random);
+}
+
+function interceptReplies(group: ServerGroup, action: 'drop' | 'delay', { id }: SimNode, from: SimNode[]): void {
+  const [callers, callees] = [[id], idsOf(from)];
+  group.faults.inject({ kind: 'intercept', action, direction: 'reply', callers, callees, count: REPLIES_MAX });
+}
+
+function pause(group: ServerGroup, random: RandomStream): Promise<void> {
+  return group.elapse(random.between(0, random.pick([20, 150, 400])));
+}
