@@ -15,7 +15,7 @@ export interface Interception {
   method?: string;
   /** The share of the matching messages that are hit. Absent: all. */
   probability?: number;
-  /** The rule ends after so many messages. */
+  /** The most messages of each method that are hit. So a rule for any method waits for the rare ones. */
   count: number;
 }
 
@@ -27,7 +27,7 @@ interface Waiting {
 /** Applies rules to the messages of a network, and keeps the delayed ones. */
 export class Interceptor {
   readonly #random: RandomStream;
-  #rules: { rule: Interception; left: number }[] = [];
+  #rules: { rule: Interception; hits: Map<string, number> }[] = [];
   #waiting: Waiting[] = [];
 
   constructor(random: RandomStream) {
@@ -40,17 +40,17 @@ export class Interceptor {
   }
 
   add(rule: Interception): void {
-    this.#rules.push({ rule, left: rule.count });
+    this.#rules.push({ rule, hits: new Map() });
   }
 
   /** The fate of a message; undefined: it travels as usual. */
   actionFor(rpc: Rpc, direction: Direction): Interception['action'] | undefined {
-    for (const entry of this.#rules) {
-      const { rule } = entry;
+    for (const { rule, hits } of this.#rules) {
       if (rule.direction !== direction || (rule.method ?? rpc.method) !== rpc.method) continue;
       if (!rule.callers.includes(rpc.from.id) || !rule.callees.includes(rpc.to.id)) continue;
-      if (!this.#random.chance(rule.probability ?? 1)) continue;
-      if (--entry.left === 0) this.#rules = this.#rules.filter((each) => each !== entry);
+      const count = hits.get(rpc.method) ?? 0;
+      if (count === rule.count || !this.#random.chance(rule.probability ?? 1)) continue;
+      hits.set(rpc.method, count + 1);
       return rule.action;
     }
     return undefined;

@@ -8,7 +8,16 @@ import type { ServerGroup } from '../servers/server-group.ts';
 import { Draws } from './draws.ts';
 import { RiggedElections } from './rigged-elections.ts';
 import type { Aim, Strike } from './strike.ts';
-import { CRASH_POINT_MS, CRASHING, DEPOSING, DUPLICATING, OF_MESSAGES, TO_OUTSIDERS, WITHIN_GROUP } from './strikes.ts';
+import {
+  CRASH_POINT_MS,
+  CRASHING,
+  DEPOSING,
+  DUPLICATING,
+  LAGGING,
+  OF_MESSAGES,
+  TO_OUTSIDERS,
+  WITHIN_GROUP,
+} from './strikes.ts';
 import { type Trigger, Triggers } from './triggers.ts';
 
 export interface NemesisOptions {
@@ -25,8 +34,10 @@ export interface NemesisOptions {
   disturbsNetwork?: boolean;
   /** True if no correct program can rely on clocks for its safety, as one with leases does. */
   skewsClocks?: boolean;
-  /** The share of the runs in which elections are rigged. */
+  /** The share of the rounds in which elections are rigged. */
   riggedShare?: number;
+  /** The share of the other rounds in which leaders are spared, so that they commit much while followers lag. */
+  sparingShare?: number;
   /** The lab's own faults, which are drawn and aimed like the others. */
   ownFaults?: Readonly<Record<string, Strike>>;
 }
@@ -44,9 +55,13 @@ export interface Round {
 
 /** A system that is silent spends no events. */
 const FAULTS_MAX = 60;
+/** A restart takes as much CPU time as so many events. */
+const BOOT_EVENTS = 30;
 const ACTIVE_MAX = 3;
 /** The longest wait for a trigger. Most groups elect a leader within it. */
 const TRIGGER_MS = 900;
+/** Under a leader that stays, whatever is due happens by the next heartbeat. */
+const HEARTBEAT_MS = 150;
 
 /**
  * Injects the faults of the search, in every lab. The seed draws a few kinds of faults for a run. Each fault begins and
@@ -61,6 +76,7 @@ export class Nemesis {
   readonly #rigged = new Map<ServerGroup, RiggedElections>();
   /** The ends of the faults that last. */
   #active: (() => void)[] = [];
+  #sparesLeaders = false;
 
   constructor(cluster: Cluster, options: NemesisOptions) {
     this.#cluster = cluster;
@@ -74,13 +90,19 @@ export class Nemesis {
     );
   }
 
+  /** The cost of the run so far, in events. */
+  get spent(): number {
+    const { event, nodes } = this.#cluster.world;
+    return nodes.reduce((sum, { incarnation }) => sum + BOOT_EVENTS * Math.max(0, incarnation - 1), event);
+  }
+
   /** Draws a mix of faults, and injects them. Those that last at the end go on until {@link heal}. */
   async disturb(round: Round): Promise<void> {
-    const { world } = this.#cluster;
-    const lastEvent = world.event + round.events;
-    const isOver = () => world.event >= lastEvent || (round.isOver?.() ?? false);
-    const { disturbsNetwork = true, riggedShare = 0.2 } = this.#options;
+    const limit = this.spent + round.events;
+    const isOver = () => this.spent >= limit || (round.isOver?.() ?? false);
+    const { disturbsNetwork = true, riggedShare = 0.2, sparingShare = 0.2 } = this.#options;
     const isRigged = disturbsNetwork && this.#groups.length > 0 && this.#random.chance(riggedShare);
+    this.#sparesLeaders = !isRigged && this.#groups.length > 0 && this.#random.chance(sparingShare);
     if (disturbsNetwork) this.#drawNetwork(isRigged);
     await (isRigged ? this.#rigElections(round, isOver) : this.#strike(round, isOver));
   }
@@ -123,14 +145,21 @@ export class Nemesis {
       if (!isReliable || isReorderingReplies) faults.inject({ kind: 'network-mode', isReliable, isReorderingReplies });
     }
     const rules = [
+      ['drop', random.pick(['request', 'reply'] as const)],
       ['delay', 'request'],
       ['delay', 'reply'],
       ...(this.#options.duplicates === false ? [] : [['duplicate', 'request'] as const]),
     ] as const;
     const all = idsOf(nodes);
     for (const [action, direction] of rules.filter(() => random.chance(0.25))) {
-      const probability = random.pick(action === 'duplicate' ? [0.1, 0.5] : [0.03, 0.1, 0.3]);
-      faults.inject({ kind: 'intercept', action, direction, callers: all, callees: all, probability, count: 200 });
+      // A high probability for a few messages of each method hits the rare RPCs.
+      const [probability, count] = random.pick([
+        [0.05, 100],
+        [0.3, 100],
+        [0.5, 3],
+        [0.5, 3],
+      ] as const);
+      faults.inject({ kind: 'intercept', action, direction, callers: all, callees: all, probability, count });
     }
   }
 
@@ -140,7 +169,10 @@ export class Nemesis {
     const groups = this.#groups;
     const hasOutsiders = this.#nodes.length > (groups[0]?.servers.length ?? 1);
     const of = (applies: boolean, strikes: Readonly<Record<string, Strike>>) => (applies ? Object.values(strikes) : []);
-    const deposing = [...of(disturbsNetwork && groups.length > 0, DEPOSING), ...of(crashes, CRASHING).slice(0, 2)];
+    const deposing = [
+      ...of(disturbsNetwork && groups.length > 0, this.#sparesLeaders ? LAGGING : DEPOSING),
+      ...of(crashes, CRASHING).slice(0, 2),
+    ];
     const all = [
       ...deposing,
       ...of(crashes, CRASHING),
@@ -157,15 +189,17 @@ export class Nemesis {
     const random = this.#random;
     const { triggers } = this;
     const strikes = this.#drawStrikes();
-    const paceMs = random.pick([50, 300, 800]);
+    const paceMs = this.#sparesLeaders ? random.pick([20, 50, 200]) : random.pick([50, 300, 800]);
     const endShare = random.pick([0.3, 0.6, 0.9]);
     const releaseShare = random.pick([0.1, 0.3, 0.7]);
     // A gap between two critical sections mostly does harm only if the term changes in it.
-    const electionShare = this.#groups.length === 0 ? 0 : drawsHolds(this.#cluster.world.variation) ? 0.6 : 0.25;
+    const electionShare =
+      this.#groups.length === 0 || this.#sparesLeaders ? 0 : drawsHolds(this.#cluster.world.variation) ? 0.6 : 0.25;
     for (let step = 0; step < faults && !isOver(); step++) {
       work?.(undefined);
       const kind = this.#awaitsElection(electionShare) ? 'elected' : random.chance(0.8) ? triggers.draw() : undefined;
-      const trigger = await triggers.next(kind, kind === undefined ? random.between(0, paceMs) : TRIGGER_MS);
+      const waitMs = this.#sparesLeaders && kind !== 'elected' ? HEARTBEAT_MS : TRIGGER_MS;
+      const trigger = await triggers.next(kind, kind === undefined ? random.between(0, paceMs) : waitMs);
       if (isOver()) return;
       if (random.chance(0.5)) work?.(trigger);
       if (random.chance(0.3)) await this.#cluster.elapse(random.between(0, 6));
@@ -188,7 +222,7 @@ export class Nemesis {
     const random = this.#random;
     const { crashes = false, skewsClocks = false } = this.#options;
     const group = random.pick(this.#groups);
-    const restartShare = crashes ? random.pick([0, 0.15, 0.5]) : 0;
+    const restartShare = crashes ? random.pick([0, 0, 0.1, 0.3]) : 0;
     const rigged =
       this.#rigged.get(group) ?? new RiggedElections(group, { random, triggers: this.triggers, skewsClocks });
     this.#rigged.set(group, rigged);
@@ -232,8 +266,10 @@ export class Nemesis {
     const anyone = random.pick(servers);
     const near = involved.length > 0 ? random.pick(involved) : undefined;
     const leader = groupOf(near ?? anyone)?.leader;
-    const node = random.pick([near, near, near ?? leader, leader, anyone]) ?? anyone;
-    const group = groupOf(node);
+    const drawn = random.pick([near, near, near ?? leader, leader, anyone]) ?? anyone;
+    const group = groupOf(drawn);
+    const followers = this.#sparesLeaders && drawn === group?.leader ? group.others(drawn) : [];
+    const node = followers.length === 0 ? drawn : near && followers.includes(near) ? near : random.pick(followers);
     const peers = group?.others(node) ?? [];
     const outsiders = this.#nodes.filter((each) => each !== node && !peers.includes(each));
     return { cluster: this.#cluster, random, triggers: this.triggers, trigger, node, group, peers, outsiders };

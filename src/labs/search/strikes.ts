@@ -35,6 +35,13 @@ export const DEPOSING: Readonly<Record<string, Strike>> = {
   },
 };
 
+/** Faults that leave a follower behind. */
+export const LAGGING: Readonly<Record<string, Strike>> = {
+  isolate: (aim) => cutBothWays(aim, [aim.node], aim.peers),
+  deaf: ({ cluster, node, peers }) => cluster.cut(peers, [node]),
+  unheard: ({ cluster, node, peers }) => cluster.cut([node], peers),
+};
+
 /** Faults of the links between a server and its peers. */
 export const WITHIN_GROUP: Readonly<Record<string, Strike>> = {
   'partial partition': (aim) => cutBothWays(aim, [aim.node], someOf(aim.random, aim.peers)),
@@ -102,7 +109,8 @@ function intercepting(action: Interception['action'], direction: Interception['d
   return ({ cluster, random, triggers, trigger, node, peers, outsiders }) => {
     const all = [node, ...peers, ...outsiders];
     const rpc = random.chance(0.6) ? trigger?.rpc : undefined;
-    const method = rpc?.method ?? (triggers.methods.length > 0 ? random.pick(triggers.methods) : undefined);
+    const method =
+      rpc?.method ?? (triggers.methods.length > 0 && random.chance(0.5) ? random.pick(triggers.methods) : undefined);
     const [callers, callees] = rpc
       ? [[rpc.from], random.chance(0.5) ? [rpc.to] : all]
       : random.pick([

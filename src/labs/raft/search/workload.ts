@@ -3,6 +3,7 @@ import type { Observer } from '../../../harness/observer.ts';
 import type { Draws } from '../../search/draws.ts';
 import type { RaftCluster } from '../cluster.ts';
 import { startContract } from '../properties.ts';
+import { CommitReach } from './commit-reach.ts';
 
 /** Commands that careless code takes for no command, or for the same entry twice. */
 const ODD_COMMANDS = ['', 0, 'again', 'again'] as const;
@@ -15,6 +16,7 @@ export class Workload implements Observer {
   readonly #cluster: RaftCluster;
   readonly #draws: Draws;
   readonly #oddShare: number;
+  readonly #reach: CommitReach;
   /** A command that is unique in the run, as JSON → the leader that accepted it, and the index that it returned. */
   readonly #promised = new Map<string, { leader: SimNode; index: number }>();
   #commands = 0;
@@ -22,6 +24,7 @@ export class Workload implements Observer {
   constructor(cluster: RaftCluster, draws: Draws) {
     this.#cluster = cluster;
     this.#draws = draws;
+    this.#reach = new CommitReach(cluster);
     this.#oddShare = draws.random.pick([0, 0, 0, 0.3]);
     this.isSmall = draws.random.chance(0.9);
     cluster.world.observers.add(this);
@@ -31,8 +34,8 @@ export class Workload implements Observer {
   drawLoad(): () => void {
     const { random } = this.#draws;
     const cluster = this.#cluster;
-    const burst = this.#draws.quantity('operations', random.chance(0.85) ? [1, 12] : [12, 120]);
-    const busy = burst > 12 ? 0.3 : random.pick([0.2, 0.6, 1]);
+    const burst = this.#draws.quantity('operations', random.chance(0.92) ? [1, 8] : [12, 120]);
+    const busy = burst >= 12 ? 0.25 : random.pick([0.2, 0.6, 1]);
     const followerShare = random.pick([0, 0.1]);
     return () => {
       for (const server of cluster.running) {
@@ -46,10 +49,10 @@ export class Workload implements Observer {
     const { random } = this.#draws;
     for (let i = 0; i < count; i++) {
       const chars = !this.isSmall && random.chance(0.05) ? LARGE_CHARS : 0;
-      const command = random.chance(this.#oddShare)
-        ? random.pick(ODD_COMMANDS)
-        : `command #${++this.#commands}#`.padEnd(chars, ', "é"\n');
-      void this.#cluster.world.call(server, 'start', [command]);
+      const unique = `command #${++this.#commands}#`.padEnd(chars, ', "é"\n');
+      const isOdd = random.chance(this.#oddShare);
+      if (!isOdd) this.#reach.onSubmit(server, unique);
+      void this.#cluster.world.call(server, 'start', [isOdd ? random.pick(ODD_COMMANDS) : unique]);
     }
   }
 
