@@ -6,6 +6,8 @@ export interface CellRun extends Omit<TestRun, 'status'> {
   status: TestRun['status'] | 'skipped' | 'build-error';
   /** The verdict of the course's tester, where that may be another one (`judge-cell.ts`). */
   courseStatus?: CellRun['status'];
+  /** Present for a run of the search that does not count: it had nothing at stake, or got no verdict. */
+  isVacuous?: true;
   /** Real time, ms. */
   durationMs: number;
 }

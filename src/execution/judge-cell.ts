@@ -2,6 +2,7 @@ import type { Variation } from '../harness/variation.ts';
 import { counts } from '../labs/lab-test/checks.ts';
 import { conditionsOf, describeConditions } from '../labs/lab-test/conditions.ts';
 import { NO_DATA_RACE } from '../labs/lab-test/data-races.ts';
+import { isSearch } from '../labs/lab-test/lab-test.ts';
 import type { RunFailure } from '../labs/lab-test/test-run.ts';
 import type { CellRun } from './cell-run.ts';
 import type { Cell } from './plan.ts';
@@ -16,6 +17,9 @@ export type RunCell = (cell: Cell) => Promise<CellRun>;
  */
 export async function judgeCell(cell: Cell, run: CellRun, runCell: RunCell): Promise<CellRun> {
   if (run.failure === null) return run;
+  if (isSearch(cell.test) && run.status === 'inconclusive') {
+    return { ...run, status: 'passed', failure: null, isVacuous: true };
+  }
   // A race fails only a run that has passed otherwise, and the course grades without -race.
   if (run.failure.property === NO_DATA_RACE) return { ...run, courseStatus: 'passed' };
   const variation = { ...cell.test.variation, ...cell.variation };

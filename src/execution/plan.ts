@@ -56,12 +56,13 @@ export function planCells({ course, parts, pattern, suite, seed, seeds }: PlanRe
   const length = (test: LabTest) =>
     typeof seeds === 'number'
       ? seeds
-      : seeds(
-          known(
+      : seeds({
+          ...known(
             course.parts.find(({ id }) => id === partOf(test.id)),
             `part of ${test.id}`,
           ),
-        );
+          ...(test.searchRuns !== undefined && { seeds: test.searchRuns }),
+        });
   return wanted.flatMap((test) => Array.from({ length: length(test) }, (_, i) => ({ test, seed: seed + i })));
 }
 

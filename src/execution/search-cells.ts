@@ -1,12 +1,61 @@
-import type { LabTest } from '../labs/lab-test/lab-test.ts';
+import { type Course, testsOf } from '../labs/courses/course.ts';
+import { isInSuite, type Suite } from '../labs/courses/suite.ts';
+import { isSearch, type LabTest, partOf } from '../labs/lab-test/lab-test.ts';
 import type { Cell } from './plan.ts';
+import { MAX_SEED } from './token.ts';
 
 /** In Go, one of so many seeds holds goroutines. */
 const HOLDS_EVERY = 3;
+/** The searches of two base seeds begin so far apart, so that they are different searches. */
+const SEEDS_APART = 1_000;
 
 /** The run of a part's search with a seed. */
 export function searchCell(test: LabTest, seed: number, isGo: boolean): Cell {
   return isGo && seed % HOLDS_EVERY === 0
     ? { test, seed, variation: { strategy: { name: 'holds', salt: 1 } } }
     : { test, seed };
+}
+
+/**
+ * Ends each part whose tests are all in a plan with its search. The number of runs grows with the seeds of the tests, and
+ * each run has a limit of events. So the search takes a steady share of the time, and its result repeats.
+ */
+export function withSearchCells(
+  cells: readonly Cell[],
+  course: Course,
+  suite: Suite | undefined,
+  isGo: boolean,
+): Cell[] {
+  const planned = new Set(cells.map(({ test }) => test));
+  const lasts = new Map(cells.map((cell) => [partOf(cell.test.id), cell]));
+  return cells.flatMap((cell) => {
+    const id = partOf(cell.test.id);
+    if (lasts.get(id) !== cell) return [cell];
+    const test = course.fuzzTests.find((each) => isSearch(each) && partOf(each.id) === id);
+    const isWhole = testsOf(course, id).every((each) => planned.has(each) || !isInSuite(each, suite));
+    if (test === undefined || planned.has(test) || !isWhole) return [cell];
+    const own = cells.filter((each) => each.test === cell.test && each.variation === undefined);
+    const usualSeeds = course.parts.find((part) => part.id === id)?.seeds ?? 1;
+    const length = Math.ceil(((test.searchRuns ?? 0) * own.length) / usualSeeds);
+    const first = ((own[0]?.seed ?? 0) % Math.floor(MAX_SEED / SEEDS_APART / 2)) * SEEDS_APART;
+    return [cell, ...Array.from({ length }, (_, i) => searchCell(test, first + i, isGo))];
+  });
+}
+
+/**
+ * Tells which runs of a search are needless: those that follow a failure in their part. A student has something to fix
+ * then, and runs that fail take long.
+ */
+export class SearchEnds {
+  /** Part → the place in the plan of its first failure. */
+  readonly #failedAt = new Map<string, number>();
+
+  onFailure({ test }: Cell, place: number): void {
+    const part = partOf(test.id);
+    this.#failedAt.set(part, Math.min(place, this.#failedAt.get(part) ?? place));
+  }
+
+  isNeedless({ test }: Cell, place: number): boolean {
+    return isSearch(test) && (this.#failedAt.get(partOf(test.id)) ?? place) < place;
+  }
 }

@@ -77,6 +77,8 @@ export interface Status {
   /** Numbers of the runs of today's code that have a verdict, and of all that are going to have one. */
   done: number;
   total: number;
+  /** The number of further runs in which the search has tried today's code. */
+  searched: number;
   problems: readonly Problem[];
   change: Change | undefined;
   isPaused: boolean;

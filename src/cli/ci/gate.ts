@@ -2,7 +2,7 @@ import { LabsError } from '../../base/errors.ts';
 import { firstNames } from '../../base/first-names.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { type Cell, namesOneTest, testsCalled } from '../../execution/plan.ts';
-import { partOf } from '../../labs/lab-test/lab-test.ts';
+import { isSearch, type LabTest, partOf } from '../../labs/lab-test/lab-test.ts';
 import type { ReportDocument } from '../../report/document.ts';
 import { printNotes } from '../grade/print-notes.ts';
 
@@ -23,12 +23,19 @@ export class Gate {
     this.#named = new Set(testsCalled(course, ofTests).map(({ id }) => id));
   }
 
+  isNamed(testId: string): boolean {
+    return this.#named.has(testId);
+  }
+
   /** @throws LabsError if the config leaves out all of these tests. */
   cellsToRun(cells: readonly Cell[]): Cell[] {
-    const isListed = (id: string) => this.#named.has(id) || this.#parts[partOf(id)]?.tests[id] !== undefined;
-    const leftOut = [...new Set(cells.map(({ test }) => test.id))].filter((id) => !isListed(id));
+    const isListed = (test: LabTest) => {
+      const part = this.#parts[partOf(test.id)];
+      return this.#named.has(test.id) || (isSearch(test) ? part : part?.tests[test.id]) !== undefined;
+    };
+    const leftOut = [...new Set(cells.map(({ test }) => test))].flatMap((test) => (isListed(test) ? [] : [test.id]));
     const told = firstNames(leftOut, TOLD_MAX).join(', ');
-    const listed = cells.filter(({ test }) => isListed(test.id));
+    const listed = cells.filter(({ test }) => isListed(test));
     if (listed.length === 0) {
       throw new LabsError('no-points', `the config leaves out all tests that were asked for: ${told}`, {
         hint: 'list them under "parts" in the config, or run them with `labs test`',

@@ -8,13 +8,14 @@ import type { ProcessIsolation } from '../../execution/messages.ts';
 import type { Cell } from '../../execution/plan.ts';
 import type { CellResult } from '../../execution/run-cells.ts';
 import { locateViolations } from '../../failures/explain/locate-violations.ts';
+import { isSearch } from '../../labs/lab-test/lab-test.ts';
 import { makeDocument, type ReportDocument, statusesOf } from '../../report/document.ts';
 import { distrustWorkingDirectory } from '../../submission/go/toolchain.ts';
 import { loadCode, openWorkspace, replayOptions, type Workspace } from '../code-options.ts';
 import { checkFiles, planReports, printReport, reportFacts, writeReports } from '../reports.ts';
 import { requiredParts } from '../required-parts.ts';
 import { isExpected } from '../run-tests/choose-tests.ts';
-import { executeCells, isolationOf, layersOf } from '../run-tests/execute-cells.ts';
+import { type Execution, executeCells, isolationOf, layersOf } from '../run-tests/execute-cells.ts';
 import { createProgress } from '../run-tests/progress.ts';
 import { planFor, runContext, unbuiltResults } from '../run-tests/run-tests.ts';
 import type { TestOptions } from '../run-tests/test-options.ts';
@@ -46,8 +47,11 @@ export async function runCi(parts: readonly string[], options: CiOptions): Promi
   const isNamed = named.length > 0 || config.ci.parts !== undefined;
   const required = requiredParts(named, config).filter((part) => isNamed || isExpected(part, workspace));
   const gate = new Gate(required, config);
-  // A run with holds costs no points, but its failure would fail the job.
-  const planned = planFor(required, options, workspace).filter(({ variation }) => config.strict || !variation);
+  // The search and the runs with holds cost no points, but their failures would fail the job.
+  const isFurther = ({ test, variation }: Cell) => variation !== undefined || isSearch(test);
+  const planned = planFor(required, options, workspace).filter(
+    (cell) => config.strict || !isFurther(cell) || gate.isNamed(cell.test.id),
+  );
   const cells = gate.cellsToRun(planned);
   const reports = planReports({ ...options, report: [...standardReports(options), ...(options.report ?? [])] });
   makeFolder(options.reports, 'name another one with --reports DIR');
@@ -88,7 +92,7 @@ async function grade(
   const context = { ...runContext(options, workspace), replayOptions: replay };
   const isolation = await jailOrNone(options, workspace.config);
   const progress = await createProgress({ cells, context, isText });
-  const onResult = (result: CellResult) => progress.onResult(result);
+  const { onResult } = progress;
   const results: CellResult[] = [];
   // Each lab is loaded separately, so that one lab that does not build leaves the others intact.
   for (const entry of new Set(cells.map(({ test }) => test.entry))) {
@@ -107,7 +111,7 @@ async function gradeLab(
   cells: readonly Cell[],
   options: CiOptions,
   workspace: Workspace,
-  execution: { isolation: ProcessIsolation | undefined; onResult: (result: CellResult) => void },
+  execution: Omit<Execution, 'submission'>,
 ): Promise<CellResult[]> {
   try {
     const submission = await loadCode(cells, options, workspace, execution.isolation?.jail);

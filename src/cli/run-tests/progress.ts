@@ -2,6 +2,7 @@ import chalk from 'chalk';
 import { wrapText } from '../../base/wrap-text.ts';
 import type { Cell } from '../../execution/plan.ts';
 import type { CellResult } from '../../execution/run-cells.ts';
+import { SearchEnds } from '../../execution/search-cells.ts';
 import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
 import { closingText, type NextStep, partHeading } from '../../report/formats/text.ts';
 import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
@@ -12,7 +13,8 @@ import { terminalSpinner } from '../spinner.ts';
 import { windowColumns } from '../window-columns.ts';
 
 export interface Progress {
-  onResult(result: CellResult): void;
+  /** @param planned the cell of the plan, if the result is that of a smaller run. */
+  onResult(this: void, result: CellResult, planned?: Cell): void;
   finish(document: ReportDocument, next?: readonly NextStep[], notes?: readonly string[]): void;
   /** Removes the spinner, which would keep the process alive after an error. */
   stop(): void;
@@ -41,6 +43,7 @@ export async function createProgress({
   startedAtMs = Date.now(),
 }: ProgressOptions): Promise<Progress> {
   const waiting = new Map<Cell, CellResult>();
+  const searchEnds = new SearchEnds();
   let printed = 0;
   /** The results of the test whose turn it is, until its line is printed. */
   let untold: CellResult[] = [];
@@ -53,8 +56,13 @@ export async function createProgress({
     for (;;) {
       const cell = cells[printed];
       const result = cell && waiting.get(cell);
-      if (result === undefined) return;
-      waiting.delete(result.cell);
+      if (cell === undefined || result === undefined) return;
+      waiting.delete(cell);
+      if (result.run.failure !== null) searchEnds.onFailure(cell, printed);
+      if (searchEnds.isNeedless(cell, printed)) {
+        printed++;
+        continue;
+      }
       const isFirst = cells[printed - 1]?.test !== result.cell.test;
       const isLast = cells[++printed]?.test !== result.cell.test;
       if (isFirst || untold.length > 0) untold.push(result);
@@ -82,9 +90,9 @@ export async function createProgress({
   }
 
   return {
-    onResult(result) {
+    onResult(result, planned = result.cell) {
       done++;
-      waiting.set(result.cell, result);
+      waiting.set(planned, result);
       printReady();
       if (spinner !== undefined) spinner.text = `${done} of ${cells.length} runs`;
     },

@@ -20,4 +20,6 @@ export interface TestOptions extends CodeOptions, ReportOptions {
   hints?: HintLevel;
   host?: 'vm' | 'process';
   strictIsolation?: boolean;
+  /** True for `labs replay`, which runs just what it is given. */
+  isReplay?: boolean;
 }

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { makeFolder } from '../../base/make-folder.ts';
 import { CellRunner, type CellRunnerOptions } from '../../execution/cell-runner.ts';
 import type { CellResult } from '../../execution/run-cells.ts';
-import { formatToken } from '../../execution/token.ts';
+import { tokenOf } from '../../execution/token.ts';
 import { renderRunPage } from '../../pages/render-run-page.ts';
 import { writeOutput } from '../output-file.ts';
 
@@ -31,8 +31,8 @@ export async function writeRunPages(
       const { failure } = run;
       const { record } = observations;
       if (failure === null || record === undefined) continue;
-      const { id, title, entry } = cell.test;
-      const token = formatToken(id, cell.seed, cell.variation?.strategy);
+      const { title, entry } = cell.test;
+      const token = tokenOf(cell);
       const path = join(folder, `${token.replaceAll('/', '-')}.html`);
       const map = submission.sourceMap(entry.name);
       writeOutput(path, renderRunPage({ token, title, failure, record, submission, map }));

@@ -3,10 +3,10 @@ import type { RandomStream } from '../../base/random.ts';
 import type { Cell } from '../../execution/plan.ts';
 import type { StrategyName } from '../../harness/strategies/registry.ts';
 import { HOLD_RUNS } from '../../labs/hold-runs.ts';
-import type { LabTest } from '../../labs/lab-test/lab-test.ts';
+import { isSearch, type LabTest } from '../../labs/lab-test/lab-test.ts';
 import type { Coverage } from './coverage.ts';
 
-/** Share of the runs that use a scenario with all faults instead of one of the part's tests. */
+/** Share of the runs that use the search instead of one of the part's tests. */
 const SCENARIO_SHARE = 0.6;
 /** Share of the guided runs that start from one of the latest worthwhile runs instead of any of them. */
 const LATEST_SHARE = 0.5;
@@ -30,7 +30,7 @@ export const GO_WAYS: readonly Way[] = [...WAYS, 'goroutines', 'holds'];
 
 export interface NextCellOptions {
   tests: readonly LabTest[];
-  /** Tests with all faults. They are chosen more often than the others. */
+  /** The generic scenarios. They are chosen more often than the others. */
   scenarios: readonly LabTest[];
   /** Ways to disturb a run, used in turn. */
   ways: readonly Way[];
@@ -57,7 +57,9 @@ export class NextCell {
     const way = known(this.#ways[this.#turn++ % this.#ways.length], 'way to choose a cell');
     const suited = way === 'holds' ? this.#tests.filter(({ name }) => HOLD_RUNS.has(name)) : this.#tests;
     const cell = { test: this.#chooseTest(suited.length > 0 ? suited : this.#tests), seed: random.int(0, LAST_SEED) };
-    if (way === 'plain' || suited.length === 0) return cell;
+    // The search delays messages by itself, and a strategy would keep it from judging liveness.
+    const isPlain = isSearch(cell.test) ? way !== 'holds' && this.#ways.includes('plain') : suited.length === 0;
+    if (way === 'plain' || isPlain) return cell;
     const salt = random.int(0, LAST_SALT);
     const name = way === 'guided' ? random.pick(NAMES) : way;
     const variation = { strategy: { name, salt } };

@@ -1,4 +1,5 @@
 import type { CellRun } from '../../execution/cell-run.ts';
+import { UNOMITTABLE } from '../../harness/faults/injector.ts';
 import { drawsHolds } from '../../harness/holds.ts';
 import type { Hold } from '../../harness/nodes/hold.ts';
 import { lossId, QUANTITIES, type Variation } from '../../harness/variation.ts';
@@ -33,6 +34,8 @@ export interface ShrinkOptions {
    * that relies on its faults blames the servers when the faults are left out. Absent when there is no such code.
    */
   runCorrect?: ((candidate: Candidate) => Promise<CellRun>) | undefined;
+  /** True: nothing else is changed, so that the result still has a replay token. */
+  omitsOnlyFaults?: boolean;
   /** Limit of the number of runs. */
   maxRuns: number;
   /** Limit of the events of all runs together. */
@@ -88,6 +91,7 @@ class Search {
   }
 
   async run(): Promise<void> {
+    if (this.#options.omitsOnlyFaults) return this.#omitFaults();
     await this.#narrowHolds();
     await this.#shortenTime();
     await this.#calm();
@@ -242,7 +246,7 @@ class Search {
   async #omitFaults(): Promise<void> {
     const omitted = () => this.best.variation.omittedFaults ?? [];
     await this.#thinOut(
-      () => this.best.run.faults.map(({ position }) => position),
+      () => this.best.run.faults.flatMap(({ position }) => (position === UNOMITTABLE ? [] : [position])),
       (left) => ({ omittedFaults: [...omitted(), ...left].sort((a, b) => a - b) }),
     );
   }

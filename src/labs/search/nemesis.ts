@@ -77,6 +77,7 @@ export class Nemesis {
   /** The ends of the faults that last. */
   #active: (() => void)[] = [];
   #sparesLeaders = false;
+  #isDisturbing = false;
 
   constructor(cluster: Cluster, options: NemesisOptions) {
     this.#cluster = cluster;
@@ -84,6 +85,7 @@ export class Nemesis {
     this.#draws = new Draws(cluster.world, 'nemesis');
     this.#random = this.#draws.random;
     this.triggers = new Triggers(cluster.world);
+    cluster.faults.mayOmit = (isRepair) => this.#isDisturbing && !isRepair;
     // Correct code raises the unsure ones again and again, so they take their turn like other triggers.
     ruleWatchOf(cluster.world)?.listeners.push(({ node, isSure }) =>
       this.triggers.fire({ kind: 'suspicion', node: cluster.world.node(node) }, isSure),
@@ -103,8 +105,10 @@ export class Nemesis {
     const { disturbsNetwork = true, riggedShare = 0.2, sparingShare = 0.2 } = this.#options;
     const isRigged = disturbsNetwork && this.#groups.length > 0 && this.#random.chance(riggedShare);
     this.#sparesLeaders = !isRigged && this.#groups.length > 0 && this.#random.chance(sparingShare);
+    this.#isDisturbing = true;
     if (disturbsNetwork) this.#drawNetwork(isRigged);
     await (isRigged ? this.#rigElections(round, isOver) : this.#strike(round, isOver));
+    this.#isDisturbing = false;
   }
 
   /** Ends all faults, restarts the crashed servers of the groups, and delivers the delayed messages. */

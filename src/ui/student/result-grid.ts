@@ -4,7 +4,7 @@ import type { Cell } from '../../execution/plan.ts';
 import { LIMITS } from '../../execution/run-cells.ts';
 import type { Variation } from '../../harness/variation.ts';
 import type { LabEntry } from '../../labs/lab-test/lab-entry.ts';
-import { type LabTest, partOf } from '../../labs/lab-test/lab-test.ts';
+import { isSearch, type LabTest, partOf } from '../../labs/lab-test/lab-test.ts';
 import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
 import type { CellName, Problem } from '../../pages/student-data.ts';
 import { VERDICTS } from '../../report/points.ts';
@@ -33,6 +33,8 @@ export interface Row {
   part: string;
   lab: Lab;
   slots: Slot[];
+  /** Of a search: the runs beyond its slots, and the code that they have tried. Only a find gets a slot. */
+  search?: { code: string; begun: number; counted: number };
 }
 
 export interface Slot {
@@ -68,7 +70,9 @@ export class ResultGrid {
     const rows = new Map<LabTest, Row>();
     for (const { test, ...cell } of cells) {
       const row = rows.get(test) ?? { test, part: partOf(test.id), lab: this.#labOf(test), slots: [] };
-      row.slots.push({ row, ...cell, isExtra: cell.variation !== undefined });
+      // The other seeds of a search wait until nothing else is due.
+      if (!isSearch(test) || row.slots.length === 0)
+        row.slots.push({ row, ...cell, isExtra: cell.variation !== undefined });
       rows.set(test, row);
     }
     this.rows = [...rows.values()];

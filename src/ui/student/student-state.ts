@@ -3,6 +3,7 @@ import { findReference } from '../../base/reference-path.ts';
 import { formatToken } from '../../execution/token.ts';
 import type { Problem, SeedView, Status, StudentState, TestView } from '../../pages/student-data.ts';
 import { earnedShare, roundPoints, VERDICTS } from '../../report/points.ts';
+import { searchedRuns } from './idle-search.ts';
 import { hasFailed, hasReachedLimit, isCurrent, type Row, type Slot } from './result-grid.ts';
 import { studentVerdicts } from './student-verdicts.ts';
 import type { Tester } from './tester.ts';
@@ -50,6 +51,7 @@ function statusOf(tester: Tester, others: readonly Problem[]): Status {
     building: (building ?? rows.find(({ lab }) => lab.isStale)?.lab)?.entry.name,
     done,
     total: done + grid.due().length,
+    searched: rows.reduce((sum, row) => sum + searchedRuns(row), 0),
     // An error in Raft is an error of every lab above it.
     problems: [...new Map([...others, ...problems].map((problem) => [JSON.stringify(problem), problem])).values()],
     change,

@@ -5,6 +5,7 @@ import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { judgeCell, type RunCell } from '../../execution/judge-cell.ts';
 import type { Change } from '../../pages/student-data.ts';
+import { nextSearchSlot, noteSearched } from './idle-search.ts';
 import { type LabBuild, labBuild } from './lab-build.ts';
 import { problemOf } from './problem.ts';
 import type { Project } from './project.ts';
@@ -73,6 +74,7 @@ export class Tester extends EventEmitter {
       if (stale !== undefined && this.building === undefined) void this.#build(stale);
       const free = this.project.jobs - this.#lent - running.size - (this.building === undefined ? 0 : 1);
       for (const slot of due.filter((each) => !running.has(each)).slice(0, Math.max(0, free))) void this.#run(slot);
+      if (due.length === 0 && stale === undefined && running.size === 0 && free > 0) this.#search();
     }
     this.emit('change');
   }
@@ -115,6 +117,12 @@ export class Tester extends EventEmitter {
   close(): void {
     this.#isClosed = true;
     this.workers.close();
+  }
+
+  /** Lets one worker search while nothing else is to do. */
+  #search(): void {
+    const slot = this.isPaused ? undefined : nextSearchSlot(this.grid, this.project.language === 'Go');
+    if (slot !== undefined) void this.#run(slot);
   }
 
   #isBuilt(lab: Lab): boolean {
@@ -169,6 +177,7 @@ export class Tester extends EventEmitter {
       const cell = cellOf(slot);
       const runCell: RunCell = async (each) => (await this.workers.run({ build, cell: each, signal: stop.signal })).run;
       this.grid.note(slot, build, await judgeCell(cell, await runCell(cell), runCell));
+      noteSearched(slot);
     } catch (error) {
       if (!stop.signal.aborted) lab.problem = problemOf(error, this.project);
     }

@@ -6,7 +6,7 @@ import type { StudentPage } from './student-page.ts';
 /** The work that goes on, and what came of the last save. */
 export function StatusLine({ page }: { page: StudentPage }) {
   const { status } = page.state;
-  const { change, done, total } = status;
+  const { change, done, total, searched } = status;
   const isOffline = page.server.isOffline.value;
   return (
     <div class={`doing ${isOffline ? 'offline' : isBusy(status) ? 'busy' : ''}`}>
@@ -16,6 +16,9 @@ export function StatusLine({ page }: { page: StudentPage }) {
         <span role="status">{isOffline ? OFFLINE : describeWork(status)}</span>
         {done < total && !isOffline ? ` · ${done} of ${total} runs` : ''}
       </p>
+      {searched === 0 || isOffline ? null : (
+        <p class="change">Search: {counted(searched, 'more run')} since the last change</p>
+      )}
       {change === undefined ? null : (
         <p class="change" title={change.file}>
           <b>{change.file}</b> <span>{describeChange(change, status)}</span>
