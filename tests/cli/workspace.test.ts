@@ -59,7 +59,7 @@ describe('labs init', () => {
         actual     none of them claims to be leader; terms: server 0: 0, server 1: 0, server 2: 0
         noticed    event 36, at 4,835 ms of virtual time
         replay     labs replay 2A/initial-election@1
-        hint       at 0 ms, server 0 starts and never sends an RPC, like all other servers
+        hint       at 0 ms, server 0 starts and never sends an RPC
                    a follower or candidate starts an election whenever its election timeout elapses without hearing from a leader (Figure 2, Followers and Candidates)
         seeds      6 of 6 fail: 1, 2, 3, 4, 5, 6
 

@@ -1,9 +1,10 @@
+import type { Evidence } from '../../labs/lab-test/evidence.ts';
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
 import { showCall } from '../record/describe-step.ts';
 import { groupOf } from '../record/raft-calls.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
-import { describeDeposal, describeSeries, reactionTo, receiverOf, seriesOf } from './exchange.ts';
-import { eventBeforeEnd, lastFault, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
+import { deposalAfter, describeDeposal, describeSeries, reactionTo, receiverOf, seriesOf } from './exchange.ts';
+import { eventBeforeEnd, lastFault, PATIENCE_MS, type Question, timeOf, type Wait } from './wait.ts';
 
 /** RPCs are looked at for so long before the end: a failed one can take seconds, and a task is reassigned after ten. */
 const WINDOW_MS = 15_000;
@@ -28,8 +29,9 @@ export function pendingCalls(run: RecordedRun): RecordedStep[] {
 export function callWaits(run: RecordedRun, step: RecordedStep): Wait[] {
   const { node, event, call } = step;
   if (call === undefined) return [];
-  const text = `has been in ${showCall(run.method(call.method), run.value(call.args))} since ${timeOf(run, event)}${describeDeposal(run, step)}`;
-  const own = run.record.messages.filter(({ from, sent }) => run.isClient(node) && from === node && sent >= event);
+  if (!run.isClient(node)) return [serverCallWait(run, step, call)];
+  const text = `has been in ${showCall(run.method(call.method), run.value(call.args))} since ${timeOf(run, event)}`;
+  const own = run.record.messages.filter(({ from, sent }) => from === node && sent >= event);
   const since = Math.min(windowOf(run), own.at(-1)?.sent ?? 0);
   const series = seriesOf(
     run,
@@ -44,6 +46,29 @@ export function callWaits(run: RecordedRun, step: RecordedStep): Wait[] {
     { node, text: `${text}: ${describeSeries(run, series)}`, questions: reactionTo(run, first) },
     ...receiverOf(run, first),
   ];
+}
+
+/** Raft's own methods never wait. A submission does, as long as its server leads. */
+function serverCallWait(
+  run: RecordedRun,
+  step: RecordedStep,
+  { method, args }: NonNullable<RecordedStep['call']>,
+): Wait {
+  const { node, event } = step;
+  const list = run.value(args);
+  const text = `never returns from ${showCall(run.method(method), Array.isArray(list) ? list.slice(0, 1) : list)}`;
+  const questions: Question[] = [{ kind: 'blocked', step }];
+  if (method !== 'submit') {
+    const rule = method === 'snapshot' ? 'unlock-to-apply' : undefined;
+    return { node, text, questions, mistake: /^(getState|start|snapshot)$/.test(method) ? { event, rule } : undefined };
+  }
+  const isOverdue = (deposalAfter(run, step) ?? Number.POSITIVE_INFINITY) <= eventBeforeEnd(run, 2 * PATIENCE_MS);
+  return {
+    node,
+    text: text + describeDeposal(run, step),
+    questions,
+    mistake: isOverdue ? { event, rule: 'stop-waiting' } : undefined,
+  };
 }
 
 /** The RPCs between servers of different groups, or between workers and their coordinator, that get nowhere. */
@@ -77,19 +102,30 @@ function endedWaits(run: RecordedRun): Wait[] {
   if (step === undefined || run.statusAt(step.node, step.event).term > 0) return [];
   const series = seriesOf(run, messages.filter(({ from }) => from === step.node).slice(-1));
   const text = `ended at ${timeOf(run, step.event)}${series.length === 0 ? '' : `, after ${describeSeries(run, series)}`}`;
-  return [
-    { node: step.node, text, questions: [{ kind: 'reaction', step }] },
-    ...series.flatMap((each) => receiverOf(run, each)),
-  ];
+  return [{ node: step.node, text, questions: [] }, ...series.flatMap((each) => receiverOf(run, each))];
 }
 
-/** The test's last question, if the answer was no: is the job done? */
-export function pollWaits(run: RecordedRun): Wait[] {
-  const step = run.record.steps.findLast(({ call }) => call !== undefined);
-  const answer = step?.returns?.find(({ calledAt }) => calledAt === step.event);
-  if (step === undefined || answer === undefined || run.value(answer.value) !== false) return [];
-  const text = `still returns false from ${run.method(answer.method)}() at ${timeOf(run, step.event)}`;
-  return [{ node: step.node, text, questions: [{ kind: 'reaction', step }] }];
+/** The coordinator of a job that is not finished. */
+export function coordinatorWaits(run: RecordedRun): Wait[] {
+  const node = run.record.nodes.findIndex(({ name }) => name === 'coordinator');
+  if (node < 0 || !run.statusAt(node, Number.POSITIVE_INFINITY).isUp) return [];
+  return [{ node, text: 'has not reported that the job is done', questions: [{ kind: 'result', name: 'done' }] }];
+}
+
+/** The statement that made a value which the test could not use: the result of a call, or else an ApplyMsg. */
+export function ignoredValueWaits(run: RecordedRun, [named]: readonly Evidence[]): Wait[] {
+  const { node, event, call } = run.step(named?.event) ?? {};
+  if (node !== undefined && event !== undefined && call !== undefined)
+    return [
+      {
+        node,
+        text: `returns the index that the test waits for from ${run.method(call.method)}()`,
+        questions: [{ kind: 'result', name: call.method, until: event }],
+      },
+    ];
+  const leader = run.record.steps.findLast(({ role }) => role?.isLeader)?.node;
+  const questions: Question[] = [{ kind: 'latest', statement: /ApplyMsg ?\{/ }];
+  return leader === undefined ? [] : [{ node: leader, text: 'has delivered no valid ApplyMsg', questions }];
 }
 
 function windowOf(run: RecordedRun): number {

@@ -1,5 +1,7 @@
 import { groupBy } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
+import { nameOf } from '../record/describe-step.ts';
+import { type RaftCall, raftCalls } from '../record/raft-calls.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import { describeSeries, receiverOf, seriesOf } from './exchange.ts';
 import { type Group, liveGroups, sending, sendingAppends, TIMEOUT_MS_MAX } from './group.ts';
@@ -12,77 +14,127 @@ const WINNING: Effect = {
 const RESETTING = /(reset|restart)\w*(timer|timeout|election)\w*\(|timer\w*\.(reset|restart)\(/i;
 /** Heartbeats come more often than this. */
 const SILENCE_MS = 300;
+/** Less often it may be chance. */
+const TIMES_MIN = 3;
 
 /** The reasons why a group has no lasting leader: nobody stands, the votes are denied, or they are not counted. */
 export function electionWaits(group: Group): Wait[] {
-  const { run, servers, present, calls, since } = group;
+  const { run, present, calls, since } = group;
   const overdue = eventBeforeEnd(run, TIMEOUT_MS_MAX);
   const hasLed = (node: number) =>
     run.changesOf(node).some(({ at, isLeader }) => isLeader && at > Math.max(since, overdue));
   if (present.some(hasLed)) return interruption(group);
   const votes = calls.filter(({ kind }) => kind === 'vote');
-  const waits: Wait[] = [];
+  const elections = [...groupBy(votes, ({ from, term }) => `${from} ${term}`).values()];
+  const won = wonInVain(group, elections);
+  if (won !== undefined) return [won];
   const idle = present.find((node) => !votes.some(({ from, sent }) => from === node && sent > overdue));
-  if (idle !== undefined) {
-    const effect = sending(run, ({ kind }) => kind === 'vote', /RequestVote['"]/);
-    const quiet = votes.findLast(({ from }) => from === idle)?.sent ?? since;
-    waits.push({
-      node: idle,
-      text: `has started no election since ${timeOf(run, quiet)}`,
-      questions: [
-        { kind: 'missing', effect, since: quiet },
-        { kind: 'latest', statement: RESETTING },
-      ],
-    });
-  }
-  const won = [...groupBy(votes, ({ from, term }) => `${from} ${term}`).values()].findLast((election) => {
-    const voters = election.filter(({ isAccepted, returned }) => isAccepted && returned !== undefined);
-    return new Set([election[0]!.from, ...voters.map(({ to }) => to)]).size * 2 > servers.length;
-  })?.[0];
-  if (won !== undefined && won.sent > overdue) {
-    const text = `got a majority of the votes for term ${won.term}, but did not become leader`;
-    return [{ node: won.from, text, questions: [{ kind: 'missing', effect: WINNING, since: won.sent - 1 }] }];
-  }
-  const node = votes.at(-1)?.from;
-  const own = votes.filter(({ from }) => from === node);
-  const series = seriesOf(run, own);
-  const [first] = series;
-  if (node === undefined || first === undefined) return waits;
-  const text = `has won no election since ${timeOf(run, own[0]!.sent)}: ${describeSeries(run, series)}`;
-  const questions: Question[] = first.end === 'refused' ? [] : [{ kind: 'missing', effect: WINNING, since }];
-  return [...waits, { node, text, questions }, ...(first.end === 'answered' ? [] : receiverOf(run, first))];
+  return [...(idle === undefined ? [] : [notStanding(group, idle)]), ...notWinning(group, elections)];
 }
 
-/** The last election that a follower has started although its leader was there. */
-export function needlessElection(run: RecordedRun): Wait[] {
-  return liveGroups(run).flatMap(interruption);
+function wonInVain({ run, servers }: Group, elections: readonly (readonly RaftCall[])[]): Wait | undefined {
+  const won = elections.flatMap((calls) => {
+    const { from, term, sent } = calls[0]!;
+    const votes = calls.filter(
+      ({ isAccepted, returned = 0, to }) => isAccepted && to !== from && run.statusAt(from, returned).term === term,
+    );
+    const count = new Set(votes.map(({ to }) => to)).size + 1;
+    const event = Math.max(...votes.map(({ returned = 0 }) => returned));
+    return count * 2 > servers.length && !run.statusAt(from, event).isLeader ? { from, term, sent, count, event } : [];
+  });
+  const last = won.at(-1);
+  return (
+    last && {
+      node: last.from,
+      text: `has ${last.count} of ${servers.length} votes in term ${last.term}, but does not report that it is leader`,
+      questions: [{ kind: 'missing', effect: WINNING, since: last.sent - 1 }],
+      mistake: won.length < TIMES_MIN ? undefined : { event: last.event, rule: 'count-voters' },
+    }
+  );
+}
+
+/** A server whose election timeout does not elapse. It may not reset its timer for RPCs that it rejects. */
+function notStanding({ run, calls, since }: Group, node: number): Wait {
+  const quiet = calls.findLast(({ from }) => from === node)?.sent ?? since;
+  const effect = sending(run, ({ kind }) => kind === 'vote', /RequestVote['"]/);
+  const questions: Question[] = [
+    { kind: 'missing', effect, since: quiet },
+    { kind: 'latest', statement: RESETTING },
+  ];
+  const overdue = eventBeforeEnd(run, TIMEOUT_MS_MAX);
+  const heard = raftCalls(run).filter(({ to, replied = 0 }) => to === node && replied > overdue);
+  const last = run.record.steps.findLast((step) => step.node === node && step.told !== 'call');
+  const isOverdue = overdue > 0 && quiet <= overdue && heard.every(({ isAccepted }) => isAccepted === false);
+  const [first] = heard;
+  if (isOverdue && first?.replied !== undefined && heard.length >= TIMES_MIN) {
+    const denied = first.kind === 'vote' ? `${run.name(first.from)} its vote` : 'a stale leader';
+    const text = `denies ${denied}, and never starts an election while such RPCs keep arriving`;
+    return { node, text, questions, mistake: { event: first.replied, rule: 'reset-timer' } };
+  }
+  const isMute = run.record.messages.every(({ from }) => from !== node);
+  const text = isMute ? 'starts and never sends an RPC' : `has started no election since ${timeOf(run, quiet)}`;
+  const isAlone = isOverdue && last !== undefined && calls.every(({ sent }) => sent <= overdue);
+  return { node, text, questions, mistake: isAlone ? { event: last.event, rule: 'start-election' } : undefined };
+}
+
+/** The elections of the last candidate, and the answer of a voter. */
+function notWinning({ run, since }: Group, elections: readonly (readonly RaftCall[])[]): Wait[] {
+  const node = elections.at(-1)?.[0]?.from;
+  const own = elections.filter(([first]) => first?.from === node);
+  const series = seriesOf(run, own.flat());
+  const [first] = series;
+  if (node === undefined || first === undefined) return [];
+  const [from, to] = [own[0]![0]!.sent, own[own.length - 1]![0]!.sent];
+  const pace =
+    own.length < TIMES_MIN
+      ? ''
+      : `, one every ${showNumber((msAt(run, to) - msAt(run, from)) / (own.length - 1), 0)} ms`;
+  const text = `has won none of its elections since ${timeOf(run, from)}${pace}: ${describeSeries(run, series)}`;
+  const questions: Question[] = first.end === 'refused' ? [] : [{ kind: 'missing', effect: WINNING, since }];
+  return [{ node, text, questions }, ...(first.end === 'answered' ? [] : receiverOf(run, first))];
+}
+
+/** In each group, the last election that a follower has started although its leader was there. */
+export function needlessElections(run: RecordedRun): Wait[] {
+  return liveGroups(run, 0).flatMap(interruption);
 }
 
 function interruption({ run, present, calls, since }: Group): Wait[] {
-  const leaderBefore = ({ from, sent, term }: (typeof calls)[number]) =>
+  const leaderBefore = ({ from, sent, term }: RaftCall) =>
     present.find(
       (node) => node !== from && run.statusAt(node, sent).isLeader && run.statusAt(node, sent).term === term - 1,
     );
   // A server that has just been reconnected is right to stand.
+  const settledMs = since === 0 ? 0 : msAt(run, since) + PATIENCE_MS;
   const call = calls.findLast(
-    (each) =>
-      each.kind === 'vote' && msAt(run, each.sent) > msAt(run, since) + PATIENCE_MS && leaderBefore(each) !== undefined,
+    (each) => each.kind === 'vote' && msAt(run, each.sent) > settledMs && leaderBefore(each) !== undefined,
   );
   const [leader, step] = [call && leaderBefore(call), run.step(call?.sent)];
   if (leader === undefined || step === undefined) return [];
-  const heard = calls.findLast(
-    ({ from, to, arrived = step.event }) => from === leader && to === step.node && arrived < step.event,
-  );
-  const silenceMs = step.atMs - msAt(run, heard?.arrived ?? since);
-  const text = `started an election at ${timeOf(run, step.event)}, after ${showNumber(silenceMs, 0)} ms without an RPC from its leader`;
+  const { node, event, atMs } = step;
+  const before = calls.filter(({ from, sent }) => from === leader && sent < event);
+  const heard = before.findLast(({ to, arrived = event }) => to === node && arrived < event);
   const accepted = run.record.steps.filter(({ role }) => role === undefined);
-  const candidate: Wait = { node: step.node, text, questions: [{ kind: 'refusal', step, accepted }] };
-  if (silenceMs < SILENCE_MS) return [candidate];
-  const quiet =
-    calls.findLast(({ from, to, sent }) => from === leader && to === step.node && sent < step.event)?.sent ?? since;
-  const missing: Question = { kind: 'missing', effect: sendingAppends(run), since: quiet, until: step.event };
-  return [
-    candidate,
-    { node: leader, text: `was leader, and had last sent it an RPC at ${timeOf(run, quiet)}`, questions: [missing] },
-  ];
+  const candidate: Wait = {
+    node,
+    text: `starts an election ${showNumber(atMs - msAt(run, heard?.arrived ?? since))} ms after the last RPC from its leader`,
+    questions: [{ kind: 'refusal', step, accepted }],
+    mistake: heard && { event, rule: 'keep-leader' },
+  };
+  const last = before.at(-1);
+  const silenceMs = atMs - msAt(run, last?.sent ?? since);
+  if (last === undefined || silenceMs < SILENCE_MS) return [candidate];
+  const awaited = before.findLast(
+    ({ kind, returned = event, failed = event }) => kind !== 'vote' && Math.min(returned, failed) >= event,
+  );
+  const reason = awaited && `, while it waits for ${run.name(awaited.to)} to reply to ${nameOf(awaited)}`;
+  // A clock that runs slow makes every leader silent.
+  const isOnTime = !run.record.faults.some(({ kind }) => kind === 'clock' || kind === 'pause');
+  const silent: Wait = {
+    node: leader,
+    text: `sends nothing for ${(silenceMs / 1000).toFixed(1)} s as leader${reason ?? ''}`,
+    questions: [{ kind: 'missing', effect: sendingAppends(run), since: last.sent, until: event }],
+    mistake: awaited && isOnTime ? { event: awaited.sent, rule: 'call-in-parallel' } : undefined,
+  };
+  return [silent, candidate];
 }

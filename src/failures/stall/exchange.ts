@@ -84,11 +84,15 @@ export function showRequest(run: RecordedRun, message: RecordedMessage): string 
   return `${nameOf(message)} {${cutMiddle(fields.join(', '), 130)}}`;
 }
 
-/** A clause about the end of the leadership that a node had in a step; empty if there is none. */
-export function describeDeposal(run: RecordedRun, { node, event }: RecordedStep): string {
-  const end =
-    run.statusAt(node, event).isLeader && run.changesOf(node).find(({ at, isLeader }) => at > event && !isLeader);
-  return end ? `, although it stepped down at ${timeOf(run, end.at)}` : '';
+/** The event that ends the leadership which a node has in a step. */
+export function deposalAfter(run: RecordedRun, { node, event }: RecordedStep): number | undefined {
+  if (!run.statusAt(node, event).isLeader) return undefined;
+  return run.changesOf(node).find(({ at, isLeader }) => at > event && !isLeader)?.at;
+}
+
+export function describeDeposal(run: RecordedRun, step: RecordedStep): string {
+  const event = deposalAfter(run, step);
+  return event === undefined ? '' : `, although it steps down at ${timeOf(run, event)}`;
 }
 
 /** The sender's side of a series: the step in which it learned of the last end. */

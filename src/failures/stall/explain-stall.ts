@@ -6,8 +6,8 @@ import type { CodeOfRun, Ran } from '../own-code/code-of-run.ts';
 import type { Statement } from '../own-code/own-code.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
-import { callWaits, pendingCalls, pollWaits, serverWaits } from './call-waits.ts';
-import { needlessElection } from './election-waits.ts';
+import { callWaits, coordinatorWaits, ignoredValueWaits, pendingCalls, serverWaits } from './call-waits.ts';
+import { needlessElections } from './election-waits.ts';
 import { raftWaits } from './raft-waits.ts';
 import { type Reading, valuesByPeer, valuesRead } from './values-read.ts';
 import { type Question, timeOf, type Wait } from './wait.ts';
@@ -32,14 +32,24 @@ const WAKING = /[\w\])] *<- *\S|\.(Signal|Broadcast)\(|\bclose\(|(?<!Promise\.)\
 
 /**
  * Explains what never happened in a run that hangs: who waits for what, at which line, and which condition keeps saying no.
- * Empty for any other failure, and for one that names its own cause.
+ * Empty for any other failure, and for one that names its own place.
  */
 export function explainStall(
   run: RecordedRun,
   code: CodeOfRun | undefined,
   { kind, stack, cause, evidence }: Pick<RunFailure, 'kind' | 'stack' | 'cause' | 'evidence'>,
 ): ExplainedWait[] {
-  if (kind !== 'liveness' || stack !== '' || cause !== undefined || speaksMaelstrom(run)) return [];
+  if (kind !== 'liveness' || stack !== '' || speaksMaelstrom(run)) return [];
+  const waits = cause === 'ignored-value' ? ignoredValueWaits(run, evidence) : waitsOf(run, evidence);
+  return waits.slice(0, WAITS_MAX).map(({ node, text, questions }) => ({
+    node,
+    text,
+    reasons: code === undefined ? [] : questions.flatMap((question) => answer({ run, code, node }, question)),
+  }));
+}
+
+/** The waits from the outside in: the call that does not return, then whatever that call waits for. */
+function waitsOf(run: RecordedRun, evidence: RunFailure['evidence']): Wait[] {
   const pending = pendingCalls(run);
   // A test may leave a client in a minority on purpose, so the one that it names comes first.
   const call = pending.find(({ node }) => evidence.some((each) => each.node === node)) ?? pending[0];
@@ -48,12 +58,8 @@ export function explainStall(
   const waits =
     ofRaft.length > 0
       ? [...ofCall.slice(0, 1).map((wait) => (run.isClient(wait.node) ? { ...wait, questions: [] } : wait)), ...ofRaft]
-      : [...ofCall, ...serverWaits(run).slice(ofCall.length > 1 ? -1 : 0), ...pollWaits(run)];
-  return (waits.length > 0 ? waits : needlessElection(run)).slice(0, WAITS_MAX).map(({ node, text, questions }) => ({
-    node,
-    text,
-    reasons: code === undefined ? [] : questions.flatMap((question) => answer({ run, code, node }, question)),
-  }));
+      : [...ofCall, ...serverWaits(run).slice(ofCall.length > 1 ? -1 : 0), ...coordinatorWaits(run)];
+  return waits.length > 0 ? waits : needlessElections(run);
 }
 
 interface Subject {
@@ -73,28 +79,51 @@ function answer(subject: Subject, question: Question): Reason[] {
       return decided(subject, question.step, refusing(code, question) ?? lastDecision(subject, question.step));
     case 'blocked':
       return blocked(subject, question.step);
+    case 'result':
+      return result(subject, question);
     case 'latest': {
       const whyNot = new WhyNot(code, run, node);
       const last = whyNot.latest(whyNot.statementsLike(question.statement), 'first');
       if (last === undefined) return [];
       return [{ statement: last.ran.statement, note: `last ran at ${timeOf(run, last.step.event)}`, readings: [] }];
     }
-    case 'missing': {
-      const { effect, since, until } = question;
-      const whyNot = new WhyNot(code, run, node, until);
-      const [first] = whyNot.obstacles(whyNot.statementsWith(effect), since);
-      if (first === undefined) return [];
-      const reasons = reasonsOf(subject, first);
-      // If a variable has changed since the last look at it, then its writer is not what is missing.
-      const isStale = reasons.some(({ readings }) => readings.some(({ writer }) => writer.event > first.step.event));
-      const writers = effect.isIndirect && !isStale ? writersOf(whyNot, reasons) : [];
-      const next = whyNot.obstacles(
-        writers.filter((each) => each.function !== first.ran.statement.function),
-        since,
-      )[0];
-      return next === undefined ? reasons : [...reasons, ...reasonsOf(subject, next)];
-    }
+    case 'missing':
+      return missing(subject, question);
   }
+}
+
+/** The obstacle to an effect. If that is a look at some variables, also the obstacle to their change. */
+function missing(subject: Subject, { effect, since, until }: Extract<Question, { kind: 'missing' }>): Reason[] {
+  const whyNot = new WhyNot(subject.code, subject.run, subject.node, until);
+  const [first] = whyNot.obstacles(whyNot.statementsWith(effect), since);
+  if (first === undefined) return [];
+  const reasons = reasonsOf(subject, first);
+  const isBeside = (each: Statement) => each.function === first.ran.statement.function;
+  // A variable that has changed since the last look at it does not lack a writer.
+  const isStale = reasons.some(({ readings }) => readings.some(({ writer }) => writer.event > first.step.event));
+  const writers =
+    effect.isIndirect && !isStale ? writersOf(whyNot, subject.code.textOf(first.ran.statement), reasons) : [];
+  const [next] = whyNot.obstacles(
+    writers.filter((each) => !isBeside(each)),
+    since,
+  );
+  return next === undefined ? reasons : [...reasons, ...reasonsOf(subject, next)];
+}
+
+/** The `return` of a function's last call. If that returns a constant, the last statement before it that reads a variable. */
+function result(subject: Subject, { name, until }: Extract<Question, { kind: 'result' }>): Reason[] {
+  const { code, run, node } = subject;
+  const isIt = ({ function: inside }: Statement) =>
+    code.code.functions[inside]?.name.toLowerCase() === name.toLowerCase();
+  const { step } = new WhyNot(code, run, node, until).latest(code.code.statements.filter(isIt), 'last') ?? {};
+  if (step === undefined) return [];
+  const reasons = code
+    .ranIn(step)
+    .filter((ran) => isIt(ran.statement) && (isCondition(ran) || /\breturn\b/.test(code.textOf(ran.statement))))
+    .flatMap((ran) => decided(subject, step, ran));
+  const isComputed = ({ statement }: Reason) =>
+    statement && !/^return( (true|false|nil))?;?$/.test(code.textOf(statement));
+  return reasons.filter(isComputed).slice(-1);
 }
 
 function decided({ code, node }: Subject, step: RecordedStep, ran: Ran | undefined, more = ''): Reason[] {
@@ -114,11 +143,14 @@ function reasonsOf(subject: Subject, { ran, step, times, blockedAt }: Obstacle):
   return [{ readings: [], ...condition, note: `${condition?.note}, then ${note} in line ${blockedAt.line}` }];
 }
 
-/** The statements that assign to the variables of some reasons. */
-function writersOf(whyNot: WhyNot, reasons: readonly Reason[]): Statement[] {
+/** The statements that assign to the variables which a condition names. If it names none, to those that it reads. */
+function writersOf(whyNot: WhyNot, condition: string, reasons: readonly Reason[]): Statement[] {
   const fields = reasons.flatMap(({ readings }) => readings.flatMap(({ name }) => /\w+$/.exec(name)?.[0] ?? []));
+  const named = fields.filter((name) => condition.includes(name));
   if (fields.length === 0) return [];
-  return whyNot.statementsLike(new RegExp(`\\b(${fields.join('|')})(\\[.*\\])? *(=[^=]|\\+[+=])`));
+  return whyNot.statementsLike(
+    new RegExp(`\\b(${(named.length > 0 ? named : fields).join('|')})(\\[.*\\])? *(=[^=]|\\+[+=])`),
+  );
 }
 
 /** The last condition about a reply, or else about a variable, in the goroutine that the step's event has woken. */
@@ -133,7 +165,7 @@ function lastDecision({ run, code, node }: Subject, step: RecordedStep): Ran | u
     step.told === 'reply' && /\b(reply|resp|res)\w*\./i.test(code.textOf(statement));
   const reads = ({ statement }: Ran) => valuesRead(code, statement, root).length > 0;
   const conditions = own.filter(isCondition);
-  return conditions.find(isOfReply) ?? conditions.find(reads) ?? own.find(reads) ?? conditions[0];
+  return all.filter(isCondition).findLast(isOfReply) ?? conditions.find(reads) ?? own.find(reads) ?? conditions[0];
 }
 
 /** The condition before the statement that names the error, or else the first that never goes this way in an accepting step. */

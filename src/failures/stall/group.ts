@@ -19,9 +19,9 @@ export interface Group {
   since: number;
 }
 
-/** The groups that have a connected majority at the end of a run, and so should make progress. */
-export function liveGroups(run: RecordedRun): Group[] {
-  const [since, recent] = [lastFault(run), eventBeforeEnd(run, PATIENCE_MS)];
+/** The groups that have had a connected majority for some time before the end of a run, and so should make progress. */
+export function liveGroups(run: RecordedRun, forMs: number = PATIENCE_MS): Group[] {
+  const [since, recent] = [lastFault(run), eventBeforeEnd(run, forMs)];
   const throughout = (node: number) => [
     run.statusAt(node, recent),
     ...run.changesOf(node).filter(({ at }) => at > recent),

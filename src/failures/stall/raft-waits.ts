@@ -74,7 +74,13 @@ function notApplying({ run, since }: Group, node: number, although: string): Wai
   return {
     node,
     text: `has applied nothing${index === 0 ? '' : ` after index ${index}`}, although ${although}`,
-    questions: [{ kind: 'missing', effect: APPLYING, since: Math.max(since, last?.event ?? 0) }],
+    questions: [
+      {
+        kind: 'missing',
+        effect: APPLYING,
+        since: Math.max(since, last?.event ?? 0, run.changesOf(node).at(-1)?.at ?? 0),
+      },
+    ],
   };
 }
 

@@ -1,5 +1,6 @@
 import { showNumber } from '../../base/show-number.ts';
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RuleName } from '../diagnose/hints/rules.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 
 /** Something that a node should do, and has not done for a long time. */
@@ -23,15 +24,19 @@ export type Question =
   | { kind: 'missing'; effect: Effect; since: number; until?: number }
   /** The last execution of a statement that matches. */
   | { kind: 'latest'; statement: RegExp }
+  /** The last answer of a function with this name, up to an event. */
+  | { kind: 'result'; name: string; until?: number }
   /** The variables that have an element for each server of a group. `position`: that of the server in question. */
   | { kind: 'peers'; size: number; position?: number };
 
-/** A fact about the end of a run that hangs. It states what was seen, and blames nobody. */
+/** A fact about the end of a run that hangs. */
 export interface Wait {
   node: number;
   /** A clause without its subject, which is the node. */
   text: string;
   questions: readonly Question[];
+  /** Present if a correct server never waits like this: the step that shows it, and the rule if one is known. */
+  mistake?: { event: number; rule?: RuleName | undefined } | undefined;
 }
 
 /** A correct server acts on what it knows within this time. */

@@ -88,7 +88,9 @@ export class WhyNot {
         const stop = obstacle ?? waiting;
         if (stop !== undefined) found.push({ ...stop, blockedAt: blockedAt?.statement });
       }
-      if (found.length > 0) return found.sort((a, b) => b.step.event - a.step.event);
+      // Of several in one step, the last one is the nearest miss.
+      if (found.length > 0)
+        return found.sort((a, b) => b.step.event - a.step.event || b.ran.statement.line - a.ran.statement.line);
       level = callers;
     }
     return [];

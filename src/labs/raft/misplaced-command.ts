@@ -25,9 +25,9 @@ export function misplacedCommand(
     const returns = `returns index ${first.index} for ${command}, which is applied at index ${index}`;
     return {
       cause: 'ignored-value',
-      actual: `start() returned index ${first.index}, but the command was applied at index ${index}`,
+      actual: `the leader accepted it for index ${first.index}, but it was applied at index ${index}`,
       hint: 'start() returns the index of the new entry, and the ApplyMsg of that entry carries the same index',
-      evidence: first.returned === undefined ? [] : [evidence('mistake', first.returned, returns)],
+      evidence: first.returned === undefined ? [] : [evidence('consequence', first.returned, returns)],
     };
   }
   return undefined;

@@ -100,6 +100,43 @@ describe.skipIf(!hasGo())('a program in Go that cannot go on', () => {
     expect(stack[1]).toMatch(/^at raft\.\(\*Raft\)\.\w+ \(raft\/election\.go:\d+\)$/);
   });
 
+  test('because an ApplyMsg has no flag set is told so', () => {
+    const { actual, hint } = failureOf(...LOG, 'CommandValid: true, ', '');
+    expect(actual).toContain('an ApplyMsg with a command was ignored: neither CommandValid nor SnapshotValid is true');
+    expect(hint).toContain('CommandValid: true');
+  });
+
+  test('because an index is out of range in an accessor is shown the caller first', () => {
+    const { code } = failureOf(...LOG, 'rf.log.at(rf.lastApplied)', 'rf.log.at(rf.lastApplied+1)');
+    expect(code.split('\n')[0]).toContain('rf.log.at(rf.lastApplied+1)');
+  });
+
+  test('because its workers exit is told the exit code and the last words first', () => {
+    const loop = 'for reduce, part := range parts {\n';
+    const skip = `${loop}if len(part) == 0 { continue }\n`;
+    const { message, code } = failureOf('1/map-parallelism', 'mr/worker.go', loop, skip);
+    expect(message).toMatch(/^worker \d+ ended at [\d.]+ s with exit code 1: mr: open .*no such file/i);
+    expect(code).toContain('log.Fatalf');
+  });
+
+  test('while the test holds up its map function is not blamed for the lock around that function', () => {
+    const twoSlots = `var one sync.Mutex
+	guarded := func(name, text string) []KeyValue { one.Lock(); defer one.Unlock(); return mapf(name, text) }
+	over := make(chan bool)
+	for slot := 0; slot < 2; slot++ {
+		go func(pause time.Duration) { time.Sleep(pause); work(guarded, reducef); over <- true }(time.Duration(slot) * time.Second)
+	}
+	<-over
+}
+
+func work(mapf func(string, string) []KeyValue, reducef func(string, []string) string) {
+	task := Task{}`;
+    const src = changedReference({ 'mr/worker.go': ['"sort"', '"sort"\n"sync"\n"time"', 'task := Task{}', twoSlots] });
+    const { failure } = resultIn(src, ['1/straggler', '--strict']);
+    expect(failure?.actual).toMatch(/the test’s map function keeps worker \d busy/);
+    expect(`${failure?.message} ${failure?.hint}`).not.toContain('lock');
+  });
+
   test('because a field of a message is written in lower case is told labgob’s warning', () => {
     const { actual, hint, code } = failureOf('2A/initial-election', 'raft/election.go', 'VoteGranted', 'voteGranted');
     expect(actual).toContain('labgob error: lower-case field voteGranted of RequestVoteReply');

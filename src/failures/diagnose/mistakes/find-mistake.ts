@@ -25,16 +25,8 @@ import { speaksMaelstrom } from '../../record/maelstrom-steps.ts';
 import { beforeCrash, inElection, inLog, inOrder } from '../steps/first-wrong-step.ts';
 import { stuckReplication } from '../steps/stuck-replication.ts';
 import { firstOf, type MistakeDetector, type ToldFailure } from './detector.ts';
-import {
-  deposesItself,
-  electionStorm,
-  failedElections,
-  hidesTerm,
-  ignoresHigherTerm,
-  needlessElection,
-  nobodyStands,
-} from './no-leader.ts';
-import { endlessCall, silentLeader } from './standstill.ts';
+import { deposesItself, electionStorm, failedElections, hidesTerm, ignoresHigherTerm } from './no-leader.ts';
+import { endlessCall, missingElection, needlessElection, silentLeader } from './standstill.ts';
 import { asksOneServer, deniedPut, localRead, lostInSnapshot, owedAnswer } from './wrong-answer.ts';
 import { ignoredReport, unknownMethod, unreadFiles, writtenInPlace } from './wrong-job.ts';
 import { falseHolder, waitsForItself } from './wrong-lock.ts';
@@ -50,9 +42,9 @@ const STANDSTILL = [
   ignoresHigherTerm,
   hidesTerm,
   endlessCall,
-  nobodyStands,
   electionStorm,
   failedElections,
+  missingElection,
   stuckReplication,
   silentLeader,
   wrongSubmit,

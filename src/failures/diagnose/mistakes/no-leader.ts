@@ -1,26 +1,16 @@
-import { showNumber, showTimes } from '../../../base/show-number.ts';
+import { showTimes } from '../../../base/show-number.ts';
 import { nameOf } from '../../record/describe-step.ts';
-import { type AnsweredCall, answeredCalls, type RaftCall, raftCalls, raftGroups } from '../../record/raft-calls.ts';
+import { type AnsweredCall, answeredCalls, type RaftCall, raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { stateAt } from '../../record/saved-state.ts';
+import { liveGroups } from '../../stall/group.ts';
 import type { KeyEvent } from '../key-event.ts';
-import { endOf, firstOf, grouped, type MistakeDetector, mistake, msBetween, seen, stepsOf } from './detector.ts';
+import { endOf, firstOf, grouped, type MistakeDetector, mistake, msBetween, seen } from './detector.ts';
 
 /** Less often it may be chance. */
 const TIMES_MIN = 3;
 /** No election timeout is shorter. */
 const TIMEOUT_MS_MIN = 100;
-/** No election timeout is longer. */
-const TIMEOUT_MS_MAX = 3_000;
-
-/** No Raft server sends anything, as in the stub of the hand-out. */
-export const nobodyStands: MistakeDetector = (run, { actual }) => {
-  const first = run.record.steps.find(({ role }) => role !== undefined);
-  // Go's encoder may have refused the messages, and then the failure says so.
-  if (first === undefined || run.record.endMs < TIMEOUT_MS_MAX || /gob\b/.test(actual)) return undefined;
-  if (run.record.messages.some(({ from }) => !run.isClient(from))) return undefined;
-  return [mistake(run, first.event, 'starts and never sends an RPC, like all other servers', 'start-election')];
-};
 
 /** A leader is deposed by a message of its own. */
 export const deposesItself: MistakeDetector = (run) =>
@@ -91,26 +81,9 @@ export const electionStorm: MistakeDetector = (run) => {
   );
 };
 
-/** A follower stands for election although its leader is there. */
-export const needlessElection: MistakeDetector = (run) =>
-  firstOf(candidaciesIn(raftCalls(run)).reverse(), ([{ from, sent }]) => {
-    const leader = run.record.nodes.findIndex((_node, id) => id !== from && run.statusAt(id, sent).isLeader);
-    if (leader < 0) return undefined;
-    const heard = run.record.messages.findLast(
-      (message) => message.from === leader && message.to === from && (message.arrived ?? sent) < sent,
-    );
-    if (heard?.arrived === undefined) return undefined;
-    const what = `starts an election ${showNumber(msBetween(run, heard.arrived, sent))} ms after the last RPC from its leader, ${nameOf(heard)}`;
-    return [
-      seen(run, heard.arrived, `gets ${nameOf(heard)} from ${run.name(leader)}`),
-      mistake(run, sent, what, 'keep-leader'),
-    ];
-  });
-
 /** The last seconds of a group that could have a leader, and has none. */
 interface Vacancy {
   run: RecordedRun;
-  size: number;
   /** The servers that are up and connected all the time. */
   present: readonly number[];
   /** The requests of each election that one of them began. */
@@ -122,20 +95,11 @@ interface Vacancy {
 /** The reason why the elections at the end of a run have no winner. */
 export const failedElections: MistakeDetector = (run) => {
   const end = endOf(run);
-  if (run.record.endMs < TIMEOUT_MS_MAX) return undefined;
-  return firstOf(raftGroups(run), (group) => {
-    const statuses = (node: number) => [run.statusAt(node, end), ...run.changesOf(node).filter(({ at }) => at > end)];
-    const present = group.filter((node) => statuses(node).every(({ isUp, isCutOff }) => isUp && !isCutOff));
-    const highest = Math.max(...present.map((node) => run.statusAt(node, end).term));
-    const leads = (node: number) => statuses(node).some(({ isLeader, term }) => isLeader && term >= highest);
+  return firstOf(liveGroups(run), ({ present, calls }) => {
     const answered = answeredCalls(run).filter(({ to, sent }) => sent >= end && present.includes(to));
-    const isLed = answered.some(({ kind, term, replyTerm }) => kind !== 'vote' && !(replyTerm > term));
-    if (present.length * 2 <= group.length || present.some(leads) || isLed) return undefined;
-    const candidacies = candidaciesIn(raftCalls(run)).filter(
-      ([{ from, sent }]) => sent >= end && present.includes(from),
-    );
-    const vacancy = { run, size: group.length, present, candidacies, answered };
-    return firstOf([unusedMajority, unjustRefusal, askedInTurn, neverStands, splitVotes], (find) => find(vacancy));
+    if (answered.some(({ kind, term, replyTerm }) => kind !== 'vote' && !(replyTerm > term))) return undefined;
+    const candidacies = candidaciesIn(calls.filter(({ sent }) => sent >= end));
+    return firstOf([unjustRefusal, askedInTurn, splitVotes], (find) => find({ run, present, candidacies, answered }));
   });
 };
 
@@ -144,26 +108,6 @@ function candidaciesIn(calls: readonly RaftCall[]): [RaftCall, ...RaftCall[]][] 
     calls.filter(({ kind }) => kind === 'vote'),
     ({ from, term }) => `${from} ${term}`,
   );
-}
-
-function unusedMajority({ run, size, candidacies }: Vacancy): KeyEvent[] | undefined {
-  const won = candidacies.flatMap((calls) => {
-    const [{ from, term }] = calls;
-    const votes = calls.filter(
-      ({ isAccepted, returned, to }) =>
-        isAccepted && to !== from && returned !== undefined && run.statusAt(from, returned).term === term,
-    );
-    const count = new Set(votes.map(({ to }) => to)).size + 1;
-    if (count * 2 <= size || votes.length === 0) return [];
-    const event = votes.reduce((last, { returned = 0 }) => Math.max(last, returned), 0);
-    return mistake(
-      run,
-      event,
-      `has ${count} of ${size} votes in term ${term}, but does not report that it is leader`,
-      'count-voters',
-    );
-  });
-  return won.length < TIMES_MIN ? undefined : won.slice(0, 1);
 }
 
 function unjustRefusal({ run, candidacies, answered }: Vacancy): KeyEvent[] | undefined {
@@ -200,37 +144,6 @@ function askedInTurn({ run, present, candidacies }: Vacancy): KeyEvent[] | undef
     );
   });
   return stuck.length * 2 > candidacies.length ? stuck.slice(0, 1) : undefined;
-}
-
-function neverStands({ run, present, candidacies, answered }: Vacancy): KeyEvent[] | undefined {
-  return firstOf(present, (node) => {
-    const steps = stepsOf(run, node, endOf(run));
-    const own = answered.filter(({ to }) => to === node);
-    if (steps.some(({ sends }) => sends !== undefined) || own.some(({ isAccepted }) => isAccepted !== false))
-      return undefined;
-    if (own.length >= TIMES_MIN) {
-      const { kind, from, replied } = own[0]!;
-      const refused = kind === 'vote' ? `${run.name(from)} its vote` : 'a stale leader';
-      return [
-        mistake(
-          run,
-          replied,
-          `denies ${refused}, and never starts an election while such RPCs keep arriving`,
-          'reset-timer',
-        ),
-      ];
-    }
-    const last = stepsOf(run, node).findLast(({ told }) => told !== 'call');
-    if (candidacies.length > 0 || last === undefined) return undefined;
-    return [
-      mistake(
-        run,
-        last.event,
-        'has not heard from a leader for seconds, but does not start an election',
-        'start-election',
-      ),
-    ];
-  });
 }
 
 function splitVotes({ run, candidacies }: Vacancy): KeyEvent[] | undefined {

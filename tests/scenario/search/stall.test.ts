@@ -1,0 +1,145 @@
+import { cpSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
+import { known } from '../../../src/base/assert.ts';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { formatStall } from '../../../src/cli/explain/format-stall.ts';
+import { loadConfig } from '../../../src/config/load-config.ts';
+import { CodeOfRun } from '../../../src/failures/own-code/code-of-run.ts';
+import { findOwnCode } from '../../../src/failures/own-code/find-own-code.ts';
+import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
+import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
+import { explainStall } from '../../../src/failures/stall/explain-stall.ts';
+import { hostFor } from '../../../src/harness/nodes/host-for.ts';
+import { observedRun } from '../../../src/labs/lab-test/observed-run/observed-run.ts';
+import { definedTest } from '../../../src/labs/registry.ts';
+import { findSubmission } from '../../../src/submission/find-submission.ts';
+import { readBundle } from '../../../src/submission/read-bundle.ts';
+import { type SourcePatch, writePatched } from '../../../src/submission/source-patch.ts';
+import { folderWith } from '../../cli/labs.ts';
+
+/** The failure of a test on the reference with changes, and its waits as `labs explain` prints them, without line numbers. */
+async function stallWith(name: string, ...patches: readonly SourcePatch[]) {
+  const folder = folderWith({});
+  cpSync(packagePath('reference', 'labs'), folder, { recursive: true });
+  writePatched(folder, patches);
+  const lab = definedTest(name);
+  const submission = await findSubmission(folder, { ...loadConfig(packagePath()), entries: {} }).load([lab.entry], {});
+  const bundle = readBundle(known(submission.bundleFiles[lab.entry.name], 'bundle'));
+  const { run, observations } = await observedRun(lab, 'steps', () => ({
+    seed: 1,
+    host: hostFor(bundle),
+    variation: { checks: 'strict' },
+  }));
+  const [record, failure] = [known(observations.record, 'record'), known(run.failure ?? undefined, 'failure')];
+  const own = findOwnCode(known(record.code, 'code'), submission.sourceMap(lab.entry.name), new SourceFiles(folder));
+  const [recorded, code] = [new RecordedRun(record), new CodeOfRun(own, record)];
+  const lines = formatStall(explainStall(recorded, code, failure), recorded, code);
+  return { failure, text: lines.join('\n').replaceAll(/(?<=\.ts):\d+/g, '') };
+}
+
+function stallOf(id: string) {
+  const { scenario, patches } = known(
+    LAB_BUGS.find((bug) => bug.id === id),
+    `bug ${id}`,
+  );
+  return stallWith(scenario, ...patches);
+}
+
+const inFile = (file: string) => (find: string, replace: string) => ({ file, find, replace });
+const AGREEMENT = 'raft/log/basic-agree';
+
+test('an entry that is never committed leads to the condition that says no', async () => {
+  const { text } = await stallWith(AGREEMENT, inFile('raft/leader.ts')('holders.length + 1', 'holders.length - 1'));
+  expect(text).toMatchInlineSnapshot(`
+    "Still waiting at the end:
+      server 2 has applied nothing, although it is leader and has index 1 in its log
+        raft/leader.ts: if (n === server.commitIndex || !mayCommitByCounting(server, n)) return; → yes, 45 times
+          server.currentTerm = 1 (set at 418 ms in roles.ts), server.log.entries = [{term: 1, command: "command 1"}] (set at 450 ms in log.ts, called from raft.ts), server.commitIndex = 0 (since the start)
+        raft/leader.ts: if (replyTerm > server.currentTerm) becomeFollower(server, replyTerm); → no, 44 times
+          server.nextIndex = [2, 2, 1] (set at 455 ms in leader.ts, called from leader.ts), server.matchIndex = [1, 1, 0] (set at 455 ms in leader.ts, called from leader.ts)
+    "
+  `);
+});
+
+test('a server that never stands shows the statement that keeps resetting its timer', async () => {
+  expect((await stallOf('R11')).text).toMatchInlineSnapshot(`
+    "Still waiting at the end:
+      server 0 denies server 1 its vote, and never starts an election while such RPCs keep arriving
+        raft/request-vote.ts: server.electionTimer.restart(); → last ran at 21,538 ms
+      server 1 has won none of its elections since 2,598 ms, one every 611 ms: RequestVote to server 0 got {term: 35, voteGranted: false} (32 times); RequestVote to server 2 failed: unreachable (210 times)
+      server 0 rejects RequestVote {term: 35, candidateId: 1, lastLogIndex: 1, lastLogTerm: 1}
+        raft/request-vote.ts: if (voteGranted) grantVote(server, args.candidateId); → no
+          server.currentTerm = 35 (set at 21,538 ms in roles.ts, called from roles.ts), server.votedFor = null (set at 2,600 ms in roles.ts, called from roles.ts)
+    "
+  `);
+});
+
+test('a follower that stays behind shows the leader’s variables for it', async () => {
+  expect((await stallOf('R53')).text).toMatchInlineSnapshot(`
+    "Still waiting at the end:
+      server 2 last sent server 0 AppendEntries {term: 1, leaderId: 2, prevLogIndex: 1, prevLogTerm: 1, entries: [], leaderCommit: 2}
+          server.nextIndex = [2, 3, 1] (set at 453 ms in leader.ts, called from leader.ts), server.matchIndex = [1, 2, 0] (set at 453 ms in leader.ts, called from leader.ts)
+      server 0 has applied nothing after index 1, although index 2 is committed
+    "
+  `);
+});
+
+test('a clerk that asks a server which is down shows its repeated RPCs, and a healthy Raft is not mentioned', async () => {
+  expect((await stallOf('K21')).text).toMatchInlineSnapshot(`
+    "Still waiting at the end:
+      clerk 0 has been in append("k", "x 0 y") since 440 ms: PutAppend to server 2 failed: down (183 times)
+        rsm/server-group.ts: if (reply) return reply; → no
+    "
+  `);
+});
+
+test('a request that is never answered shows the line at which it waits', async () => {
+  expect((await stallOf('K07')).text).toMatchInlineSnapshot(`
+    "Still waiting at the end:
+      clerk 0 has been in append("k", "x 0 y") since 440 ms: PutAppend to server 2 arrived, but got no reply
+      server 2 has not replied to PutAppend {clientId: "9wctolut", seq: 2, op: "append", key: "k", value: "x 0 y"} since 441 ms, although it steps down at 2,468 ms
+        rsm/replicated-state-machine.ts: return new Promise((resolve) => { → waits here
+        raft/append-entries.ts: if (commitIndex <= server.commitIndex) return; → yes, 300 times
+          server.commitIndex = 1 (set at 438 ms in leader.ts)
+    "
+  `);
+});
+
+test('a leader whose service the test has stopped is not said to apply nothing', async () => {
+  const { failure, text } = await stallOf('R62');
+  expect(failure.message).toMatch(/^server \d accepts no more entries/);
+  expect(text).toMatchInlineSnapshot(`
+    "Still waiting at the end:
+      server 1 has not brought server 0 up to date since 9,568 ms: AppendEntries to server 0 got {term: 3, success: false, xLen: 23} (13,670 times)
+        raft/pacing.ts: if (this.waiting === call || (answer !== undefined && this.isOvertakenBy(call))) this.waiting = null; → yes
+          server.pacing[*].waiting.sentAtMs = [1641859249471] (set at 49,471 ms in pacing.ts)
+          server.nextIndex = [24, 20, 31] (set at 8,837 ms in leader.ts, called from leader.ts), server.matchIndex = [23, 0, 30] (set at 8,837 ms in leader.ts, called from leader.ts)
+      server 0 rejects AppendEntries {term: 3, leaderId: 1, prevLogIndex: 23, prevLogTerm: 3, entries: [… 7], leaderCommit: 30}
+        raft/append-entries.ts: if (args.prevLogIndex < log.lastIncludedIndex) return { term: server.currentTerm, success: false, xLen: args.prevLogIndex }; → yes
+          server.log.lastIncludedIndex = 29 (set at 9,473 ms in log.ts, called from log.ts)
+    "
+  `);
+});
+
+test('an index from start() that is not the applied one is reported with the statement that returns it', async () => {
+  const { failure, text } = await stallWith(
+    AGREEMENT,
+    inFile('raft.ts')('index: server.log.lastIndex,', 'index: server.log.lastIndex + 1,'),
+  );
+  expect(failure.actual).toContain('the leader accepted it for index 2, but it was applied at index 1');
+  expect(text).toMatchInlineSnapshot(`
+    "Still waiting at the end:
+      server 2 returned the index from start()
+        raft.ts: if (!isLeader || server.killed) return { index: -1, term, isLeader: false }; → no
+          server.killed = false (since the start)
+    "
+  `);
+});
+
+test('a violated safety property has no waits, and a group of even size is among its usual causes', async () => {
+  const half = inFile('raft/leader.ts')('holders.length + 1', 'holders.length + (server.peers.length % 2 ? 1 : 2)');
+  const { failure, text } = await stallWith('raft/log/one-follower', half);
+  expect(failure.hint).toMatch(/^Usual causes: half of a group of even size is taken for a majority/);
+  expect(text).toBe('');
+});
