@@ -110,7 +110,7 @@ function missing(subject: Subject, { effect, since, until }: Extract<Question, {
   return next === undefined ? reasons : [...reasons, ...reasonsOf(subject, next)];
 }
 
-/** The `return` of a function's last call. If that returns a constant, the last statement before it that reads a variable. */
+/** The `return` of a function's last call. If that computes nothing, the last statement before it that reads a variable. */
 function result(subject: Subject, { name, until }: Extract<Question, { kind: 'result' }>): Reason[] {
   const { code, run, node } = subject;
   const isIt = ({ function: inside }: Statement) =>
@@ -121,8 +121,8 @@ function result(subject: Subject, { name, until }: Extract<Question, { kind: 're
     .ranIn(step)
     .filter((ran) => isIt(ran.statement) && (isCondition(ran) || /\breturn\b/.test(code.textOf(ran.statement))))
     .flatMap((ran) => decided(subject, step, ran));
-  const isComputed = ({ statement }: Reason) =>
-    statement && !/^return( (true|false|nil))?;?$/.test(code.textOf(statement));
+  const isComputed = ({ statement, readings }: Reason) =>
+    readings.length > 0 || (statement !== undefined && /^return .*[^\w;]/.test(code.textOf(statement)));
   return reasons.filter(isComputed).slice(-1);
 }
 

@@ -56,7 +56,6 @@ test('an entry that is never committed leads to the condition that says no', asy
       server 2 has applied nothing, although it is leader and has index 1 in its log
         raft/leader.ts: if (n === server.commitIndex || !mayCommitByCounting(server, n)) return; → yes, 45 times
           server.currentTerm = 1 (set at 418 ms in roles.ts), server.log.entries = [{term: 1, command: "command 1"}] (set at 450 ms in log.ts, called from raft.ts), server.commitIndex = 0 (since the start)
-        raft/leader.ts: if (replyTerm > server.currentTerm) becomeFollower(server, replyTerm); → no, 44 times
           server.nextIndex = [2, 2, 1] (set at 455 ms in leader.ts, called from leader.ts), server.matchIndex = [1, 1, 0] (set at 455 ms in leader.ts, called from leader.ts)
     "
   `);
@@ -130,9 +129,8 @@ test('an index from start() that is not the applied one is reported with the sta
   expect(failure.actual).toContain('the leader accepted it for index 2, but it was applied at index 1');
   expect(text).toMatchInlineSnapshot(`
     "Still waiting at the end:
-      server 2 returned the index from start()
-        raft.ts: if (!isLeader || server.killed) return { index: -1, term, isLeader: false }; → no
-          server.killed = false (since the start)
+      server 2 returns the index that the test waits for from start()
+        raft.ts: return { index: server.log.lastIndex + 1, term, isLeader };
     "
   `);
 });

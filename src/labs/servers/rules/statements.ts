@@ -25,7 +25,7 @@ export const STEP_RULES = {
   'follower-commit':
     'a follower’s commitIndex starts at its snapshot, and advances only on an AppendEntries that matches its log, to min(leaderCommit, index of last new entry) (Figure 2, AppendEntries, rule 5)',
   'count-replicas':
-    'commit an index once a majority of matchIndex has reached it: reset matchIndex to 0 after an election, and set it to prevLogIndex + the number of entries sent when an AppendEntries of this term succeeds (Figure 2, Leaders)',
+    'a leader commits an index once more than half of all servers have it (2 of 3, 3 of 4), counting itself; matchIndex is 0 after an election, and prevLogIndex + the number of entries sent once an AppendEntries of this term has succeeded (Figure 2, Leaders)',
   'own-term':
     'a leader commits by counting replicas only for entries from its current term: older entries are committed indirectly (Raft §5.4.2, Figure 8)',
   'snapshot-term':
