@@ -29,8 +29,6 @@ export interface LabBug extends PlantedBug {
   readonly scenario: string;
   /** Names of the properties that the bug may break; any other failure is for the wrong reason. Empty for a control. */
   readonly expected: readonly string[];
-  /** The advice for a student who has the bug. */
-  readonly hint: string;
   /** The reason why no test can tell the difference. Present only for a control, with which every test must pass. */
   readonly control?: string;
 }

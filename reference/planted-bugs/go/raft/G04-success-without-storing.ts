@@ -8,7 +8,6 @@ export const G04: LabBug = {
   rule: 'Figure 2, AppendEntries, receiver 3 and 4: an entry is there only if index and term agree',
   scenario: 'raft/log/longer-tail',
   expected: ['state machine safety', 'leader completeness', 'apply order'],
-  hint: 'compare the term of every entry before you answer success: a longer log may hold others (receiver 3)',
   patches: [
     {
       file: 'src/raft/replication.go',

@@ -8,7 +8,6 @@ export const G05: LabBug = {
   rule: '§5.1: servers issue RPCs in parallel',
   scenario: 'raft/election/re-election',
   expected: ['leader election'],
-  hint: 'release the mutex before Call, and take it again after: a server that does not answer must not stop yours',
   patches: [
     {
       file: 'src/raft/replication.go',

@@ -8,7 +8,6 @@ export const G06: LabBug = {
   rule: '§5.3: only the leader of a term creates entries of that term',
   scenario: 'raft/log/leader-again',
   expected: ['state machine safety'],
-  hint: 'check the role and append under one Lock: between two of them the server may be deposed',
   patches: [
     {
       file: 'src/raft/raft.go',

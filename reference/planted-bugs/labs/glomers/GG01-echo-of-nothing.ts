@@ -8,6 +8,5 @@ export const GG01: LabBug = {
   rule: 'a node answers echo with the text of the request (Gossip Glomers)',
   scenario: 'echo/echo',
   expected: ['same echo'],
-  hint: 'take the field echo from the request, and put it into the reply',
   patches: [{ file: 'glomers/echo.ts', find: '({ echo }))', replace: '({ echo: echo.slice(0, 11) }))' }],
 };

@@ -8,6 +8,5 @@ export const GG02: LabBug = {
   rule: 'ids differ between nodes (Gossip Glomers)',
   scenario: 'unique-ids/rush',
   expected: ['unique ids'],
-  hint: 'make the name of the node a part of every id: counters and clocks of two nodes can be equal',
   patches: [{ file: 'glomers/unique-ids.ts', find: '[node.id, ++count]', replace: '[++count]' }],
 };

@@ -8,6 +8,5 @@ export const GG03: LabBug = {
   rule: 'ids differ between the requests to one node (Gossip Glomers)',
   scenario: 'unique-ids/rush',
   expected: ['unique ids'],
-  hint: 'count the requests of a node: two of them may come before the clock moves on',
   patches: [{ file: 'glomers/unique-ids.ts', find: '++count', replace: 'Date.now()' }],
 };

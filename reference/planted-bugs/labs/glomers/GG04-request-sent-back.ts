@@ -8,6 +8,5 @@ export const GG04: LabBug = {
   rule: 'a reply has exactly the fields of its type (Gossip Glomers)',
   scenario: 'broadcast/single-node/read',
   expected: ['well-formed messages'],
-  hint: 'make a new body for each reply: a copy of the request keeps fields that the reply must not have',
   patches: [{ file: 'glomers/broadcast.ts', find: '  return {};', replace: '  return { message };' }],
 };

@@ -8,6 +8,5 @@ export const GG05: LabBug = {
   rule: 'a message reaches nodes that are no neighbours of the first one (Gossip Glomers)',
   scenario: 'broadcast/multi-node/spread',
   expected: ['eventual delivery'],
-  hint: 'forward a new value to your neighbours, even if it came from another node',
   patches: [{ file: 'glomers/gossip.ts', find: '      spread(item, from);\n', replace: '' }],
 };

@@ -8,6 +8,5 @@ export const GG06: LabBug = {
   rule: 'a message reaches every node after a partition (Gossip Glomers)',
   scenario: 'broadcast/fault-tolerant/long-partition',
   expected: ['eventual delivery'],
-  hint: 'send a value again until the receiver has acknowledged it',
   patches: [{ file: 'glomers/gossip.ts', find: 'if (reply !== undefined) return;', replace: 'return;' }],
 };

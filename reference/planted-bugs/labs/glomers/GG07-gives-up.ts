@@ -8,6 +8,5 @@ export const GG07: LabBug = {
   rule: 'a message reaches every node after a partition of any length (Gossip Glomers)',
   scenario: 'broadcast/fault-tolerant/long-partition',
   expected: ['eventual delivery'],
-  hint: 'send a value again until the receiver has acknowledged it',
   patches: [{ file: 'glomers/gossip.ts', find: 'for (;;)', replace: 'for (let left = 10; left > 0; left--)' }],
 };

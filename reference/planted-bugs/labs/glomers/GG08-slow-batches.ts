@@ -8,6 +8,5 @@ export const GG08: LabBug = {
   rule: 'the latency stays below the target (Gossip Glomers)',
   scenario: 'broadcast/fast/targets',
   expected: ['efficient broadcast'],
-  hint: 'choose a topology with few hops, and keep batches short: each hop adds its delay and its wait',
   patches: [{ file: 'glomers/gossip.ts', find: 'BATCH_MS = 50', replace: 'BATCH_MS = 300' }],
 };

@@ -8,7 +8,6 @@ export const GG09: LabBug = {
   rule: 'the messages per operation stay below the target (Gossip Glomers)',
   scenario: 'broadcast/frugal/targets',
   expected: ['efficient broadcast'],
-  hint: 'send several values in one message, and let each value reach a node by only one path',
   patches: [
     {
       file: 'glomers/gossip.ts',

@@ -8,7 +8,6 @@ export const GG10: LabBug = {
   rule: 'additions at the same time all count (Gossip Glomers)',
   scenario: 'counter/rush',
   expected: ['counter converges'],
-  hint: 'count every addition once: change a shared value by compare-and-swap, or keep one count for each node',
   patches: [
     {
       file: 'glomers/counter.ts',

@@ -8,6 +8,5 @@ export const GG11: LabBug = {
   rule: 'a poll returns the messages from its offset on, without gaps (Gossip Glomers)',
   scenario: 'kafka/single-node/logs',
   expected: ['one log for each key'],
-  hint: 'start a poll with the message at the offset that was asked for, and stop at the first one that is missing',
   patches: [{ file: 'glomers/kafka.ts', find: 'slice(offsets[key])', replace: 'slice(offsets[key] + 1)' }],
 };

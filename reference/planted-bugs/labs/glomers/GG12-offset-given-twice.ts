@@ -8,6 +8,5 @@ export const GG12: LabBug = {
   rule: 'each offset of a log has one message (Gossip Glomers)',
   scenario: 'kafka/multi-node/logs',
   expected: ['one log for each key'],
-  hint: 'assign an offset only when no other node can: after a successful compare-and-swap, or on one node per key',
   patches: [{ file: 'glomers/store.ts', find: ".type === 'cas_ok'", replace: '.type !== undefined' }],
 };

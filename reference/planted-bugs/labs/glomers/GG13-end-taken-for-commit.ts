@@ -8,7 +8,6 @@ export const GG13: LabBug = {
   rule: 'only clients commit offsets (Gossip Glomers)',
   scenario: 'kafka/efficient/logs',
   expected: ['one log for each key'],
-  hint: 'keep the committed offset of a key apart from the end of its log',
   patches: [
     {
       file: 'glomers/kafka.ts',

@@ -8,6 +8,5 @@ export const GG14: LabBug = {
   rule: 'the steps of a transaction run in order (Gossip Glomers)',
   scenario: 'txn/single-node/one-client',
   expected: ['isolation'],
-  hint: 'if you buffer writes until the end of a transaction, its reads must check the buffer first',
   patches: [{ file: 'glomers/txn.ts', find: 'own.get(key) ?? ', replace: '' }],
 };

@@ -8,6 +8,5 @@ export const GG15: LabBug = {
   rule: 'writes are replicated to all nodes (Gossip Glomers)',
   scenario: 'txn/read-uncommitted/replication',
   expected: ['eventual delivery'],
-  hint: 'send the writes of a transaction to the other nodes until they have acknowledged them',
   patches: [{ file: 'glomers/txn.ts', find: '  if (own.size > 0) spread(commit);\n', replace: '' }],
 };

@@ -8,7 +8,6 @@ export const GG16: LabBug = {
   rule: 'nobody reads an intermediate write (Adya 1999, G1b)',
   scenario: 'txn/read-committed/replication',
   expected: ['isolation'],
-  hint: 'let other transactions see only the last write of each key, and apply all writes in one step',
   patches: [
     {
       file: 'glomers/txn.ts',

@@ -8,6 +8,5 @@ export const GG17: LabBug = {
   rule: 'a read shows every write that was confirmed before it (Herlihy & Wing 1990)',
   scenario: 'maelstrom/lin-kv',
   expected: ['linearizable keys'],
-  hint: 'answer a read only from a copy that is known to have all acknowledged writes',
   patches: [{ file: 'glomers/lin-kv.ts', find: "call('lin-kv'", replace: "call('seq-kv'" }],
 };

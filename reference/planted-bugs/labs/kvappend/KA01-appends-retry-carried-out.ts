@@ -8,6 +8,5 @@ export const KA01: LabBug = {
   rule: 'every write takes effect once, and an append returns the value that it found (key/value server lab)',
   scenario: 'kvappend/unreliable',
   expected: ['each operation once, in one order'],
-  hint: 'remember the number and the answer of each client’s last write; a retry gets that answer, and changes nothing',
   patches: [{ file: 'kvappend.ts', find: 'sequence <= last.sequence', replace: 'sequence < last.sequence' }],
 };

@@ -8,6 +8,5 @@ export const KA02: LabBug = {
   rule: 'every write takes effect once, and an append returns the value that it found (key/value server lab)',
   scenario: 'kvappend/lost-replies',
   expected: ['each operation once, in one order'],
-  hint: 'remember the number and the answer of each client’s last write; a retry gets that answer, and changes nothing',
   patches: [{ file: 'kvappend.ts', find: 'return last.answer;', replace: "return values.get(key) ?? '';" }],
 };

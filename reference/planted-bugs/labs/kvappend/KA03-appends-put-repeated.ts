@@ -8,7 +8,6 @@ export const KA03: LabBug = {
   rule: 'every write takes effect once, and an append returns the value that it found (key/value server lab)',
   scenario: 'kvappend/lost-replies',
   expected: ['each operation once, in one order'],
-  hint: 'a put that is executed again undoes what others have written since: its retry must be detected too',
   patches: [
     { file: 'kvappend.ts', find: 'if (last !== undefined &&', replace: "if (op === 'append' && last !== undefined &&" },
   ],

@@ -8,7 +8,6 @@ export const KA04: LabBug = {
   rule: 'the server keeps only what it needs to answer a retry (key/value server lab)',
   scenario: 'kvappend/mem-many-appends',
   expected: ['memory is freed'],
-  hint: 'keep one answer for each client: its next request says that it has received the last one',
   patches: [
     { file: 'kvappend.ts', find: 'lastWrites.get(client)', replace: 'lastWrites.get(client + sequence)' },
     { file: 'kvappend.ts', find: 'lastWrites.set(client,', replace: 'lastWrites.set(client + sequence,' },

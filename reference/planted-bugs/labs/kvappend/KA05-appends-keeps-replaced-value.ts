@@ -8,6 +8,5 @@ export const KA05: LabBug = {
   rule: 'the server keeps only what it needs to answer a retry (key/value server lab)',
   scenario: 'kvappend/mem-put',
   expected: ['memory is freed'],
-  hint: 'a put returns nothing, so its retry needs no saved value',
   patches: [{ file: 'kvappend.ts', find: "op === 'append' ? old : '';", replace: 'old;' }],
 };

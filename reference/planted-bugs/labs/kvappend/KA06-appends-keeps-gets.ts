@@ -8,7 +8,6 @@ export const KA06: LabBug = {
   rule: 'the server keeps only what it needs to answer a retry (key/value server lab)',
   scenario: 'kvappend/mem-get-many-clients',
   expected: ['memory is freed'],
-  hint: 'a get may be executed again, so the server need not remember it',
   patches: [
     {
       file: 'kvappend.ts',

@@ -8,7 +8,6 @@ export const K01: LabBug = {
   rule: 'a server knows that it still leads only when a majority has said so since (lecture 7)',
   scenario: 'kvraft/service/stale-read',
   expected: ['no stale reads'],
-  hint: 'put gets through the log too: a leader that answers locally may have been deposed, and a lease must expire before another leader can be elected',
   patches: [
     {
       file: 'kvraft/server.ts',

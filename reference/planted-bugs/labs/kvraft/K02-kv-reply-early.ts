@@ -8,7 +8,6 @@ export const K02: LabBug = {
   rule: 'reply only after the operation has been committed and applied (Raft §8)',
   scenario: 'kvraft/service/one-partition',
   expected: ['commit before reply', 'no progress in a minority', 'acknowledged writes last'],
-  hint: 'reply to a put or append only when Raft has committed it and it is applied: start() alone promises nothing',
   patches: [
     {
       file: 'kvraft/server.ts',

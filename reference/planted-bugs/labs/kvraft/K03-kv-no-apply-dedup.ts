@@ -8,7 +8,6 @@ export const K03: LabBug = {
   rule: 'the state machine remembers the number of each client’s last operation, and skips what it has applied (Raft §8)',
   scenario: 'kvraft/service/retry-at-new-leader',
   expected: ['exactly once'],
-  hint: 'give an operation one number, keep it on a retry, and look for duplicates when an entry is applied: a retry may be in the log twice',
   patches: [
     {
       file: 'kvraft/kv-store.ts',

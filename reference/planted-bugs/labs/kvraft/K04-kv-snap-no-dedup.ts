@@ -8,7 +8,6 @@ export const K04: LabBug = {
   rule: 'duplicate detection is part of the replicated state (key/value lab)',
   scenario: 'kvraft/snapshots/retry-after-restore',
   expected: ['exactly once'],
-  hint: 'keep the duplicate table in the snapshot, and restore it together with the data: a retry may arrive afterwards',
   patches: [
     {
       file: 'kvraft/kv-store.ts',

@@ -8,7 +8,6 @@ export const K06: LabBug = {
   rule: 'index and term name one entry (Raft §5.3, Log Matching)',
   scenario: 'kvraft/service/index-reuse',
   expected: [],
-  hint: 'an index and a term name one entry: a request whose entry was replaced has not been carried out',
   control: 'entries with the same index and term are the same entry, so clients see no difference',
   patches: [
     {

@@ -8,7 +8,6 @@ export const K07: LabBug = {
   rule: 'an entry of a deposed leader may never be committed (Raft §5.3)',
   scenario: 'kvraft/service/deposed-leader',
   expected: ['progress'],
-  hint: 'a waiting request must notice that its server is no longer leader: check the term periodically, and let the clerk try another server',
   patches: [
     {
       file: 'rsm/replicated-state-machine.ts',

@@ -8,7 +8,6 @@ export const K09: LabBug = {
   rule: 'a snapshot takes the place of the log before it, and of the snapshot before it (Raft §7)',
   scenario: 'kvraft/snapshots/restart-after-trim',
   expected: ['acknowledged writes last'],
-  hint: 'put the whole store into every snapshot, and restore it from there at the start: the log no longer has what a snapshot covers',
   patches: [
     {
       file: 'rsm/replicated-state-machine.ts',

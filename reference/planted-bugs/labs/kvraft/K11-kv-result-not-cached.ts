@@ -8,7 +8,6 @@ export const K11: LabBug = {
   rule: 'an operation takes effect once, between its call and its return (lecture 7)',
   scenario: 'kvraft/service/late-copies',
   expected: [],
-  hint: 'a get that is tried again may be executed again: it changes nothing, and its client has seen no answer yet',
   control: 'a get changes nothing and has not returned yet, so the answer to the retry is as good as the first one',
   patches: [
     {

@@ -8,7 +8,6 @@ export const K13: LabBug = {
   rule: 'copies may arrive after later operations',
   scenario: 'kvraft/service/duplicated-requests',
   expected: ['exactly once'],
-  hint: 'every number up to the last one applied for a client is a duplicate: copies may arrive after later operations',
   patches: [
     {
       file: 'rsm/session-table.ts',

@@ -8,7 +8,6 @@ export const K14: LabBug = {
   rule: 'a late copy of a put would undo what others have written since',
   scenario: 'kvraft/service/late-copies',
   expected: ['exactly once', 'acknowledged writes last', 'no stale reads', 'linearizability'],
-  hint: 'look for duplicates of puts too, not of appends alone: a late copy would undo what others have written since',
   patches: [
     {
       file: 'kvraft/kv-store.ts',

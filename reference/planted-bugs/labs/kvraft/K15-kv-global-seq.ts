@@ -8,7 +8,6 @@ export const K15: LabBug = {
   rule: 'clients number their operations independently of each other',
   scenario: 'kvraft/service/concurrent',
   expected: ['acknowledged writes last', 'commit before reply'],
-  hint: 'remember the last number of each client, not one for all: clients number their operations independently of each other',
   patches: [
     {
       file: 'rsm/session-table.ts',

@@ -8,7 +8,6 @@ export const K16: LabBug = {
   rule: 'client ids are unique',
   scenario: 'kvraft/service/unreliable-one-key',
   expected: ['acknowledged writes last', 'commit before reply'],
-  hint: 'give every clerk a random id: two that start at the same time would have their operations mistaken for duplicates',
   patches: [
     {
       file: 'rsm/operation-id.ts',

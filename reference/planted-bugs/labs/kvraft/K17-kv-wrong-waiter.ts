@@ -8,7 +8,6 @@ export const K17: LabBug = {
   rule: 'an index may be used again by another leader (Raft §5.3)',
   scenario: 'kvraft/service/index-reuse',
   expected: ['acknowledged writes last', 'commit before reply'],
-  hint: 'answer a request only when its own operation is applied: another leader may have put something else at its index',
   patches: [
     {
       file: 'rsm/replicated-state-machine.ts',

@@ -8,7 +8,6 @@ export const K18: LabBug = {
   rule: 'a put returns only when it has taken effect (key/value lab)',
   scenario: 'kvraft/service/many-partitions-one-client',
   expected: ['acknowledged writes last', 'commit before reply'],
-  hint: 'a clerk retries until a server says that the operation is done: a failed RPC may or may not have taken effect',
   patches: [
     {
       file: 'rsm/server-group.ts',

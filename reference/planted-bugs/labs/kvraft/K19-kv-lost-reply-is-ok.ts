@@ -8,7 +8,6 @@ export const K19: LabBug = {
   rule: 'a call that fails says nothing about its effect',
   scenario: 'kvraft/service/unreliable',
   expected: ['acknowledged writes last', 'commit before reply'],
-  hint: 'a clerk retries until a server says that the operation is done: a failed RPC may or may not have taken effect',
   patches: [
     {
       file: 'rsm/server-group.ts',

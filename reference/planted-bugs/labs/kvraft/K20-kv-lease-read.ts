@@ -8,7 +8,6 @@ export const K20: LabBug = {
   rule: 'a lease must end before anybody else can be elected (Raft dissertation §6.4.1)',
   scenario: 'kvraft/service/stale-read',
   expected: ['no stale reads'],
-  hint: 'put gets through the log too: a leader that answers locally may have been deposed, and a lease must expire before another leader can be elected',
   patches: [
     {
       file: 'kvraft/server.ts',

@@ -8,7 +8,6 @@ export const K21: LabBug = {
   rule: 'any server may fail',
   scenario: 'kvraft/service/retry-at-new-leader',
   expected: ['progress'],
-  hint: 'let the clerk try the next server when one does not reply or is not leader: the leader that it remembers may have failed',
   patches: [
     {
       file: 'rsm/server-group.ts',

@@ -8,7 +8,6 @@ export const K22: LabBug = {
   rule: 'an operation takes as long as its commit, not longer (key/value lab)',
   scenario: 'kvraft/service/speed',
   expected: ['prompt replication'],
-  hint: 'answer a request as soon as its entry is applied, not from a polling loop: every operation would wait for the next poll',
   patches: [
     {
       file: 'kvraft/server.ts',

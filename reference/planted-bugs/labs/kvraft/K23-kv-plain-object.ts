@@ -8,7 +8,6 @@ export const K23: LabBug = {
   rule: 'keys are any strings',
   scenario: 'kvraft/service/odd-texts',
   expected: ['whole values'],
-  hint: 'keep the values in a Map, not in a plain object: that has keys like __proto__ of its own',
   patches: [
     {
       file: 'kvraft/kv-store.ts',

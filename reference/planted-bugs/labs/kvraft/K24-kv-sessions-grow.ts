@@ -8,7 +8,6 @@ export const K24: LabBug = {
   rule: 'a client has one operation at a time (key/value lab)',
   scenario: 'kvraft/snapshots/snapshot-size',
   expected: ['snapshots are small'],
-  hint: 'remember one number per client: a clerk makes one call at a time, so that older numbers never matter again',
   patches: [
     {
       file: 'rsm/session-table.ts',

@@ -8,7 +8,6 @@ export const K25: LabBug = {
   rule: 'a snapshot may take the place of the entry (Raft §7)',
   scenario: 'kvraft/snapshots/request-overtaken-by-snapshot',
   expected: ['progress'],
-  hint: 'answer the waiting requests that a snapshot covers: their entries will never be applied on this server',
   patches: [
     {
       file: 'rsm/server-group.ts',

@@ -8,7 +8,6 @@ export const K26: LabBug = {
   rule: 'a snapshot replaces the whole state (Raft §7)',
   scenario: 'kvraft/snapshots/retry-after-install',
   expected: ['exactly once'],
-  hint: 'keep the duplicate table in the snapshot, and restore it together with the data: a retry may arrive afterwards',
   patches: [
     {
       file: 'rsm/replicated-state-machine.ts',

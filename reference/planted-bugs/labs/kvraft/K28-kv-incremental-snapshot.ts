@@ -8,7 +8,6 @@ export const K28: LabBug = {
   rule: 'a snapshot takes the place of the log before it, and of the snapshot before it (Raft §7)',
   scenario: 'kvraft/snapshots/retry-after-restore',
   expected: ['acknowledged writes last'],
-  hint: 'put the whole store into every snapshot, and restore it from there at the start: the log no longer has what a snapshot covers',
   patches: [
     {
       file: 'kvraft/kv-store.ts',

@@ -8,7 +8,6 @@ export const K29: LabBug = {
   rule: 'key/value lab: the service executes each clerk call exactly once; two calls with the same arguments are two',
   scenario: 'kvraft/service/same-texts',
   expected: ['exactly once', 'whole values', 'linearizability', 'acknowledged writes last', 'no stale reads'],
-  hint: 'a duplicate is identified by client id and request number, not by what it writes',
   patches: [
     {
       file: 'kvraft/kv-store.ts',

@@ -8,7 +8,6 @@ export const K30: LabBug = {
   rule: 'key/value lab: Put(key, value) replaces the value for a key, whatever the value',
   scenario: 'kvraft/service/same-texts',
   expected: ['whole values', 'linearizability', 'acknowledged writes last', 'no stale reads'],
-  hint: 'an empty string is a value like any other: test for undefined, not for falsy values',
   patches: [
     {
       file: 'kvraft/kv-store.ts',

@@ -8,7 +8,6 @@ export const K31: LabBug = {
   rule: 'a lease begins when the entry is sent: its followers count from then (Raft dissertation §6.4.1)',
   scenario: 'kvraft/service/late-confirmation',
   expected: ['no stale reads'],
-  hint: 'put gets through the log too: a leader that answers locally may have been deposed, and a lease must expire before another leader can be elected',
   patches: [
     {
       file: 'kvraft/server.ts',

@@ -8,7 +8,6 @@ export const K32: LabBug = {
   rule: 'a client may try again at any time, and its operation takes effect once (Raft §8)',
   scenario: 'kvraft/service/late-retry',
   expected: ['exactly once'],
-  hint: 'remember every client’s last request number forever: a retry may arrive late, after many others have written',
   patches: [
     {
       file: 'rsm/session-table.ts',

@@ -8,7 +8,6 @@ export const K34: LabBug = {
   rule: 'an entry in the log of a leader may never be committed (Raft §5.3)',
   scenario: 'kvraft/service/deposed-leader',
   expected: ['commit before reply', 'acknowledged writes last'],
-  hint: 'record an operation as done when its entry is applied, not when its request comes in: the entry may never be committed',
   patches: [
     {
       file: 'kvraft/server.ts',

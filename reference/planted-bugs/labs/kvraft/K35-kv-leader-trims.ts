@@ -8,7 +8,6 @@ export const K35: LabBug = {
   rule: 'Raft’s state stays near maxRaftState on every server (key/value lab)',
   scenario: 'kvraft/snapshots/snapshot-rpc',
   expected: ['the log is trimmed'],
-  hint: 'after each entry compare persister.stateSize() with maxRaftState, on every server and not on the leader alone: each of them trims its own log (Raft §7)',
   patches: [
     {
       file: 'rsm/replicated-state-machine.ts',

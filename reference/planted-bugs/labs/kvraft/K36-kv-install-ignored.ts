@@ -8,7 +8,6 @@ export const K36: LabBug = {
   rule: 'a follower that lags behind gets a snapshot in place of the entries (Raft §7)',
   scenario: 'kvraft/snapshots/retry-after-install',
   expected: ['exactly once', 'acknowledged writes last', 'no stale reads', 'linearizability'],
-  hint: 'restore the store from every snapshot that Raft delivers, not only on restart: the entries that it covers are never delivered',
   patches: [
     {
       file: 'rsm/replicated-state-machine.ts',

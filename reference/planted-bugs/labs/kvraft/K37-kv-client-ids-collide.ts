@@ -8,7 +8,6 @@ export const K37: LabBug = {
   rule: 'client ids are unique',
   scenario: 'kvraft/service/late-retry',
   expected: ['acknowledged writes last', 'commit before reply'],
-  hint: 'choose clerk ids from a range so large that they never collide: with a thousand ids, two of forty clerks probably do',
   patches: [
     {
       file: 'rsm/operation-id.ts',

@@ -8,7 +8,6 @@ export const K38: LabBug = {
   rule: 'a leader hears from a majority after a read has arrived, and before it answers (Raft §8)',
   scenario: 'kvraft/service/late-confirmation',
   expected: ['no stale reads'],
-  hint: 'give each get its own log entry: one that was sent before the get arrived does not prove that the server is still leader',
   patches: [
     {
       file: 'kvraft/server.ts',

@@ -8,7 +8,6 @@ export const Q01: LabBug = {
   rule: 'a server knows that it still leads only when a majority has said so since (lecture 7)',
   scenario: 'kvraft1/service/stale-read',
   expected: ['no stale reads'],
-  hint: 'submit gets, too: a leader that answers by itself may have been deposed',
   patches: [
     {
       file: 'kvraft1/server.ts',

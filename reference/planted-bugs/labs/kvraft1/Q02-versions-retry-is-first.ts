@@ -8,7 +8,6 @@ export const Q02: LabBug = {
   rule: 'a put that was sent before may have been committed since (key/value lab)',
   scenario: 'kvraft1/service/retry-at-new-leader',
   expected: ['ErrMaybe after a retry'],
-  hint: 'after ErrWrongLeader or a lost reply the put may be in the log: from the second attempt on, ErrVersion means ErrMaybe',
   patches: [
     {
       file: 'kvraft1/clerk.ts',

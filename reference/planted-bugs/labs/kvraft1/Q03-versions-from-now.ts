@@ -8,7 +8,6 @@ export const Q03: LabBug = {
   rule: 'value and version belong together (key/value lab)',
   scenario: 'kvraft1/service/concurrent',
   expected: ['whole values'],
-  hint: 'return what doOp() returned: the store may have changed by the time submit() returns',
   patches: [
     {
       file: 'kvraft1/server.ts',

@@ -8,7 +8,6 @@ export const Q04: LabBug = {
   rule: 'a snapshot is the whole state (key/value lab)',
   scenario: 'kvraft1/snapshots/snapshot-recover',
   expected: ['acknowledged writes last', 'no stale reads', 'whole values', 'one writer per version'],
-  hint: 'the versions are part of the state: encode them with the values',
   patches: [
     {
       file: 'kvraft1/server.ts',

@@ -8,7 +8,6 @@ export const Q05: LabBug = {
   rule: 'a clerk asks until it has an answer (key/value lab)',
   scenario: 'kvraft1/service/nobody-answers',
   expected: ['ErrMaybe only when in doubt'],
-  hint: 'ErrMaybe is the result of a rejected retry: without a reply the put may still take effect, so keep retrying',
   patches: [
     {
       file: 'kvraft1/clerk.ts',

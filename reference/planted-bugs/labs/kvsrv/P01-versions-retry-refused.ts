@@ -8,7 +8,6 @@ export const P01: LabBug = {
   rule: 'when a Put has been sent again and is then refused with ErrVersion, the clerk returns ErrMaybe (key/value server lab)',
   scenario: 'kvsrv/lost-replies',
   expected: ['ErrMaybe after a retry'],
-  hint: 'a retry may see the version that its own first attempt created: remember that you retried, and turn ErrVersion into ErrMaybe then',
   patches: [
     {
       file: 'kvsrv/clerk.ts',

@@ -8,7 +8,6 @@ export const P02: LabBug = {
   rule: 'ErrVersion as the answer to the first request says for certain that the put had no effect (key/value server lab)',
   scenario: 'kvsrv/reliable-put',
   expected: ['right errors'],
-  hint: 'ErrMaybe is for retries only: an ErrVersion that answers the first request is certain',
   patches: [
     {
       file: 'kvsrv/clerk.ts',

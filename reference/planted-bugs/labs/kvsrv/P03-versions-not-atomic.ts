@@ -8,7 +8,6 @@ export const P03: LabBug = {
   rule: 'comparing and writing are one step (key/value server lab)',
   scenario: 'kvsrv/put-concurrent-reliable',
   expected: ['one writer per version'],
-  hint: 'nothing may be awaited between the comparison of the versions and the write: another put may come in between',
   patches: [
     {
       file: 'kvsrv/server.ts',

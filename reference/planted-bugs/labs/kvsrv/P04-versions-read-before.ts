@@ -8,7 +8,6 @@ export const P04: LabBug = {
   rule: 'a get returns a value with the version of that value (key/value server lab)',
   scenario: 'kvsrv/put-concurrent-reliable',
   expected: ['whole values'],
-  hint: 'read value and version together: a put may change both while you wait',
   patches: [
     {
       file: 'kvsrv/server.ts',

@@ -8,7 +8,6 @@ export const P05: LabBug = {
   rule: 'version 0 is for a key that does not exist (key/value server lab)',
   scenario: 'kvsrv/reliable-put',
   expected: ['one writer per version'],
-  hint: 'a put at version 0 succeeds only when the key does not exist: compare as for every other version',
   patches: [
     {
       file: 'kvsrv/versioned-store.ts',

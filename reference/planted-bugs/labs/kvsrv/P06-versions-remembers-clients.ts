@@ -8,7 +8,6 @@ export const P06: LabBug = {
   rule: 'the server’s memory does not grow with the number of clients (key/value server lab)',
   scenario: 'kvsrv/mem-put-many-clients-reliable',
   expected: ['no memory of clients'],
-  hint: 'drop the table of clients: a put that arrives twice is refused because its version is gone',
   patches: [
     {
       file: 'kvsrv/server.ts',

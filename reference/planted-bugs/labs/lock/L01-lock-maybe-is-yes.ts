@@ -8,7 +8,6 @@ export const L01: LabBug = {
   rule: 'after ErrMaybe only the value of the key says who holds the lock (key/value server lab)',
   scenario: 'kvsrv/many-clients-unreliable',
   expected: ['mutual exclusion'],
-  hint: 'ErrMaybe is not success: read the key again, and check whose id it holds',
   patches: [
     {
       file: 'lock/lock.ts',

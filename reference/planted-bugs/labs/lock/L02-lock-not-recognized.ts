@@ -8,7 +8,6 @@ export const L02: LabBug = {
   rule: 'a put that said ErrMaybe may have taken the lock (key/value server lab)',
   scenario: 'kvsrv/lock-lost-replies',
   expected: ['a free lock is taken'],
-  hint: 'after ErrMaybe the lock may be yours: compare the value with your own id before you wait',
   patches: [
     {
       file: 'lock/lock.ts',

@@ -8,7 +8,6 @@ export const L03: LabBug = {
   rule: 'every client has a mark that no other has (key/value server lab)',
   scenario: 'kvsrv/many-clients-reliable',
   expected: ['mutual exclusion'],
-  hint: 'acquire the lock by a put with the version at which you saw it free, and write a value that no other client has, such as a random string',
   patches: [
     {
       file: 'lock/lock.ts',

@@ -8,7 +8,6 @@ export const L04: LabBug = {
   rule: 'locks with different names are different locks (key/value server lab)',
   scenario: 'kvsrv/reliable-nested',
   expected: ['a free lock is taken'],
-  hint: 'the lock’s name is the key: two locks must be independent of each other',
   patches: [
     {
       file: 'lock/lock.ts',

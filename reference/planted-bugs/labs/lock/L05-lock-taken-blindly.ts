@@ -8,7 +8,6 @@ export const L05: LabBug = {
   rule: 'the put names the version at which the lock was seen free (key/value server lab)',
   scenario: 'kvsrv/many-clients-reliable',
   expected: ['mutual exclusion'],
-  hint: 'acquire the lock by a put with the version at which you saw it free, and write a value that no other client has, such as a random string',
   patches: [
     {
       file: 'lock/lock.ts',

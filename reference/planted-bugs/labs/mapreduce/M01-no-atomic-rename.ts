@@ -8,7 +8,6 @@ export const M01: LabBug = {
   rule: 'MapReduce lab, hints, and MapReduce §3.3: write a temporary file and rename it when it is complete',
   scenario: 'mapreduce/crash-in-write',
   expected: ['atomic output', 'sequential equivalence', 'clean output'],
-  hint: 'write to a temporary file and rename it when it is complete: a worker that crashes half way leaves nothing behind (§3.3)',
   patches: [
     {
       file: 'mapreduce/files.ts',

@@ -8,7 +8,6 @@ export const M02: LabBug = {
   rule: 'MapReduce lab, hints: reduces cannot start until the last map has finished',
   scenario: 'mapreduce/straggler',
   expected: ['reduce after maps', 'sequential equivalence'],
-  hint: 'hand out reduce tasks only when every map task is completed',
   patches: [
     {
       file: 'mapreduce/coordinator.ts',

@@ -8,7 +8,6 @@ export const M03: LabBug = {
   rule: 'MapReduce lab and MapReduce §3.3: give a task to another worker after ten seconds',
   scenario: 'mapreduce/crash',
   expected: ['re-execution', 'job completion'],
-  hint: 'a worker may be gone: give its task to another one when it has not finished within ten seconds',
   patches: [
     {
       file: 'mapreduce/task-table.ts',

@@ -8,7 +8,6 @@ export const M05: LabBug = {
   rule: 'MapReduce lab: workers exit when the job is finished',
   scenario: 'mapreduce/early-exit',
   expected: ['exit when finished', 'stable output', 'job completion', 're-execution'],
-  hint: 'a worker keeps asking until the job is finished: tasks in progress may have to be run again',
   patches: [
     {
       file: 'mapreduce/worker.ts',

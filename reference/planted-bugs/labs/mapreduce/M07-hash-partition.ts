@@ -8,7 +8,6 @@ export const M07: LabBug = {
   rule: 'MapReduce lab: ihash(key) % nReduce decides which reduce task a key belongs to',
   scenario: 'mapreduce/wc',
   expected: ['one reduce task per key', 'sequential equivalence'],
-  hint: 'every worker must send a key to the same reduce task: ihash(key) % nReduce, and nothing that depends on the worker',
   patches: [
     {
       file: 'mapreduce/run-map.ts',

@@ -8,7 +8,6 @@ export const M08: LabBug = {
   rule: 'MapReduce §3.1: tasks run in parallel',
   scenario: 'mapreduce/map-parallelism',
   expected: ['parallel maps', 'parallel reduces', 'job completion'],
-  hint: 'several workers must be able to work at once: do not hold a lock, or wait, while a task runs',
   patches: [
     {
       file: 'mapreduce/task-table.ts',

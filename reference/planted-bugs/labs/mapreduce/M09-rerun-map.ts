@@ -8,7 +8,6 @@ export const M09: LabBug = {
   rule: 'MapReduce lab: a task that is completed is not given out again',
   scenario: 'mapreduce/job-count',
   expected: ['tasks run once'],
-  hint: 'do not reassign a completed task: the timeout is only for tasks in progress',
   patches: [
     {
       file: 'mapreduce/task-table.ts',

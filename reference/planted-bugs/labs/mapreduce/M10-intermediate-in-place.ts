@@ -8,7 +8,6 @@ export const M10: LabBug = {
   rule: 'MapReduce lab, hints, and MapReduce §3.3: nobody may observe a file that is being written, also when a map task is run again',
   scenario: 'mapreduce/late-map',
   expected: ['sequential equivalence'],
-  hint: 'write intermediate files under a temporary name, and rename them when they are complete: a reduce task may be reading them',
   patches: [
     {
       file: 'mapreduce/run-map.ts',

@@ -8,7 +8,6 @@ export const M11: LabBug = {
   rule: 'MapReduce lab: done() returns true when the whole job is finished',
   scenario: 'mapreduce/early-exit',
   expected: ['exit when finished', 'sequential equivalence', 're-execution'],
-  hint: 'done() counts the tasks that workers have completed, not those that they were given: the last ones are still running',
   patches: [
     {
       file: 'mapreduce/task-table.ts',

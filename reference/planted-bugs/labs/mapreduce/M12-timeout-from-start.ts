@@ -8,7 +8,6 @@ export const M12: LabBug = {
   rule: 'MapReduce lab: a worker has ten seconds for its task',
   scenario: 'mapreduce/job-count',
   expected: ['tasks run once'],
-  hint: 'remember for each task when it was given out: its ten seconds count from then, not from the start of the job',
   patches: [
     {
       file: 'mapreduce/task-table.ts',

@@ -8,7 +8,6 @@ export const M13: LabBug = {
   rule: 'a slow worker may report its map task when reduce tasks of the same number are running',
   scenario: 'mapreduce/late-report',
   expected: ['sequential equivalence', 'reduce after maps'],
-  hint: 'let a completion say which phase the task belongs to: a slow worker may report a map task while reduces are running',
   patches: [
     {
       file: 'mapreduce/coordinator.ts',

@@ -8,7 +8,6 @@ export const M14: LabBug = {
   rule: 'MapReduce §3.3: the output of one attempt counts, whichever that is',
   scenario: 'mapreduce/straggler',
   expected: ['sequential equivalence'],
-  hint: 'give the intermediate files of a task the same names on every worker: a task that ran twice must not be counted twice',
   patches: [
     {
       file: 'mapreduce/run-map.ts',

@@ -8,7 +8,6 @@ export const M15: LabBug = {
   rule: 'a phase is over when each of its tasks has been completed',
   scenario: 'mapreduce/late-map',
   expected: ['job completion', 're-execution', 'reduce after maps'],
-  hint: 'mark a task as completed, and count it only the first time: two workers may report the same one',
   patches: [
     {
       file: 'mapreduce/task-table.ts',

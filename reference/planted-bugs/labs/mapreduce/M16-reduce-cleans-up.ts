@@ -8,7 +8,6 @@ export const M16: LabBug = {
   rule: 'a task may run again until the coordinator has heard of its completion (MapReduce §3.3)',
   scenario: 'mapreduce/late-report',
   expected: ['stable output'],
-  hint: 'leave the intermediate files where they are: if the report of a reduce task is lost, another worker needs them',
   patches: [
     {
       file: 'mapreduce/run-reduce.ts',

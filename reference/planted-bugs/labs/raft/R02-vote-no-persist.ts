@@ -8,7 +8,6 @@ export const R02: LabBug = {
   rule: 'Figure 2, State: votedFor is persistent, updated before responding to RPCs',
   scenario: 'raft/persistence/vote-survives-crash',
   expected: ['one vote per term', 'election safety', 'persist before reply'],
-  hint: 'save votedFor before the reply leaves: after a crash the server must know whom it voted for (Figure 2, persistent state)',
   patches: [
     {
       file: 'raft/request-vote.ts',

@@ -8,7 +8,6 @@ export const R03: LabBug = {
   rule: 'Figure 2, State: currentTerm is persistent, updated before responding to RPCs',
   scenario: 'raft/persistence/term-survives-crash',
   expected: ['term monotonicity', 'persist before reply', 'one vote per term', 'election safety'],
-  hint: 'save currentTerm before sending any message that carries it: a server’s term must never decrease (Figure 2, persistent state)',
   patches: [
     {
       file: 'raft/roles.ts',

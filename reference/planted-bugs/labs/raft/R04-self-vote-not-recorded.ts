@@ -8,7 +8,6 @@ export const R04: LabBug = {
   rule: 'Figure 2, Candidates: vote for self',
   scenario: 'raft/election/two-candidates',
   expected: [],
-  hint: 'a candidate votes for itself: votedFor says so',
   control:
     'a candidate or leader votes for nobody else, and if it steps down in the same term, another server has won already, without its vote',
   patches: [

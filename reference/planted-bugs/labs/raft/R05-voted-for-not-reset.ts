@@ -8,7 +8,6 @@ export const R05: LabBug = {
   rule: 'Figure 2, All Servers: a higher term makes a follower; a vote belongs to one term',
   scenario: 'raft/election/many-elections',
   expected: ['leader election'],
-  hint: 'votedFor belongs to a term: reset it whenever currentTerm changes (Figure 2)',
   patches: [
     {
       file: 'raft/roles.ts',

@@ -8,7 +8,6 @@ export const R06: LabBug = {
   rule: 'Figure 2, RequestVote, receiver 2, and §5.4.1: the candidate’s log must be at least as up-to-date',
   scenario: 'raft/log/stale-campaigner',
   expected: ['state machine safety', 'leader completeness', 'apply order'],
-  hint: 'election restriction: vote only for a candidate whose last entry has a later term than the last one of your log, committed or not, or the same term and at least the same index (§5.4.1)',
   patches: [
     {
       file: 'raft/request-vote.ts',

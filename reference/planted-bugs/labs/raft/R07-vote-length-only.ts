@@ -8,7 +8,6 @@ export const R07: LabBug = {
   rule: '§5.4.1: the later last term wins; only with the same last term the longer log',
   scenario: 'raft/log/rejoin',
   expected: ['state machine safety', 'leader completeness', 'apply order'],
-  hint: 'up-to-date means the later last term first, and only then the longer log (§5.4.1)',
   patches: [
     {
       file: 'raft/request-vote.ts',

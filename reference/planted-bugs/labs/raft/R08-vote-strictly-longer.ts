@@ -8,7 +8,6 @@ export const R08: LabBug = {
   rule: '§5.4.1: at least as up-to-date, so an equal log is good enough',
   scenario: 'raft/log/fail-agree',
   expected: ['leader election', 'agreement'],
-  hint: 'an equal log is up-to-date enough to get the vote (§5.4.1: at least)',
   patches: [
     {
       file: 'raft/request-vote.ts',

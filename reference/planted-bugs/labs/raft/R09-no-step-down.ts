@@ -8,7 +8,6 @@ export const R09: LabBug = {
   rule: 'Figure 2, All Servers: if an RPC contains a higher term, convert to follower',
   scenario: 'raft/election/re-election',
   expected: ['election safety', 'leader election', 'leader needs a majority', 'term stability'],
-  hint: 'a server that sees a higher term becomes a follower, even a leader or a candidate (Figure 2, All Servers)',
   patches: [
     {
       file: 'raft/roles.ts',

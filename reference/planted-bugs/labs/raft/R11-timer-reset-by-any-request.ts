@@ -8,7 +8,6 @@ export const R11: LabBug = {
   rule: 'Figure 2, Followers: the timeout starts again only on AppendEntries from the current leader or when a vote is granted',
   scenario: 'raft/log/stale-campaigner',
   expected: ['leader election', 'agreement'],
-  hint: 'restart the election timer only when you grant a vote, not at every request (Figure 2, Followers)',
   patches: [
     {
       file: 'raft/request-vote.ts',

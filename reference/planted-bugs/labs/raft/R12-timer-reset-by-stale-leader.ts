@@ -8,7 +8,6 @@ export const R12: LabBug = {
   rule: 'Figure 2, Followers: only AppendEntries from the current leader count',
   scenario: 'raft/election/stale-leader',
   expected: ['leader election'],
-  hint: 'only the current term’s leader may reset your election timer: ignore an AppendEntries with a stale term (Figure 2)',
   patches: [
     {
       file: 'raft/append-entries.ts',

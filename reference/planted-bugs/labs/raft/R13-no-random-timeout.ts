@@ -8,7 +8,6 @@ export const R13: LabBug = {
   rule: '§5.2: election timeouts are chosen randomly, so that votes are rarely split',
   scenario: 'raft/election/many-elections',
   expected: ['leader election'],
-  hint: 'choose each election timeout at random: servers that always time out together split the vote forever (§5.2)',
   patches: [
     {
       file: 'raft/election-timer.ts',

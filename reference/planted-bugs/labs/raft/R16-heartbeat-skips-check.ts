@@ -8,7 +8,6 @@ export const R16: LabBug = {
   rule: 'Figure 2, AppendEntries, receiver 2: reply false if the log has no entry at prevLogIndex with prevLogTerm',
   scenario: 'raft/log/rejoin',
   expected: ['state machine safety', 'apply order', 'agreement'],
-  hint: 'a heartbeat is an AppendEntries like any other: check prevLogIndex and prevLogTerm, and commit only up to the last entry that this RPC has verified (Figure 2, receivers 2 and 5)',
   patches: [
     {
       file: 'raft/append-entries.ts',

@@ -8,7 +8,6 @@ export const R17: LabBug = {
   rule: 'Figure 2, AppendEntries, receiver 5: commit no further than the last entry that is known to agree',
   scenario: 'raft/log/rejoin',
   expected: ['state machine safety', 'apply order'],
-  hint: 'a heartbeat is an AppendEntries like any other: check prevLogIndex and prevLogTerm, and commit only up to the last entry that this RPC has verified (Figure 2, receivers 2 and 5)',
   patches: [
     {
       file: 'raft/append-entries.ts',

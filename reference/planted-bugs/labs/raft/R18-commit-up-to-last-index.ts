@@ -8,7 +8,6 @@ export const R18: LabBug = {
   rule: 'Figure 2, AppendEntries, receiver 5: min(leaderCommit, index of last new entry)',
   scenario: 'raft/log/late-heartbeat',
   expected: ['state machine safety', 'apply order'],
-  hint: 'a heartbeat is an AppendEntries like any other: check prevLogIndex and prevLogTerm, and commit only up to the last entry that this RPC has verified (Figure 2, receivers 2 and 5)',
   patches: [
     {
       file: 'raft/append-entries.ts',

@@ -8,7 +8,6 @@ export const R19: LabBug = {
   rule: 'Figure 2, AppendEntries, receiver 3: delete only from an entry that conflicts',
   scenario: 'raft/log/overtaken-append',
   expected: ['state machine safety', 'leader completeness', 'durability'],
-  hint: 'delete entries only on a conflict: a delayed AppendEntries must not truncate what a later one has appended (receiver 3)',
   patches: [
     {
       file: 'raft/append-entries.ts',

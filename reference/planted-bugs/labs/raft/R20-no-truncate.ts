@@ -8,7 +8,6 @@ export const R20: LabBug = {
   rule: 'Figure 2, AppendEntries, receiver 3: delete the conflicting entry and all that follow it',
   scenario: 'raft/log/longer-tail',
   expected: ['state machine safety', 'leader completeness', 'apply order'],
-  hint: 'delete a conflicting entry together with all that follow it (receiver 3)',
   patches: [
     {
       file: 'raft/append-entries.ts',

@@ -8,7 +8,6 @@ export const R21: LabBug = {
   rule: 'Figure 2, Rules for Servers, Leaders: commit by counting only entries of the current term (section 5.4.2, Figure 8)',
   scenario: 'raft/persistence/figure-8-commit',
   expected: ['state machine safety'],
-  hint: 'a leader may count replicas only for entries of its own term: older ones are committed along with those (Figure 8)',
   patches: [
     {
       file: 'raft/leader.ts',

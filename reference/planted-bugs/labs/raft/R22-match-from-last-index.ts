@@ -8,7 +8,6 @@ export const R22: LabBug = {
   rule: 'Figure 2, Leaders: matchIndex is what the follower was sent: prevLogIndex + entries',
   scenario: 'raft/log/start-in-flight',
   expected: ['state machine safety', 'commit needs a majority', 'leader completeness'],
-  hint: 'matchIndex = prevLogIndex + number of entries of that call: neither what your log holds when the reply comes, nor the end of the follower’s log',
   patches: [
     {
       file: 'raft/leader.ts',

@@ -8,7 +8,6 @@ export const R23: LabBug = {
   rule: 'Figure 2, Volatile state on leaders: reinitialised after election',
   scenario: 'raft/log/leader-again',
   expected: ['state machine safety', 'leader completeness', 'commit needs a majority'],
-  hint: 'nextIndex and matchIndex are reinitialised after every election: what followers held then, they may have lost since (Figure 2)',
   patches: [
     {
       file: 'raft/roles.ts',

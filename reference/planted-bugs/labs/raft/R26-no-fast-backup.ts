@@ -8,7 +8,6 @@ export const R26: LabBug = {
   rule: '§5.3 and lecture 7: back up a term at a time',
   scenario: 'raft/persistence/figure-8-unreliable',
   expected: ['fast backup', 'agreement'],
-  hint: 'back up a whole term per rejection: let the follower report the conflicting term and its first index (§5.3, lecture 7)',
   patches: [
     {
       file: 'raft/leader.ts',

@@ -8,7 +8,6 @@ export const R27: LabBug = {
   rule: 'Lecture 7, case 2: nextIndex is the leader’s last entry of the conflicting term, plus one at most',
   scenario: 'raft/persistence/figure-8-unreliable',
   expected: ['agreement', 'fast backup', 'leader election'],
-  hint: 'check the three cases of lecture 7: after a rejection, nextIndex must be at or before the conflicting entry',
   patches: [
     {
       file: 'raft/leader.ts',

@@ -8,7 +8,6 @@ export const R28: LabBug = {
   rule: 'Figure 2, State: log[] is persistent, updated before responding to RPCs',
   scenario: 'raft/persistence/entry-survives-crash',
   expected: ['state machine safety', 'durability', 'persist before reply', 'leader completeness'],
-  hint: 'the leader counts itself among those that hold the entry: save it before you send it (Figure 2, persistent state)',
   patches: [
     {
       file: 'raft.ts',

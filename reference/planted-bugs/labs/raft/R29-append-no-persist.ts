@@ -8,7 +8,6 @@ export const R29: LabBug = {
   rule: 'Figure 2, State: log[] is persistent, updated before responding to RPCs',
   scenario: 'raft/persistence/entry-survives-crash',
   expected: ['persist before reply', 'state machine safety', 'durability', 'leader completeness'],
-  hint: 'save the entries before you acknowledge them: the leader counts you among the majority (Figure 2, persistent state)',
   patches: [
     {
       file: 'raft/append-entries.ts',

@@ -8,7 +8,6 @@ export const R30: LabBug = {
   rule: 'Raft lab: do not hold a lock while sending on applyCh',
   scenario: 'raft/snapshots/snapshot-basic',
   expected: ['agreement', 'apply order', 'log compaction', 'snapshot delivery'],
-  hint: 'do not wait for applyCh with a lock held: the service calls Snapshot() while it handles the message',
   patches: [
     {
       file: 'raft.ts',

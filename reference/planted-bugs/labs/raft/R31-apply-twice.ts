@@ -8,7 +8,6 @@ export const R31: LabBug = {
   rule: 'Figure 2, All Servers: if commitIndex > lastApplied: increment lastApplied, apply log[lastApplied]',
   scenario: 'raft/log/slow-service',
   expected: ['apply order'],
-  hint: 'apply each entry once and in order: one applier, and lastApplied moves together with it (Figure 2, All Servers)',
   patches: [
     {
       file: 'raft/apply.ts',

@@ -8,7 +8,6 @@ export const R32: LabBug = {
   rule: 'Figure 13 and lecture 7: a snapshot that covers less than what is committed here is ignored',
   scenario: 'raft/snapshots/late-snapshots',
   expected: ['apply order', 'state machine safety', 'snapshot delivery'],
-  hint: 'ignore a snapshot that is older than what you have committed: it would roll the service back',
   patches: [
     {
       file: 'raft/install-snapshot.ts',

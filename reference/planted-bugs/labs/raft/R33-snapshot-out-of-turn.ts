@@ -8,7 +8,6 @@ export const R33: LabBug = {
   rule: 'Raft lab: snapshots and entries reach applyCh in the order of their indexes',
   scenario: 'raft/snapshots/snapshot-in-turn',
   expected: ['apply order', 'snapshot delivery'],
-  hint: 'deliver the snapshot from the same applier as the entries: no later entry may reach the service before it',
   patches: [
     {
       file: 'raft/apply.ts',

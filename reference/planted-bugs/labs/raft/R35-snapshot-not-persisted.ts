@@ -16,7 +16,6 @@ export const R35: LabBug = {
     'agreement',
     'log compaction',
   ],
-  hint: 'save the snapshot together with the trimmed log, in one step: one without the other leaves a hole after a crash',
   patches: [
     {
       file: 'raft/install-snapshot.ts',

@@ -8,7 +8,6 @@ export const R36: LabBug = {
   rule: 'Figure 13 and §7: lastIncludedTerm is kept for the check of the AppendEntries that follows the snapshot',
   scenario: 'raft/snapshots/snapshot-install',
   expected: ['agreement', 'message economy', 'log compaction', 'snapshot transfer', 'leader election'],
-  hint: 'remember lastIncludedTerm: the first entry after the snapshot is checked against it (§7)',
   patches: [
     {
       file: 'raft/leader.ts',

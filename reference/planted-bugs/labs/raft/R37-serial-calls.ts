@@ -8,7 +8,6 @@ export const R37: LabBug = {
   rule: '§5.1: servers issue RPCs in parallel',
   scenario: 'raft/log/dead-peer',
   expected: ['agreement', 'leader election'],
-  hint: 'call all servers in parallel (§5.1): one that does not answer must not hold up the others',
   patches: [
     {
       file: 'raft/leader.ts',

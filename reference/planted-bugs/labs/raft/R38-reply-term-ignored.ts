@@ -8,7 +8,6 @@ export const R38: LabBug = {
   rule: 'Figure 2, All Servers: if RPC request or response contains a higher term, adopt it and convert to follower',
   scenario: 'raft/election/later-term',
   expected: ['leader election', 'agreement', 'term stability'],
-  hint: 'replies carry a term too: a leader must step down when a reply has a higher term (Figure 2, All Servers)',
   patches: [
     {
       file: 'raft/leader.ts',

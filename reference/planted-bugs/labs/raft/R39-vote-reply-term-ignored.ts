@@ -8,7 +8,6 @@ export const R39: LabBug = {
   rule: 'Figure 2, All Servers: if RPC request or response contains a higher term, adopt it and convert to follower',
   scenario: 'raft/election/later-term',
   expected: ['leader election'],
-  hint: 'a denied vote carries the voter’s term: a candidate must adopt it, or it keeps campaigning in stale terms (Figure 2, All Servers)',
   patches: [
     {
       file: 'raft/candidate.ts',

@@ -8,7 +8,6 @@ export const R40: LabBug = {
   rule: '§5.2: a candidate wins with votes from a majority of the servers',
   scenario: 'raft/election/one-voter',
   expected: ['leader needs a majority', 'election safety'],
-  hint: 'count the servers that have voted for you in this term, not the replies: a reply may be duplicated, or arrive after its term has ended (§5.2)',
   patches: [
     {
       file: 'raft/candidate.ts',

@@ -8,7 +8,6 @@ export const R41: LabBug = {
   rule: 'Figure 2, Candidates: votes received in this election; §5.2: a vote is given for one term',
   scenario: 'raft/election/one-voter',
   expected: ['leader needs a majority', 'election safety'],
-  hint: 'count the servers that have voted for you in this term, not the replies: a reply may be duplicated, or arrive after its term has ended (§5.2)',
   patches: [
     {
       file: 'raft/candidate.ts',

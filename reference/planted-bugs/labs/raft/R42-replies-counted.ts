@@ -8,7 +8,6 @@ export const R42: LabBug = {
   rule: 'Figure 2, Leaders: a majority of matchIndex[i] ≥ N',
   scenario: 'raft/log/one-follower',
   expected: ['commit needs a majority'],
-  hint: 'an entry is committed when a majority of the servers has it: two acknowledgments from one follower count once (matchIndex, Figure 2)',
   patches: [
     {
       file: 'raft/leader.ts',

@@ -8,7 +8,6 @@ export const R43: LabBug = {
   rule: 'Figure 2, RequestVote, receiver 1: reply false if term < currentTerm',
   scenario: 'raft/election/late-requests',
   expected: ['one vote per term', 'election safety'],
-  hint: 'reject a RequestVote from an earlier term first of all: votedFor says nothing about that term (Figure 2, RequestVote, receiver 1)',
   patches: [
     {
       file: 'raft/request-vote.ts',

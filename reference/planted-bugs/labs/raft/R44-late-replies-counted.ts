@@ -8,7 +8,6 @@ export const R44: LabBug = {
   rule: 'Figure 2, Leaders: nextIndex and matchIndex belong to the present leadership; lecture 7: drop replies of old terms',
   scenario: 'raft/log/late-confirmations',
   expected: ['commit needs a majority', 'state machine safety', 'leader completeness'],
-  hint: 'ignore replies to RPCs sent in an earlier term: when a reply arrives, compare the request’s term with currentTerm',
   patches: [
     {
       file: 'raft/leader.ts',

@@ -8,7 +8,6 @@ export const R45: LabBug = {
   rule: 'Figure 13, InstallSnapshot, receiver 6 and 7: entries that follow it stay only if the log has its last entry; else the entire log is discarded',
   scenario: 'raft/snapshots/longer-tail',
   expected: ['agreement'],
-  hint: 'whether a snapshot is new depends on commitIndex, not on the log’s length: uncommitted entries beyond it are discarded (Figure 13, receiver 7)',
   patches: [
     {
       file: 'raft/install-snapshot.ts',

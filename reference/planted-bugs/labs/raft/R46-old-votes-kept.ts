@@ -8,7 +8,6 @@ export const R46: LabBug = {
   rule: 'Figure 2, Candidates: votes received in this election; §5.2: a vote is given for one term',
   scenario: 'raft/election/one-voter',
   expected: ['leader needs a majority', 'election safety'],
-  hint: 'a vote counts only in the term for which it was requested: compare the request’s term with currentTerm when the reply arrives (§5.2)',
   patches: [
     {
       file: 'raft/candidate.ts',

@@ -8,7 +8,6 @@ export const R47: LabBug = {
   rule: '§5.2: each candidate restarts its randomized election timeout at the start of an election',
   scenario: 'raft/election/split-votes',
   expected: ['leader election'],
-  hint: 'draw a new election timeout whenever the timer restarts: servers that have drawn nearly the same would split every vote (§5.2)',
   patches: [
     {
       file: 'raft/election-timer.ts',

@@ -8,7 +8,6 @@ export const R48: LabBug = {
   rule: '§5.4.1: the voter denies its vote if its own log is more up-to-date than that of the candidate',
   scenario: 'raft/log/stale-campaigner',
   expected: ['state machine safety', 'leader completeness'],
-  hint: 'election restriction: vote only for a candidate whose last entry has a later term than the last one of your log, committed or not, or the same term and at least the same index (§5.4.1)',
   patches: [
     {
       file: 'raft/request-vote.ts',

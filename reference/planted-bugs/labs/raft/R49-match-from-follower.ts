@@ -8,7 +8,6 @@ export const R49: LabBug = {
   rule: 'Figure 2, Leaders: matchIndex is the highest entry known to be replicated: prevLogIndex + entries of the call',
   scenario: 'raft/log/start-in-flight',
   expected: ['state machine safety', 'commit needs a majority', 'leader completeness'],
-  hint: 'matchIndex = prevLogIndex + number of entries of that call: neither what your log holds when the reply comes, nor the end of the follower’s log',
   patches: [
     {
       file: 'raft/append-entries.ts',

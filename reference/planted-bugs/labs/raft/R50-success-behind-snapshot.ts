@@ -8,7 +8,6 @@ export const R50: LabBug = {
   rule: 'Figure 2, AppendEntries, receiver 4: append any new entries not already in the log',
   scenario: 'raft/snapshots/follower-trims-first',
   expected: ['persist before reply', 'state machine safety', 'commit needs a majority', 'leader completeness'],
-  hint: 'if prevLogIndex falls within your snapshot, keep the request’s entries that go beyond it: success acknowledges all of them (Figure 2, AppendEntries, receiver 4)',
   patches: [
     {
       file: 'raft/append-entries.ts',

@@ -8,7 +8,6 @@ export const R51: LabBug = {
   rule: 'Figure 13, InstallSnapshot: data is the snapshot that ends at lastIncludedIndex',
   scenario: 'raft/snapshots/longer-tail',
   expected: ['apply order', 'state machine safety'],
-  hint: 'keep only the snapshot for lastIncludedIndex, whichever server took it: send the one that the persister has (Figure 13)',
   patches: [
     {
       file: 'raft.ts',

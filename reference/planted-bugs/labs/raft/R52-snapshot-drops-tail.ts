@@ -8,7 +8,6 @@ export const R52: LabBug = {
   rule: 'Figure 13, InstallSnapshot, receiver 6: if the log has the snapshot’s last entry, retain the entries that follow it',
   scenario: 'raft/snapshots/overtaken-snapshot',
   expected: ['state machine safety', 'leader completeness', 'commit needs a majority'],
-  hint: 'if your log has the snapshot’s last entry, keep what follows it: you may have acknowledged that (Figure 13, receiver 6)',
   patches: [
     {
       file: 'raft/install-snapshot.ts',

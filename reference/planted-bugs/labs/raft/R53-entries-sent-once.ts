@@ -8,7 +8,6 @@ export const R53: LabBug = {
   rule: '§5.3: the leader retries AppendEntries RPCs indefinitely, until all followers store all log entries',
   scenario: 'raft/log/dead-peer',
   expected: ['agreement'],
-  hint: 'send a follower what it lacks until it acknowledges it, even if no new command arrives: with each heartbeat, for example (§5.3)',
   patches: [
     {
       file: 'raft/leader.ts',

@@ -8,7 +8,6 @@ export const R54: LabBug = {
   rule: '§7: the snapshot and the index and term of its last entry belong together',
   scenario: 'raft/snapshots/vote-after-snapshot',
   expected: ['apply order'],
-  hint: 'trim the log first, then save state and snapshot together: after a restart the log must begin where the snapshot ends (§7)',
   patches: [
     {
       file: 'raft.ts',

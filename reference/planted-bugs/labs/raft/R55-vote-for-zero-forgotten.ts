@@ -8,7 +8,6 @@ export const R55: LabBug = {
   rule: 'Figure 2, RequestVote, receiver 2: grant only if votedFor is null or candidateId',
   scenario: 'raft/election/two-candidates',
   expected: ['one vote per term', 'election safety'],
-  hint: 'one vote per term: grant it only if votedFor is null (not just falsy: server 0 is a candidate, too) or this candidate, and reset it only when currentTerm grows (Figure 2, RequestVote, receiver 2)',
   patches: [
     {
       file: 'raft/request-vote.ts',

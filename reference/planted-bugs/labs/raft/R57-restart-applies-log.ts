@@ -8,7 +8,6 @@ export const R57: LabBug = {
   rule: 'Figure 2, State: commitIndex is volatile, initialized to 0',
   scenario: 'raft/persistence/entry-survives-crash',
   expected: ['state machine safety', 'commit needs a majority'],
-  hint: 'a persisted entry may be uncommitted: after a restart, start commitIndex at 0 or at the snapshot, and wait for a leader to advance it (Figure 2, volatile state)',
   patches: [
     {
       file: 'raft/server.ts',

@@ -8,7 +8,6 @@ export const R58: LabBug = {
   rule: '§5.4.1: if the logs end with the same term, then whichever log is longer is more up-to-date',
   scenario: 'raft/log/stale-campaigner',
   expected: ['state machine safety', 'leader completeness'],
-  hint: 'election restriction: vote only for a candidate whose last entry has a later term than the last one of your log, committed or not, or the same term and at least the same index (§5.4.1)',
   patches: [
     {
       file: 'raft/request-vote.ts',

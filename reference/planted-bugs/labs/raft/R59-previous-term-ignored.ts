@@ -8,7 +8,6 @@ export const R59: LabBug = {
   rule: 'Figure 2, AppendEntries, receiver 2: reply false if log doesn’t contain an entry at prevLogIndex whose term matches prevLogTerm',
   scenario: 'raft/log/rejoin',
   expected: ['state machine safety'],
-  hint: 'compare the term at prevLogIndex with prevLogTerm: another leader’s entry may be there (Figure 2, AppendEntries, receiver 2)',
   patches: [
     {
       file: 'raft/append-entries.ts',

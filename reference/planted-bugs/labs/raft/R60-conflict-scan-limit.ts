@@ -8,7 +8,6 @@ export const R60: LabBug = {
   rule: 'Figure 2, Rules for Servers, Leaders: after a refusal, decrement nextIndex and retry',
   scenario: 'raft/log/late-heartbeat',
   expected: ['agreement'],
-  hint: 'every rejection must move nextIndex back, however many entries conflict',
   patches: [
     {
       file: 'raft/append-entries.ts',

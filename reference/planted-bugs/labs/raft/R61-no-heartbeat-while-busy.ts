@@ -8,7 +8,6 @@ export const R61: LabBug = {
   rule: 'Figure 2, Rules for Servers, Leaders: repeat heartbeats to prevent election timeouts',
   scenario: 'raft/log/start-in-flight',
   expected: ['term stability'],
-  hint: 'send heartbeats periodically, without waiting for earlier RPCs to return: a reply may take seconds',
   patches: [
     {
       file: 'raft/leader.ts',

@@ -8,7 +8,6 @@ export const R62: LabBug = {
   rule: 'Figure 2, AppendEntries, receiver 4: append any new entries not already in the log',
   scenario: 'raft/snapshots/follower-trims-first',
   expected: ['followers catch up'],
-  hint: 'if prevLogIndex falls within your snapshot, skip the entries that it covers and append the rest, or tell the leader where your log begins',
   patches: [
     {
       file: 'raft/append-entries.ts',

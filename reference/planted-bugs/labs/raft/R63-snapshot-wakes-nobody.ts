@@ -8,7 +8,6 @@ export const R63: LabBug = {
   rule: 'Figure 13, receiver 8: reset the state machine using the snapshot',
   scenario: 'raft/snapshots/vote-after-snapshot',
   expected: ['followers catch up'],
-  hint: 'wake the applier when a snapshot arrives: no further commit may follow',
   patches: [
     {
       file: 'raft/install-snapshot.ts',

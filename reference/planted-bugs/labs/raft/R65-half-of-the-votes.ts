@@ -8,7 +8,6 @@ export const R65: LabBug = {
   rule: 'Raft §5.2: a candidate needs votes from a majority of the servers',
   scenario: 'raft/election/one-voter',
   expected: ['leader needs a majority'],
-  hint: 'a majority is more than half of the servers: three of four',
   patches: [
     {
       file: 'raft/server.ts',

@@ -8,7 +8,6 @@ export const R66: LabBug = {
   rule: 'Raft §5.3: an entry is committed when a majority of the servers has it',
   scenario: 'raft/log/one-follower',
   expected: ['commit needs a majority'],
-  hint: 'a majority is more than half of the servers: three of four',
   patches: [
     {
       file: 'raft/leader.ts',

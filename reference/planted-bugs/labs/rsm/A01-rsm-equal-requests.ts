@@ -8,7 +8,6 @@ export const A01: LabBug = {
   rule: 'equal requests are different submissions (replicated state machine lab)',
   scenario: 'rsm/index-reuse',
   expected: ['every submission has its own result'],
-  hint: 'give every submitted request a unique id and compare it with the entry’s: another entry may be at your index, even with an identical request',
   patches: [
     {
       file: 'rsm/replicated-state-machine.ts',

@@ -8,7 +8,6 @@ export const A02: LabBug = {
   rule: 'a deposed leader may never see the fate of its entries (replicated state machine lab)',
   scenario: 'rsm/leader-partition',
   expected: ['submissions return'],
-  hint: 'check periodically whether the term has changed or this server has stepped down, and fail the waiting requests of earlier terms',
   patches: [
     {
       file: 'rsm/replicated-state-machine.ts',

@@ -8,7 +8,6 @@ export const A04: LabBug = {
   rule: 'every replica carries out every request (replicated state machine lab)',
   scenario: 'rsm/basic',
   expected: ['replicas agree'],
-  hint: 'call doOp() for every entry that Raft delivers: followers have no waiting requests, but must have the same state',
   patches: [
     {
       file: 'rsm/replicated-state-machine.ts',

@@ -8,7 +8,6 @@ export const A05: LabBug = {
   rule: 'the snapshot is the state before the first entry in the log (replicated state machine lab)',
   scenario: 'kvraft1/snapshots/snapshot',
   expected: ['acknowledged writes last', 'replicas agree', 'every submission has its own result'],
-  hint: 'read the snapshot when the replica starts, and restore it before Raft delivers the first entry',
   patches: [
     {
       file: 'rsm/replicated-state-machine.ts',

@@ -8,7 +8,6 @@ export const A06: LabBug = {
   rule: 'the state is replaced by that of the snapshot (Raft §7)',
   scenario: 'kvraft1/snapshots/overtaken-by-snapshot',
   expected: ['replicas agree'],
-  hint: 'restore every snapshot that Raft delivers: the entries that it covers are never delivered',
   patches: [
     {
       file: 'rsm/replicated-state-machine.ts',

@@ -8,7 +8,6 @@ export const A07: LabBug = {
   rule: 'doOp is called when the entry has been committed (replicated state machine lab)',
   scenario: 'rsm/leader-partition',
   expected: ['every submission has its own result', 'replicas agree'],
-  hint: 'start() only appends the request to the log: wait until Raft delivers it, and return what doOp() returns then',
   patches: [
     {
       file: 'rsm.ts',

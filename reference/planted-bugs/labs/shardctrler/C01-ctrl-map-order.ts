@@ -8,7 +8,6 @@ export const C01: LabBug = {
   rule: 'all replicas go through the same states (Raft §2)',
   scenario: 'shardctrler/same-config-on-servers',
   expected: ['replica agreement'],
-  hint: 'assign the shards in the same order on every replica: sort the gids, and never rely on map iteration order',
   patches: [
     {
       file: 'shardctrler/configurations.ts',

@@ -8,7 +8,6 @@ export const C04: LabBug = {
   rule: 'without groups every shard is at gid 0 (shard controller lab)',
   scenario: 'shardctrler/more-groups-than-shards',
   expected: ['every shard is served'],
-  hint: 'assign every shard to gid 0 when the last group leaves: nobody is there to serve it',
   patches: [
     {
       file: 'shardctrler/rebalance.ts',

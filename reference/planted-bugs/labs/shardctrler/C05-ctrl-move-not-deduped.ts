@@ -8,7 +8,6 @@ export const C05: LabBug = {
   rule: 'each change makes one configuration',
   scenario: 'shardctrler/late-copies',
   expected: ['exactly once', 'exact placement'],
-  hint: 'look for duplicates of moves too, not of joins and leaves alone: a late copy would undo later changes',
   patches: [
     {
       file: 'shardctrler/ctrler-machine.ts',

@@ -8,7 +8,6 @@ export const C06: LabBug = {
   rule: 'duplicate detection is part of the replicated state',
   scenario: 'shardctrler/retry-after-restore',
   expected: ['exactly once'],
-  hint: 'keep the duplicate table in the snapshot: a clerk may retry after all servers have restarted',
   patches: [
     {
       file: 'shardctrler/ctrler-machine.ts',

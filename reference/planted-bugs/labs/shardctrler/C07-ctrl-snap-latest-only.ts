@@ -8,7 +8,6 @@ export const C07: LabBug = {
   rule: 'every configuration can be read for ever (shard controller lab)',
   scenario: 'shardctrler/retry-after-restore',
   expected: ['immutable history', 'exactly once'],
-  hint: 'keep all configurations in the snapshot, not only the latest: each can be queried by its number forever',
   patches: [
     {
       file: 'shardctrler/ctrler-machine.ts',

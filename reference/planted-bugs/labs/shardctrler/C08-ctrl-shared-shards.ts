@@ -8,7 +8,6 @@ export const C08: LabBug = {
   rule: 'configurations never change once made',
   scenario: 'shardctrler/move',
   expected: ['immutable history'],
-  hint: 'make every configuration from a deep copy of the previous one: shared data changes old configurations too',
   patches: [
     {
       file: 'shardctrler/configurations.ts',

@@ -8,7 +8,6 @@ export const C09: LabBug = {
   rule: 'such a query is for the latest configuration (shard controller lab)',
   scenario: 'shardctrler/historical-queries',
   expected: ['queries beyond the latest'],
-  hint: 'answer a query for −1, or for a number that does not exist yet, with the latest configuration',
   patches: [
     {
       file: 'shardctrler/ctrler-machine.ts',

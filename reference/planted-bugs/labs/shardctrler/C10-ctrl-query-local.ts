@@ -8,7 +8,6 @@ export const C10: LabBug = {
   rule: 'a server knows that it still leads only when a majority has said so since (lecture 7)',
   scenario: 'shardctrler/stale-leader',
   expected: ['linearizability of queries'],
-  hint: 'put every query through the log, one by number too: a server that was deposed or lags behind lacks configurations',
   patches: [
     {
       file: 'shardctrler/server.ts',

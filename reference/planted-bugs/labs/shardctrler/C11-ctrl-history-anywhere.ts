@@ -8,7 +8,6 @@ export const C11: LabBug = {
   rule: 'a follower may lack the configuration',
   scenario: 'shardctrler/historical-queries',
   expected: ['immutable history'],
-  hint: 'put every query through the log, one by number too: a server that was deposed or lags behind lacks configurations',
   patches: [
     {
       file: 'shardctrler/server.ts',

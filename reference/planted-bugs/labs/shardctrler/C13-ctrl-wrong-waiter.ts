@@ -8,7 +8,6 @@ export const C13: LabBug = {
   rule: 'an index may be used again by another leader (Raft §5.3)',
   scenario: 'shardctrler/deposed-leader',
   expected: ['commit before reply', 'exactly once', 'administration'],
-  hint: 'answer a change only when its own entry is applied: another leader may have put something else at its index',
   patches: [
     {
       file: 'rsm/replicated-state-machine.ts',

@@ -8,7 +8,6 @@ export const C14: LabBug = {
   rule: 'a move assigns one shard and nothing else (shard controller lab)',
   scenario: 'shardctrler/move',
   expected: ['exact placement'],
-  hint: 'assign the one shard that a move names, and leave the others where they are: a move does not rebalance',
   patches: [
     {
       file: 'shardctrler/configurations.ts',

@@ -8,7 +8,6 @@ export const C15: LabBug = {
   rule: 'with more groups than shards some have none',
   scenario: 'shardctrler/more-groups-than-shards',
   expected: ['balance', 'every shard is served'],
-  hint: 'think of more groups than shards: some groups have no shard then, and no shard may be left without a group',
   patches: [
     {
       file: 'shardctrler/rebalance.ts',

@@ -8,7 +8,6 @@ export const C16: LabBug = {
   rule: 'join and leave take any number of groups (shard controller lab)',
   scenario: 'shardctrler/multi-leave-join',
   expected: ['membership'],
-  hint: 'take every group that a join or a leave names: both may name several at once',
   patches: [
     {
       file: 'shardctrler/configurations.ts',

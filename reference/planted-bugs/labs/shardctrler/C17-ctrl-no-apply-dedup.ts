@@ -8,7 +8,6 @@ export const C17: LabBug = {
   rule: 'a retry may be in the log twice (Raft §8)',
   scenario: 'shardctrler/duplicated-requests',
   expected: ['exactly once'],
-  hint: 'look for duplicates when an entry is applied, not only when its request comes in: a retry may be in the log twice',
   patches: [
     {
       file: 'shardctrler/ctrler-machine.ts',

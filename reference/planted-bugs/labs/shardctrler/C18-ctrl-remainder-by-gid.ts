@@ -8,7 +8,6 @@ export const C18: LabBug = {
   rule: 'a change moves as few shards as balance allows (shard controller lab)',
   scenario: 'shardctrler/minimal-transfers-after-multijoins',
   expected: ['minimal transfer'],
-  hint: 'start from the current assignment: move only the shards of groups that left, and those beyond a group’s share',
   patches: [
     {
       file: 'shardctrler/rebalance.ts',

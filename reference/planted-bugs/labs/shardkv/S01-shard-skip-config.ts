@@ -8,7 +8,6 @@ export const S01: LabBug = {
   rule: 'configurations are taken one by one, in order (sharding lab)',
   scenario: 'shardkv/config-burst',
   expected: ['progress', 'acknowledged writes last', 'no stale reads'],
-  hint: 'take configurations one at a time, each only after all shards of the previous one have arrived: a shard must arrive before it can move on',
   patches: [
     {
       file: 'shardkv/shard-machine.ts',

@@ -8,7 +8,6 @@ export const S02: LabBug = {
   rule: 'all replicas of a group change hands at the same point of the log (sharding lab)',
   scenario: 'shardkv/leader-change-after-config',
   expected: ['no stale reads', 'acknowledged writes last', 'progress'],
-  hint: 'put each new configuration into the log: all replicas must switch at the same point, and the next leader must know about it',
   patches: [
     {
       file: 'shardkv/reconfiguration.ts',

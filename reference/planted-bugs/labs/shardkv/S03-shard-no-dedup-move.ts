@@ -8,7 +8,6 @@ export const S03: LabBug = {
   rule: 'a retry may reach the next owner (sharding lab)',
   scenario: 'shardkv/retry-at-new-owner',
   expected: ['exactly once'],
-  hint: 'migrate a shard together with its duplicate table, and let a clerk reuse the request number when it retries at another group',
   patches: [
     {
       file: 'shardkv/handover.ts',

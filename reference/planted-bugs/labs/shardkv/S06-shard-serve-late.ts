@@ -8,7 +8,6 @@ export const S06: LabBug = {
   rule: 'an entry behind the configuration belongs to the new owner (sharding lab)',
   scenario: 'shardkv/writes-during-handover',
   expected: ['acknowledged writes last', 'no stale reads'],
-  hint: 'decide whether a shard is served when an entry is applied, not when its request comes in: the configuration may have changed in between',
   patches: [
     {
       file: 'shardkv/shard-machine.ts',

@@ -8,7 +8,6 @@ export const S08: LabBug = {
   rule: 'a shard is never nowhere: the old owner keeps it until the new one has committed it',
   scenario: 'shardkv/receiver-cut-off',
   expected: ['safe handover', 'acknowledged writes last', 'progress'],
-  hint: 'acknowledge a shard only when its log entry is applied: a leader that has only called start() may lose it, and the old owner deletes its copy',
   patches: [
     {
       file: 'shardkv/handover.ts',

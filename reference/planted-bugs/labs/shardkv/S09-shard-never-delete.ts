@@ -8,7 +8,6 @@ export const S09: LabBug = {
   rule: 'a group keeps nothing of what it has handed over (sharding lab, challenge 1)',
   scenario: 'shardkv/challenge-1-delete',
   expected: ['shards are deleted'],
-  hint: 'delete a shard and its duplicate table through the log once the new owner has acknowledged it',
   patches: [
     {
       file: 'shardkv/handover.ts',

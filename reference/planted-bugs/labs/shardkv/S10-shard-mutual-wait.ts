@@ -8,7 +8,6 @@ export const S10: LabBug = {
   rule: 'groups must not wait for each other in a circle',
   scenario: 'shardkv/crossing-handovers',
   expected: ['progress'],
-  hint: 'keep accepting shards while others still have to be sent: two groups that wait for each other deadlock',
   patches: [
     {
       file: 'shardkv/handover.ts',

@@ -8,7 +8,6 @@ export const S11: LabBug = {
   rule: 'a migration delays only the shards that it moves (sharding lab, challenge 2)',
   scenario: 'shardkv/challenge-2-partial',
   expected: ['unaffected shards stay available'],
-  hint: 'keep a state per shard: those that stay are served while others are migrating',
   patches: [
     {
       file: 'shardkv/shard-machine.ts',

@@ -8,7 +8,6 @@ export const S12: LabBug = {
   rule: 'a leader commits what earlier terms left only together with an entry of its own (Raft §5.4.2)',
   scenario: 'shardkv/restart-after-handover',
   expected: ['progress'],
-  hint: 'a new leader must commit an entry of its own term: what it inherited stays uncommitted until then (Raft §5.4.2)',
   patches: [
     {
       file: 'shardkv/reconfiguration.ts',

@@ -8,7 +8,6 @@ export const S13: LabBug = {
   rule: 'a shard changes hands once in a configuration',
   scenario: 'shardkv/late-copies',
   expected: ['acknowledged writes last', 'no stale reads'],
-  hint: 'install a shard only if it belongs to the current configuration and is still missing: a late duplicate is older than the writes since',
   patches: [
     {
       file: 'shardkv/shard-machine.ts',

@@ -8,7 +8,6 @@ export const S14: LabBug = {
   rule: 'what was refused has not been applied',
   scenario: 'shardkv/refused-at-apply',
   expected: ['acknowledged writes last', 'commit before reply'],
-  hint: 'record an operation as done only when it takes effect: a rejected operation has not been executed',
   patches: [
     {
       file: 'shardkv/shard-machine.ts',

@@ -8,7 +8,6 @@ export const S15: LabBug = {
   rule: 'only the old owner has the data',
   scenario: 'shardkv/absent-giver',
   expected: ['safe handover', 'no stale reads', 'acknowledged writes last'],
-  hint: 'serve a shard only after its data has arrived, however long that takes: nobody else has it',
   patches: [
     {
       file: 'shardkv/shard-machine.ts',

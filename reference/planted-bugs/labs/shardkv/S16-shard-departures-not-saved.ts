@@ -8,7 +8,6 @@ export const S16: LabBug = {
   rule: 'a snapshot holds the whole state (Raft §7)',
   scenario: 'shardkv/unaffected-giver',
   expected: ['progress', 'acknowledged writes last'],
-  hint: 'keep shards that still have to be migrated in the snapshot: after a restart nobody else has them',
   patches: [
     {
       file: 'shardkv/shard-machine.ts',

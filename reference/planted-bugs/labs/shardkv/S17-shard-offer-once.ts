@@ -8,7 +8,6 @@ export const S17: LabBug = {
   rule: 'messages are lost, and servers are down',
   scenario: 'shardkv/miss-change',
   expected: ['progress'],
-  hint: 'send a shard until its new owner confirms that it has it, and delete it only then: messages get lost, and a reply may be a rejection',
   patches: [
     {
       file: 'shardkv/handover.ts',

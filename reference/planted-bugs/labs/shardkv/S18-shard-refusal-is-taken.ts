@@ -8,7 +8,6 @@ export const S18: LabBug = {
   rule: 'only a committed copy is safe',
   scenario: 'shardkv/config-burst',
   expected: ['progress', 'acknowledged writes last'],
-  hint: 'send a shard until its new owner confirms that it has it, and delete it only then: messages get lost, and a reply may be a rejection',
   patches: [
     {
       file: 'shardkv/handover.ts',

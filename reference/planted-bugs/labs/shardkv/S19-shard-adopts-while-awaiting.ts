@@ -8,7 +8,6 @@ export const S19: LabBug = {
   rule: 'a shard to give away later must have arrived first',
   scenario: 'shardkv/config-burst',
   expected: ['progress', 'acknowledged writes last', 'no stale reads'],
-  hint: 'take configurations one at a time, each only after all shards of the previous one have arrived: a shard must arrive before it can move on',
   patches: [
     {
       file: 'shardkv/shard-machine.ts',

@@ -8,7 +8,6 @@ export const S20: LabBug = {
   rule: 'all attempts at one operation carry one number',
   scenario: 'shardkv/retry-at-new-owner',
   expected: ['exactly once'],
-  hint: 'migrate a shard together with its duplicate table, and let a clerk reuse the request number when it retries at another group',
   patches: [
     {
       file: 'shardkv/clerk.ts',

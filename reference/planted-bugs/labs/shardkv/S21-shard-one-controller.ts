@@ -8,7 +8,6 @@ export const S21: LabBug = {
   rule: 'any server may fail',
   scenario: 'shardkv/controller-faults',
   expected: ['progress'],
-  hint: 'give every controller clerk, in groups and in clients, all of the controller’s servers: any of them may fail',
   patches: [
     {
       file: 'shardkv/server.ts',

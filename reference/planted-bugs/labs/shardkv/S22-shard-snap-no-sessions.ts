@@ -8,7 +8,6 @@ export const S22: LabBug = {
   rule: 'sharding lab: the snapshot holds the whole state of the service; a request is applied at most once',
   scenario: 'shardkv/retry-after-restore',
   expected: ['exactly once'],
-  hint: 'duplicate detection is part of a shard, in the snapshot too: a client may try again after all servers have restarted',
   patches: [
     {
       file: 'shardkv/shard-machine.ts',

@@ -8,7 +8,6 @@ export const S23: LabBug = {
   rule: 'a shard is served by one group at a time: the new owner may have taken writes before its confirmation arrives',
   scenario: 'shardkv/old-owner',
   expected: ['no stale reads', 'shards are spread'],
-  hint: 'stop serving a shard at the log entry that gives it away, gets included: the new owner takes writes before you hear from it',
   patches: [
     {
       file: 'shardkv/server.ts',

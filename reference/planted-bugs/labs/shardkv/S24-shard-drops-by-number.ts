@@ -8,7 +8,6 @@ export const S24: LabBug = {
   rule: 'a confirmation is for one move of a shard: the shard may have come back and left again since',
   scenario: 'shardkv/away-again',
   expected: ['progress', 'acknowledged writes last'],
-  hint: 'identify an acknowledgment by shard and configuration number: the shard may have come back and left again since',
   patches: [
     {
       file: 'shardkv/shard-machine.ts',

@@ -8,7 +8,6 @@ export const S25: LabBug = {
   rule: 'the copy of an earlier configuration lacks what was written since',
   scenario: 'shardkv/outdated-copy',
   expected: ['acknowledged writes last', 'no stale reads', 'exactly once'],
-  hint: 'install a shard only if it belongs to the current configuration and is still missing: a late duplicate is older than the writes since',
   patches: [
     {
       file: 'shardkv/shard-machine.ts',

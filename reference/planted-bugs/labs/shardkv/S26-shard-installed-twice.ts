@@ -8,7 +8,6 @@ export const S26: LabBug = {
   rule: 'a new leader has not applied all that its log holds: the shard may be in there, with writes behind it',
   scenario: 'shardkv/offered-to-new-leader',
   expected: ['acknowledged writes last', 'no stale reads'],
-  hint: 'install a shard only if it is still missing when its entry is applied: after a restart it may be in the log twice, with writes in between',
   patches: [
     {
       file: 'shardkv/shard-machine.ts',

@@ -8,7 +8,6 @@ export const S27: LabBug = {
   rule: 'a new leader has not applied all that its log holds: later configurations may be in there already',
   scenario: 'shardkv/config-again',
   expected: ['acknowledged writes last', 'no stale reads', 'progress', 'exactly once'],
-  hint: 'adopt a configuration only if it is the next one when its entry is applied: a new leader may put an old one into the log again',
   patches: [
     {
       file: 'shardkv/shard-machine.ts',

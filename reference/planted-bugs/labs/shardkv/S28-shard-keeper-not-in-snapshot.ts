@@ -8,7 +8,6 @@ export const S28: LabBug = {
   rule: 'a snapshot holds the whole state that the log has made (Raft §7)',
   scenario: 'shardkv/restart-after-handover',
   expected: ['acknowledged writes last', 'no stale reads'],
-  hint: 'put into the snapshot which group had each shard last: a configuration without groups does not tell',
   patches: [
     {
       file: 'shardkv/shard-machine.ts',

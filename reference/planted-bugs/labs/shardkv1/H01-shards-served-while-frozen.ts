@@ -8,7 +8,6 @@ export const H01: LabBug = {
   rule: 'from the freeze on nothing changes in the shard (sharding lab)',
   scenario: 'shardkv1/groups/many-concurrent-clerk-reliable',
   expected: ['acknowledged writes last', 'no stale reads', 'one writer per version', 'whole values'],
-  hint: 'reject gets and puts for a frozen shard with ErrWrongGroup, starting at the log entry that freezes it',
   patches: [
     {
       file: 'shardkv1/shard-table.ts',

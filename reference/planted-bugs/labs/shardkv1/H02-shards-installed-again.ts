@@ -8,7 +8,6 @@ export const H02: LabBug = {
   rule: 'controllers may repeat a step (sharding lab)',
   scenario: 'shardkv1/groups/late-steps',
   expected: ['acknowledged writes last', 'no stale reads', 'one writer per version', 'whole values', 'right errors'],
-  hint: 'remember the number of the change that brought the shard: installing it again for the same change does nothing',
   patches: [
     {
       file: 'shardkv1/shard-table.ts',

@@ -8,7 +8,6 @@ export const H03: LabBug = {
   rule: 'the old owner keeps the shard until the new one has committed it (sharding lab)',
   scenario: 'shardkv1/concurrent/partition-controller-join',
   expected: ['acknowledged writes last', 'no stale reads'],
-  hint: 'install first, and delete when that is confirmed: the controller may be gone between the two',
   patches: [
     {
       file: 'shardkv1/controller.ts',

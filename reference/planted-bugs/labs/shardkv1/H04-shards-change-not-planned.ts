@@ -8,7 +8,6 @@ export const H04: LabBug = {
   rule: 'a new controller finishes the change that another has begun (sharding lab)',
   scenario: 'shardkv1/recovery/recover-ctrler',
   expected: ['changes are made'],
-  hint: 'store the next configuration under a key of its own before the first shard is frozen, and let initController look there',
   patches: [
     {
       file: 'shardkv1/controller.ts',

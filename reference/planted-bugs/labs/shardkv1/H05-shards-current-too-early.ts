@@ -8,7 +8,6 @@ export const H05: LabBug = {
   rule: 'a configuration is current when its shards are in place (sharding lab)',
   scenario: 'shardkv1/recovery/recover-ctrler',
   expected: ['progress'],
-  hint: 'move the shards first: a new controller assumes that the current configuration is complete',
   patches: [
     {
       file: 'shardkv1/controller.ts',

@@ -8,7 +8,6 @@ export const H06: LabBug = {
   rule: 'a group refuses the steps of earlier changes (sharding lab)',
   scenario: 'shardkv1/groups/late-steps',
   expected: ['progress', 'changes end'],
-  hint: 'compare the number with that of the latest change that the group has seen for the shard, and refuse an older one',
   patches: [
     {
       file: 'shardkv1/shard-table.ts',

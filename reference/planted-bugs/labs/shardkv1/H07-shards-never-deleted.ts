@@ -8,7 +8,6 @@ export const H07: LabBug = {
   rule: 'after the handover the old owner deletes the shard (sharding lab)',
   scenario: 'shardkv1/groups/delete-basic',
   expected: ['shards are deleted'],
-  hint: 'the controller tells the old owner to delete the shard when the new one has it',
   patches: [
     {
       file: 'shardkv1/shard-table.ts',

@@ -8,7 +8,6 @@ export const H08: LabBug = {
   rule: 'a change moves all its shards (sharding lab)',
   scenario: 'shardkv1/recovery/join-leave',
   expected: ['a change moves all its shards'],
-  hint: 'retry until the group replies: otherwise its shards are lost in the new configuration',
   patches: [
     {
       file: 'shardkv1/controller.ts',

@@ -8,7 +8,6 @@ export const H09: LabBug = {
   rule: 'one plan for each number: the first that is stored (sharding lab)',
   scenario: 'shardkv1/concurrent/concurrent-reliable',
   expected: ['acknowledged writes last', 'no stale reads', 'whole values', 'right errors', 'progress', 'changes end'],
-  hint: 'check whether a next configuration with this number is already stored, and store yours only with the version that you read',
   patches: [
     {
       file: 'shardkv1/controller.ts',

@@ -8,7 +8,6 @@ export const H10: LabBug = {
   rule: 'a migration delays only the shards that it moves (sharding lab)',
   scenario: 'shardkv1/groups/progress-join',
   expected: ['unaffected shards stay available'],
-  hint: 'keep a state per shard: those that stay are served while others are migrating',
   patches: [
     {
       file: 'shardkv1/shard-table.ts',

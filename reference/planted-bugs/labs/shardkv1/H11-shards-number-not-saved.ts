@@ -8,7 +8,6 @@ export const H11: LabBug = {
   rule: 'a snapshot holds the whole state that the log has made (Raft §7)',
   scenario: 'shardkv1/concurrent/partition-controller-join',
   expected: ['acknowledged writes last', 'no stale reads', 'one writer per version', 'progress'],
-  hint: 'put the number of each shard’s latest change into the snapshot; in Go its field needs a capital letter',
   patches: [
     {
       file: 'shardkv1/shard-table.ts',
