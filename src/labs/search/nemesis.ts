@@ -206,7 +206,7 @@ export class Nemesis {
       const trigger = await triggers.next(kind, kind === undefined ? random.between(0, paceMs) : waitMs);
       if (isOver()) return;
       if (random.chance(0.5)) work?.(trigger);
-      if (random.chance(0.3)) await this.#cluster.elapse(random.between(0, 6));
+      if (random.chance(0.2)) await this.#cluster.elapse(random.between(0, 6));
       this.#endSome(endShare);
       if (random.chance(releaseShare)) this.#release(trigger);
       if (strikes.length > 0 && random.chance(0.8)) {
@@ -214,7 +214,7 @@ export class Nemesis {
         if (end !== undefined) this.#active.push(end);
       }
       if (random.chance(0.5)) work?.(trigger);
-      await triggers.next(undefined, random.between(0, paceMs) * random.float());
+      if (random.chance(0.6)) await triggers.next(undefined, random.between(0, paceMs) * random.float());
     }
   }
 
@@ -264,13 +264,13 @@ export class Nemesis {
     const random = this.#random;
     const servers = this.#servers;
     const groupOf = (node: SimNode) => this.#groups.find((each) => each.servers.includes(node));
-    const involved = [trigger?.node, trigger?.node, trigger?.rpc?.from, trigger?.rpc?.to].filter(
+    const involved = [trigger?.node, trigger?.node, trigger?.node, trigger?.rpc?.from, trigger?.rpc?.to].filter(
       (each): each is SimNode => each !== undefined && servers.includes(each),
     );
     const anyone = random.pick(servers);
     const near = involved.length > 0 ? random.pick(involved) : undefined;
     const leader = groupOf(near ?? anyone)?.leader;
-    const drawn = random.pick([near, near, near ?? leader, leader, anyone]) ?? anyone;
+    const drawn = random.pick([near, near, near, near ?? leader, leader, anyone]) ?? anyone;
     const group = groupOf(drawn);
     const followers = this.#sparesLeaders && drawn === group?.leader ? group.others(drawn) : [];
     const node = followers.length === 0 ? drawn : near && followers.includes(near) ? near : random.pick(followers);

@@ -10,7 +10,7 @@ const CAMPAIGN_MS = 2_000;
 const REPLY_MS = 10;
 const REPLICATION_MS = 250;
 /** The clock rate of the servers that are not to be elected, so that their terms do not run away. */
-const SLOW = 0.25;
+export const SLOW = 0.25;
 
 export interface RiggingOptions {
   random: RandomStream;
@@ -47,7 +47,7 @@ export class RiggedElections implements Observer {
       if (isOver()) return;
       if (!(await this.#elect(candidate, meanwhile))) continue;
       this.#leaders.push(candidate);
-      for (let moves = random.int(1, 2); moves > 0; moves--) await this.#lead(candidate, meanwhile);
+      for (let moves = random.int(1, 2); moves > 0 && !isOver(); moves--) await this.#lead(candidate, meanwhile);
       return;
     }
   }
@@ -112,7 +112,7 @@ export class RiggedElections implements Observer {
     this.#open(leader, reached);
     if (random.chance(0.5)) this.#cutOff = { from: leader, at: (rpc) => triggers.hasPayload(rpc), isCandidate: false };
     meanwhile(leader);
-    await group.elapse(reached.length === 0 ? REPLY_MS : REPLICATION_MS);
+    await triggers.next(undefined, reached.length === 0 ? REPLY_MS : REPLICATION_MS);
     this.#cutOff = undefined;
   }
 

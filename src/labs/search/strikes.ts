@@ -80,7 +80,7 @@ export const CRASHING: Readonly<Record<string, Strike>> = {
   },
   'crash between effects'({ group, random, node }) {
     const after = random.pick(['send', 'reply', 'persist', 'persist', 'apply'] as const);
-    group?.crashAfter(node, after, { skip: random.int(0, 2), withinMs: CRASH_POINT_MS });
+    group?.crashAfter(node, after, { skip: random.pick([0, 0, 0, 1, 2]), withinMs: CRASH_POINT_MS });
     return undefined;
   },
 };

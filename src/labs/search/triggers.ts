@@ -16,7 +16,7 @@ export interface Trigger {
 /** A program can invent any number of method names. */
 const KINDS_MAX = 200;
 /** The first times of a kind are rare enough to end any wait. */
-const NOVEL_TIMES = 2;
+const NOVEL_TIMES = 3;
 const NOVEL_SHARE = 0.3;
 /** A request that is longer than the shortest of its method by so many characters carries data. */
 const PAYLOAD_CHARS = 16;
