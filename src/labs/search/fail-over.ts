@@ -12,6 +12,8 @@ export interface FailOverOptions {
 }
 
 const REPLIES_MAX = 200;
+/** Most handlers give up their request in this time. */
+const LONG_PAUSE_MS = 3_000;
 const ELECTION_MS = 2_000;
 /** A client finds the leader in this time. */
 const REQUEST_MS = 150;
@@ -73,5 +75,5 @@ function interceptReplies(group: ServerGroup, action: 'drop' | 'delay', { id }: 
 }
 
 function pause(group: ServerGroup, random: RandomStream): Promise<void> {
-  return group.elapse(random.between(0, random.pick([20, 150, 400])));
+  return group.elapse(random.between(0, random.chance(0.06) ? LONG_PAUSE_MS : random.pick([20, 150, 400])));
 }

@@ -6,6 +6,7 @@ import { repair } from '../servers/repair.ts';
 import { ruleWatchOf } from '../servers/rules/rule-watch.ts';
 import type { ServerGroup } from '../servers/server-group.ts';
 import { Draws } from './draws.ts';
+import { type FailOverOptions, failOver } from './fail-over.ts';
 import { RiggedElections } from './rigged-elections.ts';
 import type { Aim, Strike } from './strike.ts';
 import {
@@ -108,6 +109,13 @@ export class Nemesis {
     this.#isDisturbing = true;
     if (disturbsNetwork) this.#drawNetwork(isRigged);
     await (isRigged ? this.#rigElections(round, isOver) : this.#strike(round, isOver));
+    this.#isDisturbing = false;
+  }
+
+  /** Deposes a group's leader while its entries are in flight. */
+  async failOver(group: ServerGroup, work: FailOverOptions['work']): Promise<void> {
+    this.#isDisturbing = true;
+    await failOver(group, { random: this.#random, triggers: this.triggers, work });
     this.#isDisturbing = false;
   }
 

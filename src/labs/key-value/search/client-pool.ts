@@ -166,7 +166,7 @@ export class ClientPool<Client extends { readonly node: SimNode }> implements Ob
     this.#leaving.delete(from);
     const { servers } = this.#options;
     const { random } = this.#draws;
-    const mostMs = random.pick(servers.length > 1 ? [200, 1_000, 60_000, 60_000] : [20, 200, 1_000]);
+    const mostMs = random.pick(servers.length > 1 ? [200, 1_000, 60_000, 60_000] : [20, 200, 1_000, 5_000]);
     const repairs = [this.#cluster.cut(servers, [from]), this.#cluster.cut([from], servers)];
     this.#away++;
     this.#during(random.between(0, mostMs), () => {

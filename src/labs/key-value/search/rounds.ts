@@ -1,6 +1,5 @@
 import type { Draws } from '../../search/draws.ts';
 import { expectLeaderStays } from '../../search/expect-leader-stays.ts';
-import { failOver } from '../../search/fail-over.ts';
 import type { Nemesis } from '../../search/nemesis.ts';
 import type { Trigger } from '../../search/triggers.ts';
 import type { Cluster } from '../../servers/cluster.ts';
@@ -31,6 +30,8 @@ export interface ReplicatedLoad extends Load {
 
 /** Some clerks of the tests wait 30 s for a call, and most of that must be left when the faults are over. */
 const ROUND_MS = 6_000;
+/** No further round begins after so many events: some clerks retry without a pause. */
+const RUN_EVENTS = 2_000;
 const QUIET_MS = 400;
 
 /** Lets the nemesis and the clients work for so many events. */
@@ -53,11 +54,14 @@ export async function playRounds(
   { load, draws: { random } }: { load: ReplicatedLoad; draws: Draws },
 ): Promise<void> {
   const minority = () => random.shuffled(group.servers).slice(0, Math.floor((group.servers.length - 1) / 2));
-  const failOverOptions = { random, triggers: nemesis.triggers, work: load.work.bind(load) };
+  const repeats = (share: number) => random.chance(share) && nemesis.spent < RUN_EVENTS;
   if (random.chance(0.7)) await group.watch.until(() => group.leader !== undefined, 2_000);
-  for (let rounds = random.pick([1, 1, 2, 3]); rounds > 0; rounds--) {
+  do {
     if (random.chance(0.5)) await disturb(group, nemesis, { load, events: random.pick([150, 300, 700]) });
-    else for (let times = random.int(1, 2); times > 0; times--) await failOver(group, failOverOptions);
+    else {
+      await nemesis.failOver(group, (trigger) => load.work(trigger));
+      if (repeats(0.5)) await nemesis.failOver(group, (trigger) => load.work(trigger));
+    }
     await nemesis.heal();
     // The log moves on, perhaps into a snapshot, before the retries of the disconnected clients arrive.
     const isOvertaken = random.chance(0.7) && (await load.overtake?.());
@@ -67,7 +71,7 @@ export async function playRounds(
     await load.expectReturned();
     await load.verify();
     group.restart(...group.others(...group.running));
-  }
+  } while (repeats(0.55));
   await load.commit();
   await expectKeptUp(group);
   // Servers that the harness cannot see applying may not have heard from the leader yet.

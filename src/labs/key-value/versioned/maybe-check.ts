@@ -1,7 +1,10 @@
+import { drawsHolds } from '../../../harness/holds.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
+import { EVENT, type NodeEvent } from '../../../harness/nodes/protocol.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
-import { type Clock, evidence } from '../../lab-test/evidence.ts';
+import type { World } from '../../../harness/world.ts';
+import { evidence } from '../../lab-test/evidence.ts';
 import { PropertyViolated } from '../../lab-test/failure.ts';
 import { knownOutcome } from './properties.ts';
 
@@ -10,41 +13,57 @@ interface Attempts {
   requests: number;
   readonly methods: Set<string>;
   isRefused: boolean;
+  /** The first request, by the clerk's number for it. */
+  readonly first: { id: number; atMs: number };
+  secondAtMs?: number;
+  /** True if the refusal of the first request arrived at once, before any other request was sent. */
+  isCertain?: boolean;
   last?: { rpc: Rpc; event: number; value: string };
 }
 
+/** No clerk gives up on a request so soon. */
+const PROMPT_MS = 10;
 const REFUSAL = /"Err(Version|Maybe)"/;
 
 /**
- * A put returns ErrMaybe only if it was sent twice, and refused for its version. ErrMaybe fits every history, so no
+ * A put returns ErrMaybe only if it was retried without an answer, and then refused for its version. ErrMaybe fits every history, so no
  * checker minds it. Replies are judged only once a refusal has shown that they name their errors as the lab does.
  */
 export class MaybeCheck implements Observer {
-  readonly #clock: Clock;
+  readonly #world: World;
   readonly #servers: readonly SimNode[];
   readonly #clerks = new Map<SimNode, Attempts>();
   #isReadable = false;
 
-  constructor(clock: Clock, servers: readonly SimNode[]) {
-    this.#clock = clock;
+  constructor(world: World, servers: readonly SimNode[]) {
+    this.#world = world;
     this.#servers = servers;
   }
 
-  onSend({ from, method }: Rpc): void {
+  onSend({ from, method, senderRpcId }: Rpc): void {
     if (this.#servers.includes(from)) return;
-    const attempts = this.#clerks.get(from) ?? { requests: 0, methods: new Set(), isRefused: false };
+    const first = { id: senderRpcId, atMs: this.#world.nowMs };
+    const attempts = this.#clerks.get(from) ?? { requests: 0, methods: new Set(), isRefused: false, first };
     this.#clerks.set(from, attempts);
-    attempts.requests++;
+    if (++attempts.requests === 2) attempts.secondAtMs = first.atMs;
     attempts.methods.add(method);
   }
 
   onReply(rpc: Rpc, value: string): void {
     const attempts = this.#clerks.get(rpc.from);
     if (attempts === undefined) return;
-    attempts.last = { rpc, event: this.#clock.event, value };
+    attempts.last = { rpc, event: this.#world.event, value };
     if (!REFUSAL.test(value)) return;
     attempts.isRefused = true;
     this.#isReadable = true;
+  }
+
+  onStepEnd(node: SimNode, { kind, id, json }: NodeEvent): void {
+    const attempts = kind === EVENT.reply ? this.#clerks.get(node) : undefined;
+    if (attempts?.first.id !== id || !json.includes('"ErrVersion"') || drawsHolds(this.#world.variation)) return;
+    const { nowMs } = this.#world;
+    // A clerk may react to the refusal within this very step.
+    attempts.isCertain = nowMs - attempts.first.atMs <= PROMPT_MS && (attempts.secondAtMs ?? nowMs) >= nowMs;
   }
 
   onReturn(node: SimNode, _method: string, _args: string, value: string): void {
@@ -52,11 +71,12 @@ export class MaybeCheck implements Observer {
     if (attempts === undefined) return;
     this.#clerks.delete(node);
     if (value !== '"ErrMaybe"') return;
-    const { requests, methods, isRefused, last } = attempts;
+    const { requests, methods, isRefused, isCertain, last } = attempts;
     // A clerk may find out by a get that the version has moved on.
     const isUnrefused = this.#isReadable && !isRefused && methods.size === 1;
-    if (requests > 1 && !isUnrefused) return;
-    const why = requests > 1 ? 'no server replied with ErrVersion' : 'its clerk sent it only once';
+    if (requests > 1 && !isUnrefused && !isCertain) return;
+    const retried = isCertain ? 'its first request was refused' : 'no server replied with ErrVersion';
+    const why = requests > 1 ? retried : 'its clerk sent it only once';
     const reply = last && evidence('before', { node: last.rpc.to, event: last.event }, `replies to ${node.spec.name}`);
     throw new PropertyViolated(knownOutcome, {
       message: `a put returned ErrMaybe, although ${why}`,
@@ -64,7 +84,7 @@ export class MaybeCheck implements Observer {
       actual: `ErrMaybe; ${last === undefined ? 'there was no reply' : `the last reply was ${last.value.slice(0, 200)}`}`,
       evidence: [
         ...(reply === undefined ? [] : [reply]),
-        evidence('mistake', { node, event: this.#clock.event }, 'returns ErrMaybe from put'),
+        evidence('mistake', { node, event: this.#world.event }, 'returns ErrMaybe from put'),
       ],
     });
   }
