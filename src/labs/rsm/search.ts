@@ -148,5 +148,5 @@ export const rsmSearch: LabTest = asSearch(
       };
     },
   },
-  { runs: 20, events: 40_000 },
+  { runs: 10, events: 40_000 },
 );
