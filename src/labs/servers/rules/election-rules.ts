@@ -84,7 +84,7 @@ export function checkCandidate(group: GroupModel, step: Step, call: Call): void 
     return;
   }
   if (isPossible && group.has(least, tip) && blameLoss(group, step, tip)) return;
-  const truth = least === EMPTY ? 'its log has no such entry' : `its log has ${showTip(least)}`;
+  const truth = least === EMPTY ? 'its log has no such entry' : `it has acknowledged ${showTip(least)}`;
   const isTermWrong = tip.index >= least.index && tip !== EMPTY;
   const field = isTermWrong ? call.names.logTerm : call.names.index;
   group.suspect(

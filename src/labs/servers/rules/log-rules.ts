@@ -72,10 +72,12 @@ export function checkArrival(group: GroupModel, step: Step, call: Call, sizeBefo
   if (isRefused) return;
   group.reach(server, call.term, call.kind === 'snapshot' ? 0 : call.index, call.lastIndex);
   if (!(call.lastIndex < server.least.index) || call.term < server.term) return;
-  server.shorter = { call, event: step.event };
-  const hasShrunk = step.shortensLog || sizeBefore - (step.saved?.size ?? sizeBefore) >= ENTRY_CHARS_MIN;
-  if (step.saved === undefined && !step.shortensLog) return;
   const isSaved = group.isSaved(server, server.least);
+  // A server that saves its log would have saved a shorter one.
+  if (isSaved && step.saved === undefined && !step.shortensLog) return;
+  server.shorter = { call, event: step.event };
+  if (step.saved === undefined && !step.shortensLog) return;
+  const hasShrunk = step.shortensLog || sizeBefore - (step.saved?.size ?? sizeBefore) >= ENTRY_CHARS_MIN;
   // A snapshot shrinks the state, too, and so may the end of entries that were never acknowledged.
   const isOnlyCause = !step.savesSnapshot && call.kind === 'append' && group.has(server.least, server.last);
   if (isSaved === false || (isSaved === undefined && hasShrunk && isOnlyCause)) blameCut(group, step.node, true);
@@ -147,8 +149,10 @@ function checkTail(group: GroupModel, step: Step, call: Call): void {
 function blameRefusal(group: GroupModel, step: Step, call: Call): void {
   const server = group.server(step.node);
   const isCut = (server.shorter?.call.lastIndex ?? Number.NaN) < call.index;
-  if (group.isSaved(server, server.least) === true) return;
-  if (server.restartedIn > (server.leastSince?.event ?? Number.NaN)) blameRestart(group, step.node, false);
+  // A snapshot may shift the entries after it, so that the last one is still saved, but at another index.
+  if (isCut && server.shorter?.call.kind === 'snapshot') blameCut(group, step.node, true);
+  else if (group.isSaved(server, server.least) === true) server.least = EMPTY;
+  else if (server.restartedIn > (server.leastSince?.event ?? Number.NaN)) blameRestart(group, step.node, false);
   else if (isCut) blameCut(group, step.node, false);
 }
 

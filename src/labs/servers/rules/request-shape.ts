@@ -84,6 +84,8 @@ export class RequestShape {
   readonly #flags = new Map<string, { lead: number; isBoolean: boolean }>();
   readonly #first: Fields;
   #last: { fields: Fields; term: number } | undefined;
+  /** True once index 0 has stood for an empty log. A −1 or 1 in the first request meant something else then. */
+  #beginsAtZero = false;
   #requests = 0;
   #replies = 0;
 
@@ -112,9 +114,7 @@ export class RequestShape {
     for (const [indexName, misfits] of this.#tips) {
       const index = at(indexName);
       const isEmpty = index <= Math.max(0, Math.min(1, numberAt(this.#first, indexName)));
-      // A candidate has what it has applied, and a snapshot ends not far from there.
-      const distance =
-        this.kind === 'append' ? 0 : Math.max(0, applied - 1 - index) / (applied + 1) + Number(index > 1e6);
+      const distance = this.#distance(index, applied, ledTerms.size);
       misfits.add(names, (name) => {
         const fits = at(name) > 0 ? index >= 0 && isLed(at(name)) : isEmpty;
         return (fits ? unlessNamed(name, /term/i) : BREACH - 1) + distance;
@@ -126,8 +126,19 @@ export class RequestShape {
         isLed(numberAt(entry, name)) ? unlessNamed(name, /term/i) : BREACH,
       );
     }
+    const { index, logTerm } = this.meanings;
+    this.#beginsAtZero ||= numberAt(fields, index) === 0 && numberAt(fields, logTerm) <= 0;
     this.#last = { fields, term };
     return true;
+  }
+
+  /** The misfit of a field as the index, judging by the last index that the sender has applied. */
+  #distance(index: number, applied: number, noOpsMax: number): number {
+    if (this.kind === 'append') return 0;
+    const behind = Math.max(0, applied - 1 - index) / (applied + 1);
+    if (this.kind === 'vote') return behind;
+    // A program that appends no-ops may send the service's index, too, which is the smaller one.
+    return index <= 0 || (applied > 0 && index > applied + noOpsMax) ? BREACH : behind + 0.1 / index;
   }
 
   /** @param terms those of the server that replies, before and after its step. */
@@ -173,7 +184,7 @@ export class RequestShape {
       entryTerm: this.#entryTerm.best(),
       replyTerm,
       ...this.#yes(replyTerm),
-      zero: isEmpty ? numberAt(this.#first, index) : 0,
+      zero: isEmpty && !this.#beginsAtZero ? numberAt(this.#first, index) : 0,
       commitZero: numberAt(this.#first, commit) === -1 ? -1 : 0,
     };
     const names = Object.keys(meanings) as (keyof Meanings)[];
