@@ -1,16 +1,13 @@
 import type { Evidence } from '../../labs/lab-test/evidence.ts';
+import type { Focus } from '../own-code/decision.ts';
 import type { RuleName } from './hints/rules.ts';
 
 /** A step that is shown as proof of a failure. */
-export interface KeyEvent extends Evidence {
+export interface KeyEvent extends Evidence, Focus {
   /** Is its role a supposition, because no checker has said so? */
   isSupposed?: true;
   /** The rule that the step breaks; absent: the run does not show which. */
   rule?: RuleName;
-  /** The site of the statement that wrote the wrong value. */
-  site?: number;
-  /** The field of a request that the step has filled wrongly. */
-  field?: string;
   /** Is a goroutine held in the step? Then the text names the statement. */
   isHold?: true;
 }

@@ -16,6 +16,8 @@ export interface Decision {
 export interface Focus {
   site?: number;
   field?: string;
+  /** True if the step has acted on a message that it should have refused or ignored. */
+  isUnchecked?: true;
 }
 
 /** The last execution of a statement that has changed a field. */
@@ -34,6 +36,8 @@ const ROUTINE_FACTOR = 3;
 /** A condition so few statements before the one that decided is a part of the decision. */
 const NEAR_MAX = 2;
 const LITERAL_LINES_MAX = 12;
+const SOURCES_MAX = 2;
+const CHECKS_MAX = 4;
 
 /**
  * The condition that led to a step's main change. A refusal is a decision, too: so it is the condition of a handler's early
@@ -42,7 +46,10 @@ const LITERAL_LINES_MAX = 12;
 export function decisionIn(code: CodeOfRun, step: RecordedStep, focus: Focus | undefined = {}): Decision | undefined {
   const ran = code.ranIn(step);
   const wrong = code.statementAt(focus.site ?? -1);
-  const known = (wrong && decisionFor(ran, wrong)) ?? fillingOf(code, ran, focus.field);
+  const known =
+    (wrong && withSources(code, ran, decisionFor(ran, wrong))) ??
+    fillingOf(code, ran, focus.field) ??
+    (focus.isUnchecked ? checksOf(code, ran) : undefined);
   if (known !== undefined) return known;
   const named = ran.findLast(({ statement: { file, line } }) => isAt(step.named, `${file}:${line}`));
   if (named !== undefined) return { decided: named, shown: [named], wrote: undefined };
@@ -57,6 +64,59 @@ export function decisionIn(code: CodeOfRun, step: RecordedStep, focus: Focus | u
   return decided && { decided, shown: [decided, ...actOn(code, ofHandler(own), decided)], wrote: undefined };
 }
 
+/** A write with the statements that its value comes from: the assignments of its local variables, and the call of its function. */
+function withSources(code: CodeOfRun, ran: readonly Ran[], decision: Decision | undefined): Decision | undefined {
+  if (decision?.wrote === undefined) return decision;
+  const { wrote } = decision;
+  const before = ran.slice(0, ran.indexOf(wrote)).filter(({ turn }) => turn === wrote.turn);
+  const callAt = before.findLastIndex(({ depth }) => depth < wrote.depth);
+  const own = before.slice(callAt + 1).filter(({ depth }) => depth === wrote.depth);
+  const sources = localsIn(code.textOf(wrote.statement).replace(/^[^=]*=/, '')).flatMap((name) => {
+    const assignment = own.findLast(({ statement }) => assigns(code.textOf(statement), name));
+    const first = code.code.functions[wrote.statement.function];
+    const isParameter = first && localsIn(code.textOf({ file: first.file, line: first.firstLine })).includes(name);
+    return assignment ?? (isParameter ? before[callAt] : undefined) ?? [];
+  });
+  const shown = new Set([...sources.slice(-SOURCES_MAX), ...decision.shown]);
+  return { ...decision, shown: distinct(ran.filter((each) => shown.has(each))) };
+}
+
+/** The names in a line that are neither fields nor have any. */
+function localsIn(text: string): string[] {
+  return [...new Set(text.replace(/\/\/.*/, '').match(/(?<![.\w])[a-zA-Z_]\w*(?![.\w(])/g))];
+}
+
+function assigns(text: string, name: string): boolean {
+  return new RegExp(`(?<![.\\w])${name}\\b(, *\\w+)* *[:+-]?=(?!=)`).test(text);
+}
+
+/** The last checks that a message has passed, in the goroutine that got it: the conditions and the results of predicates. */
+function checksOf(code: CodeOfRun, ran: readonly Ran[]): Decision | undefined {
+  const turn = ran.find(isCondition)?.turn;
+  const own = ran.filter((each) => each.turn === turn);
+  const handler = ofHandler(own);
+  const decided = handler.findLast(isCondition);
+  if (decided === undefined) return undefined;
+  const isCheck = (each: Ran) => {
+    const text = code.textOf(each.statement);
+    return isCondition(each) ? !/^for\b/.test(text) : /^return\b.*([<>]|[=!]=)/.test(text);
+  };
+  // The calls that the handler makes in its conditions are checks, too. Its other calls are effects.
+  let isAsking = false;
+  const checks = own.slice(0, own.indexOf(decided) + 1).filter((each) => {
+    if (each.statement.function !== decided.statement.function) return isAsking && isCheck(each);
+    isAsking = !isCondition(each) && /\bif\b|=/.test(code.textOf(each.statement));
+    return isCheck(each);
+  });
+  return { decided, shown: distinct(checks).slice(-CHECKS_MAX), wrote: undefined };
+}
+
+/** Each line once. */
+function distinct(ran: readonly Ran[]): Ran[] {
+  const places = ran.map(({ statement }) => `${statement.file}:${statement.line}`);
+  return ran.filter((_each, position) => places.indexOf(places[position]!) === position);
+}
+
 /** The line that gives a field of a request its value. It may be a later line of a statement. */
 function fillingOf(code: CodeOfRun, ran: readonly Ran[], field: string | undefined): Decision | undefined {
   if (field === undefined || !/^\w+$/.test(field)) return undefined;
@@ -67,7 +127,11 @@ function fillingOf(code: CodeOfRun, ran: readonly Ran[], field: string | undefin
     for (let line = first; line < first + LITERAL_LINES_MAX; line++) {
       if (fills.test(code.textOf({ file, line }))) {
         const decided = { ...each, outcome: OUTCOME.none, statement: { ...each.statement, line } };
-        return { decided, shown: [decided], wrote: undefined };
+        const value = localsIn(code.textOf(decided.statement).replace(/^.*?[:=]/, ''));
+        const source = ran
+          .slice(0, ran.indexOf(each))
+          .findLast(({ statement }) => value.some((name) => assigns(code.textOf(statement), name)));
+        return { decided, shown: [...(source ? [source] : []), decided], wrote: undefined };
       }
       if (!isOpen(line) || isCondition(each)) break;
     }
@@ -92,11 +156,7 @@ export function decisionFor(ran: readonly Ran[], statement: Statement): Decision
   const guard = guardOf(ran, position);
   const before = guard < 0 ? -1 : guardOf(ran, guard);
   const chain = [ran[guard - before <= NEAR_MAX ? before : -1], ran[guard], wrote].filter((each) => each !== undefined);
-  const isRepeated = ({ statement }: Ran, place: number) =>
-    chain
-      .slice(0, place)
-      .some((other) => other.statement.file === statement.file && other.statement.line === statement.line);
-  return { decided: ran[guard] ?? wrote, shown: chain.filter((each, place) => !isRepeated(each, place)), wrote };
+  return { decided: ran[guard] ?? wrote, shown: distinct(chain), wrote };
 }
 
 /** A place begins with the module's name, and a statement's file with the folders above the module. */
@@ -150,9 +210,9 @@ function mainWrite(code: CodeOfRun, ran: readonly Ran[], writes: readonly Write[
   return notable.findLast(setsOff) ?? notable.findLast((write) => write.ran.turn === notable[0]?.ran.turn);
 }
 
-/** The statements of the first function that has a condition. */
+/** The statements of the outermost function that has a condition. */
 function ofHandler(ran: readonly Ran[]): Ran[] {
-  const handler = ran.find(isCondition)?.statement.function;
+  const handler = ran.filter(isCondition).sort((a, b) => a.depth - b.depth)[0]?.statement.function;
   return ran.filter(({ statement }) => statement.function === handler);
 }
 

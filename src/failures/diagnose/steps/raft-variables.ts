@@ -15,6 +15,7 @@ interface Sample {
 }
 
 const SAMPLES = 8;
+const WORDS = { currentTerm: /^.(cur\w*)?term$/i, votedFor: /vote/i, log: /log|entries/i, commitIndex: /commit/i, matchIndex: /match/i };
 
 const historyOf = oncePerRun((run) => new VariableHistory(run.record));
 
@@ -23,19 +24,19 @@ const historyOf = oncePerRun((run) => new VariableHistory(run.record));
  * variable has it, or nobody has looked at the code.
  */
 export const raftVariables = oncePerRun(
-  (run): Partial<Record<'votedFor' | 'log' | 'commitIndex' | 'matchIndex', Path>> => {
+  (run): Partial<Record<keyof typeof WORDS, Path>> => {
     if (run.record.code === undefined) return {};
     const accepted = answeredCalls(run).filter(({ isAccepted }) => isAccepted);
     const stored = accepted.filter(({ entries }) => entries.length > 0);
     const is = (value: number) => (variable: Variable | undefined) => variable?.text === String(value);
     const samples = {
-      votedFor: accepted
+      currentTerm: run.record.steps.flatMap(({ node, event, role }) => (role ? { node, event, fits: is(role.term) } : [])),
+      votedFor: raftCalls(run)
         .filter(({ kind }) => kind === 'vote')
-        .map(({ from, to, replied }) => ({
-          node: to,
-          event: replied,
-          fits: (variable: Variable) => variable.writer.event === replied && is(positionOf(run, from))(variable),
-        })),
+        .flatMap(({ from, to, sent, replied = 0, isAccepted }) => {
+          const fits = is(positionOf(run, from));
+          return [{ node: from, event: sent, fits }, ...(isAccepted ? [{ node: to, event: replied, fits }] : [])];
+        }),
       log: stored.map(({ to, replied, arrived }) => ({
         node: to,
         event: replied,
@@ -55,9 +56,8 @@ export const raftVariables = oncePerRun(
         return call.returned === undefined ? [] : { node: call.from, event: call.returned, fits };
       }),
     };
-    const words = { votedFor: /vote/i, log: /log|entries/i, commitIndex: /commit/i, matchIndex: /match/i };
-    const meanings = Object.keys(words) as (keyof typeof words)[];
-    return Object.fromEntries(meanings.map((meaning) => [meaning, learn(run, samples[meaning], words[meaning])]));
+    const meanings = Object.keys(WORDS) as (keyof typeof WORDS)[];
+    return Object.fromEntries(meanings.map((meaning) => [meaning, learn(run, samples[meaning], WORDS[meaning])]));
   },
 );
 

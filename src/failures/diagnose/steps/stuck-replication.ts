@@ -58,7 +58,7 @@ function isRefused(run: RecordedRun, series: Series): KeyEvent[] | undefined {
   const again = `is rejected, and sends ${run.name(to)} the same ${name} ${showTimes(same.length)}`;
   return [
     seen(run, replied, `rejects ${name} from ${run.name(from)}: its log does not match at index ${index}`),
-    mistake(run, returned, again, 'go-back'),
+    { ...mistake(run, returned, again, 'go-back'), isUnchecked: true },
   ];
 }
 

@@ -11,6 +11,9 @@ import type { KeyEvent } from '../key-event.ts';
 import { firstOf, mistake, seen, stepsOf } from '../mistakes/detector.ts';
 import { lastName, type Path, raftVariables, slotOf, valueAt } from './raft-variables.ts';
 
+/** Rules that a step breaks by letting a message pass. */
+const UNCHECKED = ['late-reply', 'count-voters', 'up-to-date', 'refuse-old-term', 'match-previous'];
+const OF_COUNTING = ['count-replicas', 'more-than-half'];
 /** So many saved states after a vote are read. */
 const STATES_MAX = 50;
 
@@ -35,7 +38,11 @@ export function modelOf(run: RecordedRun, node: number | null | undefined): Grou
 export function tell(run: RecordedRun, suspicion: Suspicion): KeyEvent[] {
   const { event, what, rule, basis = [], field } = suspicion;
   const before = basis.map((deed) => seen(run, deed.event, deed.what));
-  const shown = { ...mistake(run, event, what, rule), ...(field && { field }) };
+  const shown = {
+    ...mistake(run, event, what, rule),
+    ...(field && { field }),
+    ...(UNCHECKED.includes(rule) && { isUnchecked: true as const }),
+  };
   const write = wrongWrite(run, suspicion);
   if (write === undefined) return [...before, shown];
   if (write.event === event) return [...before, { ...write, ...(write.rule === rule && { text: shown.text }) }];
@@ -44,19 +51,23 @@ export function tell(run: RecordedRun, suspicion: Suspicion): KeyEvent[] {
 
 function wrongWrite(run: RecordedRun, suspicion: Suspicion): KeyEvent | undefined {
   const { node, event, rule, what, indices: [from] = [0] } = suspicion;
-  const { log, commitIndex } = raftVariables(run);
+  const { currentTerm, log, commitIndex } = raftVariables(run);
   if (rule === 'one-vote') return clearedVote(run, suspicion);
-  if (rule === 'truncate-on-conflict' || rule === 'keep-after-snapshot') {
-    const site = changeOf(run, event, log)?.[2];
-    return site === undefined ? undefined : { ...mistake(run, event, what, rule), site };
-  }
-  const overcounted = rule === 'count-replicas' ? overcountedMatch(run, node, event, from) : undefined;
-  if (overcounted !== undefined || !['count-replicas', 'own-term', 'follower-commit'].includes(rule))
-    return overcounted;
+  const changed = {
+    'truncate-on-conflict': log,
+    'keep-after-snapshot': log,
+    'truncate-all': log,
+    'step-down': currentTerm,
+    'term-grows': currentTerm,
+  }[rule as string];
+  const site = changeOf(run, event, changed)?.[2];
+  if (site !== undefined) return { ...mistake(run, event, what, rule), site };
+  const overcounted = OF_COUNTING.includes(rule) ? overcountedMatch(run, node, event, from) : undefined;
+  if (overcounted !== undefined || ![...OF_COUNTING, 'own-term', 'follower-commit'].includes(rule)) return overcounted;
   const variable = valueAt(run, node, event, commitIndex);
   if (commitIndex === undefined || variable === undefined || !(Number(variable.text) >= from)) return undefined;
-  const { event: written, site } = variable.writer;
-  return { ...mistake(run, written, `sets ${lastName(commitIndex)} to ${variable.text}`, rule), site };
+  const { writer, text } = variable;
+  return { ...mistake(run, writer.event, `sets ${lastName(commitIndex)} to ${text}`, rule), site: writer.site };
 }
 
 /** The write by which a leader takes a follower to have an index that the follower has not acknowledged in this term. */
@@ -106,6 +117,10 @@ function clearedVote(run: RecordedRun, { node, event, term, basis: [first] = [] 
   if (votedFor !== undefined) {
     const step = between.find((each) => changeOf(run, each.event, votedFor) !== undefined);
     const [was, is] = [first, step].map((each) => each && valueAt(run, node, each.event, votedFor));
+    if (was !== undefined && !(Number(was.text) >= 0)) {
+      const what = `${first.what}, but leaves ${lastName(votedFor)} at ${was.text}`;
+      return { ...mistake(run, first.event, what, 'one-vote'), site: was.writer.site };
+    }
     const found = step && changes(step.event, lastName(votedFor), was?.text, is?.text);
     return found && is && { ...found, site: is.writer.site };
   }

@@ -45,7 +45,7 @@ export function checkCommit(group: GroupModel, step: Step, term: number, index: 
     group.suspect({ ...step, event: stale.event }, 'late-reply', what, { indices });
   } else {
     const what = `${does}, although only ${holders} of ${group.size} servers have acknowledged it`;
-    group.suspect(step, 'count-replicas', what, { indices });
+    group.suspect(step, holders * 2 === group.size ? 'more-than-half' : 'count-replicas', what, { indices });
   }
   // Followers are right to believe their leader.
   group.committed = entry;

@@ -38,6 +38,8 @@ export const STEP_RULES = {
     'persist the snapshot and the trimmed log atomically, and start lastApplied at the snapshot after a restart (Raft §7)',
   'read-through-log':
     'a server that believes it is leader may have been deposed, or may not have applied everything yet: put reads through the log too, and answer them when they are applied',
+  'more-than-half':
+    'commit an index only when more than half of all servers have it, the leader included: in a group of even size, half of them are no majority (Figure 2, Leaders)',
   'only-leader-sends':
     'only the leader of a term sends AppendEntries and InstallSnapshot with that term: check the role and read the term in one critical section (Figure 2, Leaders)',
   'true-vote-request':
