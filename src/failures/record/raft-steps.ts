@@ -42,6 +42,7 @@ export const raftStepsOf = oncePerRun((run): { groups: readonly RaftSteps[]; mes
 function stepOf(run: RecordedRun, step: RecordedStep, messages: readonly Message[], isCut: boolean): Step {
   const { event, atMs, node, told, persists = [] } = step;
   const message = messages[step.message ?? -1];
+  const { texts } = run.record;
   const saved = persists.at(-1);
   return {
     event,
@@ -55,13 +56,15 @@ function stepOf(run: RecordedRun, step: RecordedStep, messages: readonly Message
     replies: step.replies?.flatMap((place) => messages[place] ?? []) ?? [],
     applies: step.applies?.map(({ index }) => index) ?? [],
     installs: step.installs?.map(({ index }) => index) ?? [],
+    commands: step.applies?.map(({ command }) => texts[command] ?? '') ?? [],
     role: step.role,
     saved: saved && {
       // The record has only the beginning of a very long text.
       size: saved.rest.endsWith('…') ? Number.NaN : saved.kept + saved.rest.length,
       text: () => run.savedAt(node, event),
     },
-    savesSnapshot: persists.some(({ snapshot }) => snapshot !== undefined),
+    snapshot: texts[persists.findLast(({ snapshot }) => snapshot !== undefined)?.snapshot ?? -1],
+    taken: texts[step.observes?.findLast(({ topic }) => topic === 'snapshot')?.value ?? -1],
     shortensLog: false,
   };
 }

@@ -15,7 +15,13 @@ interface Sample {
 }
 
 const SAMPLES = 8;
-const WORDS = { currentTerm: /^.(cur\w*)?term$/i, votedFor: /vote/i, log: /log|entries/i, commitIndex: /commit/i, matchIndex: /match/i };
+const WORDS = {
+  currentTerm: /^.(cur\w*)?term$/i,
+  votedFor: /vote/i,
+  log: /log|entries/i,
+  commitIndex: /commit/i,
+  matchIndex: /match/i,
+};
 
 const historyOf = oncePerRun((run) => new VariableHistory(run.record));
 
@@ -23,43 +29,42 @@ const historyOf = oncePerRun((run) => new VariableHistory(run.record));
  * The student's variables that have the meanings of Figure 2, learned from their values. A meaning is undefined if no
  * variable has it, or nobody has looked at the code.
  */
-export const raftVariables = oncePerRun(
-  (run): Partial<Record<keyof typeof WORDS, Path>> => {
-    if (run.record.code === undefined) return {};
-    const accepted = answeredCalls(run).filter(({ isAccepted }) => isAccepted);
-    const stored = accepted.filter(({ entries }) => entries.length > 0);
-    const is = (value: number) => (variable: Variable | undefined) => variable?.text === String(value);
-    const samples = {
-      currentTerm: run.record.steps.flatMap(({ node, event, role }) => (role ? { node, event, fits: is(role.term) } : [])),
-      votedFor: raftCalls(run)
-        .filter(({ kind }) => kind === 'vote')
-        .flatMap(({ from, to, sent, replied = 0, isAccepted }) => {
-          const fits = is(positionOf(run, from));
-          return [{ node: from, event: sent, fits }, ...(isAccepted ? [{ node: to, event: replied, fits }] : [])];
-        }),
-      log: stored.map(({ to, replied, arrived }) => ({
-        node: to,
-        event: replied,
-        fits: ({ text, writer, parts }: Variable) =>
-          text === 'list' && writer.event >= arrived && parts?.get('[0]')?.parts !== undefined,
-      })),
-      commitIndex: raftCalls(run)
-        .filter(({ leaderCommit }) => leaderCommit >= 0)
-        .map(({ from, sent, leaderCommit, names }) => ({
-          node: from,
-          event: sent,
-          fits: is(leaderCommit + names.commitZero),
-        })),
-      matchIndex: stored.flatMap((call) => {
-        const fits = (variable: Variable) =>
-          is(call.lastIndex + call.names.zero)(variable.parts?.get(slotOf(run, call)));
-        return call.returned === undefined ? [] : { node: call.from, event: call.returned, fits };
+export const raftVariables = oncePerRun((run): Partial<Record<keyof typeof WORDS, Path>> => {
+  if (run.record.code === undefined) return {};
+  const accepted = answeredCalls(run).filter(({ isAccepted }) => isAccepted);
+  const stored = accepted.filter(({ entries }) => entries.length > 0);
+  const is = (value: number) => (variable: Variable | undefined) => variable?.text === String(value);
+  const samples = {
+    currentTerm: run.record.steps.flatMap(({ node, event, role }) =>
+      role ? { node, event, fits: is(role.term) } : [],
+    ),
+    votedFor: raftCalls(run)
+      .filter(({ kind }) => kind === 'vote')
+      .flatMap(({ from, to, sent, replied = 0, isAccepted }) => {
+        const fits = is(positionOf(run, from));
+        return [{ node: from, event: sent, fits }, ...(isAccepted ? [{ node: to, event: replied, fits }] : [])];
       }),
-    };
-    const meanings = Object.keys(WORDS) as (keyof typeof WORDS)[];
-    return Object.fromEntries(meanings.map((meaning) => [meaning, learn(run, samples[meaning], WORDS[meaning])]));
-  },
-);
+    log: stored.map(({ to, replied, arrived }) => ({
+      node: to,
+      event: replied,
+      fits: ({ text, writer, parts }: Variable) =>
+        text === 'list' && writer.event >= arrived && parts?.get('[0]')?.parts !== undefined,
+    })),
+    commitIndex: raftCalls(run)
+      .filter(({ leaderCommit }) => leaderCommit >= 0)
+      .map(({ from, sent, leaderCommit, names }) => ({
+        node: from,
+        event: sent,
+        fits: is(leaderCommit + names.commitZero),
+      })),
+    matchIndex: stored.flatMap((call) => {
+      const fits = (variable: Variable) => is(call.lastIndex + call.names.zero)(variable.parts?.get(slotOf(run, call)));
+      return call.returned === undefined ? [] : { node: call.from, event: call.returned, fits };
+    }),
+  };
+  const meanings = Object.keys(WORDS) as (keyof typeof WORDS)[];
+  return Object.fromEntries(meanings.map((meaning) => [meaning, learn(run, samples[meaning], WORDS[meaning])]));
+});
 
 /** The variable that fits the most samples. A word in the name decides between those that fit equally well. */
 function learn(run: RecordedRun, all: readonly Sample[], word: RegExp): Path | undefined {

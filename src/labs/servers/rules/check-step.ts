@@ -2,7 +2,7 @@ import { checkApplyOrder, checkCommit, checkFollowerCommit, countReplicas } from
 import { checkCandidate, checkLeader, checkRole, checkVoter, countVote } from './election-rules.ts';
 import type { GroupModel } from './group-model.ts';
 import { checkArrival, checkFollower, checkMatch, checkRequest, checkRestart } from './log-rules.ts';
-import { checkServiceReply } from './service-rules.ts';
+import { checkService } from './service-rules.ts';
 import type { Step } from './step.ts';
 import { answerTo } from './vocabulary.ts';
 
@@ -12,7 +12,7 @@ export function checkStep(group: GroupModel, step: Step): void {
   const sizeBefore = server.saved?.size ?? Number.NaN;
   if (step.isBoot) boot(group, step);
   server.saved = step.saved ?? server.saved;
-  if (step.savesSnapshot) {
+  if (step.snapshot !== undefined) {
     server.hasSnapshot = true;
     // The service counts commands only, and the log may hold a no-op for each term.
     const applied = Math.max(server.appliedMax, step.applies.at(-1) ?? 0);
@@ -33,7 +33,7 @@ export function checkStep(group: GroupModel, step: Step): void {
     const index = call.kind === 'snapshot' ? call.index : call.leaderCommit;
     if (index > server.applied) checkCommit(group, step, call.term, index, `calls index ${index} committed`);
   }
-  for (const message of step.replies) if (!group.servers.has(message.from)) checkServiceReply(group, step, message);
+  checkService(group, step);
 }
 
 function boot(group: GroupModel, step: Step): void {

@@ -67,6 +67,8 @@ export class Server {
   snapshot: { call: Call; event: number } | undefined;
   saved: Saved | undefined;
   hasSnapshot = false;
+  /** The last snapshot of its service, if the value of the snapshot's last entry is not in it. */
+  incomplete: { event: number; index: number; mark: string } | undefined;
   /** Follower → the event in which its last yes arrived. */
   readonly confirmedIn = new Map<number, number>();
   readonly votes = new Map<number, { candidate: number; deed: Deed }>();
@@ -91,6 +93,11 @@ export class GroupModel {
   readonly leaderships = new Map<number, Leadership>();
   readonly arrivals = new WeakMap<Message, Arrival>();
   readonly name: (node: number) => string;
+  /** By applied index: a mark in the command. And the other way round, the last index whose command has a mark. */
+  readonly appliedMarks: (string | undefined)[] = [];
+  readonly lastIndexOfMark = new Map<string, number>();
+  /** True if the servers call other groups, from which their state may get values. */
+  callsOthers = false;
   /** The last entry that is committed, or that a leader has called so. */
   committed = EMPTY;
   /** True once entries may have travelled in a message that cannot be read. The rules about logs are silent then. */

@@ -1,11 +1,10 @@
 import { EMPTY, type GroupModel, showPlace, showTip, type Tip } from './group-model.ts';
+import { marksIn } from './marks.ts';
 import type { Step } from './step.ts';
 import { answerTo, type Call, termIn } from './vocabulary.ts';
 
 /** The rules of Figures 2 and 13 about the contents of logs. */
 
-/** A text of a command that any format saves as it is: `#17#`, `command 17`, or a value that a client has written. */
-const MARK = /#\d+#|command \d+|(?<=":")[\w ]{6,40}/;
 /** A saved state that shrinks by less may only have a shorter `votedFor`. */
 const ENTRY_CHARS_MIN = 6;
 
@@ -20,7 +19,7 @@ export function checkRequest(group: GroupModel, step: Step, call: Call): void {
   if (wrong !== undefined) blameRequest(group, step, call, wrong);
   if (entries.length === 0 || !(lastIndex > leadership.sent)) return;
   for (let at = Math.max(index, leadership.sent, leadership.base?.index ?? 0) + 1; at <= lastIndex; at++) {
-    const mark = MARK.exec(JSON.stringify(entries[at - index - 1]) ?? '')?.[0];
+    const [mark] = marksIn(JSON.stringify(entries[at - index - 1]) ?? '');
     if (mark !== undefined) leadership.marks.set(at, mark);
   }
   leadership.sent = lastIndex;
@@ -79,7 +78,7 @@ export function checkArrival(group: GroupModel, step: Step, call: Call, sizeBefo
   if (step.saved === undefined && !step.shortensLog) return;
   const hasShrunk = step.shortensLog || sizeBefore - (step.saved?.size ?? sizeBefore) >= ENTRY_CHARS_MIN;
   // A snapshot shrinks the state, too, and so may the end of entries that were never acknowledged.
-  const isOnlyCause = !step.savesSnapshot && call.kind === 'append' && group.has(server.least, server.last);
+  const isOnlyCause = step.snapshot === undefined && call.kind === 'append' && group.has(server.least, server.last);
   if (isSaved === false || (isSaved === undefined && hasShrunk && isOnlyCause)) blameCut(group, step.node, true);
 }
 
@@ -139,11 +138,11 @@ function checkTail(group: GroupModel, step: Step, call: Call): void {
   server.conflictIn = step.event;
   const mark = group.markOf(last);
   if (last.index <= call.lastIndex || mark === undefined || !group.isSaved(server, last)) return;
-  // A command that was submitted again is in the log twice, and `command 1` is a part of `command 12`.
+  // A service's value may also be in its snapshot. A command that was submitted again is in the log twice, and `command 1` is a part of `command 12`.
   const all = [...group.leaderships.values()].flatMap(({ marks }) => [...marks.values()]);
   if (all.filter((other) => other.includes(mark)).length > 1) return;
   const what = `replaces a conflicting entry, but keeps ${showTip(last)} after ${showTip(group.entryAt(call.term, call.lastIndex))}`;
-  group.suspect(step, 'truncate-all', what, { indices: [1, last.index], isSure: /^(#|command)/.test(mark) });
+  group.suspect(step, 'truncate-all', what, { indices: [1, last.index], isSure: !mark.startsWith('x') });
 }
 
 function blameRefusal(group: GroupModel, step: Step, call: Call): void {

@@ -111,11 +111,17 @@ export class RuleWatch implements Observer {
     step.saved = { size: state.length, text: () => state };
     if (snapshot === undefined || snapshot === (this.#snapshots[node.id] ?? '')) return;
     this.#snapshots[node.id] = snapshot;
-    step.savesSnapshot = true;
+    step.snapshot = snapshot;
   }
 
-  onApply(node: SimNode, index: number): void {
-    this.#stepOf(node).applies.push(index);
+  onApply(node: SimNode, index: number, command: string): void {
+    const step = this.#stepOf(node);
+    step.applies.push(index);
+    step.commands.push(command);
+  }
+
+  onObserve(node: SimNode, topic: string, value: string): void {
+    if (topic === 'snapshot') this.#stepOf(node).taken = value;
   }
 
   onApplySnapshot(node: SimNode, index: number): void {
@@ -179,9 +185,11 @@ export class RuleWatch implements Observer {
       replies: [],
       applies: [],
       installs: [],
+      commands: [],
       role: undefined,
       saved: undefined,
-      savesSnapshot: false,
+      snapshot: undefined,
+      taken: undefined,
       shortensLog: false,
     };
     return this.#step;

@@ -40,6 +40,8 @@ export const STEP_RULES = {
     'a server that believes it is leader may have been deposed, or may not have applied everything yet: put reads through the log too, and answer them when they are applied',
   'more-than-half':
     'commit an index only when more than half of all servers have it, the leader included: in a group of even size, half of them are no majority (Figure 2, Leaders)',
+  'snapshot-of-index':
+    'a snapshot holds the state after the entry at its index: encode the state and read the index in one critical section, after that entry has been executed (Raft §7)',
   'only-leader-sends':
     'only the leader of a term sends AppendEntries and InstallSnapshot with that term: check the role and read the term in one critical section (Figure 2, Leaders)',
   'true-vote-request':

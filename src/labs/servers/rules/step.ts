@@ -32,10 +32,15 @@ export interface Step {
   /** The indices that were handed to the service, and those of the snapshots. */
   applies: number[];
   installs: number[];
+  /** The commands of the applied indices, as JSON. */
+  commands: string[];
   /** The answer of `getState` after the step, if it is a new one. */
   role: { term: number; isLeader: boolean } | undefined;
   saved: Saved | undefined;
-  savesSnapshot: boolean;
+  /** A new snapshot that was saved. */
+  snapshot: string | undefined;
+  /** JSON with the index of a snapshot that a student's service has handed to Raft. */
+  taken: string | undefined;
   /** True if the server's variables show that its log has become shorter. */
   shortensLog: boolean;
 }
