@@ -69,13 +69,16 @@ function withSources(code: CodeOfRun, ran: readonly Ran[], decision: Decision | 
   if (decision?.wrote === undefined) return decision;
   const { wrote } = decision;
   const before = ran.slice(0, ran.indexOf(wrote)).filter(({ turn }) => turn === wrote.turn);
-  const callAt = before.findLastIndex(({ depth }) => depth < wrote.depth);
-  const own = before.slice(callAt + 1).filter(({ depth }) => depth === wrote.depth);
-  const sources = localsIn(code.textOf(wrote.statement).replace(/^[^=]*=/, '')).flatMap((name) => {
-    const assignment = own.findLast(({ statement }) => assigns(code.textOf(statement), name));
-    const first = code.code.functions[wrote.statement.function];
-    const isParameter = first && localsIn(code.textOf({ file: first.file, line: first.firstLine })).includes(name);
-    return assignment ?? (isParameter ? before[callAt] : undefined) ?? [];
+  const { name = '', file, firstLine = 0 } = code.code.functions[wrote.statement.function] ?? {};
+  const call = `${/\w*$/.exec(name)?.[0]}(`;
+  const callAt = before.findLastIndex(
+    ({ statement }) => statement.function !== wrote.statement.function && code.textOf(statement).includes(call),
+  );
+  const own = before.slice(callAt + 1).filter(({ statement }) => statement.function === wrote.statement.function);
+  const parameters = localsIn(code.textOf({ file: file ?? '', line: firstLine }));
+  const sources = localsIn(code.textOf(wrote.statement).replace(/^[^=]*=/, '')).flatMap((local) => {
+    const assignment = own.findLast(({ statement }) => assigns(code.textOf(statement), local));
+    return assignment ?? (parameters.includes(local) ? before[callAt] : undefined) ?? [];
   });
   const shown = new Set([...sources.slice(-SOURCES_MAX), ...decision.shown]);
   return { ...decision, shown: distinct(ran.filter((each) => shown.has(each))) };
