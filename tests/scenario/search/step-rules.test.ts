@@ -49,7 +49,8 @@ async function prepared(name: string, patches: readonly SourcePatch[], solution 
 async function wrongStep(name: string, kind: string, ...patches: readonly SourcePatch[]): Promise<string[]> {
   const { play, sources } = await prepared(name, patches);
   let { run, observations } = await play(1, 'steps');
-  for (let seed = 2; seed < 20 && run.failure?.kind !== kind; seed++) ({ run, observations } = await play(seed, 'steps'));
+  for (let seed = 2; seed < 20 && run.failure?.kind !== kind; seed++)
+    ({ run, observations } = await play(seed, 'steps'));
   const record = known(observations.record, 'record');
   const recorded = new RecordedRun(record);
   const found = findMistake(recorded, known(run.failure ?? undefined, 'failure'));
@@ -79,7 +80,7 @@ test('a matchIndex beyond what was sent is blamed where it is written', async ()
       "match-sent: server 2 sets matchIndex[0] to 3, although server 0 has acknowledged only index 1 in term 1",
       "if (reply !== undefined && isReplyCurrent(server, args.term, reply.term)) {",
       "if (reply.success) {",
-      "return this.lastIncludedIndex + this.entries.length;",
+      "recordMatch(server, peer, server.log.lastIndex);",
       "server.matchIndex[peer] = Math.max(server.matchIndex[peer]!, index);",
     ]
   `);
@@ -91,13 +92,13 @@ test('a leader that has skipped entries is blamed for that, not for how it backs
     'nextIndexAfterConflict(server, args, reply);',
     'Math.max(server.matchIndex[peer]! + 1, nextIndexAfterConflict(server, args, reply));',
   );
-  const waits = leader("  }\n  catchUp(server, peer);", '    return;\n  }\n  catchUp(server, peer);');
+  const waits = leader('  }\n  catchUp(server, peer);', '    return;\n  }\n  catchUp(server, peer);');
   expect(await wrongStep('raft/log/fail-agree', 'liveness', skips, clamps, waits)).toMatchInlineSnapshot(`
     [
       "match-sent: server 1 sets matchIndex[0] to 6, although server 0 has acknowledged only index 1 in term 4",
       "if (reply !== undefined && isReplyCurrent(server, args.term, reply.term)) {",
       "if (reply.success) {",
-      "return this.lastIncludedIndex + this.entries.length;",
+      "recordMatch(server, peer, server.log.lastIndex);",
       "server.matchIndex[peer] = Math.max(server.matchIndex[peer]!, index);",
     ]
   `);
@@ -131,7 +132,10 @@ test('a commit by half of an even group is told as such', async () => {
 });
 
 test('a crash is traced to the delayed AppendEntries that shortened a log which is never saved', async () => {
-  const reads = follower('  advanceCommitIndex(server, args', '  log.termAt(server.commitIndex);\n  advanceCommitIndex(server, args');
+  const reads = follower(
+    '  advanceCommitIndex(server, args',
+    '  log.termAt(server.commitIndex);\n  advanceCommitIndex(server, args',
+  );
   expect(await wrongStep('raft/log/overtaken-append', 'crash', CUTS, NEVER_SAVES, reads)).toMatchInlineSnapshot(`
     [
       "truncate-on-conflict: server 0 removes index 5 from its log because of an AppendEntries that ends at index 2, although no entry conflicts",
@@ -196,7 +200,10 @@ test('a search that passes has a note about a wrong step that did no harm', asyn
 test('a snapshot that is older than its index is noticed', async () => {
   const machine = inFile('rsm/replicated-state-machine.ts');
   const patches = [
-    machine('    const result = this.machine', '    this.before = this.machine.encode();\n    const result = this.machine'),
+    machine(
+      '    const result = this.machine',
+      '    this.before = this.machine.encode();\n    const result = this.machine',
+    ),
     machine('this.lastApplied, this.machine.encode());', 'this.lastApplied, this.before);'),
     machine('  private pendingSnapshot', "  private before = '';\n  private pendingSnapshot"),
   ];
