@@ -18,11 +18,21 @@ export const FINDING_WORDS: Readonly<Record<FindingReason, { label: string; excu
   suspicion: { label: 'NOTE', excuse: 'this is only a suspicion, and it did no harm in this run' },
 };
 
-/** The findings of some runs, each cause once. */
+/** One bug may break several rules. */
+const SUSPICIONS_MAX = 2;
+
+/** The findings of some runs, each cause once. A failure says more than a suspicion in the same part. */
 export function findingsOf(runs: readonly TestReport[]): MetFinding[] {
   const met = new Map<string, MetFinding>();
+  const partOf = (id: string) => id.slice(0, id.lastIndexOf('/'));
+  const failed = new Set(
+    runs.filter(({ status }) => !['passed', 'inconclusive'].includes(status)).map(({ id }) => partOf(id)),
+  );
+  let suspicions = 0;
   for (const { id, findings = [] } of runs) {
     for (const finding of findings) {
+      const isNewSuspicion = finding.reason === 'suspicion' && !met.has(finding.key);
+      if (isNewSuspicion && (failed.has(partOf(id)) || ++suspicions > SUSPICIONS_MAX)) continue;
       const known = met.get(finding.key);
       if (known === undefined) met.set(finding.key, { finding, tests: [id] });
       else if (!known.tests.includes(id)) known.tests.push(id);

@@ -111,8 +111,7 @@ test('a leader whose service the test has stopped is not said to apply nothing',
   expect(text).toMatchInlineSnapshot(`
     "Still waiting at the end:
       server 1 has not brought server 0 up to date since 9,568 ms: AppendEntries to server 0 got {term: 3, success: false, xLen: 23} (13,670 times)
-        raft/pacing.ts: if (this.waiting === call || (answer !== undefined && this.isOvertakenBy(call))) this.waiting = null; → yes
-          server.pacing[*].waiting.sentAtMs = [1641859249471] (set at 49,471 ms in pacing.ts)
+        raft/leader.ts: if (reply.success) { → no
           server.nextIndex = [24, 20, 31] (set at 8,837 ms in leader.ts, called from leader.ts), server.matchIndex = [23, 0, 30] (set at 8,837 ms in leader.ts, called from leader.ts)
       server 0 rejects AppendEntries {term: 3, leaderId: 1, prevLogIndex: 23, prevLogTerm: 3, entries: [… 7], leaderCommit: 30}
         raft/append-entries.ts: if (args.prevLogIndex < log.lastIncludedIndex) return { term: server.currentTerm, success: false, xLen: args.prevLogIndex }; → yes
