@@ -25,13 +25,14 @@ export async function runReference(
   labTest: LabTest,
   patches: LabBug['patches'] = [],
   variation: Variation = {},
+  seed = SEED,
 ): Promise<TestRun> {
   const { entry } = labTest;
   const entryPath = locateEntry(ROOT, entry, undefined);
   const { code } = await bundleSubmission({ entry, entryPath, root: ROOT, replacements: {}, patches });
   const host = new VmHost({ code, fileName: BUNDLE_NAME });
   try {
-    return await runTest(labTest, { seed: SEED, host, variation });
+    return await runTest(labTest, { seed, host, variation });
   } finally {
     host.close();
   }

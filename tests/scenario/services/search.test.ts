@@ -1,0 +1,52 @@
+import { expect, test } from 'vitest';
+import { definedTest } from '../../../src/labs/registry.ts';
+import { runReference } from './run-scenario.ts';
+
+const SEEDS_MAX = 60;
+
+test.each([
+  'kvappend',
+  'kvsrv',
+  'rsm',
+  'kvraft/service',
+  'kvraft/snapshots',
+  'kvraft1/service',
+  'kvraft1/snapshots',
+  'shardctrler',
+])('the reference passes a run of %s/search, in which operations complete under faults', async (part) => {
+  const { status, failure, commits, faults } = await runReference(definedTest(`${part}/search`));
+  expect([status, failure]).toEqual(['passed', null]);
+  expect(Math.min(commits, faults.length)).toBeGreaterThan(0);
+});
+
+const maybe = (replace: string) => ({ file: 'kvsrv/clerk.ts', find: "isRetry && reply.err === 'ErrVersion'", replace });
+
+test.each([
+  ['kvsrv', 'a put returned ErrMaybe, although no server replied with ErrVersion', maybe('isRetry')],
+  ['kvsrv', 'a put returned ErrMaybe, although its clerk sent it only once', maybe("reply.err === 'ErrVersion'")],
+  [
+    'kvsrv',
+    'a put returned ErrMaybe, although its first request was refused',
+    {
+      file: 'kvsrv/clerk.ts',
+      find: 'if (reply !== undefined)',
+      replace: "if (reply !== undefined && (isRetry || (reply as PutReply).err !== 'ErrVersion'))",
+    },
+  ],
+  [
+    'kvraft1/service',
+    'a request is still blocked at server',
+    {
+      file: 'kvraft1/server.ts',
+      find: 'submitted.value : submitted',
+      replace: 'submitted.value : new Promise(() => {})',
+    },
+  ],
+])('%s/search finds that %s', async (part, message, patch) => {
+  let found: string | undefined;
+  for (let seed = 1; seed <= SEEDS_MAX && found === undefined; seed++) {
+    const { status, failure } = await runReference(definedTest(`${part}/search`), [patch], {}, seed);
+    if (status === 'failed') found = failure?.message;
+  }
+  expect(found).toContain(message);
+});
