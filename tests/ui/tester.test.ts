@@ -106,3 +106,30 @@ test('a folder without code and a wrong editor are refused', () => {
   expect(() => openProject([], { ...OPTIONS, submission: folderWith({}) })).toThrow(/there is no code for a lab/);
   expect(() => openProject([], { ...OPTIONS, editor: 'code -g' })).toThrow(/but got 'code -g'/);
 });
+
+describe('while nothing is due', () => {
+  const tester = new Tester(openProject(['2A/search'], { ...OPTIONS, submission: buggyReference() }));
+  const file = join(tester.project.folder, votesTwice.file);
+  afterAll(() => tester.close());
+
+  async function until(holds) {
+    while (!holds(studentState(tester, []))) await once(tester, 'change');
+    return studentState(tester, []);
+  }
+
+  test('the search goes on, and counts its runs without giving them squares', async () => {
+    tester.update();
+    const state = await until(({ status }) => status.searched === 3);
+    expect(state.status).toMatchObject({ done: 1, total: 1 });
+    expect(state['test 2A/search'].seeds).toHaveLength(1);
+  });
+
+  test('a change begins the count anew, and a find ends the search', async () => {
+    writeFileSync(file, readFileSync(file, 'utf8').replace(votesTwice.from, votesTwice.to));
+    tester.onSave(file, Date.now());
+    await until(({ status }) => status.searched === 0);
+    const { status } = await until((state) => state.status.next !== undefined);
+    expect(status.next.test).toBe('2A/search');
+    expect(tester.running.size).toBe(0);
+  });
+});

@@ -6,6 +6,7 @@ import { runContext } from '../../../src/cli/run-tests/run-tests.ts';
 import { CellRunner } from '../../../src/execution/cell-runner.ts';
 import { testsOf } from '../../../src/labs/courses/course.ts';
 import { COURSES } from '../../../src/labs/courses/registry.ts';
+import { isSearch } from '../../../src/labs/lab-test/lab-test.ts';
 import { FUZZ_TESTS, TESTS } from '../../../src/labs/registry.ts';
 import { makeDocument } from '../../../src/report/document.ts';
 import { closingText } from '../../../src/report/formats/text.ts';
@@ -38,7 +39,8 @@ const stored = storedDigests();
 test.each(REGISTERED.map(({ name }) => name))('the reference passes %s', async (name) => {
   const { course, labTest } = known(inCourse.get(name), `course with the test ${name}`);
   const cell = { test: labTest, seed: SEED };
-  const { run } = await runner.run(cell);
+  // A run of the search may have nothing at stake, which a report counts as no failure.
+  const run = isSearch(labTest) ? await runner.judge(cell) : (await runner.run(cell)).run;
   if (run.status !== 'passed') {
     const options = { course: course.id };
     const document = makeDocument([{ cell, run }], runContext(options, openWorkspace(options)));

@@ -30,7 +30,10 @@ const kinds = FAULT_KINDS as unknown as FaultKind<Hiccup>[];
 beforeAll(() => void kinds.push(hiccup));
 afterAll(() => void kinds.pop());
 
-const disturbed = [...TESTS.filter(({ id }) => id.endsWith('/swarm')), ...FUZZ_TESTS];
+const disturbed = [
+  ...TESTS.filter(({ id }) => id.endsWith('/swarm')),
+  ...FUZZ_TESTS.filter(({ id }) => id.endsWith('/any-faults')),
+];
 
 test.each(disturbed.map((labTest) => [labTest.id, labTest] as const))(
   '%s draws a fault as soon as it is in the list of faults',

@@ -35,7 +35,7 @@ export class Workload implements Observer {
     const { random } = this.#draws;
     const cluster = this.#cluster;
     const burst = this.#draws.quantity('operations', random.chance(0.88) ? [1, 8] : [12, 120]);
-    const busy = burst >= 12 ? 0.25 : random.pick([0.2, 0.6, 1]);
+    const busy = burst >= 12 ? 0.25 : random.pick([0.3, 0.7, 1, 1]);
     const followerShare = random.pick([0, 0.1]);
     return () => {
       for (const server of cluster.running) {

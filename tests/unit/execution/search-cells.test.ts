@@ -1,0 +1,68 @@
+import { expect, test } from 'vitest';
+import { planCells } from '../../../src/execution/plan.ts';
+import { withSearchCells } from '../../../src/execution/search-cells.ts';
+import { MAX_SEED, parseToken, tokenOf } from '../../../src/execution/token.ts';
+import { COURSES, findCourse } from '../../../src/labs/courses/registry.ts';
+import { isSearch, partOf } from '../../../src/labs/lab-test/lab-test.ts';
+import { definedTest } from '../../../src/labs/registry.ts';
+
+const course = findCourse('2026');
+
+function planned(parts: string[], { seed = 1, seeds = 2, isGo = false } = {}) {
+  return withSearchCells(planCells({ course, parts, pattern: undefined, seed, seeds }), course, undefined, isGo);
+}
+
+function searched(parts: string[], options = {}) {
+  return planned(parts, options)
+    .filter(({ test }) => isSearch(test))
+    .map(tokenOf);
+}
+
+test('each whole part ends with its search, and a single test has none', () => {
+  const ids = planned(['3B', '3C', '3D/swarm']).map(({ test }) => test.id);
+  const lasts = [...new Map(ids.map((id) => [partOf(id), id])).values()];
+  expect(lasts).toEqual(['3B/search', '3C/search', '3D/swarm']);
+});
+
+test('the search grows with the seeds of the tests, and another base seed is another search', () => {
+  const usual = searched(['3B']);
+  expect(usual).toHaveLength(definedTest('raft/log/search').searchRuns);
+  expect(searched(['3B'], { seeds: 20 })).toHaveLength(10 * usual.length);
+  expect(searched(['3B'], { seed: 2 }).filter((token) => usual.includes(token))).toEqual([]);
+});
+
+test('the search has valid tokens with the largest seed', () => {
+  for (const token of searched(['3B'], { seed: MAX_SEED - 1 })) expect(tokenOf(parseToken(course, token))).toBe(token);
+});
+
+test('in Go, every third run holds goroutines', () => {
+  expect(searched(['3B'], { isGo: true }).slice(0, 3)).toEqual([
+    '3B/search@1000',
+    '3B/search@1001',
+    '3B/search@1002~holds.1',
+  ]);
+});
+
+test('every part of every lab has a search', () => {
+  const parts = COURSES.flatMap(({ parts, tests, fuzzTests }) =>
+    tests.some(({ entry }) => entry.standalone) || tests.length === 0
+      ? []
+      : parts.filter(({ id }) => !fuzzTests.some((each) => isSearch(each) && partOf(each.id) === id)),
+  );
+  expect(parts).toEqual([]);
+});
+
+test.each([
+  ['3B/search@7~without.0', [0]],
+  ['3B/search@7~without.1-2.4.6-9', [1, 2, 4, 6, 7, 8, 9]],
+  ['3B/search@9~holds.1~without.3.5', [3, 5]],
+])('the token %s names its omitted faults', (token, omittedFaults) => {
+  const cell = parseToken(course, token);
+  expect(cell.variation.omittedFaults).toEqual(omittedFaults);
+  expect(tokenOf(cell)).toBe(token);
+});
+
+test.each(['~without.', '~without.3-', '~without.x', '~without.99999', '~without.1~holds.1'])(
+  'a token that ends with %s is refused',
+  (end) => expect(() => parseToken(course, `3B/search@7${end}`)).toThrow('is not a replay token'),
+);
