@@ -40,7 +40,7 @@ export const UNTIL_2024: readonly StudentBug[] = [
   mistake(
     'vote-never-forgotten',
     'raft/election/re-election',
-    /has not voted in/,
+    /denies its free vote/,
     /votedFor/,
     raft('\t\trf.votedFor = nobody\n', ''),
   ),

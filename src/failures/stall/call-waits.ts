@@ -25,11 +25,22 @@ export function pendingCalls(run: RecordedRun): RecordedStep[] {
   );
 }
 
+/** Have any of a node's last RPCs arrived? */
+export function isHeard(run: RecordedRun, node: number): boolean {
+  const since = windowOf(run);
+  return run.record.messages.some(({ from, sent, arrived }) => from === node && sent >= since && arrived !== undefined);
+}
+
+/** Is it a method of Raft or of the replicated state machine, which a server answers without RPCs of the call's own? */
+export function isOfServer(call: RecordedStep['call']): boolean {
+  return /^(getState|start|snapshot|submit)$/.test(call?.method ?? '');
+}
+
 /** A call that does not return, and what its RPCs have met with. */
 export function callWaits(run: RecordedRun, step: RecordedStep): Wait[] {
   const { node, event, call } = step;
   if (call === undefined) return [];
-  if (!run.isClient(node)) return [serverCallWait(run, step, call)];
+  if (isOfServer(call)) return [serverCallWait(run, step, call)];
   const text = `has been in ${showCall(run.method(call.method), run.value(call.args))} since ${timeOf(run, event)}`;
   const own = run.record.messages.filter(({ from, sent }) => from === node && sent >= event);
   const since = Math.min(windowOf(run), own.at(-1)?.sent ?? 0);
@@ -60,7 +71,7 @@ function serverCallWait(
   const questions: Question[] = [{ kind: 'blocked', step }];
   if (method !== 'submit') {
     const rule = method === 'snapshot' ? 'unlock-to-apply' : undefined;
-    return { node, text, questions, mistake: /^(getState|start|snapshot)$/.test(method) ? { event, rule } : undefined };
+    return { node, text, questions, mistake: { event, rule } };
   }
   const isOverdue = (deposalAfter(run, step) ?? Number.POSITIVE_INFINITY) <= eventBeforeEnd(run, 2 * PATIENCE_MS);
   return {
@@ -89,7 +100,10 @@ export function serverWaits(run: RecordedRun): Wait[] {
   );
   if (series === undefined) return isPollingIdle ? [] : endedWaits(run);
   const text = `keeps waiting: ${describeSeries(run, [series])}`;
-  return [{ node: series.last.from, text, questions: reactionTo(run, series) }, ...receiverOf(run, series)];
+  return [
+    { node: series.last.from, text, questions: series.end === 'refused' ? reactionTo(run, series) : [] },
+    ...receiverOf(run, series),
+  ];
 }
 
 /** The last worker that has ended by itself, and the reply on which it did. */

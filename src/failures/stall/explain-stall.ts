@@ -6,7 +6,7 @@ import type { CodeOfRun, Ran } from '../own-code/code-of-run.ts';
 import type { Statement } from '../own-code/own-code.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
-import { callWaits, coordinatorWaits, ignoredValueWaits, pendingCalls, serverWaits } from './call-waits.ts';
+import { callWaits, coordinatorWaits, ignoredValueWaits, isHeard, pendingCalls, serverWaits } from './call-waits.ts';
 import { needlessElections } from './election-waits.ts';
 import { raftWaits } from './raft-waits.ts';
 import { type Reading, valuesByPeer, valuesRead } from './values-read.ts';
@@ -51,8 +51,11 @@ export function explainStall(
 /** The waits from the outside in: the call that does not return, then whatever that call waits for. */
 function waitsOf(run: RecordedRun, evidence: RunFailure['evidence']): Wait[] {
   const pending = pendingCalls(run);
-  // A test may leave a client in a minority on purpose, so the one that it names comes first.
-  const call = pending.find(({ node }) => evidence.some((each) => each.node === node)) ?? pending[0];
+  // A test may leave a client cut off on purpose, so the one that it names comes first, and then one that is heard.
+  const call =
+    pending.find(({ node }) => evidence.some((each) => each.node === node)) ??
+    pending.find(({ node }) => isHeard(run, node)) ??
+    pending[0];
   const [ofCall, ofRaft] = [call === undefined ? [] : callWaits(run, call), raftWaits(run)];
   // A service waits whenever its Raft does.
   const waits =
@@ -156,8 +159,8 @@ function writersOf(whyNot: WhyNot, condition: string, reasons: readonly Reason[]
 /** The last condition about a reply, or else about a variable, in the goroutine that the step's event has woken. */
 function lastDecision({ run, code, node }: Subject, step: RecordedStep): Ran | undefined {
   const all = code.ranIn(step);
-  // A clerk does one thing at a time.
-  if (run.isClient(node)) return all.findLast(isCondition);
+  // A clerk or a controller does one thing at a time.
+  if (step.told === 'reply' && run.statusAt(node, step.event).term === 0) return all.findLast(isCondition);
   const { turn } = all.find(isCondition) ?? all[0] ?? {};
   const own = all.filter((ran) => ran.turn === turn).reverse();
   const root = code.variables.at(node, step.event);
@@ -171,13 +174,16 @@ function lastDecision({ run, code, node }: Subject, step: RecordedStep): Ran | u
 /** The condition before the statement that names the error, or else the first that never goes this way in an accepting step. */
 function refusing(code: CodeOfRun, { step, error, accepted }: Extract<Question, { kind: 'refusal' }>): Ran | undefined {
   const ran = code.ranIn(step);
-  const names = ({ statement }: Ran) =>
-    error !== undefined &&
+  // `ErrWrongGroup` may be written `WRONG_GROUP`. A comparison with it does not produce it.
+  const word = error?.toLowerCase().replace(/^err|_/g, '');
+  const names = ({ statement, outcome }: Ran) =>
+    word &&
+    outcome !== OUTCOME.no &&
     code
       .textOf(statement)
-      .split(/[=!]=+ *\S+/)
-      .join('')
-      .includes(error);
+      .toLowerCase()
+      .replaceAll(/[=!]=+ *\S+|_/g, '')
+      .includes(word);
   const position = ran.findIndex(names);
   const isGuard = (each: Ran) => isCondition(each) && each.statement.function === ran[position]?.statement.function;
   if (position >= 0) return ran.slice(0, position + 1).findLast(isGuard) ?? ran[position];

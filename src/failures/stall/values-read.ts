@@ -160,7 +160,7 @@ function readingOf({ path, items }: Selection): Reading {
   const value = whole === undefined ? { kind: 'list' as const, keys: [], items: items.map(asValue) } : asValue(whole);
   return {
     name: showPath(path),
-    value: showValue(value, elements.every(({ parts }) => parts === undefined) ? 2 * VALUE_CHARS : VALUE_CHARS),
+    value: showValue(value, elements.every(({ parts }) => parts === undefined) ? 3 * VALUE_CHARS : VALUE_CHARS),
     writer: (odd ?? items[0]!).writer,
   };
 }

@@ -1,10 +1,10 @@
 import { showTimes } from '../../../base/show-number.ts';
 import { nameOf } from '../../record/describe-step.ts';
-import { type AnsweredCall, answeredCalls, type RaftCall, raftCalls } from '../../record/raft-calls.ts';
+import { answeredCalls, type RaftCall, raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import { stateAt } from '../../record/saved-state.ts';
 import { liveGroups } from '../../stall/group.ts';
 import type { KeyEvent } from '../key-event.ts';
+import { modelOf, tell } from '../steps/suspicions.ts';
 import { endOf, firstOf, grouped, type MistakeDetector, mistake, msBetween, seen } from './detector.ts';
 
 /** Less often it may be chance. */
@@ -88,8 +88,6 @@ interface Vacancy {
   present: readonly number[];
   /** The requests of each election that one of them began. */
   candidacies: readonly [RaftCall, ...RaftCall[]][];
-  /** The calls that they answered. */
-  answered: readonly AnsweredCall[];
 }
 
 /** The reason why the elections at the end of a run have no winner. */
@@ -99,7 +97,7 @@ export const failedElections: MistakeDetector = (run) => {
     const answered = answeredCalls(run).filter(({ to, sent }) => sent >= end && present.includes(to));
     if (answered.some(({ kind, term, replyTerm }) => kind !== 'vote' && !(replyTerm > term))) return undefined;
     const candidacies = candidaciesIn(calls.filter(({ sent }) => sent >= end));
-    return firstOf([unjustRefusal, askedInTurn, splitVotes], (find) => find({ run, present, candidacies, answered }));
+    return firstOf([wrongVotes, askedInTurn, splitVotes], (find) => find({ run, present, candidacies }));
   });
 };
 
@@ -110,23 +108,13 @@ function candidaciesIn(calls: readonly RaftCall[]): [RaftCall, ...RaftCall[]][] 
   );
 }
 
-function unjustRefusal({ run, candidacies, answered }: Vacancy): KeyEvent[] | undefined {
-  // Without a leader no log changes, so a voter's own requests say how its log ends.
-  const logs = new Map(candidacies.map(([call]) => [call.from, call]));
-  const isEmpty =
-    raftCalls(run).every(({ entries }) => entries.length === 0) &&
-    run.record.steps.every(({ call }) => call === undefined || call.method === 'getState');
-  const unjust = answered.filter(({ kind, isAccepted, to, arrived, term, index, logTerm }) => {
-    const own = logs.get(to);
-    const isUpToDate = isEmpty || (own !== undefined && (logTerm - own.logTerm || index - own.index) >= 0);
-    return kind === 'vote' && isAccepted === false && isUpToDate && term > run.statusAt(to, arrived - 1).term;
-  });
-  if (unjust.length < TIMES_MIN) return undefined;
-  const { from, to, term, replied } = unjust[0]!;
-  const saved = stateAt(run, to, replied).fields.get('votedFor');
-  const field = typeof saved === 'number' && saved >= 0 ? ` (votedFor is ${saved})` : '';
-  const what = `denies its vote to ${run.name(from)}, whose log is up-to-date, although it has not voted in term ${term}${field}`;
-  return [mistake(run, replied, what, 'grant-vote')];
+/** A rule for single steps is broken in election after election. */
+function wrongVotes({ run, present }: Vacancy): KeyEvent[] | undefined {
+  const end = endOf(run);
+  const found = (modelOf(run, present[0])?.suspicions ?? []).filter(
+    ({ event, rule }) => event >= end && (rule === 'grant-vote' || rule === 'true-vote-request'),
+  );
+  return found.length < TIMES_MIN ? undefined : tell(run, found[0]!);
 }
 
 function askedInTurn({ run, present, candidacies }: Vacancy): KeyEvent[] | undefined {

@@ -1,5 +1,5 @@
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import { callWaits, pendingCalls } from '../../stall/call-waits.ts';
+import { callWaits, isOfServer, pendingCalls } from '../../stall/call-waits.ts';
 import { electionWaits, needlessElections } from '../../stall/election-waits.ts';
 import { liveGroups } from '../../stall/group.ts';
 import type { Wait } from '../../stall/wait.ts';
@@ -7,7 +7,7 @@ import { firstOf, type MistakeDetector, mistake } from './detector.ts';
 
 /** A call of a server's own API never returns, although the server goes on running. */
 export const endlessCall: MistakeDetector = (run) =>
-  firstOf(pendingCalls(run), (step) => (run.isClient(step.node) ? undefined : firstMistake(run, callWaits(run, step))));
+  firstOf(pendingCalls(run), (step) => (isOfServer(step.call) ? firstMistake(run, callWaits(run, step)) : undefined));
 
 /** Nobody stands, or a winner does not lead. A failure with a place has a warning that says why RPCs are not sent. */
 export const missingElection: MistakeDetector = (run, { stack }) => {
