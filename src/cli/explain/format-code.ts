@@ -5,11 +5,13 @@ import { shownLine } from '../../base/shown-text.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import type { CodeOfRun, Ran } from '../../failures/own-code/code-of-run.ts';
 import { decisionIn, type Focus } from '../../failures/own-code/decision.ts';
+import { isOfRaft } from '../../failures/own-code/excerpt.ts';
 import type { Statement } from '../../failures/own-code/own-code.ts';
 import { asValue, fieldsOf, type Variable } from '../../failures/own-code/variable.ts';
-import { briefly, describeDifference } from '../../failures/own-code/variable-history.ts';
+import { briefly, type Difference, describeDifference } from '../../failures/own-code/variable-history.ts';
 import { describeStep } from '../../failures/record/describe-step.ts';
 import type { RecordedRun } from '../../failures/record/recorded-run.ts';
+import { type Reading, valuesRead } from '../../failures/stall/values-read.ts';
 import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
 import { showPath, showValue } from '../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
@@ -20,6 +22,8 @@ const ROUNDS_MAX = 4;
 const CHANGES_MAX = 12;
 /** Changes that stand under a statement of a story. */
 const STORY_CHANGES_MAX = 3;
+/** Room for the values that stand under the statements of a story. */
+const VALUES_CHARS = 110;
 const VARIABLES_MAX = 60;
 /** Values are cut as for a window of this width where there is none. */
 const PIPE_COLUMNS = 140;
@@ -55,6 +59,48 @@ export function formatDecision(code: CodeOfRun, step: RecordedStep, indent: stri
       .slice(0, STORY_CHANGES_MAX)
       .map((change) => chalk.cyan(hanging(`${indent}  `, describeDifference(change)))),
   ];
+}
+
+/** Statements with their places. The file is named where it changes. */
+export function formatLines(code: CodeOfRun, list: readonly Ran[], indent: string): string[] {
+  return list.map((ran, position) => {
+    const { statement } = ran;
+    const place = statement.file === list[position - 1]?.statement.file ? statement.line : placeOf(statement);
+    return hanging(indent, `${place}: ${wordsOf(code, ran)}`);
+  });
+}
+
+/** Statements of a step, and the thing that they are about. */
+interface Use {
+  statements: readonly Statement[];
+  marks?: readonly string[];
+  /** Changes that are shown already. */
+  except?: readonly Difference[];
+}
+
+/** The variables that some statements use, each once. Those of the thing that failed come first, and a service's have none of Raft. */
+export function valuesUsed(code: CodeOfRun, root: Variable, { statements, marks = [], except = [] }: Use): Reading[] {
+  const names = except.map(({ path }) => showPath(path));
+  const isMarked = ({ name }: Reading) => Number(marks.some((mark) => name.includes(mark)));
+  const isBelow = ({ name, writer }: Reading) => name.startsWith('rf.') || isOfRaft(code.statementAt(writer.site));
+  const readings = statements.flatMap((statement) =>
+    isOfRaft(statement)
+      ? valuesRead(code, statement, root)
+      : valuesRead(code, statement, root, marks).filter((each) => !isBelow(each)),
+  );
+  return readings
+    .sort((a, b) => isMarked(b) - isMarked(a))
+    .filter(({ name }) => !names.some((other) => name === other || name.startsWith(`${other}.`)) && names.push(name));
+}
+
+/** The values that the variables of some statements had before a step, as many as fit on a line or two. */
+export function formatValues(code: CodeOfRun, step: RecordedStep, use: Use, indent: string): string[] {
+  const root = code.variables.at(step.node, step.told === 'boot' ? step.event : step.event - 1);
+  const values: string[] = [];
+  for (const { name, value } of valuesUsed(code, root, use)) {
+    if (`${values.join(', ')}${name}${value}`.length <= VALUES_CHARS) values.push(`${name} = ${value}`);
+  }
+  return values.length === 0 ? [] : [chalk.cyan(hanging(`${indent}  `, `with ${values.join(', ')}`))];
 }
 
 function wordsOf(code: CodeOfRun, { statement, outcome }: Ran): string {

@@ -8,6 +8,8 @@ export interface KeyEvent extends Evidence, Focus {
   isSupposed?: true;
   /** The rule that the step breaks; absent: the run does not show which. */
   rule?: RuleName;
+  /** May the mistake be in the statements of this step, too? */
+  isCause?: true;
   /** Is a goroutine held in the step? Then the text names the statement. */
   isHold?: true;
 }

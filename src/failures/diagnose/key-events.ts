@@ -1,29 +1,33 @@
 import { known } from '../../base/assert.ts';
-import { exactlyOnce } from '../../labs/key-value/properties.ts';
 import { describeHold } from '../../labs/lab-test/observed-run/blame-hold.ts';
-import { minimalTransfer } from '../../labs/shardctrler/properties.ts';
 import { describeStep } from '../record/describe-step.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Repetition } from '../record/repetitions.ts';
-import { writesBefore } from '../record/writes.ts';
 import type { KeyEvent } from './key-event.ts';
-import type { ToldFailure } from './mistakes/detector.ts';
-import { findDoubledEntry } from './mistakes/doubled-entry.ts';
+import { seen, type ToldFailure } from './mistakes/detector.ts';
 import { findMistake } from './mistakes/find-mistake.ts';
-import { findForgetfulSnapshot } from './mistakes/forgetful-snapshot.ts';
+import { touchesOf } from './trail/touches.ts';
+import type { Trail } from './trail/trail.ts';
+import { firstWrongStep, isOwnFault } from './trail/wrong-step.ts';
+
+/** The steps that show a failure, in the order of time, and the trail on which they lie unless Raft has failed. */
+interface Proof {
+  keyEvents: readonly KeyEvent[];
+  trail?: Trail | undefined;
+}
 
 /**
- * The steps that show a failure, in the order of time: those that its checker named, together with the mistake that made them possible,
- * where it can be found in the run; or else what was repeated until the end.
+ * The steps that a failure's checker named, together with the mistake that made them possible, where it can be found in the run; or
+ * else what was repeated until the end.
  */
-export function keyEventsOf(
+export function proofOf(
   run: RecordedRun,
   failure: ToldFailure,
-  repetition: Repetition | undefined,
-): readonly KeyEvent[] {
-  const proof = proofOf(run, failure, repetition);
+  found: { repetition: Repetition | undefined; trail: Trail | undefined },
+): Proof {
+  const proof = withMistake(run, failure, found);
   if (failure.holds === undefined) return proof;
-  const keyEvents = new Map(proof.map((each) => [each.event, each]));
+  const keyEvents = new Map(proof.keyEvents.map((each) => [each.event, each]));
   for (const taken of failure.holds) {
     const { event, hold } = taken;
     // A killed server has no steps.
@@ -32,19 +36,35 @@ export function keyEventsOf(
     const text = `${known === undefined ? run.name(hold.node) : `${known.text}, and`} ${describeHold(taken)}`;
     keyEvents.set(event, { event, node: hold.node, role: 'before', ...known, text, isHold: true });
   }
-  return inOrder([...keyEvents.values()]);
+  return { ...proof, keyEvents: inOrder([...keyEvents.values()]) };
 }
 
-function proofOf(run: RecordedRun, failure: ToldFailure, repetition: Repetition | undefined): readonly KeyEvent[] {
-  const named = failure.evidence.filter(({ event }) => run.step(event) !== undefined);
-  const proven = findMistake(run, failure)?.filter(({ event }) => run.step(event) !== undefined);
+function withMistake(
+  run: RecordedRun,
+  failure: ToldFailure,
+  { repetition, trail }: { repetition: Repetition | undefined; trail: Trail | undefined },
+): Proof {
+  const isStep = ({ event }: KeyEvent) => run.step(event) !== undefined;
+  // A server's last answer to a client may belong to an earlier operation.
+  const isCurrent = ({ event, client }: KeyEvent) =>
+    client === undefined || !isHang || event > (trail?.operation?.call ?? 0);
+  const isHang = failure.kind === 'liveness';
+  const named = failure.evidence.filter((each) => isStep(each) && isCurrent(each));
   // Of a run that hangs, the checker knows only how it ended.
-  if (proven?.length)
-    return merged(failure.kind === 'liveness' ? named.filter(({ role }) => role === 'consequence') : named, proven);
-  if (named.length === 0 && repetition !== undefined) return repeated(run, repetition);
-  const shown = named.length > 0 ? named : lastStep(run, failure);
-  const found = mistakesBehind(run, failure, shown, repetition);
-  return found.length === 0 ? inOrder(shown) : merged(shown, found);
+  const ending = isHang ? named.filter(({ role }) => role === 'consequence') : named;
+  // A service waits when its Raft does.
+  const inRaft = findMistake(run, failure)?.filter(isStep);
+  if (inRaft?.length) return { keyEvents: merged(ending, inRaft) };
+  const shown = named.length > 0 ? named : lastStep(run, failure, trail);
+  if (trail !== undefined) {
+    const wrong = firstWrongStep(trail)?.filter(isStep) ?? [];
+    // The checker finds the two copies of a request by their text alone.
+    const others = wrong.some(({ index }) => index !== undefined) ? ending.filter(({ index }) => !index) : ending;
+    if (wrong.length > 0) return { keyEvents: merged(others, wrong), trail };
+    return { keyEvents: shown.flatMap((each) => (isOwnFault(trail, each) ? each : withoutMistake([each]))), trail };
+  }
+  if (repetition === undefined || shown.some(({ role }) => role === 'mistake')) return { keyEvents: inOrder(shown) };
+  return { keyEvents: merged(named, repeated(run, repetition)) };
 }
 
 /** One key event for each event. A mistake that was found in the run replaces the checker's words. */
@@ -54,59 +74,28 @@ function merged(named: readonly KeyEvent[], found: readonly KeyEvent[]): readonl
   return inOrder([...new Map(all.map((each) => [each.event, each])).values()]);
 }
 
-/** Mistakes that the checker did not name, because it only sees what came of them. */
-function mistakesBehind(
-  run: RecordedRun,
-  { kind, property, expected, actual }: ToldFailure,
-  shown: readonly KeyEvent[],
-  repetition: Repetition | undefined,
-): readonly KeyEvent[] {
-  const list = (found: KeyEvent | undefined) => (found === undefined ? [] : [found]);
-  if (shown.some(({ role }) => role === 'mistake')) {
-    if (kind === 'liveness') return [];
-    return list(findForgetfulSnapshot(run, shown));
-  }
-  if (kind === 'liveness') return repetition === undefined ? [] : repeated(run, repetition);
-  // Apart from the plans of a controller, what a client has read says nothing about costs.
-  if (kind === 'performance' && property !== minimalTransfer.name) return [];
-  if (property !== exactlyOnce.name) return list(changeBehind(run, shown));
-  const doubled = findDoubledEntry(run, [actual, expected]);
-  const forgetful = findForgetfulSnapshot(run, doubled);
-  return forgetful === undefined ? doubled : [...withoutMistake(doubled), forgetful];
-}
-
 /** The key events once an earlier mistake is known, of which theirs is a consequence. */
 function withoutMistake(keyEvents: readonly KeyEvent[]): KeyEvent[] {
   return keyEvents.map((keyEvent) => (keyEvent.role === 'mistake' ? { ...keyEvent, role: 'consequence' } : keyEvent));
-}
-
-/** The last change of what a client read, if nothing is known but that the client should not have read it. */
-function changeBehind(run: RecordedRun, shown: readonly KeyEvent[]): KeyEvent | undefined {
-  const read = run.step(shown[0]?.event);
-  if (shown.length !== 1 || read === undefined || !run.isClient(read.node)) return undefined;
-  const change = writesBefore(run, read).at(-1);
-  return change === undefined ? undefined : keyEvent(run, change, 'mistake');
 }
 
 function inOrder(keyEvents: readonly KeyEvent[]): readonly KeyEvent[] {
   return [...keyEvents].sort((a, b) => a.event - b.event);
 }
 
-function lastStep(run: RecordedRun, { event }: ToldFailure): KeyEvent[] {
-  const last = run.step(event) ?? run.record.steps.at(-1);
+/** The last step that has touched the thing that failed, or else the last one of the run. */
+function lastStep(run: RecordedRun, { event }: ToldFailure, trail: Trail | undefined): KeyEvent[] {
+  const [touch] = trail === undefined ? [] : touchesOf(trail, []).sort((a, b) => b.event - a.event);
+  if (touch?.text !== undefined) return [{ ...seen(run, touch.event, touch.text), role: 'consequence' }];
+  const last = run.step(touch?.event ?? event) ?? run.record.steps.at(-1);
   return last === undefined ? [] : [keyEvent(run, last.event, 'consequence')];
 }
 
-/** The first time, the moment from which on it is the same again, and the last time. */
-function repeated(run: RecordedRun, { text, events, learnedAt }: Repetition): KeyEvent[] {
-  const [first, last] = [events[0]!, known(events.at(-1), 'event that repeats')];
-  const learned = learnedAt === undefined ? undefined : keyEvent(run, learnedAt, 'mistake');
-  // Where the step does nothing that could be told, that is the mistake.
-  const isIdle = learned !== undefined && describeStep(run, run.step(learned.event)!).isRoutine;
+/** The first time and the last. A refusal that repeats may be right, so neither is a mistake. */
+function repeated(run: RecordedRun, { events }: Repetition): KeyEvent[] {
   return [
-    keyEvent(run, first, 'before'),
-    ...(learned === undefined ? [] : [isIdle ? { ...learned, text } : learned]),
-    keyEvent(run, last, 'consequence'),
+    keyEvent(run, events[0]!, 'before'),
+    keyEvent(run, known(events.at(-1), 'event that repeats'), 'consequence'),
   ];
 }
 

@@ -2,7 +2,6 @@ import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.t
 import type { KeyEvent } from '../diagnose/key-event.ts';
 import { describeStep, field } from '../record/describe-step.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
-import { writesBefore } from '../record/writes.ts';
 
 /** So many steps are told that led to a key event, one by the other. */
 const CHAIN_MAX = 5;
@@ -10,8 +9,6 @@ const CHAIN_MAX = 5;
 const CHAIN_LENGTH_MAX = 40;
 /** A timer of a server that ran for longer belongs to a routine: heartbeats, elections. */
 const TIMER_MS = 20;
-/** So many earlier attempts of a client are told. */
-const RETRIES_MAX = 2;
 /** So many steps of an election are told. */
 const ELECTION_MAX = 4;
 
@@ -22,44 +19,23 @@ const ELECTION_MAX = 4;
 export function causesOf(run: RecordedRun, { event, isSupposed }: Pick<KeyEvent, 'event' | 'isSupposed'>): number[] {
   const step = run.step(event);
   if (step === undefined) return [];
-  const chain = chainTo(run, step);
-  // What a client is told was decided by the server that replied.
-  const decided = run.isClient(step.node) ? (run.step(run.causeOf(step)) ?? step) : step;
   return [
-    ...chain,
+    ...chainTo(run, step),
     ...callsOf(step),
     ...electionOf(run, step),
     // One wrong vote alone elects nobody.
     ...(isSupposed ? votesBeside(run, step) : []),
     ...snapshotsOf(run, step),
-    ...retriesOf(run, [step, ...chain.map((event) => run.step(event)!)]),
-    ...restoredFrom(run, decided),
-    ...writesBefore(run, step),
+    ...restoredFrom(run, step),
   ];
 }
 
-/**
- * The events that came of a key event in a run that hangs: the other side learns of a refusal; a server that owes a client an answer
- * loses its role or gets a snapshot; the client tries for the last time.
- */
-export function sequelsOf(run: RecordedRun, { event: keyEvent }: KeyEvent): number[] {
-  const step = run.step(keyEvent);
-  const message = step && run.messageOf(step);
-  if (step?.told !== 'rpc' || message === undefined) return [];
-  if (!run.isClient(message.from)) {
-    const learned = run.step(message.returned);
-    return learned === undefined || !describeStep(run, step).isRefusal || describeStep(run, learned).isRoutine
-      ? []
-      : [learned.event];
-  }
-  if (message.replied !== undefined) return [];
-  const later = run.record.steps.filter(({ event }) => event > keyEvent);
-  const ofServer = later.filter(({ node }) => node === step.node);
-  return [
-    ofServer.find(({ role }) => role !== undefined),
-    ofServer.find(({ installs }) => installs !== undefined),
-    later.findLast((sent) => sent.node === message.from && !describeStep(run, sent).isRoutine),
-  ].flatMap((sequel) => (sequel === undefined ? [] : [sequel.event]));
+/** The event that came of a key event in a run that hangs: the other side learns of a refusal. */
+export function sequelsOf(run: RecordedRun, { event }: KeyEvent): number[] {
+  const step = run.step(event);
+  const learned = step?.told === 'rpc' ? run.step(run.messageOf(step)?.returned) : undefined;
+  if (step === undefined || learned === undefined) return [];
+  return describeStep(run, step).isRefusal && !describeStep(run, learned).isRoutine ? [learned.event] : [];
 }
 
 /** The sending of the message, the request for it, and so on; but not the setting of an election's timer. */
@@ -114,20 +90,6 @@ function snapshotsOf({ record: { steps } }: RecordedRun, { event, installs = [] 
     const made = steps.find(({ persists }) => persists?.some((saved) => saved.snapshot === snapshot));
     return made === undefined || made.event >= event ? [] : [made.event];
   });
-}
-
-/** The times before that a client sent the request which the steps are about. */
-function retriesOf(run: RecordedRun, steps: readonly RecordedStep[]): number[] {
-  const request = steps.map((step) => run.messageOf(step)).find((message) => message && run.isClient(message.from));
-  if (request === undefined) return [];
-  const retries: number[] = [];
-  for (let place = run.positionAt(request.sent) - 1; place >= 0 && retries.length < RETRIES_MAX; place--) {
-    const step = run.record.steps[place]!;
-    if (step.node !== request.from) continue;
-    if (step.call !== undefined) break;
-    if (step.sends !== undefined && !describeStep(run, step).isRoutine) retries.push(step.event);
-  }
-  return retries;
 }
 
 /**

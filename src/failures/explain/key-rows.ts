@@ -1,3 +1,5 @@
+import { known } from '../../base/assert.ts';
+import { groupBy } from '../../base/group-by.ts';
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
 import { describeStep } from '../record/describe-step.ts';
 import { faultLines } from '../record/fault-lines.ts';
@@ -7,18 +9,36 @@ import type { FaultRow, StepRow, Story } from './story.ts';
 /** The rows that fit on a screen, together with what failed. */
 const ROWS_MAX = 12;
 
-/** The rows of a story that matter most, in the order of time: the key events, what led to them, then faults and leaders. */
-export function keyRows(story: Story): (StepRow | FaultRow)[] {
+/** A row that stands for so many steps with the same words, of which it is the last. */
+export type KeyRow = (StepRow | FaultRow) & { times?: number };
+
+/** The rows of a story that matter most, in the order of time: the key events and their faults, what led to them, then the rest. */
+export function keyRows(story: Story): KeyRow[] {
   const told = story.rows().filter((row) => row.kind !== 'fold');
   if (story.keyEvents.length === 0) return told.slice(0, ROWS_MAX);
-  const isExplained = story.keyEvents.some(({ role }) => role === 'mistake');
+  const isExplained = story.followed !== undefined || story.keyEvents.some(({ role }) => role === 'mistake');
   const more = isExplained ? [] : earlierRows(story, ROWS_MAX - told.length);
   const rows = new Map([...notedRows(story), ...more, ...told].map((row) => [row.moment, row]));
   const decisive = story.decisiveEvent;
-  const byWeight = [...rows.values()].sort(
-    (a, b) => weightOf(b) - weightOf(a) || Math.abs(a.moment - decisive) - Math.abs(b.moment - decisive),
+  const byWeight = folded(story, [...rows.values()]).sort(
+    (a, b) => weightOf(story, b) - weightOf(story, a) || Math.abs(a.moment - decisive) - Math.abs(b.moment - decisive),
   );
   return byWeight.slice(0, ROWS_MAX).sort((a, b) => a.moment - b.moment);
+}
+
+/** Folds the steps that have the same words, unless a key event or a fault lies between them. */
+function folded(story: Story, rows: readonly KeyRow[]): KeyRow[] {
+  let part = 0;
+  const alike = groupBy(
+    rows.toSorted((a, b) => a.moment - b.moment),
+    (row) => {
+      if (row.kind === 'fault' || weightOf(story, row) === EXHIBIT_WEIGHT) return ++part;
+      return `${part} ${row.step.node} ${wordsOf(story, row).text}`;
+    },
+  );
+  return [...alike.values()].map((same) =>
+    same.length === 1 ? same[0]! : { ...known(same.at(-1), 'row'), times: same.length },
+  );
 }
 
 /** Earlier steps of the nodes that the last key event is about. Of steps that are the same, the last is enough. */
@@ -62,17 +82,19 @@ export function turnAt(story: Story, event: number): StepRow | FaultRow | undefi
 
 const EXHIBIT_WEIGHT = 2;
 
-function weightOf(row: StepRow | FaultRow): number {
-  if (row.kind === 'fault') return 0;
-  if (row.keyEvent !== undefined) return EXHIBIT_WEIGHT;
+function weightOf({ neededFaults, followed }: Story, row: StepRow | FaultRow): number {
+  if (row.kind === 'fault') return neededFaults.includes(row) ? EXHIBIT_WEIGHT : 0;
+  if (row.keyEvent !== undefined || followed?.foci.some(({ event }) => event === row.moment)) return EXHIBIT_WEIGHT;
   return row.step.role?.isLeader ? 0 : 1;
 }
 
 /** The words for a row: for a key event those of its checker. */
-export function wordsOf({ run, keyEvents }: Story, row: StepRow | FaultRow): { who: string; text: string } {
+export function wordsOf({ run, keyEvents, followed }: Story, row: KeyRow): { who: string; text: string } {
   if (row.kind === 'fault') return { who: '', text: faultsText(run, row.faults) };
   const who = run.name(row.step.node);
-  const text = keyEvents[row.keyEvent ?? -1]?.text ?? describeStep(run, row.step).text;
+  const touch = followed?.touches.find(({ event }) => event === row.moment);
+  const words = keyEvents[row.keyEvent ?? -1]?.text ?? touch?.text ?? describeStep(run, row.step).text;
+  const text = row.times === undefined ? words : `${words} (${row.times} times)`;
   const notes = notesOf(row.step).map((note) => ` “${note}”`);
   return { who, text: `${text.startsWith(`${who} `) ? text.slice(who.length + 1) : text}${notes.join('')}` };
 }

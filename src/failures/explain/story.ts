@@ -1,12 +1,18 @@
 import { known } from '../../base/assert.ts';
 import type { RecordedFault, RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
 import type { KeyEvent } from '../diagnose/key-event.ts';
-import { keyEventsOf } from '../diagnose/key-events.ts';
+import { proofOf } from '../diagnose/key-events.ts';
 import type { ToldFailure } from '../diagnose/mistakes/detector.ts';
+import { type Focus, fociOf } from '../diagnose/trail/focus.ts';
+import { type Touch, touchesOf } from '../diagnose/trail/touches.ts';
+import { type Trail, trailOf } from '../diagnose/trail/trail.ts';
+import type { CodeOfRun } from '../own-code/code-of-run.ts';
 import { describeStep } from '../record/describe-step.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import { findRepetitions, type Repetition } from '../record/repetitions.ts';
+import { groupName } from '../record/requests.ts';
 import { causesOf, sequelsOf } from './causes.ts';
+import { neededFaults } from './needed-faults.ts';
 import { summarise } from './summarise.ts';
 
 /**
@@ -68,6 +74,16 @@ const LANDMARKS_MAX = 3;
 /** So many of them are told before the first of these steps, and after the last. */
 const LANDMARKS_AROUND = 3;
 
+/** So many steps of a trail are told beside its key events: their statements and variables need room, too. */
+const TOUCHES_MAX = { besideMistake: 3, otherwise: 5 };
+
+interface StoryOptions {
+  /** The student's statements and variables, if they were recorded. */
+  code?: CodeOfRun | undefined;
+  /** The most rows, besides folds, that tell the story before anybody asks for more. */
+  rowsMax?: number;
+}
+
 /** Chooses what to tell of a run, and sums up the rest. */
 export class Story {
   readonly run: RecordedRun;
@@ -75,20 +91,28 @@ export class Story {
   readonly keyEvents: readonly KeyEvent[];
   /** Repetitions that went on until the end of a run that hung, and that a key event is a part of. The most frequent comes first. */
   readonly repetitions: readonly Repetition[];
+  /** The thing that failed outside Raft, the steps that have touched it, and those whose statements have decided. */
+  readonly followed: { trail: Trail; touches: readonly Touch[]; foci: readonly Focus[] } | undefined;
+  /** The faults that are told whatever else is left out. */
+  readonly neededFaults: readonly FaultRow[];
   readonly #items: readonly Item[];
   /** Event → position of its key event. */
   readonly #positions: ReadonlyMap<number, number>;
   /** Positions of items that the story tells. */
   readonly #told: Set<number>;
 
-  /**
-   * @param failure null for a run that passed. Its story is made of elections, faults and what clients were told.
-   * @param rowsMax the most rows, besides folds, that tell the story before anybody asks for more.
-   */
-  constructor(run: RecordedRun, failure: ToldFailure | null, rowsMax = Number.POSITIVE_INFINITY) {
+  /** @param failure null for a run that passed. Its story is made of elections, faults and what clients were told. */
+  constructor(
+    run: RecordedRun,
+    failure: ToldFailure | null,
+    { code, rowsMax = Number.POSITIVE_INFINITY }: StoryOptions = {},
+  ) {
     this.run = run;
     const repetitions = failure?.kind === 'liveness' ? findRepetitions(run) : [];
-    this.keyEvents = failure === null ? [] : keyEventsOf(run, failure, repetitions[0]);
+    const { keyEvents = [], trail } =
+      (failure && proofOf(run, failure, { repetition: repetitions[0], trail: trailOf(run, failure, code) })) ?? {};
+    this.keyEvents = keyEvents;
+    this.followed = trail && { trail, touches: touchesOf(trail, keyEvents), foci: fociOf(trail, keyEvents) };
     // Healthy servers repeat things, too.
     // And a repetition is beside the point when another mistake is known.
     const isExplained = this.keyEvents.some(({ rule }) => rule !== undefined && rule !== 'go-back');
@@ -96,14 +120,19 @@ export class Story {
       ? []
       : repetitions.filter(({ events }) => this.keyEvents.some(({ event }) => events.includes(event)));
     this.#items = inOrder(run);
+    this.neededFaults = neededFaults(run, keyEvents, this.faults);
     this.#positions = new Map(this.keyEvents.map(({ event }, position) => [event, position]));
     this.#told =
-      failure === null ? this.#outline(rowsMax) : this.#nearest(this.#choose(failure.kind === 'liveness'), rowsMax);
+      failure === null
+        ? this.#outline(rowsMax)
+        : this.#nearest(this.#alongTrail() ?? this.#choose(failure.kind === 'liveness'), rowsMax);
+    for (const { moment } of this.neededFaults) this.tell(moment);
   }
 
   /** The event at which to begin: the mistake, or else what came of it. A run that passed begins with its story. */
   get decisiveEvent(): number {
-    const decisive = this.keyEvents.find(({ role }) => role === 'mistake') ?? this.keyEvents.at(-1);
+    const decisive =
+      this.keyEvents.find(({ role }) => role === 'mistake') ?? this.followed?.foci[0] ?? this.keyEvents.at(-1);
     const first = [...this.#told]
       .map((place) => this.#items[place]!)
       .find((item): item is RecordedStep => !isFault(item));
@@ -236,6 +265,15 @@ export class Story {
     return new Set(places.slice(0, rowsMax));
   }
 
+  /** The key events, and the steps of their trail that matter most; undefined if there is no trail to follow. */
+  #alongTrail(): Set<number> | undefined {
+    if (!this.followed?.touches.length && !this.followed?.trail.isJob) return undefined;
+    const events = new Set([...this.keyEvents, ...this.followed.foci].map(({ event }) => event));
+    const most = TOUCHES_MAX[this.keyEvents.some(({ role }) => role === 'mistake') ? 'besideMistake' : 'otherwise'];
+    const more = this.followed.touches.filter(({ event }) => !events.has(event)).slice(0, most);
+    return new Set([...events, ...more.map(({ event }) => event)].flatMap((event) => this.#placeOf(event) ?? []));
+  }
+
   /** The key events, what led to each of them, and the leaders and faults near these. */
   #choose(isHang: boolean): Set<number> {
     const steps = new Set<number>();
@@ -246,6 +284,7 @@ export class Story {
         if (place !== undefined) steps.add(place);
       }
     }
+    for (const { event } of this.followed?.foci ?? []) steps.add(known(this.#placeOf(event), 'step of a focus'));
     const told = new Set(steps);
     const inOrder = [...steps].sort((a, b) => a - b);
     for (const [position, from] of inOrder.entries()) {
@@ -288,9 +327,9 @@ export class Story {
     return new Set([...told].sort((a, b) => distance(a) - distance(b)).slice(0, rowsMax));
   }
 
-  /** `server-101-2` → `server-101-`: servers of one group differ in their last number. Faults belong to no group. */
+  /** Faults belong to no group. */
   #groupOf(item: Item): string {
-    return isFault(item) ? '' : this.run.name(item.node).replace(/\d+$/, '');
+    return isFault(item) ? '' : groupName(this.run, item.node);
   }
 }
 

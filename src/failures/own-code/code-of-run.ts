@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/group-by.ts';
 import { MARK, OUTCOME, type Outcome, outcomeOf, siteOf } from '../../harness/nodes/variables/line-log.ts';
 import type { RecordedStep, RunRecord } from '../../labs/lab-test/observed-run/run-record.ts';
 import { namingConstants } from './naming-constants.ts';
@@ -24,6 +25,8 @@ export class CodeOfRun {
   readonly #lines = new Map<string, readonly string[]>();
   /** Site → number of the steps in which it changes something. */
   #writes: Map<number, number> | undefined;
+  /** Statement → number of the steps in which it runs, by outcome. */
+  #runs: Map<Statement | undefined, number[]> | undefined;
 
   constructor(code: OwnCode, record: RunRecord) {
     this.code = code;
@@ -81,6 +84,22 @@ export class CodeOfRun {
       }
     }
     return this.#writes.get(site) ?? 0;
+  }
+
+  /** The number of steps in which a statement runs with the same outcome. */
+  timesRunning({ statement, outcome }: Ran): number {
+    if (this.#runs === undefined) {
+      const runs = (this.#runs = new Map<Statement | undefined, number[]>());
+      for (const [path = -1, steps] of groupBy(this.#record.steps, ({ ran }) => ran)) {
+        for (const entry of new Set(this.code.paths[path])) {
+          const each = this.code.statements[siteOf(entry)];
+          const times = runs.get(each) ?? [];
+          times[outcomeOf(entry)] = (times[outcomeOf(entry)] ?? 0) + steps.length;
+          runs.set(each, times);
+        }
+      }
+    }
+    return this.#runs.get(statement)?.[outcome] ?? 0;
   }
 
   /** The functions of a step that only return a value: they neither branch nor change a variable, and another one calls them. */

@@ -33,11 +33,11 @@ export class VariableHistory {
   /** By node: its boots, and its steps with changes. */
   readonly #steps: RecordedStep[][];
 
-  readonly #shown: (change: Change) => Change;
+  /** A change as people are to see it. */
+  readonly shown: (change: Change) => Change;
 
-  /** @param shown a change as people are to see it. */
   constructor({ nodes, steps }: RunRecord, shown: (change: Change) => Change = (change) => change) {
-    this.#shown = shown;
+    this.shown = shown;
     this.#steps = nodes.map(() => []);
     for (const step of steps)
       if (step.changes !== undefined || step.told === 'boot') this.#steps[step.node]?.push(step);
@@ -50,7 +50,7 @@ export class VariableHistory {
     const root = noVariables();
     for (let position = Math.max(0, boot); (steps[position]?.event ?? Number.NaN) <= event; position++) {
       const step = steps[position]!;
-      for (const change of step.changes ?? []) applyChange(root, this.#shown(change), step.event);
+      for (const change of step.changes ?? []) applyChange(root, this.shown(change), step.event);
     }
     return root;
   }
@@ -59,7 +59,7 @@ export class VariableHistory {
   differencesIn(step: RecordedStep): Difference[] {
     if (step.changes === undefined) return [];
     const root = step.told === 'boot' ? noVariables() : this.at(step.node, step.event - 1);
-    return step.changes.flatMap((change) => differenceBy(this.#shown(change), change[0], root, step));
+    return step.changes.flatMap((change) => differenceBy(this.shown(change), change[0], root, step));
   }
 
   /** Every change of a variable, or of its parts, on all nodes. */
@@ -74,7 +74,7 @@ export class VariableHistory {
           // The end of a list takes all later elements with it.
           if (!overlaps(value === null ? changed.slice(0, -1) : changed, path)) continue;
           const isInside = changed.length > path.length && overlaps(changed, path);
-          for (const difference of differenceBy(this.#shown(change), isInside ? changed : path, root, step)) {
+          for (const difference of differenceBy(this.shown(change), isInside ? changed : path, root, step)) {
             differences.push({ ...difference, now: briefly(variableAt(root, path)) });
           }
         }

@@ -56,7 +56,7 @@ function reaction(run: RecordedRun, step: RecordedStep): Reaction {
     case 'applied':
       return { text: 'continues after an apply', isRoutine: true };
     case 'answer':
-      return { text: 'finishes a file operation', isRoutine: true };
+      return { text: step.sends ? timer(run, step).text : 'finishes a file operation', isRoutine: true };
   }
 }
 
@@ -82,7 +82,8 @@ function changes(
     clauses.push(from === to ? `applies ${command}` : `applies ${before}, and ${command}`);
   }
   for (const { index } of installs ?? []) clauses.push(`applies a snapshot up to index ${index}`);
-  if (persists?.some(({ snapshot }) => snapshot !== undefined)) clauses.push('saves a snapshot');
+  const isInstall = told === 'rpc' && applies === undefined;
+  if (!isInstall && persists?.some(({ snapshot }) => snapshot !== undefined)) clauses.push('saves a snapshot');
   else if (persists !== undefined && clauses.length === 0 && told === 'timer' && sends === undefined) {
     clauses.push('saves its state');
   }
@@ -156,8 +157,8 @@ function request(run: RecordedRun, { event, installs, persists }: RecordedStep, 
   if (isWrongServer(value)) return { text: `says ${showValue(value)}`, label, isRefusal: true, isRoutine: true };
   const snapshotIndex = field(args, 'lastIncludedIndex');
   if (snapshotIndex !== undefined) {
-    const isUsed = installs !== undefined || persists !== undefined;
-    return { text: `does not install the snapshot up to index ${snapshotIndex}`, label, isRoutine: isUsed };
+    const verb = installs !== undefined || persists !== undefined ? 'installs' : 'does not install';
+    return { text: `${verb} the snapshot of ${run.name(message.from)} up to index ${snapshotIndex}`, label };
   }
   // A call without arguments is no question worth repeating.
   const to = args === null ? '' : ` to ${nameOf(message)} ${shorten(args, 80)}`;

@@ -10,8 +10,6 @@ export interface Repetition {
   events: readonly number[];
   /** The server to which it happened. */
   node: number;
-  /** The event in which the other side learned of the first time, and went on in the same way. */
-  learnedAt?: number | undefined;
 }
 
 /** Less often it is no pattern. */
@@ -27,12 +25,11 @@ const LAST_PART = 0.9;
 export function findRepetitions(run: RecordedRun): Repetition[] {
   const series = new Map<string, Repetition & { events: number[] }>();
   for (const message of run.record.messages) {
-    const { arrived, to, returned } = message;
+    const { arrived, to } = message;
     const pattern = run.isClient(message.from) || arrived === undefined ? undefined : patternOf(run, message);
     if (pattern === undefined) continue;
     const known = series.get(pattern.key) ?? { text: pattern.text, events: [], node: to };
     known.events.push(arrived!);
-    if (returned !== undefined) known.learnedAt ??= returned;
     series.set(pattern.key, known);
   }
   return [...series.values()]

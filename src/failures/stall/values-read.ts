@@ -15,6 +15,8 @@ export interface Reading {
 interface Selection {
   path: readonly string[];
   items: readonly Variable[];
+  /** Segments such as `["k"]`. A collection that has such an element stands for that element. */
+  marks?: readonly string[];
 }
 
 const EACH = '[*]';
@@ -33,7 +35,12 @@ const PLUMBING = /\.(me|dead|peers|mu)$/;
  * The node's variables that a statement reads, also through locals and helpers. The source tells which they are, because a run
  * records only writes.
  */
-export function valuesRead(code: CodeOfRun, statement: Statement, root: Variable): Reading[] {
+export function valuesRead(
+  code: CodeOfRun,
+  statement: Statement,
+  root: Variable,
+  marks: readonly string[] = [],
+): Reading[] {
   const chains = textsBehind(code, statement).flatMap(
     (text) =>
       text
@@ -42,7 +49,9 @@ export function valuesRead(code: CodeOfRun, statement: Statement, root: Variable
         .concat(' ', text)
         .match(/#?\w+(?:\.#?\w+)*/g) ?? [],
   );
-  const selections = [...new Set(chains)].flatMap((chain) => select(root, chain.split('.')) ?? []);
+  const selections = [...new Set(chains)].flatMap(
+    (chain) => select({ path: [], items: [root], marks }, chain.split('.')) ?? [],
+  );
   const readings = new Map(selections.filter(isTelling).map((each) => [showPath(each.path), readingOf(each)]));
   const isWhole = (name: string) => [...readings.keys()].some((other) => other.startsWith(`${name}${EACH}`));
   return [...readings.values()].filter(({ name }) => !isWhole(name));
@@ -104,8 +113,7 @@ function joinedLines(lines: readonly string[]): string[] {
 }
 
 /** Resolves `rf.log.entries` or `task.state`. A base that is no root stands for whatever has the first field. */
-function select(root: Variable, [base = '', ...fields]: readonly string[]): Selection | undefined {
-  const all: Selection = { path: [], items: [root] };
+function select(all: Selection, [base = '', ...fields]: readonly string[]): Selection | undefined {
   let selection = fieldOf(all, base);
   const [first] = fields;
   if (selection === undefined && first !== undefined && !MESSAGE.test(base)) {
@@ -131,7 +139,13 @@ function nearest(level: readonly Selection[], name: string, depth: number): Sele
 function fieldOf(selection: Selection, name: string): Selection | undefined {
   const { path, items } = structsOf(selection);
   const fields = items.flatMap(({ parts }) => parts?.get(`.${name}`) ?? []);
-  return fields.length === 0 ? undefined : { path: [...path, `.${name}`], items: fields };
+  const { marks = [] } = selection;
+  const [mark, element] =
+    (fields.length === 1 &&
+      marks.map((each) => [each, fields[0]?.parts?.get(each)] as const).find(([, part]) => part)) ||
+    [];
+  if (mark && element) return { path: [...path, `.${name}`, mark], items: [element], marks };
+  return fields.length === 0 ? undefined : { path: [...path, `.${name}`], items: fields, marks };
 }
 
 /** A selection of structs: itself, or the elements of its collection. */
@@ -145,7 +159,8 @@ function structsOf({ path, items }: Selection): Selection {
 }
 
 function isTelling({ path, items }: Selection): boolean {
-  return !PLUMBING.test(path.join('')) && items.every(({ text }) => !/^(struct|chan|→.*)$/.test(text));
+  const isElement = path.at(-1)?.startsWith('[');
+  return isElement || (!PLUMBING.test(path.join('')) && items.every(({ text }) => !/^(struct|chan|→.*)$/.test(text)));
 }
 
 /** The writer of a collection is that of its odd element: the one task that is not finished. */

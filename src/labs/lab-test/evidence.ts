@@ -7,8 +7,10 @@ export interface Evidence {
   /** Node id; null when the step is nobody's. */
   node: number | null;
   role: 'before' | 'mistake' | 'consequence';
-  /** The log index at which the step applies an operation that is in the log twice. */
+  /** The log index that the step is about. */
   index?: number;
+  /** Node id of the client that a server answers in the step, or owes an answer. */
+  client?: number;
   /** The student's line that it is about, as `module/raft/raft.go:87`; absent: the step as a whole. */
   place?: string;
   /** One sentence that says what was seen, and supposes nothing: `server 2 votes for server 0 in term 2`. */
@@ -25,9 +27,10 @@ export interface Clock {
 export interface Sighting {
   event: number;
   node: SimNode;
+  client?: SimNode;
 }
 
 /** @param what a clause without its subject, which is the node. */
-export function evidence(role: Evidence['role'], { event, node }: Sighting, what: string): Evidence {
-  return { event, node: node.id, role, text: `${node.spec.name} ${what}` };
+export function evidence(role: Evidence['role'], { event, node, client }: Sighting, what: string): Evidence {
+  return { event, node: node.id, role, text: `${node.spec.name} ${what}`, ...(client && { client: client.id }) };
 }

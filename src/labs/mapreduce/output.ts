@@ -9,6 +9,10 @@ import { cleanOutput, oneReducePerKey, sequentialEquivalence } from './propertie
  */
 const OUTPUT_NAME = /^mr-out-(0|-?[1-9]\d*)(\.txt)?$/;
 
+export function isOutputName(name: string): boolean {
+  return OUTPUT_NAME.test(name);
+}
+
 /** A job's output, as the Go script reads it: `sort mr-out* | grep .` */
 export class JobOutput {
   readonly #files: SharedFiles;
@@ -31,19 +35,15 @@ export class JobOutput {
 
   /** The output files, unfinished ones included: name → non-empty lines, sorted. */
   read(): Map<string, string[]> {
-    const names = this.#files.names().filter((name) => this.isOutputName(name));
+    const names = this.#files.names().filter((name) => isOutputName(name));
     return new Map(names.map((name) => [name, sortedLinesOf(this.#files.read(name) ?? '')]));
-  }
-
-  isOutputName(name: string): boolean {
-    return OUTPUT_NAME.test(name);
   }
 
   /** Is it what a sequential run writes, at this moment? */
   get isComplete(): boolean {
     const text = this.#files
       .names()
-      .filter((name) => this.isOutputName(name))
+      .filter((name) => isOutputName(name))
       .map((name) => this.#files.read(name))
       .join('\n');
     if (text !== this.#judged.text) {
@@ -81,7 +81,7 @@ export class JobOutput {
     // Empty ones add nothing to what the Go script reads.
     const stray = this.#files
       .names()
-      .filter((name) => name.startsWith('mr-out') && !this.isOutputName(name))
+      .filter((name) => name.startsWith('mr-out') && !isOutputName(name))
       .filter((name) => sortedLinesOf(this.#files.read(name) ?? '').length > 0);
     if (stray.length === 0) return;
     throw new PropertyViolated(cleanOutput, {

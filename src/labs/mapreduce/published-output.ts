@@ -5,7 +5,7 @@ import type { SharedFiles } from '../../harness/storage/shared-files.ts';
 import type { World } from '../../harness/world.ts';
 import { evidence } from '../lab-test/evidence.ts';
 import { PropertyViolated } from '../lab-test/failure.ts';
-import { type JobOutput, sortedLinesOf } from './output.ts';
+import { isOutputName, sortedLinesOf } from './output.ts';
 import { stableOutput } from './properties.ts';
 
 interface Publication {
@@ -23,14 +23,12 @@ export class PublishedOutput implements Observer {
   readonly device = 'files';
   readonly #world: World;
   readonly #files: SharedFiles;
-  readonly #output: JobOutput;
   readonly #publications = new Map<string, Publication>();
 
   /** Must observe the world after `files`, which carry an operation out. */
-  constructor(world: World, files: SharedFiles, output: JobOutput) {
+  constructor(world: World, files: SharedFiles) {
     this.#world = world;
     this.#files = files;
-    this.#output = output;
   }
 
   onRequest(worker: SimNode, _requestId: number, operation: string, args: string): void {
@@ -42,7 +40,7 @@ export class PublishedOutput implements Observer {
   }
 
   #publish(worker: SimNode, name: string): void {
-    const text = this.#output.isOutputName(name) ? this.#files.read(name) : undefined;
+    const text = isOutputName(name) ? this.#files.read(name) : undefined;
     if (text === undefined) return;
     const lines = sortedLinesOf(text);
     const before = this.#publications.get(name);

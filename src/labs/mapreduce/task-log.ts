@@ -159,7 +159,7 @@ export class TaskLog implements Observer {
       actual: `not mapped yet: ${this.unmapped.join(', ')}`,
       evidence: [
         ...this.lastBegun('map', known(this.unmapped[0], 'file that is not mapped')),
-        evidence('mistake', { node: worker, event: this.#world.event }, `begins to reduce '${key}'`),
+        evidence('consequence', { node: worker, event: this.#world.event }, `begins to reduce '${key}'`),
       ],
     });
   }
@@ -174,7 +174,7 @@ export class TaskLog implements Observer {
       actual: `${worker.spec.name} started it again`,
       evidence: [
         evidence('before', { node: first.worker, event: first.event }, `begins the ${what}`),
-        evidence('mistake', { node: worker, event: this.#world.event }, `begins the ${what} again`),
+        evidence('consequence', { node: worker, event: this.#world.event }, `begins the ${what} again`),
       ],
     });
   }

@@ -51,14 +51,14 @@ export class AnswerLog implements Observer {
 
   onArrival({ from, to: node, method }: Rpc): void {
     const requests = this.#clients.get(from);
-    if (requests !== undefined) requests.unanswered ??= { node, event: this.#clock.event, method };
+    if (requests !== undefined) requests.unanswered ??= { node, client: from, event: this.#clock.event, method };
   }
 
   onReply({ from, to: node }: Rpc): void {
     const requests = this.#clients.get(from);
     if (requests === undefined) return;
     const applied = this.#logs.map((log) => log.progressOf(node)?.index).find((index) => index !== undefined);
-    requests.answer = { node, event: this.#clock.event, applied };
+    requests.answer = { node, client: from, event: this.#clock.event, applied };
     requests.unanswered = undefined;
   }
 }

@@ -1,16 +1,18 @@
+import { isOutputName } from '../../../labs/mapreduce/output.ts';
+import { cleanOutput, oneReducePerKey } from '../../../labs/mapreduce/properties.ts';
 import { field, nameOf, shorten } from '../../record/describe-step.ts';
-import { operationsOf } from '../../record/operations.ts';
-import type { RecordedRun } from '../../record/recorded-run.ts';
-import { firstOf, grouped, type MistakeDetector, mistake, msBetween, seen } from './detector.ts';
+import { type FileOperation, fileOperationsOf, showFileOperation } from '../../record/file-operations.ts';
+import { taskAttemptsOf } from '../../record/task-attempts.ts';
+import type { KeyEvent } from '../key-event.ts';
+import type { StepCheck, Trail } from '../trail/trail.ts';
+import { firstOf, mistake, msBetween, seen, stepsOf } from './detector.ts';
 
 /** Go's `net/rpc` does not know the method that a worker calls. */
-export const unknownMethod: MistakeDetector = (run, { actual }) =>
+export const unknownMethod: StepCheck = ({ run }) =>
   firstOf(run.record.messages, ({ value, sent, method }) => {
     const error = run.record.texts[value ?? -1]?.startsWith('{"error":') ? field(run.value(value), 'error') : undefined;
     if (typeof error !== 'string' || !error.startsWith("rpc: can't find")) return undefined;
-    // The name may be right if Go has refused to register the type. Then the failure says why.
-    const rule = actual.includes('rpc.Register') ? undefined : 'rpc-name';
-    return [mistake(run, sent, `calls ${method}, and gets the error ${shorten(error, 80)}`, rule)];
+    return [mistake(run, sent, `calls ${method}, and gets the error ${shorten(error, 80)}`, 'rpc-name')];
   });
 
 /** A coordinator need not believe a report that comes later than this after the task began. */
@@ -18,114 +20,139 @@ const IN_TIME_MS = 5_000;
 /** A task that was done in time so often is not repeated because of a fault. */
 const ROUNDS_MIN = 3;
 
-/** A task is done and reported in time, again and again. */
-export const ignoredReport: MistakeDetector = (run) => {
-  const tasks = [...operationsOf(run).values()]
-    .flat()
-    .filter(({ call, end }) => end !== undefined && msBetween(run, call, end) < IN_TIME_MS);
-  const repeated = grouped(
-    tasks.sort((a, b) => a.call - b.call),
-    ({ method, args }) => `${method} ${args}`,
-  ).sort((a, b) => b.length - a.length)[0];
-  if (repeated === undefined || repeated.length < ROUNDS_MIN) return undefined;
-  const reports = repeated.flatMap(({ node, end = 0 }) => {
-    const next = run.record.messages.find(({ from, sent }) => from === node && sent >= end);
-    const hasStopped = run.record.stops.some(
-      (stop) => stop.node === node && stop.event >= end && stop.event < (next?.sent ?? 0),
-    );
-    return next?.arrived === undefined || hasStopped ? [] : { end, report: next, arrived: next.arrived };
+/** A task is done in time, again and again. Its worker does not report it, or the coordinator does not count the report. */
+export const ignoredReport: StepCheck = ({ run, attempt, failure }) => {
+  const timely = taskAttemptsOf(run).flatMap(({ task, given, report, node, files }) => {
+    const isInTime =
+      report?.arrived !== undefined &&
+      msBetween(run, given.sent, report.arrived) < IN_TIME_MS + msBetween(run, given.sent, given.replied);
+    // Reduce tasks that all read the same files differ in their output.
+    const isSame =
+      task === attempt?.task &&
+      (given.value === attempt.given.value || files.at(-1)?.target === attempt.files.at(-1)?.target);
+    // A worker's first RPC reports nothing.
+    const first = run.record.messages.find(({ from }) => from === node);
+    return isInTime ? { isSame, report, isSilent: first?.method === report.method && first.args === report.args } : [];
   });
-  if (reports.length < ROUNDS_MIN) return undefined;
-  const { end, report, arrived } = reports[0]!;
-  const [{ method, args }] = repeated;
-  return [
-    seen(run, end, `finishes the ${method} of ${shorten(run.value(args))}, the first of ${repeated.length} times`),
-    mistake(
-      run,
-      arrived,
-      `reassigns the task after ${nameOf(report)} ${shorten(run.value(report.args), 100)}`,
-      'count-report',
-    ),
-  ];
+  const own = timely.filter(({ isSame }) => isSame);
+  if (own.length < ROUNDS_MIN || failure.kind !== 'liveness') return undefined;
+  const { report, isSilent } = own[0]!;
+  const what = `${nameOf(report)} ${shorten(run.value(report.args), 100)}`;
+  if (isSilent && timely.some((other) => !other.isSilent))
+    return [mistake(run, report.sent, `calls ${what} without having reported its task, in ${own.length} attempts`)];
+  return [mistake(run, report.arrived ?? 0, `reassigns the task after ${what}`, 'count-report')];
 };
-
-interface FileUse {
-  event: number;
-  node: number;
-  operation: string;
-  name: string;
-  /** The new name in a rename. */
-  target: string;
-}
-
-function fileUses(run: RecordedRun): FileUse[] {
-  return run.record.steps.flatMap(({ event, node, requests = [] }) =>
-    requests.map(({ operation, args }) => {
-      // The content of a file is long, and may have been cut off.
-      const [, name = '', target = ''] = /^\["([^"]*)"(?:,"([^"]{0,200})"\])?/.exec(run.record.texts[args] ?? '') ?? [];
-      return { event, node, operation, name, target: operation === 'rename' ? target : name };
-    }),
-  );
-}
 
 /** The maps have written files, and nobody reads any of them. */
-export const unreadFiles: MistakeDetector = (run) => {
-  const uses = fileUses(run);
-  const made = uses.filter(
-    ({ operation, target }) => /^(write|append|rename)$/.test(operation) && !target.includes('mr-out'),
-  );
+export const unreadFiles: StepCheck = ({ run }) => {
+  const all = fileOperationsOf(run);
+  const made = all.filter(({ isChange, target }) => isChange && !target.includes('mr-out'));
   const names = new Set(made.map(({ target }) => target));
-  const [last, output] = [made.at(-1), uses.find(({ target }) => target.startsWith('mr-out'))];
+  const example = made.findLast(({ operation }) => operation === 'rename') ?? made[0];
+  const output = all.find(({ target }) => target.startsWith('mr-out'));
   const hasReduced = run.record.steps.some(({ observes }) => observes?.some(({ topic }) => topic === 'reduce-begin'));
-  if (
-    last === undefined ||
-    output === undefined ||
-    hasReduced ||
-    uses.some(({ operation, name }) => operation === 'read' && names.has(name))
-  )
+  if (!example || !output || hasReduced || all.some(({ isChange, name }) => !isChange && names.has(name)))
     return undefined;
-  const example = made.findLast(({ operation }) => operation === 'rename') ?? made[0]!;
+  const what = `creates ${shorten(output.target)}, but has never read a file that a map task wrote`;
   return [
     seen(run, example.event, `writes ${shorten(example.target, 60)}`),
+    mistake(run, output.event, what, 'read-intermediate'),
+  ];
+};
+
+/** Goes back from each file of the failed attempt, or from a stray file, to the operation that has spoiled it. */
+export const spoiledFile: StepCheck = (trail) => {
+  const { run, attempt, failure } = trail;
+  const all = fileOperationsOf(run);
+  const isLeft = ({ name }: FileOperation) =>
+    all.findLast((each) => each.isChange && each.name === name)?.operation === 'write';
+  const isRenaming = all.some(({ operation, name }) => operation === 'rename' && name.startsWith('mr-out'));
+  const isStray = ({ name }: FileOperation) =>
+    isRenaming || (!isOutputName(name) && all.some(({ target }) => isOutputName(target)));
+  const isAboutNames = [cleanOutput.name, oneReducePerKey.name].includes(failure.property);
+  const stray = isAboutNames
+    ? all.find((each) => each.isChange && each.name.startsWith('mr-out') && isLeft(each) && isStray(each))
+    : undefined;
+  if (stray === undefined) return firstOf(attempt?.files ?? [], (use) => spoilerOf(trail, use));
+  return [
     mistake(
       run,
-      output.event,
-      `creates ${shorten(output.target)}, but has never read a file that a map task wrote`,
-      'read-intermediate',
+      stray.event,
+      `writes the temporary file ${stray.name}, which is left behind and counts as output`,
+      'write-and-rename',
     ),
   ];
 };
 
-/** A file that the failure names was written under a name of the output, beside another one or by two workers. */
-export const writtenInPlace: MistakeDetector = (run, { actual }) => {
-  const named = new Set(actual.match(/mr-out[\w.-]*/g));
-  const uses = fileUses(run);
-  const isRenaming = uses.some(({ operation, name }) => operation === 'rename' && name.startsWith('mr-out'));
-  const writes = uses.filter(({ operation, name }) => /^(write|append)$/.test(operation) && named.has(name));
-  return firstOf(
-    grouped(writes, ({ name }) => name),
-    ([first, ...later]) => {
-      if (isRenaming)
-        return [
-          mistake(
-            run,
-            first.event,
-            `writes the temporary file ${first.name}, which is left behind and counts as output`,
-            'write-and-rename',
-          ),
-        ];
-      const second = later.find(({ node }) => node !== first.node);
-      return (
-        second && [
-          seen(run, first.event, `writes into ${first.name}`),
-          mistake(
-            run,
-            second.event,
-            `writes into ${first.name}, as ${run.name(first.node)} has done`,
-            'write-and-rename',
-          ),
-        ]
-      );
-    },
+function spoilerOf({ run }: Trail, use: FileOperation): KeyEvent[] | undefined {
+  const attemptOf = (operation: FileOperation | undefined) =>
+    taskAttemptsOf(run).find(({ files }) => files.includes(operation!));
+  if (use.isChange && (use.operation !== 'write' || !isOutputName(use.name))) return undefined;
+  const changes = fileOperationsOf(run).filter(
+    ({ isChange, name, target }) => isChange && [name, target].includes(use.name),
   );
-};
+  // A read takes time, and returns what is there at its end.
+  const [end = use] = use.isChange || use.isMissing ? [] : stepsOf(run, use.node, use.event);
+  const before = changes.filter(({ event }) => event < end.event);
+  const [last, next] = [before.at(-1), changes[before.length]];
+  const uses: KeyEvent = { ...seen(run, use.event, showFileOperation(use)), role: 'consequence' };
+  if (use.isChange) {
+    const other = before.findLast((each) => each.operation === 'write' && each === last && each.node !== use.node);
+    if (other === undefined || !use.isAppend) return undefined;
+    return [
+      seen(run, other.event, `writes ${use.name}`),
+      mistake(run, use.event, `appends to ${use.name}, which ${run.name(other.node)} has written`, 'write-and-rename'),
+    ];
+  }
+  if (use.isMissing && last !== undefined && !last.isMissing)
+    return [mistake(run, last.event, `${showFileOperation(last)}, which another attempt of the task needs`), uses];
+  if (use.isMissing) {
+    const written =
+      next && fileOperationsOf(run).findLast(({ name, event }) => name === next.name && event < next.event);
+    const report = attemptOf(written)?.report;
+    if (report === undefined || next === undefined || report.sent > Math.min(use.event, next.event)) return undefined;
+    return [
+      mistake(run, report.sent, `calls ${nameOf(report)} before it has renamed ${next.name} to ${use.name}`),
+      uses,
+    ];
+  }
+  const writes = before.slice(before.findLastIndex(({ operation }) => operation !== 'write') + 1);
+  const again = writes.find(
+    (write) =>
+      write.isAppend &&
+      writes.some(
+        (other) =>
+          other.args === write.args &&
+          attemptOf(other) !== attemptOf(write) &&
+          other.event < write.event &&
+          attemptOf(other)?.task === attemptOf(write)?.task,
+      ),
+  );
+  if (again !== undefined && writes.slice(writes.indexOf(again)).every(({ isAppend }) => isAppend))
+    return [
+      mistake(
+        run,
+        again.event,
+        `appends to ${use.name} what an earlier attempt of the task has appended`,
+        'write-and-rename',
+      ),
+      uses,
+    ];
+  const writer = attemptOf(writes.at(-1));
+  const isUnfinished =
+    writer !== undefined &&
+    writer.node !== use.node &&
+    (writer.steps.find(({ event }) => event > (writer.files.findLast(({ name }) => name === use.name)?.event ?? 0))
+      ?.event ?? end.event) >= end.event;
+  const wasWhole = before.some((each) => (attemptOf(each)?.report?.sent ?? use.event) < use.event);
+  if (last === undefined || !wasWhole || !isUnfinished) return undefined;
+  return [
+    mistake(
+      run,
+      last.event,
+      `writes ${use.name} in place, and has not finished when the file is read`,
+      'write-and-rename',
+    ),
+    uses,
+  ];
+}

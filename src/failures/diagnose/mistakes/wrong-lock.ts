@@ -1,7 +1,8 @@
 import { field, shorten, showCall } from '../../record/describe-step.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import { firstOf, type MistakeDetector, mistake, msBetween, seen } from './detector.ts';
-import { attemptsOf, pendingOf, type Request } from './requests.ts';
+import { attemptsOf, pendingOf, type Request } from '../../record/requests.ts';
+import type { StepCheck } from '../trail/trail.ts';
+import { firstOf, mistake, msBetween, seen } from './detector.ts';
 
 /** A client finds out what became of its put within this time, also on a network that loses much. */
 const NOTICE_MS = 5_000;
@@ -19,7 +20,7 @@ function writesOf(run: RecordedRun, key: Request['key']): Request[] {
 }
 
 /** One of two clients that hold a lock has not taken it by the rules. */
-export const falseHolder: MistakeDetector = (run, { evidence }) => {
+export const falseHolder: StepCheck = ({ run, failure: { evidence } }) => {
   const acquired = attemptsOf(run).filter(
     ({ method, end }) => method === 'acquire' && evidence.some(({ event }) => event === end),
   );
@@ -57,34 +58,37 @@ export const falseHolder: MistakeDetector = (run, { evidence }) => {
 };
 
 /** A client waits for something that it has done itself. */
-export const waitsForItself: MistakeDetector = (run) =>
-  firstOf(pendingOf(run), ({ node, method, args, requests, call }) => {
-    const operation = showCall(run.method(method), run.value(args));
-    const own = requests.findLast(isWrite);
-    if (own?.replied !== undefined && own.returned === undefined && msBetween(run, own.replied) > NOTICE_MS) {
-      const told = requests.find(({ sent, returned }) => sent >= own.sent && returned !== undefined)?.returned;
-      if (told === undefined) return undefined;
+export const waitsForItself: StepCheck = ({ run }) =>
+  firstOf(
+    pendingOf(run).filter(({ method }) => method === 'acquire' || method === 'release'),
+    ({ node, method, args, requests, call }) => {
+      const operation = showCall(run.method(method), run.value(args));
+      const own = requests.findLast(isWrite);
+      if (own?.replied !== undefined && own.returned === undefined && msBetween(run, own.replied) > NOTICE_MS) {
+        const told = requests.find(({ sent, returned }) => sent >= own.sent && returned !== undefined)?.returned;
+        if (told === undefined) return undefined;
+        return [
+          seen(run, own.replied, `stores ${shorten(own.written ?? null)} for ${run.name(node)}, and the reply is lost`),
+          mistake(
+            run,
+            told,
+            `does not notice that its own put took effect, and never returns from ${operation}`,
+            'lock-maybe',
+          ),
+        ];
+      }
+      const last = writesOf(run, requests.at(-1)?.key).at(-1);
+      const holder = attemptsOf(run).find((earlier) => last !== undefined && earlier.requests.includes(last));
+      if (holder?.end === undefined || holder.method !== 'acquire' || method !== 'acquire' || holder.args === args)
+        return undefined;
+      const key = shorten(last?.key ?? null);
       return [
-        seen(run, own.replied, `stores ${shorten(own.written ?? null)} for ${run.name(node)}, and the reply is lost`),
-        mistake(
+        seen(
           run,
-          told,
-          `does not notice that its own put took effect, and never returns from ${operation}`,
-          'lock-maybe',
+          holder.end,
+          `has written the key ${key} for ${showCall(run.method(holder.method), run.value(holder.args))}`,
         ),
+        mistake(run, call, `waits for the same key ${key} in ${operation}`, 'lock-name'),
       ];
-    }
-    const last = writesOf(run, requests.at(-1)?.key).at(-1);
-    const holder = attemptsOf(run).find((earlier) => last !== undefined && earlier.requests.includes(last));
-    if (holder?.end === undefined || holder.method !== 'acquire' || method !== 'acquire' || holder.args === args)
-      return undefined;
-    const key = shorten(last?.key ?? null);
-    return [
-      seen(
-        run,
-        holder.end,
-        `has written the key ${key} for ${showCall(run.method(holder.method), run.value(holder.args))}`,
-      ),
-      mistake(run, call, `waits for the same key ${key} in ${operation}`, 'lock-name'),
-    ];
-  });
+    },
+  );

@@ -1,217 +1,157 @@
-import { key2shard } from '../../../sdk/shardkv1.ts';
-import { field, shorten } from '../../record/describe-step.ts';
-import { oncePerRun } from '../../record/once-per-run.ts';
-import { groupOf, numberIn } from '../../record/raft-calls.ts';
-import type { RecordedRun } from '../../record/recorded-run.ts';
+import { groupBy } from '../../../base/group-by.ts';
+import { field, operationIn, shorten } from '../../record/describe-step.ts';
+import { numberIn } from '../../record/raft-calls.ts';
+import { groupName, type Request, requestsOf, showRequest } from '../../record/requests.ts';
 import type { KeyEvent } from '../key-event.ts';
-import { firstOf, type MistakeDetector, mistake, seen } from './detector.ts';
-import { answeredIn, attemptsOf, pendingOf, type Request, requestOf } from './requests.ts';
+import { serviceChanges } from '../trail/holdings.ts';
+import type { StepCheck, Trail } from '../trail/trail.ts';
+import { firstOf, mistake, seen } from './detector.ts';
 
-/** A step of a change of configuration, in the sharded service since 2025, that a group has answered with OK. */
-interface Move extends Request {
-  shard: number;
-  num: number;
-  replied: number;
-}
+type Answered = Request & { replied: number };
 
-/** Solutions of the older lab may have RPCs with the same names, but they have another function for shards. */
-function isSince2025({ record }: RecordedRun): boolean {
-  return record.nodes.some(({ name }) => name === 'config server');
-}
+/** So many written values are looked for in the handovers. */
+const SAMPLES_MAX = 20;
+const SERVED = /^(OK|ErrNoKey|ErrVersion)$/;
+/** Is the value of a put written alike in JSON and in gob, and too long to be found by chance? */
+const isPlain = ({ written }: Request) => typeof written === 'string' && /^[\w .-]{4,200}$/.test(written);
+const isInstall = ({ name }: Request) => name.startsWith('Install');
 
-const movesOf = oncePerRun((run): readonly Move[] => {
-  const steps = run.record.messages.filter(({ method }) => /\b(Freeze|Install|Delete)(Shard)?$/.test(method));
-  if (!isSince2025(run)) return [];
-  return steps
-    .map((message) => {
-      const args = run.value(message.args);
-      return {
-        ...requestOf(run, message),
-        shard: numberIn(args, 'shard'),
-        num: numberIn(args, 'num'),
-        replied: message.replied ?? 0,
-      };
-    })
-    .filter(({ err, num }) => err === 'OK' && num >= 0)
+/** The requests of the trail that were answered with OK up to the failure, in that order: moves of the shard, and puts. */
+function doneOn({ requests, answer }: Trail): { moves: Answered[]; writes: Answered[] } {
+  const done = requests
+    .filter((each): each is Answered => each.err === 'OK' && (each.replied ?? 0) <= (answer?.replied ?? 0))
     .sort((a, b) => a.replied - b.replied);
-});
-
-/** The steps of a request's shard at the group that was asked, and the first one of the latest change. */
-function historyOf(run: RecordedRun, { key, to, replied = 0 }: Request): { moves: Move[]; latest: Move } | undefined {
-  if (typeof key !== 'string') return undefined;
-  const [shard, group] = [key2shard(key), groupOf(run, to)];
-  const moves = movesOf(run).filter(
-    (move) => move.shard === shard && group.includes(move.to) && move.replied <= replied,
-  );
-  const [latest] = moves.toSorted((a, b) => b.num - a.num);
-  return latest && { moves: moves.filter((move) => move.replied > latest.replied), latest };
+  return {
+    moves: done.filter(({ shard, num }) => shard >= 0 && num >= 0),
+    writes: done.filter(({ name }) => name === 'Put'),
+  };
 }
 
-function show({ name, shard, num }: Move): string {
-  return `${name}(shard ${shard}, num ${num})`;
-}
-
-function isInstall({ name }: Move): boolean {
-  return name.startsWith('Install');
-}
-
-function lateStep(run: RecordedRun, latest: Move, late: Move): KeyEvent[] {
-  const what = `replies OK to ${show(late)} ${late.num < latest.num ? `after a request with num ${latest.num}` : 'a second time, after writes to the shard'}`;
-  return [seen(run, latest.replied, `executes ${show(latest)}`), mistake(run, late.replied, what, 'shard-number')];
-}
-
-/** A wrong answer comes from a shard that the group has given away, or that a late step has changed. */
-export const wrongShardAnswer: MistakeDetector = (run, { evidence }) => {
-  const told = evidence.map(({ text }) => text).join('\n');
-  const wrong = answeredIn(
-    run,
-    evidence.filter(({ role }) => role === 'mistake'),
-  ).find(({ key }) => told.includes(JSON.stringify(key)));
-  if (wrong?.replied === undefined || movesOf(run).length === 0) return undefined;
-  const served = attemptsOf(run)
-    .flatMap(({ requests }) => requests)
-    .filter(
-      ({ key, err, replied = 0 }) =>
-        key === wrong.key &&
-        typeof err === 'string' &&
-        /^(OK|ErrNoKey|ErrVersion)$/.test(err) &&
-        replied <= (wrong.replied ?? 0),
-    );
-  // A write that the wrong group has taken is missed later, at the right one.
-  const writes = served.filter(({ name, err }) => name === 'Put' && err === 'OK');
-  const found = firstOf([wrong, ...writes.toReversed()], (request) => {
-    const history = historyOf(run, request);
-    if (history === undefined) return undefined;
-    const { moves, latest } = history;
-    if (isInstall(latest)) {
-      const isAfterWrite = (move: Move) =>
-        writes.some(({ replied = 0 }) => replied > latest.replied && replied < move.replied);
-      const late =
-        moves.find(({ num }) => num < latest.num) ?? (request === wrong ? moves.findLast(isAfterWrite) : undefined);
-      return late && lateStep(run, latest, late);
-    }
-    if ((request.arrived ?? 0) < latest.replied || isComingBack(run, latest, request)) return undefined;
-    const late = moves.findLast(isInstall);
-    if (late !== undefined) return lateStep(run, latest, late);
-    const what = `answers ${request.name} ${shorten(request.key ?? null)} with ${request.err} after ${show(latest)}`;
-    return [
-      seen(run, latest.replied, `executes ${show(latest)}`),
-      mistake(run, request.replied ?? 0, what, 'refuse-frozen'),
-    ];
-  });
+/** A stale move may be answered with OK, as long as it changes nothing. Without variables that is unknown. */
+function mayHaveEffect({ run, code, marks, holdings, entries }: Trail, move: Answered): boolean {
+  const step = run.step(move.replied);
+  if (code === undefined || step === undefined) return true;
+  const isNewer = ({ command }: { command: number }) => {
+    const { names = [], args = [] } = operationIn(run.value(command)) ?? {};
+    return names.some((name, place) => /num$/i.test(name) && Number(args[place]) > move.num);
+  };
+  if (step.installs !== undefined || step.applies?.some(isNewer)) return false;
+  // Puts that are applied in the same step change the variables below a key.
+  const isOfShard = (path: readonly string[]) => path.includes(marks.at(-1) ?? '') && !path.join('').includes('["');
+  const isPut = entries.some((entry) => step.applies?.some(({ command }) => command === entry.command));
   return (
-    found ??
-    lostOnTheWay(
-      run,
-      writes.findLast(({ replied = 0 }) => replied < wrong.sent),
-      wrong,
-    )
+    (!isPut && holdings.some((holding) => holding.step === step)) ||
+    serviceChanges(code, step).some(([path]) => isOfShard(path))
   );
-};
+}
 
-/** The first handover of a shard that lacks the last write, although an earlier one had it. */
-function lostOnTheWay(run: RecordedRun, write: Request | undefined, wrong: Request): KeyEvent[] | undefined {
-  if (typeof write?.key !== 'string' || typeof write.written !== 'string') return undefined;
-  const { key, written, replied: since = 0 } = write;
-  const moves = movesOf(run).filter(
-    ({ shard, replied }) => shard === key2shard(key) && replied > since && replied <= (wrong.replied ?? 0),
-  );
-  const carries = ({ args, value = -1 }: Move) =>
-    [args, value].some((text) => run.record.texts[text]?.includes(written));
-  const isPassedOn = ({ num }: Move) =>
-    moves
-      .filter((move) => isInstall(move) && move.num === num)
-      .slice(0, 1)
-      .some((move) => !carries(move));
-  const empty = moves.find(
-    (move) =>
-      move.name.startsWith('Freeze') &&
-      !carries(move) &&
-      isPassedOn(move) &&
-      moves.some((full) => carries(full) && full.num <= move.num),
-  );
-  if (empty === undefined) return undefined;
-  const earlier = moves.filter(({ to, replied }) => groupOf(run, empty.to).includes(to) && replied < empty.replied);
-  const lastFull = earlier.findLastIndex(carries);
-  const late = earlier.find(
-    (move, place) => place > lastFull && earlier.slice(0, place).some(({ num }) => num > move.num),
-  );
-  const latest = earlier.find(({ num }) => num > (late?.num ?? Number.NaN));
-  const lacks = mistake(
-    run,
-    empty.replied,
-    `answers ${show(empty)} without ${shorten(written)}, the value of ${shorten(key)}`,
-  );
-  if (late !== undefined && latest !== undefined)
-    return [...lateStep(run, latest, late), { ...lacks, role: 'consequence' }];
-  const deleted = earlier.findLast(({ name, num }) => name.startsWith('Delete') && num === empty.num);
-  if (
-    deleted === undefined ||
-    moves.some((move) => isInstall(move) && move.num === empty.num && move.replied < deleted.replied)
-  )
-    return [lacks];
+function lateMove({ run }: Trail, latest: Answered, late: Answered): KeyEvent[] {
+  const when =
+    late.num < latest.num ? `after a request with num ${latest.num}` : 'a second time, after writes to the shard';
   return [
-    mistake(
-      run,
-      deleted.replied,
-      `executes ${show(deleted)} before any group has installed the shard`,
-      'move-in-order',
-    ),
-    { ...lacks, role: 'consequence' },
+    seen(run, latest.replied, `executes ${showRequest(run, latest)}`),
+    mistake(run, late.replied, `replies OK to ${showRequest(run, late)} ${when}`, 'shard-number'),
   ];
 }
 
-/** Has a later change of the shard reached the group? A group may carry out a step without ever saying OK. */
-function isComingBack(run: RecordedRun, { shard, num, to }: Move, { replied = 0 }: Request): boolean {
-  const group = groupOf(run, to);
-  return run.record.messages.some(
-    ({ method, args, arrived = Number.NaN, to: receiver }) =>
-      arrived < replied &&
-      group.includes(receiver) &&
-      /Freeze|Shard$/.test(method) &&
-      numberIn(run.value(args), 'shard') === shard &&
-      numberIn(run.value(args), 'num') > num,
+/** A group serves a shard that it has frozen, refuses one that it has installed, or lets a stale move change it. */
+export const wrongOwner: StepCheck = (trail) => {
+  const { run, answer, requests, key = '' } = trail;
+  const { moves, writes } = doneOn(trail);
+  // A write that the wrong group has taken is missed later, at the right one.
+  return firstOf(answer === undefined ? [] : [answer, ...writes.toReversed()], (request) => {
+    const { to, err = null, sent, replied = 0 } = request;
+    const isThere = (move: Request) => groupName(run, move.to) === groupName(run, to);
+    const own = moves.filter((move) => isThere(move) && move.replied <= replied);
+    const [latest] = own.toSorted((a, b) => b.num - a.num);
+    // A group may carry out a move without ever saying OK.
+    const isChanging = requests.some(
+      (move) => isThere(move) && move.num > (latest?.num ?? 0) && (move.arrived ?? replied) < replied,
+    );
+    if (latest === undefined) return undefined;
+    const later = own.filter((move) => move.replied > latest.replied && mayHaveEffect(trail, move));
+    const isServed = SERVED.test(String(err));
+    if (isInstall(latest) && isServed) {
+      const isAfterWrite = (move: Answered) =>
+        writes.some((write) => write.replied > latest.replied && write.replied < move.replied);
+      const late =
+        later.find(({ num }) => num < latest.num) ?? (request === answer ? later.findLast(isAfterWrite) : undefined);
+      return late && lateMove(trail, latest, late);
+    }
+    if (isChanging || isInstall(latest) === isServed || err === 'ErrWrongLeader') return undefined;
+    if ((isServed ? (request.arrived ?? 0) : sent) < latest.replied) return undefined;
+    const late = later.findLast((move) => isInstall(move) === isServed);
+    if (late !== undefined) return lateMove(trail, latest, late);
+    const executes = `executes ${showRequest(run, latest)}`;
+    const refuses = `${executes}, but its group still replies ${shorten(err)} for key ${shorten(key)} of that shard`;
+    if (!isServed) return [mistake(run, latest.replied, refuses, 'serve-installed')];
+    const what = `answers ${request.name} ${shorten(key)} with ${err} after ${showRequest(run, latest)}`;
+    return [seen(run, latest.replied, executes), mistake(run, replied, what, 'refuse-frozen')];
+  });
+};
+
+/** Follows the last acknowledged write through the handovers of its shard, to the first one that lacks it. */
+export const lostOnTheWay: StepCheck = (trail) => {
+  const { run, answer, key = '' } = trail;
+  const done = doneOn(trail);
+  const write = done.writes.findLast(({ replied }) => replied < (answer?.sent ?? 0));
+  const { written = null, replied: since = 0 } = write ?? {};
+  // A later put may have taken effect without anybody hearing of it.
+  const versionOf = (put: Request | undefined) => numberIn(run.value(put?.args), 'version');
+  const current = trail.requests.filter((put) => put.name === 'Put' && versionOf(put) >= versionOf(write));
+  const shows = ({ args, value = -1 }: Request, puts: readonly Request[]) =>
+    puts.some((put) => [args, value].some((id) => run.record.texts[id]?.includes(String(put.written))));
+  const has = (move: Request) => shows(move, current);
+  // In another encoding, such as base64, no handover shows any value.
+  const samples = [...requestsOf(run).filter(isPlain).slice(0, SAMPLES_MAX), ...current.slice(0, 1)];
+  const isReadable = current.every(isPlain) && requestsOf(run).some((move) => move.shard >= 0 && shows(move, samples));
+  const moves = isReadable && current.length > 0 ? done.moves.filter(({ replied }) => replied >= since) : [];
+  const installOf = ({ num }: Request) => done.moves.find((move) => isInstall(move) && move.num === num);
+  const empty = moves.find(
+    (move) =>
+      move.name.startsWith('Freeze') &&
+      (installOf(move)?.replied ?? 0) > since &&
+      ![move, installOf(move)].some((each) => each === undefined || has(each)),
   );
-}
+  if (empty === undefined) return undefined;
+  const lacks = mistake(
+    run,
+    empty.replied,
+    `answers ${showRequest(run, empty)} without ${shorten(written)}, the value of ${shorten(key)}`,
+  );
+  const earlier = moves.filter(
+    ({ to, replied }) => groupName(run, to) === groupName(run, empty.to) && replied < empty.replied,
+  );
+  const newerThan = (move: Answered) => earlier.find(({ num, replied }) => num > move.num && replied < move.replied);
+  const late = earlier
+    .slice(earlier.findLastIndex((move) => has(move) && !newerThan(move)) + 1)
+    .find((move) => newerThan(move) && mayHaveEffect(trail, move));
+  if (late !== undefined) return [...lateMove(trail, newerThan(late)!, late), { ...lacks, role: 'consequence' }];
+  const deleted = earlier.findLast(({ name, num }) => name.startsWith('Delete') && num === empty.num);
+  if (deleted === undefined || (installOf(empty)?.replied ?? 0) < deleted.replied) return [lacks];
+  const what = `sends ${showRequest(run, deleted)} before any group has installed the shard`;
+  return [mistake(run, deleted.sent, what, 'move-in-order'), { ...lacks, role: 'consequence' }];
+};
 
-/** A group refuses a shard that it has been given, and that no later change has taken away. */
-export const refusedShard: MistakeDetector = (run) =>
-  firstOf(pendingOf(run), ({ requests }) => {
-    const refused = requests.findLast(
-      ({ err, to }) => typeof err === 'string' && err !== 'ErrWrongLeader' && groupOf(run, to).length > 1,
+/** Controllers send a shard to two groups under one number, so they follow different configurations. */
+export const twoPlans: StepCheck = ({ run, requests }) => {
+  const installs = requests.filter((request) => isInstall(request) && request.shard >= 0 && request.num >= 0);
+  return firstOf(groupBy(installs, ({ shard, num }) => `${shard} ${num}`).values(), ([first, ...later]) => {
+    const second = later.find(
+      ({ from, to }) => from !== first?.from && groupName(run, to) !== groupName(run, first!.to),
     );
-    const history = refused && historyOf(run, refused);
-    if (refused === undefined || history === undefined || /^(OK|ErrNoKey|ErrVersion)$/.test(String(refused.err)))
-      return undefined;
-    const { moves, latest } = history;
-    if (!isInstall(latest) || isComingBack(run, latest, refused) || refused.sent < latest.replied) return undefined;
-    const first = requests.find(
-      ({ err, to, sent }) => err === refused.err && sent > latest.replied && groupOf(run, to).includes(latest.to),
-    );
-    const late = moves.find((move) => !isInstall(move) && move.replied <= (first?.replied ?? 0));
-    if (late !== undefined) return lateStep(run, latest, late);
-    const what = `executes ${show(latest)}, but its group still replies ${shorten(refused.err ?? null)} for key ${shorten(refused.key ?? null)} of that shard`;
-    return [mistake(run, latest.replied, what, 'serve-installed')];
+    if (first === undefined || second === undefined) return undefined;
+    const sends = (request: Request) => `sends ${showRequest(run, request)} to ${run.name(request.to)}`;
+    return [
+      seen(run, first.sent, sends(first)),
+      mistake(run, second.sent, `${sends(second)}: two configurations have the number ${first.num}`),
+    ];
   });
-
-/** A client waits for a shard at a group that has not been given it. */
-export const absentShard: MistakeDetector = (run) =>
-  firstOf(pendingOf(run), ({ requests }) => {
-    const refused = requests.findLast(
-      ({ err, to }) => typeof err === 'string' && err !== 'ErrWrongLeader' && groupOf(run, to).length > 1,
-    );
-    if (refused?.err !== 'ErrWrongGroup' || typeof refused.key !== 'string' || !isSince2025(run)) return undefined;
-    const latest = historyOf(run, refused)?.latest;
-    const reason =
-      latest === undefined
-        ? `no request to move shard ${key2shard(refused.key)} has reached its group`
-        : `the latest change there began with ${show(latest)}`;
-    return [mistake(run, refused.replied ?? 0, `keeps replying ErrWrongGroup for ${shorten(refused.key)}: ${reason}`)];
-  });
+};
 
 /** The controller of the older lab hands out a configuration in which some shards have a group and others have none. */
-export const orphanedShard: MistakeDetector = (run) =>
-  firstOf(run.record.messages, ({ method, value, replied = 0 }) => {
+export const orphanedShard: StepCheck = ({ run }) =>
+  firstOf(requestsOf(run), ({ method, value, replied = 0 }) => {
     if (!/query|command/i.test(method) || !/"shards":/i.test(run.record.texts[value ?? -1] ?? '')) return undefined;
     const config = Object.values(run.value(value) ?? {}).find((part) => field(part, 'shards') !== undefined);
     const shards = field(config, 'shards');

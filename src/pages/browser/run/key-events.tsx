@@ -109,7 +109,7 @@ function Card({ page, keyEvent, position }: { page: PageState; keyEvent: KeyEven
         {isRepeated && role === 'consequence' ? (
           <RepetitionRate run={run} repetition={story.repetitions[0]!} />
         ) : (
-          <Figure page={page} step={step} text={text} />
+          <Figure page={page} step={step} named={keyEvent.index} />
         )}
       </button>
     </li>
@@ -119,7 +119,7 @@ function Card({ page, keyEvent, position }: { page: PageState; keyEvent: KeyEven
 const CHANGES_MAX = 2;
 
 /** The server's state around the step: what changed, and the ends of the logs that the step compares. */
-function Figure({ page: { run }, step, text }: { page: PageState; step: RecordedStep; text: string }) {
+function Figure({ page: { run }, step, named }: { page: PageState; step: RecordedStep; named: number | undefined }) {
   if (run.isClient(step.node)) return null;
   const fields = fieldsAround(run, step);
   const changes = fields.filter(({ before, after }) => before !== after);
@@ -132,8 +132,7 @@ function Figure({ page: { run }, step, text }: { page: PageState; step: Recorded
   const isAboutLogs = message !== undefined && /^(RequestVote|AppendEntries)$/.test(nameOf(message));
   const servers = isAboutLogs ? [...new Set([message.from, message.to])] : [step.node];
   const asked = isAboutLogs ? field(run.value(message.args), 'prevLogIndex') : undefined;
-  const named = /\bindex (\d+)/.exec(text)?.[1];
-  const index = named === undefined ? (asked as number | undefined) : Number(named);
+  const index = named ?? step.applies?.at(-1)?.index ?? (asked as number | undefined);
   const logs = servers.map((server) => ({
     server,
     ...stateAt(run, server, server === step.node ? step.event - 1 : step.event),

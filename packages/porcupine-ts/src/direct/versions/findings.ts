@@ -75,12 +75,12 @@ export function outOfOrder(
   if (after.version > version) return idle(after.kind, later, earlier);
   const culprits = shownBy === undefined ? [earlier, later] : [earlier, shownBy, later];
   if (after.kind === 'read') {
-    return finding(
-      before.kind === 'read' ? 'order-read' : 'stale-read',
-      culprits,
-      (label) =>
-        `${label(later)} returned an old value: ${label(earlier)} had ` +
-        `${before.kind === 'read' ? 'shown a newer one' : 'replaced it'} before that get was called`,
+    return finding(before.kind === 'read' ? 'order-read' : 'stale-read', culprits, (label) =>
+      after.version === 0
+        ? `${label(later)} found no key: ${label(earlier)} had ` +
+          `${before.kind === 'read' ? 'shown' : 'written'} it before that call`
+        : `${label(later)} returned an old value: ${label(earlier)} had ` +
+          `${before.kind === 'read' ? 'shown a newer one' : 'replaced it'} before that get was called`,
     );
   }
   if (before.kind === 'read' && before.version === after.version + 1) {

@@ -1,23 +1,17 @@
-import { runInNewContext } from 'node:vm';
-import { known } from '../../../base/assert.ts';
-import type { CellRun } from '../../../execution/cell-run.ts';
-import { CellRunner, type CellRunnerOptions } from '../../../execution/cell-runner.ts';
-import type { CellResult } from '../../../execution/run-cells.ts';
-import { exactlyOnce } from '../../../labs/key-value/properties.ts';
-import { signatureOf } from '../../../labs/lab-test/signature.ts';
-import type { RunFailure } from '../../../labs/lab-test/test-run.ts';
-import { RecordedRun } from '../../record/recorded-run.ts';
-import { keyEventsOf } from '../key-events.ts';
-import { grouped } from '../mistakes/detector.ts';
-import { detectorsOf } from '../mistakes/find-mistake.ts';
-import { hintFromStory } from './hint-from-story.ts';
+import { known } from '../../base/assert.ts';
+import type { CellRun } from '../../execution/cell-run.ts';
+import { CellRunner, type CellRunnerOptions } from '../../execution/cell-runner.ts';
+import type { CellResult } from '../../execution/run-cells.ts';
+import { signatureOf } from '../../labs/lab-test/signature.ts';
+import type { RunFailure } from '../../labs/lab-test/test-run.ts';
+import { grouped } from '../diagnose/mistakes/detector.ts';
+import { detectorsOf } from '../diagnose/mistakes/find-mistake.ts';
+import { explainRun } from './explain-run.ts';
 
 /** The events of all runs that one command repeats for their hints. They take a few seconds. */
 const EVENTS_MAX = 100_000;
 /** A run whose messages are larger together is not recorded. */
 const BYTES_MAX = 100_000_000;
-/** The story of a long run takes a second. This limit ends the reading of a run that was made to be slow to read. */
-const READING_MS_MAX = 10_000;
 
 /**
  * Gives the first failing run of each test the hint that follows from its story. If that would take long, each kind of failure
@@ -54,14 +48,11 @@ export async function withHint({ cell, run }: CellResult, runner: CellRunner): P
   try {
     const { run: again, observations } = await runner.run(cell, 'events');
     if (observations.record === undefined || again.digest !== run.digest) return run;
-    const recorded = new RecordedRun(observations.record);
-    const find = () => keyEventsOf(recorded, failure, undefined);
-    const keyEvents: ReturnType<typeof find> = runInNewContext('find()', { find }, { timeout: READING_MS_MAX });
-    const hint = hintFromStory({ run: recorded, keyEvents }, failure);
+    const { hint } = explainRun(observations.record, failure) ?? failure;
     if (run.failure !== null) return { ...run, failure: { ...failure, hint } };
     return { ...run, findings: (run.findings ?? []).map((each) => (each === failure ? { ...each, hint } : each)) };
   } catch {
-    // A submission can send anything, such as values that are nested too deeply to read. Its verdict stands without a hint.
+    // A submission can send anything. Its verdict stands without a hint.
     return run;
   }
 }
@@ -77,5 +68,5 @@ function mayHaveStory(run: CellRun): boolean {
   if (failure === undefined || failure.stack !== '' || digest === '' || bytes > BYTES_MAX) return false;
   // Code that has reached a limit of the machine would take as long again. Its failure has a hint of its own.
   if (status === 'livelock' || (status === 'timeout' && failure.hint !== '')) return false;
-  return detectorsOf(failure).length > 0 || failure.property === exactlyOnce.name;
+  return detectorsOf(failure).length > 0 || failure.kind === 'safety';
 }

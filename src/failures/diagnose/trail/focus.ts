@@ -1,0 +1,126 @@
+import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import type { CodeOfRun } from '../../own-code/code-of-run.ts';
+import type { Difference } from '../../own-code/variable-history.ts';
+import { field } from '../../record/describe-step.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
+import { attemptsOf, type Request, requestsOf } from '../../record/requests.ts';
+import { taskAttemptsOf } from '../../record/task-attempts.ts';
+import type { KeyEvent } from '../key-event.ts';
+import { stepsOf } from '../mistakes/detector.ts';
+import { serviceChanges } from './holdings.ts';
+import { missedWrites, READ, storedConfiguration, type Trail } from './trail.ts';
+
+/** A step whose statements are shown. */
+export interface Focus {
+  event: number;
+  /** The step, and the earlier ones in which its node has worked on the same request or task. */
+  steps: readonly RecordedStep[];
+}
+
+const FOCI_MAX = 2;
+/** A clerk decides in its last steps. */
+const CLIENT_STEPS_MAX = 6;
+
+/** The steps that have decided the failure, the most important first: the mistake, and the origin of the wrong result. */
+export function fociOf(trail: Trail, keyEvents: readonly KeyEvent[]): Focus[] {
+  const marked = keyEvents.filter(({ role, isCause }) => role === 'mistake' || isCause);
+  const events = marked.length > 0 ? marked.toReversed().map(({ event }) => event) : originsOf(trail);
+  const steps = [...new Set(events)].flatMap((event) => trail.run.step(event) ?? []);
+  const shown = steps.length > 0 ? steps : [trail.run.step(keyEvents.at(-1)?.event) ?? []].flat();
+  return shown.slice(0, FOCI_MAX).map((step) => ({ event: step.event, steps: workBehind(trail, step) }));
+}
+
+type Events = (number | undefined)[];
+
+function originsOf(trail: Trail): Events {
+  const { run, failure, operation, answer, holdings, entries, requests } = trail;
+  if (trail.isJob) return originsInJob(trail);
+  const move = requests.findLast(({ from, err }) => !run.isClient(from) && err && err !== 'ErrWrongLeader');
+  if (operation === undefined) return [move?.replied, move?.returned];
+  if (failure.kind === 'liveness')
+    return [
+      answer?.replied,
+      answer?.err === 'ErrWrongGroup' ? (move?.returned ?? storedConfiguration(trail, failure.event)?.sent) : undefined,
+    ];
+  const until = answer?.replied ?? 0;
+  const writer =
+    holdings.findLast(({ step }) => step.node === answer?.to && step.event <= until)?.step ??
+    entries.findLast(({ event }) => event <= until);
+  const result = run.record.texts[operation.value ?? -1] ?? '';
+  const content = answer?.err === 'OK' || !answer?.err ? field(run.value(answer?.value), 'value') : answer.err;
+  const isPassedOn = answer !== undefined && (!content || result.includes(JSON.stringify(content)));
+  const isLock = operation.method === 'acquire' || operation.method === 'release';
+  if (!isPassedOn || isLock) return [operation.end, answer?.replied];
+  const isWrite = ({ written, err, replied = until }: Request) =>
+    written !== undefined && err === 'OK' && replied < until;
+  const write = (missedWrites(trail).at(-1)?.requests ?? requests).findLast(isWrite)?.replied;
+  // A read returns what the last write, or a later restore or move, has left.
+  const read = [(writer?.event ?? 0) > (write ?? 0) ? writer?.event : undefined, write, answer.replied];
+  return READ.test(operation.method) ? read : [answer.replied, writer?.event];
+}
+
+function originsInJob({ run, failure, attempt }: Trail): Events {
+  const named = failure.evidence.at(-1);
+  // A task that should not have begun was handed out by the coordinator.
+  if (named?.role === 'consequence') return [attempt?.given.replied];
+  const attempts = taskAttemptsOf(run);
+  const missing = attempt?.files.findLast(({ isChange, isMissing }) => isMissing && !isChange);
+  if (missing !== undefined) {
+    // A map task writes files whose names differ in their last number.
+    const stem = (name: string) => name.replace(/\d+\D*$/, '');
+    const maker = attempts.find(({ files }) =>
+      files.some(({ isChange, target }) => isChange && stem(target) === stem(missing.name)),
+    );
+    return (maker?.report?.sent ?? missing.event) < missing.event
+      ? [maker?.report?.sent, missing.event]
+      : [attempt?.given.replied, missing.event];
+  }
+  const reports = attempts.flatMap(({ task, report }) => (task === attempt?.task && report?.arrived) || []);
+  const lastReport = reports.length > 0 ? Math.max(...reports) : undefined;
+  if (failure.kind === 'liveness') return [lastReport];
+  const work = attempt && (attempt.steps.find(({ event }) => event === named?.event) ?? attempt.steps.at(-1))?.event;
+  const [exit, order] = firstExit(run);
+  if (named === undefined) return reports.length > 1 ? [lastReport, exit] : [exit, order];
+  return attempt?.report === undefined ? [exit, order] : [work];
+}
+
+/** The last step of the first process that has ended by itself, and the last reply that it had got. */
+function firstExit(run: RecordedRun): Events {
+  const { stops, faults } = run.record;
+  const isKilled = ({ event, node }: (typeof stops)[number]) =>
+    faults.some((fault) => fault.event === event && fault.groups.flat().includes(node));
+  const { node = -1, event = 0 } = stops.find((stop) => !isKilled(stop)) ?? {};
+  const order = requestsOf(run).findLast(({ from, returned = Number.NaN }) => from === node && returned <= event);
+  return [stepsOf(run, node, 0, event).findLast(({ ran }) => ran !== undefined)?.event, order?.replied];
+}
+
+function workBehind({ run, requests, operation }: Trail, step: RecordedStep): RecordedStep[] {
+  const { node, event } = step;
+  const attempt = taskAttemptsOf(run).find(({ steps }) => steps.includes(step));
+  if (attempt !== undefined) return attempt.steps;
+  if (run.isClient(node)) {
+    const own = attemptsOf(run).findLast((each) => each.node === node && each.call <= event - Number(!!step.returns));
+    return stepsOf(run, node, (own?.call ?? event) - 1, event).slice(-CLIENT_STEPS_MAX);
+  }
+  const request = [...requests, ...(operation?.requests ?? [])].find(({ replied }) => replied === event);
+  const begun = run.step(request?.arrived ?? step.returns?.[0]?.calledAt);
+  return begun === undefined || begun === step ? [step] : [begun, step];
+}
+
+/** The changes that a step makes to the thing of a trail. A step that moves a shard also changes the variables around the key. */
+export function changesOnTrail(
+  { holdings, marks, requests, isJob }: Trail,
+  code: CodeOfRun,
+  step: RecordedStep,
+): Difference[] {
+  // An object that can be reached in two ways is shown once.
+  const own = [
+    ...new Map(holdings.filter((holding) => holding.step === step).map((each) => [each.whole, each])).values(),
+  ];
+  const isMove = requests.some(({ shard, replied }) => shard >= 0 && replied === step.event);
+  if (!isMove || isJob) return own;
+  const changes = code.variables.differencesIn({ ...step, changes: serviceChanges(code, step) });
+  const isAround = (path: readonly string[]) =>
+    path.includes(marks.at(-1) ?? '') && !path.some((segment) => segment.startsWith('["'));
+  return [...own, ...changes.filter(({ path }) => isAround(path))];
+}

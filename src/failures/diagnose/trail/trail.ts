@@ -1,0 +1,193 @@
+import { groupBy } from '../../../base/group-by.ts';
+import type { TextId } from '../../../labs/lab-test/observed-run/run-record.ts';
+import { key2shard } from '../../../sdk/shardkv1.ts';
+import type { CodeOfRun } from '../../own-code/code-of-run.ts';
+import { operationIn } from '../../record/describe-step.ts';
+import { fileOperationsOf } from '../../record/file-operations.ts';
+import { speaksMaelstrom } from '../../record/maelstrom-steps.ts';
+import type { Json, RecordedRun } from '../../record/recorded-run.ts';
+import { type Attempts, attemptsOf, groupName, pendingOf, type Request, requestsOf } from '../../record/requests.ts';
+import { type TaskAttempt, taskAttemptsOf } from '../../record/task-attempts.ts';
+import type { KeyEvent } from '../key-event.ts';
+import type { ToldFailure } from '../mistakes/detector.ts';
+import { type Holding, holdingsOf, pathsMarked } from './holdings.ts';
+
+/** The thing that failed outside Raft, and everything in the run that has touched it. It is recognized by its content. */
+export interface Trail {
+  run: RecordedRun;
+  failure: ToldFailure;
+  /** Absent if the run was recorded without statements and variables. */
+  code: CodeOfRun | undefined;
+  /** Is it a run of MapReduce? */
+  isJob: boolean;
+  /** The client's operation whose result is wrong or missing. */
+  operation?: Attempts | undefined;
+  /** The last request of that operation that a service has answered. */
+  answer?: Request | undefined;
+  key?: string | undefined;
+  /** The attempt of a MapReduce task that has failed, or that has made the wrong output. */
+  attempt?: TaskAttempt | undefined;
+  /** The segments by which the thing is found in lists and maps: `["k"]`, `[3]`. */
+  marks: readonly string[];
+  /** The RPCs about the key and about its shard, in the order of sending. */
+  requests: readonly Request[];
+  /** The log entries that write the key, each where it is first applied. Without a key, all that write. */
+  entries: readonly Entry[];
+  holdings: readonly Holding[];
+}
+
+export interface Entry {
+  event: number;
+  node: number;
+  index: number;
+  command: TextId;
+}
+
+/** Looks for a wrong step on a trail. @returns it, and the steps that show why it is wrong. */
+export type StepCheck = (trail: Trail) => readonly KeyEvent[] | undefined;
+
+/** Names of operations that change nothing. */
+export const READ = /^(get|query|read)/i;
+const CONFIG_SERVER = 'config server';
+/** A value is recognized in a variable by so many of its first characters. */
+const VALUE_CHARS = 20;
+
+/** Finds the thing that failed; undefined for a failure of Raft itself, a crash, and a run of Gossip Glomers. */
+export function trailOf(run: RecordedRun, failure: ToldFailure, code: CodeOfRun | undefined): Trail | undefined {
+  if (failure.cause === 'ignored-value') return undefined;
+  if (speaksMaelstrom(run) || !['safety', 'liveness', 'performance'].includes(failure.kind)) return undefined;
+  const isJob = run.record.nodes.some(({ name }) => name === 'coordinator');
+  const empty: Trail = { run, failure, code, isJob, marks: [], requests: [], entries: [], holdings: [] };
+  if (isJob) return ofTask(empty);
+  const operation = failedOperation(run, failure);
+  if (operation !== undefined) return ofKey(empty, operation);
+  const last = run.step(failure.evidence.at(-1)?.event);
+  // Other evidence comes from an invariant of Raft.
+  if (failure.kind !== 'liveness' && last !== undefined && last.returns === undefined) return undefined;
+  const isService = requestsOf(run).length > 0 || run.record.steps.some(({ call }) => call?.method === 'submit');
+  return isService ? ofKey(empty, undefined) : undefined;
+}
+
+/** The writes of the key that the checker has seen acknowledged before the operation that failed. */
+export function missedWrites({ run, key, failure: { evidence } }: Trail): Attempts[] {
+  const isNamed = ({ end }: Attempts) => evidence.some(({ event, role }) => role === 'before' && event === end);
+  return attemptsOf(run).filter(
+    (operation) =>
+      isNamed(operation) &&
+      /^(put|append)$/.test(operation.method) &&
+      operation.requests.some((each) => each.key === key),
+  );
+}
+
+/** The last put by which a controller has stored a configuration, up to an event. */
+export function storedConfiguration({ run }: Trail, until: number): Request | undefined {
+  const isStored = ({ name, to, err, replied = until }: Request) =>
+    name === 'Put' && err === 'OK' && replied < until && run.name(to) === CONFIG_SERVER;
+  return requestsOf(run).findLast(isStored);
+}
+
+function failedOperation(run: RecordedRun, { kind, evidence }: ToldFailure): Attempts | undefined {
+  const ofClients = evidence.filter(({ client, node }) => client !== undefined || run.isClient(node ?? -1));
+  const last = ofClients.findLast(({ role }) => role !== 'before') ?? ofClients.at(-1);
+  const own = attemptsOf(run).filter(({ node }) => node === (last?.client ?? last?.node));
+  if (kind === 'liveness') return own.find(({ end }) => end === undefined) ?? pendingOf(run)[0];
+  return own.find(({ end = Number.POSITIVE_INFINITY }) => end >= (last?.event ?? 0));
+}
+
+function ofKey(trail: Trail, operation: Attempts | undefined): Trail {
+  const { run, code } = trail;
+  const { texts, steps } = run.record;
+  const all = requestsOf(run);
+  const args = run.value(operation?.args);
+  const keys = [...(operation?.requests.map(({ key }) => key) ?? []), Array.isArray(args) ? args[0] : undefined];
+  // A clerk may also ask for the configuration, and a lock may have another key than its name.
+  const named = operation?.method === 'acquire' || operation?.method === 'release' ? keys.at(-2) : keys.at(-1);
+  const key = typeof named === 'string' ? named : undefined;
+  const text = key === undefined ? '' : JSON.stringify(key);
+  const hasShards = isSharded(run);
+  const moved = all.findLast(({ shard }) => shard >= 0)?.shard;
+  const shard = !hasShards ? undefined : key === undefined ? moved : key2shard(key);
+  const isAbout = ({ key: other, shard: part, args, value = -1 }: Request) =>
+    other !== undefined
+      ? other === key
+      : part === shard || (key !== undefined && !hasShards && [args, value].some((id) => texts[id]?.includes(text)));
+  const requests = all.filter(isAbout);
+  const own = operation?.requests.filter((request) => key === undefined || request.key === key);
+  const answered = own?.filter(({ returned }) => returned !== undefined);
+  const answer = answered?.findLast(({ err }) => err !== 'ErrWrongLeader') ?? answered?.at(-1);
+  const marks = key === undefined && shard !== undefined ? [`[${shard}]`] : marksOf(run, key);
+  const followed = code && key !== undefined ? holdingsOf(run, code, pathsMarked(code, steps, [`[${text}]`])) : [];
+  const entries = operation === undefined ? [] : entriesOf(run, key);
+  return { ...trail, operation, answer, key, marks, requests, entries, holdings: ofValues(followed, requests) };
+}
+
+/** Solutions of the older lab may have RPCs with the same names, but they have another function for shards. */
+function isSharded({ record }: RecordedRun): boolean {
+  return record.nodes.some(({ name }) => name === CONFIG_SERVER);
+}
+
+/** The segments of a key and of its shard. */
+export function marksOf(run: RecordedRun, key: string | undefined): string[] {
+  return key === undefined ? [] : [`[${JSON.stringify(key)}]`, ...(isSharded(run) ? [`[${key2shard(key)}]`] : [])];
+}
+
+/** Leaves out variables that have the key for another purpose, such as a table of waiting requests. */
+function ofValues(holdings: readonly Holding[], requests: readonly Request[]): Holding[] {
+  const written = requests.flatMap(({ written }) => (typeof written === 'string' && written !== '' ? written : []));
+  const some = [...written.slice(0, 3), ...written.slice(-3)].map((text) => text.slice(0, VALUE_CHARS));
+  const paths = [...groupBy(holdings, ({ path }) => path)].filter(
+    ([path, own]) =>
+      /version/i.test(path.join('')) || own.some(({ whole }) => some.some((text) => whole?.includes(text))),
+  );
+  return holdings.filter((holding) => paths.some(([path]) => path === holding.path));
+}
+
+function entriesOf(run: RecordedRun, key: string | undefined): Entry[] {
+  const text = key === undefined ? '' : JSON.stringify(key);
+  const entries = new Map<string, Entry>();
+  for (const { event, node, applies = [] } of run.record.steps) {
+    for (const { index, command } of applies) {
+      if (!run.record.texts[command]?.includes(text)) continue;
+      const name = `${groupName(run, node)} ${index}`;
+      if (!entries.has(name)) entries.set(name, { event, node, index, command });
+    }
+  }
+  return [...entries.values()].filter(({ command }) => {
+    const { op = '', args = [key] } = operationIn(run.value(command)) ?? {};
+    return !READ.test(op) && (key === undefined || args.includes(key));
+  });
+}
+
+function ofTask(trail: Trail): Trail {
+  const { run, code } = trail;
+  const attempt = failedAttempt(trail);
+  if (attempt === undefined) return trail;
+  const marks = leavesOf(run.value(attempt.given.value)).map((leaf) => `[${JSON.stringify(leaf)}]`);
+  const givings = taskAttemptsOf(run).flatMap(
+    ({ task, given }) => (task === attempt.task && run.step(given.replied)) || [],
+  );
+  // The step that hands a task out may also finish another one.
+  const each = givings.map((step) => (code === undefined ? [] : pathsMarked(code, [step], marks)));
+  const paths = each[0]?.filter((path) => each.every((some) => some.some((other) => other.join() === path.join())));
+  return { ...trail, attempt, marks, holdings: code ? holdingsOf(run, code, paths?.slice(-2) ?? []) : [] };
+}
+
+/** The last attempt of the task that the checker names; else of one that has missed a file, was never reported, or was repeated. */
+function failedAttempt({ run, failure: { evidence, kind } }: Trail): TaskAttempt | undefined {
+  const attempts = taskAttemptsOf(run);
+  const named = attempts.find(({ steps }) => steps.some(({ event }) => event === evidence.at(-1)?.event));
+  const tasks = [...groupBy(attempts, ({ task }) => task).values()].reverse();
+  const unfinished = tasks.find((own) => own.every(({ report }) => report === undefined));
+  const [repeated = []] = tasks.sort((a, b) => b.length - a.length);
+  if (named !== undefined) return attempts.findLast(({ task }) => task === named.task);
+  const made = new Set(fileOperationsOf(run).flatMap(({ isChange, target }) => (isChange ? target : [])));
+  const deprived = attempts.findLast(({ files }) =>
+    files.some((use) => !use.isChange && use.isMissing && made.has(use.name)),
+  );
+  if (kind === 'liveness') return (repeated.length > 2 ? repeated : (unfinished ?? repeated)).at(-1);
+  return deprived ?? (unfinished ?? (repeated.length > 1 ? repeated : [])).at(-1);
+}
+
+function leavesOf(value: Json): Json[] {
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(leavesOf) : [value];
+}

@@ -1,0 +1,55 @@
+import { field } from '../../record/describe-step.ts';
+import { fileOperationsOf } from '../../record/file-operations.ts';
+import type { KeyEvent } from '../key-event.ts';
+import { stepsOf } from '../mistakes/detector.ts';
+import { asksOneServer, deniedPut, earlyReply, localRead, owedAnswer } from '../mistakes/wrong-answer.ts';
+import { ignoredReport, spoiledFile, unknownMethod, unreadFiles } from '../mistakes/wrong-job.ts';
+import { falseHolder, waitsForItself } from '../mistakes/wrong-lock.ts';
+import { lostOnTheWay, orphanedShard, twoPlans, wrongOwner } from '../mistakes/wrong-shard.ts';
+import { wrongCount, wrongSubmit } from '../mistakes/wrong-submit.ts';
+import { READ, type StepCheck, type Trail } from './trail.ts';
+import { appliedTwice, lostInRestore, neverStored } from './wrong-value.ts';
+
+const OF_JOBS = [unknownMethod, ignoredReport, unreadFiles, spoiledFile];
+const OF_RESULTS = [deniedPut, falseHolder, earlyReply, localRead, wrongOwner, lostOnTheWay, appliedTwice, neverStored];
+const OF_WAITS = [waitsForItself, owedAnswer, asksOneServer, orphanedShard, wrongOwner];
+const OF_STATE = [lostInRestore, twoPlans, wrongCount, wrongSubmit];
+
+/** The first step on a trail that is wrong, with the steps that show why; undefined unless the run shows one. */
+export function firstWrongStep(trail: Trail): readonly KeyEvent[] | undefined {
+  const own = trail.failure.kind === 'liveness' ? OF_WAITS : OF_RESULTS;
+  const checks: readonly StepCheck[] = trail.isJob ? OF_JOBS : [...own, ...OF_STATE];
+  const eventOf = (found: readonly KeyEvent[]) => found.find(({ role }) => role === 'mistake')?.event ?? 0;
+  const found = checks.map((check) => check(trail)).filter((each) => each !== undefined);
+  return found.sort((a, b) => eventOf(a) - eventOf(b))[0];
+}
+
+/**
+ * Has the step that a checker accuses gone wrong by itself? A read that reports its server's variable correctly has not, and
+ * neither has a step whose state may have been spoiled by a restore or by a move of its shard.
+ */
+export function isOwnFault(
+  { run, failure, isJob, answer, holdings, marks, operation }: Trail,
+  { event }: KeyEvent,
+): boolean {
+  if (isJob) return fileOperationsOf(run).some((each) => each.event === event);
+  if (failure.kind === 'liveness' || operation?.method === 'acquire') return false;
+  if (answer?.replied !== event) return true;
+  if (!READ.test(operation?.method ?? '')) {
+    return (
+      marks.length < 2 && !stepsOf(run, answer.to, 0, event).some(({ isRestart, installs }) => isRestart || installs)
+    );
+  }
+  const value = field(run.value(answer.value), 'value');
+  const own = holdings.filter(({ step }) => step.node === answer.to && step.event <= event);
+  const since = own.findLastIndex(({ step }) => step.event < (answer.arrived ?? 0));
+  const isStored = own
+    .slice(Math.max(0, since))
+    .some(({ whole = '' }) => whole.includes(String(value).slice(-VALUE_CHARS)));
+  // Several writes in one step leave only the last value to be seen.
+  const isExact = (run.step(event)?.applies?.length ?? 0) <= 1 && /^[\w ]+$/.test(String(value));
+  return own.length > 0 && typeof value === 'string' && isExact && !isStored;
+}
+
+/** A long value keeps so much of its end in a variable. */
+const VALUE_CHARS = 20;

@@ -1,0 +1,33 @@
+import type { RecordedFault } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { KeyEvent } from '../diagnose/key-event.ts';
+import type { RecordedRun } from '../record/recorded-run.ts';
+import type { FaultRow } from './story.ts';
+
+/** So many rows of a story are kept for faults. */
+const FAULTS_MAX = 3;
+
+/**
+ * The faults that the key events depend on most directly, the most telling first: for each key event, the last fault before it
+ * that has hit its node or the other end of its message, and the crash that has ended a correct step's node. A fault that names no node hits all of them.
+ */
+export function neededFaults(
+  run: RecordedRun,
+  keyEvents: readonly KeyEvent[],
+  faults: readonly FaultRow[],
+): FaultRow[] {
+  const byRole = keyEvents.toReversed().sort((a, b) => Number(b.role === 'mistake') - Number(a.role === 'mistake'));
+  const found = byRole.flatMap(({ event, node, client, role }) => {
+    const step = run.step(event);
+    const message = step && run.messageOf(step);
+    const nodes = [node, client, message?.from, message?.to];
+    const hits = ({ groups, isRepair }: RecordedFault) =>
+      !isRepair && (groups.length === 0 || groups.flat().some((each) => nodes.includes(each)));
+    const isStop = ({ kind, groups }: RecordedFault) => kind === 'crash' && groups.flat().includes(node ?? -1);
+    const stop = role === 'before' ? faults.find((row) => row.moment > event && row.faults.some(isStop)) : undefined;
+    return [faults.findLast((row) => row.moment < event && row.faults.some(hits)) ?? [], stop ?? []].flat();
+  });
+  const last = faults.findLast(
+    (row) => row.moment < (byRole[0]?.event ?? 0) && row.faults.some(({ isRepair }) => !isRepair),
+  );
+  return [...new Set(found.length > 0 || last === undefined ? found : [last])].slice(0, FAULTS_MAX);
+}
