@@ -32,6 +32,8 @@ export class SimNode {
   clock: NodeClock | undefined;
   /** The last printed line and the stack of a program that has ended itself with an error. */
   lastWords: Diagnostic | undefined;
+  /** The events that wait for a paused process; undefined: it is not paused. */
+  deferred: SimEvent[] | undefined;
   /** Counts boots; an event for an earlier incarnation is void. */
   incarnation = 0;
   isAlive = false;
