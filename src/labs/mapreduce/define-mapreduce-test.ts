@@ -1,17 +1,18 @@
+import type { World } from '../../harness/world.ts';
 import type { ApplicationName } from '../../sdk/programs/applications/registry.ts';
 import type { LabTest } from '../lab-test/lab-test.ts';
 import { type FaultCounts, faultMinimums, requireMinimum } from '../lab-test/require-minimum.ts';
 import { describeTest, type TestDefinition } from '../lab-test/test-definition.ts';
-import { JOB_MS, MapReduceCluster } from './cluster.ts';
+import { JOB_MS, type JobOptions, MapReduceCluster } from './cluster.ts';
 import { MAPREDUCE_ENTRY } from './entry.ts';
 import { sequentialEquivalence } from './properties.ts';
-import { inputTexts } from './texts.ts';
 
 /** Time for a job, for the workers' last long call, and for their exit. */
 const TEST_MS = JOB_MS + 120_000;
 
 export interface MapReduceTestDefinition extends Omit<TestDefinition, 'isUnreliable'> {
-  application: ApplicationName;
+  /** A function draws the whole job. */
+  application: ApplicationName | ((world: World) => JobOptions);
   /** The number of reduce tasks; absent: ten, as in Go's coordinator. */
   nReduce?: number;
   /** Is it a failure to map a file or to reduce a key twice? */
@@ -24,7 +25,7 @@ export interface MapReduceTestDefinition extends Omit<TestDefinition, 'isUnrelia
   check?(context: { cluster: MapReduceCluster }): void;
 }
 
-/** Defines a test of the MapReduce lab: one job over the eight texts, whose output must be that of a sequential run. */
+/** Defines a test of the MapReduce lab: one job, whose output must be that of a sequential run. */
 export function defineMapReduceTest(definition: MapReduceTestDefinition): LabTest {
   const { application, nReduce = 10 } = definition;
   return {
@@ -32,7 +33,8 @@ export function defineMapReduceTest(definition: MapReduceTestDefinition): LabTes
     entry: MAPREDUCE_ENTRY,
     limits: { virtualMs: TEST_MS },
     prepare(world) {
-      const cluster = new MapReduceCluster(world, { application, nReduce });
+      const job = typeof application === 'string' ? { application, nReduce } : application(world);
+      const cluster = new MapReduceCluster(world, job);
       cluster.tasks.mustRunOnce = definition.mustRunOnce ?? false;
       return {
         async run() {
@@ -58,9 +60,9 @@ export function defineMapReduceTest(definition: MapReduceTestDefinition): LabTes
 }
 
 /** The least that the application's functions must have done for the output to be theirs. */
-function work({ tasks, output }: MapReduceCluster) {
+function work({ tasks, output, job }: MapReduceCluster) {
   const keys = new Set(tasks.callsOf('reduce').map(({ name }) => name));
-  const texts = inputTexts().length;
+  const texts = job.texts.length;
   return [
     { what: 'files given to map', least: texts, count: texts - tasks.unmapped.length, owedTo: sequentialEquivalence },
     { what: 'keys given to reduce', least: output.expected.length, count: keys.size, owedTo: sequentialEquivalence },

@@ -34,6 +34,8 @@ export class TaskLog implements Observer {
   readonly calls: TaskCall[] = [];
   /** Must every file be mapped and every key be reduced just once? */
   mustRunOnce = false;
+  /** Workers whose tasks may run again all the same, because a fault has hit them. */
+  readonly excused = new Set<SimNode>();
   readonly #world: World;
   readonly #unmapped: Set<string>;
   readonly #running = new Set<TaskCall>();
@@ -165,8 +167,8 @@ export class TaskLog implements Observer {
   }
 
   #requireFirst(worker: SimNode, kind: TaskKind, name: string): void {
-    const first = this.callsOf(kind, name).find((call) => !this.#isAbandoned(call));
-    if (first === undefined) return;
+    const first = this.callsOf(kind, name).find((call) => !this.#isAbandoned(call) && !this.excused.has(call.worker));
+    if (first === undefined || this.excused.has(worker)) return;
     const what = `${kind} of '${name}'`;
     throw new PropertyViolated(runOnce, {
       message: `the ${what} was run again`,

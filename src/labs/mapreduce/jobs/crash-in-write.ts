@@ -1,6 +1,7 @@
 import { CrashesAtFiles } from '../crashes-at-files.ts';
 import { defineMapReduceTest } from '../define-mapreduce-test.ts';
 import { atomicOutput } from '../properties.ts';
+import { WorkerCrashes } from '../worker-crashes.ts';
 
 export const crashInWrite = defineMapReduceTest({
   name: 'mapreduce/crash-in-write',
@@ -14,7 +15,8 @@ export const crashInWrite = defineMapReduceTest({
   ],
   minimumFaults: { crash: 2 },
   async run({ cluster }) {
-    const crashes = new CrashesAtFiles(cluster);
+    const crashes = new WorkerCrashes(cluster);
+    new CrashesAtFiles(cluster, crashes);
     cluster.keepWorkers(3);
     await cluster.finish();
     crashes.expectAtomicOutput();

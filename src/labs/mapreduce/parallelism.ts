@@ -1,0 +1,27 @@
+import type { MapReduceCluster } from './cluster.ts';
+import { parallelMaps, parallelReduces } from './properties.ts';
+
+/** @throws PropertyViolated unless two workers, which began together, have shared the slow maps of a job. */
+export function expectParallelMaps(cluster: MapReduceCluster): void {
+  const maps = cluster.tasks.callsOf('map');
+  const workers = new Set(maps.map(({ worker }) => worker));
+  const overlapping = maps.filter(({ workersBusy }) => workersBusy === 2);
+  if (workers.size === 2 && overlapping.length > 0) return;
+  cluster.fail(parallelMaps, {
+    message: 'map workers did not run in parallel',
+    expected: 'both workers run map tasks, and at least one of them begins while the other worker runs one',
+    actual: `${workers.size} of 2 workers ran map tasks; ${overlapping.length} of ${maps.length} overlapped with another`,
+  });
+}
+
+/** @throws PropertyViolated unless two workers have shared the slow reduces of a job. */
+export function expectParallelReduces(cluster: MapReduceCluster): void {
+  const reduces = cluster.tasks.callsOf('reduce');
+  const overlapping = reduces.filter(({ workersBusy }) => workersBusy === 2);
+  if (overlapping.length >= 2) return;
+  cluster.fail(parallelReduces, {
+    message: 'too few parallel reduces',
+    expected: 'at least 2 reduce calls begin while the other worker runs one',
+    actual: `${overlapping.length} of ${reduces.length}`,
+  });
+}
