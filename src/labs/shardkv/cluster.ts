@@ -40,6 +40,9 @@ export interface ShardKvClusterOptions {
   isReliable: boolean;
   /** Number of operations that clients complete before a test is worth its verdict. */
   leastOperations: number;
+  /** The number of groups, and of servers in each; absent: three. */
+  groups?: number;
+  servers?: number;
 }
 
 /** The controller, three groups of key/value servers, and their clerks (Go: `shardkv/config.go`). */
@@ -57,19 +60,21 @@ export class ShardKvCluster extends Cluster {
   readonly #directory: Record<string, number> = {};
   #clerks = 0;
 
-  constructor(world: World, { maxRaftState, isReliable, leastOperations }: ShardKvClusterOptions) {
+  constructor(world: World, options: ShardKvClusterOptions) {
     super(world);
+    const { maxRaftState, isReliable, leastOperations, servers: size = SERVERS_PER_GROUP } = options;
+    const gids = GIDS.slice(0, options.groups);
     this.maxRaftState = maxRaftState;
     this.leastOperations = leastOperations;
     world.network.isReliable = isReliable;
     this.ctrlers = new CtrlerCluster(world, CTRLERS, this);
     const firstId = world.nodes.length;
-    for (const [g, gid] of GIDS.entries()) {
-      for (let me = 0; me < SERVERS_PER_GROUP; me++) {
-        this.#directory[serverName(gid, me)] = firstId + g * SERVERS_PER_GROUP + me;
+    for (const [g, gid] of gids.entries()) {
+      for (let me = 0; me < size; me++) {
+        this.#directory[serverName(gid, me)] = firstId + g * size + me;
       }
     }
-    this.groups = new Map(GIDS.map((gid) => [gid, this.#addGroup(gid)]));
+    this.groups = new Map(gids.map((gid) => [gid, this.#addGroup(gid, size)]));
     const groups = [...this.groups.values()];
     const logs = groups.map(({ log }) => log);
     this.#commits = observingBeyondCourse(world, 'further check', new CommitCheck(world, logs));
@@ -207,8 +212,8 @@ export class ShardKvCluster extends Cluster {
     return expectSoon(promise, { world: this.world, history: this.history, answers: this.#answers, property });
   }
 
-  #addGroup(gid: Gid): ServerGroup {
-    const names = Array.from({ length: SERVERS_PER_GROUP }, (_, me) => serverName(gid, me));
+  #addGroup(gid: Gid, size: number): ServerGroup {
+    const names = Array.from({ length: size }, (_, me) => serverName(gid, me));
     const options = {
       servers: names.map((name) => known(this.#directory[name], `server ${name}`)),
       gid,

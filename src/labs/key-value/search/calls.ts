@@ -20,6 +20,11 @@ export class Calls {
     call.then(() => this.#open.delete(call), this.#fail);
   }
 
+  /** Lets an error in a call end the run. Nobody waits for that call. */
+  watch(call: Promise<unknown>): void {
+    call.catch(this.#fail);
+  }
+
   /** Resolves when the calls so far have returned. */
   returned(): Promise<unknown> {
     return Promise.all(this.#open);

@@ -19,10 +19,13 @@ export class Texts {
   #count = 0;
 
   /** @param largeShare the share of the runs with a few values of up to 80 kB. */
-  constructor(draws: Draws, { clients, largeShare }: { clients: number; largeShare: number }) {
+  constructor(
+    draws: Draws,
+    { clients, largeShare, keys }: { clients: number; largeShare: number; keys?: readonly string[] },
+  ) {
     const { random } = draws;
     this.#draws = draws;
-    this.keys = draws.texts(random.pick([1, 1, 2, 2, 4]), 'k', ODD);
+    this.keys = keys ?? draws.texts(random.pick([1, 1, 2, 2, 4]), 'k', ODD);
     this.#stems = draws.texts(3, 'v', ODD);
     this.#recurring = [...this.#stems.slice(0, random.int(1, 2)), ''];
     this.#recurringShare = clients <= CLIENTS_WITH_EQUAL_VALUES ? random.pick([0, 0.2, 0.5, 1]) : 0;

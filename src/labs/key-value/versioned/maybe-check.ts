@@ -33,15 +33,18 @@ export class MaybeCheck implements Observer {
   readonly #world: World;
   readonly #servers: readonly SimNode[];
   readonly #clerks = new Map<SimNode, Attempts>();
+  readonly #isSharded: boolean;
   #isReadable = false;
 
-  constructor(world: World, servers: readonly SimNode[]) {
+  /** @param options.isSharded true if a retry may also be left in doubt because its shard or its group has gone. */
+  constructor(world: World, servers: readonly SimNode[], { isSharded = false } = {}) {
+    this.#isSharded = isSharded;
     this.#world = world;
     this.#servers = servers;
   }
 
-  onSend({ from, method, senderRpcId }: Rpc): void {
-    if (this.#servers.includes(from)) return;
+  onSend({ from, to, method, senderRpcId }: Rpc): void {
+    if (this.#servers.includes(from) || !this.#servers.includes(to)) return;
     const first = { id: senderRpcId, atMs: this.#world.nowMs };
     const attempts = this.#clerks.get(from) ?? { requests: 0, methods: new Set(), isRefused: false, first };
     this.#clerks.set(from, attempts);
@@ -73,7 +76,7 @@ export class MaybeCheck implements Observer {
     if (value !== '"ErrMaybe"') return;
     const { requests, methods, isRefused, isCertain, last } = attempts;
     // A clerk may find out by a get that the version has moved on.
-    const isUnrefused = this.#isReadable && !isRefused && methods.size === 1;
+    const isUnrefused = this.#isReadable && !this.#isSharded && !isRefused && methods.size === 1;
     if (requests > 1 && !isUnrefused && !isCertain) return;
     const retried = isCertain ? 'its first request was refused' : 'no server replied with ErrVersion';
     const why = requests > 1 ? retried : 'its clerk sent it only once';

@@ -1,0 +1,204 @@
+import type { RandomStream } from '../../../base/random.ts';
+import type { Rpc } from '../../../harness/network/rpc.ts';
+import type { SimNode } from '../../../harness/nodes/sim-node.ts';
+import type { Observer } from '../../../harness/observer.ts';
+import { Draws } from '../../search/draws.ts';
+import type { Strike } from '../../search/strike.ts';
+import type { Triggers } from '../../search/triggers.ts';
+import { type Cluster, idsOf } from '../../servers/cluster.ts';
+import type { ServerGroup } from '../../servers/server-group.ts';
+import { GROUP_STRIKES } from './group-strikes.ts';
+
+/** The nodes that take part in the migrations of a lab. */
+export interface Parties {
+  /** The groups that hold shards, or may get some. */
+  groups(): readonly ServerGroup[];
+  /** The nodes that send the RPCs of a migration, one list for each party. */
+  movers(): readonly (readonly SimNode[])[];
+  /** Tells whether an RPC asks for a configuration again and again. Only a new answer to it is a step. */
+  isPoll?(rpc: Rpc): boolean;
+  /** The lab's own faults. Each run that has faults draws from them. */
+  ownFaults?: Readonly<Record<string, Strike>>;
+}
+
+/** A stage of an RPC that a migration has not had before, whatever its name. */
+type Step = Rpc;
+
+/** Some faults outlast several changes, and the timeouts after which programs give up. */
+const LASTING_MS = [30, 200, 200, 600, 600, 1_500, 6_000];
+const FIRST_STEPS = 10;
+/** A program that numbers its retries seems to have ever more steps. */
+const STEPS_MAX = 30;
+/** A Raft group commits an entry within this time. */
+const COMMIT_MS = 8;
+
+/**
+ * Aims faults at the steps of migrations. Each change of the configuration draws a step for a fault, and one at which the
+ * delayed and duplicated messages of earlier changes arrive. Among all that happens in several Raft groups, the nemesis
+ * would seldom hit these steps.
+ */
+export class MigrationFaults implements Observer {
+  readonly #cluster: Cluster;
+  readonly #parties: Parties;
+  readonly #triggers: Triggers;
+  readonly #onStep: () => void;
+  readonly #draws: Draws;
+  readonly #random: RandomStream;
+  #strikes: readonly Strike[] = [];
+  #shares = { fault: 0, copies: 0 };
+  /** The ends of the faults that last. */
+  readonly #active = new Set<() => void>();
+  readonly #answersToPolls = new Set<string>();
+  readonly #steps = new Set<string>();
+  #expectedSteps = FIRST_STEPS;
+  #planned: { step: number; act(step: Step): void }[] = [];
+
+  constructor(cluster: Cluster, parties: Parties, { triggers, onStep }: { triggers: Triggers; onStep(): void }) {
+    this.#cluster = cluster;
+    this.#parties = parties;
+    this.#triggers = triggers;
+    this.#onStep = onStep;
+    this.#draws = new Draws(cluster.world, 'migrations');
+    this.#random = this.#draws.random;
+    cluster.world.observers.add(this);
+  }
+
+  /** Draws the kinds of faults of a round. */
+  begin(): void {
+    const random = this.#random;
+    const { ownFaults = {} } = this.#parties;
+    const general = this.#draws.some([...Object.values(GROUP_STRIKES), this.#loseMessages, this.#loseMessages], 3);
+    this.#strikes = [...general, ...this.#draws.some(Object.values(ownFaults), 3)];
+    this.#shares = { fault: random.pick([0.2, 0.6, 1, 1]), copies: random.pick([0, 0, 0.5, 1]) };
+  }
+
+  /** Plans the faults of the change that begins now. */
+  onChange(): void {
+    const random = this.#random;
+    if (this.#steps.size > 0) this.#expectedSteps = Math.min(STEPS_MAX, this.#steps.size);
+    this.#steps.clear();
+    // A change that follows at once has had no steps, and leaves its faults to the next one.
+    this.#planned = this.#planned.slice(-2);
+    const plan = (act: (step: Step) => void) => this.#planned.push({ step: random.int(1, this.#expectedSteps), act });
+    for (let share = this.#shares.fault; random.chance(share); share *= 0.4) plan((step) => this.#strike(step));
+    if (this.#shares.copies > 0 && random.chance(0.5)) plan(() => this.#release());
+    if (random.chance(this.#shares.copies)) this.#holdMessages();
+  }
+
+  /** Ends all faults. The nemesis delivers the delayed messages. */
+  heal(): void {
+    this.#shares = { fault: 0, copies: 0 };
+    this.#planned = [];
+    for (const end of this.#active) end();
+  }
+
+  onSend(rpc: Rpc): void {
+    this.#see(rpc, 'sent', rpc.args);
+  }
+
+  onArrival(rpc: Rpc): void {
+    this.#see(rpc, 'arrived', rpc.args);
+  }
+
+  onReply(rpc: Rpc, value: string): void {
+    this.#see(rpc, 'answered', value);
+  }
+
+  #see(rpc: Rpc, stage: string, content: string): void {
+    if (this.#shares.fault === 0 || rpc.isDuplicate) return;
+    const { from, to, method } = rpc;
+    const movers = this.#parties.movers();
+    const party = movers.findIndex((nodes) => nodes.includes(from));
+    if (party < 0 || movers[party]?.includes(to) || this.#groupOf(to)?.watch.leads(to) === false) return;
+    const name = `${party} ${stage} ${method} ${content}`;
+    if (this.#parties.isPoll?.(rpc)) {
+      if (stage !== 'answered' || this.#answersToPolls.has(name)) return;
+      this.#answersToPolls.add(name);
+    }
+    if (this.#steps.has(name)) return;
+    const { size } = this.#steps.add(name);
+    this.#soon(this.#onStep);
+    for (const planned of this.#planned.filter(({ step }) => step <= size)) {
+      this.#soon(() => this.#shares.fault > 0 && planned.act(rpc));
+    }
+    this.#planned = this.#planned.filter(({ step }) => step > size);
+  }
+
+  /** Acts right after the current event, or while its consequences are being committed. */
+  #soon(act: () => void): void {
+    const random = this.#random;
+    this.#cluster.world.scheduler.scheduleTask(random.chance(0.6) ? 0 : random.between(0, COMMIT_MS), act);
+  }
+
+  #strike(rpc: Step): void {
+    const cluster = this.#cluster;
+    const random = this.#random;
+    const involved = [rpc.from, rpc.to].filter((node) => this.#groupOf(node) !== undefined);
+    const any = random.pick(this.#parties.groups());
+    const node = involved.length > 0 && random.chance(0.85) ? random.pick(involved) : (any.leader ?? any.servers[0]!);
+    const group = this.#groupOf(node) ?? any;
+    const outsiders = cluster.world.nodes.filter((each) => !group.servers.includes(each));
+    const trigger = { kind: 'migration', node, rpc };
+    const aim = {
+      cluster,
+      random,
+      triggers: this.#triggers,
+      trigger,
+      node,
+      group,
+      peers: group.others(node),
+      outsiders,
+    };
+    const { running } = group;
+    const end = random.pick(this.#strikes)(aim);
+    this.#endLater(() => {
+      end?.();
+      if (this.#parties.groups().includes(group)) group.restart(...running.filter(({ isAlive }) => !isAlive));
+    });
+  }
+
+  readonly #loseMessages: Strike = ({ cluster, random, trigger }) => {
+    if (trigger?.rpc === undefined) return undefined;
+    const [callers, callees] = [[trigger.rpc.from.id], [trigger.rpc.to.id]];
+    const direction = random.pick(['reply', 'reply', 'request'] as const);
+    cluster.faults.inject({ kind: 'intercept', action: 'drop', direction, callers, callees, count: random.int(1, 3) });
+    return undefined;
+  };
+
+  /** Duplicates or delays the next RPCs of every party. A shard may travel with a request or with a reply. */
+  #holdMessages(): void {
+    const random = this.#random;
+    const action = random.chance(0.75) ? 'duplicate' : 'delay';
+    const direction = action === 'delay' && random.chance(0.5) ? 'reply' : 'request';
+    const rule = { kind: 'intercept', action, direction, count: action === 'delay' ? 2 : 12 } as const;
+    for (const party of this.#parties.movers()) {
+      const callees = this.#servers.filter((server) => !party.includes(server));
+      const probability = random.pick([0.4, 1]);
+      this.#cluster.faults.inject({ ...rule, callers: idsOf(party), callees: idsOf(callees), probability });
+    }
+    if (action === 'delay') this.#endLater(() => this.#release());
+  }
+
+  #release(): void {
+    const { faults, world } = this.#cluster;
+    const to = [...new Set(world.network.interceptor.receivers)];
+    if (to.length > 0) faults.inject({ kind: 'release', to });
+  }
+
+  #endLater(end: () => void): void {
+    const endOnce = () => {
+      if (this.#active.delete(endOnce)) end();
+    };
+    this.#active.add(endOnce);
+    const ms = this.#random.pick(LASTING_MS) * this.#random.between(0.5, 1);
+    this.#cluster.world.scheduler.scheduleTask(ms, endOnce);
+  }
+
+  get #servers(): SimNode[] {
+    return this.#parties.groups().flatMap(({ servers }) => servers);
+  }
+
+  #groupOf(node: SimNode): ServerGroup | undefined {
+    return this.#parties.groups().find(({ servers }) => servers.includes(node));
+  }
+}

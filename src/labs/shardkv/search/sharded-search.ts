@@ -1,0 +1,204 @@
+import type { RandomStream } from '../../../base/random.ts';
+import type { SimNode } from '../../../harness/nodes/sim-node.ts';
+import type { Reader } from '../../key-value/read-without-minorities.ts';
+import { ClientPool } from '../../key-value/search/client-pool.ts';
+import type { StoreWorkload } from '../../key-value/search/workloads.ts';
+import { expectSizes, isTrimmed } from '../../key-value/sizes.ts';
+import { background } from '../../lab-test/background.ts';
+import { within } from '../../lab-test/within.ts';
+import type { Draws } from '../../search/draws.ts';
+import { Nemesis } from '../../search/nemesis.ts';
+import type { Cluster } from '../../servers/cluster.ts';
+import type { ServerGroup } from '../../servers/server-group.ts';
+import { followersOf } from './group-strikes.ts';
+import { MigrationFaults, type Parties } from './migration-faults.ts';
+
+interface ShardedCluster extends Cluster {
+  readonly maxRaftState: number;
+  readonly servers: readonly SimNode[];
+  soon<T>(promise: Promise<T>): Promise<T>;
+  expectLinearizable(): void;
+}
+
+/** The differences between the two sharded labs. */
+export interface ShardedLab<Clerk> extends Parties {
+  workload: StoreWorkload<Clerk>;
+  /** The Raft group that keeps the configurations, if it is one. */
+  ctrlers?: ServerGroup;
+  /** False if a clerk may count on a network that delivers each request at most once. */
+  duplicates: boolean;
+  /** Makes a random change of the configuration. */
+  change(): Promise<void>;
+  /** Waits for changes that nothing hinders any more. @throws PropertyViolated when that takes too long. */
+  expectChanged(changes: Promise<void>): Promise<void>;
+  /** The groups to which the latest configuration assigns the keys of the workload. */
+  owners(): Promise<ServerGroup[]>;
+}
+
+/** A call of the controller may take 30 s, and most of that must be left when the faults are over. */
+const ROUND_MS = 9_000;
+const POLL_MS = 50;
+/** The next change does not wait longer for a shard. */
+const MIGRATION_MS = 1_500;
+const CAMPAIGN_MS = 1_500;
+/** A server may look at the size of its log only when it applies an entry, or only now and then. */
+const TRIMMING = { entries: 10, pauseMs: 500 };
+
+export const SNAPSHOT_LIMITS = [-1, -1, 1, 1, 1, 400, 1_000];
+export const GROUP_SIZES = [3, 3, 3, 3, 3, 3, 3, 3, 4, 5];
+
+/** The part of a run of the search that is the same in both sharded labs. */
+export class ShardedSearch<Clerk extends Reader> {
+  readonly pool: ClientPool<Clerk>;
+  readonly #cluster: ShardedCluster;
+  readonly #lab: ShardedLab<Clerk>;
+  readonly #draws: Draws;
+  readonly #random: RandomStream;
+  readonly #nemesis: Nemesis;
+  readonly #migrations: MigrationFaults;
+  /** The share of the steps of a migration at which clients begin operations. */
+  #eagerness = 0;
+  #writes = 0;
+
+  constructor(cluster: ShardedCluster, lab: ShardedLab<Clerk>, draws: Draws) {
+    this.#cluster = cluster;
+    this.#lab = lab;
+    this.#draws = draws;
+    this.#random = draws.random;
+    const serves = (server: SimNode) => lab.groups().some(({ watch }) => watch.leads(server));
+    this.pool = new ClientPool(cluster, lab.workload, {
+      size: draws.clients([2, 4]),
+      servers: cluster.servers,
+      serves,
+    });
+    this.#nemesis = new Nemesis(cluster, {
+      groups: () => this.#raftGroups,
+      clients: () => this.pool.nodes,
+      crashes: true,
+      duplicates: lab.duplicates,
+      riggedShare: 0.1,
+    });
+    this.#migrations = new MigrationFaults(cluster, lab, {
+      triggers: this.#nemesis.triggers,
+      onStep: () => this.#work(),
+    });
+  }
+
+  /** Plays rounds of changes and faults. In the end the state must survive a failover, or a restart of all servers. */
+  async play(): Promise<void> {
+    const random = this.#random;
+    await this.write();
+    for (let rounds = random.pick([1, 2, 2, 3]); rounds > 0; rounds--) await this.#playRound();
+    await this.#expectTrimmed();
+    if (random.chance(0.4)) for (const group of this.#lab.groups()) group.restartAll();
+    else await Promise.all((await this.#lab.owners()).map((group) => this.#failOver(group)));
+    await this.verify();
+    this.#restartCrashed();
+  }
+
+  /** Reads all keys, with clerks whose configuration may be stale. @throws PropertyViolated when the history is wrong. */
+  async verify(): Promise<void> {
+    for (const key of this.#lab.workload.keys) await this.#cluster.soon(this.pool.with((clerk) => clerk.get(key)));
+    this.#cluster.expectLinearizable();
+  }
+
+  /** Writes all keys. */
+  write(): Promise<void> {
+    return this.#cluster.soon(this.#writeAll());
+  }
+
+  async #writeAll(): Promise<void> {
+    const { workload } = this.#lab;
+    for (const key of workload.keys)
+      await this.pool.with((clerk) => workload.replace(clerk, key, `w${++this.#writes}.`));
+  }
+
+  get #raftGroups(): ServerGroup[] {
+    const { ctrlers } = this.#lab;
+    return [...this.#lab.groups(), ...(ctrlers === undefined ? [] : [ctrlers])];
+  }
+
+  #work(): void {
+    if (this.#random.chance(this.#eagerness)) this.pool.burst();
+  }
+
+  /** After the faults all calls must return, perhaps without a minority of each group. */
+  async #playRound(): Promise<void> {
+    const cluster = this.#cluster;
+    const random = this.#random;
+    const endMs = cluster.world.nowMs + ROUND_MS;
+    let isDone = false;
+    const isOver = () => isDone || cluster.world.nowMs >= endMs;
+    this.#eagerness = random.pick([0, 0.1, 0.3, 0.7]);
+    this.#migrations.begin();
+    const changes = background(
+      this.#makeChanges(isOver).finally(() => {
+        isDone = true;
+      }),
+    );
+    if (random.chance(0.3)) await this.#nemesis.disturb({ events: 3_000, work: () => this.#work(), isOver });
+    else while (!isOver()) await cluster.elapse(POLL_MS);
+    isDone = true;
+    this.#migrations.heal();
+    await this.#nemesis.heal();
+    this.pool.rest();
+    const lacksMinorities = random.chance(0.2);
+    for (const group of lacksMinorities ? this.#raftGroups : []) {
+      group.crash(...random.shuffled(group.servers).slice(0, Math.floor((group.servers.length - 1) / 2)));
+    }
+    await this.#lab.expectChanged(changes);
+    if (lacksMinorities) await this.#lab.expectChanged(this.#lab.change());
+    await cluster.soon(this.pool.calls.returned());
+    await this.verify();
+    this.#restartCrashed();
+  }
+
+  /** Makes changes in bursts, after pauses, or each when clients have used the shards at their new groups. */
+  async #makeChanges(isOver: () => boolean): Promise<void> {
+    const cluster = this.#cluster;
+    const { calls } = this.pool;
+    const random = this.#random;
+    const use = async () => {
+      await cluster.elapse(this.#lab.ctrlers === undefined ? 0 : random.between(50, 250));
+      if (isOver()) return;
+      this.pool.burst();
+      this.pool.burst();
+      await within(cluster.world, MIGRATION_MS, calls.returned());
+    };
+    const gaps = [use, ...this.#draws.some([use, async () => {}, () => cluster.elapse(random.between(0, 400))], 2)];
+    for (let left = this.#draws.quantity('operations', [3, 8]); left > 0 && !isOver(); left--) {
+      this.#migrations.onChange();
+      this.#work();
+      await this.#lab.change();
+      await (left === 1 ? use : random.pick(gaps))();
+    }
+  }
+
+  /** Crashes the leader, and lets one follower stand alone: one that has installed a snapshot, if there is one. */
+  async #failOver(group: ServerGroup): Promise<void> {
+    const { leader, log } = group;
+    if (leader === undefined) return;
+    const [, ...others] = this.#random
+      .shuffled(followersOf(group))
+      .sort((a, b) => log.installedBy(b) - log.installedBy(a));
+    group.crash(leader);
+    group.mute(...others);
+    await group.watch.until(() => group.leader !== undefined, CAMPAIGN_MS);
+    group.heal();
+  }
+
+  /** A group without traffic may keep entries that nobody commits, so only the owners of the keys are judged. */
+  async #expectTrimmed(): Promise<void> {
+    const { maxRaftState } = this.#cluster;
+    const owners = { maxRaftState, servers: (await this.#lab.owners()).flatMap(({ servers }) => servers) };
+    for (let entry = 0; entry < TRIMMING.entries && !isTrimmed(owners); entry++) {
+      await this.write();
+      await this.#cluster.elapse(TRIMMING.pauseMs);
+    }
+    expectSizes(owners);
+  }
+
+  #restartCrashed(): void {
+    for (const group of this.#raftGroups) group.restart(...group.others(...group.running));
+  }
+}

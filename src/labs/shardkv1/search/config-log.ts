@@ -1,0 +1,93 @@
+import { known } from '../../../base/assert.ts';
+import type { ShardConfig } from '../../../sdk/shardkv1.ts';
+import type { ServerGroup } from '../../servers/server-group.ts';
+import type { Shardkv1Cluster } from '../cluster.ts';
+import { FIRST_GID, firstConfig } from '../configs.ts';
+import type { Controller } from '../controller.ts';
+import { configChanges, oneConfigPerNumber } from '../properties.ts';
+
+/**
+ * The configurations that controllers were asked for, and those that queries have returned. Like the course's tester, it
+ * starts a group before that joins, and may shut it down when it has left.
+ */
+export class ConfigLog {
+  /** The newest configuration that a query has returned. */
+  latest: ShardConfig;
+  readonly #cluster: Shardkv1Cluster;
+  readonly #shutsDown: boolean;
+  readonly #proposed: ShardConfig[];
+  readonly #made = new Map<number, ShardConfig>();
+  readonly #departed = new Set<number>();
+
+  constructor(cluster: Shardkv1Cluster, shutsDown: boolean) {
+    this.#cluster = cluster;
+    this.#shutsDown = shutsDown;
+    this.latest = firstConfig(cluster.namesOf(FIRST_GID));
+    this.#proposed = [this.latest];
+  }
+
+  /** The groups that have been started, and not shut down. */
+  get groups(): ServerGroup[] {
+    return [...this.#cluster.groups].flatMap(([gid, group]) => (this.#departed.has(gid) ? [] : [group]));
+  }
+
+  /** @throws PropertyViolated for a configuration that is stale, was never proposed, or differs from one with its number. */
+  async query(controller: Controller): Promise<ShardConfig> {
+    const before = this.latest;
+    const answer = await controller.query();
+    const made = this.#made.get(answer.num);
+    const possible = made === undefined ? this.#proposed.filter(({ num }) => num === answer.num) : [made];
+    const config = possible.find((each) => describe(each) === describe(answer));
+    if (config === undefined || config.num < before.num) {
+      const isStale = answer.num < before.num;
+      const wrong = made === undefined ? 'one that nobody proposed' : 'a second one with the same number';
+      return this.#cluster.fail(oneConfigPerNumber, {
+        message: `a query for the configuration returned ${isStale ? 'an older one than before' : wrong}`,
+        expected: (isStale || possible.length === 0 ? [before] : possible).map(describe).join(', or '),
+        actual: `${controller.node.spec.name} got ${describe(answer)}`,
+      });
+    }
+    this.#made.set(config.num, config);
+    if (config.num > this.latest.num) this.latest = config;
+    return config;
+  }
+
+  propose(config: ShardConfig): void {
+    const cluster = this.#cluster;
+    this.#proposed.push(config);
+    if (config.num <= this.latest.num) return;
+    for (const gid of gidsOf(config)) {
+      if (!cluster.groups.has(gid)) cluster.start(gid);
+      else if (this.#departed.delete(gid)) cluster.group(gid).restartAll();
+    }
+  }
+
+  /** @throws PropertyViolated unless a change that had no rival has been made. */
+  expectMade(proposed: ShardConfig, current: ShardConfig): void {
+    if (describe(current) === describe(proposed)) return;
+    this.#cluster.fail(configChanges, {
+      message: 'a change returned, but its configuration is not in place',
+      expected: `${describe(proposed)}, since no other controller was at work`,
+      actual: describe(current),
+    });
+  }
+
+  /** A change has returned. If it was made, the groups that it has removed are needed no more. */
+  onReturn(proposed: ShardConfig, current: ShardConfig): void {
+    if (!this.#shutsDown || current !== proposed) return;
+    const needed = this.#proposed.filter((config) => config === current || config.num > current.num).flatMap(gidsOf);
+    for (const gid of gidsOf(known(this.#made.get(current.num - 1), 'configuration before a change'))) {
+      if (needed.includes(gid) || this.#departed.has(gid)) continue;
+      this.#departed.add(gid);
+      this.#cluster.group(gid).crashAll();
+    }
+  }
+}
+
+export function gidsOf({ groups }: ShardConfig): number[] {
+  return Object.keys(groups).map(Number);
+}
+
+function describe(config: ShardConfig): string {
+  return `number ${config.num} with the groups ${gidsOf(config).join(', ')} and the shards at ${config.shards.join(' ')}`;
+}
