@@ -24,8 +24,10 @@ export interface Parties {
 /** A stage of an RPC that a migration has not had before, whatever its name. */
 type Step = Rpc;
 
-/** Some faults outlast several changes, and the timeouts after which programs give up. */
-const LASTING_MS = [30, 200, 200, 600, 600, 1_500, 6_000];
+/** Some faults outlast several changes. */
+const LASTING_MS = [30, 150, 150, 500, 500, 1_200];
+/** A long outage of a group outlasts the timeouts after which programs give up. */
+const OUTAGE_MS = [2_000, 8_000] as const;
 const FIRST_STEPS = 10;
 /** A program that numbers its retries seems to have ever more steps. */
 const STEPS_MAX = 30;
@@ -45,6 +47,7 @@ export class MigrationFaults implements Observer {
   readonly #draws: Draws;
   readonly #random: RandomStream;
   #strikes: readonly Strike[] = [];
+  #hasOutage = false;
   #shares = { fault: 0, copies: 0 };
   /** The ends of the faults that last. */
   readonly #active = new Set<() => void>();
@@ -69,6 +72,7 @@ export class MigrationFaults implements Observer {
     const { ownFaults = {} } = this.#parties;
     const general = this.#draws.some([...Object.values(GROUP_STRIKES), this.#loseMessages, this.#loseMessages], 3);
     this.#strikes = [...general, ...this.#draws.some(Object.values(ownFaults), 3)];
+    this.#hasOutage = random.chance(0.12);
     this.#shares = { fault: random.pick([0.2, 0.6, 1, 1]), copies: random.pick([0, 0, 0.5, 1]) };
   }
 
@@ -150,11 +154,13 @@ export class MigrationFaults implements Observer {
       outsiders,
     };
     const { running } = group;
-    const end = random.pick(this.#strikes)(aim);
+    const outageMs = this.#hasOutage ? random.between(...OUTAGE_MS) : undefined;
+    this.#hasOutage = false;
+    const end = outageMs === undefined ? random.pick(this.#strikes)(aim) : void group.crashAll();
     this.#endLater(() => {
       end?.();
       if (this.#parties.groups().includes(group)) group.restart(...running.filter(({ isAlive }) => !isAlive));
-    });
+    }, outageMs);
   }
 
   readonly #loseMessages: Strike = ({ cluster, random, trigger }) => {
@@ -185,12 +191,11 @@ export class MigrationFaults implements Observer {
     if (to.length > 0) faults.inject({ kind: 'release', to });
   }
 
-  #endLater(end: () => void): void {
+  #endLater(end: () => void, ms = this.#random.pick(LASTING_MS) * this.#random.between(0.5, 1)): void {
     const endOnce = () => {
       if (this.#active.delete(endOnce)) end();
     };
     this.#active.add(endOnce);
-    const ms = this.#random.pick(LASTING_MS) * this.#random.between(0.5, 1);
     this.#cluster.world.scheduler.scheduleTask(ms, endOnce);
   }
 

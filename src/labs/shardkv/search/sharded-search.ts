@@ -37,15 +37,16 @@ export interface ShardedLab<Clerk> extends Parties {
 
 /** A call of the controller may take 30 s, and most of that must be left when the faults are over. */
 const ROUND_MS = 9_000;
-const POLL_MS = 50;
+const ROUND_EVENTS = 3_000;
+const POLL_MS = 10;
 /** The next change does not wait longer for a shard. */
-const MIGRATION_MS = 1_500;
+const MIGRATION_MS = 700;
 const CAMPAIGN_MS = 1_500;
 /** A server may look at the size of its log only when it applies an entry, or only now and then. */
 const TRIMMING = { entries: 10, pauseMs: 500 };
 
 export const SNAPSHOT_LIMITS = [-1, -1, 1, 1, 1, 400, 1_000];
-export const GROUP_SIZES = [3, 3, 3, 3, 3, 3, 3, 3, 4, 5];
+export const GROUP_SIZES = [...Array<number>(14).fill(3), 4, 5];
 
 /** The part of a run of the search that is the same in both sharded labs. */
 export class ShardedSearch<Clerk extends Reader> {
@@ -88,10 +89,11 @@ export class ShardedSearch<Clerk extends Reader> {
   async play(): Promise<void> {
     const random = this.#random;
     await this.write();
-    for (let rounds = random.pick([1, 2, 2, 3]); rounds > 0; rounds--) await this.#playRound();
+    for (let rounds = random.pick([1, 1, 1, 2]); rounds > 0; rounds--) await this.#playRound();
     await this.#expectTrimmed();
-    if (random.chance(0.4)) for (const group of this.#lab.groups()) group.restartAll();
-    else await Promise.all((await this.#lab.owners()).map((group) => this.#failOver(group)));
+    const owners = await this.#lab.owners();
+    if (random.chance(0.4)) for (const group of owners) group.restartAll();
+    else await Promise.all(owners.map((group) => this.#failOver(group)));
     await this.verify();
     this.#restartCrashed();
   }
@@ -127,8 +129,9 @@ export class ShardedSearch<Clerk extends Reader> {
     const cluster = this.#cluster;
     const random = this.#random;
     const endMs = cluster.world.nowMs + ROUND_MS;
+    const lastEvent = cluster.world.event + ROUND_EVENTS;
     let isDone = false;
-    const isOver = () => isDone || cluster.world.nowMs >= endMs;
+    const isOver = () => isDone || cluster.world.event >= lastEvent || cluster.world.nowMs >= endMs;
     this.#eagerness = random.pick([0, 0.1, 0.3, 0.7]);
     this.#migrations.begin();
     const changes = background(
@@ -136,7 +139,7 @@ export class ShardedSearch<Clerk extends Reader> {
         isDone = true;
       }),
     );
-    if (random.chance(0.3)) await this.#nemesis.disturb({ events: 3_000, work: () => this.#work(), isOver });
+    if (random.chance(0.2)) await this.#nemesis.disturb({ events: ROUND_EVENTS, work: () => this.#work(), isOver });
     else while (!isOver()) await cluster.elapse(POLL_MS);
     isDone = true;
     this.#migrations.heal();
@@ -156,17 +159,23 @@ export class ShardedSearch<Clerk extends Reader> {
   /** Makes changes in bursts, after pauses, or each when clients have used the shards at their new groups. */
   async #makeChanges(isOver: () => boolean): Promise<void> {
     const cluster = this.#cluster;
-    const { calls } = this.pool;
     const random = this.#random;
+    let probe: Promise<void> | undefined;
     const use = async () => {
-      await cluster.elapse(this.#lab.ctrlers === undefined ? 0 : random.between(50, 250));
+      // Groups that poll for configurations have not heard of the change yet.
+      await cluster.elapse(this.#lab.ctrlers === undefined ? 0 : random.between(60, 160));
       if (isOver()) return;
-      this.pool.burst();
-      this.pool.burst();
-      await within(cluster.world, MIGRATION_MS, calls.returned());
+      if (probe === undefined) {
+        probe = this.#writeAll().then(() => {
+          probe = undefined;
+          if (!isOver()) this.pool.burst();
+        });
+        this.pool.calls.add(probe);
+      }
+      await within(cluster.world, MIGRATION_MS, probe);
     };
-    const gaps = [use, ...this.#draws.some([use, async () => {}, () => cluster.elapse(random.between(0, 400))], 2)];
-    for (let left = this.#draws.quantity('operations', [3, 8]); left > 0 && !isOver(); left--) {
+    const gaps = [use, ...this.#draws.some([use, async () => {}, () => cluster.elapse(random.between(0, 200))], 2)];
+    for (let left = this.#draws.quantity('operations', [3, 7]); left > 0 && !isOver(); left--) {
       this.#migrations.onChange();
       this.#work();
       await this.#lab.change();

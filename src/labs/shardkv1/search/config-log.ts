@@ -1,4 +1,5 @@
 import { known } from '../../../base/assert.ts';
+import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { ShardConfig } from '../../../sdk/shardkv1.ts';
 import type { ServerGroup } from '../../servers/server-group.ts';
 import type { Shardkv1Cluster } from '../cluster.ts';
@@ -29,6 +30,10 @@ export class ConfigLog {
   /** The groups that have been started, and not shut down. */
   get groups(): ServerGroup[] {
     return [...this.#cluster.groups].flatMap(([gid, group]) => (this.#departed.has(gid) ? [] : [group]));
+  }
+
+  hasShutDown(server: SimNode): boolean {
+    return [...this.#departed].some((gid) => this.#cluster.group(gid).servers.includes(server));
   }
 
   /** @throws PropertyViolated for a configuration that is stale, was never proposed, or differs from one with its number. */
