@@ -35,10 +35,11 @@ export class Rpc {
     method: string,
     args: string,
     isDuplicate: boolean,
+    fromIncarnation = from.incarnation,
   ) {
     this.id = id;
     this.from = from;
-    this.fromIncarnation = from.incarnation;
+    this.fromIncarnation = fromIncarnation;
     this.senderRpcId = senderRpcId;
     this.to = to;
     this.method = method;

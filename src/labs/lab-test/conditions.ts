@@ -59,6 +59,9 @@ export function conditionsOf({ faults, nodes, failure }: Run, entry: LabEntry): 
         else if (fault.action === 'delay') set('late', fault, 'some messages are delayed for a long time', isLocal);
         else if (isLocal) set('dropped', fault, 'messages are lost', true);
         break;
+      case 'duplicate':
+        set('copies', fault, 'the network duplicates requests', isLocal);
+        break;
       case 'crash-point':
         set('crash', fault, 'a server may crash between a persist, a send, a reply and an apply');
         break;

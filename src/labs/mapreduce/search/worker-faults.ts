@@ -17,6 +17,8 @@ type Step = (typeof STEPS)[number];
 const RESUMING = [
   'contested file',
   'contested file',
+  'contested file',
+  'contested file',
   'file read',
   'file write',
   'file rename',
@@ -70,10 +72,11 @@ export class WorkerFaults implements Observer {
     this.#random = random;
     this.#onFault = onFault;
     this.#triggers = new Triggers(cluster.world);
-    this.#steps = [...draws.some(STEPS, 3), random.pick(['read', 'write'] as const)];
-    const share = () => random.pick([0, 0.3, 0.6, 0.9]);
-    this.#shares = { map: share(), reduce: share(), crash: random.pick([0, 0.3, 0.5, 1]) };
+    this.#steps = [...draws.some(STEPS, 3), 'read', random.pick(['read', 'write'] as const)];
+    const share = () => random.pick([0, 0.4, 0.7, 0.9]);
+    this.#shares = { map: share(), reduce: share(), crash: random.pick([0, 0, 0.3, 0.5, 1]) };
     this.#left = random.pick([0, 1, 2, 3, 4, 6, 6]);
+    cluster.faults.mayOmit = (isRepair) => !isRepair;
     cluster.world.observers.add(this);
   }
 
@@ -139,11 +142,11 @@ export class WorkerFaults implements Observer {
       const kind = random.pick(RESUMING);
       this.#overdue++;
       const deadlineMs = cluster.world.nowMs + TRIGGER_MS;
-      for (let left = random.pick([1, 1, 2, 2, 3, 5]); left > 0; left--) {
+      for (let left = random.pick([1, 1, 1, 1, 2, 3]); left > 0; left--) {
         if ((await this.#triggers.next(kind, Math.max(0, deadlineMs - cluster.world.nowMs))) === undefined) break;
       }
       this.#overdue--;
-      if (random.chance(0.3)) await cluster.elapse(random.between(0, random.pick([OPERATION_MS, 1_000])));
+      if (random.chance(0.2)) await cluster.elapse(random.between(0, random.pick([OPERATION_MS, 1_000])));
     }
     if (this.#busy.has(worker)) this.#busy.set(worker, this.#drawDoom());
     this.#resume(worker);

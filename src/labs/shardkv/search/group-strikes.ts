@@ -1,18 +1,22 @@
 import { known } from '../../../base/assert.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
-import type { Aim, Strike } from '../../search/strike.ts';
+import type { Strike } from '../../search/strike.ts';
 import { DEPOSING } from '../../search/strikes.ts';
 import type { ServerGroup } from '../../servers/server-group.ts';
 
-/** Faults that hit a group as a party of a migration. Their user restarts the crashed servers. */
-export const GROUP_STRIKES: Readonly<Record<string, Strike>> = {
+/** With this latency a commit takes longer than the pause between two polls for a configuration. */
+const SLOW_MS = 70;
+/** A group with slow links elects a leader in this time. */
+const ELECTION_MS = 3_000;
+
+export const RESTARTS: Readonly<Record<string, Strike>> = {
   'group down': ({ group }) => void group?.crashAll(),
   'group restart': ({ group }) => void group?.restartAll(),
-  'slow replay'(aim) {
-    aim.group?.restartAll();
-    return slowDown(aim);
-  },
-  'slow group': slowDown,
+};
+
+/** Other faults that hit a group as a party of a migration. Their user restarts the crashed servers. */
+export const GROUP_STRIKES: Readonly<Record<string, Strike>> = {
+  'slow group': ({ group, random }) => group && slowDown(group, random.pick([15, 60, SLOW_MS])),
   'group deaf': ({ cluster, node, peers, outsiders }) => cluster.cut(outsiders, [node, ...peers]),
   'group mute': ({ cluster, node, peers, outsiders }) => cluster.cut([node, ...peers], outsiders),
   'groups apart'({ cluster, random, node, peers, trigger }) {
@@ -30,11 +34,18 @@ export const GROUP_STRIKES: Readonly<Record<string, Strike>> = {
   'no majority': known(DEPOSING['no majority'], 'fault that cuts all links of a group'),
 };
 
-/** A commit then takes longer than a group's poll of the controller. */
-function slowDown({ group, random }: Aim): () => void {
-  const ms = random.pick([15, 60, 110]);
-  group?.changeLinks({ latencyMs: [0.8 * ms, ms] });
-  return () => group?.changeLinks({ latencyMs: undefined });
+/** Restarts a group whose new leader then works for a while before it has applied its log. */
+export async function replaySlowly(group: ServerGroup): Promise<void> {
+  group.restartAll();
+  const end = slowDown(group, SLOW_MS);
+  await group.watch.until(() => group.leader !== undefined, ELECTION_MS);
+  await group.elapse(3 * SLOW_MS);
+  end();
+}
+
+function slowDown(group: ServerGroup, ms: number): () => void {
+  group.changeLinks({ latencyMs: [0.8 * ms, ms] });
+  return () => group.changeLinks({ latencyMs: undefined });
 }
 
 export function followersOf(group: ServerGroup): SimNode[] {

@@ -7,7 +7,7 @@ import type { Strike } from '../../search/strike.ts';
 import type { Triggers } from '../../search/triggers.ts';
 import { type Cluster, idsOf } from '../../servers/cluster.ts';
 import type { ServerGroup } from '../../servers/server-group.ts';
-import { GROUP_STRIKES } from './group-strikes.ts';
+import { followersOf, GROUP_STRIKES, RESTARTS } from './group-strikes.ts';
 
 /** The nodes that take part in the migrations of a lab. */
 export interface Parties {
@@ -21,23 +21,23 @@ export interface Parties {
   ownFaults?: Readonly<Record<string, Strike>>;
 }
 
-/** A stage of an RPC that a migration has not had before, whatever its name. */
-type Step = Rpc;
-
 /** Some faults outlast several changes. */
 const LASTING_MS = [30, 150, 150, 500, 500, 1_200];
 /** A long outage of a group outlasts the timeouts after which programs give up. */
 const OUTAGE_MS = [2_000, 8_000] as const;
-const FIRST_STEPS = 10;
+/** A delayed message may outlast several changes, if its sender gives up and retries. */
+const DELAY_MS = 2_000;
+const COPIES_MAX = 4;
+const NO_FAULTS = { fault: 0, copies: 0, delay: 0 };
+const FIRST_STEPS = 6;
 /** A program that numbers its retries seems to have ever more steps. */
 const STEPS_MAX = 30;
 /** A Raft group commits an entry within this time. */
 const COMMIT_MS = 8;
 
 /**
- * Aims faults at the steps of migrations. Each change of the configuration draws a step for a fault, and one at which the
- * delayed and duplicated messages of earlier changes arrive. Among all that happens in several Raft groups, the nemesis
- * would seldom hit these steps.
+ * Aims faults at the steps of migrations. A step is a request or a reply that a change has not had before, whatever its
+ * name. Among all that happens in several Raft groups, the nemesis would seldom hit one.
  */
 export class MigrationFaults implements Observer {
   readonly #cluster: Cluster;
@@ -48,13 +48,17 @@ export class MigrationFaults implements Observer {
   readonly #random: RandomStream;
   #strikes: readonly Strike[] = [];
   #hasOutage = false;
-  #shares = { fault: 0, copies: 0 };
+  #hasLaggards = false;
+  #shares = NO_FAULTS;
+  /** The requests of the steps so far. */
+  readonly #requests: { rpc: Rpc; sentAtMs: number }[] = [];
   /** The ends of the faults that last. */
   readonly #active = new Set<() => void>();
   readonly #answersToPolls = new Set<string>();
   readonly #steps = new Set<string>();
   #expectedSteps = FIRST_STEPS;
-  #planned: { step: number; act(step: Step): void }[] = [];
+  /** The numbers of the steps that have a fault. */
+  #planned: number[] = [];
 
   constructor(cluster: Cluster, parties: Parties, { triggers, onStep }: { triggers: Triggers; onStep(): void }) {
     this.#cluster = cluster;
@@ -70,10 +74,20 @@ export class MigrationFaults implements Observer {
   begin(): void {
     const random = this.#random;
     const { ownFaults = {} } = this.#parties;
-    const general = this.#draws.some([...Object.values(GROUP_STRIKES), this.#loseMessages, this.#loseMessages], 3);
+    const others = [...Object.values(GROUP_STRIKES), this.#loseMessages, this.#loseMessages];
+    // The restart of a whole group shows best whether a promise was durable.
+    const general = [
+      ...(random.chance(0.7) ? this.#draws.some(Object.values(RESTARTS)) : []),
+      ...this.#draws.some(others, 2),
+    ];
     this.#strikes = [...general, ...this.#draws.some(Object.values(ownFaults), 3)];
     this.#hasOutage = random.chance(0.12);
-    this.#shares = { fault: random.pick([0.2, 0.6, 1, 1]), copies: random.pick([0, 0, 0.5, 1]) };
+    this.#shares = {
+      fault: random.pick([0.1, 0.5, 1, 1]),
+      copies: random.pick([0, 0.3, 0.8]),
+      delay: random.pick([0, 0, 0, 0.4]),
+    };
+    this.#hasLaggards = random.chance(0.4);
   }
 
   /** Plans the faults of the change that begins now. */
@@ -83,15 +97,21 @@ export class MigrationFaults implements Observer {
     this.#steps.clear();
     // A change that follows at once has had no steps, and leaves its faults to the next one.
     this.#planned = this.#planned.slice(-2);
-    const plan = (act: (step: Step) => void) => this.#planned.push({ step: random.int(1, this.#expectedSteps), act });
-    for (let share = this.#shares.fault; random.chance(share); share *= 0.4) plan((step) => this.#strike(step));
-    if (this.#shares.copies > 0 && random.chance(0.5)) plan(() => this.#release());
-    if (random.chance(this.#shares.copies)) this.#holdMessages();
+    for (let share = this.#shares.fault; random.chance(share); share *= 0.4)
+      this.#planned.push(random.int(1, this.#expectedSteps));
+    if (random.chance(this.#shares.delay)) this.#delayMessages();
+    if (this.#hasLaggards) this.#toggleLaggards();
+  }
+
+  /** Clients have used the shards at their new groups. */
+  onUse(): void {
+    if (this.#shares.copies > 0) this.#duplicate(undefined);
   }
 
   /** Ends all faults. The nemesis delivers the delayed messages. */
   heal(): void {
-    this.#shares = { fault: 0, copies: 0 };
+    this.#shares = NO_FAULTS;
+    this.#hasLaggards = false;
     this.#planned = [];
     for (const end of this.#active) end();
   }
@@ -100,15 +120,11 @@ export class MigrationFaults implements Observer {
     this.#see(rpc, 'sent', rpc.args);
   }
 
-  onArrival(rpc: Rpc): void {
-    this.#see(rpc, 'arrived', rpc.args);
-  }
-
   onReply(rpc: Rpc, value: string): void {
     this.#see(rpc, 'answered', value);
   }
 
-  #see(rpc: Rpc, stage: string, content: string): void {
+  #see(rpc: Rpc, stage: 'sent' | 'answered', content: string): void {
     if (this.#shares.fault === 0 || rpc.isDuplicate) return;
     const { from, to, method } = rpc;
     const movers = this.#parties.movers();
@@ -122,10 +138,14 @@ export class MigrationFaults implements Observer {
     if (this.#steps.has(name)) return;
     const { size } = this.#steps.add(name);
     this.#soon(this.#onStep);
-    for (const planned of this.#planned.filter(({ step }) => step <= size)) {
-      this.#soon(() => this.#shares.fault > 0 && planned.act(rpc));
+    if (this.#random.chance(this.#shares.copies)) {
+      this.#soon(() => this.#shares.copies > 0 && this.#duplicate(rpc));
     }
-    this.#planned = this.#planned.filter(({ step }) => step > size);
+    if (stage === 'sent' && this.#groupOf(to)) this.#requests.push({ rpc, sentAtMs: this.#cluster.world.nowMs });
+    for (const _ of this.#planned.filter((step) => step <= size)) {
+      this.#soon(() => this.#shares.fault > 0 && this.#strike(rpc));
+    }
+    this.#planned = this.#planned.filter((step) => step > size);
   }
 
   /** Acts right after the current event, or while its consequences are being committed. */
@@ -134,10 +154,10 @@ export class MigrationFaults implements Observer {
     this.#cluster.world.scheduler.scheduleTask(random.chance(0.6) ? 0 : random.between(0, COMMIT_MS), act);
   }
 
-  #strike(rpc: Step): void {
+  #strike(rpc: Rpc): void {
     const cluster = this.#cluster;
     const random = this.#random;
-    const involved = [rpc.from, rpc.to].filter((node) => this.#groupOf(node) !== undefined);
+    const involved = [rpc.from, rpc.to, rpc.to].filter((node) => this.#groupOf(node) !== undefined);
     const any = random.pick(this.#parties.groups());
     const node = involved.length > 0 && random.chance(0.85) ? random.pick(involved) : (any.leader ?? any.servers[0]!);
     const group = this.#groupOf(node) ?? any;
@@ -171,18 +191,47 @@ export class MigrationFaults implements Observer {
     return undefined;
   };
 
-  /** Duplicates or delays the next RPCs of every party. A shard may travel with a request or with a reply. */
-  #holdMessages(): void {
+  /** Delays the next RPCs of one party. A shard may travel with a request or with a reply. */
+  #delayMessages(): void {
     const random = this.#random;
-    const action = random.chance(0.75) ? 'duplicate' : 'delay';
-    const direction = action === 'delay' && random.chance(0.5) ? 'reply' : 'request';
-    const rule = { kind: 'intercept', action, direction, count: action === 'delay' ? 2 : 12 } as const;
-    for (const party of this.#parties.movers()) {
-      const callees = this.#servers.filter((server) => !party.includes(server));
-      const probability = random.pick([0.4, 1]);
-      this.#cluster.faults.inject({ ...rule, callers: idsOf(party), callees: idsOf(callees), probability });
+    const movers = this.#parties.movers();
+    if (movers.length === 0) return;
+    const party = random.pick(movers);
+    const [callers, callees] = [idsOf(party), idsOf(this.#servers.filter((server) => !party.includes(server)))];
+    const direction = random.pick(['request', 'reply'] as const);
+    const count = random.int(1, 3);
+    this.#cluster.faults.inject({
+      kind: 'intercept',
+      action: 'delay',
+      direction,
+      callers,
+      callees,
+      probability: 0.5,
+      count,
+    });
+    this.#endLater(() => this.#release(), random.between(0, DELAY_MS));
+  }
+
+  /** Delivers earlier requests again. A server is most ready for a stale request when it awaits one of that kind. */
+  #duplicate(like: Rpc | undefined): void {
+    const random = this.#random;
+    const isAlike = (rpc: Rpc) => rpc.method === like?.method && rpc.to === like.to;
+    const useful = this.#requests.filter(({ rpc }) => rpc !== like && this.#groupOf(rpc.to)?.watch.leads(rpc.to));
+    const alike = random.chance(0.6) ? useful.filter(({ rpc }) => isAlike(rpc)) : [];
+    for (const { rpc, sentAtMs } of this.#draws.some(alike.length > 0 ? alike : useful, COPIES_MAX)) {
+      const { from, to, fromIncarnation, senderRpcId, method, args } = rpc;
+      const original = { from: from.id, to: to.id, fromIncarnation, senderRpcId, method, args, sentAtMs };
+      this.#cluster.faults.inject({ kind: 'duplicate', ...original });
     }
-    if (action === 'delay') this.#endLater(() => this.#release());
+  }
+
+  /** Lets a follower of each group miss a change, or come back after it has missed some. */
+  #toggleLaggards(): void {
+    for (const group of this.#parties.groups().filter(() => this.#random.chance(0.7))) {
+      const down = group.others(...group.running);
+      if (down.length === 0) group.crash(this.#random.pick(followersOf(group)));
+      else if (down.length === 1) group.restart(...down);
+    }
   }
 
   #release(): void {

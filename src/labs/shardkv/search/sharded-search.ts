@@ -10,8 +10,9 @@ import type { Draws } from '../../search/draws.ts';
 import { Nemesis } from '../../search/nemesis.ts';
 import type { Cluster } from '../../servers/cluster.ts';
 import type { ServerGroup } from '../../servers/server-group.ts';
-import { followersOf } from './group-strikes.ts';
+import { followersOf, replaySlowly } from './group-strikes.ts';
 import { MigrationFaults, type Parties } from './migration-faults.ts';
+import { Sleepers } from './sleepers.ts';
 
 interface ShardedCluster extends Cluster {
   readonly maxRaftState: number;
@@ -27,6 +28,8 @@ export interface ShardedLab<Clerk> extends Parties {
   ctrlers?: ServerGroup;
   /** False if a clerk may count on a network that delivers each request at most once. */
   duplicates: boolean;
+  /** Changes a key so that the loss of any earlier write stays visible. */
+  write(clerk: Clerk, key: string, value: string): Promise<unknown>;
   /** Makes a random change of the configuration. */
   change(): Promise<void>;
   /** Waits for changes that nothing hinders any more. @throws PropertyViolated when that takes too long. */
@@ -45,7 +48,7 @@ const CAMPAIGN_MS = 1_500;
 /** A server may look at the size of its log only when it applies an entry, or only now and then. */
 const TRIMMING = { entries: 10, pauseMs: 500 };
 
-export const SNAPSHOT_LIMITS = [-1, -1, 1, 1, 1, 400, 1_000];
+export const SNAPSHOT_LIMITS = [-1, -1, -1, 1, 1, 1, 1, 400, 1_000];
 export const GROUP_SIZES = [...Array<number>(14).fill(3), 4, 5];
 
 /** The part of a run of the search that is the same in both sharded labs. */
@@ -57,8 +60,10 @@ export class ShardedSearch<Clerk extends Reader> {
   readonly #random: RandomStream;
   readonly #nemesis: Nemesis;
   readonly #migrations: MigrationFaults;
+  readonly #sleepers: Sleepers<Clerk>;
   /** The share of the steps of a migration at which clients begin operations. */
   #eagerness = 0;
+  #isDisturbing = false;
   #writes = 0;
 
   constructor(cluster: ShardedCluster, lab: ShardedLab<Clerk>, draws: Draws) {
@@ -67,10 +72,11 @@ export class ShardedSearch<Clerk extends Reader> {
     this.#draws = draws;
     this.#random = draws.random;
     const serves = (server: SimNode) => lab.groups().some(({ watch }) => watch.leads(server));
+    // The pool sends readers to a rival of the last server that has answered, and leaders of two groups are no rivals.
     this.pool = new ClientPool(cluster, lab.workload, {
       size: draws.clients([2, 4]),
       servers: cluster.servers,
-      serves,
+      serves: (server) => lab.groups().some((group) => isContested(group) && group.watch.leads(server)),
     });
     this.#nemesis = new Nemesis(cluster, {
       groups: () => this.#raftGroups,
@@ -79,6 +85,9 @@ export class ShardedSearch<Clerk extends Reader> {
       duplicates: lab.duplicates,
       riggedShare: 0.1,
     });
+    cluster.faults.mayOmit = (isRepair) => this.#isDisturbing && !isRepair;
+    const write = (clerk: Clerk, key: string) => this.#write(clerk, key);
+    this.#sleepers = new Sleepers(cluster, { pool: this.pool, random: draws.random, write, serves });
     this.#migrations = new MigrationFaults(cluster, lab, {
       triggers: this.#nemesis.triggers,
       onStep: () => this.#work(),
@@ -92,8 +101,13 @@ export class ShardedSearch<Clerk extends Reader> {
     for (let rounds = random.pick([1, 1, 1, 2]); rounds > 0; rounds--) await this.#playRound();
     await this.#expectTrimmed();
     const owners = await this.#lab.owners();
-    if (random.chance(0.4)) for (const group of owners) group.restartAll();
-    else await Promise.all(owners.map((group) => this.#failOver(group)));
+    const failOver = (group: ServerGroup) => this.#failOver(group);
+    const restart = async (group: ServerGroup) => group.restartAll();
+    // Only a log shows a slow replay, and only snapshots can make the states of replicas differ.
+    const ends = this.#cluster.maxRaftState < 0 ? [replaySlowly, replaySlowly, failOver] : [restart, failOver];
+    await Promise.all(owners.map(random.pick([...ends, ...ends, random.pick([restart, replaySlowly])])));
+    await this.#cluster.soon(this.#sleepers.finish());
+    await this.write();
     await this.verify();
     this.#restartCrashed();
   }
@@ -110,9 +124,11 @@ export class ShardedSearch<Clerk extends Reader> {
   }
 
   async #writeAll(): Promise<void> {
-    const { workload } = this.#lab;
-    for (const key of workload.keys)
-      await this.pool.with((clerk) => workload.replace(clerk, key, `w${++this.#writes}.`));
+    for (const key of this.#lab.workload.keys) await this.pool.with((clerk) => this.#write(clerk, key));
+  }
+
+  #write(clerk: Clerk, key: string): Promise<unknown> {
+    return this.#lab.write(clerk, key, `w${++this.#writes}.`);
   }
 
   get #raftGroups(): ServerGroup[] {
@@ -121,7 +137,7 @@ export class ShardedSearch<Clerk extends Reader> {
   }
 
   #work(): void {
-    if (this.#random.chance(this.#eagerness)) this.pool.burst();
+    if (this.#random.chance(this.#eagerness)) this.pool.burst(undefined);
   }
 
   /** After the faults all calls must return, perhaps without a minority of each group. */
@@ -133,6 +149,7 @@ export class ShardedSearch<Clerk extends Reader> {
     let isDone = false;
     const isOver = () => isDone || cluster.world.event >= lastEvent || cluster.world.nowMs >= endMs;
     this.#eagerness = random.pick([0, 0.1, 0.3, 0.7]);
+    this.#isDisturbing = true;
     this.#migrations.begin();
     const changes = background(
       this.#makeChanges(isOver).finally(() => {
@@ -142,6 +159,7 @@ export class ShardedSearch<Clerk extends Reader> {
     if (random.chance(0.2)) await this.#nemesis.disturb({ events: ROUND_EVENTS, work: () => this.#work(), isOver });
     else while (!isOver()) await cluster.elapse(POLL_MS);
     isDone = true;
+    this.#isDisturbing = false;
     this.#migrations.heal();
     await this.#nemesis.heal();
     this.pool.rest();
@@ -152,6 +170,7 @@ export class ShardedSearch<Clerk extends Reader> {
     await this.#lab.expectChanged(changes);
     if (lacksMinorities) await this.#lab.expectChanged(this.#lab.change());
     await cluster.soon(this.pool.calls.returned());
+    this.#sleepers.wake(0.2);
     await this.verify();
     this.#restartCrashed();
   }
@@ -168,11 +187,16 @@ export class ShardedSearch<Clerk extends Reader> {
       if (probe === undefined) {
         probe = this.#writeAll().then(() => {
           probe = undefined;
-          if (!isOver()) this.pool.burst();
+          if (isOver()) return;
+          this.#migrations.onUse();
+          this.#sleepers.wake(0.2);
+          if (random.chance(0.7)) this.#sleepers.add(random.pick(this.#lab.workload.keys));
+          this.#work();
         });
         this.pool.calls.add(probe);
       }
       await within(cluster.world, MIGRATION_MS, probe);
+      await cluster.elapse(random.between(0, 4 * POLL_MS));
     };
     const gaps = [use, ...this.#draws.some([use, async () => {}, () => cluster.elapse(random.between(0, 200))], 2)];
     for (let left = this.#draws.quantity('operations', [3, 7]); left > 0 && !isOver(); left--) {
@@ -210,4 +234,8 @@ export class ShardedSearch<Clerk extends Reader> {
   #restartCrashed(): void {
     for (const group of this.#raftGroups) group.restart(...group.others(...group.running));
   }
+}
+
+function isContested({ servers, watch }: ServerGroup): boolean {
+  return servers.filter((server) => watch.leads(server)).length > 1;
 }

@@ -49,9 +49,9 @@ export async function expectCleanMove({ cluster, configs, controllers, random, g
   await cluster.soon(clerk.put(leaving, UNREAD, 0));
   await cluster.soon(clerk.overwrite(staying, 'first'));
   const next = moved(cluster, configs.latest, key2shard(leaving), to);
-  const isDown = random.chance(0.5);
   configs.propose(next);
-  if (isDown) cluster.group(to).crashAll();
+  if (random.chance(0.5)) cluster.group(to).crashAll();
+  const isDown = cluster.group(to).running.length === 0;
   let hasReturned = false;
   const change = background(
     controllers

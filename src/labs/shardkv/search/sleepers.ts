@@ -1,0 +1,87 @@
+import type { RandomStream } from '../../../base/random.ts';
+import type { Rpc } from '../../../harness/network/rpc.ts';
+import type { SimNode } from '../../../harness/nodes/sim-node.ts';
+import type { Observer } from '../../../harness/observer.ts';
+import type { Reader } from '../../key-value/read-without-minorities.ts';
+import type { ClientPool } from '../../key-value/search/client-pool.ts';
+import { within } from '../../lab-test/within.ts';
+import type { Cluster } from '../../servers/cluster.ts';
+
+export interface SleepersOptions<Clerk extends Reader> {
+  pool: ClientPool<Clerk>;
+  random: RandomStream;
+  write(clerk: Clerk, key: string): Promise<unknown>;
+  /** Tells whether a node leads a group that holds shards. */
+  serves(node: SimNode): boolean;
+}
+
+const SLEEPERS_MAX = 4;
+/** A sleeper is awake long before a service is found to make no progress, so it is never blamed for that. */
+const SLEEP_MS = 12_000;
+
+/**
+ * Clerks that sleep through changes, restarts and snapshots. Some go on with a stale configuration. Others sleep in the
+ * middle of a write whose reply is lost, and retry it.
+ */
+export class Sleepers<Clerk extends Reader> implements Observer {
+  readonly #cluster: Cluster;
+  readonly #options: SleepersOptions<Clerk>;
+  readonly #clerks: Promise<void>[] = [];
+  #alarms: (() => void)[] = [];
+  /** The clerks that fall asleep when their request reaches a leader. */
+  readonly #drowsy = new Set<SimNode>();
+
+  constructor(cluster: Cluster, options: SleepersOptions<Clerk>) {
+    this.#cluster = cluster;
+    this.#options = options;
+    cluster.world.observers.add(this);
+  }
+
+  add(key: string): void {
+    if (this.#alarms.length >= SLEEPERS_MAX) return;
+    const { pool } = this.#options;
+    const alarm = within(this.#cluster.world, SLEEP_MS, new Promise<void>((wake) => this.#alarms.push(wake)));
+    const done = pool.with((clerk) => this.#sleep(clerk, key, alarm));
+    this.#clerks.push(done);
+    pool.calls.watch(done);
+  }
+
+  wake(share: number): void {
+    const waking = this.#alarms.filter(() => this.#options.random.chance(share));
+    this.#alarms = this.#alarms.filter((alarm) => !waking.includes(alarm));
+    for (const alarm of waking) alarm();
+  }
+
+  /** Wakes all of them. Resolves when their operations have returned. */
+  finish(): Promise<unknown> {
+    this.wake(1);
+    return Promise.all(this.#clerks);
+  }
+
+  onArrival({ from, to }: Rpc): void {
+    if (!this.#drowsy.has(from) || !this.#options.serves(to)) return;
+    this.#drowsy.delete(from);
+    const { faults } = this.#cluster;
+    const [callers, callees] = [[from.id], [to.id]];
+    faults.inject({ kind: 'intercept', action: 'drop', direction: 'reply', callers, callees, count: 1 });
+    faults.inject({ kind: 'pause', node: from.id, isPaused: true });
+  }
+
+  async #sleep(clerk: Clerk, key: string, alarm: Promise<void>): Promise<void> {
+    const { node } = clerk;
+    const { random, write } = this.#options;
+    let isAwake = false;
+    const woken = alarm.then(() => {
+      isAwake = true;
+      this.#drowsy.delete(node);
+      if (node.deferred !== undefined) this.#cluster.faults.inject({ kind: 'pause', node: node.id, isPaused: false });
+    });
+    await clerk.get(key);
+    if (!isAwake && random.chance(0.5)) {
+      this.#drowsy.add(node);
+      await write(clerk, key);
+    }
+    await woken;
+    await clerk.get(key);
+  }
+}
