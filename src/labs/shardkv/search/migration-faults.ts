@@ -29,9 +29,9 @@ const OUTAGE_MS = [2_000, 8_000] as const;
 const DELAY_MS = 2_000;
 const COPIES_MAX = 4;
 const NO_FAULTS = { fault: 0, copies: 0, delay: 0 };
-const FIRST_STEPS = 6;
-/** A program that numbers its retries seems to have ever more steps. */
-const STEPS_MAX = 30;
+/** The chances of a fault at a step. A group's answer is a promise, which a fault is most likely to break. */
+const PROMISE_SHARE = 0.55;
+const OTHER_SHARE = 0.1;
 /** A Raft group commits an entry within this time. */
 const COMMIT_MS = 8;
 
@@ -56,9 +56,7 @@ export class MigrationFaults implements Observer {
   readonly #active = new Set<() => void>();
   readonly #answersToPolls = new Set<string>();
   readonly #steps = new Set<string>();
-  #expectedSteps = FIRST_STEPS;
-  /** The numbers of the steps that have a fault. */
-  #planned: number[] = [];
+  #faultsLeft = 0;
 
   constructor(cluster: Cluster, parties: Parties, { triggers, onStep }: { triggers: Triggers; onStep(): void }) {
     this.#cluster = cluster;
@@ -71,34 +69,27 @@ export class MigrationFaults implements Observer {
   }
 
   /** Draws the kinds of faults of a round. */
-  begin(): void {
+  begin({ takesSnapshots }: { takesSnapshots: boolean }): void {
     const random = this.#random;
     const { ownFaults = {} } = this.#parties;
     const others = [...Object.values(GROUP_STRIKES), this.#loseMessages, this.#loseMessages];
     // The restart of a whole group shows best whether a promise was durable.
-    const general = [
-      ...(random.chance(0.7) ? this.#draws.some(Object.values(RESTARTS)) : []),
-      ...this.#draws.some(others, 2),
-    ];
+    const general = [...(random.chance(0.75) ? Object.values(RESTARTS) : []), ...this.#draws.some(others, 2)];
     this.#strikes = [...general, ...this.#draws.some(Object.values(ownFaults), 3)];
-    this.#hasOutage = random.chance(0.12);
+    this.#hasOutage = random.chance(0.1);
     this.#shares = {
-      fault: random.pick([0.1, 0.5, 1, 1]),
+      fault: random.pick([0.1, 0.6, 1, 1, 1]),
       copies: random.pick([0, 0.3, 0.8]),
       delay: random.pick([0, 0, 0, 0.4]),
     };
-    this.#hasLaggards = random.chance(0.4);
+    this.#hasLaggards = random.chance(takesSnapshots ? 0.65 : 0.2);
   }
 
-  /** Plans the faults of the change that begins now. */
+  /** A change begins. */
   onChange(): void {
     const random = this.#random;
-    if (this.#steps.size > 0) this.#expectedSteps = Math.min(STEPS_MAX, this.#steps.size);
     this.#steps.clear();
-    // A change that follows at once has had no steps, and leaves its faults to the next one.
-    this.#planned = this.#planned.slice(-2);
-    for (let share = this.#shares.fault; random.chance(share); share *= 0.4)
-      this.#planned.push(random.int(1, this.#expectedSteps));
+    this.#faultsLeft = random.pick([1, 1, 2]);
     if (random.chance(this.#shares.delay)) this.#delayMessages();
     if (this.#hasLaggards) this.#toggleLaggards();
   }
@@ -112,7 +103,6 @@ export class MigrationFaults implements Observer {
   heal(): void {
     this.#shares = NO_FAULTS;
     this.#hasLaggards = false;
-    this.#planned = [];
     for (const end of this.#active) end();
   }
 
@@ -136,30 +126,30 @@ export class MigrationFaults implements Observer {
       this.#answersToPolls.add(name);
     }
     if (this.#steps.has(name)) return;
-    const { size } = this.#steps.add(name);
+    this.#steps.add(name);
     this.#soon(this.#onStep);
     if (this.#random.chance(this.#shares.copies)) {
       this.#soon(() => this.#shares.copies > 0 && this.#duplicate(rpc));
     }
     if (stage === 'sent' && this.#groupOf(to)) this.#requests.push({ rpc, sentAtMs: this.#cluster.world.nowMs });
-    for (const _ of this.#planned.filter((step) => step <= size)) {
-      this.#soon(() => this.#shares.fault > 0 && this.#strike(rpc));
-    }
-    this.#planned = this.#planned.filter((step) => step > size);
+    const weight = stage === 'answered' && this.#groupOf(to) ? PROMISE_SHARE : OTHER_SHARE;
+    if (this.#faultsLeft === 0 || !this.#random.chance(weight * this.#shares.fault)) return;
+    this.#faultsLeft--;
+    this.#soon(() => this.#shares.fault > 0 && this.#strike(rpc));
   }
 
   /** Acts right after the current event, or while its consequences are being committed. */
   #soon(act: () => void): void {
     const random = this.#random;
-    this.#cluster.world.scheduler.scheduleTask(random.chance(0.6) ? 0 : random.between(0, COMMIT_MS), act);
+    this.#cluster.world.scheduler.scheduleTask(random.chance(0.7) ? 0 : random.between(0, COMMIT_MS), act);
   }
 
   #strike(rpc: Rpc): void {
     const cluster = this.#cluster;
     const random = this.#random;
-    const involved = [rpc.from, rpc.to, rpc.to].filter((node) => this.#groupOf(node) !== undefined);
+    const involved = [rpc.from, rpc.to, rpc.to, rpc.to].filter((node) => this.#groupOf(node) !== undefined);
     const any = random.pick(this.#parties.groups());
-    const node = involved.length > 0 && random.chance(0.85) ? random.pick(involved) : (any.leader ?? any.servers[0]!);
+    const node = involved.length > 0 && random.chance(0.92) ? random.pick(involved) : (any.leader ?? any.servers[0]!);
     const group = this.#groupOf(node) ?? any;
     const outsiders = cluster.world.nodes.filter((each) => !group.servers.includes(each));
     const trigger = { kind: 'migration', node, rpc };

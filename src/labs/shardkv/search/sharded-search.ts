@@ -94,22 +94,24 @@ export class ShardedSearch<Clerk extends Reader> {
     });
   }
 
-  /** Plays rounds of changes and faults. In the end the state must survive a failover, or a restart of all servers. */
+  /** Plays rounds of changes and faults. In the end the state must survive a failover and a restart of all servers. */
   async play(): Promise<void> {
     const random = this.#random;
     await this.write();
-    for (let rounds = random.pick([1, 1, 1, 2]); rounds > 0; rounds--) await this.#playRound();
+    for (let rounds = random.pick([1, 1, 1, 1, 1, 1, 2]); rounds > 0; rounds--) await this.#playRound();
     await this.#expectTrimmed();
     const owners = await this.#lab.owners();
-    const failOver = (group: ServerGroup) => this.#failOver(group);
-    const restart = async (group: ServerGroup) => group.restartAll();
-    // Only a log shows a slow replay, and only snapshots can make the states of replicas differ.
-    const ends = this.#cluster.maxRaftState < 0 ? [replaySlowly, replaySlowly, failOver] : [restart, failOver];
-    await Promise.all(owners.map(random.pick([...ends, ...ends, random.pick([restart, replaySlowly])])));
+    const takesSnapshots = this.#cluster.maxRaftState >= 0;
+    this.#sleepers.add(random.pick(this.#lab.workload.keys), { isInDoubt: true });
+    // Mostly snapshots make the states of replicas differ, and only a long log takes time to replay.
+    if (random.chance(takesSnapshots ? 0.85 : 0.3)) await Promise.all(owners.map((group) => this.#failOver(group)));
+    await this.write();
+    await this.verify();
+    if (random.chance(takesSnapshots ? 0.1 : 0.7)) await Promise.all(owners.map(replaySlowly));
+    else for (const group of owners) group.restartAll();
     await this.#cluster.soon(this.#sleepers.finish());
     await this.write();
     await this.verify();
-    this.#restartCrashed();
   }
 
   /** Reads all keys, with clerks whose configuration may be stale. @throws PropertyViolated when the history is wrong. */
@@ -150,7 +152,7 @@ export class ShardedSearch<Clerk extends Reader> {
     const isOver = () => isDone || cluster.world.event >= lastEvent || cluster.world.nowMs >= endMs;
     this.#eagerness = random.pick([0, 0.1, 0.3, 0.7]);
     this.#isDisturbing = true;
-    this.#migrations.begin();
+    this.#migrations.begin({ takesSnapshots: cluster.maxRaftState >= 0 });
     const changes = background(
       this.#makeChanges(isOver).finally(() => {
         isDone = true;
@@ -190,7 +192,8 @@ export class ShardedSearch<Clerk extends Reader> {
           if (isOver()) return;
           this.#migrations.onUse();
           this.#sleepers.wake(0.2);
-          if (random.chance(0.7)) this.#sleepers.add(random.pick(this.#lab.workload.keys));
+          if (this.#sleepers.hasRoom && random.chance(0.7))
+            this.#sleepers.add(random.pick(this.#lab.workload.keys), { isInDoubt: random.chance(0.5) });
           this.#work();
         });
         this.pool.calls.add(probe);

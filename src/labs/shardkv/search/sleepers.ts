@@ -15,7 +15,7 @@ export interface SleepersOptions<Clerk extends Reader> {
   serves(node: SimNode): boolean;
 }
 
-const SLEEPERS_MAX = 4;
+const SLEEPERS_MAX = 3;
 /** A sleeper is awake long before a service is found to make no progress, so it is never blamed for that. */
 const SLEEP_MS = 12_000;
 
@@ -37,11 +37,14 @@ export class Sleepers<Clerk extends Reader> implements Observer {
     cluster.world.observers.add(this);
   }
 
-  add(key: string): void {
-    if (this.#alarms.length >= SLEEPERS_MAX) return;
+  get hasRoom(): boolean {
+    return this.#alarms.length < SLEEPERS_MAX;
+  }
+
+  add(key: string, { isInDoubt }: { isInDoubt: boolean }): void {
     const { pool } = this.#options;
     const alarm = within(this.#cluster.world, SLEEP_MS, new Promise<void>((wake) => this.#alarms.push(wake)));
-    const done = pool.with((clerk) => this.#sleep(clerk, key, alarm));
+    const done = pool.with((clerk) => this.#sleep(clerk, { key, isInDoubt, alarm }));
     this.#clerks.push(done);
     pool.calls.watch(done);
   }
@@ -67,9 +70,11 @@ export class Sleepers<Clerk extends Reader> implements Observer {
     faults.inject({ kind: 'pause', node: from.id, isPaused: true });
   }
 
-  async #sleep(clerk: Clerk, key: string, alarm: Promise<void>): Promise<void> {
+  async #sleep(
+    clerk: Clerk,
+    { key, isInDoubt, alarm }: { key: string; isInDoubt: boolean; alarm: Promise<void> },
+  ): Promise<void> {
     const { node } = clerk;
-    const { random, write } = this.#options;
     let isAwake = false;
     const woken = alarm.then(() => {
       isAwake = true;
@@ -77,9 +82,9 @@ export class Sleepers<Clerk extends Reader> implements Observer {
       if (node.deferred !== undefined) this.#cluster.faults.inject({ kind: 'pause', node: node.id, isPaused: false });
     });
     await clerk.get(key);
-    if (!isAwake && random.chance(0.5)) {
+    if (!isAwake && isInDoubt) {
       this.#drowsy.add(node);
-      await write(clerk, key);
+      await this.#options.write(clerk, key);
     }
     await woken;
     await clerk.get(key);
