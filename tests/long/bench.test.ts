@@ -26,6 +26,7 @@ const RESULTS: Record<string, [result: RegExp, canRun?: boolean]> = {
   looking: [/Raft: replay [\d.]+ s, opening [\d.]+ s, ratio \d/],
   hints: [/cause shown in 1 of 1 failures/, hasGo()],
   fuzz: [/all in turn \d+ of [1-9]/],
+  search: [/^all: 1 of 1, median/m],
   hosts: [/0 failed.*0 failed.*the same digests/s],
   go: [/^# go\n1 tests: Go \d/, hasGo()],
   'go-build': [/after an edit: [\d.]+ s/, hasGo() && process.platform === 'linux'],
