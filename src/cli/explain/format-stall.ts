@@ -13,12 +13,11 @@ const READINGS_MAX = 3;
 const SETTER_LINES_MAX = 4;
 
 /** The waits of a run that hangs, each with the statements that keep it from ending. A variable is shown once for each node. */
-export function formatStall(waits: readonly ExplainedWait[], run: RecordedRun, code: CodeOfRun | undefined): string[] {
+export function formatStall(waits: readonly ExplainedWait[], run: RecordedRun, code: CodeOfRun): string[] {
   const shown = new Set<string>();
   const lines = waits.flatMap(({ node, text, reasons }) => [
     hanging('  ', `${run.name(node)} ${text}`),
     ...reasons.flatMap(({ statement, note, readings }) => {
-      if (code === undefined) return [];
       const isInitial = ({ writer }: Reading) => Number(run.step(writer.event)?.told === 'boot');
       const fresh = readings
         .filter(({ name }) => !shown.has(`${node} ${name}`))

@@ -67,19 +67,16 @@ function serverCallWait(
 ): Wait {
   const { node, event } = step;
   const list = run.value(args);
-  const text = `never returns from ${showCall(run.method(method), Array.isArray(list) ? list.slice(0, 1) : list)}`;
+  const call = showCall(run.method(method), Array.isArray(list) ? list.slice(0, 1) : list);
+  const text = `never returns from ${call}`;
   const questions: Question[] = [{ kind: 'blocked', step }];
   if (method !== 'submit') {
     const rule = method === 'snapshot' ? 'unlock-to-apply' : undefined;
     return { node, text, questions, mistake: { event, rule } };
   }
   const isOverdue = (deposalAfter(run, step) ?? Number.POSITIVE_INFINITY) <= eventBeforeEnd(run, 2 * PATIENCE_MS);
-  return {
-    node,
-    text: text + describeDeposal(run, step),
-    questions,
-    mistake: isOverdue ? { event, rule: 'stop-waiting' } : undefined,
-  };
+  if (!isOverdue) return { node, text: `has been in ${call} since ${timeOf(run, event)}`, questions };
+  return { node, text: text + describeDeposal(run, step), questions, mistake: { event, rule: 'stop-waiting' } };
 }
 
 /** The RPCs between servers of different groups, or between workers and their coordinator, that get nowhere. */
@@ -92,16 +89,16 @@ export function serverWaits(run: RecordedRun): Wait[] {
       !run.isClient(message.from) &&
       !isRaft(message),
   );
-  // Groups ask their controller all the time. Without clients, the polling is the wait.
-  const isPollingIdle = run.record.nodes.some(({ kind }) => kind === 'client');
+  // Groups ask their controller all the time. In MapReduce, the polling is the wait.
+  const isPollingIdle = run.record.steps.some(({ node, role }) => role !== undefined || run.isClient(node));
   const series = seriesOf(run, messages).find(
     ({ end, messages: { length } }) =>
-      end === 'unanswered' || (length >= TIMES_MIN && (end === 'refused' || (end === 'answered' && !isPollingIdle))),
+      end === 'unanswered' || (length >= TIMES_MIN && (end === 'refused' || !isPollingIdle)),
   );
   if (series === undefined) return isPollingIdle ? [] : endedWaits(run);
   const text = `keeps waiting: ${describeSeries(run, [series])}`;
   return [
-    { node: series.last.from, text, questions: series.end === 'refused' ? reactionTo(run, series) : [] },
+    { node: series.last.from, text, questions: series.end === 'answered' ? [] : reactionTo(run, series) },
     ...receiverOf(run, series),
   ];
 }

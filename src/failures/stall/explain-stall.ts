@@ -36,7 +36,7 @@ const WAKING = /[\w\])] *<- *\S|\.(Signal|Broadcast)\(|\bclose\(|(?<!Promise\.)\
  */
 export function explainStall(
   run: RecordedRun,
-  code: CodeOfRun | undefined,
+  code: CodeOfRun,
   { kind, stack, cause, evidence }: Pick<RunFailure, 'kind' | 'stack' | 'cause' | 'evidence'>,
 ): ExplainedWait[] {
   if (kind !== 'liveness' || stack !== '' || speaksMaelstrom(run)) return [];
@@ -44,7 +44,7 @@ export function explainStall(
   return waits.slice(0, WAITS_MAX).map(({ node, text, questions }) => ({
     node,
     text,
-    reasons: code === undefined ? [] : questions.flatMap((question) => answer({ run, code, node }, question)),
+    reasons: questions.flatMap((question) => answer({ run, code, node }, question)),
   }));
 }
 

@@ -110,7 +110,7 @@ function evidenceOf(refusing: Progress | undefined, last: Progress | undefined):
       : [evidence('mistake', { node: from, event: same.askedAgainIn }, `sends ${node.spec.name} ${what} again`)];
   return [
     evidence(
-      asksAgain.length > 0 ? 'before' : 'mistake',
+      asksAgain.length > 0 ? 'before' : 'consequence',
       { node, event: firstIn },
       `rejects ${method} from ${firstFrom.spec.name}, the first of ${showNumber(count)} times`,
     ),

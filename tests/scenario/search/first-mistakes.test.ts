@@ -72,12 +72,13 @@ test.each([
   expect(await mistakeWith(name, patches)).toMatchObject({ rule, text: expect.stringMatching(text) });
 });
 
-test('a hint says only what was seen if the run shows no broken rule', async () => {
+test('a rejection that repeats is neither a mistake nor a hint if the run shows no broken rule', async () => {
   const { run, failure } = await recordedRun(ELECTION, [
     candidate("'RequestVote', election.args", "'RequestVote', {}"),
   ]);
   expect(failure?.message).toBe('no leader was elected');
-  expect(hintFromStory(new Story(run, failure), failure!)).toMatch(
-    /^at [\d.,]+ ms, server \d rejects RequestVote from server \d, the first of \d+ times$/,
-  );
+  const story = new Story(run, failure);
+  expect(story.keyEvents.map(({ role }) => role)).not.toContain('mistake');
+  expect(story.keyEvents[0]?.text).toMatch(/^server \d rejects RequestVote from server \d, the first of \d+ times$/);
+  expect(hintFromStory(story, failure!)).toBe('');
 });
