@@ -78,11 +78,10 @@ class Submitter implements ReplicatedLoad {
     const endMs = cluster.world.nowMs + PATIENCE_MS;
     while (cluster.world.nowMs < endMs) {
       const leader = await cluster.currentLeader();
-      const term = cluster.watch.roleOf(leader)?.term;
+      const { elections } = cluster.watch;
       const outcome = this.#submit(leader, 'inc');
       this.calls.add(outcome);
-      const isDeposed = () => !cluster.watch.leads(leader) || cluster.watch.roleOf(leader)?.term !== term;
-      const deposed = cluster.watch.until(isDeposed, PATIENCE_MS).then(() => false);
+      const deposed = cluster.watch.until(() => cluster.watch.elections > elections, PATIENCE_MS).then(() => false);
       if (await Promise.race([outcome, deposed])) return;
       await cluster.elapse(RETRY_MS);
     }

@@ -32,6 +32,7 @@ export interface ReplicatedLoad extends Load {
 const ROUND_MS = 6_000;
 /** No further round begins after so many events: some clerks retry without a pause. */
 const RUN_EVENTS = 2_000;
+const CATCHING_UP = { attempts: 6, ms: 4_000 };
 const QUIET_MS = 400;
 
 /** Lets the nemesis and the clients work for so many events. */
@@ -72,20 +73,35 @@ export async function playRounds(
     await load.verify();
     group.restart(...group.others(...group.running));
   } while (repeats(0.55));
-  await load.commit();
-  await expectKeptUp(group);
-  // Servers that the harness cannot see applying may not have heard from the leader yet.
-  if (group.log.isObserving && random.chance(0.3)) await expectLeaderStays(group, () => group.elapse(QUIET_MS));
+  await expectKeptUp(group, () => load.commit());
+  if (random.chance(0.3)) await expectLeaderStays(group, () => group.elapse(QUIET_MS));
   await load.inspect?.();
   if (random.chance(0.5)) group.restartAll();
   else group.crash(await group.currentLeader());
   await load.verify();
 }
 
-/** @throws PropertyViolated unless every server applies what some server has applied. */
-export async function expectKeptUp(group: ServerGroup): Promise<void> {
-  const { log, servers } = group;
-  const index = log.lastIndex;
-  const what = `all servers have applied index ${index}`;
-  await group.until(serversKeepUp, what, () => servers.every((server) => log.mayHaveApplied(server, index)));
+/**
+ * Commits an entry, and waits until every server has applied it. A new leader may not know that the entry is committed
+ * until it has committed one of its own (Raft §5.4.2), so there are several attempts.
+ *
+ * @throws PropertyViolated if some server stays behind.
+ */
+export async function expectKeptUp(group: ServerGroup, commit: () => Promise<unknown>): Promise<void> {
+  const { log, servers, watch } = group;
+  const { attempts, ms } = CATCHING_UP;
+  for (let attempt = 1; ; attempt++) {
+    await commit();
+    const index = log.lastIndex;
+    const behind = () => servers.find((server) => !log.mayHaveApplied(server, index));
+    await watch.until(() => behind() === undefined, ms);
+    const name = behind()?.spec.name;
+    if (name === undefined) return;
+    if (attempt < attempts) continue;
+    group.fail(serversKeepUp, {
+      message: `${name} does not catch up`,
+      expected: `without faults, every server applies a committed entry within ${ms / 1000} s`,
+      actual: `${name} has not applied index ${index}; that is the last of ${attempts} entries that some server missed`,
+    });
+  }
 }

@@ -101,8 +101,7 @@ class ServiceLoad<Clerk extends Reader> implements ReplicatedLoad {
     const { strategy, slowness, hasNoSpeedLimit } = world.variation;
     const isTimed = strategy === undefined && slowness === undefined && hasNoSpeedLimit !== true;
     await this.pool.with(async (clerk) => {
-      await this.#write(clerk);
-      await expectKeptUp(group);
+      await expectKeptUp(group, () => this.#write(clerk));
       const startMs = world.nowMs;
       let done = 0;
       const isSlow = () => isTimed && !isPrompt(group, done, startMs);
