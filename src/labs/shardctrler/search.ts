@@ -70,8 +70,8 @@ class Administrators implements Workload<CtrlerClerk>, ReplicatedLoad {
     this.pool.burst(trigger);
   }
 
-  overtake(): Promise<boolean> {
-    return this.pool.overtake();
+  overtaking(): (() => Promise<unknown>) | undefined {
+    return this.pool.overtaking();
   }
 
   rest(): void {

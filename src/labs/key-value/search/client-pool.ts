@@ -68,7 +68,7 @@ export class ClientPool<Client extends { readonly node: SimNode }> implements Ob
       busy: random.pick([0.4, 0.8, 1, 1]),
       readBack: random.pick([0, 0.5, 1]),
       pinned: options.servers.length > 1 ? random.pick([0, 0.1, 0.3]) : 0,
-      disconnected: random.pick([0, 0.1, 0.2, 0.4]),
+      disconnected: random.pick([0, 0.1, 0.3, 0.5]),
       replaced: random.pick([0, 0, 0, 0.3]),
     };
     this.#streak = this.#draws.quantity('operations', [1, options.servers.length > 1 ? 6 : 12]);
@@ -76,14 +76,15 @@ export class ClientPool<Client extends { readonly node: SimNode }> implements Ob
     cluster.world.observers.add(this);
   }
 
-  /** Makes a few operations if some client is disconnected in the middle of a call. @returns false if none is. */
-  async overtake(): Promise<boolean> {
+  /** A few operations that overtake the clients that are disconnected in a call; undefined if there are no such clients. */
+  overtaking(): (() => Promise<void>) | undefined {
+    if (this.#away === 0) return undefined;
     this.#isResting = true;
-    if (this.#away === 0) return false;
-    await this.with(async (client) => {
-      for (let left = this.#draws.random.int(1, OVERTAKING_MAX); left > 0; left--) await this.#workload.operate(client);
-    });
-    return true;
+    return () =>
+      this.with(async (client) => {
+        for (let left = this.#draws.random.int(1, OVERTAKING_MAX); left > 0; left--)
+          await this.#workload.operate(client);
+      });
   }
 
   /** Lets some clients begin their operations at the same moment, or none. A new leader may get a client of its own. */

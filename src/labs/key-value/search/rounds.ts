@@ -20,8 +20,8 @@ export interface Load {
 
 /** The same for a service on Raft. */
 export interface ReplicatedLoad extends Load {
-  /** Makes a few operations if some client is disconnected in the middle of a call. @returns false if none is. */
-  overtake?(): Promise<boolean>;
+  /** A few operations that overtake the clients that are disconnected in a call; undefined if there are no such clients. */
+  overtaking?(): (() => Promise<unknown>) | undefined;
   /** Commits a small entry. */
   commit(): Promise<unknown>;
   /** Checks the servers when all of them have applied the whole log. */
@@ -64,10 +64,17 @@ export async function playRounds(
       if (repeats(0.5)) await nemesis.failOver(group, (trigger) => load.work(trigger));
     }
     await nemesis.heal();
-    // The log moves on, perhaps into a snapshot, before the retries of the disconnected clients arrive.
-    const isOvertaken = random.chance(0.7) && (await load.overtake?.());
+    const overtake = random.chance(0.8) ? load.overtaking?.() : undefined;
+    if (overtake !== undefined) {
+      // The log moves on before the retries of the disconnected clients arrive, perhaps at a server that has only a snapshot.
+      const lagging = random.chance(0.4) ? minority() : [];
+      group.crash(...lagging);
+      await overtake();
+      group.restart(...lagging);
+      if (lagging.length > 0) await group.elapse(QUIET_MS);
+      if (random.chance(0.8)) group.restart(...(lagging.length > 0 ? [await group.currentLeader()] : group.servers));
+    } else if (random.chance(0.1)) group.restartAll();
     load.rest();
-    if (random.chance(isOvertaken ? 0.6 : 0.1)) group.restartAll();
     if (random.chance(0.2)) group.crash(...minority());
     await load.expectReturned();
     await load.verify();

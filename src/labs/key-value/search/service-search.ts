@@ -63,8 +63,9 @@ class ServiceLoad<Clerk extends Reader> implements ReplicatedLoad {
     this.pool.burst(trigger);
   }
 
-  overtake(): Promise<boolean> {
-    return this.#group.soon(this.pool.overtake());
+  overtaking(): (() => Promise<unknown>) | undefined {
+    const overtake = this.pool.overtaking();
+    return overtake && (() => this.#group.soon(overtake()));
   }
 
   rest(): void {
