@@ -26,7 +26,7 @@ export function findingsOf(runs: readonly TestReport[]): MetFinding[] {
   const met = new Map<string, MetFinding>();
   const partOf = (id: string) => id.slice(0, id.lastIndexOf('/'));
   const failed = new Set(
-    runs.filter(({ status }) => !['passed', 'inconclusive'].includes(status)).map(({ id }) => partOf(id)),
+    runs.filter(({ status }) => !['passed', 'inconclusive', 'skipped'].includes(status)).map(({ id }) => partOf(id)),
   );
   let suspicions = 0;
   for (const { id, findings = [] } of runs) {

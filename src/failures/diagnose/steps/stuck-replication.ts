@@ -48,7 +48,7 @@ function isRefused(run: RecordedRun, series: Series): KeyEvent[] | undefined {
   const rejects = `rejects ${name} with ${first.names.index} ${index + first.names.zero} ${showTimes(same.length)}`;
   const cause = causeOfRefusal(run, series, first);
   if (cause !== undefined) return [{ ...seen(run, replied, rejects), role: 'consequence' }, ...cause];
-  const snapshot = since.find((call) => call.kind === 'snapshot' && call.index === index);
+  const snapshot = series.find((call) => call.kind === 'snapshot' && call.index === index);
   if (snapshot !== undefined) {
     const rule = run.appliedAt(to, last.replied) < index ? 'take-snapshot' : undefined;
     return [mistake(run, snapshot.arrived, `gets a snapshot up to index ${index}, and then ${rejects}`, rule)];
@@ -72,7 +72,7 @@ function causeOfRefusal(run: RecordedRun, series: Series, refused: AnsweredCall)
       : node === to && LOSSES.includes(rule) && event > series[0]!.arrived && first <= index && index <= last,
   );
   if (wrong !== undefined) return tell(run, wrong);
-  const accepted = series.filter((call) => call.isAccepted && call.lastIndex > 0);
+  const accepted = series.filter((call) => call.isAccepted !== false && call.lastIndex > 0);
   if (accepted.some(({ lastIndex }) => lastIndex >= index)) return undefined;
   const overcounted = overcountedMatch(run, from, sent, index, [to]);
   if (overcounted !== undefined) return [overcounted];

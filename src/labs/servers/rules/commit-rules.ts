@@ -77,7 +77,7 @@ export function checkApplyOrder(group: GroupModel, step: Step, index: number): v
     group.suspect(step, 'snapshot-in-turn', what, { ...more, basis });
   }
   // The index of the snapshot on the disk is unknown, so any first index may be the right one.
-  if (applied === 0 && hasSnapshot && restartedIn > 0 && step.isCut) {
+  if (applied === 0 && snapshot === undefined && hasSnapshot && restartedIn > 0 && step.isCut) {
     const basis = [{ node, event: restartedIn, what: 'restarts from a snapshot' }];
     const what = `applies index ${index} first, which does not follow its snapshot`;
     group.suspect(step, 'snapshot-at-start', what, { ...more, basis });

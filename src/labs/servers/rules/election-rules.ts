@@ -59,6 +59,7 @@ export function checkLeader(group: GroupModel, step: Step, term: number, call?: 
     marks: new Map(),
     sent: 0,
   });
+  if (base !== undefined && group.mayHave(server, base)) group.narrow(server, base);
   server.reached.set(term, Number.POSITIVE_INFINITY);
   server.heard = Math.max(server.heard, term);
 }
@@ -78,7 +79,7 @@ export function checkCandidate(group: GroupModel, step: Step, call: Call): void 
   const exists = tip === EMPTY || group.termAt(tip.term, tip.index) === tip.term;
   const isPossible = exists && group.mayHave(server, tip);
   if (isPossible && !isBehind(tip, least)) return;
-  if (isPossible && tip.index > least.index && server.conflictIn > 0) {
+  if (exists && isBehind(tip, least) && tip.index > least.index && server.conflictIn > 0) {
     const what = `replaces a conflicting entry, but keeps ${showTip(tip)} after it`;
     group.suspect({ ...step, event: server.conflictIn }, 'truncate-all', what, { indices: [1, tip.index] });
     return;

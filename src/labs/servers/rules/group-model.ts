@@ -180,6 +180,17 @@ export class GroupModel {
     }
   }
 
+  /** Lowers the upper bound of a server that has an entry: its entries of earlier terms are those that precede this one. */
+  narrow({ reached }: Server, entry: Tip): void {
+    const ends = new Map<number, number>();
+    for (let base = this.#baseOf(entry.term); base?.index !== 0; base = this.#baseOf(base.term)) {
+      if (base === undefined) return;
+      ends.set(base.term, base.index);
+    }
+    for (const term of reached.keys()) if (term < entry.term && !ends.has(term)) reached.delete(term);
+    for (const [term, index] of ends) reached.set(term, index);
+  }
+
   markOf({ index, term }: Tip): string | undefined {
     return this.leaderships.get(term)?.marks.get(index);
   }

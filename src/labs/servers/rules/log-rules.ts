@@ -107,6 +107,7 @@ export function checkFollower(group: GroupModel, step: Step, call: Call): void {
   const isNews = call.entries.length > 0 && entry.index > server.least.index && entry.term > 0;
   if (!isAccepted || !isNews || server.heard !== call.term) return;
   checkTail(group, step, call);
+  if (server.least.term !== entry.term) group.narrow(server, entry);
   server.least = entry;
   if (!group.has(server.last, entry)) server.last = entry;
   server.shorter = undefined;
