@@ -50,7 +50,8 @@ function receive(group: GroupModel, step: Step, sizeBefore: number): void {
   const [arrived, returned] = [group.read(step.arrived), group.read(step.returned)];
   if (step.arrived !== undefined) {
     const { term, least } = server;
-    group.arrivals.set(step.arrived, { event, term, least });
+    const mayMatch = arrived?.kind !== 'append' || group.mayHave(server, group.entryAt(arrived.term, arrived.index));
+    group.arrivals.set(step.arrived, { event, term, least, mayMatch });
   }
   if (arrived !== undefined && arrived.kind !== 'vote') checkArrival(group, step, arrived, sizeBefore);
   if (returned?.kind === 'vote') countVote(group, step, returned);

@@ -80,6 +80,8 @@ export interface Arrival {
   event: number;
   term: number;
   least: Tip;
+  /** False if it is certain that the receiver lacked the entry before those of the request. */
+  mayMatch: boolean;
 }
 
 /**

@@ -117,7 +117,9 @@ export function checkFollower(group: GroupModel, step: Step, call: Call): void {
 /** A follower accepts an AppendEntries. @returns false if it cannot have the entry before the new ones. */
 export function checkMatch(group: GroupModel, step: Step, call: Call): boolean {
   const server = group.server(step.node);
-  if (group.mayHave(server, group.entryAt(call.term, call.index))) return true;
+  const arrival = group.arrivals.get(call.message);
+  // A handler that answers later may have waited for the entries that were missing.
+  if (arrival?.event !== step.event || arrival.mayMatch) return true;
   const { last } = server;
   const has =
     call.index > last.index
