@@ -1,10 +1,12 @@
 // Measures the CPU time of opening a run, with its statements, variables and page, against that of `labs replay`. The code is
-// built before. Both commands run without the race detector.
-import { spawnSync } from 'node:child_process';
+// built before. Both commands run without the race detector. For runs that fail, it does the same for the story of `labs explain`.
+import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { packagePath } from '../dist/base/package-path.js';
+import { loadReference } from '../dist/selfcheck/load-reference.js';
+import { writePatched } from '../dist/submission/source-patch.js';
 import { sized } from './sized.mjs';
 
 const ROUNDS = sized(3, 1);
@@ -20,9 +22,12 @@ const RUNS = [
   ['Go, a loop that spins', 'go', '2B/basic-agree@1', SPINS],
 ];
 
+/** Planted bugs whose runs are too long for the search that follows a story, so that the command ends with the story. */
+const FAILING = ['M15', 'H01', 'asks-one-server'];
+
 /** The shell's `times` ends with the user and system time of all that it has waited for. */
-function cpuSeconds(args, cwd) {
-  const command = [process.execPath, packagePath('bin', 'labs.js'), ...args, '--course', '2022', '--no-race'];
+function cpuSeconds(args, cwd, course = '2022') {
+  const command = [process.execPath, packagePath('bin', 'labs.js'), ...args, '--course', course, '--no-race'];
   const { stdout, stderr } = spawnSync('sh', ['-c', '"$@" >/dev/null; times', 'sh', ...command], {
     cwd,
     encoding: 'utf8',
@@ -32,7 +37,41 @@ function cpuSeconds(args, cwd) {
   return times.reduce((sum, [, minutes, seconds]) => sum + 60 * minutes + Number(seconds), 0);
 }
 
+function medians(commands, folder, course) {
+  const rounds = Array.from({ length: ROUNDS }, () => commands.map((args) => cpuSeconds(args, folder, course)));
+  return commands.map((_, side) => rounds.map((times) => times[side]).sort((a, b) => a - b)[ROUNDS >> 1]);
+}
+
+/** ONLY=stories leaves out the runs that pass. */
 export async function run() {
+  if (process.env.ONLY !== 'stories') openings();
+  await stories();
+}
+
+async function stories() {
+  const { LAB_BUGS } = await loadReference('planted-bugs', 'labs', 'index.ts');
+  const { SINCE_2025 } = await loadReference('planted-bugs', 'student', 'index.ts');
+  for (const id of sized(FAILING, FAILING.slice(0, 1))) {
+    const { test, scenario = test, patches } = [...LAB_BUGS, ...SINCE_2025].find((bug) => bug.id === id);
+    const parent = mkdtempSync(join(tmpdir(), 'labs-bench-'));
+    const folder = join(parent, 'code');
+    if (test) execFileSync(process.execPath, [packagePath('scripts', 'go-since-2025.mjs'), folder]);
+    else cpSync(packagePath('reference', 'labs'), folder, { recursive: true });
+    writePatched(folder, patches);
+    const commands = [
+      ['replay', `${scenario}@1`, '--hints', 'off'],
+      ['explain', `${scenario}@1`],
+    ];
+    if (test) for (const args of commands) cpuSeconds(args, folder, '2026');
+    const [replay, story] = medians(commands, folder, '2026');
+    console.log(
+      `${id}: replay ${replay.toFixed(1)} s, story ${story.toFixed(1)} s, ratio ${(story / replay).toFixed(1)}`,
+    );
+    rmSync(parent, { recursive: true });
+  }
+}
+
+function openings() {
   for (const [name, reference, token, [file, from, to] = []] of sized(RUNS, RUNS.slice(0, 1))) {
     const folder = mkdtempSync(join(tmpdir(), 'labs-bench-'));
     cpSync(packagePath('reference', reference), folder, { recursive: true });
@@ -43,8 +82,7 @@ export async function run() {
     ];
     const short = token.startsWith('2') ? '2A/initial-election@1' : '3A/speed@1';
     if (reference === 'go') for (const args of commandsFor(short)) cpuSeconds(args, folder);
-    const rounds = Array.from({ length: ROUNDS }, () => commandsFor(token).map((args) => cpuSeconds(args, folder)));
-    const [replay, open] = [0, 1].map((side) => rounds.map((times) => times[side]).sort((a, b) => a - b)[ROUNDS >> 1]);
+    const [replay, open] = medians(commandsFor(token), folder);
     console.log(
       `${name}: replay ${replay.toFixed(1)} s, opening ${open.toFixed(1)} s, ratio ${(open / replay).toFixed(1)}`,
     );

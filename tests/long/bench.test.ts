@@ -23,7 +23,7 @@ const RESULTS: Record<string, [result: RegExp, canRun?: boolean]> = {
   autograder: [/reference\/labs: ([1-9]\d*) of \1 points/, HAS_JAIL],
   shrink: [/R02 .*: \d+ faults/],
   explain: [/shown in 1 of 1 runs/],
-  looking: [/Raft: replay [\d.]+ s, opening [\d.]+ s, ratio \d/],
+  looking: [/Raft: replay [\d.]+ s, opening [\d.]+ s, ratio \d/, /M15: replay [\d.]+ s, story [\d.]+ s/],
   hints: [/cause shown in 1 of 1 failures/, hasGo()],
   fuzz: [/all in turn \d+ of [1-9]/],
   search: [/^all: 1 of 1, median/m],

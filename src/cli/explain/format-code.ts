@@ -23,7 +23,7 @@ const CHANGES_MAX = 12;
 /** Changes that stand under a statement of a story. */
 const STORY_CHANGES_MAX = 3;
 /** Room for the values that stand under the statements of a story. */
-const VALUES_CHARS = 110;
+const VALUES_CHARS = 160;
 const VARIABLES_MAX = 60;
 /** Values are cut as for a window of this width where there is none. */
 const PIPE_COLUMNS = 140;
@@ -93,12 +93,15 @@ export function valuesUsed(code: CodeOfRun, root: Variable, { statements, marks 
     .filter(({ name }) => !names.some((other) => name === other || name.startsWith(`${other}.`)) && names.push(name));
 }
 
-/** The values that the variables of some statements had before a step, as many as fit on a line or two. */
+/** The values that the variables of some statements had before a step, with their last writers. Two lines at most. */
 export function formatValues(code: CodeOfRun, step: RecordedStep, use: Use, indent: string): string[] {
   const root = code.variables.at(step.node, step.told === 'boot' ? step.event : step.event - 1);
+  const boot = code.variables.bootOf(step.node, step.event);
   const values: string[] = [];
-  for (const { name, value } of valuesUsed(code, root, use)) {
-    if (`${values.join(', ')}${name}${value}`.length <= VALUES_CHARS) values.push(`${name} = ${value}`);
+  for (const { name, value, writer } of valuesUsed(code, root, use)) {
+    const place = writer.event > boot ? placeOf(code.statementAt(writer.site)).replace(/.*[/\\]/, '') : '';
+    const text = `${name} = ${value}${place && ` [${place}]`}`;
+    if ([...values, text].join(', ').length <= VALUES_CHARS) values.push(text);
   }
   return values.length === 0 ? [] : [chalk.cyan(hanging(`${indent}  `, `with ${values.join(', ')}`))];
 }

@@ -85,7 +85,9 @@ function inOrder(keyEvents: readonly KeyEvent[]): readonly KeyEvent[] {
 
 /** The last step that has touched the thing that failed, or else the last one of the run. */
 function lastStep(run: RecordedRun, { event }: ToldFailure, trail: Trail | undefined): KeyEvent[] {
-  const [touch] = trail === undefined ? [] : touchesOf(trail, []).sort((a, b) => b.event - a.event);
+  const touches = trail === undefined ? [] : touchesOf(trail, []).sort((a, b) => b.event - a.event);
+  // A timer that runs out afterwards says less than the end of a task.
+  const touch = touches.find(({ event, text }) => text !== undefined || run.step(event)?.told !== 'timer');
   if (touch?.text !== undefined) return [{ ...seen(run, touch.event, touch.text), role: 'consequence' }];
   const last = run.step(touch?.event ?? event) ?? run.record.steps.at(-1);
   return last === undefined ? [] : [keyEvent(run, last.event, 'consequence')];

@@ -100,9 +100,14 @@ export function wordsOf({ run, keyEvents, followed }: Story, row: KeyRow): { who
 }
 
 const FAULTS_SHOWN = 3;
+const FAULT_CHARS = 160;
 
 function faultsText(run: RecordedRun, faults: FaultRow['faults']): string {
-  const lines = faultLines(faults, (id) => run.name(id));
+  const all = faultLines(faults, (id) => run.name(id));
+  const injected = faults.filter(({ isRepair }) => !isRepair);
+  // A new fault matters more than the end of an old one.
+  const isLong = all.length > FAULTS_SHOWN || all.map(({ text }) => text).join('').length > FAULT_CHARS;
+  const lines = isLong && injected.length > 0 ? faultLines(injected, (id) => run.name(id)) : all;
   const shown = lines.slice(0, FAULTS_SHOWN).map(({ text }) => text);
   return [...shown, ...(lines.length > FAULTS_SHOWN ? [`${lines.length - FAULTS_SHOWN} more`] : [])].join('; ');
 }

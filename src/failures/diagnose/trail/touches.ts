@@ -32,7 +32,7 @@ function ofKey(trail: Trail, keyEvents: readonly KeyEvent[]): Touch[] {
   const { run, operation, answer, requests, entries, holdings, failure } = trail;
   const wrong = keyEvents.find(({ role }) => role === 'mistake');
   const last = failure.kind === 'liveness' ? failure.event : (answer?.replied ?? failure.event);
-  const until = wrong?.event ?? last;
+  const until = (wrong && keyEvents.find((each) => each.isCause || each === wrong)?.event) ?? last;
   const since = keyEvents.find(({ role }) => role === 'before')?.event ?? 0;
   const isRefused = ({ err, replied }: Request) => replied === undefined || err === 'ErrWrongLeader';
   const moves = requests.filter((request) => !run.isClient(request.from) && (request.replied ?? request.sent) <= until);
