@@ -25,7 +25,7 @@ test('labs explain tells two votes in one term, and the line of code that gave t
                               38: if (server.votedFor !== candidateId) { → yes
                               39: server.votedFor = candidateId;
                                 server.votedFor 3 → 4
-                                with server.currentTerm = 2 [roles.ts:12], server.votedFor = 3 [request-vote.ts:39]
+                                with server.currentTerm = 2 [roles.ts:23], server.votedFor = 3 [request-vote.ts:39]
 
     ✓ correct so far   ✗ the mistake   (8 of 65 events)
     ● After 468 ms the failure is unavoidable. The last fault that it needs: disconnect server 2, server 5, server 4.

@@ -118,6 +118,16 @@ describe('a finding', () => {
     ]);
     expect(runs[0].findings[0].hint).toContain('reset the election timer only');
     expect((await report(folder, '3B/stale-campaigner', '--strict')).summary.earned).toBe(0);
+    const explained = await labs([
+      'explain',
+      '3B/stale-campaigner@1',
+      '--strict',
+      '--course',
+      '2026',
+      '--submission',
+      folder,
+    ]);
+    expect(explained.stdout).toMatch(/ ms +run the clock of server \d at 0.4 times/);
   });
 
   it('is no advice if the code fails without the foreign fault, too', async () => {

@@ -45,6 +45,14 @@ test('old values', () => {
   `);
 });
 
+test('a get or a put that finds no key is not said to return an old value', () => {
+  const missing = reasons(
+    () => [...history(), get('', 0, 6)],
+    () => [...history(), put('d', 3, 'ErrNoKey', 6)],
+  );
+  expect(missing.match(/found no key: put/g)).toHaveLength(2);
+});
+
 test('versions that cannot be', () => {
   expect(
     reasons(

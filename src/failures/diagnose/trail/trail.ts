@@ -54,7 +54,8 @@ const VALUE_CHARS = 20;
 
 /** Finds the thing that failed; undefined for a failure of Raft itself, a crash, and a run of Gossip Glomers. */
 export function trailOf(run: RecordedRun, failure: ToldFailure, code: CodeOfRun | undefined): Trail | undefined {
-  if (failure.cause === 'ignored-value') return undefined;
+  // An ignored value and a data race name their own lines.
+  if (failure.cause === 'ignored-value' || failure.evidence.some(({ place }) => place !== undefined)) return undefined;
   if (speaksMaelstrom(run) || !['safety', 'liveness', 'performance'].includes(failure.kind)) return undefined;
   const isJob = run.record.nodes.some(({ name }) => name === 'coordinator');
   const empty: Trail = { run, failure, code, isJob, marks: [], requests: [], entries: [], holdings: [] };
