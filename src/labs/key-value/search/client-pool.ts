@@ -54,8 +54,8 @@ export class ClientPool<Client extends { readonly node: SimNode }> implements Ob
   readonly #ends = new Set<() => void>();
   /** Caller → the server that has replied last. */
   readonly #answerers = new Map<SimNode, SimNode>();
-  /** The number of clients that are disconnected. */
-  #away = 0;
+  /** Disconnected client → what reconnects it. */
+  readonly #away = new Map<SimNode, () => void>();
   #isResting = false;
 
   constructor(cluster: Cluster, workload: Workload<Client>, options: PoolOptions) {
@@ -78,7 +78,7 @@ export class ClientPool<Client extends { readonly node: SimNode }> implements Ob
 
   /** A few operations that overtake the clients that are disconnected in a call; undefined if there are no such clients. */
   overtaking(): (() => Promise<void>) | undefined {
-    if (this.#away === 0) return undefined;
+    if (this.#away.size === 0) return undefined;
     this.#isResting = true;
     return () =>
       this.with(async (client) => {
@@ -129,7 +129,7 @@ export class ClientPool<Client extends { readonly node: SimNode }> implements Ob
 
   /** Disconnected clients do not keep the others from working. */
   #hasRoom(extra: number): boolean {
-    return this.calls.open - Math.min(this.#away, EXTRA_CLIENTS) < this.#options.size + extra;
+    return this.calls.open - Math.min(this.#away.size, EXTRA_CLIENTS) < this.#options.size + extra;
   }
 
   /** @param first the only server that the client reaches at first. */
@@ -145,6 +145,8 @@ export class ClientPool<Client extends { readonly node: SimNode }> implements Ob
       const only = n === 0 && first ? first : random.chance(this.#shares.pinned) ? anyone : undefined;
       const readBack = await this.#reaching(only, node, () => this.#workload.operate(client));
       this.#leaving.delete(node);
+      // A reply that was in flight can end the call of a disconnected client, and idle clients must be able to work.
+      this.#away.get(node)?.();
       if (readBack === undefined || this.#isResting || !this.#hasRoom(EXTRA_CLIENTS + 1)) continue;
       const rival = servers.find((server) => serves(server) && server !== this.#answerers.get(node));
       if (rival === undefined && !random.chance(this.#shares.readBack)) continue;
@@ -169,11 +171,11 @@ export class ClientPool<Client extends { readonly node: SimNode }> implements Ob
     const { random } = this.#draws;
     const mostMs = random.pick(servers.length > 1 ? [200, 1_000, 60_000, 60_000] : [20, 200, 1_000, 5_000]);
     const repairs = [this.#cluster.cut(servers, [from]), this.#cluster.cut([from], servers)];
-    this.#away++;
-    this.#during(random.between(0, mostMs), () => {
-      this.#away--;
+    const reconnect = this.#during(random.between(0, mostMs), () => {
+      this.#away.delete(from);
       for (const repair of repairs) repair();
     });
+    this.#away.set(from, reconnect);
   }
 
   onReply({ from, to }: Rpc): void {
