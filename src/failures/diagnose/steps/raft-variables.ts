@@ -58,7 +58,7 @@ export const raftVariables = oncePerRun((run): Partial<Record<keyof typeof WORDS
         fits: is(leaderCommit + names.commitZero),
       })),
     matchIndex: stored.flatMap((call) => {
-      const fits = (variable: Variable) => is(call.lastIndex + call.names.zero)(variable.parts?.get(slotOf(run, call)));
+      const fits = (variable: Variable) => is(call.lastIndex + call.zero)(variable.parts?.get(slotOf(run, call)));
       return call.returned === undefined ? [] : { node: call.from, event: call.returned, fits };
     }),
   };

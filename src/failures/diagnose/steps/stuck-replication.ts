@@ -45,7 +45,7 @@ function isRefused(run: RecordedRun, series: Series): KeyEvent[] | undefined {
   const first = same[0]!;
   if (!lasts(run, same)) return undefined;
   const { index, from, to, name, replied, returned = 0 } = first;
-  const rejects = `rejects ${name} with ${first.names.index} ${index + first.names.zero} ${showTimes(same.length)}`;
+  const rejects = `rejects ${name} with ${first.names.index} ${index + first.zero} ${showTimes(same.length)}`;
   const cause = causeOfRefusal(run, series, first);
   if (cause !== undefined) return [{ ...seen(run, replied, rejects), role: 'consequence' }, ...cause];
   const snapshot = series.find((call) => call.kind === 'snapshot' && call.index === index);

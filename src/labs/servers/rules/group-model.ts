@@ -227,6 +227,6 @@ export function showTip({ index, term }: Tip): string {
 }
 
 /** `prevLogIndex 7 and prevLogTerm 2`, with the program's own names and numbers. */
-export function showPlace({ names, index, logTerm, kind }: Call): string {
-  return `${names.index} ${index + (kind === 'snapshot' ? 0 : names.zero)} and ${names.logTerm} ${logTerm}`;
+export function showPlace({ names, index, zero, logTerm }: Call): string {
+  return `${names.index} ${index + zero} and ${names.logTerm} ${logTerm}`;
 }

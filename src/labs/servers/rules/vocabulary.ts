@@ -12,6 +12,8 @@ export interface Call {
   term: number;
   /** `lastLogIndex`, `prevLogIndex` or `lastIncludedIndex`, in a log whose first entry has index 1. */
   index: number;
+  /** The difference to the index in the message. */
+  zero: number;
   /** The term of the entry at that index. */
   logTerm: number;
   entries: readonly unknown[];
@@ -51,7 +53,8 @@ export class Vocabulary {
     const { term: termBefore, isLeader: wasLeader } = server;
     if (step.isBoot) Object.assign(server, { isLeader: false, applied: 0 });
     if (step.role !== undefined) Object.assign(server, step.role);
-    this.#firstTerm ??= step.role?.term;
+    // Some servers begin in term 1, and some start an election at once.
+    this.#firstTerm ??= step.sends.length > 0 ? 0 : step.role?.term;
     server.applied = step.applies.at(-1) ?? step.installs.at(-1) ?? server.applied;
     if (server.isLeader) this.#ledTerms.add(server.term);
     if (step.isCut) return false;
@@ -81,7 +84,9 @@ export class Vocabulary {
     const shape = fields && this.#shapes.get(this.#keyOf(message, fields));
     if (!fields || !shape || shape.meanings.term === undefined) return undefined;
     const { kind, meanings: names } = shape;
-    const index = numberAt(fields, names.index) - (kind === 'snapshot' ? this.#appendZero : names.zero);
+    // In a vote, a −1 may only mark the empty log of a program that counts from 1.
+    const zero = kind === 'append' || (kind === 'vote' && names.zero >= 0) ? names.zero : this.#appendZero;
+    const index = numberAt(fields, names.index) - zero;
     const entries = entriesOf(fields, shape.list);
     return {
       kind,
@@ -90,6 +95,7 @@ export class Vocabulary {
       names,
       term: numberAt(fields, names.term),
       index,
+      zero,
       logTerm: numberAt(fields, names.logTerm),
       entries,
       lastIndex: index + entries.length,
