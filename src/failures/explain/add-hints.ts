@@ -1,10 +1,10 @@
 import { known } from '../../base/assert.ts';
+import { groupsOf } from '../../base/group-by.ts';
 import type { CellRun } from '../../execution/cell-run.ts';
 import { CellRunner, type CellRunnerOptions } from '../../execution/cell-runner.ts';
 import type { CellResult } from '../../execution/run-cells.ts';
 import { signatureOf } from '../../labs/lab-test/signature.ts';
 import type { RunFailure } from '../../labs/lab-test/test-run.ts';
-import { grouped } from '../diagnose/mistakes/detector.ts';
 import { detectorsOf } from '../diagnose/mistakes/find-mistake.ts';
 import { explainRun } from './explain-run.ts';
 
@@ -18,11 +18,11 @@ const BYTES_MAX = 100_000_000;
  * has its turn before any has a second one.
  */
 export async function addHints(results: readonly CellResult[], options: CellRunnerOptions): Promise<CellResult[]> {
-  const firsts = grouped(
+  const firsts = groupsOf(
     results.filter(({ run }) => mayHaveStory(run)),
     ({ cell }) => cell.test.id,
   ).map(([first]) => first);
-  const kinds = grouped(firsts, ({ run }) => signatureOf(known(endOf(run), 'failure with a story'))).map(
+  const kinds = groupsOf(firsts, ({ run }) => signatureOf(known(endOf(run), 'failure with a story'))).map(
     ([first]) => first,
   );
   const hinted = new Map<CellResult, CellResult>();

@@ -80,6 +80,18 @@ function withSources(code: CodeOfRun, ran: readonly Ran[], decision: Decision | 
     const assignment = own.findLast(({ statement }) => assigns(code.textOf(statement), local));
     return assignment ?? (parameters.includes(local) ? before[callAt] : undefined) ?? [];
   });
+  const caller = before[callAt];
+  if (caller !== undefined && sources.includes(caller)) {
+    const passed = localsIn(code.textOf(caller.statement));
+    const origin = before
+      .slice(0, callAt)
+      .findLast(
+        ({ statement }) =>
+          statement.function === caller.statement.function &&
+          passed.some((local) => assigns(code.textOf(statement), local)),
+      );
+    if (origin !== undefined) sources.unshift(origin);
+  }
   const shown = new Set([...sources.slice(-SOURCES_MAX), ...decision.shown]);
   return { ...decision, shown: distinct(ran.filter((each) => shown.has(each))) };
 }

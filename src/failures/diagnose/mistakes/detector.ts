@@ -1,4 +1,5 @@
 import { known } from '../../../base/assert.ts';
+import { groupBy } from '../../../base/group-by.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import type { RunFailure } from '../../../labs/lab-test/test-run.ts';
 import { oncePerRun } from '../../record/once-per-run.ts';
@@ -42,20 +43,7 @@ export function firstOf<Item, Answer>(
   return undefined;
 }
 
-/** The items with equal keys, in the order of their first ones. */
-export function grouped<Item>(items: readonly Item[], keyOf: (item: Item) => string | number): [Item, ...Item[]][] {
-  const groups = new Map<string | number, [Item, ...Item[]]>();
-  for (const item of items) {
-    const group = groups.get(keyOf(item));
-    if (group === undefined) groups.set(keyOf(item), [item]);
-    else group.push(item);
-  }
-  return [...groups.values()];
-}
-
-const stepsByNode = oncePerRun(
-  (run) => new Map(grouped(run.record.steps, ({ node }) => node).map((steps) => [steps[0].node, steps])),
-);
+const stepsByNode = oncePerRun((run) => groupBy(run.record.steps, ({ node }) => node));
 
 /** The steps of a node after one event, and up to another. */
 export function stepsOf(run: RecordedRun, node: number, after = 0, until = Number.POSITIVE_INFINITY): RecordedStep[] {

@@ -1,3 +1,4 @@
+import { groupsOf } from '../../../base/group-by.ts';
 import { showTimes } from '../../../base/show-number.ts';
 import { nameOf } from '../../record/describe-step.ts';
 import { answeredCalls, type RaftCall, raftCalls } from '../../record/raft-calls.ts';
@@ -5,7 +6,7 @@ import type { RecordedRun } from '../../record/recorded-run.ts';
 import { liveGroups } from '../../stall/group.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { modelOf, tell } from '../steps/suspicions.ts';
-import { endOf, firstOf, grouped, type MistakeDetector, mistake, msBetween, seen } from './detector.ts';
+import { endOf, firstOf, type MistakeDetector, mistake, msBetween, seen } from './detector.ts';
 
 /** Less often it may be chance. */
 const TIMES_MIN = 3;
@@ -29,7 +30,7 @@ export const ignoresHigherTerm: MistakeDetector = (run) => {
       returned >= end && replyTerm > term && run.statusAt(from, returned).term === term,
   );
   return firstOf(
-    grouped(unheeded, ({ from }) => from),
+    groupsOf(unheeded, ({ from }) => from),
     ([{ from, to, term, replyTerm, returned = 0 }]) => {
       const later = raftCalls(run).filter(
         (call) => call.from === from && call.term < replyTerm && msBetween(run, returned, call.sent) > TIMEOUT_MS_MIN,
@@ -69,7 +70,7 @@ export const electionStorm: MistakeDetector = (run) => {
   if (run.record.faults.some(({ kind }) => kind === 'clock')) return undefined;
   const stands = candidaciesIn(raftCalls(run)).map(([call]) => call);
   return firstOf(
-    grouped(stands, ({ from }) => from),
+    groupsOf(stands, ({ from }) => from),
     (own) => {
       const hasty = own.filter(
         ({ sent }, place) => place > 0 && msBetween(run, own[place - 1]!.sent, sent) < TIMEOUT_MS_MIN,
@@ -102,7 +103,7 @@ export const failedElections: MistakeDetector = (run) => {
 };
 
 function candidaciesIn(calls: readonly RaftCall[]): [RaftCall, ...RaftCall[]][] {
-  return grouped(
+  return groupsOf(
     calls.filter(({ kind }) => kind === 'vote'),
     ({ from, term }) => `${from} ${term}`,
   );
@@ -135,7 +136,7 @@ function askedInTurn({ run, present, candidacies }: Vacancy): KeyEvent[] | undef
 }
 
 function splitVotes({ run, candidacies }: Vacancy): KeyEvent[] | undefined {
-  const terms = grouped(
+  const terms = groupsOf(
     candidacies.map(([call]) => call),
     ({ term }) => term,
   );

@@ -14,6 +14,8 @@ import { modelOf, tell } from './suspicions.ts';
 /** Rules whose breach takes acknowledged entries out of a log. */
 export const LOSSES: readonly Suspicion['rule'][] = ['truncate-on-conflict', 'keep-after-snapshot', 'persist'];
 
+const DAMAGES: readonly Suspicion['rule'][] = [...LOSSES, 'truncate-all', 'discard-for-snapshot'];
+
 /** The first wrong step in the election of the term that failed. */
 export const inElection: MistakeDetector = (run, failure) => {
   const last = stepsShowing(run, failure).at(-1);
@@ -44,7 +46,8 @@ export const inLog: MistakeDetector = (run, failure) => {
   const first =
     [...exact, ...near].find(({ isSure }) => isSure) ?? exact.find(({ rule }) => !rule.startsWith('snapshot-'));
   // An unusual step is the mistake if it has led to a wrong one at once.
-  return first && tell(run, exact.find(({ event }) => event === first.event) ?? first);
+  const told = first && tell(run, exact.find(({ event }) => event === first.event) ?? first);
+  return step === undefined ? told : told?.map((each) => ({ ...each, index: from }));
 };
 
 /** The step that applies an entry out of order, if a snapshot is the cause. */
@@ -55,13 +58,13 @@ export const inOrder: MistakeDetector = (run, failure) => {
   return found && tell(run, found);
 };
 
-/** The step that took acknowledged entries from the log of a server that has crashed before it got them again. */
+/** The step that damaged the log of a server which has crashed before a leader repaired it. */
 export const beforeCrash: MistakeDetector = (run, failure) => {
   const step = run.step(failure.event);
   const server = step && modelOf(run, step.node)?.server(step.node);
   if (step === undefined || server === undefined) return undefined;
   const loss = pastOf(run, failure).findLast(
-    ({ node, rule, isSure }) => node === step.node && isSure && LOSSES.includes(rule),
+    ({ node, rule, isSure }) => node === step.node && isSure && DAMAGES.includes(rule),
   );
   if (loss?.indices === undefined || loss.event < server.restartedIn || server.least.index >= loss.indices[1])
     return undefined;

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../base/group-by.ts';
+import { groupsOf } from '../../../base/group-by.ts';
 import { showTimes } from '../../../base/show-number.ts';
 import { termIn } from '../../../labs/servers/rules/vocabulary.ts';
 import { type AnsweredCall, answeredCalls, groupOf } from '../../record/raft-calls.ts';
@@ -23,7 +23,7 @@ export const stuckReplication: MistakeDetector = (run) => {
     ({ kind, from, term, replyTerm, returned }) =>
       kind !== 'vote' && returned !== undefined && !(replyTerm > term) && run.changesOf(from).at(-1)?.term === term,
   );
-  const all = [...groupBy(calls, ({ to, term }) => `${to} ${term}`).values()].filter((series) =>
+  const all = groupsOf(calls, ({ to, term }) => `${to} ${term}`).filter((series) =>
     series.some(({ replied }) => replied >= end),
   );
   return firstOf([isRefused, isNotSent, isNotCommitted, isNotApplied], (stage) =>

@@ -53,10 +53,12 @@ function wrongWrite(run: RecordedRun, suspicion: Suspicion): KeyEvent | undefine
   const { node, event, rule, what, indices: [from] = [0] } = suspicion;
   const { currentTerm, log, commitIndex } = raftVariables(run);
   if (rule === 'one-vote') return clearedVote(run, suspicion);
+  if (rule === 'persist') return unsavedChange(run, suspicion);
   const changed = {
     'truncate-on-conflict': log,
     'keep-after-snapshot': log,
     'truncate-all': log,
+    'discard-for-snapshot': log,
     'step-down': currentTerm,
     'term-grows': currentTerm,
   }[rule as string];
@@ -67,7 +69,10 @@ function wrongWrite(run: RecordedRun, suspicion: Suspicion): KeyEvent | undefine
   const variable = valueAt(run, node, event, commitIndex);
   if (commitIndex === undefined || variable === undefined || !(Number(variable.text) >= from)) return undefined;
   const { writer, text } = variable;
-  return { ...mistake(run, writer.event, `sets ${lastName(commitIndex)} to ${text}`, rule), site: writer.site };
+  return {
+    ...mistake(run, writer.event, `sets ${lastName(commitIndex)} to ${text}, and then ${what}`, rule),
+    site: writer.site,
+  };
 }
 
 /** The write by which a leader takes a follower to have an index that the follower has not acknowledged in this term. */
@@ -105,6 +110,26 @@ export function overcountedMatch(
     const rule = run.step(written)?.told === 'reply' ? 'match-sent' : 'count-replicas';
     return { ...mistake(run, written, `sets ${name} to ${variable.text}, although ${truth}`, rule), site };
   });
+}
+
+/** The change that a restart has undone, if it was never saved. Otherwise the restart itself is the mistake. */
+function unsavedChange(
+  run: RecordedRun,
+  { node, event, indices, basis: [deed] = [] }: Suspicion,
+): KeyEvent | undefined {
+  if (!run.step(event)?.isRestart) return undefined;
+  const { term } = run.statusAt(node, event - 1);
+  const entered = run.changesOf(node).find((status) => status.term === term)?.at ?? 0;
+  const change = deed ?? { event: entered, what: `enters term ${term}` };
+  const { currentTerm, votedFor, log } = raftVariables(run);
+  const isVote = deed !== undefined && indices === undefined;
+  const saved = stateAt(run, node, event - 1).fields.get(isVote ? 'votedFor' : 'currentTerm');
+  const isAbsent = isVote ? saved === null || Number(saved) < 0 : deed === undefined && Number(saved) < term;
+  const hasSaved = stepsOf(run, node, change.event - 1, event - 1).some(({ persists }) => persists !== undefined);
+  if ((hasSaved && !isAbsent) || run.step(change.event)?.node !== node) return undefined;
+  const site = changeOf(run, change.event, isVote ? votedFor : deed ? log : currentTerm)?.[2];
+  const unsaved = mistake(run, change.event, `${change.what}, and does not persist that`, 'persist');
+  return site === undefined ? unsaved : { ...unsaved, site };
 }
 
 /** The step between two votes of a term that changed the record of the first, in the variables or on the disk. */

@@ -12,16 +12,19 @@ export function checkStep(group: GroupModel, step: Step): void {
   const sizeBefore = server.saved?.size ?? Number.NaN;
   if (step.isBoot) boot(group, step);
   server.saved = step.saved ?? server.saved;
-  if (step.snapshot !== undefined) {
+  // A snapshot may equal the one before, although it covers more.
+  if (step.snapshot !== undefined || step.taken !== undefined) {
     server.hasSnapshot = true;
-    // The service counts commands only, and the log may hold a no-op for each term.
     const applied = Math.max(server.appliedMax, step.applies.at(-1) ?? 0);
-    server.trimmed = Math.max(server.trimmed, applied + group.leaderships.size);
+    server.trimmed = Math.max(server.trimmed, applied + group.noOpsMax());
   }
   receive(group, step, sizeBefore);
   if (step.role !== undefined) checkRole(group, step, step.role);
-  const calls = step.sends.flatMap((message) => group.read(message) ?? []);
-  group.isBlind ||= server.isLeader && calls.length < step.sends.filter(({ to }) => group.servers.has(to)).length;
+  const calls = step.sends.map((message) => group.read(message)).filter((call) => call !== undefined);
+  group.isBlind ||=
+    server.isLeader &&
+    calls.length < step.sends.length &&
+    calls.length < step.sends.filter(({ to }) => group.servers.has(to)).length;
   for (const call of calls) if (call.kind === 'vote') checkCandidate(group, step, call);
   if (step.role?.isLeader) checkLeader(group, step, server.term);
   apply(group, step);
@@ -67,7 +70,7 @@ function receive(group: GroupModel, step: Step, sizeBefore: number): void {
     if (call.kind === 'vote') checkVoter(group, step, call);
     else {
       checkFollower(group, step, call);
-      countReplicas(group, call.term);
+      if (call.lastIndex > group.committed.index) countReplicas(group, call.term);
     }
   }
   // A run ends in the middle of the step that applies a wrong entry, before the reply.
@@ -76,6 +79,7 @@ function receive(group: GroupModel, step: Step, sizeBefore: number): void {
 }
 
 function apply(group: GroupModel, step: Step): void {
+  if (step.applies.length === 0 && step.installs.length === 0) return;
   const server = group.server(step.node);
   const arrived = group.read(step.arrived);
   // A step that was cut off does not show that its server has stepped down.

@@ -1,4 +1,4 @@
-import { type GroupModel, type Leadership, showTip } from './group-model.ts';
+import { type GroupModel, showTip } from './group-model.ts';
 import type { Step } from './step.ts';
 
 /**
@@ -10,7 +10,7 @@ import type { Step } from './step.ts';
 export function countReplicas(group: GroupModel, term: number): void {
   const leadership = group.leaderships.get(term);
   if (leadership === undefined) return;
-  const sorted = followersOf(leadership).sort((a, b) => b - a);
+  const sorted = [...leadership.acknowledged.values()].sort((a, b) => b - a);
   const onMajority = sorted[Math.floor(group.size / 2) - 1] ?? 0;
   // An older entry that every server has is safe, too (Raft §5.4.2).
   const index = onMajority > (leadership.base?.index ?? 0) ? onMajority : (sorted[group.size - 2] ?? 0);
@@ -21,9 +21,10 @@ export function countReplicas(group: GroupModel, term: number): void {
 export function checkCommit(group: GroupModel, step: Step, term: number, index: number, does: string): void {
   const leadership = group.leaderships.get(term);
   if (leadership?.leader !== step.node || group.size === 1 || !(index > 0)) return;
-  const entry = group.entryAt(term, index);
-  const holders = followersOf(leadership).filter((last) => last >= index).length + 1;
   const server = group.server(step.node);
+  if (index <= server.least.index && index <= group.committed.index) return;
+  const entry = group.entryAt(term, index);
+  const holders = [...leadership.acknowledged.values()].filter((last) => last >= index).length + 1;
   if (index <= group.committed.index) {
     const countsItself = holders * 2 > group.size && (holders - 1) * 2 <= group.size;
     if (!countsItself || index <= server.least.index || server.heard !== term || entry.term !== term) return;
@@ -82,8 +83,4 @@ export function checkApplyOrder(group: GroupModel, step: Step, index: number): v
     const what = `applies index ${index} first, which does not follow its snapshot`;
     group.suspect(step, 'snapshot-at-start', what, { ...more, basis });
   }
-}
-
-function followersOf({ acknowledged, leader }: Leadership): number[] {
-  return [...acknowledged].flatMap(([node, index]) => (node === leader ? [] : [index]));
 }

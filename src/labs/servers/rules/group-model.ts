@@ -193,6 +193,17 @@ export class GroupModel {
     for (const [term, index] of ends) reached.set(term, index);
   }
 
+  /**
+   * The most entries that the service has not seen. A leader may begin with a no-op, but there is none before a command
+   * that was applied at its index in the log.
+   */
+  noOpsMax(): number {
+    const index = this.appliedMarks.findLastIndex((mark) => mark !== undefined);
+    const entry = this.entryAt(this.committed.term, index);
+    const since = index > 0 && this.markOf(entry) === this.appliedMarks[index] ? entry.term : 0;
+    return [...this.leaderships.keys()].filter((term) => term > since).length;
+  }
+
   markOf({ index, term }: Tip): string | undefined {
     return this.leaderships.get(term)?.marks.get(index);
   }

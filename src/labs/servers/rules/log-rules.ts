@@ -70,6 +70,7 @@ export function checkArrival(group: GroupModel, step: Step, call: Call, sizeBefo
   const isRefused = step.replies.includes(call.message) && answerTo(call).isAccepted === false;
   if (isRefused) return;
   group.reach(server, call.term, call.kind === 'snapshot' ? 0 : call.index, call.lastIndex);
+  if (call.kind === 'snapshot' && step.snapshot !== undefined) checkTail(group, step, call);
   if (!(call.lastIndex < server.least.index) || call.term < server.term) return;
   const isSaved = group.isSaved(server, server.least);
   // A server that saves its log would have saved a shorter one.
@@ -78,7 +79,11 @@ export function checkArrival(group: GroupModel, step: Step, call: Call, sizeBefo
   if (step.saved === undefined && !step.shortensLog) return;
   const hasShrunk = step.shortensLog || sizeBefore - (step.saved?.size ?? sizeBefore) >= ENTRY_CHARS_MIN;
   // A snapshot shrinks the state, too, and so may the end of entries that were never acknowledged.
-  const isOnlyCause = step.snapshot === undefined && call.kind === 'append' && group.has(server.least, server.last);
+  const isOnlyCause =
+    step.snapshot === undefined &&
+    step.taken === undefined &&
+    call.kind === 'append' &&
+    group.has(server.least, server.last);
   if (isSaved === false || (isSaved === undefined && hasShrunk && isOnlyCause)) blameCut(group, step.node, true);
 }
 
@@ -101,7 +106,7 @@ export function checkFollower(group: GroupModel, step: Step, call: Call): void {
     group.suspect(step, 'refuse-old-term', what, { indices, isSure: call.entries.length > 0 });
   }
   if (isAccepted && call.kind === 'append' && !checkMatch(group, step, call) && call.entries.length === 0) return;
-  if (Number.isNaN(call.lastIndex)) return;
+  if (Number.isNaN(call.lastIndex) || node === leadership.leader) return;
   leadership.acknowledged.set(node, Math.max(call.lastIndex, leadership.acknowledged.get(node) ?? 0));
   const entry = group.entryAt(call.term, call.lastIndex);
   const isNews = call.entries.length > 0 && entry.index > server.least.index && entry.term > 0;
@@ -137,15 +142,19 @@ export function checkMatch(group: GroupModel, step: Step, call: Call): boolean {
 function checkTail(group: GroupModel, step: Step, call: Call): void {
   const server = group.server(step.node);
   const { last } = server;
-  if (group.shared(last, call.term).index >= Math.min(last.index, call.lastIndex)) return;
+  if (!(group.shared(last, call.term).index < Math.min(last.index, call.lastIndex))) return;
   server.conflictIn = step.event;
   const mark = group.markOf(last);
   if (last.index <= call.lastIndex || mark === undefined || !group.isSaved(server, last)) return;
   // A service's value may also be in its snapshot. A command that was submitted again is in the log twice, and `command 1` is a part of `command 12`.
   const all = [...group.leaderships.values()].flatMap(({ marks }) => [...marks.values()]);
   if (all.filter((other) => other.includes(mark)).length > 1) return;
-  const what = `replaces a conflicting entry, but keeps ${showTip(last)} after ${showTip(group.entryAt(call.term, call.lastIndex))}`;
-  group.suspect(step, 'truncate-all', what, { indices: [1, last.index], isSure: !mark.startsWith('x') });
+  const [rule, does] =
+    call.kind === 'snapshot'
+      ? (['discard-for-snapshot', 'installs a snapshot that conflicts with its log'] as const)
+      : (['truncate-all', 'replaces a conflicting entry'] as const);
+  const what = `${does}, but keeps ${showTip(last)} after ${showTip(group.entryAt(call.term, call.lastIndex))}`;
+  group.suspect(step, rule, what, { indices: [1, last.index], isSure: !mark.startsWith('x') });
 }
 
 function blameRefusal(group: GroupModel, step: Step, call: Call): void {

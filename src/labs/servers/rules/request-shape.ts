@@ -7,8 +7,6 @@ export interface Sender {
   position: number;
   term: number;
   applied: number;
-  /** The terms that have had a leader. */
-  ledTerms: ReadonlySet<number>;
 }
 
 /** The names of the fields that have the paper's meanings. Undefined: no field has that one. */
@@ -27,6 +25,8 @@ export interface Meanings {
   /** The index and the commit index that stand for an empty log: −1, 0 or 1. */
   zero: number;
   commitZero: number;
+  /** True once index 0 has stood for an empty log. */
+  hasZero: boolean;
 }
 
 /** Further numbers of a message are not looked at. */
@@ -72,6 +72,8 @@ export class RequestShape {
   /** The field with the entries. */
   readonly list: string | undefined;
   meanings!: Meanings;
+  /** The small indices that requests have given without a term. */
+  readonly #emptyAt = new Set<number>();
   readonly #numbers: readonly string[];
   readonly #term = new Misfits();
   readonly #id = new Misfits();
@@ -84,8 +86,6 @@ export class RequestShape {
   readonly #flags = new Map<string, { lead: number; isBoolean: boolean }>();
   readonly #first: Fields;
   #last: { fields: Fields; term: number } | undefined;
-  /** True once index 0 has stood for an empty log. A −1 or 1 in the first request meant something else then. */
-  #beginsAtZero = false;
   #requests = 0;
   #replies = 0;
 
@@ -98,8 +98,8 @@ export class RequestShape {
     this.decide();
   }
 
-  /** @returns whether the request was learned from. */
-  learnRequest(fields: Fields, { position, term, applied, ledTerms }: Sender): boolean {
+  /** @param ledTerms the terms that have had a leader. @returns whether the request was learned from. */
+  learnRequest(fields: Fields, { position, term, applied }: Sender, ledTerms: ReadonlySet<number>): boolean {
     if (!isSampled(++this.#requests)) return false;
     const names = this.#numbers;
     const at = (name: string) => numberAt(fields, name);
@@ -126,8 +126,9 @@ export class RequestShape {
         isLed(numberAt(entry, name)) ? unlessNamed(name, /term/i) : BREACH,
       );
     }
+    if (this.#requests === 1) this.decide();
     const { index, logTerm } = this.meanings;
-    this.#beginsAtZero ||= numberAt(fields, index) === 0 && numberAt(fields, logTerm) <= 0;
+    if (numberAt(fields, logTerm) <= 0) this.#emptyAt.add(Math.max(-2, Math.min(2, numberAt(fields, index))));
     this.#last = { fields, term };
     return true;
   }
@@ -174,7 +175,7 @@ export class RequestShape {
     const id = this.#id.best(others);
     const [index, logTerm, commit] = this.#placeInLog(others.filter((name) => name !== id));
     const replyTerm = this.#replyTerm.best();
-    const isEmpty = numberAt(this.#first, logTerm) <= 0 && Math.abs(numberAt(this.#first, index)) === 1;
+    const isEmptyAtOne = numberAt(this.#first, logTerm) <= 0 && numberAt(this.#first, index) === 1;
     const before = this.meanings as Meanings | undefined;
     const meanings: Meanings = {
       term,
@@ -184,7 +185,8 @@ export class RequestShape {
       entryTerm: this.#entryTerm.best(),
       replyTerm,
       ...this.#yes(replyTerm),
-      zero: isEmpty && !this.#beginsAtZero ? numberAt(this.#first, index) : 0,
+      zero: this.#emptyAt.has(0) ? 0 : this.#emptyAt.has(-1) ? -1 : Number(isEmptyAtOne),
+      hasZero: this.#emptyAt.has(0),
       commitZero: numberAt(this.#first, commit) === -1 ? -1 : 0,
     };
     const names = Object.keys(meanings) as (keyof Meanings)[];

@@ -40,8 +40,8 @@ export class RuleWatch implements Observer {
   /** By node: the sender's id of an RPC → the RPC, until its reply or failure arrives. */
   readonly #pending: Map<number, Message>[] = [];
   readonly #snapshots: string[] = [];
-  /** The times of the events in which suspicions were raised. */
-  readonly #times = new Map<number, number>();
+  /** By event: its time. */
+  readonly #times: number[] = [];
   #step: Step | undefined;
 
   /** Begins to watch. No server has started yet. */
@@ -77,7 +77,7 @@ export class RuleWatch implements Observer {
       expected: STEP_RULES[rule],
       actual: `judging by the messages and the saved state, ${text}`,
       hint: '',
-      atMs: this.#times.get(event) ?? this.#world.nowMs,
+      atMs: this.#times[event] ?? this.#world.nowMs,
       event,
       stack: '',
       evidence: [...before.map(({ what: _, ...each }) => each), { event, node, role: 'mistake', text }],
@@ -148,6 +148,7 @@ export class RuleWatch implements Observer {
 
   #check(step: Step, isCut: boolean): void {
     this.#step = undefined;
+    this.#times[step.event] = step.atMs;
     step.isCut = isCut;
     const group = this.#groups.get(step.node);
     if (group === undefined) return;
@@ -160,7 +161,7 @@ export class RuleWatch implements Observer {
     const { suspicions } = group.model;
     const known = suspicions.length;
     checkStep(group.model, step);
-    this.#times.set(step.event, step.atMs);
+    if (suspicions.length === known) return;
     for (const suspicion of suspicions.slice(known)) for (const listener of this.listeners) listener(suspicion);
   }
 

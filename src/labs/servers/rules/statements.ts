@@ -42,6 +42,8 @@ export const STEP_RULES = {
     'commit an index only when more than half of all servers have it, the leader included: in a group of even size, half of them are no majority (Figure 2, Leaders)',
   'snapshot-of-index':
     'a snapshot holds the state after the entry at its index: encode the state and read the index in one critical section, after that entry has been executed (Raft §7)',
+  'discard-for-snapshot':
+    'keep the entries after a snapshot only if the log has the snapshot’s last entry, with the same term; otherwise discard the whole log (Figure 13, rules 6 and 7)',
   'only-leader-sends':
     'only the leader of a term sends AppendEntries and InstallSnapshot with that term: check the role and read the term in one critical section (Figure 2, Leaders)',
   'true-vote-request':

@@ -40,6 +40,8 @@ export class Vocabulary {
   /** Null: these requests are not the paper's, as those of a pre-vote. */
   readonly #shapes = new Map<string, RequestShape | null>();
   readonly #keys = new WeakMap<Fields, { method: string; key: string }>();
+  /** The index that stands for an empty log in a leader's requests. */
+  #zero = 0;
   #firstTerm: number | undefined;
 
   constructor(group: readonly number[]) {
@@ -57,24 +59,27 @@ export class Vocabulary {
     this.#firstTerm ??= step.sends.length > 0 ? 0 : step.role?.term;
     server.applied = step.applies.at(-1) ?? step.installs.at(-1) ?? server.applied;
     if (server.isLeader) this.#ledTerms.add(server.term);
-    if (step.isCut) return false;
+    const mayBeYes = server.isLeader && (!wasLeader || step.applies.length > 0);
+    if (step.isCut || (step.sends.length === 0 && step.replies.length === 0 && !mayBeYes)) return false;
     const taught = new Set<RequestShape>();
+    const shapesBefore = this.#shapes.size;
     for (const message of step.sends) {
       const fields = this.#fieldsOf(message);
       const shape = fields && this.#shapeFor(message, fields, server.term, wasLeader || server.isLeader);
-      if (fields && shape?.learnRequest(fields, { ...server, ledTerms: this.#ledTerms })) taught.add(shape);
+      if (fields && shape?.learnRequest(fields, server, this.#ledTerms)) taught.add(shape);
     }
     for (const message of step.replies) {
       const [shape, reply] = [this.#shapeOf(message), parseMessage(message.reply ?? '')];
       if (reply && shape?.learnReply(reply, [termBefore, server.term])) taught.add(shape);
     }
-    if (step.returned !== undefined && server.isLeader && (!wasLeader || step.applies.length > 0)) {
+    if (step.returned !== undefined && mayBeYes) {
       const [shape, reply] = [this.#shapeOf(step.returned), parseMessage(step.returned.reply ?? '')];
       if (shape && reply) shape.learnYes(reply);
       if (shape && (!wasLeader || shape.meanings.yes === undefined)) taught.add(shape);
     }
-    let hasChanged = false;
+    let hasChanged = this.#shapes.size > shapesBefore;
     for (const shape of taught) hasChanged = shape.decide() || hasChanged;
+    if (hasChanged) this.#zero = this.#findZero();
     return hasChanged;
   }
 
@@ -84,10 +89,10 @@ export class Vocabulary {
     const shape = fields && this.#shapes.get(this.#keyOf(message, fields));
     if (!fields || !shape || shape.meanings.term === undefined) return undefined;
     const { kind, meanings: names } = shape;
-    // In a vote, a −1 may only mark the empty log of a program that counts from 1.
-    const zero = kind === 'append' || (kind === 'vote' && names.zero >= 0) ? names.zero : this.#appendZero;
-    const index = numberAt(fields, names.index) - zero;
+    const zero = kind === 'vote' && names.zero >= 0 ? names.zero : this.#zero;
     const entries = entriesOf(fields, shape.list);
+    // A −1 may only mark the empty log of a program that counts from 1.
+    const index = Math.max(0, numberAt(fields, names.index) - zero);
     return {
       kind,
       message,
@@ -103,8 +108,12 @@ export class Vocabulary {
     };
   }
 
-  get #appendZero(): number {
-    return [...this.#shapes.values()].find((shape) => shape?.kind === 'append')?.meanings.zero ?? 0;
+  /** Votes tell how the log is numbered until AppendEntries does. */
+  #findZero(): number {
+    const all = [...this.#shapes.values()].flatMap((shape) => shape ?? []);
+    const appends = all.filter(({ kind }) => kind === 'append').map(({ meanings }) => meanings);
+    if (appends.some(({ hasZero }) => hasZero)) return 0;
+    return all.some(({ meanings }) => meanings.zero < 0) ? -1 : (appends[0]?.zero ?? 0);
   }
 
   #fieldsOf({ from, to, args }: Message): Fields | undefined {
