@@ -40,7 +40,7 @@ export const UNTIL_2024: readonly StudentBug[] = [
   mistake(
     'vote-never-forgotten',
     'raft/election/re-election',
-    /denies its free vote/,
+    /has not voted in/,
     /votedFor/,
     raft('\t\trf.votedFor = nobody\n', ''),
   ),

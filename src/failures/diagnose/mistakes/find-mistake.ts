@@ -9,8 +9,9 @@ import {
   termMonotonic,
   voteOnce,
 } from '../../../labs/servers/properties.ts';
+import { followsPaper } from '../../../labs/servers/rules/statements.ts';
 import { speaksMaelstrom } from '../../record/maelstrom-steps.ts';
-import { beforeCrash, inElection, inLog, inOrder } from '../steps/first-wrong-step.ts';
+import { asSuspected, beforeCrash, inElection, inLog, inOrder } from '../steps/first-wrong-step.ts';
 import { stuckReplication } from '../steps/stuck-replication.ts';
 import { firstOf, type MistakeDetector, type ToldFailure } from './detector.ts';
 import { deposesItself, electionStorm, failedElections, hidesTerm, ignoresHigherTerm } from './no-leader.ts';
@@ -40,6 +41,7 @@ const DETECTORS: Readonly<Record<string, readonly MistakeDetector[]>> = {
   [stateMachineSafety.name]: [inLog],
   [commitNeedsMajority.name]: [inLog],
   [leaderCompleteness.name]: [inLog],
+  [followsPaper.name]: [asSuspected],
   [applyOrder.name]: [inOrder],
   [replicasAgree.name]: [stuckReplication],
 };

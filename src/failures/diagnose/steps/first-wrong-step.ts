@@ -58,6 +58,12 @@ export const inOrder: MistakeDetector = (run, failure) => {
   return found && tell(run, found);
 };
 
+/** The step that a note is about. */
+export const asSuspected: MistakeDetector = (run, failure) => {
+  const found = pastOf(run, failure).find(({ event, isSure }) => isSure && event === failure.event);
+  return found && tell(run, found);
+};
+
 /** The step that damaged the log of a server which has crashed before a leader repaired it. */
 export const beforeCrash: MistakeDetector = (run, failure) => {
   const step = run.step(failure.event);

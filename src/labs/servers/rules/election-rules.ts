@@ -111,7 +111,7 @@ export function checkVoter(group: GroupModel, step: Step, call: Call): void {
   if (arrival === undefined || group.leaderships.get(term)?.leader === message.from) return;
   const [tip, candidate] = [tipOf(call), group.name(message.from)];
   if (isAccepted === false && replyTerm === term && term > arrival.term && !isBehind(tip, server.last)) {
-    const what = `denies its free vote of term ${term} to ${candidate}, whose log ends with ${showTip(tip)}`;
+    const what = `denies its vote to ${candidate}, whose log is up-to-date, although it has not voted in term ${term}`;
     // A former leader may have entries that it has never sent.
     const hasLed = [...server.reached].some(([led, last]) => led >= tip.term && last === Number.POSITIVE_INFINITY);
     if (!hasLed && !server.votes.has(term)) group.suspect(step, 'grant-vote', what, { isSure: false });

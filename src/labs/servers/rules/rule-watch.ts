@@ -6,7 +6,7 @@ import type { World } from '../../../harness/world.ts';
 import type { Finding } from '../../lab-test/test-run.ts';
 import { checkStep } from './check-step.ts';
 import { GroupModel } from './group-model.ts';
-import { STEP_RULES } from './statements.ts';
+import { followsPaper, STEP_RULES } from './statements.ts';
 import { groupByNames, type Message, type Step } from './step.ts';
 import type { Suspicion } from './suspicion.ts';
 import { Vocabulary } from './vocabulary.ts';
@@ -71,8 +71,8 @@ export class RuleWatch implements Observer {
       reason: 'suspicion',
       key: `suspicion ${rule}`,
       kind: 'safety',
-      property: 'Raft’s rules',
-      statement: 'every step of a server follows Figures 2 and 13 of the Raft paper',
+      property: followsPaper.name,
+      statement: followsPaper.statement,
       message: `${name(node)} may have broken a rule of Raft`,
       expected: STEP_RULES[rule],
       actual: `judging by the messages and the saved state, ${text}`,

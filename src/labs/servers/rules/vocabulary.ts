@@ -59,14 +59,15 @@ export class Vocabulary {
     this.#firstTerm ??= step.sends.length > 0 ? 0 : step.role?.term;
     server.applied = step.applies.at(-1) ?? step.installs.at(-1) ?? server.applied;
     if (server.isLeader) this.#ledTerms.add(server.term);
-    const mayBeYes = server.isLeader && (!wasLeader || step.applies.length > 0);
+    const mayBeYes: boolean = server.isLeader && (!wasLeader || step.applies.length > 0);
     if (step.isCut || (step.sends.length === 0 && step.replies.length === 0 && !mayBeYes)) return false;
     const taught = new Set<RequestShape>();
     const shapesBefore = this.#shapes.size;
     for (const message of step.sends) {
       const fields = this.#fieldsOf(message);
-      const shape = fields && this.#shapeFor(message, fields, server.term, wasLeader || server.isLeader);
-      if (fields && shape?.learnRequest(fields, server, this.#ledTerms)) taught.add(shape);
+      if (fields === undefined) continue;
+      const shape = this.#shapeFor(message, fields, server.term, wasLeader || server.isLeader);
+      if (shape?.learnRequest(fields, server, this.#ledTerms)) taught.add(shape);
     }
     for (const message of step.replies) {
       const [shape, reply] = [this.#shapeOf(message), parseMessage(message.reply ?? '')];
