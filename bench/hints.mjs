@@ -89,7 +89,7 @@ async function judge(mistake, handOut) {
     }));
     const { failure } = run;
     if (failure === null) continue;
-    const story = new Story(new RecordedRun(observations.record), failure);
+    const story = new Story(new RecordedRun({ ...observations.record, hasGoNames: true }), failure);
     const marked = keyRows(story).filter(({ keyEvent }) => story.keyEvents[keyEvent]?.role === 'mistake');
     const seconds = await secondsUntil(mistake.cause, `${mistake.test}@${seed}`, handOut);
     // A program that is stuck says the cause itself, with its place.

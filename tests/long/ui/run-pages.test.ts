@@ -20,7 +20,7 @@ import { HOSTILE_WORDS } from '../../unit/pages/hostile-words.ts';
 /** Planted bugs of all labs, and what each page marks first. R05, R12, R37, K07 and C12 break liveness. */
 const DECISIVE: Readonly<Record<string, string>> = {
   R01: 'server 2 also votes for candidate 1',
-  R05: 'denies its vote',
+  R05: 'denies its free vote',
   R06: 'server 0 votes for server 1',
   R12: 'server 0 denies a stale leader, and never starts an election',
   R37: 'server 2 sends nothing for',

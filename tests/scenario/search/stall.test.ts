@@ -140,3 +140,13 @@ test('a violated safety property has no waits, and a group of even size is among
   expect(failure.hint).toMatch(/^Usual causes: half of a group of even size is taken for a majority/);
   expect(text).toBe('');
 });
+
+test('too many RPCs for the first election have short election timeouts among their usual causes', async () => {
+  const timer = inFile('raft/election-timer.ts');
+  const { failure } = await stallWith(
+    'raft/log/count',
+    timer('MIN_MS = 400', 'MIN_MS = 4'),
+    timer('MAX_MS = 800', 'MAX_MS = 8'),
+  );
+  expect(failure.hint).toMatch(/^Usual causes: .*election timeouts are so short/);
+});

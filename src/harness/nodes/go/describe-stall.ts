@@ -135,7 +135,7 @@ const LOOP: Stall = {
 const NIL_CHANNEL: Stall = {
   message: 'a goroutine blocks forever on a nil channel',
   actual: 'the channel was never initialized',
-  hint: 'initialize the channel in the constructor: make(chan …), or the applyCh passed to Make',
+  hint: 'a channel is nil until you assign one: make(chan …) in the constructor, the applyCh passed to Make, or a map entry that exists',
 };
 
 const CONSTRUCTOR: Stall = {
@@ -153,7 +153,7 @@ const TWICE: Stall = {
 const GONE: Stall = {
   message: 'a lock is never released',
   actual: 'the goroutine that took the lock has returned without Unlock',
-  hint: 'write `defer rf.mu.Unlock()` right after the Lock, or look for a return between the two',
+  hint: 'write `defer mu.Unlock()` right after the Lock, or look for a return between the two',
 };
 
 const BUSY: Stall = {
@@ -169,7 +169,7 @@ const OWNERS: readonly (readonly [RegExp, Stall])[] = [
     {
       message: 'a lock is held during an RPC',
       actual: 'the goroutine that holds the lock is waiting for another server’s reply',
-      hint: 'unlock before Call, lock again when it returns, and then check that the term has not changed',
+      hint: 'unlock before Call, lock again when it returns, and then check that what you read before, such as the term, has not changed',
     },
   ],
   [
@@ -177,7 +177,7 @@ const OWNERS: readonly (readonly [RegExp, Stall])[] = [
     {
       message: 'a lock is held while a goroutine waits for a channel',
       actual: 'the goroutine that holds the lock is blocked on a channel send or receive',
-      hint: 'unlock before you send to or receive from a channel such as applyCh: the goroutine at the other end may need the lock first',
+      hint: 'unlock before you send to or receive from a channel: the goroutine at the other end may need the lock first',
     },
   ],
   [
