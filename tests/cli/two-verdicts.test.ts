@@ -127,7 +127,7 @@ describe('a finding', () => {
       '--submission',
       folder,
     ]);
-    expect(explained.stdout).toMatch(/ ms +run the clock of server \d at 0.4 times/);
+    expect(explained.stdout).toMatch(/^ {2}conditions +the clock of server \d runs at 0.4 times.* ms +run the clock/ms);
   });
 
   it('is no advice if the code fails without the foreign fault, too', async () => {

@@ -8,7 +8,7 @@ const FAULTS_MAX = 3;
 
 /**
  * The faults that the key events depend on most directly, the most telling first: for each key event, the last fault before it
- * that has hit its node or the other end of its message, and the crash that has ended a correct step's node. A fault that names no node hits all of them.
+ * that has hit its node or the other end of its message, and the next crash of its node. A fault that names no node hits all of them.
  */
 export function neededFaults(
   run: RecordedRun,
@@ -16,14 +16,15 @@ export function neededFaults(
   faults: readonly FaultRow[],
 ): FaultRow[] {
   const byRole = keyEvents.toReversed().sort((a, b) => Number(b.role === 'mistake') - Number(a.role === 'mistake'));
-  const found = byRole.flatMap(({ event, node, client, role }) => {
+  const found = byRole.flatMap(({ event, node, client }) => {
     const step = run.step(event);
     const message = step && run.messageOf(step);
     const nodes = [node, client, message?.from, message?.to];
     const hits = ({ groups, isRepair }: RecordedFault) =>
       !isRepair && (groups.length === 0 || groups.flat().some((each) => nodes.includes(each)));
     const isStop = ({ kind, groups }: RecordedFault) => kind === 'crash' && groups.flat().includes(node ?? -1);
-    const stop = role === 'before' ? faults.find((row) => row.moment > event && row.faults.some(isStop)) : undefined;
+    const until = keyEvents.at(-1)?.role === 'consequence' ? (keyEvents.at(-1)?.event ?? 0) : Number.POSITIVE_INFINITY;
+    const stop = faults.find((row) => row.moment > event && row.moment < until && row.faults.some(isStop));
     return [faults.findLast((row) => row.moment < event && row.faults.some(hits)) ?? [], stop ?? []].flat();
   });
   const last = faults.findLast(
