@@ -1,7 +1,6 @@
 import type { RecordedFault } from '../../labs/lab-test/observed-run/run-record.ts';
 import type { KeyEvent } from '../diagnose/key-event.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
-import type { FaultRow } from './story.ts';
 
 /** So many rows of a story are kept for faults. */
 const FAULTS_MAX = 3;
@@ -10,11 +9,11 @@ const FAULTS_MAX = 3;
  * The faults that the key events depend on most directly, the most telling first: for each key event, the last fault before it
  * that has hit its node or the other end of its message, and the next crash of its node. A fault that names no node hits all of them.
  */
-export function neededFaults(
+export function neededFaults<Row extends { moment: number; faults: readonly RecordedFault[] }>(
   run: RecordedRun,
   keyEvents: readonly KeyEvent[],
-  faults: readonly FaultRow[],
-): FaultRow[] {
+  faults: readonly Row[],
+): Row[] {
   const byRole = keyEvents.toReversed().sort((a, b) => Number(b.role === 'mistake') - Number(a.role === 'mistake'));
   const found = byRole.flatMap(({ event, node, client }) => {
     const step = run.step(event);
@@ -25,7 +24,9 @@ export function neededFaults(
     const isStop = ({ kind, groups }: RecordedFault) => kind === 'crash' && groups.flat().includes(node ?? -1);
     const until = keyEvents.at(-1)?.role === 'consequence' ? (keyEvents.at(-1)?.event ?? 0) : Number.POSITIVE_INFINITY;
     const stop = faults.find((row) => row.moment > event && row.moment < until && row.faults.some(isStop));
-    return [faults.findLast((row) => row.moment < event && row.faults.some(hits)) ?? [], stop ?? []].flat();
+    return [faults.findLast((row) => row.moment < event && row.faults.some(hits)), stop].filter(
+      (row) => row !== undefined,
+    );
   });
   const last = faults.findLast(
     (row) => row.moment < (byRole[0]?.event ?? 0) && row.faults.some(({ isRepair }) => !isRepair),

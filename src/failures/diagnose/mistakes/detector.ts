@@ -10,8 +10,8 @@ import type { KeyEvent } from '../key-event.ts';
 /** The part of a failure that its story needs. */
 export type ToldFailure = Pick<
   RunFailure,
-  'kind' | 'event' | 'evidence' | 'property' | 'expected' | 'actual' | 'holds' | 'cause' | 'stack'
->;
+  'kind' | 'event' | 'evidence' | 'property' | 'expected' | 'actual' | 'holds' | 'cause'
+> & { stack?: string };
 
 /**
  * Looks for one kind of mistake in a run that failed.
