@@ -50,11 +50,6 @@ export function stepsOf(run: RecordedRun, node: number, after = 0, until = Numbe
   return (stepsByNode(run).get(node) ?? []).filter(({ event }) => event > after && event <= until);
 }
 
-/** The last start of a node from its disk after one event, and up to another. */
-export function restartOf(run: RecordedRun, node: number, after: number, until: number): number | undefined {
-  return stepsOf(run, node, after, until).findLast(({ isRestart }) => isRestart)?.event;
-}
-
 /** Tests wait longer than this before they give up, so nothing has disturbed the servers in this time. */
 const END_MS = 4_000;
 

@@ -87,7 +87,8 @@ function Listing({ page, code, of: { name, file, firstLine, lastLine }, ran, mar
       </h3>
       <div class="code">
         {shown.flatMap((line, place) => {
-          const [own = [], there = []] = [byLine.get(line), statements.get(line)];
+          const own = byLine.get(line) ?? [];
+          const there: readonly Statement[] = statements.get(line) ?? [];
           const text = texts[line - 1] ?? '';
           const isUnreached = there.length > 0 && there.every(({ isReached }) => !isReached);
           const look = own.length > 0 ? 'ran' : isUnreached ? 'unreached' : '';
