@@ -17,6 +17,7 @@ import { Sleepers } from './sleepers.ts';
 interface ShardedCluster extends Cluster {
   readonly maxRaftState: number;
   readonly servers: readonly SimNode[];
+  readonly history: { readonly pending: readonly { client: string }[] };
   soon<T>(promise: Promise<T>): Promise<T>;
   expectLinearizable(): void;
 }
@@ -44,6 +45,7 @@ const ROUND_EVENTS = 3_000;
 const POLL_MS = 10;
 /** The next change does not wait longer for a shard. */
 const MIGRATION_MS = 700;
+const STUCK_MS = 2_000;
 const CAMPAIGN_MS = 1_500;
 /** A server may look at the size of its log only when it applies an entry, or only now and then. */
 const TRIMMING = { entries: 10, pauseMs: 500 };
@@ -109,20 +111,20 @@ export class ShardedSearch<Clerk extends Reader> {
     await this.verify();
     if (random.chance(takesSnapshots ? 0.1 : 0.7)) await Promise.all(owners.map(replaySlowly));
     else for (const group of owners) group.restartAll();
-    await this.#cluster.soon(this.#sleepers.finish());
+    await this.#soon(this.#sleepers.finish());
     await this.write();
     await this.verify();
   }
 
   /** Reads all keys, with clerks whose configuration may be stale. @throws PropertyViolated when the history is wrong. */
   async verify(): Promise<void> {
-    for (const key of this.#lab.workload.keys) await this.#cluster.soon(this.pool.with((clerk) => clerk.get(key)));
+    for (const key of this.#lab.workload.keys) await this.#soon(this.pool.with((clerk) => clerk.get(key)));
     this.#cluster.expectLinearizable();
   }
 
   /** Writes all keys. */
   write(): Promise<void> {
-    return this.#cluster.soon(this.#writeAll());
+    return this.#soon(this.#writeAll());
   }
 
   async #writeAll(): Promise<void> {
@@ -131,6 +133,24 @@ export class ShardedSearch<Clerk extends Reader> {
 
   #write(clerk: Clerk, key: string): Promise<unknown> {
     return this.#lab.write(clerk, key, `w${++this.#writes}.`);
+  }
+
+  /** Waits for calls that nothing hinders. If they seem stuck, only one clerk goes on for now: retries cost many events. */
+  async #soon(calls: Promise<unknown>): Promise<void> {
+    const { world, history, faults } = this.#cluster;
+    const returned = calls.then(() => true);
+    if (await within(world, STUCK_MS, returned)) return;
+    this.#sleepers.wake(1);
+    await world.sleep(0);
+    const waiting = history.pending.flatMap(({ client }) => this.pool.nodes.filter(({ spec }) => spec.name === client));
+    const [first, ...others] = waiting;
+    const isWaiting = () => history.pending.some(({ client }) => client === first?.spec.name);
+    const oneFirst = async () => {
+      for (const { id } of others) faults.inject({ kind: 'pause', node: id, isPaused: true });
+      while (isWaiting()) await world.sleep(10 * POLL_MS);
+      for (const { id } of others) faults.inject({ kind: 'pause', node: id, isPaused: false });
+    };
+    await this.#cluster.soon(Promise.all([returned, oneFirst()]));
   }
 
   get #raftGroups(): ServerGroup[] {
@@ -171,7 +191,7 @@ export class ShardedSearch<Clerk extends Reader> {
     }
     await this.#lab.expectChanged(changes);
     if (lacksMinorities) await this.#lab.expectChanged(this.#lab.change());
-    await cluster.soon(this.pool.calls.returned());
+    await this.#soon(this.pool.calls.returned());
     this.#sleepers.wake(0.2);
     await this.verify();
     this.#restartCrashed();

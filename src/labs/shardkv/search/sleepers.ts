@@ -4,7 +4,6 @@ import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import type { Reader } from '../../key-value/read-without-minorities.ts';
 import type { ClientPool } from '../../key-value/search/client-pool.ts';
-import { within } from '../../lab-test/within.ts';
 import type { Cluster } from '../../servers/cluster.ts';
 
 export interface SleepersOptions<Clerk extends Reader> {
@@ -16,8 +15,6 @@ export interface SleepersOptions<Clerk extends Reader> {
 }
 
 const SLEEPERS_MAX = 3;
-/** A sleeper is awake long before a service is found to make no progress, so it is never blamed for that. */
-const SLEEP_MS = 12_000;
 
 /**
  * Clerks that sleep through changes, restarts and snapshots. Some go on with a stale configuration. Others sleep in the
@@ -43,7 +40,7 @@ export class Sleepers<Clerk extends Reader> implements Observer {
 
   add(key: string, { isInDoubt }: { isInDoubt: boolean }): void {
     const { pool } = this.#options;
-    const alarm = within(this.#cluster.world, SLEEP_MS, new Promise<void>((wake) => this.#alarms.push(wake)));
+    const alarm = new Promise<void>((wake) => this.#alarms.push(wake));
     const done = pool.with((clerk) => this.#sleep(clerk, { key, isInDoubt, alarm }));
     this.#clerks.push(done);
     pool.calls.watch(done);
