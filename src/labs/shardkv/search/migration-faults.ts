@@ -21,6 +21,11 @@ export interface Parties {
   ownFaults?: Readonly<Record<string, Strike>>;
 }
 
+interface SentRequest {
+  rpc: Rpc;
+  sentAtMs: number;
+}
+
 /** Some faults outlast several changes. */
 const LASTING_MS = [30, 150, 150, 500, 500, 1_200];
 /** A long outage of a group outlasts the timeouts after which programs give up. */
@@ -28,6 +33,7 @@ const OUTAGE_MS = [2_000, 8_000] as const;
 /** A delayed message may outlast several changes, if its sender gives up and retries. */
 const DELAY_MS = 2_000;
 const COPIES_MAX = 4;
+const REQUESTS_MAX = 300;
 const NO_FAULTS = { fault: 0, copies: 0, delay: 0 };
 /** The chances of a fault at a step. A group's answer is a promise, which a fault is most likely to break. */
 const PROMISE_SHARE = 0.55;
@@ -50,8 +56,8 @@ export class MigrationFaults implements Observer {
   #hasOutage = false;
   #hasLaggards = false;
   #shares = NO_FAULTS;
-  /** The requests of the steps so far. */
-  readonly #requests: { rpc: Rpc; sentAtMs: number }[] = [];
+  /** The different requests that groups have been sent so far. */
+  readonly #requests = new Map<string, SentRequest>();
   /** The ends of the faults that last. */
   readonly #active = new Set<() => void>();
   readonly #answersToPolls = new Set<string>();
@@ -99,6 +105,15 @@ export class MigrationFaults implements Observer {
     if (this.#shares.copies > 0) this.#duplicate(undefined);
   }
 
+  /** Delivers the earlier requests of one method again, without those of other methods that would undo their harm. */
+  duplicateMany(): void {
+    const useful = this.#usefulRequests;
+    if (useful.length === 0) return;
+    const { method } = this.#random.pick(useful).rpc;
+    const alike = useful.filter(({ rpc }) => rpc.method === method);
+    for (const request of this.#random.shuffled(alike).slice(0, 3 * COPIES_MAX)) this.#deliverAgain(request);
+  }
+
   /** Ends all faults. The nemesis delivers the delayed messages. */
   heal(): void {
     this.#shares = NO_FAULTS;
@@ -119,7 +134,12 @@ export class MigrationFaults implements Observer {
     const { from, to, method } = rpc;
     const movers = this.#parties.movers();
     const party = movers.findIndex((nodes) => nodes.includes(from));
-    if (party < 0 || movers[party]?.includes(to) || this.#groupOf(to)?.watch.leads(to) === false) return;
+    if (party < 0 || movers[party]?.includes(to)) return;
+    const group = this.#groupOf(to);
+    if (stage === 'sent' && group && this.#requests.size < REQUESTS_MAX) {
+      this.#requests.set(`${to.id} ${method} ${content}`, { rpc, sentAtMs: this.#cluster.world.nowMs });
+    }
+    if (group?.watch.leads(to) === false) return;
     const name = `${party} ${stage} ${method} ${content}`;
     if (this.#parties.isPoll?.(rpc)) {
       if (stage !== 'answered' || this.#answersToPolls.has(name)) return;
@@ -131,8 +151,7 @@ export class MigrationFaults implements Observer {
     if (this.#random.chance(this.#shares.copies)) {
       this.#soon(() => this.#shares.copies > 0 && this.#duplicate(rpc));
     }
-    if (stage === 'sent' && this.#groupOf(to)) this.#requests.push({ rpc, sentAtMs: this.#cluster.world.nowMs });
-    const weight = stage === 'answered' && this.#groupOf(to) ? PROMISE_SHARE : OTHER_SHARE;
+    const weight = stage === 'answered' && group ? PROMISE_SHARE : OTHER_SHARE;
     if (this.#faultsLeft === 0 || !this.#random.chance(weight * this.#shares.fault)) return;
     this.#faultsLeft--;
     this.#soon(() => this.#shares.fault > 0 && this.#strike(rpc));
@@ -206,13 +225,20 @@ export class MigrationFaults implements Observer {
   #duplicate(like: Rpc | undefined): void {
     const random = this.#random;
     const isAlike = (rpc: Rpc) => rpc.method === like?.method && rpc.to === like.to;
-    const useful = this.#requests.filter(({ rpc }) => rpc !== like && this.#groupOf(rpc.to)?.watch.leads(rpc.to));
+    const useful = this.#usefulRequests.filter(({ rpc }) => rpc !== like);
     const alike = random.chance(0.6) ? useful.filter(({ rpc }) => isAlike(rpc)) : [];
-    for (const { rpc, sentAtMs } of this.#draws.some(alike.length > 0 ? alike : useful, COPIES_MAX)) {
-      const { from, to, fromIncarnation, senderRpcId, method, args } = rpc;
-      const original = { from: from.id, to: to.id, fromIncarnation, senderRpcId, method, args, sentAtMs };
-      this.#cluster.faults.inject({ kind: 'duplicate', ...original });
-    }
+    for (const request of this.#draws.some(alike.length > 0 ? alike : useful, COPIES_MAX)) this.#deliverAgain(request);
+  }
+
+  /** A server that does not lead would only refuse a copy. */
+  get #usefulRequests(): SentRequest[] {
+    return [...this.#requests.values()].filter(({ rpc }) => this.#groupOf(rpc.to)?.watch.leads(rpc.to));
+  }
+
+  #deliverAgain({ rpc, sentAtMs }: SentRequest): void {
+    const { from, to, fromIncarnation, senderRpcId, method, args } = rpc;
+    const original = { from: from.id, to: to.id, fromIncarnation, senderRpcId, method, args, sentAtMs };
+    this.#cluster.faults.inject({ kind: 'duplicate', ...original });
   }
 
   /** Lets a follower of each group miss a change, or come back after it has missed some. */

@@ -110,9 +110,10 @@ export class ShardedSearch<Clerk extends Reader> {
     await this.write();
     await this.verify();
     if (random.chance(takesSnapshots ? 0.1 : 0.7)) await Promise.all(owners.map(replaySlowly));
-    else for (const group of owners) group.restartAll();
-    await this.#soon(this.#sleepers.finish());
+    else for (const group of this.#lab.groups()) group.restartAll();
     await this.write();
+    if (random.chance(0.7)) await this.#duplicateMany();
+    await this.#soon(this.#sleepers.finish());
     await this.verify();
   }
 
@@ -192,6 +193,7 @@ export class ShardedSearch<Clerk extends Reader> {
     await this.#lab.expectChanged(changes);
     if (lacksMinorities) await this.#lab.expectChanged(this.#lab.change());
     await this.#soon(this.pool.calls.returned());
+    if (random.chance(0.5)) await this.#duplicateMany();
     this.#sleepers.wake(0.2);
     await this.verify();
     this.#restartCrashed();
@@ -228,6 +230,15 @@ export class ShardedSearch<Clerk extends Reader> {
       await this.#lab.change();
       await (left === 1 ? use : random.pick(gaps))();
     }
+  }
+
+  /** Old requests must change nothing. Clerks with stale configurations then show whether a former owner serves again. */
+  async #duplicateMany(): Promise<void> {
+    for (const group of this.#lab.groups()) await group.watch.until(() => group.leader !== undefined, CAMPAIGN_MS);
+    this.#isDisturbing = true;
+    this.#migrations.duplicateMany();
+    this.#isDisturbing = false;
+    await this.#cluster.elapse(2 * POLL_MS);
   }
 
   /** Crashes the leader, and lets one follower stand alone: one that has installed a snapshot, if there is one. */
