@@ -13,6 +13,8 @@ test.each([
   'kvraft1/service',
   'kvraft1/snapshots',
   'shardctrler',
+  'shardkv',
+  'shardkv1/concurrent',
 ])('the reference passes a run of %s/search, in which operations complete under faults', async (part) => {
   const { status, failure, commits, faults } = await runReference(definedTest(`${part}/search`));
   expect([status, failure]).toEqual(['passed', null]);
@@ -40,6 +42,25 @@ test.each([
       file: 'kvraft1/server.ts',
       find: 'submitted.value : submitted',
       replace: 'submitted.value : new Promise(() => {})',
+    },
+  ],
+  [
+    'mapreduce',
+    'exited before the job was finished',
+    { file: 'mapreduce/worker.ts', find: 'await pause(WAIT_MS);\n        continue;', replace: 'return;' },
+  ],
+  [
+    'shardkv1/concurrent',
+    'keeps retrying a group that has left',
+    { file: 'shardkv1/controller.ts', find: 'return finished >= (step as Move).num;', replace: 'return false;' },
+  ],
+  [
+    'shardkv1/groups',
+    'which it no longer owns',
+    {
+      file: 'shardkv1/shard-table.ts',
+      find: 'if (num === shard.num && !shard.isServed) shard.store',
+      replace: 'if (num < 0) shard.store',
     },
   ],
 ])('%s/search finds that %s', async (part, message, patch) => {
