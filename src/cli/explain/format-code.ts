@@ -3,6 +3,7 @@ import { groupBy } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { wrapText } from '../../base/wrap-text.ts';
+import { type Reading, valuesRead } from '../../failures/diagnose/stall/values-read.ts';
 import type { CodeOfRun, Ran } from '../../failures/own-code/code-of-run.ts';
 import { decisionIn, type Focus } from '../../failures/own-code/decision.ts';
 import { isOfRaft } from '../../failures/own-code/excerpt.ts';
@@ -11,7 +12,6 @@ import { asValue, fieldsOf, type Variable } from '../../failures/own-code/variab
 import { briefly, type Difference, describeDifference } from '../../failures/own-code/variable-history.ts';
 import { describeStep } from '../../failures/record/describe-step.ts';
 import type { RecordedRun } from '../../failures/record/recorded-run.ts';
-import { type Reading, valuesRead } from '../../failures/stall/values-read.ts';
 import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
 import { showPath, showValue } from '../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';

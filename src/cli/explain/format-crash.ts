@@ -1,11 +1,11 @@
 import chalk from 'chalk';
+import type { Reading } from '../../failures/diagnose/stall/values-read.ts';
+import { timeOf } from '../../failures/diagnose/stall/wait.ts';
 import { marksOf } from '../../failures/diagnose/trail/trail.ts';
 import type { CodeOfRun } from '../../failures/own-code/code-of-run.ts';
 import { nameOf, shorten } from '../../failures/record/describe-step.ts';
 import type { RecordedRun } from '../../failures/record/recorded-run.ts';
 import { keyOf } from '../../failures/record/writes.ts';
-import type { Reading } from '../../failures/stall/values-read.ts';
-import { timeOf } from '../../failures/stall/wait.ts';
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
 import type { RunFailure } from '../../labs/lab-test/test-run.ts';
 import { placesIn } from '../../submission/places-in.ts';

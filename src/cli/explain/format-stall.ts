@@ -1,10 +1,10 @@
 import chalk from 'chalk';
+import type { ExplainedWait } from '../../failures/diagnose/stall/explain-stall.ts';
+import type { Reading } from '../../failures/diagnose/stall/values-read.ts';
+import { timeOf } from '../../failures/diagnose/stall/wait.ts';
 import type { CodeOfRun } from '../../failures/own-code/code-of-run.ts';
 import type { Writer } from '../../failures/own-code/variable.ts';
 import type { RecordedRun } from '../../failures/record/recorded-run.ts';
-import type { ExplainedWait } from '../../failures/stall/explain-stall.ts';
-import type { Reading } from '../../failures/stall/values-read.ts';
-import { timeOf } from '../../failures/stall/wait.ts';
 import { hanging, placeOf } from './format-code.ts';
 
 /** Variables shown for one statement. */

@@ -3,8 +3,8 @@ import { showTimes } from '../../../base/show-number.ts';
 import { nameOf } from '../../record/describe-step.ts';
 import { answeredCalls, type RaftCall, raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import { liveGroups } from '../../stall/group.ts';
 import type { KeyEvent } from '../key-event.ts';
+import { liveGroups } from '../stall/group.ts';
 import { modelOf, tell } from '../steps/suspicions.ts';
 import { endOf, firstOf, type MistakeDetector, mistake, msBetween, seen } from './detector.ts';
 

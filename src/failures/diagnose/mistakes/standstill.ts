@@ -1,8 +1,8 @@
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import { callWaits, isOfServer, pendingCalls } from '../../stall/call-waits.ts';
-import { electionWaits, needlessElections } from '../../stall/election-waits.ts';
-import { liveGroups } from '../../stall/group.ts';
-import type { Wait } from '../../stall/wait.ts';
+import { callWaits, isOfServer, pendingCalls } from '../stall/call-waits.ts';
+import { electionWaits, needlessElections } from '../stall/election-waits.ts';
+import { liveGroups } from '../stall/group.ts';
+import type { Wait } from '../stall/wait.ts';
 import { firstOf, type MistakeDetector, mistake } from './detector.ts';
 
 /** A call of a server's own API never returns, although the server goes on running. */

@@ -1,8 +1,8 @@
-import { groupBy } from '../../base/group-by.ts';
-import { showTimes } from '../../base/show-number.ts';
-import type { RecordedMessage, RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
-import { cutMiddle, field, nameOf, shorten, showValue } from '../record/describe-step.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
+import { groupBy } from '../../../base/group-by.ts';
+import { showTimes } from '../../../base/show-number.ts';
+import type { RecordedMessage, RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import { cutMiddle, field, nameOf, shorten, showValue } from '../../record/describe-step.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
 import { eventBeforeEnd, PATIENCE_MS, type Question, timeOf, type Wait } from './wait.ts';
 
 /** The ends of an RPC. An earlier one says more about a wait than a later one. */

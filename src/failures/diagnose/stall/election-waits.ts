@@ -1,8 +1,8 @@
-import { groupBy } from '../../base/group-by.ts';
-import { showNumber } from '../../base/show-number.ts';
-import { nameOf } from '../record/describe-step.ts';
-import { type RaftCall, raftCalls } from '../record/raft-calls.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
+import { groupBy } from '../../../base/group-by.ts';
+import { showNumber } from '../../../base/show-number.ts';
+import { nameOf } from '../../record/describe-step.ts';
+import { type RaftCall, raftCalls } from '../../record/raft-calls.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
 import { describeSeries, receiverOf, seriesOf } from './exchange.ts';
 import { type Group, liveGroups, sending, sendingAppends, TIMEOUT_MS_MAX } from './group.ts';
 import { type Effect, eventBeforeEnd, msAt, PATIENCE_MS, type Question, timeOf, type Wait } from './wait.ts';

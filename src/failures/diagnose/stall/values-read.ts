@@ -1,7 +1,7 @@
-import { showPath, showValue } from '../../harness/nodes/variables/value.ts';
-import type { CodeOfRun } from '../own-code/code-of-run.ts';
-import type { Statement } from '../own-code/own-code.ts';
-import { asValue, fieldsOf, partsOf, type Variable, type Writer } from '../own-code/variable.ts';
+import { showPath, showValue } from '../../../harness/nodes/variables/value.ts';
+import type { CodeOfRun } from '../../own-code/code-of-run.ts';
+import type { Statement } from '../../own-code/own-code.ts';
+import { asValue, fieldsOf, partsOf, type Variable, type Writer } from '../../own-code/variable.ts';
 
 /** A variable with its value and its last writer. */
 export interface Reading {

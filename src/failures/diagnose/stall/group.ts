@@ -1,5 +1,5 @@
-import { type RaftCall, raftCalls, raftGroups } from '../record/raft-calls.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
+import { type RaftCall, raftCalls, raftGroups } from '../../record/raft-calls.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
 import { type Effect, eventBeforeEnd, lastFault, PATIENCE_MS } from './wait.ts';
 
 /** No election timeout is longer. */

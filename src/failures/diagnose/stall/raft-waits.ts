@@ -1,6 +1,6 @@
-import { termIn } from '../../labs/servers/rules/vocabulary.ts';
-import { field } from '../record/describe-step.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
+import { termIn } from '../../../labs/servers/rules/vocabulary.ts';
+import { field } from '../../record/describe-step.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
 import { electionWaits } from './election-waits.ts';
 import { describeSeries, reactionTo, receiverOf, seriesOf, showRequest } from './exchange.ts';
 import { type Group, liveGroups, sending, sendingAppends, TIMEOUT_MS_MAX } from './group.ts';

@@ -1,8 +1,8 @@
-import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
-import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
-import type { CodeOfRun, Ran } from '../own-code/code-of-run.ts';
-import type { Statement } from '../own-code/own-code.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
+import { OUTCOME } from '../../../harness/nodes/variables/line-log.ts';
+import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import type { CodeOfRun, Ran } from '../../own-code/code-of-run.ts';
+import type { Statement } from '../../own-code/own-code.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
 import { type Effect, msAt } from './wait.ts';
 
 /** The statement at which the way to another one ends. */

@@ -1,7 +1,7 @@
-import { showNumber } from '../../base/show-number.ts';
-import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
-import type { RuleName } from '../diagnose/hints/rules.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
+import { showNumber } from '../../../base/show-number.ts';
+import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
+import type { RuleName } from '../hints/rules.ts';
 
 /** Something that a node should do, and has not done for a long time. */
 export interface Effect {

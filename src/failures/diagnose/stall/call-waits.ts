@@ -1,8 +1,8 @@
-import type { Evidence } from '../../labs/lab-test/evidence.ts';
-import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
-import { showCall } from '../record/describe-step.ts';
-import { groupOf } from '../record/raft-calls.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
+import type { Evidence } from '../../../labs/lab-test/evidence.ts';
+import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import { showCall } from '../../record/describe-step.ts';
+import { groupOf } from '../../record/raft-calls.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
 import { deposalAfter, describeDeposal, describeSeries, reactionTo, receiverOf, seriesOf } from './exchange.ts';
 import { eventBeforeEnd, lastFault, PATIENCE_MS, type Question, timeOf, type Wait } from './wait.ts';
 
