@@ -53,7 +53,12 @@ function wrongWrite(run: RecordedRun, suspicion: Suspicion): KeyEvent | undefine
   const { node, event, rule, what, indices: [from] = [0] } = suspicion;
   const { currentTerm, log, commitIndex } = raftVariables(run);
   if (rule === 'one-vote') return clearedVote(run, suspicion);
-  if (rule === 'persist') return unsavedChange(run, suspicion);
+  if (rule === 'persist' && run.step(event)?.isRestart) return unsavedChange(run, suspicion);
+  if (rule === 'persist') {
+    const { event: written, site = -1 } = valueAt(run, node, event, log)?.writer ?? {};
+    if (written === undefined) return undefined;
+    return { ...mistake(run, written, 'appends to its log, and does not persist that', rule), site };
+  }
   const changed = {
     'truncate-on-conflict': log,
     'keep-after-snapshot': log,
@@ -117,7 +122,6 @@ function unsavedChange(
   run: RecordedRun,
   { node, event, indices, basis: [deed] = [] }: Suspicion,
 ): KeyEvent | undefined {
-  if (!run.step(event)?.isRestart) return undefined;
   const { term } = run.statusAt(node, event - 1);
   const entered = run.changesOf(node).find((status) => status.term === term)?.at ?? 0;
   const change = deed ?? { event: entered, what: `enters term ${term}` };
