@@ -1,10 +1,10 @@
 import { known } from '../../base/assert.ts';
-import { searchOneServer } from '../key-value/search/one-server-search.ts';
-import { Texts } from '../key-value/search/texts.ts';
-import { appendWorkload } from '../key-value/search/workloads.ts';
 import type { LabTest } from '../lab-test/lab-test.ts';
 import { asSearch, searchOf } from '../search/as-search.ts';
 import { Draws } from '../search/draws.ts';
+import { searchOneServer } from '../search/services/one-server-search.ts';
+import { Texts } from '../search/services/texts.ts';
+import { appendWorkload } from '../search/services/workloads.ts';
 import type { Strike } from '../search/strike.ts';
 import { OF_MESSAGES, TO_OUTSIDERS } from '../search/strikes.ts';
 import type { KvappendCluster } from './cluster.ts';

@@ -1,6 +1,4 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { Calls } from '../key-value/search/calls.ts';
-import { playRounds, type ReplicatedLoad } from '../key-value/search/rounds.ts';
 import { evidence, type Sighting } from '../lab-test/evidence.ts';
 import type { LabTest } from '../lab-test/lab-test.ts';
 import { requireMinimum } from '../lab-test/require-minimum.ts';
@@ -9,6 +7,8 @@ import { within } from '../lab-test/within.ts';
 import { asSearch, searchOf } from '../search/as-search.ts';
 import { Draws } from '../search/draws.ts';
 import { Nemesis } from '../search/nemesis.ts';
+import { Calls } from '../search/services/calls.ts';
+import { playRounds, type ReplicatedLoad } from '../search/services/rounds.ts';
 import type { Trigger } from '../search/triggers.ts';
 import { lagOf } from '../servers/lag.ts';
 import { RsmCluster } from './cluster.ts';

@@ -1,13 +1,13 @@
 import { known } from '../../base/assert.ts';
 import { type Config, SHARDS } from '../../sdk/shardctrler.ts';
-import { ClientPool, type Workload } from '../key-value/search/client-pool.ts';
-import { playRounds, type ReplicatedLoad } from '../key-value/search/rounds.ts';
 import type { LabTest } from '../lab-test/lab-test.ts';
 import { requireMinimum } from '../lab-test/require-minimum.ts';
 import { describeTest } from '../lab-test/test-definition.ts';
 import { asSearch, searchOf } from '../search/as-search.ts';
 import { Draws } from '../search/draws.ts';
 import { Nemesis } from '../search/nemesis.ts';
+import { ClientPool, type Workload } from '../search/services/client-pool.ts';
+import { playRounds, type ReplicatedLoad } from '../search/services/rounds.ts';
 import type { Trigger } from '../search/triggers.ts';
 import { lagOf } from '../servers/lag.ts';
 import { type Change, ChangeLog } from './change-log.ts';

@@ -1,13 +1,13 @@
 import type { RandomStream } from '../../../base/random.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Reader } from '../../key-value/read-without-minorities.ts';
-import { ClientPool } from '../../key-value/search/client-pool.ts';
-import type { StoreWorkload } from '../../key-value/search/workloads.ts';
 import { expectSizes, isTrimmed } from '../../key-value/sizes.ts';
 import { background } from '../../lab-test/background.ts';
 import { within } from '../../lab-test/within.ts';
 import type { Draws } from '../../search/draws.ts';
 import { Nemesis } from '../../search/nemesis.ts';
+import { ClientPool } from '../../search/services/client-pool.ts';
+import type { StoreWorkload } from '../../search/services/workloads.ts';
 import type { Cluster } from '../../servers/cluster.ts';
 import type { ServerGroup } from '../../servers/server-group.ts';
 import { followersOf, replaySlowly } from './group-strikes.ts';

@@ -3,7 +3,7 @@ import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import type { Reader } from '../../key-value/read-without-minorities.ts';
-import type { ClientPool } from '../../key-value/search/client-pool.ts';
+import type { ClientPool } from '../../search/services/client-pool.ts';
 import type { Cluster } from '../../servers/cluster.ts';
 
 export interface SleepersOptions<Clerk extends Reader> {

@@ -1,10 +1,10 @@
-import type { Draws } from '../../search/draws.ts';
-import { expectLeaderStays } from '../../search/expect-leader-stays.ts';
-import type { Nemesis } from '../../search/nemesis.ts';
-import type { Trigger } from '../../search/triggers.ts';
 import type { Cluster } from '../../servers/cluster.ts';
 import { serversKeepUp } from '../../servers/properties.ts';
 import type { ServerGroup } from '../../servers/server-group.ts';
+import type { Draws } from '../draws.ts';
+import { expectLeaderStays } from '../expect-leader-stays.ts';
+import type { Nemesis } from '../nemesis.ts';
+import type { Trigger } from '../triggers.ts';
 
 /** The clients of a service, and the checks of what they see. */
 export interface Load {

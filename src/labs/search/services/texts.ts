@@ -1,6 +1,6 @@
+import { EVERYDAY_TEXTS } from '../../key-value/everyday-texts.ts';
 import { ODD_TEXTS } from '../../kvraft/odd-texts.ts';
-import type { Draws } from '../../search/draws.ts';
-import { EVERYDAY_TEXTS } from '../everyday-texts.ts';
+import type { Draws } from '../draws.ts';
 
 const ODD = [...new Set([...ODD_TEXTS, ...EVERYDAY_TEXTS])];
 /** With more concurrent clients, equal values leave the checker too many orders to try. */

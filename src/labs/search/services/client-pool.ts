@@ -1,9 +1,9 @@
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
-import { Draws } from '../../search/draws.ts';
-import type { Trigger } from '../../search/triggers.ts';
 import type { Cluster } from '../../servers/cluster.ts';
+import { Draws } from '../draws.ts';
+import type { Trigger } from '../triggers.ts';
 import { Calls } from './calls.ts';
 
 /** The operations of a lab's clients. */

@@ -1,8 +1,8 @@
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
-import type { Draws } from '../../search/draws.ts';
-import { Nemesis, type NemesisOptions } from '../../search/nemesis.ts';
+import type { OneServer } from '../../key-value/one-server.ts';
 import { idsOf } from '../../servers/cluster.ts';
-import type { OneServer } from '../one-server.ts';
+import type { Draws } from '../draws.ts';
+import { Nemesis, type NemesisOptions } from '../nemesis.ts';
 import { ClientPool, type Workload } from './client-pool.ts';
 import { disturb, type Load } from './rounds.ts';
 

@@ -1,7 +1,7 @@
 import type { RandomStream } from '../../../base/random.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
-import type { Draws } from '../../search/draws.ts';
-import type { VersionedClerk } from '../versioned/versioned-clerk.ts';
+import type { VersionedClerk } from '../../key-value/versioned/versioned-clerk.ts';
+import type { Draws } from '../draws.ts';
 import type { Workload } from './client-pool.ts';
 import type { Texts } from './texts.ts';
 
