@@ -17,7 +17,7 @@ export const raftCalls = oncePerRun((run): readonly RaftCall[] => {
   const vocabularies = new Map(groups.flatMap(({ servers, vocabulary }) => servers.map((node) => [node, vocabulary])));
   return run.record.messages.flatMap((message, place) => {
     const call = vocabularies.get(message.from)?.read(messages[place]!);
-    return call === undefined ? [] : { ...message, ...call, ...answerTo(call) };
+    return call === undefined ? [] : Object.assign(call, message, answerTo(call));
   });
 });
 
