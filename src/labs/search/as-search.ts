@@ -1,4 +1,5 @@
 import type { LabTest } from '../lab-test/lab-test.ts';
+import { RuleWatch } from '../servers/rules/rule-watch.ts';
 
 export interface SearchSize {
   /** The number of runs in a default `labs test` of the part in TypeScript. */
@@ -19,5 +20,10 @@ export function searchOf(part: string): { name: string; title: string; isExtra: 
 
 /** Makes a test the generic scenario of its part. It has no final phase, and is worth no points. */
 export function asSearch(test: LabTest, { runs, events }: SearchSize): LabTest {
-  return { ...test, searchRuns: runs, limits: { virtualMs: 600_000, ...test.limits, events } };
+  return {
+    ...test,
+    searchRuns: runs,
+    watch: (world) => new RuleWatch(world),
+    limits: { virtualMs: 600_000, ...test.limits, events },
+  };
 }
