@@ -1,5 +1,6 @@
 import { EMPTY, type GroupModel, showPlace, showTip, type Tip } from './group-model.ts';
 import { marksIn } from './marks.ts';
+import { parseMessage } from './parse-message.ts';
 import type { Step } from './step.ts';
 import { answerTo, type Call, termIn } from './vocabulary.ts';
 
@@ -110,13 +111,25 @@ export function checkFollower(group: GroupModel, step: Step, call: Call): void {
   leadership.acknowledged.set(node, Math.max(call.lastIndex, leadership.acknowledged.get(node) ?? 0));
   const entry = group.entryAt(call.term, call.lastIndex);
   const isNews = call.entries.length > 0 && entry.index > server.least.index && entry.term > 0;
-  if (!isAccepted || !isNews || server.heard !== call.term) return;
+  if (!isAccepted || !isNews || server.heard !== call.term || mayBePartial(group, call)) return;
   checkTail(group, step, call);
   if (server.least.term !== entry.term) group.narrow(server, entry);
   server.least = entry;
   if (!group.has(server.last, entry)) server.last = entry;
   server.shorter = undefined;
   server.leastSince = { node, event, what: `acknowledges ${showTip(entry)} to ${group.name(call.message.from)}` };
+}
+
+/** Like etcd, a follower may answer a call that begins before its commitIndex with that index, and store nothing. */
+function mayBePartial({ committed }: GroupModel, { message, names, index, lastIndex }: Call): boolean {
+  return Object.entries(parseMessage(message.reply ?? '') ?? {}).some(
+    ([name, value]) =>
+      name !== names.replyTerm &&
+      typeof value === 'number' &&
+      value > index &&
+      value < lastIndex &&
+      value <= committed.index,
+  );
 }
 
 /** A follower accepts an AppendEntries. @returns false if it cannot have the entry before the new ones. */
