@@ -13,8 +13,13 @@ export interface SelfcheckDocument {
     total: number;
     asExpected: number;
     falseAlarms: number;
+    /** Hints that were taken from a list of known bugs. There are none, but readers of version 1 expect the fields. */
+    hints: typeof NO_LISTED_HINTS;
+    hintsUnlisted: typeof NO_LISTED_HINTS;
   };
 }
+
+const NO_LISTED_HINTS = { right: 0, wrong: 0, general: 0 } as const;
 
 export interface ReferenceReport {
   id: string;
@@ -79,6 +84,8 @@ export function selfcheckDocument(
       total: bugs.length,
       asExpected: bugs.filter(({ asExpected }) => asExpected).length,
       falseAlarms: controlAlarms + references.reduce((sum, { failures }) => sum + failures, 0),
+      hints: NO_LISTED_HINTS,
+      hintsUnlisted: NO_LISTED_HINTS,
     },
   };
 }

@@ -103,6 +103,16 @@ test('which test caught which bug is there for programs', async () => {
         "asExpected": 1,
         "caught": 1,
         "falseAlarms": 0,
+        "hints": {
+          "general": 0,
+          "right": 0,
+          "wrong": 0,
+        },
+        "hintsUnlisted": {
+          "general": 0,
+          "right": 0,
+          "wrong": 0,
+        },
         "total": 1,
       },
       "version": 1,
