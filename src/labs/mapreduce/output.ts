@@ -17,7 +17,7 @@ export function isOutputName(name: string): boolean {
 export class JobOutput {
   readonly #files: SharedFiles;
   /** The last text that was judged, so that a poll of an unchanged output costs little. */
-  #judged = { text: '', isComplete: false };
+  #judged: { text?: string; isComplete: boolean } = { isComplete: false };
   /** The sorted lines of a sequential run. */
   readonly expected: readonly string[];
   readonly #witness: (key: string) => readonly Evidence[];
