@@ -7,6 +7,9 @@ import { COURSES } from '../labs/courses/registry.ts';
 import { isInSuite, type Suite } from '../labs/courses/suite.ts';
 import { goNames, type LabTest, partOf } from '../labs/lab-test/lab-test.ts';
 
+/** The usual number of seeds of a search that is asked for by name. */
+const NAMED_SEARCH_SEEDS = 100;
+
 /** One test with one seed. */
 export interface Cell {
   test: LabTest;
@@ -61,7 +64,7 @@ export function planCells({ course, parts, pattern, suite, seed, seeds }: PlanRe
             course.parts.find(({ id }) => id === partOf(test.id)),
             `part of ${test.id}`,
           ),
-          ...(test.searchRuns !== undefined && { seeds: test.searchRuns }),
+          ...(test.isSearch && { seeds: NAMED_SEARCH_SEEDS }),
         });
   return wanted.flatMap((test) => Array.from({ length: length(test) }, (_, i) => ({ test, seed: seed + i })));
 }

@@ -1,6 +1,8 @@
+import { known } from '../base/assert.ts';
 import { type Course, testsOf } from '../labs/courses/course.ts';
 import { isInSuite, type Suite } from '../labs/courses/suite.ts';
 import { isSearch, type LabTest, partOf } from '../labs/lab-test/lab-test.ts';
+import { SEARCH_RUNS } from '../labs/search/search-runs.ts';
 import type { Cell } from './plan.ts';
 import { MAX_SEED } from './token.ts';
 
@@ -35,8 +37,7 @@ export function withSearchCells(
     const isWhole = testsOf(course, id).every((each) => planned.has(each) || !isInSuite(each, suite));
     if (test === undefined || planned.has(test) || !isWhole) return [cell];
     const own = cells.filter((each) => each.test === cell.test && each.variation === undefined);
-    const usualSeeds = course.parts.find((part) => part.id === id)?.seeds ?? 1;
-    const length = Math.ceil(((test.searchRuns ?? 0) * own.length) / usualSeeds);
+    const length = own.length * known(SEARCH_RUNS[partOf(test.name)], `size of ${test.name}`)[isGo ? 1 : 0];
     const first = ((own[0]?.seed ?? 0) % Math.floor(MAX_SEED / SEEDS_APART / 2)) * SEEDS_APART;
     return [cell, ...Array.from({ length }, (_, i) => searchCell(test, first + i, isGo))];
   });

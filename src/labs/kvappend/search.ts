@@ -84,5 +84,5 @@ export const kvappendSearch: LabTest = asSearch(
       if (draws.random.chance(CROWD_SHARE)) await expectGrowth(cluster, draws.random.pick(CROWD_WORK));
     },
   }),
-  { runs: 9, events: 40_000 },
+  { events: 40_000 },
 );

@@ -13,6 +13,6 @@ const LAB: ServiceLab<KvClerk> = {
 };
 
 export const KVRAFT_SEARCHES = [
-  serviceSearch(LAB, { part: 'kvraft/service', runs: 24, takesSnapshots: false }),
-  serviceSearch(LAB, { part: 'kvraft/snapshots', runs: 15, takesSnapshots: true }),
+  serviceSearch(LAB, { part: 'kvraft/service', takesSnapshots: false }),
+  serviceSearch(LAB, { part: 'kvraft/snapshots', takesSnapshots: true }),
 ];

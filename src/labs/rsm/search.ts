@@ -147,5 +147,5 @@ export const rsmSearch: LabTest = asSearch(
       };
     },
   },
-  { runs: 10, events: 40_000 },
+  { events: 40_000 },
 );

@@ -2,8 +2,6 @@ import type { LabTest } from '../lab-test/lab-test.ts';
 import { RuleWatch } from '../servers/rules/rule-watch.ts';
 
 export interface SearchSize {
-  /** The number of runs in a default `labs test` of the part in TypeScript. */
-  runs: number;
   /** A run that needs more events is judged as far as it has got, and does not count. */
   events: number;
 }
@@ -19,10 +17,10 @@ export function searchOf(part: string): { name: string; title: string; isExtra: 
 }
 
 /** Makes a test the generic scenario of its part. It has no final phase, and is worth no points. */
-export function asSearch(test: LabTest, { runs, events }: SearchSize): LabTest {
+export function asSearch(test: LabTest, { events }: SearchSize): LabTest {
   return {
     ...test,
-    searchRuns: runs,
+    isSearch: true,
     watch: (world) => new RuleWatch(world),
     limits: { virtualMs: 600_000, ...test.limits, events },
   };

@@ -162,5 +162,5 @@ export const shardctrlerSearch: LabTest = asSearch(
       };
     },
   },
-  { runs: 10, events: 40_000 },
+  { events: 40_000 },
 );

@@ -4,7 +4,8 @@ import { withSearchCells } from '../../../src/execution/search-cells.ts';
 import { MAX_SEED, parseToken, tokenOf } from '../../../src/execution/token.ts';
 import { COURSES, findCourse } from '../../../src/labs/courses/registry.ts';
 import { isSearch, partOf } from '../../../src/labs/lab-test/lab-test.ts';
-import { definedTest } from '../../../src/labs/registry.ts';
+import { SEARCH_RUNS } from '../../../src/labs/search/search-runs.ts';
+import { SEARCHES } from '../../../src/labs/searches.ts';
 
 const course = findCourse('2026');
 
@@ -26,7 +27,7 @@ test('each whole part ends with its search, and a single test has none', () => {
 
 test('the search grows with the seeds of the tests, and another base seed is another search', () => {
   const usual = searched(['3B']);
-  expect(usual).toHaveLength(definedTest('raft/log/search').searchRuns);
+  expect(usual).toHaveLength(2 * SEARCH_RUNS['raft/log'][0]);
   expect(searched(['3B'], { seeds: 20 })).toHaveLength(10 * usual.length);
   expect(searched(['3B'], { seed: 2 }).filter((token) => usual.includes(token))).toEqual([]);
 });
@@ -50,6 +51,7 @@ test('every part of every lab has a search', () => {
       : parts.filter(({ id }) => !fuzzTests.some((each) => isSearch(each) && partOf(each.id) === id)),
   );
   expect(parts).toEqual([]);
+  expect(Object.keys(SEARCH_RUNS).sort()).toEqual(SEARCHES.map(({ name }) => partOf(name)).sort());
 });
 
 test.each([

@@ -123,7 +123,7 @@ class ServiceLoad<Clerk extends Reader> implements ReplicatedLoad {
 /** The generic scenario of a part with a replicated key/value service. */
 export function serviceSearch<Clerk extends Reader>(
   lab: ServiceLab<Clerk>,
-  { part, runs, takesSnapshots }: { part: string; runs: number; takesSnapshots: boolean },
+  { part, takesSnapshots }: { part: string; takesSnapshots: boolean },
 ): LabTest {
   const prepare: LabTest['prepare'] = (world) => {
     const draws = new Draws(world);
@@ -150,5 +150,5 @@ export function serviceSearch<Clerk extends Reader>(
     };
   };
   const test = describeTest({ ...searchOf(part), property: linearizability });
-  return asSearch({ ...test, entry: lab.entry, prepare }, { runs, events: 40_000 });
+  return asSearch({ ...test, entry: lab.entry, prepare }, { events: 40_000 });
 }
