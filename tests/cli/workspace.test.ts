@@ -97,7 +97,7 @@ describe('labs init', () => {
       "Wrote a workspace to DIR: a package for every lab.
 
         cd DIR
-        labs test 2A  # fails, because src/raft/raft.go is a stub. Make it pass
+        labs test 2A  # shows where to start in src/raft/raft.go, which is a stub
         labs list 2A  # what each test checks"
     `);
 

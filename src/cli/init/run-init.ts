@@ -64,7 +64,7 @@ export function runInit(folder: string, { isGo = false, course: year }: InitOpti
     '',
     `  cd ${shellWord(folder)}`,
     examplesText([
-      [`${labs} test ${electionPart(course)}`, `fails, because ${stub} is a stub. Make it pass`],
+      [`${labs} test ${electionPart(course)}`, `shows where to start in ${stub}, which is a stub`],
       [`${labs} list ${electionPart(course)}`, 'what each test checks'],
     ]),
     '',
