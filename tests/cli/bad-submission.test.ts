@@ -216,7 +216,7 @@ describe('a submission that misbehaves while it runs fails its test, with the re
         LIVELOCK course  TestInitialElection2A             initial election                                          labs replay 2A/initial-election@1 --submission DIR --config CONFIG
 
       LIVELOCK 2A/initial-election (2 points): a server’s code did not return within 0.5 s of CPU time
-        property   steps end (liveness): a server’s code returns from every event
+        property   steps end (liveness): a server’s code finishes handling every timer, RPC and call
         expected   each timer, RPC or call is handled in a few milliseconds
         actual     the code kept running until it was killed; virtual time stood still meanwhile
         where      at DIR/raft.ts:4:5

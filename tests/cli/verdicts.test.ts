@@ -122,10 +122,10 @@ describe('labs list', () => {
                                                    faults: three servers disconnected at a time, the leader among them
         2A/split-votes                          1  a split vote does not repeat forever  [extra]
                                                    checks: a connected majority elects a leader within about five election timeouts (Raft §5.2)
-                                                   faults: slow links, so that two nearly simultaneous candidates split the vote; clock rates that make fixed election timeouts coincide; leaders disconnected
+                                                   faults: slow links, so that two nearly simultaneous candidates split the vote; clock speeds set so that election timeouts, unless randomized, expire together; leaders disconnected
         2A/two-candidates                       1  a server votes for only one of two candidates in the same term  [extra]
                                                    checks: a server votes for at most one candidate in a term, even across restarts (Raft §5.2)
-                                                   faults: two candidates can reach a third server, which only replies to RPCs, but not each other; one candidate’s clock runs fast
+                                                   faults: two candidates cannot reach each other, but both reach a third server, which only replies to RPCs; one candidate’s clock runs fast
         2A/stale-leader                         1  heartbeats from a stale leader do not prevent a new election  [extra]
                                                    checks: a connected majority elects a leader within about five election timeouts (Raft §5.2)
                                                    faults: one-way partition: an old leader can send, but receives nothing; leaders disconnected
@@ -137,7 +137,7 @@ describe('labs list', () => {
                                                    faults: two candidates request the vote of a third server, whose clock is slow, in the same terms; the losing candidate’s RequestVote RPCs are delivered again 8 s later
         2A/one-voter                            1  duplicate and delayed votes from one server do not add up to a majority  [extra]
                                                    checks: a server that cannot reach a majority does not become leader (Raft §5.2)
-                                                   faults: a candidate reaches only one voter, and in later terms only another one; one voter’s RequestVote replies take 0.15 or 1.5 s; the voters’ clocks run slow
+                                                   faults: a candidate can reach only one voter at first, and only a different voter in later terms; one voter’s RequestVote replies take 0.15 or 1.5 s; the voters’ clocks run slow
         2A/swarm                                1  elections under random network faults  [extra]
                                                    checks: at most one leader is elected in a term (Raft §5.2)
                                                    faults: random faults, two at a time"

@@ -32,7 +32,7 @@ export const nothingInvented: Property = {
   name: 'nothing invented',
   kind: 'safety',
   statement: 'clients read only values that a client has sent',
-  hint: 'a value is converted on its way; in Go, make([]int, n) already holds n zeros before the first append',
+  hint: 'a node converts a value, which changes it; in Go, make([]int, n) already holds n zeros before the first append',
 };
 
 export const reachesAll: Property = {
@@ -46,7 +46,7 @@ export const efficientBroadcast: Property = {
   name: 'efficient broadcast',
   kind: 'performance',
   statement: 'messages per operation and latencies stay below the targets (Gossip Glomers, efficient broadcast)',
-  hint: 'the topology has many hops; each value travels in a message of its own',
+  hint: 'values take too many hops from node to node; each value is sent in its own message instead of in a batch',
 };
 
 export const rightSum: Property = {

@@ -40,7 +40,7 @@ export function readMessage(line: string): (Message & { id?: unknown }) | Malfor
         : `a message with an unexpected field: ${formatValue(extra)}`,
     expected: 'src, dest and body, and optionally an integer id',
     actual: actual(),
-    hint: 'put your own fields into body',
+    hint: 'put any fields that you add to a message inside its body, not at the top level',
   };
 }
 

@@ -129,7 +129,7 @@ export class Router {
       what: `a message ${role} that does not exist`,
       expected: `a node (${formatValue(this.#settings.nodes)}), a client, or one of ${[...this.#services.keys()].join(', ')}`,
       actual,
-      hint: 'take the names of the nodes from node_id and node_ids in the message init',
+      hint: 'take the names of the nodes from node_id and node_ids in the init message',
     });
   }
 

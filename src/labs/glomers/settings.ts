@@ -118,7 +118,7 @@ function parseArguments(text: string): string[] {
     'bad-option',
     `the program's arguments take ${text.length} characters, more than ${ARGUMENT_CHARS_MAX}`,
     {
-      hint: 'shorten them: they become a part of the name of the test',
+      hint: 'shorten the program’s arguments: they become part of the test’s name',
     },
   );
 }
@@ -127,6 +127,6 @@ function checkNames(nodes: readonly string[]): readonly string[] {
   const { size } = new Set(nodes.filter((name) => /^(?!c\d+$)\w+$/.test(name)));
   if (size === nodes.length && size > 0 && size <= NODES_MAX) return nodes;
   throw new LabsError('bad-option', `--nodes expects 1 to ${NODES_MAX} different names, but got '${nodes}'`, {
-    hint: 'use letters and digits, as in n1,n2,n3; names like c1 belong to clients',
+    hint: 'name the nodes with letters and digits, as in n1,n2,n3; names like c1 belong to clients',
   });
 }

@@ -17,7 +17,7 @@ export function explainDeath(
         {
           kind: 'liveness',
           property: STEPS_END,
-          statement: 'a server’s code returns from every event',
+          statement: 'a server’s code finishes handling every timer, RPC and call',
           message: `a server’s code did not return within ${death.stepCpuMs / 1000} s of CPU time`,
           expected: 'each timer, RPC or call is handled in a few milliseconds',
           actual: 'the code kept running until it was killed; virtual time stood still meanwhile',

@@ -33,7 +33,7 @@ export function requireMinimum(minimums: readonly Minimum[]): void {
   if (owedTo !== undefined) throw new PropertyViolated(owedTo, { message: `there were too few ${what}`, ...details });
   throw new Inconclusive(enoughHappened, 'the run exercised too little for a verdict', {
     ...details,
-    hint: 'no rule was broken, but too little happened for a verdict: another seed may get one',
+    hint: 'no rule was broken, but too little happened in this run for the test to pass or fail: try another seed',
   });
 }
 

@@ -71,7 +71,7 @@ export class SubmissionLog {
 
   #failTwice(value: number): never {
     throw new PropertyViolated(ownResult, {
-      message: 'two requests returned the same result',
+      message: 'two requests to increment the counter returned the same value',
       expected: 'each increments the counter, so their results differ',
       actual: `both returned ${value}`,
     });

@@ -12,7 +12,9 @@ export function searchOf(part: string): { name: string; title: string; isExtra: 
     name: `${part}/search`,
     title: 'random search over faults and workloads',
     isExtra: true,
-    faults: ['a random subset of all faults, aimed at what has just happened'],
+    faults: [
+      'random kinds of faults, injected right after events such as an election, a write to disk or an RPC’s arrival',
+    ],
   };
 }
 

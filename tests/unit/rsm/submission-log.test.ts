@@ -26,7 +26,9 @@ test('requests that are at work together may have their sums in any order', () =
 });
 
 test('sums that no order of the requests explains are told apart', () => {
-  expect(oneAfterTheOther(1, 1)).toMatchObject({ message: 'two requests returned the same result' });
+  expect(oneAfterTheOther(1, 1)).toMatchObject({
+    message: 'two requests to increment the counter returned the same value',
+  });
   expect(oneAfterTheOther(1, undefined, 3, 2)).toMatchObject({ message: 'an acknowledged request was lost' });
   expect(oneAfterTheOther(1, 3)).toMatchObject({ message: 'a request was executed more than once' });
 });

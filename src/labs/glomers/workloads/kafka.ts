@@ -94,7 +94,7 @@ function expectSomeOffsets(history: readonly Exchange[]): void {
     message: 'every reply to list_committed_offsets has null as its offsets',
     expected: 'an object, which may be empty',
     actual: formatBody(last.reply),
-    hint: 'in Go, a map that was never made becomes null: use map[string]int{}',
+    hint: 'in Go, a nil map is encoded as null in JSON: use map[string]int{}',
     evidence: shownClash([last]),
   });
 }

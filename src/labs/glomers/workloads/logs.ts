@@ -124,7 +124,7 @@ export class Logs {
         message: 'an offset is listed as committed, but no client committed it',
         expected: `at most offset ${skipped.offset} of key ${key}, whose message nobody has processed`,
         actual: `${list.node.spec.name} lists offset ${offset}`,
-        hint: 'keep the committed offset of a key apart from the end of its log',
+        hint: 'store each key’s committed offset separately from its latest offset: only commit_offsets may advance it',
         evidence: shownClash([skipped.exchange, list]),
       });
     }

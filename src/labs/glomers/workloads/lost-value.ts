@@ -77,9 +77,9 @@ function findCause({ sent }: Router, { name, numbers, add, misses }: Loss): Caus
   if (!last.isLost) {
     return {
       miss,
-      message: `${to} was sent ${name}, and does not have it`,
+      message: `${name} was sent to ${to}, but is missing when a client reads from ${to}`,
       story: `${from} sent it at ${at} in ${body}, and there was no partition`,
-      hint: 'look at the handler of that message: it must keep every value that is new to the node',
+      hint: 'the handler for messages from other nodes must store every value that the node does not have yet',
       mistake: evidence('mistake', last, `sends ${body} to ${to}, which does not keep it`),
     };
   }

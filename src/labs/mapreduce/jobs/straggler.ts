@@ -55,7 +55,7 @@ async function untilGivenToAnother(
     expected: `within ${REASSIGNED_MS / 1000} s another worker starts '${name}'`,
     actual: `only ${worker.spec.name} had it, since ${Math.round(beginMs)} ms${isGivenBack ? ', and was given it again' : ''}`,
     ...(isGivenBack && {
-      hint: 'the handout asks for a different worker: one that runs several tasks at a time may be given the very task that it is stuck on',
+      hint: 'reassign a timed-out task to a different worker: a worker that runs several tasks at once may get its stuck task back',
     }),
   });
 }

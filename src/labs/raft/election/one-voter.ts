@@ -21,7 +21,7 @@ export const oneVoter = defineRaftTest({
   servers: 5,
   isExtra: true,
   faults: [
-    'a candidate reaches only one voter, and in later terms only another one',
+    'a candidate can reach only one voter at first, and only a different voter in later terms',
     'one voter’s RequestVote replies take 0.15 or 1.5 s',
     'the voters’ clocks run slow',
   ],

@@ -25,7 +25,7 @@ export const splitVotes = defineRaftTest({
   isExtra: true,
   faults: [
     'slow links, so that two nearly simultaneous candidates split the vote',
-    'clock rates that make fixed election timeouts coincide',
+    'clock speeds set so that election timeouts, unless randomized, expire together',
     'leaders disconnected',
   ],
   minimum: { faults: { partition: 2, isolate: ROUNDS } },

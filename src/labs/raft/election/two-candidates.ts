@@ -18,7 +18,7 @@ export const twoCandidates = defineRaftTest({
   servers: 3,
   isExtra: true,
   faults: [
-    'two candidates can reach a third server, which only replies to RPCs, but not each other',
+    'two candidates cannot reach each other, but both reach a third server, which only replies to RPCs',
     'one candidate’s clock runs fast',
   ],
   minimum: { faults: { mute: ROUNDS, partition: ROUNDS, clock: 2 * ROUNDS } },

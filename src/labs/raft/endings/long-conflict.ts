@@ -18,7 +18,7 @@ export async function longConflict(
   committed: readonly [number, number] = ENTRIES,
 ): Promise<void> {
   const [own, others] = [ending.draw('operations', ENTRIES), ending.draw('operations', committed)];
-  ending.stage(`a disconnected leader accepts ${own} commands, while the others commit ${others}`);
+  ending.stage(`a disconnected leader accepts ${own} commands, while the other servers commit ${others} commands`);
   await cluster.agree(PATIENTLY);
   const first = await cluster.electedLeader();
   cluster.disconnect(first);

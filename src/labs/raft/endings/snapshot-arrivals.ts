@@ -21,7 +21,7 @@ export async function crashAtInstall(cluster: RaftCluster, ending: Ending): Prom
     const leader = await cluster.currentLeader();
     const [follower, other] = cluster.random.shuffled(cluster.others(leader)) as [SimNode, SimNode];
     ending.stage(
-      `${follower.spec.name} needs a snapshot, and crashes while catching up, right after persist number ${skip + 1}`,
+      `${follower.spec.name} needs a snapshot, and crashes while catching up, right after persisting its state (save number ${skip + 1})`,
     );
     // The follower's log has entries, which must not be applied on top of the snapshot.
     await agreeUntilDue(cluster, SNAPSHOT_INTERVAL / 2);

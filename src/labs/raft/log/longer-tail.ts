@@ -13,9 +13,7 @@ export const longerTail = defineRaftTest({
   property: leaderCompleteness,
   servers: 5,
   isExtra: true,
-  faults: [
-    'successive partitions: a leader and one follower; the other three; that follower and two of those; that follower and the remaining two',
-  ],
+  faults: ['successive partitions of servers A to E: leader A and follower B; C, D and E; B, C and D; A, B and E'],
   minimum: { commits: 2 * ROUNDS, elections: ROUNDS, faults: { partition: 3 * ROUNDS } },
   async run({ cluster }) {
     for (let round = 0; round < ROUNDS; round++) {

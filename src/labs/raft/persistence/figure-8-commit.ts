@@ -43,7 +43,7 @@ export const figure8Commit = defineRaftTest({
     for (const range of OLDER_ENTRIES) {
       const entries = ending.draw('operations', range);
       ending.stage(
-        `the Figure 8 scenario, with ${entries} of the entries from an earlier term; the new leader’s own entry reaches no majority`,
+        `Raft’s Figure 8: entries from an earlier term (${entries} of them) reach a majority, but the new leader’s own entry does not`,
       );
       await compete(cluster, replicateOlderOnly, entries);
       await cluster.agree(PATIENTLY);

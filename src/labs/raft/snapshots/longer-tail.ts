@@ -20,7 +20,7 @@ export const longerTailThanSnapshot = defineRaftTest({
   takesSnapshots: true,
   isExtra: true,
   faults: [
-    'a leader disconnected with more uncommitted entries than the others commit and compact',
+    'a leader disconnected with uncommitted entries that extend past the snapshot that the other servers then take',
     'a follower disconnected until the old leader has installed a snapshot',
   ],
   minimum: { commits: 2 * SNAPSHOT_INTERVAL, snapshotsInstalled: 1, faults: { isolate: 2, mute: 4 } },

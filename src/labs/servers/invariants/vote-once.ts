@@ -35,7 +35,7 @@ export class VoteOnce implements Observer {
     if (earlier.candidateId === request.candidateId) return;
     const { term } = request;
     throw new PropertyViolated(voteOnce, {
-      message: `${node.spec.name} is a candidate in term ${term}, in which it has voted for another one`,
+      message: `${node.spec.name} is a candidate in term ${term}, in which it has already voted for another server`,
       expected: `a later term: ${node.spec.name} has voted for candidate ${earlier.candidateId} in term ${term}`,
       actual: `${node.spec.name} asks for votes in term ${term}, so it has voted for itself too`,
       evidence: [
