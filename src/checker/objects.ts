@@ -122,7 +122,7 @@ export const OBJECTS: readonly SharedObject[] = [
   }),
   define({
     id: 'file-system',
-    title: 'names of files and directories, each directory below the root on its own',
+    title: 'a file system’s names, checked separately for each top-level directory',
     model: fileSystemModel,
     operations: [
       z.strictObject({ op: z.enum(['create', 'mkdir', 'remove', 'list']), path: z.string() }),
@@ -134,7 +134,7 @@ export const OBJECTS: readonly SharedObject[] = [
   }),
   define({
     id: 'batch-job',
-    title: 'jobs whose result equals that of a sequential run',
+    title: 'batch jobs whose output equals that of a sequential execution',
     model: batchJobModel,
     operations: [
       z.strictObject({ program: z.literal('wordCount'), input: z.strictObject({ lines: z.array(z.string()) }) }),

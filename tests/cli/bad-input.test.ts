@@ -93,7 +93,7 @@ describe('bad input gets a clear error and exit 2', () => {
       await withConfig('{"version": 1, "parts": {"2A": {"points": 5, "tests": {"2A/re-election": 4}}}}'),
     ).toMatchInlineSnapshot(`
       "error: grading.config.json: parts.2A.points is 5, but its tests add up to 4
-      hint:  correct one of them"
+      hint:  change the points of the part or of its tests, so that they agree"
     `);
   });
 

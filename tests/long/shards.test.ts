@@ -80,7 +80,7 @@ test('what cannot be merged is explained, and changes nothing', async () => {
   }
   expect(errors).toMatchInlineSnapshot(`
     [
-      "2 error: missing among the folders: shard 2 of 3
+      "2 error: the folders to merge lack shard 2 of 3
     hint:  name the folders of all shards; or merge without some with --allow-missing: tests that nobody ran are then incomplete, never passed",
       "2 error: DIR/whole/run holds a whole run, not a shard
     hint:  merge the shards first; whole runs can then be merged with each other",

@@ -90,7 +90,7 @@ function factorOf({ table, points }: Sheet, ours: number, scale: boolean | undef
     'other-points',
     `the assignment has ${points ?? 'no'} points in ${table.file}, and ${ours} in the run`,
     {
-      hint: `${points ? '--scale converts the scores' : 'give it points, and export it again'}; --no-scale writes the scores as they are`,
+      hint: `${points ? '--scale converts the scores' : 'give the assignment points, and export the gradebook again'}; --no-scale writes the scores as they are`,
     },
   );
 }
@@ -98,6 +98,6 @@ function factorOf({ table, points }: Sheet, ours: number, scale: boolean | undef
 function nobody({ table, people }: Sheet, grades: readonly SubmissionGrade[]): LabsError {
   const [theirs, ours] = [people, grades].map((all) => all.slice(0, 3).map(shownPerson).join(', ') || 'nobody');
   return new LabsError('no-match', `${table.file} has no student of this run`, {
-    hint: `it has ${theirs}; the run has ${ours}. Check that it belongs to this assignment, or give \`labs grade\` a roster with both kinds of ids`,
+    hint: `the file has ${theirs}; the run has ${ours}. Check that the file is for this assignment, or give \`labs grade\` a roster with the ids of both`,
   });
 }

@@ -28,7 +28,7 @@ export function parseCondition(text: string): Condition {
   const status = /^status\s*=\s*(graded|incomplete|missing)$/.exec(text.trim());
   if (status !== null) return (grade) => grade.status === status[1];
   throw new LabsError('bad-option', `--where expects a condition such as score<max, but got '${text}'`, {
-    hint: 'others are score>=12.5 and status=incomplete',
+    hint: '--where also takes conditions such as score>=12.5 and status=incomplete',
   });
 }
 
@@ -49,7 +49,7 @@ export function selectGrades(
   const meets = where === undefined ? () => true : parseCondition(where);
   const selected = grades.filter((grade) => (students?.includes(grade.id) ?? true) && meets(grade));
   if (selected.length > 0) return selected;
-  throw new LabsError('nothing-selected', 'no submission of the run is selected', {
+  throw new LabsError('nothing-selected', '--where and --students select no submission of the class run', {
     hint: 'loosen --where or --students; without them, all submissions are graded again',
   });
 }

@@ -130,7 +130,7 @@ function downloadTime({ source, stated, earlier, policy }: TimeSources): StatedT
   const span = spanOf(source.time, policy);
   const hasOther = Boolean(stated.time || stated.platformTime || earlier?.submittedAtMs);
   if (!('problem' in span) || policy === null || hasOther) return statedTime(source.time);
-  throw new LabsError('bad-time', `the time of ${source.shown}: ${span.problem}`, {
+  throw new LabsError('bad-time', `the submission time of ${source.shown} cannot be read: ${span.problem}`, {
     hint: 'set the time zone of the class, such as "America/New_York", or give the times in a roster',
   });
 }

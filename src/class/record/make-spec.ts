@@ -104,7 +104,7 @@ function requireReachable(rule: ScoringRule, runs: number): void {
     'bad-config',
     `grade.rule asks for ${rule.k} passing runs of each test, but each test has only ${runs}`,
     {
-      hint: 'add seeds (grade.seeds or grade.heldOutSeeds), or lower k',
+      hint: 'add seeds (grade.seeds or grade.heldOutSeeds), or lower k, the number of passing runs in grade.rule',
     },
   );
 }

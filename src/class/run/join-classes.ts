@@ -27,8 +27,8 @@ export function joinClasses(first: readonly ClassEntry[], second: readonly Class
 function joinEntries(a: ClassEntry, b: ClassEntry): ClassEntry {
   const agreed = <T>(what: string, one: T | null, other: T | null): T | null => {
     if (one === null || other === null || JSON.stringify(one) === JSON.stringify(other)) return one ?? other;
-    throw new LabsError('other-run', `the runs have different ${what} for ${shownPerson(a)}`, {
-      hint: 'take the student out of the run that is wrong: labs grade --out RUN --forget ID',
+    throw new LabsError('other-run', `the class runs to merge have different ${what} for ${shownPerson(a)}`, {
+      hint: 'remove the student from the class run that has the wrong data: labs grade --out RUN --forget ID',
     });
   };
   agreed('submissions', a.isMissing ? null : a.digest, b.isMissing ? null : b.digest);

@@ -53,7 +53,7 @@ export function readNames(folder: string): Pseudonyms['people'] {
     return existsSync(path) ? peopleSchema.parse(JSON.parse(readFileSync(path, 'utf8'))) : {};
   } catch (cause) {
     throw new LabsError('broken-run', `cannot read the students' names in ${path}: ${(cause as Error).message}`, {
-      hint: 'restore the file from a copy, or delete it to continue under the pseudonyms',
+      hint: 'restore the file from a copy, or delete it to continue with pseudonyms in place of the students’ names',
       cause,
     });
   }

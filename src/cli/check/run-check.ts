@@ -130,7 +130,7 @@ function parseBudgets({ maxSteps, maxMemory }: Pick<CheckFileOptions, 'maxSteps'
 function writePicture(path: string, { name }: OpenedFile, subject: Subject, { draw }: CheckedFile): void {
   if (draw === undefined) {
     throw new LabsError('no-picture', `--html cannot draw ${subject.id}`, {
-      hint: 'it draws linearizability: use --model linearizability, or an object',
+      hint: '--html draws only linearizability: use --model linearizability, or an object such as --model register',
     });
   }
   writeOutput(path, draw(`${name}: ${subject.title}`));

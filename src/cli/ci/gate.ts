@@ -38,7 +38,7 @@ export class Gate {
     const listed = cells.filter(({ test }) => isListed(test));
     if (listed.length === 0) {
       throw new LabsError('no-points', `the config leaves out all tests that were asked for: ${told}`, {
-        hint: 'list them under "parts" in the config, or run them with `labs test`',
+        hint: 'list these tests under "parts" in the config, or run them with `labs test`',
       });
     }
     if (leftOut.length > 0) printNotes('note', [`not run, because the config leaves them out: ${told}`]);

@@ -79,8 +79,8 @@ export async function runCoverage(part: string, options: ExplainOptions): Promis
     [...reached].map(([entry, code]) => findOwnCode(code, submission.sourceMap(entry), sources)),
   );
   if (files.length === 0) {
-    throw new LabsError('nothing-to-show', `no run of ${part} has reported its lines`, {
-      hint: `\`labs test ${part}\` tells why the runs end; \`labs doctor\` tells whether this version of Go is tested`,
+    throw new LabsError('nothing-to-show', `no test run of ${part} has reported which lines of code it executed`, {
+      hint: `\`labs test ${part}\` shows why its tests stop early; \`labs doctor\` tells whether labs supports your Go`,
     });
   }
   const sum = (count: (file: FileCoverage) => number) => showNumber(files.reduce((all, file) => all + count(file), 0));

@@ -12,7 +12,7 @@ export function explainDisk(error: unknown): never {
   const { code = '', path = 'the run folder' } = error as NodeJS.ErrnoException;
   if (CAUSES[code] === undefined) throw error;
   throw new LabsError('bad-output', `cannot use ${path}: ${CAUSES[code]}`, {
-    hint: 'correct that and repeat the command: the results so far are kept',
+    hint: 'fix the problem with the disk or folder, and repeat the command: the results so far are kept',
     cause: error,
   });
 }

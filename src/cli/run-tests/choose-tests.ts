@@ -105,7 +105,7 @@ function matching(pattern: string, offered: readonly LabTest[], course: Course):
     if (byId.length > 0) return byId;
     const examples = offered.slice(0, 2).map((test) => goNames(test)[0]);
     throw new LabsError('unknown-test', `-run '${pattern}' matches no test`, {
-      hint: `it is compared with names such as ${examples.join(' and ')}; \`labs list\` shows all tests`,
+      hint: `the -run pattern is matched against test names such as ${examples.join(' and ')}; \`labs list\` shows all tests`,
       cause,
     });
   }

@@ -55,6 +55,6 @@ export function unknownPackages(handOut: HandOut): string[] {
 export function unknownLayout(code: string, lacking: string, packages: readonly [string, ...string[]]): LabsError {
   const names = packages.map((folder) => shownPath(folder)).join(', ');
   return new LabsError(code, `labs test does not know this layout: ${lacking}, but there are tests in ${names}`, {
-    hint: `labs test knows ${KNOWN_HAND_OUTS}. Any other runs with its own tests: \`labs go test ${packageWord(packages[0])}\``,
+    hint: `labs test knows ${KNOWN_HAND_OUTS}. For another handout, run its own tests: \`labs go test ${packageWord(packages[0])}\``,
   });
 }
