@@ -28,7 +28,7 @@ export function expectSizes({ maxRaftState, servers }: Servers): void {
     if (!isAlive) continue;
     if (maxRaftState < 0 && disk.snapshot !== '') {
       throw new PropertyViolated(snapshotsOnlyWhenAsked, {
-        message: `${spec.name} took a snapshot`,
+        message: `${spec.name} took a snapshot although snapshots are turned off`,
         expected: 'no snapshot, since maxRaftState is −1',
         actual: `a snapshot of ${disk.snapshotSizeBytes} bytes`,
       });

@@ -4,7 +4,7 @@ export const mutualExclusion: Property = {
   name: 'mutual exclusion',
   kind: 'safety',
   statement: 'at most one client holds a lock (key/value server lab)',
-  hint: 'the put does not use the version at which the lock was seen free; ErrMaybe is taken for success; two clients write the same value into the lock; release() frees another client’s lock',
+  hint: 'acquire() does not put with the version at which it saw the lock free; ErrMaybe is taken for success; two clients write the same value into the lock; release() frees another client’s lock',
 };
 
 export const locksAreFree: Property = {

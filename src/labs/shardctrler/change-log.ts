@@ -102,7 +102,7 @@ export class ChangeLog {
     const open = this.#changes.filter(({ num, change }) => num === undefined && (change.op !== 'move') === isRegrouped);
     const next = open.slice(0, 3).map(({ change }) => describe(change));
     throw new PropertyViolated(isRegrouped ? membership : exactPlacement, {
-      message: `no join, leave or move leads from configuration ${before.num} to configuration ${after.num}`,
+      message: `no requested join, leave or move turns configuration ${before.num} into configuration ${after.num}`,
       expected: `${configText(before)}${next.length === 0 ? ' stays' : `, changed by ${next.join(' or ')}`}`,
       actual: configText(after),
     });
@@ -150,7 +150,7 @@ export class ChangeLog {
       const existing = this.#latestBefore(call);
       if (call.num === undefined || call.num > existing) continue;
       throw new PropertyViolated(exactlyOnce, {
-        message: `${describe(call.change)} is out of order`,
+        message: `${describe(call.change)} took effect before an operation that preceded it`,
         expected: `it comes after configuration ${existing}, whose call had returned before`,
         actual: `it is in configuration ${call.num}`,
       });

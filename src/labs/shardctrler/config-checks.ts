@@ -32,7 +32,7 @@ export function expectGroups(config: Config, groups: Groups): void {
 export function expectRebalanced(before: Config, after: Config): void {
   if (after.num !== before.num + 1) {
     throw new PropertyViolated(exactlyOnce, {
-      message: `one change led from configuration ${before.num} to configuration ${after.num}`,
+      message: `a single join or leave took the configuration number from ${before.num} to ${after.num}`,
       expected: `configuration ${before.num + 1}`,
       actual: configText(after),
     });

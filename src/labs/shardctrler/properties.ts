@@ -61,7 +61,7 @@ export const queryBeyond: Property = {
   kind: 'safety',
   statement:
     'a query for −1, or for a number that does not exist yet, returns the latest configuration (shard controller lab)',
-  hint: 'the requested number is compared with the latest configuration before the query’s entry is applied; −1 or a number that is too large is not handled',
+  hint: 'a query’s configuration number is compared with the latest one before the query’s log entry is applied; −1 or a number that is too large is not handled',
 };
 
 export const replicaAgreement: Property = {

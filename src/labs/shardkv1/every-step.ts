@@ -80,7 +80,7 @@ export function atEveryStep(
       const done = background(controller.changeTo(config));
       const request = await cluster.changed(Promise.race([reached, done]));
       if (!request) break;
-      ending.stage(`at request ${step} of a configuration change (${request.method}), ${what}`);
+      ending.stage(`at the controller’s RPC ${step} of a configuration change (${request.method}), ${what}`);
       controller = await happen({ cluster, ending, controller, groups, before, config, keys, done, write });
       await write();
     }

@@ -30,7 +30,9 @@ test('concurrent changes may take effect in any order, and others only in their 
   const concurrent = new ChangeLog();
   for (const onReturn of [joinOne, joinTwo].map((change) => concurrent.onChange(change))) onReturn();
   expect(message(concurrent, '2222222222', '1111122222')).toBe('legal');
-  expect(message(inTurn(joinOne, joinTwo), '2222222222', '1111122222')).toBe('the join of group 2 is out of order');
+  expect(message(inTurn(joinOne, joinTwo), '2222222222', '1111122222')).toBe(
+    'the join of group 2 took effect before an operation that preceded it',
+  );
 });
 
 test('a move of a shard that is there already makes at most one configuration', () => {
@@ -47,7 +49,7 @@ test('any other change makes exactly its own configuration', () => {
   expect(message(log, ...both, '2111122222')).toBe('legal');
   expect(message(log, ...both)).toBe('the move of shard 0 to group 2 returned, but had no effect');
   expect(message(log, ...both, '2111112222')).toBe(
-    'no join, leave or move leads from configuration 2 to configuration 3',
+    'no requested join, leave or move turns configuration 2 into configuration 3',
   );
 });
 

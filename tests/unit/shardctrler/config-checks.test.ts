@@ -89,7 +89,7 @@ test('a change makes exactly one configuration', () => {
     {
       "actual": "{ num 3, shards [1 1 1 1 1 1 1 1 1 1], groups {"1":["server of 1"]} }",
       "expected": "configuration 2",
-      "message": "one change led from configuration 1 to configuration 3",
+      "message": "a single join or leave took the configuration number from 1 to 3",
       "property": "exactly once",
     }
   `);

@@ -15,7 +15,7 @@ export const lateRetry = defineKvTest({
   hint: 'a client’s entry in the duplicate table expires or is evicted while that client still retries',
   servers: 3,
   isExtra: true,
-  faults: ['replies to a client lost, then all messages to and from that client for 18 s'],
+  faults: ['replies to a client lost, then that client partitioned for 18 s'],
   minimum: { operations: OTHERS + 4, faults: { cut: 2, mute: 1 } },
   async run({ cluster }) {
     const { clerk, append, value } = await appendUnanswered(cluster);
@@ -29,7 +29,7 @@ export const lateRetry = defineKvTest({
   },
   async end(cluster, ending) {
     const clients = ending.draw('clients', PASSERS_BY);
-    ending.stage(`${clients} new clients append once each, so their ids must all differ`);
+    ending.stage(`${clients} new clients append once each, which fails if two of them pick the same client id`);
     const texts = Array.from({ length: clients }, (_, client) => `x guest ${client} y`);
     for (const text of texts) {
       const clerk = cluster.newClerk();

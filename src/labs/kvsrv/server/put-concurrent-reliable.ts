@@ -25,7 +25,7 @@ export const putConcurrentReliable = defineKvsrvTest({
     // Nothing was lost, so every client knows what became of each of its puts.
     if (version === counts.OK && counts.ErrMaybe === 0) return;
     cluster.fail(oneWriterPerVersion, {
-      message: 'the version is not the number of puts that succeeded',
+      message: 'a key’s version differs from the number of puts to it that succeeded',
       expected: `version ${counts.OK}, and no ErrMaybe on a network that loses nothing`,
       actual: `version ${version}, and ErrMaybe ${counts.ErrMaybe} times`,
     });

@@ -14,7 +14,10 @@ export const awayAgain = defineShardKvTest({
   property: shardProgress,
   hint: 'a late acknowledgment of one migration deletes the data of a later one, because its configuration number is not checked',
   isExtra: true,
-  faults: ['messages between two groups lost, one direction after the other', 'the shard’s next owner down'],
+  faults: [
+    'messages between two groups lost, one direction after the other',
+    'the group that a shard is migrating to is down',
+  ],
   minimum: { operations: 2 * ROUNDS, faults: { cut: 4 * ROUNDS, crash: 3 * ROUNDS, restart: 3 * ROUNDS } },
   async run({ cluster }) {
     await cluster.join(...GIDS);

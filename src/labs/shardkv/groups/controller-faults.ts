@@ -11,10 +11,14 @@ export const controllerFaults = defineShardKvTest({
   name: 'shardkv/controller-faults',
   title: 'shards migrate despite crashes, partitions and restarts of the controller',
   property: shardProgress,
-  hint: 'a controller clerk, in a group or in a client, does not try all of the controller’s servers in turn',
+  hint: 'the clerk that a group or a client uses to query the controller does not try all of the controller’s servers in turn',
   maxRaftState: 1000,
   isExtra: true,
-  faults: ['each server of the controller down', 'the controller’s leader partitioned away', 'controller restarted'],
+  faults: [
+    'each server of the controller down in turn',
+    'the controller’s leader partitioned away',
+    'controller restarted',
+  ],
   minimum: { operations: 100, faults: { crash: 6, restart: 6, isolate: 1 } },
   async run({ cluster }) {
     const { ctrlers } = cluster;

@@ -21,7 +21,10 @@ export const outdatedCopy = defineShardKvTest({
   property: durableWrites,
   hint: 'a group installs a copy of a shard from an earlier configuration, which lacks the writes since',
   isExtra: true,
-  faults: ['messages from one group to the other delivered 4 s late', 'messages from one group to the other lost'],
+  faults: [
+    'messages from a shard’s old owner to its new owner delivered 4 s late',
+    'messages from a shard’s old owner to its new owner lost',
+  ],
   minimum: { operations: 5 * LATE.length, faults: { 'link-quality': 2 * LATE.length, cut: 2 * LATE.length } },
   async run({ cluster }) {
     const { world } = cluster;

@@ -18,7 +18,7 @@ export const swarm = defineShardKvTest({
   property: linearizability,
   maxRaftState: 500,
   isExtra: true,
-  faults: ['five kinds of random faults per group, on the links between groups, and in the controller'],
+  faults: ['five kinds of random faults each: in every group, in the controller and between groups'],
   minimum: { operations: 60, faults: { restart: 9 } },
   async run({ cluster }) {
     await cluster.join(100);

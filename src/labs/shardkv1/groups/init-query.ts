@@ -14,7 +14,7 @@ export const initQuery = defineShardkv1Test({
     const names = groups[FIRST_GID] ?? [];
     if (num === 1 && shards.every((gid) => gid === FIRST_GID) && names.length === cluster.servers.length) return;
     cluster.fail(configChanges, {
-      message: 'the first configuration is not the one that was stored',
+      message: 'a query did not return the initial configuration that the controller had stored',
       expected: `number 1, with all shards at group ${FIRST_GID} and its ${cluster.servers.length} servers`,
       actual: `number ${num}, with the shards at ${shards.join(', ')}, and servers ${names.join(', ')}`,
     });

@@ -9,7 +9,7 @@ export const joinBasic = defineShardkv1Test({
   title: 'a group joins',
   property: shardsAreSpread,
   groups: 2,
-  faults: ['one group down, and then the other'],
+  faults: ['each of two groups down in turn'],
   minimum: { operations: 3 * KEYS, faults: { crash: 6, restart: 6 } },
   async run({ cluster, controller }) {
     const values = await cluster.putAll(KEYS);

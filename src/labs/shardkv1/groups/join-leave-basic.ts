@@ -9,7 +9,7 @@ export const joinLeaveBasic = defineShardkv1Test({
   title: 'basic groups join/leave',
   property: durableWrites,
   groups: 2,
-  faults: ['a group down after it has left'],
+  faults: ['a group down after it has left the configuration'],
   minimum: { operations: 3 * KEYS, faults: { crash: 3 } },
   async run({ cluster, controller }) {
     const values = await cluster.putAll(KEYS);

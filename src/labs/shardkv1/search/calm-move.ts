@@ -64,7 +64,7 @@ export async function expectCleanMove({ cluster, configs, controllers, random, g
     await cluster.elapse(FREEZE_MS);
     if ((await within(cluster.world, SERVED_MS, clerk.overwrite(staying, 'second'))) === undefined) {
       cluster.fail(unaffectedShards, {
-        message: `group ${from} does not serve a shard that stays, while another one waits to leave`,
+        message: `group ${from} does not serve a shard that it keeps while another of its shards waits to migrate`,
         expected: `a get and a put of ${JSON.stringify(staying)} within ${SERVED_MS / 1000} s, although group ${to} is down`,
         actual: 'the clerk is still waiting',
       });

@@ -71,7 +71,7 @@ export class ConfigLog {
   expectMade(proposed: ShardConfig, current: ShardConfig): void {
     if (describe(current) === describe(proposed)) return;
     this.#cluster.fail(configChanges, {
-      message: 'a change returned, but its configuration is not in place',
+      message: 'changeConfigTo() returned, but its configuration is not the current one',
       expected: `${describe(proposed)}, since no other controller was at work`,
       actual: describe(current),
     });
