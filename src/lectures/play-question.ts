@@ -30,7 +30,7 @@ export async function playQuestion(
   } catch (error) {
     if (!(error instanceof BudgetExceeded)) throw error;
     throw new LabsError('no-answer', `the question ${question.id} gets no answer: ${error.message}`, {
-      hint: `its script waits for something that ${playedOn.title} never does; look at what was changed in either`,
+      hint: `the question’s script waits for something that ${playedOn.title} never does; check recent changes to both`,
       exitCode: EXIT.failed,
       cause: error,
     });

@@ -9,7 +9,7 @@ const LIE_MS = 1_000;
  */
 export const clockLie: FaultPlan = {
   id: 'clock-lie',
-  title: `all clocks at the last site are ${LIE_MS} ms behind`,
+  title: `all clocks at one site are ${LIE_MS} ms behind`,
   kind: 'clocks',
   judgesAll: true,
   inject({ deployment, faults }) {

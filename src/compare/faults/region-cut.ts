@@ -3,7 +3,7 @@ import type { FaultPlan } from '../fault-plan.ts';
 /** Cuts all links between the last site and the others. */
 export const regionCut: FaultPlan = {
   id: 'region-cut',
-  title: 'the last site cannot reach the others',
+  title: 'one site cannot reach the other sites',
   kind: 'partition',
   inject({ deployment, faults }) {
     const { world } = deployment;

@@ -66,7 +66,7 @@ function nodesCharts(systems: readonly SweptSystem[]): TitledChart[] {
   });
   return [
     {
-      title: 'Throughput vs. size',
+      title: 'Throughput vs. cluster size',
       note: 'closed loop, the same clients for all sizes; logarithmic',
       chart: {
         ...{ id: 'scaling', kind: 'lines', x, y: LOG_THROUGHPUT },
@@ -77,8 +77,8 @@ function nodesCharts(systems: readonly SweptSystem[]): TitledChart[] {
         })),
       },
     },
-    latency('readMs', 'Reads: median latency vs. size'),
-    latency('writeMs', 'Writes: median latency vs. size'),
+    latency('readMs', 'Reads: median latency vs. cluster size'),
+    latency('writeMs', 'Writes: median latency vs. cluster size'),
   ];
 }
 

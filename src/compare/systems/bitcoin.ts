@@ -58,7 +58,7 @@ export function bitcoinWith(changes: Partial<BitcoinSettings>): System {
   const { attackerShare, blockIntervalMs, confirmations } = settings;
   if (attackerShare >= 1) {
     throw new LabsError('bad-option', `an attacker with ${attackerShare} of the hash power leaves nothing to others`, {
-      hint: 'attackerShare is below 1, and 0.5 is half of all hash power',
+      hint: 'attackerShare must be below 1; 0.5 means half of all hash power',
     });
   }
   return {

@@ -9,7 +9,7 @@ const NAMES = ['a', 'b', 'c', 'd'];
 /** Colleagues who create, rename, remove and list files, mostly in projects of their own (lecture 12). */
 export const projects: Workload = {
   id: 'projects',
-  title: `clients create, rename, remove and list files in ${PROJECTS} projects, one time in five in any project`,
+  title: `clients create, rename, remove and list files in ${PROJECTS} projects, mostly their own`,
   steps: ['call file-system'],
   severalSteps: 'never',
   usualRequests: 1_000,

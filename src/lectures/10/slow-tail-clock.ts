@@ -7,7 +7,7 @@ import { noteTime } from './read-at-old-tail.ts';
 export const slowTailClock: Question = {
   id: 'slow-tail-clock',
   question:
-    'A lease lasts 0.8 s, and CFG replaces a server after 1 s of silence. The tail is cut off, and its clock runs 15 % slow. As soon as there is a new tail, C1 writes a new value. Can C2 still read the old one at the old tail?',
+    'A lease lasts 0.8 s, and the configuration service CFG replaces a server after 1 s of silence. The tail is cut off, and its clock runs 15 % slow. As soon as there is a new tail, C1 writes a new value. Can C2 still read the old one at the old tail?',
   system: chain,
   topology: rack,
   async play(stage) {

@@ -6,7 +6,7 @@ import { BANK, inWords, openAccounts, TRANSFER } from './cast.ts';
 
 export const betweenGets: Question = {
   id: 'between-gets',
-  question: `${BANK} It tries to run entirely between T2’s get(x) and get(y). What does T2 print?`,
+  question: `${BANK} T1 tries to run entirely between T2’s get(x) and get(y). What does T2 print?`,
   system: twoPhaseCommit,
   topology: datacenter,
   async play(stage) {

@@ -5,7 +5,7 @@ import { BANK, openAccounts, TRANSFER, untilPrepared } from './cast.ts';
 
 export const secondCommit: Question = {
   id: 'second-commit',
-  question: `${BANK} Its COMMIT reaches B twice. Between the two, T2 puts 5 into y. What is y?`,
+  question: `${BANK} T1’s COMMIT reaches B twice. Between the two, T2 puts 5 into y. What is y?`,
   system: twoPhaseCommit,
   topology: datacenter,
   async play(stage) {

@@ -6,7 +6,7 @@ import { inTime, ls, workstationsOf } from './workstations.ts';
 export const lockForRecovery: Question = {
   id: 'lock-for-recovery',
   question:
-    'WS1 has died with the lock of a directory, and WS2 recovers it from its log. What if WS2 acquired that lock first, as for any other write?',
+    'Workstation WS1 has died holding a directory’s lock, and WS2 replays WS1’s log. What if WS2 acquired that lock first, as for any other write?',
   whatIf: true,
   system: frangipani,
   topology: datacenter,

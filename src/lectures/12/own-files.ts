@@ -25,7 +25,7 @@ async function work(stage: Stage, workstations: Iterable<number>, prefix: string
 export const ownFiles: Question = {
   id: 'own-files',
   question:
-    'Nine people work, each on their own files. How much slower is their work than that of one person alone (Figure 5)?',
+    'Nine people use Frangipani, each for their own files. How much slower is their work than that of one person alone (Figure 5)?',
   system: frangipani,
   topology: datacenter,
   async play(stage) {

@@ -5,7 +5,8 @@ import { workstationsOf } from './workstations.ts';
 
 export const twoReaders: Question = {
   id: 'two-readers',
-  question: 'WS1 and WS2 read the same file again and again. Does each read take the file away from the other?',
+  question:
+    'Workstations WS1 and WS2 read the same file again and again. Does each read take the file’s lock away from the other?',
   system: frangipani,
   topology: datacenter,
   async play(stage) {

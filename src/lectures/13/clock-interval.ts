@@ -6,7 +6,7 @@ import { nameParties } from './leader-of.ts';
 export const clockInterval: Question = {
   id: 'clock-interval',
   question:
-    'In one rack, with clocks that are accurate to 1 ms, a write takes 20 ms. What if Google had no GPS and atomic clocks, so that a clock may be wrong by 100 ms?',
+    'In one rack, with clocks that are accurate to 1 ms, a Spanner write takes 20 ms. What if Google had no GPS and atomic clocks, so that a clock may be wrong by 100 ms?',
   whatIf: true,
   system: spannerWith({ uncertaintyMs: 1 }),
   topology: rack,

@@ -5,7 +5,8 @@ import { leaderOf, replicasOf } from './leader-of.ts';
 
 export const staleReplica: Question = {
   id: 'stale-replica',
-  question: 'What if a reader’s local replica has not seen the last write, because it was not in the Paxos majority?',
+  question:
+    'A reader’s local Spanner replica was not in the Paxos majority, and has not seen the last write. What does the reader get?',
   system: spanner,
   topology: threeRegions,
   async play(stage) {

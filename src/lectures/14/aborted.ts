@@ -7,7 +7,8 @@ import { namePrimaries } from './memory.ts';
 
 export const aborted: Question = {
   id: 'aborted',
-  question: 'T1 has locked y to write it, and then finds that x, which it has read, has changed. What is left of T1?',
+  question:
+    'FaRM transaction T1 has locked y to write it, and then finds that x, which it has read, has changed. What becomes of T1, and of y?',
   system: farm,
   topology: rack,
   async play(stage) {

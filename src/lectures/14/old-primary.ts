@@ -7,7 +7,7 @@ import { KEY, nameReplicas, replicasOf } from './memory.ts';
 export const oldPrimary: Question = {
   id: 'old-primary',
   question:
-    'A client and a primary are cut off together. The others choose a new primary, and write. One-sided reads bypass the server’s CPU: what does the client read?',
+    'A FaRM client and a primary are cut off together. The others choose a new primary, and write a new value. One-sided reads bypass the server’s CPU: what does the client read?',
   system: farm,
   topology: rack,
   async play(stage) {

@@ -7,7 +7,7 @@ import { KEY, nameReplicas, replicasOf } from './memory.ts';
 export const oldWrite: Question = {
   id: 'old-write',
   question:
-    'Backups hold a write only in their logs, and logs are truncated. The primary crashes long after that. Where is the write?',
+    'FaRM’s backups receive a write in their logs, which are later truncated. The primary crashes long after that. Where is the write?',
   system: farm,
   topology: rack,
   async play(stage) {

@@ -7,7 +7,7 @@ import { crashWithMessages, KEY, nameReplicas, replicasOf } from './memory.ts';
 export const primaryAndCoordinator: Question = {
   id: 'primary-and-coordinator',
   question:
-    'Only the primary has been told to commit. It crashes together with the coordinator, just after the coordinator has said “committed”. What do the backups do?',
+    'In FaRM, only the primary has been told to commit a transaction. It crashes together with the coordinator, just after the coordinator has said “committed”. What do the backups do?',
   system: farm,
   topology: rack,
   async play(stage) {

@@ -6,7 +6,7 @@ import { linksIn, run, tasksOf } from './cluster.ts';
 export const checkpoint: Question = {
   id: 'checkpoint',
   question:
-    'A worker crashes late in PageRank, whose every iteration needs records of all partitions. The ranks have a checkpoint every tenth iteration. Must the others begin again from the start?',
+    'A worker crashes late in PageRank, whose every iteration needs records of all partitions. The ranks have a checkpoint every tenth iteration. Must the other workers start over?',
   system: spark,
   topology: datacenter,
   async play(stage) {

@@ -6,7 +6,7 @@ import { pointsIn, run } from './cluster.ts';
 export const laterIterations: Question = {
   id: 'later-iterations',
   question:
-    'In logistic regression, MapReduce reads the points from GFS in every iteration. How much faster is Spark, after the first one? The paper’s Figure 7 has 20 times, with far more points.',
+    'In logistic regression, MapReduce reads the points from GFS in every iteration. How much faster are Spark’s iterations after the first? The paper’s Figure 7 shows 20 times, for far more points.',
   system: spark,
   topology: datacenter,
   async play(stage) {

@@ -6,7 +6,7 @@ import { run } from './cluster.ts';
 export const newKeys: Question = {
   id: 'new-keys',
   question:
-    'Pages 1 to 7 form a chain. In each of three steps, map() hands every page’s lowest known number to the next page, as its new key, so page 7 should hear of 4. What if Spark left out the shuffle after that map()?',
+    'Pages 1 to 7 form a chain. In each of three steps, map() sends the lowest number that a page knows to the next page, by changing the record’s key. So page 7 should learn the number 4. What if Spark left out the shuffle after that map()?',
   whatIf: true,
   system: spark,
   topology: datacenter,

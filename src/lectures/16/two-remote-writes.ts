@@ -7,7 +7,7 @@ import { nameEurope, storeV1, valueOfK, webServersAt } from './cast.ts';
 export const twoRemoteWrites: Question = {
   id: 'two-remote-writes',
   question:
-    'A key has one “remote” mark, which is cleared when new data arrives. C1 and then C2 write k from Europe. Only the first write has arrived there when C2 reads k. Does C2 see its own write?',
+    'In memcache, key k has one remote marker, which any replicated write of k clears. C1 and then C2 write k from Europe. Only C1’s write has been replicated to Europe when C2 reads k. Does C2 see its own write?',
   whatIf: true,
   system: memcache,
   topology: threeRegions,

@@ -6,7 +6,7 @@ import { awaitValue, delayPhotos, LIST, nameParties, PHOTO } from './slow-keys.t
 export const afterAPut: Question = {
   id: 'after-a-put',
   question:
-    'After each put, a client’s context shrinks to that one put. C1 puts a photo and then an album. C2, far away, sees the album. Does C2 still see the photo?',
+    'After each put, a COPS client’s context shrinks to that one put. C1 puts a photo and then an album. C2, far away, sees the album. Does C2 still see the photo?',
   system: copsGt,
   topology: threeRegions,
   async play(stage) {

@@ -9,7 +9,7 @@ const FORGOTTEN_MS = 6_000;
 export const forgottenDependency: Question = {
   id: 'forgotten-dependency',
   question:
-    'C2 reads a photo that two of three data centres have, and puts the album. What if C2 left the photo out of its context, since a majority has it?',
+    'C2 reads a photo that two of three data centres have, and then puts an album with it. What if C2 left the photo out of the album’s dependencies, since a majority has it?',
   whatIf: true,
   system: copsGt,
   topology: threeRegions,

@@ -7,7 +7,7 @@ import { LIST, nameParties, PHOTO } from './slow-keys.ts';
 export const secondRound: Question = {
   id: 'second-round',
   question:
-    'get_trans has found photo 1 with album 2, and fetches the photo again. Meanwhile the owner puts album 3, and then photo 3. What if the second round fetched the newest photo, not the one that album 2 names?',
+    'COPS’s get_trans has read photo v1 and album v2, so it fetches the photo again. Meanwhile the owner puts album v3, and then photo v3. What if get_trans fetched the newest photo, not the one that album v2 depends on?',
   whatIf: true,
   system: copsGt,
   topology: threeRegions,

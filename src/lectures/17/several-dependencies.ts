@@ -6,7 +6,7 @@ import { awaitValue, delayPhotos, LIST, nameParties, PHOTO } from './slow-keys.t
 export const severalDependencies: Question = {
   id: 'several-dependencies',
   question:
-    'C2 reads a title and a photo, which come from two others, and then puts the album. Elsewhere the title is there, and the photo is late. Does the album appear there?',
+    'C2 reads a title and a photo from two other clients, and then puts an album. Another data centre has the title, but the photo is late. Does the album appear there before the photo?',
   system: copsGt,
   topology: threeRegions,
   async play(stage) {

@@ -5,7 +5,7 @@ import { begin, change, strawman, takeOver } from './programmers.ts';
 export const hiddenChange: Question = {
   id: 'hidden-change',
   question:
-    'The file system is the strawman’s signed log. A adds passwords to login.c, then B adds remote login to net.c. The server shows C only B’s change. Does C notice?',
+    'The file system is a log of signed operations. A adds passwords to login.c, then B adds remote login to net.c. The server shows C only B’s change. Does C notice?',
   system: strawman,
   topology: threeRegions,
   async play(stage) {

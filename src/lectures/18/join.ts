@@ -5,7 +5,7 @@ import { begin, change, programmers, takeOver } from './programmers.ts';
 export const join: Question = {
   id: 'join',
   question:
-    'The server has forked C: it has hidden changes of A and B, and C has gone on. Can the server show C the changes now, and cover up the fork?',
+    'A SUNDR server has forked user C: it has hidden A’s and B’s changes, and C has kept working. Can the server show C the changes now, and cover up the fork?',
   system: programmers,
   topology: threeRegions,
   async play(stage) {

@@ -13,7 +13,7 @@ async function bytesOf(stage: Stage, act: () => Promise<unknown>): Promise<numbe
 export const logGrows: Question = {
   id: 'log-grows',
   question:
-    'With i-handles and version structures, A has changed one file forty times. How much is sent for the next change, compared with the fourth?',
+    'In SUNDR with version structures, user A has changed one file forty times. How many bytes are sent for the next change, compared with the fourth?',
   system: programmers,
   topology: threeRegions,
   async play(stage) {

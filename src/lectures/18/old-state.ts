@@ -4,7 +4,7 @@ import { begin, change, programmers, takeOver } from './programmers.ts';
 
 export const oldState: Question = {
   id: 'old-state',
-  question: 'C has seen A’s passwords in login.c. Can the server go back to the state before them?',
+  question: 'User C has seen A’s change to login.c. Can a SUNDR server show C the state before that change, unnoticed?',
   system: programmers,
   topology: threeRegions,
   async play(stage) {

@@ -4,7 +4,8 @@ import { begin, programmers, takeOver, withTimestampBox } from './programmers.ts
 
 export const timestampBox: Question = {
   id: 'timestamp-box',
-  question: 'The server forks C off permanently. It answers all of C’s requests. How can C’s client notice?',
+  question:
+    'A SUNDR server hides all new changes of others from user C forever, but answers all of C’s requests. How can C notice?',
   system: withTimestampBox,
   topology: threeRegions,
   async play(stage) {

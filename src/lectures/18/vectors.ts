@@ -4,7 +4,8 @@ import { programmers } from './programmers.ts';
 
 export const vectors: Question = {
   id: 'vectors',
-  question: 'A changes a file, B fetches it twice, and A fetches it. Which version vector does each operation get?',
+  question:
+    'In SUNDR, user A changes a file, B fetches it twice, and A fetches it. Which version vector does each operation get?',
   system: programmers,
   topology: threeRegions,
   async play(stage) {

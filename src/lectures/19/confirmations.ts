@@ -9,7 +9,7 @@ const RISK = 0.001;
 export const confirmations: Question = {
   id: 'confirmations',
   question:
-    'Z wants to lose no more than one hamburger in a thousand. For how many blocks does Z wait, if an attacker has 10, 20, 30 or 40 % of the CPU power?',
+    'Z accepts bitcoins, and wants to lose at most one payment in a thousand to double spending. For how many blocks must Z wait, if an attacker has 10, 20, 30 or 40 % of the CPU power?',
   system: people,
   topology: rack,
   async play(stage) {

@@ -5,7 +5,7 @@ import { blocks, nameParties, Person, people } from './people.ts';
 export const corruptPeers: Question = {
   id: 'corrupt-peers',
   question:
-    'Z’s phone talks to one good peer and to two that collude: in their own small fork, Y→Z has its confirmations. Is Z deceived?',
+    'Z’s phone asks one honest Bitcoin peer and two that collude: Y’s payment to Z is confirmed only in their own short fork. Does Z believe that it is paid?',
   system: people,
   topology: threeRegions,
   async play(stage) {

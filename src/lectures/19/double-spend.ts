@@ -6,7 +6,7 @@ import { blocks, nameParties, Person, people } from './people.ts';
 export const doubleSpend: Question = {
   id: 'double-spend',
   question:
-    'Y signs Y→Z and Y→Q with the same coin, and sends one to some peers and the other to the rest. Z and Q wait for six confirmations. Who gives Y a hamburger?',
+    'Y pays the same bitcoin to Z and to Q, and sends one payment to some peers and the other to the rest. Z and Q wait for six confirmations. Who accepts the payment?',
   system: people,
   topology: threeRegions,
   async play(stage) {

@@ -6,7 +6,7 @@ import { blocks, chainOf, nameParties, people } from './people.ts';
 export const fork: Question = {
   id: 'fork',
   question:
-    'Two groups of peers cannot reach each other for some hours, and each has a chain of its own. Which one counts afterwards?',
+    'Two groups of Bitcoin peers cannot reach each other for some hours, and each mines its own chain. Which chain counts afterwards?',
   system: people,
   topology: threeRegions,
   async play(stage) {

@@ -5,7 +5,7 @@ import { blocks, nameParties, Person, people, peopleWith } from './people.ts';
 export const howLongToWait: Question = {
   id: 'how-long-to-wait',
   question:
-    'Y sends Y→Z to Z’s peer, which has a fifth of the CPU power, and Y→Q to the others, which are cut off from it for three hours. Z wants six confirmations. Does Z lose a hamburger?',
+    'Z’s Bitcoin peer has a fifth of the CPU power, and is cut off for three hours. Y pays Z there, and pays Q the same coin at the other peers. Z ships after six confirmations. Is Z cheated?',
   system: people,
   topology: threeRegions,
   async play(stage) {

@@ -5,7 +5,7 @@ import { blocks, nameParties, Person, people } from './people.ts';
 export const lightClient: Question = {
   id: 'light-client',
   question:
-    'Z’s phone has only the headers of the blocks. A corrupt peer claims that Y→Z is in the last block. Does Z believe it?',
+    'Z’s phone has only the headers of Bitcoin’s blocks. A corrupt peer claims that Y’s payment to Z is in the last block. Does Z believe it?',
   system: people,
   topology: threeRegions,
   async play(stage) {

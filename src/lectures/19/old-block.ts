@@ -5,7 +5,7 @@ import { blocks, chainOf, nameParties, Person, people, showBlock } from './peopl
 export const oldBlock: Question = {
   id: 'old-block',
   question:
-    'Y removes the payment Y→Z from an old block, and shows the block to a peer that is new. Does the newcomer notice?',
+    'Y removes the payment Y→Z from an old block, and shows the block to a new Bitcoin peer. Does the newcomer notice?',
   system: people,
   topology: threeRegions,
   async play(stage) {

@@ -6,7 +6,7 @@ const BLOCKS = 30;
 
 export const shorterInterval: Question = {
   id: 'shorter-interval',
-  question: 'Ten minutes is annoying. What if a block were found every second?',
+  question: 'Waiting ten minutes for a Bitcoin block is annoying. What if a block were found every second?',
   whatIf: true,
   system: people,
   topology: threeRegions,

@@ -5,7 +5,7 @@ import { ask, bobWrites, people } from './people.ts';
 export const falseZoneFile: Question = {
   id: 'false-zone-file',
   question:
-    'Bob has moved to another storage provider. Atlas gives Alice his old zone file, which points to the old one. Does she read his outdated list?',
+    'Bob has moved to another storage provider. Blockstack’s Atlas network gives Alice his old zone file, which names the old provider. Does she read his outdated to-do list?',
   system: people,
   topology: threeRegions,
   async play(stage) {

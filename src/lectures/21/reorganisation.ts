@@ -5,7 +5,7 @@ import { blocks, Person, peopleWith } from './people.ts';
 export const reorganisation: Question = {
   id: 'reorganisation',
   question:
-    'Y pays for a text on the billboard, but the block with it is in a fork that loses. Y’s wallet wants six confirmations. Does it report a success that does not last?',
+    'Y calls an Ethereum contract, but the block with that call is in a fork that loses. Y’s wallet wants six confirmations. Does it report a success that does not last?',
   system: peopleWith({ peers: 3, confirmations: 6 }),
   topology: threeRegions,
   async play(stage) {

@@ -6,7 +6,7 @@ import { Blackboard } from './blackboard.ts';
 export const highestNumber: Question = {
   id: 'highest-number',
   question:
-    'S1 has accepted A with number 1. S2 and S3 have accepted B with number 2. P3 hears of both from S1 and S3. What if it took the older one?',
+    'In Paxos, S1 has accepted A with number 1, and S2 and S3 have accepted B with number 2. Proposer P3 hears of both from S1 and S3. What if it proposed the older value, A?',
   whatIf: true,
   system: singleDecree,
   topology: rack,

@@ -6,7 +6,7 @@ import { FILE, nameParties, recordsAt, replicasOf } from './replicas.ts';
 export const newReplica: Question = {
   id: 'new-replica',
   question:
-    'A server is lost for good, and the coordinator has its chunk copied to another one, while clients go on appending. Does the new replica miss a record?',
+    'A chunkserver is lost for good. The coordinator copies its chunk to another server while clients go on appending. Does the new replica miss a record?',
   system: gfs,
   topology: datacenter,
   async play(stage) {

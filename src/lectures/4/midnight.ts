@@ -8,7 +8,7 @@ const inWords = (submission: Submission | undefined) => (submission?.isLate ? 'l
 export const midnight: Question = {
   id: 'midnight',
   question:
-    'Homework arrives just before the timer goes off at midnight, and the primary says “in time”. The backup gets the log entry a little later. Then the primary crashes. What does the course staff see?',
+    'Under VMware FT, homework arrives just before the deadline’s timer goes off, and the primary says “in time”. The backup gets the log entry a little later. Then the primary crashes. What does the course staff see?',
   system: submissionServer,
   topology: rack,
   async play(stage) {

@@ -7,7 +7,7 @@ import { FIGURE_7 } from './figures.ts';
 export const figure7: Question = {
   id: 'figure-7',
   question:
-    'Figure 7: the leader L is dead, and a candidate needs four of seven votes. Which servers could be elected?',
+    'Figure 7 of the Raft paper: the leader L is dead, and a candidate needs four of seven votes. Which servers could be elected?',
   figure: figureOf(FIGURE_7),
   system: raftWith({ servers: FIGURE_7, term: 8 }),
   topology: oneMillisecond,

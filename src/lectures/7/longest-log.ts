@@ -8,7 +8,7 @@ const LOGS = { S1: [5, 6, 7], S2: [5, 8], S3: [5, 8] };
 export const longestLog: Question = {
   id: 'longest-log',
   question:
-    'Why not elect the server with the longest log? The entry of term 8 is on a majority, and may be committed. S1 starts an election.',
+    'Why not elect the server with the longest log? The entry of term 8 is on a majority, and may be committed. S1, whose log is longer but lacks that entry, starts an election.',
   figure: figureOf(LOGS),
   whatIf: true,
   system: raftWith({ servers: LOGS }),

@@ -7,7 +7,7 @@ import { FIGURE_7 } from './figures.ts';
 export const noVeto: Question = {
   id: 'no-veto',
   question:
-    'Figure 7: L is dead, and server a starts an election. The log of d has a higher last term, and its rejection arrives first. Can d keep a from winning?',
+    'Figure 7 of the Raft paper: the leader is dead, and server (a) starts an election. The log of (d) has a higher last term, and its rejection arrives first. Can (d) keep (a) from winning?',
   figure: figureOf(FIGURE_7),
   system: raftWith({ servers: FIGURE_7, term: 8 }),
   topology: oneMillisecond,

@@ -7,7 +7,7 @@ import { History } from './history.ts';
 export const staleValue: Question = {
   id: 'stale-value',
   question:
-    'The reader knows nothing of the second write, which has ended before the read begins. Is this history linearizable?',
+    'A write of 1 ends, and then a write of 2. A read that begins after both returns 1. Is this history linearizable?',
   figure: ['|-Wx1-|', '        |-Wx2-|', '                |-Rx1-|'],
   whatIf: true,
   system: raftWith({ clients: 3 }),
