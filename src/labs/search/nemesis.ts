@@ -8,6 +8,7 @@ import type { ServerGroup } from '../servers/server-group.ts';
 import { Draws } from './draws.ts';
 import { type FailOverOptions, failOver } from './fail-over.ts';
 import { RiggedElections } from './rigged-elections.ts';
+import { StaleRequests } from './stale-requests.ts';
 import type { Aim, Strike } from './strike.ts';
 import {
   CRASH_POINT_MS,
@@ -39,6 +40,8 @@ export interface NemesisOptions {
   riggedShare?: number;
   /** The share of the other rounds in which leaders are spared, so that they commit much while followers lag. */
   sparingShare?: number;
+  /** The share of the rounds in which servers get earlier requests once more. Absent: none. */
+  staleShare?: number;
   /** The lab's own faults, which are drawn and aimed like the others. */
   ownFaults?: Readonly<Record<string, Strike>>;
 }
@@ -58,6 +61,8 @@ export interface Round {
 const FAULTS_MAX = 60;
 /** A restart takes as much CPU time as so many events. */
 const BOOT_EVENTS = 30;
+/** Beyond so many events for each RPC, and a few more, only a share of the events counts. */
+const POLLING = { eventsPerRpc: 6, free: 300, share: 0.1 };
 const ACTIVE_MAX = 3;
 /** The longest wait for a trigger. Most groups elect a leader within it. */
 const TRIGGER_MS = 900;
@@ -79,6 +84,8 @@ export class Nemesis {
   #active: (() => void)[] = [];
   #sparesLeaders = false;
   #isDisturbing = false;
+  readonly #stale: StaleRequests | undefined;
+  #sendsStale = false;
 
   constructor(cluster: Cluster, options: NemesisOptions) {
     this.#cluster = cluster;
@@ -86,6 +93,7 @@ export class Nemesis {
     this.#draws = new Draws(cluster.world, 'nemesis');
     this.#random = this.#draws.random;
     this.triggers = new Triggers(cluster.world);
+    this.#stale = options.staleShare === undefined ? undefined : new StaleRequests(cluster, this.triggers);
     cluster.faults.mayOmit = (isRepair) => this.#isDisturbing && !isRepair;
     // Correct code raises the unsure ones again and again, so they take their turn like other triggers.
     ruleWatchOf(cluster.world)?.listeners.push(({ node, isSure }) =>
@@ -93,10 +101,14 @@ export class Nemesis {
     );
   }
 
-  /** The cost of the run so far, in events. */
+  /** The cost of the run so far, in events. The timers of a program that polls count little, or they would leave no faults. */
   get spent(): number {
-    const { event, nodes } = this.#cluster.world;
-    return nodes.reduce((sum, { incarnation }) => sum + BOOT_EVENTS * Math.max(0, incarnation - 1), event);
+    const { event, nodes, network } = this.#cluster.world;
+    const counted = Math.min(
+      event,
+      POLLING.eventsPerRpc * network.counters.rpcs + POLLING.share * event + POLLING.free,
+    );
+    return nodes.reduce((sum, { incarnation }) => sum + BOOT_EVENTS * Math.max(0, incarnation - 1), counted);
   }
 
   /** Draws a mix of faults, and injects them. Those that last at the end go on until {@link heal}. */
@@ -106,6 +118,7 @@ export class Nemesis {
     const { disturbsNetwork = true, riggedShare = 0.2, sparingShare = 0.2 } = this.#options;
     const isRigged = disturbsNetwork && this.#groups.length > 0 && this.#random.chance(riggedShare);
     this.#sparesLeaders = !isRigged && this.#groups.length > 0 && this.#random.chance(sparingShare);
+    this.#sendsStale = this.#stale !== undefined && this.#random.chance(this.#options.staleShare ?? 0);
     this.#isDisturbing = true;
     if (disturbsNetwork) this.#drawNetwork(isRigged);
     await (isRigged ? this.#rigElections(round, isOver) : this.#strike(round, isOver));
@@ -217,6 +230,7 @@ export class Nemesis {
       if (random.chance(0.2)) await this.#cluster.elapse(random.between(0, 6));
       this.#endSome(endShare);
       if (random.chance(releaseShare)) this.#release(trigger);
+      if (this.#sendsStale && random.chance(0.5)) this.#stale?.deliverSome(this.#aim(trigger).node, random);
       if (strikes.length > 0 && random.chance(0.8)) {
         const end = random.pick(strikes)(this.#aim(trigger));
         if (end !== undefined) this.#active.push(end);
@@ -241,7 +255,9 @@ export class Nemesis {
     this.#active.push(() => rigged.stop());
     const meanwhile = (leader: SimNode | undefined) => {
       if (random.chance(0.7)) work?.(leader && { kind: 'elected', node: leader });
-      if (random.chance(0.3)) this.#release(undefined);
+      // Replies from its earlier terms reach a server when it leads again.
+      if (leader !== undefined && random.chance(0.6)) this.#release({ kind: 'elected', node: leader });
+      if (this.#sendsStale && random.chance(0.3)) this.#stale?.deliverSome(random.pick(group.servers), random);
     };
     for (let term = 0; term < faults && !isOver() && this.#groups.includes(group); term++) {
       group.restart(...group.servers.filter(({ isAlive }) => random.chance(restartShare) || !isAlive));

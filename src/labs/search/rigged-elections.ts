@@ -2,6 +2,7 @@ import type { RandomStream } from '../../base/random.ts';
 import type { Rpc } from '../../harness/network/rpc.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
+import { idsOf } from '../servers/cluster.ts';
 import type { ServerGroup } from '../servers/server-group.ts';
 import type { Triggers } from './triggers.ts';
 
@@ -112,6 +113,17 @@ export class RiggedElections implements Observer {
     this.#open(leader, reached);
     if (random.chance(0.5)) this.#cutOff = { from: leader, at: (rpc) => triggers.hasPayload(rpc), isCandidate: false };
     meanwhile(leader);
+    if (reached.length > 0 && random.chance(0.2)) {
+      const [callers, callees] = [[leader.id], idsOf(reached)];
+      group.faults.inject({
+        kind: 'intercept',
+        action: 'delay',
+        direction: 'reply',
+        callers,
+        callees,
+        count: 2 * reached.length,
+      });
+    }
     await triggers.next(undefined, reached.length === 0 ? REPLY_MS : REPLICATION_MS);
     this.#cutOff = undefined;
   }

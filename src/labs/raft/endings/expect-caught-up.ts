@@ -13,10 +13,13 @@ const POLL_MS = 100;
  * Waits, without a new command, until every connected server has applied what its leader has. A new leader may know of
  * less than an earlier one, until it commits an entry of its own (Raft §5.4.2).
  */
-export async function expectCaughtUp(cluster: RaftCluster): Promise<void> {
+export async function expectCaughtUp(
+  cluster: RaftCluster,
+  { withinMs }: { withinMs: number } = PATIENTLY,
+): Promise<void> {
   const { world, log } = cluster;
   const appliedBy = (server: SimNode) => log.progressOf(server)?.index ?? 0;
-  const deadlineMs = world.nowMs + PATIENTLY.withinMs;
+  const deadlineMs = world.nowMs + withinMs;
   for (;;) {
     await cluster.elapse(POLL_MS);
     const leader = cluster.leader ?? (await cluster.electedLeader(4));
@@ -27,7 +30,7 @@ export async function expectCaughtUp(cluster: RaftCluster): Promise<void> {
     if (world.nowMs < deadlineMs) continue;
     cluster.fail(catchUp, {
       message: `${behind.spec.name} does not catch up with its leader unless a new command arrives`,
-      expected: `${behind.spec.name} applies up to index ${index}, as ${leader.spec.name} has, within ${PATIENTLY.withinMs / 1000} s`,
+      expected: `${behind.spec.name} applies up to index ${index}, as ${leader.spec.name} has, within ${withinMs / 1000} s`,
       actual: `${behind.spec.name} has applied up to index ${appliedBy(behind)}`,
     });
   }

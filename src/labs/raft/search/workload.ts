@@ -30,6 +30,11 @@ export class Workload implements Observer {
     cluster.world.observers.add(this);
   }
 
+  /** The number of commands so far. */
+  get submitted(): number {
+    return this.#commands;
+  }
+
   /** Draws the load of a round. @returns a function that gives some commands to those who believe that they lead. */
   drawLoad(): () => void {
     const { random } = this.#draws;

@@ -3,6 +3,7 @@ import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import { Draws } from '../../search/draws.ts';
+import { deliverAgain, type SentRequest } from '../../search/stale-requests.ts';
 import type { Strike } from '../../search/strike.ts';
 import type { Triggers } from '../../search/triggers.ts';
 import { type Cluster, idsOf } from '../../servers/cluster.ts';
@@ -19,11 +20,6 @@ export interface Parties {
   isPoll?(rpc: Rpc): boolean;
   /** The lab's own faults. Each run that has faults draws from them. */
   ownFaults?: Readonly<Record<string, Strike>>;
-}
-
-interface SentRequest {
-  rpc: Rpc;
-  sentAtMs: number;
 }
 
 /** Some faults outlast several changes. */
@@ -111,7 +107,7 @@ export class MigrationFaults implements Observer {
     if (useful.length === 0) return;
     const { method } = this.#random.pick(useful).rpc;
     const alike = useful.filter(({ rpc }) => rpc.method === method);
-    for (const request of this.#random.shuffled(alike).slice(0, 3 * COPIES_MAX)) this.#deliverAgain(request);
+    for (const request of this.#random.shuffled(alike).slice(0, 3 * COPIES_MAX)) deliverAgain(this.#cluster, request);
   }
 
   /** Ends all faults. The nemesis delivers the delayed messages. */
@@ -227,18 +223,13 @@ export class MigrationFaults implements Observer {
     const isAlike = (rpc: Rpc) => rpc.method === like?.method && rpc.to === like.to;
     const useful = this.#usefulRequests.filter(({ rpc }) => rpc !== like);
     const alike = random.chance(0.6) ? useful.filter(({ rpc }) => isAlike(rpc)) : [];
-    for (const request of this.#draws.some(alike.length > 0 ? alike : useful, COPIES_MAX)) this.#deliverAgain(request);
+    for (const request of this.#draws.some(alike.length > 0 ? alike : useful, COPIES_MAX))
+      deliverAgain(this.#cluster, request);
   }
 
   /** A server that does not lead would only refuse a copy. */
   get #usefulRequests(): SentRequest[] {
     return [...this.#requests.values()].filter(({ rpc }) => this.#groupOf(rpc.to)?.watch.leads(rpc.to));
-  }
-
-  #deliverAgain({ rpc, sentAtMs }: SentRequest): void {
-    const { from, to, fromIncarnation, senderRpcId, method, args } = rpc;
-    const original = { from: from.id, to: to.id, fromIncarnation, senderRpcId, method, args, sentAtMs };
-    this.#cluster.faults.inject({ kind: 'duplicate', ...original });
   }
 
   /** Lets a follower of each group miss a change, or come back after it has missed some. */
