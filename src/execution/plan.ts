@@ -73,8 +73,8 @@ export function planCells({ course, parts, pattern, suite, seed, seeds }: PlanRe
 function ofSuite(tests: readonly LabTest[], suite: Suite | undefined): LabTest[] {
   const wanted = tests.filter((test) => isInSuite(test, suite));
   if (wanted.length > 0 || tests.length === 0) return wanted;
-  const named = tests.length === 1 ? `${tests[0]?.id} is not` : 'none of these tests is';
-  throw new LabsError('unknown-test', `${named} in the suite '${suite}'`, { hint: 'add --suite all' });
+  const named = tests.length === 1 ? tests[0]?.id : 'any of the selected tests';
+  throw new LabsError('unknown-test', `the suite '${suite}' does not include ${named}`, { hint: 'add --suite all' });
 }
 
 /**

@@ -145,7 +145,7 @@ describe('labs check', () => {
 describe('bad histories get a clear error and exit 2', () => {
   it('an unknown model, reporter, format or amount', async () => {
     expect(await refusal(STALE, '--model', 'serialisability')).toMatch(
-      /^error: there is no consistency level or object 'serialisability'\nhint: {2}did you mean 'serializability'\? known: linearizability, /,
+      /^error: there is no consistency level or shared object 'serialisability'\nhint: {2}did you mean 'serializability'\? known: linearizability, /,
     );
     expect(await refusal(STALE, '--reporter', 'xml')).toContain("there is no reporter 'xml'");
     expect(await refusal(STALE, '--format', 'yaml')).toContain("there is no format 'yaml'");

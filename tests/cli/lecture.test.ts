@@ -84,7 +84,7 @@ test('wrong names are told, and questions can be listed without their answers', 
     [
       "error: there is no lecture 99",
       "error: lecture 4 has no question 'midnite'",
-      "error: --html draws a single question, but 14 are named",
+      "error: --html shows only one lecture question, but 14 are selected",
     ]
   `);
   expect(wrong[1]?.stderr).toContain("did you mean 'midnight'?");

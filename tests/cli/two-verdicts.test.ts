@@ -92,7 +92,10 @@ describe('the course’s verdict', () => {
 
   it('refuses a test that is not in the suite', async () => {
     const { exitCode, stderr } = await labs(['test', '2B/swarm', '--suite', 'course']);
-    expect([exitCode, stderr]).toEqual([2, "error: 2B/swarm is not in the suite 'course'\nhint:  add --suite all\n"]);
+    expect([exitCode, stderr]).toEqual([
+      2,
+      "error: the suite 'course' does not include 2B/swarm\nhint:  add --suite all\n",
+    ]);
   });
 });
 

@@ -35,7 +35,7 @@ describe.skipIf(!hasGo())('labs test points to labs go test', () => {
       `"note: raft1 has 1 test that labs test lacks: TestPreVote3A. Run it with \`labs go test ./raft1 -run '^TestPreVote3A$'\`"`,
     );
     expect(await stderrOf(src, 'TestLease3B')).toMatchInlineSnapshot(`
-      "error: raft1 has TestLease3B, which labs test lacks
+      "error: \`labs test\` cannot run TestLease3B from the Go tests in raft1
       hint:  run the handout’s own test: \`labs go test ./raft1 -run '^TestLease3B$'\`"
     `);
     expect(await stderrOf(src, '-run', 'Lease')).toBe(await stderrOf(src, 'TestLease3B'));

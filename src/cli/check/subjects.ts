@@ -30,7 +30,7 @@ export function findSubject(name: string): Subject {
   const wanted = ALIASES.get(name.toLowerCase()) ?? name.toLowerCase();
   const subject = SUBJECTS.find(({ id }) => id === wanted);
   if (subject !== undefined) return subject;
-  throw new LabsError('unknown-model', `there is no consistency level or object '${name}'`, {
+  throw new LabsError('unknown-model', `there is no consistency level or shared object '${name}'`, {
     hint: suggest(
       name,
       SUBJECTS.map(({ id }) => id),

@@ -30,8 +30,8 @@ import { hanging } from './format-code.ts';
 export async function runCoverage(part: string, options: ExplainOptions): Promise<number> {
   const { html, lcov, coverprofile, suite } = options;
   if (hasQuestion(options)) {
-    throw new LabsError('bad-option', '--coverage is about a part, but --at, --var and --line are about one run', {
-      hint: 'use one of these options at a time',
+    throw new LabsError('bad-option', '--coverage cannot be combined with --at, --var or --line', {
+      hint: '--coverage measures all tests of a lab part; the other options inspect a single test run',
     });
   }
   for (const path of [html, lcov, coverprofile]) if (path !== undefined) checkOutput(path);

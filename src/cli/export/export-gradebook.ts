@@ -104,8 +104,8 @@ export function exportCanvas(run: string, options: CanvasOptions): number {
 }
 
 function forOneAssignment(what: string, term: string): LabsError {
-  return new LabsError('bad-option', `${what} is for one assignment, but ${term} is a whole term`, {
-    hint: `name the run of that assignment: ${join(term, 'ID')}`,
+  return new LabsError('bad-option', `${what} is for one assignment, but ${term} holds the grades of a whole term`, {
+    hint: `name the folder of one assignment instead: ${join(term, 'ID')}`,
   });
 }
 

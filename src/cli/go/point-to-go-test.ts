@@ -80,9 +80,13 @@ export function pointToGoTest(error: unknown, workspace: Workspace, words: reado
   for (const { folder, names } of handOut === undefined ? [] : unknownTests(handOut, config.course)) {
     const meant = names.filter((name) => plain.some((word) => name.toLowerCase().includes(word)));
     if (meant.length === 0) continue;
-    return new LabsError(error.code, `${nameOf(folder)} has ${listed(meant)}, which labs test lacks`, {
-      hint: `run the handout’s own test: \`${lineFor(folder, meant)}\``,
-    });
+    return new LabsError(
+      error.code,
+      `\`labs test\` cannot run ${listed(meant)} from the Go tests in ${nameOf(folder)}`,
+      {
+        hint: `run the handout’s own test: \`${lineFor(folder, meant)}\``,
+      },
+    );
   }
   const named = packages.find((folder) => words.some((word) => basename(word) === basename(folder)));
   return named === undefined ? error : unknownLayout(error.code, error.message, [named]);

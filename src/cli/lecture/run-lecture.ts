@@ -120,7 +120,7 @@ function namesIn(lectures: readonly Lecture[]): string[] {
 function checkPages(lectures: readonly Lecture[], { html, slides }: LectureOptions): void {
   const names = namesIn(lectures);
   if (html !== undefined && names.length > 1) {
-    throw new LabsError('bad-option', `--html draws a single question, but ${names.length} are named`, {
+    throw new LabsError('bad-option', `--html shows only one lecture question, but ${names.length} are selected`, {
       hint: `name one, as in \`labs lecture ${names[0]} --html ${html}\`, or use --slides for all of them`,
     });
   }

@@ -69,7 +69,7 @@ async function regrade(
   const out = term?.folder.draftPath(id) ?? options.out;
   const folder = RunFolder.prepare(out ?? old.path, spec, { isFresh: out === undefined });
   if (folder.path === old.path) {
-    throw new LabsError('not-empty', `${out} is the run that is to be graded again`, {
+    throw new LabsError('not-empty', `--out ${out} would overwrite the results that are being regraded`, {
       hint: 'name a new folder with --out, or omit --out',
     });
   }

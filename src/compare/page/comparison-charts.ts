@@ -29,7 +29,7 @@ export function comparisonCharts(results: readonly ComparedSystem[]): TitledChar
       title: 'Throughput',
       note: 'requests per second of virtual time, logarithmic',
       chart: {
-        ...{ id: 'throughput', kind: 'bars', labels, x, y: { title: 'per second', scale: 'logarithmic' } },
+        ...{ id: 'throughput', kind: 'bars', labels, x, y: { title: 'requests per second', scale: 'logarithmic' } },
         series: [bars('requests per second', 2, ({ throughputPerS }) => throughputPerS)],
       },
     },
@@ -37,7 +37,7 @@ export function comparisonCharts(results: readonly ComparedSystem[]): TitledChar
       title: 'Messages and disk writes',
       note: 'per request, including background traffic',
       chart: {
-        ...{ id: 'messages', kind: 'bars', labels, x, y: { title: 'per request', scale: 'linear' } },
+        ...{ id: 'messages', kind: 'bars', labels, x, y: { title: 'count per request', scale: 'linear' } },
         series: [
           bars('messages', 0, ({ messagesPerOp }) => messagesPerOp),
           bars('disk writes', 6, ({ diskWritesPerOp }) => diskWritesPerOp),
@@ -66,7 +66,7 @@ function answersChart(results: readonly ComparedSystem[]): TitledChart | undefin
   const [from, to] = first.faultS;
   const chart: Chart = {
     ...{ id: 'answers', kind: 'lines' },
-    x: { title: 's (Bitcoin: hours)', scale: 'linear' },
+    x: { title: 'time in seconds (Bitcoin: in hours)', scale: 'linear' },
     y: { title: 'replies, % of offered load', scale: 'linear' },
     band: { from, to, name: 'fault' },
     series: known.map(({ id, colour, stretchS, shares }) => ({
@@ -76,5 +76,5 @@ function answersChart(results: readonly ComparedSystem[]): TitledChart | undefin
     })),
   };
   const note = 'open loop: requests keep arriving; above 100 %, a system is catching up';
-  return { title: 'Answers over time', note, chart };
+  return { title: 'Requests answered over time', note, chart };
 }

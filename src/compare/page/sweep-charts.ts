@@ -49,7 +49,7 @@ function loadCharts(systems: readonly SweptSystem[]): TitledChart[] {
  */
 function nodesCharts(systems: readonly SweptSystem[]): TitledChart[] {
   const named = systems.map((system) => ({ ...system, name: `${system.id}, ${system.unit}` }));
-  const x = { title: 'servers, machines or groups', scale: 'linear' } as const;
+  const x = { title: 'cluster size (servers, machines or groups)', scale: 'linear' } as const;
   const latency = (kind: Kind, title: string): TitledChart => ({
     title,
     note: 'closed loop, the same clients for all sizes; logarithmic',

@@ -25,7 +25,7 @@ describe('a run keeps its policy', () => {
   test('until another deadline is asked for, which --recount alone does not do', async () => {
     const term = await firstLab();
     term.configure(due('2026-09-02'));
-    expect(() => term.regrade('run', { recount: true })).toThrow(/has the deadline 2026-09-01.* has 2026-09-02/);
+    expect(() => term.regrade('run', { recount: true })).toThrow(/with the deadline 2026-09-01.* has 2026-09-02/);
     term.regrade('run', { recount: true, latePolicy: 'config' });
     expect(changesText(term.changes)).toMatchInlineSnapshot(`
       "1 grade has changed:
