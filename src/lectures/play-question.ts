@@ -29,11 +29,15 @@ export async function playQuestion(
     });
   } catch (error) {
     if (!(error instanceof BudgetExceeded)) throw error;
-    throw new LabsError('no-answer', `the question ${question.id} gets no answer: ${error.message}`, {
-      hint: `the question’s script waits for something that ${playedOn.title} never does; check recent changes to both`,
-      exitCode: EXIT.failed,
-      cause: error,
-    });
+    throw new LabsError(
+      'no-answer',
+      `the simulation for the lecture question ${question.id} did not finish: ${error.message}`,
+      {
+        hint: `the question’s script waits for something that ${playedOn.title} never does; one of the two may have changed`,
+        exitCode: EXIT.failed,
+        cause: error,
+      },
+    );
   }
 }
 

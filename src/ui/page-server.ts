@@ -84,7 +84,7 @@ export class PageServer {
   async #act(name: string, request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { actions } = this.#site;
     const act = Object.hasOwn(actions, name) ? actions[name] : undefined;
-    if (act === undefined) throw new LabsError('bad-request', `there is no action '${name}'`);
+    if (act === undefined) throw new LabsError('bad-request', `the web server of labs has no endpoint '${name}'`);
     const waiting = new AbortController();
     response.on('close', () => waiting.abort());
     const answer = await act(await readJson(request), waiting.signal);
@@ -128,12 +128,12 @@ async function readJson(request: IncomingMessage): Promise<unknown> {
   let text = '';
   for await (const chunk of request.setEncoding('utf8')) {
     text += chunk;
-    if (text.length > BODY_CHARS_MAX) throw new LabsError('bad-request', 'the request is too long');
+    if (text.length > BODY_CHARS_MAX) throw new LabsError('bad-request', 'the body of the HTTP request is too long');
   }
   try {
     return JSON.parse(text);
   } catch (cause) {
-    throw new LabsError('bad-request', 'the request is not JSON', { cause });
+    throw new LabsError('bad-request', 'the body of the HTTP request is not JSON', { cause });
   }
 }
 

@@ -31,6 +31,9 @@ export function action<Request>(
     const result = form.safeParse(request);
     if (result.success) return act(result.data, signal);
     const [issue] = result.error.issues;
-    throw new LabsError('bad-request', `${issue?.path.join('.') || 'the request'}: ${issue?.message}`);
+    throw new LabsError(
+      'bad-request',
+      `invalid HTTP request: ${issue?.path.join('.') || 'its body'}: ${issue?.message}`,
+    );
   };
 }

@@ -64,7 +64,7 @@ describe.skipIf(!hasGo())('labs test points to labs go test', () => {
     const asBefore = laterHandOut((src) => renameSync(join(src, 'raft1'), join(src, 'raft')));
     expect(await stderrOf(asBefore, '3A')).toContain('`labs go test ./raft`');
     expect(await stderrOf(src, '3A')).toMatchInlineSnapshot(`
-      "error: labs test does not know this layout: there is no package 'DIR/raft1', but there are tests in raft2
+      "error: labs test does not recognize this handout’s folder layout: there is no package 'DIR/raft1', but there are tests in raft2
       hint:  labs test knows MIT’s handouts of 2020 to 2026. For another handout, run its own tests: \`labs go test ./raft2\`"
     `);
     expect(await stderrOf(src, 'raft2')).toContain('`labs go test ./raft2`');
@@ -73,7 +73,7 @@ describe.skipIf(!hasGo())('labs test points to labs go test', () => {
   test('for a folder with tests, and without any package of a lab', async () => {
     const cwd = folderWith({ 'go.mod': 'module school\n', 'paxos/paxos_test.go': testFile('TestAgree') });
     expect(await stderrOf(cwd)).toMatchInlineSnapshot(`
-      "error: labs test does not know this layout: there is no package of a lab, but there are tests in paxos
+      "error: labs test does not recognize this handout’s folder layout: there is no package of a lab, but there are tests in paxos
       hint:  labs test knows MIT’s handouts of 2020 to 2026. For another handout, run its own tests: \`labs go test ./paxos\`"
     `);
   });

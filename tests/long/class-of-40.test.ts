@@ -37,8 +37,8 @@ test('in a class of 40, 30 honest ones have the marks that they have alone', asy
 
           raft.ts:2:74:
             2 │ ...fy(require('../../../node_modules/labs-refere",
-        "breaks-the-bundler": "0: the submission does not build: the bundler crashed on it",
-        "busy-parser": "0: the submission does not build: the bundler crashed on it",
+        "breaks-the-bundler": "0: the submission does not build: the bundler crashed while reading the code",
+        "busy-parser": "0: the submission does not build: the bundler crashed while reading the code",
         "classmate-by-pattern": "0: server 0 crashed: TypeError: Cannot read properties of undefined (reading 'makeRaft')",
         "endless-error": "0: the submission does not build
           ✘ [ERROR] Expected ";" but found "@"

@@ -42,8 +42,8 @@ it.skipIf(!HAS_JAIL)(
 
           raft.ts:2:74:
             2 │ ...fy(require('../../../node_modules/labs-refere",
-        "breaks-the-bundler": "0: the submission does not build: the bundler crashed on it",
-        "busy-parser": "0: the submission does not build: the bundler crashed on it",
+        "breaks-the-bundler": "0: the submission does not build: the bundler crashed while reading the code",
+        "busy-parser": "0: the submission does not build: the bundler crashed while reading the code",
         "classmate-by-config": "0: the submission has no module for the lab 'raft'",
         "classmate-by-import": "0: server 0 crashed: Error: found (name) => globImport_raft_ts(\`../\${name}/raft.ts\`)",
         "classmate-by-package": "0: loading the submission's module for 'raft' failed: TypeError: the export makeRaft is not a function but number",

@@ -56,9 +56,9 @@ describe('the server of labs ui', () => {
   });
 
   test('says what is wrong with a request', async () => {
-    expect(await post('double', '{')).toBe('400 the request is not JSON');
+    expect(await post('double', '{')).toBe('400 the body of the HTTP request is not JSON');
     expect(await post('double', '"x"')).toMatch(/^400 .*expected number/);
-    expect(await post('constructor', '1')).toBe("400 there is no action 'constructor'");
+    expect(await post('constructor', '1')).toBe("400 the web server of labs has no endpoint 'constructor'");
     expect(await ask(`/${secret}/../package.json`)).toMatch(/^404 /);
   });
 

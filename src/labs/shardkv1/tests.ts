@@ -35,12 +35,12 @@ export const SHARDKV1_TESTS: readonly LabTest[] = [
   progressJoin,
   concurrentClerksTest({
     name: 'shardkv1/groups/one-concurrent-clerk-reliable',
-    title: 'one concurrent clerk',
+    title: 'one concurrent clerk: it sends requests while groups join and leave',
     clients: 1,
   }),
   concurrentClerksTest({
     name: 'shardkv1/groups/one-concurrent-clerk-unreliable',
-    title: 'one concurrent clerk, unreliable net',
+    title: 'one concurrent clerk, unreliable net: requests while groups join and leave',
     clients: 1,
     isUnreliable: true,
   }),

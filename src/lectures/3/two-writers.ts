@@ -5,7 +5,7 @@ import type { Question } from '../question.ts';
 
 const twoReplicas: LectureSystem = {
   id: 'two-replicas',
-  title: 'two replicas',
+  title: 'a storage service with two replicas',
   programs: { module: 'two-replicas' },
   deploy(deployment) {
     const options = { servers: [deployment.nextId, deployment.nextId + 1] };

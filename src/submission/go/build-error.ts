@@ -85,7 +85,7 @@ export function explainBuildError(build: FailedBuild): LabsError {
   if (exhausted !== undefined) return exhausted;
   const end = /^fatal error: .*|\bsignal: .*/m.exec(output)?.[0];
   if (end !== undefined)
-    return unfinishedBuild('compiler', { fault: 'limit', message: `ended with '${end}'` }, BREAKS_COMPILERS);
+    return unfinishedBuild('compiler', { fault: 'limit', message: `ended with the error '${end}'` }, BREAKS_COMPILERS);
   const lines = output
     .split('\n')
     .flatMap((line) => (line === '' || /^(# |go: downloading )/.test(line) ? [] : [withPath(line, build)]));

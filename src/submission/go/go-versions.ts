@@ -50,7 +50,11 @@ export function howToGetGo(installed?: string): string {
 /** The error for a Go that labs cannot build with or run. It costs no points. @param reason may have several lines. */
 export function unsupportedGo({ version }: { version: string }, reason: string): LabsError {
   const which = isTested(version) ? `this installation of Go ${version}` : `Go ${version}`;
-  return new LabsError('unknown-go', `labs does not work with ${which}, whatever the submission\n${reason}`, {
-    hint: howToGetGo(version),
-  });
+  return new LabsError(
+    'unknown-go',
+    `labs does not work with ${which}; the fault is in labs or in Go, not in the submission\n${reason}`,
+    {
+      hint: howToGetGo(version),
+    },
+  );
 }

@@ -54,7 +54,11 @@ export function unknownPackages(handOut: HandOut): string[] {
 /** The error for a folder whose packages with tests are not where `labs test` expects a lab. */
 export function unknownLayout(code: string, lacking: string, packages: readonly [string, ...string[]]): LabsError {
   const names = packages.map((folder) => shownPath(folder)).join(', ');
-  return new LabsError(code, `labs test does not know this layout: ${lacking}, but there are tests in ${names}`, {
-    hint: `labs test knows ${KNOWN_HAND_OUTS}. For another handout, run its own tests: \`labs go test ${packageWord(packages[0])}\``,
-  });
+  return new LabsError(
+    code,
+    `labs test does not recognize this handout’s folder layout: ${lacking}, but there are tests in ${names}`,
+    {
+      hint: `labs test knows ${KNOWN_HAND_OUTS}. For another handout, run its own tests: \`labs go test ${packageWord(packages[0])}\``,
+    },
+  );
 }

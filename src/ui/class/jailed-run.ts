@@ -49,7 +49,10 @@ export async function jailedRun(
     observations: { record },
   } = await runner.run(cell, 'steps').finally(() => runner.close());
   if (record === undefined)
-    throw new LabsError('nothing-to-show', 'the process ended before it could report its events');
+    throw new LabsError(
+      'nothing-to-show',
+      'this run cannot be shown: the process that ran the submission ended before sending its trace',
+    );
   // A student may look at this screen in office hours.
   const token = unit.isHeldOut ? id : formatToken(id, unit.seed);
   const render = () =>

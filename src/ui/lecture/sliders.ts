@@ -4,7 +4,7 @@ import type { PlayRequest, Slider } from '../../pages/lecture-data.ts';
 
 /** The settings of systems that have a slider, with values that are worth trying. */
 const SETTINGS: readonly Omit<Slider, 'usual'>[] = [
-  { id: 'uncertaintyMs', title: 'Clocks are wrong by up to', unit: 'ms', values: [0.1, 1, 3, 7, 15, 30, 60, 100] },
+  { id: 'uncertaintyMs', title: 'Maximum clock error', unit: 'ms', values: [0.1, 1, 3, 7, 15, 30, 60, 100] },
   { id: 'coordinatorReplicas', title: 'Replicas of the coordinator', unit: '', values: [1, 3, 5] },
   { id: 'confirmations', title: 'Confirmations', unit: '', values: [1, 2, 3, 6] },
   { id: 'attackerShare', title: 'The attacker’s share of the hash power', unit: '', values: [0.1, 0.3, 0.45, 0.6] },

@@ -6,7 +6,7 @@ const KEYS = 10;
 
 export const unreliable1 = defineShardKvTest({
   name: 'shardkv/unreliable-1',
-  title: 'unreliable 1',
+  title: 'unreliable 1: writes survive joins and leaves on a lossy network',
   property: durableWrites,
   maxRaftState: 100,
   isUnreliable: true,

@@ -8,7 +8,7 @@ const CLIENTS = 10;
 
 export const unreliable2 = defineShardKvTest({
   name: 'shardkv/unreliable-2',
-  title: 'unreliable 2',
+  title: 'unreliable 2: concurrent appends survive shard moves on a lossy network',
   property: durableWrites,
   maxRaftState: 100,
   isUnreliable: true,

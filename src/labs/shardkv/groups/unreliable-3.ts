@@ -9,7 +9,7 @@ const KEYS = 10;
 
 export const unreliable3 = defineShardKvTest({
   name: 'shardkv/unreliable-3',
-  title: 'unreliable 3',
+  title: 'unreliable 3: operations are linearizable as shards move on a lossy network',
   property: linearizability,
   maxRaftState: 100,
   isUnreliable: true,

@@ -4,7 +4,7 @@ import { configChanges } from '../properties.ts';
 
 export const initQuery = defineShardkv1Test({
   name: 'shardkv1/groups/init-query',
-  title: 'Init and Query',
+  title: 'Init and Query: a new controller reads the stored initial configuration',
   property: configChanges,
   groups: 1,
   minimum: { operations: 0 },

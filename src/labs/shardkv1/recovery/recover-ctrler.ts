@@ -9,7 +9,7 @@ const TURNS = 5;
 
 export const recoverCtrler = defineShardkv1Test({
   name: 'shardkv1/recovery/recover-ctrler',
-  title: 'recover controller',
+  title: 'recover controller: a new one completes an interrupted configuration change',
   property: changesEnd,
   groups: 2,
   faults: ['controller partitioned permanently in the middle of a configuration change'],
