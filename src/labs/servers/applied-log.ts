@@ -123,7 +123,7 @@ export class AppliedLog implements Observer {
       const isRepeat = index <= Math.max(...before) && this.#chosen[index]?.command === command;
       if (isRepeat && (this.skipsOldCommands || !this.mindsRepeats)) return;
       throw new PropertyViolated(applyOrder, {
-        message: `${node.spec.name} ${whatIsWrong(index, Math.max(...before))}`,
+        message: `${node.spec.name} did not apply the log in order: it ${whatIsWrong(index, Math.max(...before))}`,
         expected: `${node.spec.name} applies index ${before.map((last) => last + 1).join(' or ')} next`,
         actual: `${node.spec.name} applied ${command} at index ${index}${index === 2 && this.#chosen[1] === undefined ? ABOUT_NO_OPS : ''}`,
         evidence: this.#outOfOrder(node, Math.max(...before), `applies index ${index}`),
@@ -203,7 +203,7 @@ const ABOUT_NO_OPS =
   ': the first command has index 1, also when a new leader has appended an entry of its own (a no-op) before it';
 
 function whatIsWrong(index: number, lastApplied: number): string {
-  if (index === 0) return 'applied index 0: the first entry is at index 1';
+  if (index === 0) return 'applied index 0, but the first entry is at index 1';
   if (index <= lastApplied) return `applied index ${index} a second time`;
   return `skipped ${index === lastApplied + 2 ? `index ${index - 1}` : `indices ${lastApplied + 1} to ${index - 1}`}`;
 }

@@ -65,7 +65,7 @@ export function expectLeastMoves(before: Config, after: Config): void {
 export function expectSame(property: Property, config: Config, expected: Config, where: string): void {
   if (configText(config) === configText(expected)) return;
   throw new PropertyViolated(property, {
-    message: `configuration ${expected.num} is different ${where}`,
+    message: `a query did not return the expected configuration ${expected.num} ${where}`,
     expected: configText(expected),
     actual: configText(config),
   });

@@ -88,7 +88,7 @@ const BUGS: readonly PlantedBug[] = [
     },
     at: 'raft/log/slow-service',
     property: 'apply order',
-    message: 'server 1 applied index 1 a second time',
+    message: 'server 1 did not apply the log in order: it applied index 1 a second time',
   },
   {
     bug: 'applies from index 0',
@@ -99,7 +99,7 @@ const BUGS: readonly PlantedBug[] = [
     },
     at: 'raft/log/basic-agree',
     property: 'apply order',
-    message: 'server 2 applied index 0: the first entry is at index 1',
+    message: 'server 2 did not apply the log in order: it applied index 0, but the first entry is at index 1',
   },
   {
     bug: 'commits entries of older terms by counting',

@@ -31,7 +31,7 @@ test('a server without a snapshot applies everything again after a restart', () 
     {
       "actual": "server 0 applied "e" at index 5",
       "expected": "server 0 applies index 1 next",
-      "message": "server 0 skipped indices 1 to 4",
+      "message": "server 0 did not apply the log in order: it skipped indices 1 to 4",
       "property": "apply order",
     }
   `);
@@ -39,7 +39,9 @@ test('a server without a snapshot applies everything again after a restart', () 
 
 test('the same command again is a mistake only for those who mind', () => {
   const { events, log } = group();
-  expect(verdict(() => events.apply(0, 2, 'b'))).toMatchObject({ message: 'server 0 applied index 2 a second time' });
+  expect(verdict(() => events.apply(0, 2, 'b'))).toMatchObject({
+    message: 'server 0 did not apply the log in order: it applied index 2 a second time',
+  });
   log.mindsRepeats = false;
   expect(verdict(() => events.apply(0, 2, 'b'))).toBe('legal');
   expect(verdict(() => events.apply(0, 5, 'e'))).toBe('legal');
@@ -64,7 +66,7 @@ test('a server with a snapshot goes on behind what it covers', () => {
     {
       "actual": "server 0 applied "a" at index 1",
       "expected": "server 0 applies index 4 next",
-      "message": "server 0 applied index 1 a second time",
+      "message": "server 0 did not apply the log in order: it applied index 1 a second time",
       "property": "apply order",
     }
   `);
@@ -87,7 +89,9 @@ test('of a snapshot that nobody saw being made nothing is known, but what follow
   events.persist(2, 'state', 'wrapped by Raft');
   events.restart(2);
   expect(verdict(() => events.apply(2, 3, 'c'))).toBe('legal');
-  expect(verdict(() => events.apply(2, 3, 'c'))).toMatchObject({ message: 'server 2 applied index 3 a second time' });
+  expect(verdict(() => events.apply(2, 3, 'c'))).toMatchObject({
+    message: 'server 2 did not apply the log in order: it applied index 3 a second time',
+  });
 });
 
 test('a snapshot from the leader moves a server forward, never back', () => {

@@ -40,7 +40,9 @@ test('a server that restarts applies everything again', () => {
   events.restart(0);
   expect(log.countApplied(1, events.servers)).toBe(1);
   expect(verdict(() => events.apply(0, 1, 'a'))).toBe('legal');
-  expect(verdict(() => events.apply(0, 3, 'c'))).toMatchObject({ message: 'server 0 skipped index 2' });
+  expect(verdict(() => events.apply(0, 3, 'c'))).toMatchObject({
+    message: 'server 0 did not apply the log in order: it skipped index 2',
+  });
 });
 
 test('an index must not be applied twice, nor skipped, nor be zero', () => {
@@ -48,7 +50,7 @@ test('an index must not be applied twice, nor skipped, nor be zero', () => {
     {
       "actual": "server 0 applied "c" at index 3",
       "expected": "server 0 applies index 4 next",
-      "message": "server 0 applied index 3 a second time",
+      "message": "server 0 did not apply the log in order: it applied index 3 a second time",
       "property": "apply order",
     }
   `);
@@ -56,15 +58,15 @@ test('an index must not be applied twice, nor skipped, nor be zero', () => {
     {
       "actual": "server 0 applied "e" at index 5",
       "expected": "server 0 applies index 4 next",
-      "message": "server 0 skipped index 4",
+      "message": "server 0 did not apply the log in order: it skipped index 4",
       "property": "apply order",
     }
   `);
   expect(verdict(() => groupOfThree().events.apply(0, 9, 'e'))).toMatchObject({
-    message: 'server 0 skipped indices 4 to 8',
+    message: 'server 0 did not apply the log in order: it skipped indices 4 to 8',
   });
   expect(verdict(() => group().events.apply(0, 0, 'a'))).toMatchObject({
-    message: 'server 0 applied index 0: the first entry is at index 1',
+    message: 'server 0 did not apply the log in order: it applied index 0, but the first entry is at index 1',
   });
 });
 
@@ -140,7 +142,9 @@ test('a server that restarts begins behind the snapshot on its disk', () => {
   expect(verdict(() => events.apply(0, 3, 'c'))).toBe('legal');
 
   events.restart(0);
-  expect(verdict(() => events.apply(0, 1, 'a'))).toMatchObject({ message: 'server 0 applied index 1 a second time' });
+  expect(verdict(() => events.apply(0, 1, 'a'))).toMatchObject({
+    message: 'server 0 did not apply the log in order: it applied index 1 a second time',
+  });
 });
 
 test('a disk with a snapshot that the service did not make is found out at the boot', () => {

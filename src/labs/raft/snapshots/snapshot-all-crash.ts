@@ -28,7 +28,7 @@ export const snapshotAllCrash = defineRaftTest({
       const after = await cluster.agree();
       if (after <= before) {
         cluster.fail(leaderCompleteness, {
-          message: `the log became shorter: index ${before} was assigned again`,
+          message: `committed entries were lost in a restart: a new command got index ${after}, which was already used`,
           expected: `an index after ${before} once all servers have restarted`,
           actual: `index ${after}`,
         });

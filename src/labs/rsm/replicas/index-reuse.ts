@@ -9,7 +9,7 @@ const HEARTBEATS_MS = 250;
 
 export const indexReuse = defineRsmTest({
   name: 'rsm/index-reuse',
-  title: 'a pending request does not succeed when an identical one commits at its log index',
+  title: 'a deposed leader never mistakes an identical request in the log for its own',
   property: ownResult,
   isExtra: true,
   faults: [

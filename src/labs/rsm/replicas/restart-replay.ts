@@ -5,7 +5,7 @@ const SUMS = 100;
 
 export const restartReplay = defineRsmTest({
   name: 'rsm/restart-replay',
-  title: 'Test Restart',
+  title: 'Test Restart: restarted servers rebuild their state from the log',
   property: replicasAgree,
   faults: ['all servers crashed and restarted'],
   minimum: { sums: SUMS + 1, faults: { crash: 3, restart: 3 } },

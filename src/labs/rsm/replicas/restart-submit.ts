@@ -6,7 +6,7 @@ const UNDER_WAY_MS = 20;
 
 export const restartSubmit = defineRsmTest({
   name: 'rsm/restart-submit',
-  title: 'Test Restart and submit',
+  title: 'Test Restart and submit: requests succeed after all servers restart',
   property: replicasAgree,
   faults: ['all servers restarted, then restarted again while a hundred requests are in progress'],
   minimum: { sums: REQUESTS + 2, faults: { restart: 6 } },

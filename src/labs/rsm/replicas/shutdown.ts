@@ -8,7 +8,7 @@ const UNDER_WAY_MS = [1, 20] as const;
 
 export const shutdown = defineRsmTest({
   name: 'rsm/shutdown',
-  title: 'Test Shutdown',
+  title: 'Test Shutdown: acknowledged requests survive a crash of all servers',
   property: durableWrites,
   faults: ['all servers crashed while a hundred requests are in progress'],
   minimum: { sums: 2 * ROUNDS, faults: { crash: 3 * ROUNDS } },

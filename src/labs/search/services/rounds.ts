@@ -106,7 +106,7 @@ export async function expectKeptUp(group: ServerGroup, commit: () => Promise<unk
     if (name === undefined) return;
     if (attempt < attempts) continue;
     group.fail(serversKeepUp, {
-      message: `${name} does not catch up`,
+      message: `${name} does not catch up with the committed log entries`,
       expected: `without faults, every server applies a committed entry within ${ms / 1000} s`,
       actual: `${name} has not applied index ${index}; that is the last of ${attempts} entries that some server missed`,
     });

@@ -7,7 +7,7 @@ const SECOND = 504;
 
 export const move = defineShardCtrlerTest({
   name: 'shardctrler/move',
-  title: 'Move (TestBasic)',
+  title: 'Move (TestBasic): a moved shard is assigned to the requested group',
   property: exactPlacement,
   minimum: { configs: 2 + SHARDS / 2 },
   async run({ admin }) {

@@ -28,7 +28,7 @@ export const staleLeader = defineShardCtrlerTest({
     const answer = await within(cluster.world, SILENCE_MS, query);
     if (answer !== undefined) {
       cluster.fail(freshQueries, {
-        message: `${reader.node.spec.name} got an answer from ${leader.spec.name}, which cannot know the latest configuration`,
+        message: `${reader.node.spec.name} got an answer to a query from ${leader.spec.name}, a leader cut off from the majority`,
         expected: `no answer before ${leader.spec.name} is in contact with a majority again`,
         actual: `${configText(answer)}, although configuration ${admin.latest.num} already existed`,
         evidence: reader.wrongAnswer(answer),

@@ -10,7 +10,7 @@ const HANDOVER_MS = 700;
 
 export const awayAgain = defineShardKvTest({
   name: 'shardkv/away-again',
-  title: 'a group keeps a migrating shard when an earlier migration is acknowledged late',
+  title: 'a shard is not deleted by a late acknowledgment of its earlier migration',
   property: shardProgress,
   hint: 'a late acknowledgment of one migration deletes the data of a later one, because its configuration number is not checked',
   isExtra: true,
