@@ -50,12 +50,12 @@ describe.skipIf(!HAS_JAIL)('whatever comes over the pipe is the submission’s f
   it('a process that ends, or does not answer', async () => {
     expect(await verdictsOf(ENDS)).toMatchInlineSnapshot(`
         {
-          "aborts": "crashed: leader election: the servers’ process ended (the process ended with SIGABRT)",
+          "aborts": "crashed: leader election: the process that runs the servers ended unexpectedly (the process ended with SIGABRT)",
           "closes its pipe": "livelock: steps end: a server’s code did not return within 0.3 s of CPU time",
-          "ends in the middle of an answer": "crashed: leader election: the servers’ process ended (the process ended with exit code 0)",
-          "exits": "crashed: leader election: the servers’ process ended (the process ended with exit code 0)",
+          "ends in the middle of an answer": "crashed: leader election: the process that runs the servers ended unexpectedly (the process ended with exit code 0)",
+          "exits": "crashed: leader election: the process that runs the servers ended unexpectedly (the process ended with exit code 0)",
           "fills the heap": "oom: leader election: the servers ran out of memory",
-          "kills itself": "crashed: leader election: the servers’ process ended (the process ended with SIGKILL)",
+          "kills itself": "crashed: leader election: the process that runs the servers ended unexpectedly (the process ended with SIGKILL)",
           "never answers": "livelock: steps end: a server’s code did not return within 0.3 s of CPU time",
         }
       `);
@@ -64,12 +64,12 @@ describe.skipIf(!HAS_JAIL)('whatever comes over the pipe is the submission’s f
   it('what is no answer', async () => {
     expect(await verdictsOf(FRAMES)).toMatchInlineSnapshot(`
         {
-          "announces four gigabytes": "crashed: leader election: the servers’ process ended (it sent 4294967299 bytes at once, more than 268435456)",
-          "answers a question of the future": "crashed: leader election: the servers’ process ended (it sent an unsolicited reply)",
-          "answers twice": "crashed: leader election: the servers’ process ended (it sent more replies than requests)",
-          "sends a report": "crashed: leader election: the servers’ process ended (it sent 1634738815 bytes at once, more than 268435456)",
-          "sends too long an answer": "crashed: leader election: the servers’ process ended (it sent an overlong reply)",
-          "sends too short an answer": "crashed: leader election: the servers’ process ended (it sent a truncated reply)",
+          "announces four gigabytes": "crashed: leader election: the process that runs the servers ended unexpectedly (it sent 4294967299 bytes at once, more than 268435456)",
+          "answers a question of the future": "crashed: leader election: the process that runs the servers ended unexpectedly (it sent an unsolicited reply)",
+          "answers twice": "crashed: leader election: the process that runs the servers ended unexpectedly (it sent more replies than requests)",
+          "sends a report": "crashed: leader election: the process that runs the servers ended unexpectedly (it sent 1634738815 bytes at once, more than 268435456)",
+          "sends too long an answer": "crashed: leader election: the process that runs the servers ended unexpectedly (it sent an overlong reply)",
+          "sends too short an answer": "crashed: leader election: the process that runs the servers ended unexpectedly (it sent a truncated reply)",
           "sends what is no text": "crashed: no uncaught error: server 0 crashed: unknown effect "���\\n"",
         }
       `);

@@ -56,7 +56,7 @@ export function explainDeath(
           kind: 'crash',
           ...common,
           cause: death.cause,
-          message: 'the servers’ process ended',
+          message: 'the process that runs the servers ended unexpectedly',
           actual: death.description,
           hint: 'your code must not exit the process',
           ...where,

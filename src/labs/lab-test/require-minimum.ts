@@ -30,7 +30,8 @@ export function requireMinimum(minimums: readonly Minimum[]): void {
   if (first === undefined) return;
   const { what, least, count, owedTo } = first;
   const details = { expected: `at least ${least} ${what}`, actual: `${count}` };
-  if (owedTo !== undefined) throw new PropertyViolated(owedTo, { message: `there were too few ${what}`, ...details });
+  if (owedTo !== undefined)
+    throw new PropertyViolated(owedTo, { message: `the test counted fewer ${what} than the lab requires`, ...details });
   throw new Inconclusive(enoughHappened, 'the run exercised too little for a verdict', {
     ...details,
     hint: 'no rule was broken, but too little happened in this run for the test to pass or fail: try another seed',

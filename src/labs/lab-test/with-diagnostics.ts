@@ -30,7 +30,7 @@ export function withDiagnostics(
     const effect = failure.kind === 'liveness' ? `\nso ${failure.message}: ${failure.actual}` : '';
     return {
       ...failure,
-      message: `${node.spec.name}: ${message}`,
+      message: `${node.spec.name} is stuck: ${message}`,
       expected: 'no goroutine stays blocked',
       actual: `${actual}${effect}`,
       hint,

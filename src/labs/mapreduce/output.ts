@@ -70,7 +70,7 @@ export class JobOutput {
     this.#expectKeysApart(when);
     const { missing, extra } = this.#difference();
     throw new PropertyViolated(property, {
-      message: `the output was incomplete or wrong ${when}`,
+      message: `${when}, the job’s output files had missing or wrong lines`,
       expected: `the ${this.expected.length} lines that a sequential run writes`,
       actual: [describe(missing, 'missing'), describe(extra, 'wrong')].filter((text) => text !== '').join('; '),
       evidence: this.#witness(keyOf(missing[0] ?? extra[0] ?? '')),

@@ -171,7 +171,7 @@ export class TaskLog implements Observer {
     if (first === undefined || this.excused.has(worker)) return;
     const what = `${kind} of '${name}'`;
     throw new PropertyViolated(runOnce, {
-      message: `the ${what} was run again`,
+      message: `the ${kind} function was called a second time for '${name}'`,
       expected: `one ${what}, which ${first.worker.spec.name} began at ${Math.round(first.beginMs)} ms (${first.state})`,
       actual: `${worker.spec.name} started it again`,
       evidence: [

@@ -76,7 +76,7 @@ describe.skipIf(!hasGo())('a program in Go that cannot go on', () => {
       const change = `${start}\trf.GetState()\n`;
       const options = ['--host', host];
       const { message, stack, hint } = failureOf('2A/initial-election', 'raft/election.go', start, change, ...options);
-      expect(message).toBe('server 0: a lock is taken twice');
+      expect(message).toBe('server 0 is stuck: a lock is taken twice');
       expect(stack.map((line) => line.replace(/goroutine \d+/, 'goroutine').replace(/:\d+\)/, ')'))).toEqual([
         'goroutine took the lock',
         'at raft.(*Raft).ticker (raft/election.go)',
@@ -96,7 +96,7 @@ describe.skipIf(!hasGo())('a program in Go that cannot go on', () => {
       '\trf.mu.Lock()\n\tdefer rf.mu.Unlock()\n',
       '\trf.mu.Lock()\n',
     );
-    expect(message).toMatch(/^server \d: a lock is never released$/);
+    expect(message).toMatch(/^server \d is stuck: a lock is never released$/);
     expect(stack[1]).toMatch(/^at raft\.\(\*Raft\)\.\w+ \(raft\/election\.go:\d+\)$/);
   });
 

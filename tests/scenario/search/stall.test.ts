@@ -107,7 +107,7 @@ test('a request that is never answered shows the line at which it waits', async 
 
 test('a leader whose service the test has stopped is not said to apply nothing', async () => {
   const { failure, text } = await stallOf('R62');
-  expect(failure.message).toMatch(/^server \d accepts no more entries/);
+  expect(failure.message).toMatch(/^server \d stopped accepting entries/);
   expect(text).toMatchInlineSnapshot(`
     "Still waiting at the end:
       server 1 has not brought server 0 up to date since 9,568 ms: AppendEntries to server 0 got {term: 3, success: false, xLen: 23} (13,670 times)

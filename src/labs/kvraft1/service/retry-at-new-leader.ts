@@ -8,7 +8,7 @@ const REPLICATION_MS = 150;
 
 export const retryAtNewLeader = defineKvraft1Test({
   name: 'kvraft1/service/retry-at-new-leader',
-  title: 'a put that the old leader replicated returns ErrMaybe after its retry is rejected',
+  title: 'a put replicated just before its leader crashes returns ErrMaybe on retry',
   property: maybeAfterRetry,
   servers: 3,
   isExtra: true,

@@ -9,7 +9,7 @@ const KEPT_MAX = CLERKS / 10;
 
 export const memPutManyClientsReliable = defineKvsrvTest({
   name: 'kvsrv/mem-put-many-clients-reliable',
-  title: 'memory use many put clients',
+  title: 'memory use many put clients: the server keeps no state per client',
   property: memoryless,
   minimum: { operations: 0 },
   run: ({ cluster }) => expectMemoryless(cluster),

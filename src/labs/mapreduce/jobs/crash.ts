@@ -5,7 +5,7 @@ import { reExecution } from '../properties.ts';
 export const crash = defineMapReduceTest({
   name: 'mapreduce/crash',
   goName: 'CrashWorker',
-  title: 'crash test',
+  title: 'crash test: the job finishes correctly although workers crash',
   property: reExecution,
   application: 'crash',
   faults: ['a third of all map and reduce calls crash their worker, another third take up to 10 s', 'a worker killed'],

@@ -3,7 +3,7 @@ import { exitWhenFinished } from '../properties.ts';
 
 export const earlyExit = defineMapReduceTest({
   name: 'mapreduce/early-exit',
-  title: 'early exit test',
+  title: 'early exit test: no worker or coordinator exits before the job is finished',
   property: exitWhenFinished,
   application: 'early_exit',
   async run({ cluster }) {

@@ -3,7 +3,7 @@ import { sequentialEquivalence } from '../properties.ts';
 
 export const indexer = defineMapReduceTest({
   name: 'mapreduce/indexer',
-  title: 'indexer test',
+  title: 'indexer test: an inverted-index job writes the correct output',
   property: sequentialEquivalence,
   application: 'indexer',
   async run({ cluster }) {

@@ -4,7 +4,7 @@ import { runOnce } from '../properties.ts';
 
 export const jobCount = defineMapReduceTest({
   name: 'mapreduce/job-count',
-  title: 'job count test',
+  title: 'job count test: without failures, each task runs exactly once',
   property: runOnce,
   application: 'jobcount',
   mustRunOnce: true,

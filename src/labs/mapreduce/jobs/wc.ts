@@ -3,7 +3,7 @@ import { sequentialEquivalence } from '../properties.ts';
 
 export const wc = defineMapReduceTest({
   name: 'mapreduce/wc',
-  title: 'wc test',
+  title: 'wc test: a word-count job writes the correct output',
   property: sequentialEquivalence,
   application: 'wc',
   async run({ cluster }) {

@@ -52,7 +52,7 @@ export async function entriesBeforeSnapshot(cluster: RaftCluster, ending: Ending
     const isOver = await watch.until(() => has(follower, due + 1) || isDeposed(), PATIENTLY.withinMs);
     if (!isOver && has(other, due + 1)) {
       cluster.fail(catchUp, {
-        message: `${follower.spec.name} accepts no more entries since its snapshot got ahead of the leader’s`,
+        message: `${follower.spec.name} stopped accepting entries once its snapshot was newer than the leader’s`,
         expected: `${follower.spec.name} applies index ${due + 1}, as ${other.spec.name} has`,
         actual: `it did not within ${PATIENTLY.withinMs / 1000} s`,
         hint: usualCauses(

@@ -40,7 +40,7 @@ export const concurrentStarts = defineRaftTest({
       for (const command of commands) {
         if (!applied.has(JSON.stringify(command))) {
           cluster.fail(agreement, {
-            message: `${JSON.stringify(command)} was lost`,
+            message: `the leader accepted the command ${JSON.stringify(command)}, but it was not applied`,
             expected: `the command is applied at one of the indices ${indices.join(', ')}`,
             actual: `these hold ${[...applied].join(', ')}`,
           });

@@ -7,7 +7,7 @@ const FIRST_REORDERED_ROUND = 200;
 
 export const figure8Unreliable = defineRaftTest({
   name: 'raft/persistence/figure-8-unreliable',
-  title: 'Figure 8 (unreliable)',
+  title: 'Figure 8 (unreliable): committed entries survive repeated leader changes',
   property: leaderCompleteness,
   servers: 5,
   isUnreliable: true,

@@ -4,7 +4,7 @@ import { pauseMs, proposeEverywhere, ROUNDS } from './figure-8-rounds.ts';
 
 export const figure8 = defineRaftTest({
   name: 'raft/persistence/figure-8',
-  title: 'Figure 8',
+  title: 'Figure 8: committed entries survive repeated leader crashes',
   property: leaderCompleteness,
   servers: 5,
   faults: ['every leader crashes within half a second of its first command'],
