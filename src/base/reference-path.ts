@@ -16,7 +16,7 @@ export function findReference(...parts: string[]): string | undefined {
 export function referencePath(...parts: string[]): string {
   const path = findReference(...parts);
   if (path !== undefined) return path;
-  throw new LabsError('no-reference', 'this needs the solutions of the labs, which are not installed here', {
+  throw new LabsError('no-reference', 'this command needs the labs’ reference solutions, which are not installed', {
     hint: 'they are the package labs-reference, for the staff of a course: install it beside labs (docs/internals/reference-solutions.md)',
   });
 }

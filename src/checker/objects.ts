@@ -122,7 +122,7 @@ export const OBJECTS: readonly SharedObject[] = [
   }),
   define({
     id: 'file-system',
-    title: 'a file system’s names, checked separately for each top-level directory',
+    title: 'a file system’s directory tree, each top-level directory checked separately',
     model: fileSystemModel,
     operations: [
       z.strictObject({ op: z.enum(['create', 'mkdir', 'remove', 'list']), path: z.string() }),

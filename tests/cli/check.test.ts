@@ -148,7 +148,7 @@ describe('bad histories get a clear error and exit 2', () => {
       /^error: there is no consistency level or shared object 'serialisability'\nhint: {2}did you mean 'serializability'\? known: linearizability, /,
     );
     expect(await refusal(STALE, '--reporter', 'xml')).toContain("there is no reporter 'xml'");
-    expect(await refusal(STALE, '--format', 'yaml')).toContain("there is no format 'yaml'");
+    expect(await refusal(STALE, '--format', 'yaml')).toContain("there is no history format 'yaml'");
     expect(await refusal(STALE, '--model', 'kv', '--max-steps', 'many')).toContain(
       "--max-steps expects a whole number from 1 to 1000000000000, but got 'many'",
     );

@@ -273,7 +273,7 @@ describe.skipIf(!HAS_JAIL)('a class with names and secrets', () => {
     expect(stdout.split('\n').filter((line) => /98766 Ann|raring/.test(line))).toMatchInlineSnapshot(`
       [
         "  98766 Ann Lee  3 of 3         2A 3/3  course 1/1  extra 1/1  not graded: old.7z (an archive in an unsupported format: use .zip or .tar.gz)",
-        "  raring         incomplete       raring.rar is an archive in an unsupported format: use .zip or .tar.gz",
+        "  raring         incomplete       the submission raring.rar is an archive in an unsupported format: use .zip or .tar.gz",
       ]
     `);
     expect(read(home, 'run', 'report', 'index.html')).toContain('old.7z (an archive in an unsupported format');

@@ -81,7 +81,7 @@ describe('the package, installed as the README says', () => {
 
   it('holds no answers', () => {
     expect(type('labs test 3A --with raft=reference', workspace)).toMatchInlineSnapshot(`
-      "2: error: this needs the solutions of the labs, which are not installed here
+      "2: error: this command needs the labs’ reference solutions, which are not installed
       hint:  they are the package labs-reference, for the staff of a course: install it beside labs (docs/internals/reference-solutions.md)
       "
     `);

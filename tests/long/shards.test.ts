@@ -80,17 +80,17 @@ test('what cannot be merged is explained, and changes nothing', async () => {
   }
   expect(errors).toMatchInlineSnapshot(`
     [
-      "2 error: the folders to merge lack shard 2 of 3
+      "2 error: grading was split into 3 shards, but the folders to merge lack shard 2
     hint:  name the folders of all shards; or merge without some with --allow-missing: tests that nobody ran are then incomplete, never passed",
-      "2 error: DIR/whole/run holds a whole run, not a shard
-    hint:  merge the shards first; whole runs can then be merged with each other",
+      "2 error: DIR/whole/run holds an unsharded class run, which cannot be merged with a shard
+    hint:  merge the shards first; then merge the result with the unsharded class run",
       "2 error: DIR/3/shard-1 and DIR/2/shard-2 are not shards of one run:
       shards: 3 and 2
     hint:  grade every shard with the same submissions, roster, config and options",
       "2 error: DIR/other/shard-1 and DIR/3/shard-2 are not shards of one run:
       host: "process-per-node", now "process"
     hint:  grade every shard with the same submissions, roster, config and options",
-      "2 error: no shard has a verdict for 1 of 9 runs, the first of them 2A/…@1
+      "2 error: no shard has a verdict for 1 of 9 test runs, the first of them 2A/… with seed 1
     hint:  run every shard to completion, all with the same --timings; the same \`labs grade … --shard\` resumes a shard",
       "2 error: submissions is not the folder of a class run: it has no run.json that can be read
     hint:  name a folder that \`labs grade DIR --out RUN\` made",

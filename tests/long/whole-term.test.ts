@@ -169,7 +169,9 @@ describe.skipIf(!HAS_JAIL)('a class of 60 goes through five labs with one config
 
   test('nothing is exported from a term that a command has left half counted', async () => {
     appendFileSync(join(desk.folder, 'fall', 'canvas', 'journal.jsonl'), '{"seq":');
-    expect((await desk.labs('export csv fall/clones')).stderr).toContain('canvas has changed since the term’s grades');
+    expect((await desk.labs('export csv fall/clones')).stderr).toContain(
+      'canvas has changed since the school term’s grades',
+    );
     expect((await desk.labs('term fall')).stdout).toMatch(
       /1015 \(Jo Müllerpa\) +4 +4 +missing +4 \(1 d\) +4 +16 of 20 +1\n/,
     );

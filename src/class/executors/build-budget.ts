@@ -20,8 +20,8 @@ export class BuildBudget {
     if (this.#runaways.filter((each) => each.folder === folder).length >= RUNAWAYS_MAX) {
       throw new LabsError(
         'build-budget',
-        `this lab was not built, because ${RUNAWAYS_MAX} builds of the submission have reached the compiler’s limits`,
-        { hint: 'run `labs grade` again to build and test this lab' },
+        `this lab was skipped: ${RUNAWAYS_MAX} builds of the submission already ran out of time or memory, or crashed`,
+        { hint: 'run `labs grade` again to build and test the skipped labs' },
       );
     }
     try {

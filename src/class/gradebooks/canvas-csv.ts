@@ -95,8 +95,8 @@ function assignmentColumn(header: readonly string[], wanted: string): number {
   if (match !== undefined && another === undefined) return match[0];
   const assignments = header.filter((name) => CANVAS_ASSIGNMENT.test(name));
   if (another !== undefined) {
-    throw new LabsError('ambiguous-assignment', `several assignments of the export are called '${wanted}'`, {
-      hint: `name it by its number or its whole header: ${matches.map(([, name]) => name).join(', ')}`,
+    throw new LabsError('ambiguous-assignment', `several assignments in the Canvas export are called '${wanted}'`, {
+      hint: `name the assignment by its Canvas number or its whole column header: ${matches.map(([, name]) => name).join(', ')}`,
     });
   }
   throw new LabsError('unknown-assignment', `Canvas' export has no assignment '${wanted}'`, {

@@ -88,16 +88,16 @@ function factorOf({ table, points }: Sheet, ours: number, scale: boolean | undef
   if (scale && points && ours > 0) return points / ours;
   throw new LabsError(
     'other-points',
-    `the assignment has ${points ?? 'no'} points in ${table.file}, and ${ours} in the run`,
+    `the assignment has ${points ?? 'no'} points in ${table.file}, but labs graded it out of ${ours}`,
     {
-      hint: `${points ? '--scale converts the scores' : 'give the assignment points, and export the gradebook again'}; --no-scale writes the scores as they are`,
+      hint: `${points ? '--scale converts the scores to the gradebook’s points' : 'give the assignment points, and export the gradebook again'}; --no-scale writes the scores as they are`,
     },
   );
 }
 
 function nobody({ table, people }: Sheet, grades: readonly SubmissionGrade[]): LabsError {
   const [theirs, ours] = [people, grades].map((all) => all.slice(0, 3).map(shownPerson).join(', ') || 'nobody');
-  return new LabsError('no-match', `${table.file} has no student of this run`, {
-    hint: `the file has ${theirs}; the run has ${ours}. Check that the file is for this assignment, or give \`labs grade\` a roster with the ids of both`,
+  return new LabsError('no-match', `${table.file} lists none of the graded students`, {
+    hint: `the file’s first students: ${theirs}; the first graded ones: ${ours}. Check that the file is for this assignment, or give \`labs grade\` a roster with the ids of both`,
   });
 }

@@ -44,7 +44,9 @@ export function selectGrades(
   const ids = grades.map(({ id }) => id);
   const unknown = students?.find((id) => !ids.includes(id));
   if (unknown !== undefined) {
-    throw new LabsError('unknown-student', `the run has no student '${unknown}'`, { hint: suggest(unknown, ids) });
+    throw new LabsError('unknown-student', `the graded class has no student '${unknown}'`, {
+      hint: suggest(unknown, ids),
+    });
   }
   const meets = where === undefined ? () => true : parseCondition(where);
   const selected = grades.filter((grade) => (students?.includes(grade.id) ?? true) && meets(grade));

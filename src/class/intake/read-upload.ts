@@ -68,7 +68,7 @@ async function findCode(
   if (studentsAmong([...tops]) > 1 && !signs.some(([file]) => all.files.has(file))) {
     throw new LabsError(
       'nested-download',
-      'this looks like a download from a learning platform; if it is one, name it on the command line',
+      'the submission looks like a learning platform’s class download; if so, pass it to `labs grade`',
     );
   }
   const ofGlomers = glomersFolderIn(all.files);

@@ -61,7 +61,7 @@ const unusableFile: SourceKind = {
   nameOf: (path) => basename(path).replace(OTHER_ARCHIVE, '').replace(CODE, ''),
   open(path) {
     const name = basename(path);
-    return Promise.reject(new LabsError('unusable-submission', `${name} is ${unusable(name)}`));
+    return Promise.reject(new LabsError('unusable-submission', `the submission ${name} is ${unusable(name)}`));
   },
 };
 

@@ -62,7 +62,7 @@ function refuseOtherFiles(target: string, folder: string): void {
   if (!existsSync(target)) return;
   const other = statSync(target).isDirectory() ? otherFile(target) : 'it is a file';
   if (other === undefined) return;
-  throw new LabsError('not-a-report', `the report cannot replace ${folder}: ${other}`, {
+  throw new LabsError('not-a-report', `the report cannot replace ${folder}, because ${other}`, {
     hint: 'name a new folder with --out DIR, or one that holds only an older report',
   });
 }

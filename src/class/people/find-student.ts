@@ -10,15 +10,15 @@ export function findStudent<P extends Person>(people: readonly P[], text: string
   const match = new Register(people).find({ id: text.trim() });
   if (match.kind === 'found') return match.person;
   if (match.kind === 'unclear') {
-    throw new LabsError('unclear-student', `it is unclear who '${text}' is: ${match.reason}`, {
-      hint: 'use one of these ids',
+    throw new LabsError('unclear-student', `it is unclear which student '${text}' means: ${match.reason}`, {
+      hint: 'name the student by their exact id',
     });
   }
   const alike = people.filter(({ student: { name = '' } }) =>
     wordsOf(name).some((word) => wordsOf(text).includes(word)),
   );
   const ids = people.map(({ id }) => id);
-  throw new LabsError('unknown-student', `the run has no student '${text}'`, {
+  throw new LabsError('unknown-student', `the graded class has no student '${text}'`, {
     hint: alike.length > 0 ? `did you mean ${alike.map(shownPerson).join(' or ')}?` : suggest(text, ids),
   });
 }

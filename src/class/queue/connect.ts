@@ -14,8 +14,8 @@ export async function loadQueuePackages(): Promise<QueuePackages> {
     const [bullmq, { Redis }] = await Promise.all([import('bullmq'), import('ioredis')]);
     return { bullmq, Redis };
   } catch (cause) {
-    throw new LabsError('no-queue', 'the packages of the queue are not installed', {
-      hint: 'install them with `npm install bullmq ioredis`, or split the run with --shard, which needs no queue',
+    throw new LabsError('no-queue', 'the npm packages for grading through a Redis job queue are not installed', {
+      hint: 'install them with `npm install bullmq ioredis`, or split the grading with --shard, which needs no queue',
       cause,
     });
   }

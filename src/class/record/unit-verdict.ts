@@ -66,7 +66,7 @@ function nondeterministic(a: UnitRun, b: UnitRun): UnitRun {
       cause: 'nondeterministic',
       property: 'nondeterministic',
       statement: 'the same code with the same seed runs the same way every time',
-      message: `${RAN_DIFFERENTLY}: ${expected}; ${actual}`,
+      message: `${RAN_DIFFERENTLY}: in one run, ${expected}; in another, ${actual}`,
       expected,
       actual,
       hint: 'do not blame the student before a review: run it again with --check-determinism',

@@ -26,7 +26,7 @@ export function readTimings(path: string): Timings {
   try {
     value = JSON.parse(readFileSync(path, 'utf8'));
   } catch (cause) {
-    throw new LabsError('bad-timings', `cannot read the times in ${path}: ${(cause as Error).message}`, {
+    throw new LabsError('bad-timings', `cannot read the test durations in ${path}: ${(cause as Error).message}`, {
       hint: '--timings expects the timings.json of an earlier run folder',
       cause,
     });

@@ -33,9 +33,13 @@ export class TermFolder {
   static prepare(path: string): TermFolder {
     const other = ['run.json', 'grades.csv', 'report'].find((name) => existsSync(join(path, name)));
     if (other !== undefined && TermFolder.find(path) === undefined) {
-      throw new LabsError('not-empty', `${path} is not the folder of a term: it has ${other}, but no ${TERM_NAME}`, {
-        hint: 'with --assignment, --out names the one folder for all assignments of the term',
-      });
+      throw new LabsError(
+        'not-empty',
+        `${path} is not the grading folder of a school term: it has ${other}, but no ${TERM_NAME}`,
+        {
+          hint: 'with --assignment, --out names the one folder for all assignments of the term',
+        },
+      );
     }
     makeFolder(path, 'name another place with --out');
     return new TermFolder(path);
@@ -64,13 +68,17 @@ export class TermFolder {
       document = termSchema.parse(value);
     } catch (cause) {
       if (cause instanceof LabsError) throw cause;
-      throw new LabsError('bad-grades', `${path} does not hold the grades of a term`, { hint, cause });
+      throw new LabsError('bad-grades', `${path} does not hold the grades of a school term`, { hint, cause });
     }
     const recorded = new Map(document.assignments.map(({ id, journalBytes }) => [id, journalBytes]));
     const ids = [...recorded.keys(), ...this.runs().map((run) => basename(run.path))];
     const changed = ids.find((id) => this.journalBytes(id) !== (recorded.get(id) ?? 0));
     if (changed === undefined) return document;
-    throw new LabsError('stale-term', `${changed} has changed since the term’s grades were computed`, { hint });
+    throw new LabsError(
+      'stale-term',
+      `assignment ${changed} has changed since the school term’s grades were computed`,
+      { hint },
+    );
   }
 
   /** A free place in `history` for a run that is to replace that of an assignment. */

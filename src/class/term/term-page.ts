@@ -48,7 +48,7 @@ ${open.length === 0 ? html`<p>No grades need review.</p>` : html`<div class="scr
 </section>
 </main>`;
   // The script of a class's page sorts the table. It expects data for a map, which this page does not have.
-  return renderPage({ title: `${course} · term`, name: 'class-page', body, data: null });
+  return renderPage({ title: `${course} · grades of all assignments`, name: 'class-page', body, data: null });
 }
 
 function studentRow(row: TermRow, hrefOf: (mark: TermMark, i: number) => string): Markup {

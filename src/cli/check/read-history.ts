@@ -37,7 +37,7 @@ export interface OpenedFile {
 /** Opens a file, and recognizes its format if none is given. */
 export async function openHistory(path: string, format: string | undefined): Promise<OpenedFile> {
   if (format !== undefined && !(format in FORMATS)) {
-    throw new LabsError('unknown-format', `there is no format '${format}'`, {
+    throw new LabsError('unknown-format', `there is no history format '${format}'`, {
       hint: suggest(format, Object.keys(FORMATS)),
     });
   }
@@ -112,9 +112,13 @@ async function* chunksOf(file: string, name: string): AsyncGenerator<string> {
 }
 
 function tooLarge(received: string): LabsError {
-  return new LabsError('history-too-large', `${received}, and labs reads at most ${showNumber(BYTES_MAX)} bytes`, {
-    hint: 'record a shorter test, or check the history of each independent key on its own',
-  });
+  return new LabsError(
+    'history-too-large',
+    `the history is too large: ${received}, and labs reads at most ${showNumber(BYTES_MAX)} bytes`,
+    {
+      hint: 'record a shorter test, or check the history of each independent key on its own',
+    },
+  );
 }
 
 function detect(start: string, name: string): FormatName {

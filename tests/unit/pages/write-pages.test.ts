@@ -45,10 +45,10 @@ describe('writing a report', () => {
       refusal(folderWith({})),
     ]).toMatchInlineSnapshot(`
       [
-        "the report cannot replace DIR: it holds notes.txt, which is not a page of a report",
-        "the report cannot replace DIR: it holds pages that are not a report",
-        "the report cannot replace DIR: it holds deep/er/index.html, which is not a page of a report",
-        "the report cannot replace DIR: it is a file",
+        "the report cannot replace DIR, because it holds notes.txt, which is not a page of a report",
+        "the report cannot replace DIR, because it holds pages that are not a report",
+        "the report cannot replace DIR, because it holds deep/er/index.html, which is not a page of a report",
+        "the report cannot replace DIR, because it is a file",
         "written",
       ]
     `);

@@ -24,7 +24,7 @@ function fill(
 
 it('other points in Canvas are refused, until somebody says what to do', () => {
   const row = 'Ann Lee,1,alee,,';
-  expect(() => fill(row, [ANN], { points: '100.00' })).toThrow('100 points in export.csv, and 3 in the run');
+  expect(() => fill(row, [ANN], { points: '100.00' })).toThrow('100 points in export.csv, but labs graded it out of 3');
   expect(fill(row, [ANN], { points: '"1,000.00"', scale: true }).text).toBe('Ann Lee,1,alee,1000,');
   expect(fill(row, [ANN], { points: '100.00', scale: false }).text).toBe('Ann Lee,1,alee,3,');
 });

@@ -41,6 +41,6 @@ it('students are selected by name, score and status', () => {
   ).toEqual(['cdeg', 'abe', 'cdg', 'ab', 'dg', 'f']);
   expect(selected('score<max', 'a', 'c', 'e')).toBe('ce');
   expect(() => selected('points<3')).toThrow("--where expects a condition such as score<max, but got 'points<3'");
-  expect(() => selected(undefined, 'zoe')).toThrow("the run has no student 'zoe'");
+  expect(() => selected(undefined, 'zoe')).toThrow("the graded class has no student 'zoe'");
   expect(() => selected('score>3')).toThrow('--where and --students select no submission of the class run');
 });

@@ -143,10 +143,10 @@ test('what cannot be opened is somebody’s submission, and everything else is p
     {
       "students": [
         "ann | raft.ts",
-        "bo |  | bo.ts is a single file: put it into a folder, under the name of its lab, as in raft.ts",
-        "cy |  | cy.rar is an archive in an unsupported format: use .zip or .tar.gz",
-        "dan |  | dan.7z is an archive in an unsupported format: use .zip or .tar.gz",
-        "eve |  | eve.tar.xz is an archive in an unsupported format: use .zip or .tar.gz",
+        "bo |  | the submission bo.ts is a single file: put it into a folder, under the name of its lab, as in raft.ts",
+        "cy |  | the submission cy.rar is an archive in an unsupported format: use .zip or .tar.gz",
+        "dan |  | the submission dan.7z is an archive in an unsupported format: use .zip or .tar.gz",
+        "eve |  | the submission eve.tar.xz is an archive in an unsupported format: use .zip or .tar.gz",
         "fay |  | no lab module was found, only work.rar (an archive in an unsupported format: use .zip or .tar.gz)",
       ],
       "warnings": [
@@ -193,7 +193,7 @@ describe('with a roster', () => {
           "10233 | raft.ts | María",
           "98767 | raft.ts | Bo Ek",
           "al1 | raft.ts | ann lee",
-          "cy |  | cy.rar is an archive in an unsupported format: use .zip or .tar.gz",
+          "cy |  | the submission cy.rar is an archive in an unsupported format: use .zip or .tar.gz",
           "zoe |  | nothing was found under this name, but 1 submitted under a name that is not in the roster",
         ],
         "warnings": [
@@ -215,7 +215,7 @@ test('names inside a student’s folder mean nothing outside it', async () => {
   });
   expect(students).toMatchInlineSnapshot(`
     [
-      "abe |  | this looks like a download from a learning platform; if it is one, name it on the command line",
+      "abe |  | the submission looks like a learning platform’s class download; if so, pass it to \`labs grade\`",
       "ann |  | no lab module was found, only bob_10233_999999_raft.ts (a single file: put it into a folder, under the name of its lab, as in raft.ts)",
       "bob | raft.ts",
       "cy | raft.ts | notes_1_2023_lecture.zip (not in lab2, which has the modules)",
