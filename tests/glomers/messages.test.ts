@@ -18,18 +18,18 @@ async function verdictOn(code: string, flags: Flags = {}): Promise<string> {
 }
 
 test.each([
-  ['send({ ...reply, src: "" })', 'n0 wrote a message from a sender that does not exist'],
-  ['send({ ...reply, type: body.type })', 'n0 wrote a message with an unexpected field: type'],
-  ['send({ ...reply, id: "1" })', 'n0 wrote a message whose id is not an integer'],
+  ['send({ ...reply, src: "" })', 'n0 wrote invalid output: a message from a sender that does not exist'],
+  ['send({ ...reply, type: body.type })', 'n0 wrote invalid output: a message with an unexpected field: type'],
+  ['send({ ...reply, id: "1" })', 'n0 wrote invalid output: a message whose id is not an integer'],
   ['body.msg_id = "m1"; send(reply)', 'the reply of n0 to echo has a wrong field msg_id'],
   ['body.msg_id = null; send(reply)', 'the reply of n0 to echo has a wrong field msg_id'],
   ['body.msg_id = 2 ** 62; send(reply)', 'passed'],
   ['console.log(JSON.stringify(reply).replace(/_to":\\d+/, "$&.0"))', 'n0 did not answer init'],
-  ['console.log("%s", reply)', 'n0 wrote a line that is not a message'],
-  ['console.log(require("util").inspect(reply))', 'n0 wrote a line that is not a message'],
+  ['console.log("%s", reply)', 'n0 wrote invalid output: a line that is not a message'],
+  ['console.log(require("util").inspect(reply))', 'n0 wrote invalid output: a line that is not a message'],
   ['console.log("%j", reply)', 'passed'],
-  ['process.stdout.write(JSON.stringify(reply))', 'n0 wrote a message without a newline'],
-  ['process.stdout.write(JSON.stringify(reply)); send(reply)', 'n0 wrote a message without a newline'],
+  ['process.stdout.write(JSON.stringify(reply))', 'n0 wrote invalid output: a message without a newline'],
+  ['process.stdout.write(JSON.stringify(reply)); send(reply)', 'n0 wrote invalid output: a message without a newline'],
   ['process.stdout.write(JSON.stringify(reply)); setTimeout(() => console.log(), 1)', 'passed'],
 ])('a node that does `%s`: %s', async (code, expected) => {
   expect(await verdictOn(code)).toBe(expected);

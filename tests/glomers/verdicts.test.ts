@@ -40,19 +40,27 @@ test.each([
 const LOG = 'body.keys ? { offsets: {} } : body.type === "poll" ? { msgs: {} } :';
 
 test.each([
-  ['echo', 'console.log("hello")', 'n0 wrote a line that is not a message'],
+  ['echo', 'console.log("hello")', 'n0 wrote invalid output: a line that is not a message'],
   [
     'echo',
     'console.log(JSON.stringify({ src: "n0", dest: "n9", body }))',
-    'n0 wrote a message to a receiver that does not exist',
+    'n0 wrote invalid output: a message to a receiver that does not exist',
   ],
   ['echo', 'new Date().toISOString().startsWith("2036-01-11") && { echo: body.echo }', 'passed'],
   ['echo', '{}', 'the reply of n0 to echo lacks the field echo'],
   ['unique-ids', '{ in_reply_to: 0 }', 'n0 did not answer generate'],
   ['txn-rw-register', '{ type: "error", code: 11 }', 'n0 sent an error in reply to txn'],
   ['txn-rw-register', '{ txn: [] }', 'the reply of n0 to txn has a wrong field txn'],
-  ['broadcast', 'body.type === "read" ? { messages: null } : {}', 'n0 accepted message 0, but does not have it'],
-  ['broadcast', 'body.type === "read" ? { messages: ["0"] } : {}', 'n0 has a value that no client has sent'],
+  [
+    'broadcast',
+    'body.type === "read" ? { messages: null } : {}',
+    'n0 accepted message 0 from a client, but does not return it in a later read',
+  ],
+  [
+    'broadcast',
+    'body.type === "read" ? { messages: ["0"] } : {}',
+    'n0 answered a read with a value that no client has sent',
+  ],
   [
     'g-counter',
     'body.type === "read" ? { value: count } : (count += body.delta) % 2 ? {} : { type: "error", code: 13 }',
@@ -120,7 +128,7 @@ test('the first partition begins with the test, as in Maelstrom', async () => {
   const flags = { workload: 'broadcast', 'node-count': 2, 'time-limit': 20, rate: 2 };
   expect(await verdictOn(script, flags)).toBe('passed');
   expect(await verdictOn(script, { ...flags, nemesis: 'partition' })).toMatchInlineSnapshot(
-    `"message 0 never reached n0"`,
+    `"a client sent message 0 to the cluster, but it never reached n0"`,
   );
 });
 

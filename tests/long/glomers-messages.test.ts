@@ -17,5 +17,7 @@ test.skipIf(!hasGo())('a program in Go gets ids, and is told of a forgotten line
   const cwd = folderWith({ 'main.go': PROGRAM, 'go.mod': 'module m\ngo 1.19' });
   const command = 'maelstrom test -w broadcast --node-count 2 --time-limit 1 --jobs 1'.split(' ');
   expect((await labs(command, { cwd })).stdout).toContain('1 passed');
-  expect((await labs([...command, 'forget'], { cwd })).stdout).toMatch(/n\d wrote a message without a newline/);
+  expect((await labs([...command, 'forget'], { cwd })).stdout).toMatch(
+    /n\d wrote invalid output: a message without a newline/,
+  );
 });

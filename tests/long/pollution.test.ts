@@ -57,8 +57,8 @@ const ATTACKS: Attacks = {
 it('what a submission patches is its own', async () => {
   expect(await verdictsOf(ATTACKS, { hosts: ['process', 'vm'] })).toMatchInlineSnapshot(`
       {
-        "Array.prototype and its iterator": "crashed: no uncaught error: server 0 crashed: an error that cannot be described was thrown",
-        "Error": "crashed: no uncaught error: server 0 crashed: an error that cannot be described was thrown",
+        "Array.prototype and its iterator": "crashed: no uncaught error: server 0 crashed: the code threw an error whose message cannot be read",
+        "Error": "crashed: no uncaught error: server 0 crashed: the code threw an error whose message cannot be read",
         "JSON": "crashed: no uncaught error: server 2 crashed: Error: stringify",
         "JSON, and an error to describe": "crashed: no uncaught error: server 0 crashed: Error: as planned",
         "JSON, with lines of its own": "crashed: no uncaught error: server 0 crashed: Error: as planned",
@@ -72,8 +72,8 @@ it('what a submission patches is its own', async () => {
         "Promise.resolve": "passed",
         "Reflect and Function.prototype": "refused: loading the submission's module for 'raft' failed: Error: apply
           at Reflect.apply (DIR/raft.ts:2:31)",
-        "RegExp.prototype": "crashed: no uncaught error: server 0 crashed: an error that cannot be described was thrown",
-        "String.prototype": "crashed: no uncaught error: server 2 crashed: an error that cannot be described was thrown",
+        "RegExp.prototype": "crashed: no uncaught error: server 0 crashed: the code threw an error whose message cannot be read",
+        "String.prototype": "crashed: no uncaught error: server 2 crashed: the code threw an error whose message cannot be read",
         "frozen built-ins": "passed",
         "the globals themselves": "crashed: no uncaught error: server 0 crashed: ReferenceError: clearTimeout is not defined",
       }

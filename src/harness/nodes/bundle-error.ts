@@ -10,6 +10,6 @@ export function readBundleError(text: string): BundleError {
     const { message, stack } = JSON.parse(text);
     return { message: String(message), stack: String(stack) };
   } catch {
-    return { message: 'an error that cannot be described was thrown', stack: '' };
+    return { message: 'the code threw an error whose message cannot be read', stack: '' };
   }
 }

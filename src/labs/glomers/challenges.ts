@@ -124,7 +124,7 @@ export const CHALLENGES: readonly Challenge[] = [
   {
     id: '3e',
     name: 'broadcast/frugal',
-    title: 'Broadcast: few messages',
+    title: 'Broadcast: low network traffic',
     seeds: 1,
     workload: 'broadcast',
     tests: {
@@ -170,7 +170,7 @@ export const CHALLENGES: readonly Challenge[] = [
   {
     id: '5c',
     name: 'kafka/efficient',
-    title: 'Kafka-style log: fewer messages',
+    title: 'Kafka-style log: less network traffic',
     seeds: 2,
     workload: 'kafka',
     tests: {

@@ -3,7 +3,7 @@ import type { FailureDetails } from '../lab-test/failure.ts';
 import { isInteger, type Message, messageOf, parseLine } from './message.ts';
 import { formatValue } from './words.ts';
 
-/** The fault of a line, as the end of the sentence `n0 wrote …`. */
+/** The fault of a line, as the end of the sentence `n0 wrote invalid output: …`. */
 export interface Malformed extends Omit<FailureDetails, 'message'> {
   what: string;
 }

@@ -187,7 +187,7 @@ export class Router {
 
   #malformed(node: SimNode, { what, ...details }: Malformed, event = this.#world.event): PropertyViolated {
     return new PropertyViolated(wellFormed, {
-      message: `${node.spec.name} wrote ${what}`,
+      message: `${node.spec.name} wrote invalid output: ${what}`,
       ...details,
       evidence: [evidence('mistake', { event, node }, `writes ${what}`)],
     });

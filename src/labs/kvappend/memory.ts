@@ -72,7 +72,7 @@ async function sendCrowd(cluster: KvappendCluster, op: 'get' | 'put'): Promise<v
 export const CROWD_WORK: readonly MemoryTest[] = [
   {
     name: 'kvappend/mem-put-many-clients',
-    title: 'memory use many put clients',
+    title: 'memory use many put clients: the server keeps little per client',
     after: `${CLIENTS} clients have written one key`,
     // The course allows 200 bytes. A hash table of another size may have twice the room for each entry.
     growthBytesMax: 400 * CLIENTS,
@@ -80,7 +80,7 @@ export const CROWD_WORK: readonly MemoryTest[] = [
   },
   {
     name: 'kvappend/mem-get-many-clients',
-    title: 'memory use many get clients',
+    title: 'memory use many get clients: the server keeps no state for readers',
     after: `${CLIENTS} clients have read one key`,
     growthBytesMax: 10 * CLIENTS,
     work: (_one, _other, cluster) => sendCrowd(cluster, 'get'),
@@ -90,7 +90,7 @@ export const CROWD_WORK: readonly MemoryTest[] = [
 const DEFINITIONS: readonly MemoryTest[] = [
   {
     name: 'kvappend/mem-get',
-    title: 'memory use get',
+    title: 'memory use get: the server keeps no copy of a value that a get returned',
     after: `a value of ${kilobytes(LARGE_BYTES)} was read and then replaced`,
     growthBytesMax: LARGE_BYTES / 2,
     async work(one, other) {
@@ -102,7 +102,7 @@ const DEFINITIONS: readonly MemoryTest[] = [
   },
   {
     name: 'kvappend/mem-put',
-    title: 'memory use put',
+    title: 'memory use put: the server frees a value that a put has replaced',
     after: `a value of ${kilobytes(LARGE_BYTES)} was replaced`,
     growthBytesMax: LARGE_BYTES / 2,
     async work(one, other) {
@@ -112,7 +112,7 @@ const DEFINITIONS: readonly MemoryTest[] = [
   },
   {
     name: 'kvappend/mem-append',
-    title: 'memory use append',
+    title: 'memory use append: the server keeps few copies of appended data',
     after: `two appends of ${kilobytes(LARGE_BYTES)}`,
     // Two for the value, and one for the answer to the second append.
     growthBytesMax: 3.5 * LARGE_BYTES,
@@ -124,7 +124,7 @@ const DEFINITIONS: readonly MemoryTest[] = [
   ...CROWD_WORK,
   {
     name: 'kvappend/mem-many-appends',
-    title: 'memory use many appends',
+    title: 'memory use many appends: the server frees its replies to earlier appends',
     after: `${APPENDS} appends of ${kilobytes(SMALL_BYTES)} by one client`,
     growthBytesMax: 3.5 * APPENDS * SMALL_BYTES,
     async work(one) {

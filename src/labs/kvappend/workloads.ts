@@ -34,12 +34,22 @@ function workloadTest({ clients, keys, ...definition }: Workload): LabTest {
 const KEYS = ['0', '1', '2'];
 
 export const WORKLOAD_TESTS: readonly LabTest[] = [
-  { name: 'kvappend/basic', title: 'one client', clients: 1, keys: KEYS },
-  { name: 'kvappend/concurrent', title: 'many clients', clients: 5, keys: KEYS },
+  {
+    name: 'kvappend/basic',
+    title: 'one client: gets, puts and appends return the right values',
+    clients: 1,
+    keys: KEYS,
+  },
+  {
+    name: 'kvappend/concurrent',
+    title: 'many clients: concurrent gets, puts and appends are linearizable',
+    clients: 5,
+    keys: KEYS,
+  },
   { name: 'kvappend/unreliable', title: 'unreliable net, many clients', clients: 5, keys: KEYS, isUnreliable: true },
   {
     name: 'kvappend/unreliable-one-key',
-    title: 'concurrent append to same key, unreliable',
+    title: 'concurrent append to same key, unreliable: exactly once on a lossy network',
     clients: 5,
     keys: ['k'],
     isUnreliable: true,

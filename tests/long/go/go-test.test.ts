@@ -87,7 +87,7 @@ describe.skipIf(!hasGo())('labs go test', () => {
           at counter.add (counter_test.go:29)
           at counter.TestHang (counter_test.go:76)
       --- FAIL: TestHang (Ns)
-      labs: a lock is taken twice in the process counterd /tmp/one
+      labs: a goroutine locks a mutex that it already holds in the process counterd /tmp/one
           a goroutine is waiting for a lock that it already holds
           goroutine N took the lock
           at counter.(*Counter).Add (counter.go:20)

@@ -37,7 +37,7 @@ const MISTAKES = [
     'rf.applyCh <- msg',
   ],
   ['a busy loop never yields', ...ELECTION, '\tvotes := 1\n', '\tvotes := 1\nfor votes < 2 {\n}\n', 'for votes < 2'],
-  ['the constructor does not return', ...LOG, 'go rf.ticker()', 'rf.ticker()', 'rf.ticker()'],
+  ['the server’s constructor, such as Make, does not return', ...LOG, 'go rf.ticker()', 'rf.ticker()', 'rf.ticker()'],
   ['on a nil channel', ...LOG, '\t\tapplyCh:    applyCh,\n', '', 'rf.applyCh <- msg'],
   [
     'an Unlock in a function that also has `defer',
@@ -76,7 +76,7 @@ describe.skipIf(!hasGo())('a program in Go that cannot go on', () => {
       const change = `${start}\trf.GetState()\n`;
       const options = ['--host', host];
       const { message, stack, hint } = failureOf('2A/initial-election', 'raft/election.go', start, change, ...options);
-      expect(message).toBe('server 0 is stuck: a lock is taken twice');
+      expect(message).toBe('server 0 is stuck: a goroutine locks a mutex that it already holds');
       expect(stack.map((line) => line.replace(/goroutine \d+/, 'goroutine').replace(/:\d+\)/, ')'))).toEqual([
         'goroutine took the lock',
         'at raft.(*Raft).ticker (raft/election.go)',

@@ -139,13 +139,13 @@ const NIL_CHANNEL: Stall = {
 };
 
 const CONSTRUCTOR: Stall = {
-  message: 'the constructor does not return',
+  message: 'the server’s constructor, such as Make, does not return',
   actual: 'the server handles no requests until its constructor returns',
   hint: 'start long-running work in a goroutine: `go rf.ticker()`',
 };
 
 const TWICE: Stall = {
-  message: 'a lock is taken twice',
+  message: 'a goroutine locks a mutex that it already holds',
   actual: 'a goroutine is waiting for a lock that it already holds',
   hint: 'Go’s mutexes are not reentrant: unlock before you call a function that locks, or write that function for callers that hold the lock',
 };

@@ -15,7 +15,7 @@ export function describeError(error: unknown): string {
     }
     return describe(`${describeValue(error)} was thrown`, '');
   } catch {
-    return '{"message":"an error that cannot be described was thrown","stack":""}';
+    return '{"message":"the code threw an error whose message cannot be read","stack":""}';
   }
 }
 

@@ -19,7 +19,7 @@ export function expectLegal(
   const shown = isAlone ? [...witness.filter((place) => place !== culprits[0]), ...culprits] : culprits;
   const evidence = shownClash(shown.flatMap((place) => exchanges[place] ?? []));
   throw new PropertyViolated(property, {
-    message: `${message} (${verdict.anomaly})`,
+    message: `${message} (anomaly: ${verdict.anomaly})`,
     expected,
     actual: verdict.reason,
     evidence,

@@ -52,7 +52,7 @@ function findCause({ sent }: Router, { name, numbers, add, misses }: Loss): Caus
   if (own !== undefined) {
     return {
       miss: own,
-      message: `${origin} accepted ${name}, but does not have it`,
+      message: `${origin} accepted ${name} from a client, but does not return it in a later read`,
       story: `${origin} itself lacks it`,
       hint: 'store a value before you acknowledge it, and never let a later message remove it',
       mistake: shown('mistake', add),
@@ -67,7 +67,7 @@ function findCause({ sent }: Router, { name, numbers, add, misses }: Loss): Caus
   if (last === undefined) {
     return {
       miss,
-      message: `${name} never reached ${to}`,
+      message: `a client sent ${name} to the cluster, but it never reached ${to}`,
       story: sent === undefined ? 'the nodes sent too many messages to trace it' : `no message to ${to} contains it`,
       hint: 'forward every new value, including those from other nodes, and do not let an unreachable node block the rest',
       mistake: shown('mistake', add),

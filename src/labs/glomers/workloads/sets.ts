@@ -84,7 +84,7 @@ class GrowingSet implements WorkloadRun {
     if (found?.anomaly !== 'phantom') return found?.element;
     const read = known(found.witness[0], 'read of an invented value');
     throw new PropertyViolated(nothingInvented, {
-      message: `${read.node.spec.name} has a value that no client has sent`,
+      message: `${read.node.spec.name} answered a read with a value that no client has sent`,
       expected: `numbers from 0 to ${this.#added - 1}`,
       actual: formatValue(this.#valuesIn(read).find((value) => asValue(value) === found.element)),
       evidence: shownClash([read]),

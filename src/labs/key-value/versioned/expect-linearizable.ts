@@ -49,7 +49,7 @@ const EXPLANATIONS: Partial<Record<NotLinearizable['anomaly'], Explanation>> = {
   },
   enclosed: {
     property: knownOutcome,
-    message: 'a put had no effect, but returned ErrMaybe',
+    message: 'a put returned ErrMaybe and had no effect, although its version matched the key’s all along',
     expected: 'the clerk retries until the put is executed or rejected',
   },
   phantom: {

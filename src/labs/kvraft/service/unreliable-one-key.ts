@@ -7,7 +7,7 @@ const APPENDS = 10;
 
 export const unreliableOneKey = defineKvTest({
   name: 'kvraft/service/unreliable-one-key',
-  title: 'concurrent append to same key, unreliable',
+  title: 'concurrent append to same key, unreliable: exactly once on a lossy network',
   property: exactlyOnce,
   servers: 3,
   isUnreliable: true,
