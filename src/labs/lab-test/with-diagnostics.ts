@@ -15,7 +15,7 @@ const WARNINGS_MAX = 3;
 
 /**
  * A failure with what the nodes' programs know to be wrong with themselves. A program that cannot go on is the reason why
- * nothing happens; a warning may be the reason for anything.
+ * nothing happens; a warning may be the reason for anything, or harmless, so it never takes the place of the failure's hint.
  */
 export function withDiagnostics(
   failure: RunFailure,
@@ -51,10 +51,11 @@ export function withDiagnostics(
   const first = warnings.find(({ kind, hint }) => kind === 'warning' && hint !== '') ?? warnings[0];
   if (first === undefined || failure.kind === 'crash' || failure.kind === 'harness') return failure;
   const lines = [...new Set(warnings.map(({ message }) => message))].slice(0, WARNINGS_MAX);
-  return {
-    ...failure,
-    actual: [failure.actual, ...lines].join('\n'),
-    hint: (first !== ignored && first.hint) || failure.hint,
-    stack: failure.stack || first.stack,
-  };
+  const actual = [failure.actual, ...lines].join('\n');
+  if (first === ignored || first.hint === '') return { ...failure, actual };
+  // A program that has got work done may well live with what it was warned of.
+  if (commits > 0 || failure.stack !== '')
+    return { ...failure, actual: `${actual}\nthis warning may be unrelated to the failure; ${first.hint}` };
+  const hint = [`A possible cause is the warning: ${first.hint}`, failure.hint].filter(Boolean).join('\n');
+  return { ...failure, actual, hint, stack: first.stack };
 }
