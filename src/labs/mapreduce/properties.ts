@@ -34,7 +34,7 @@ export const cleanOutput: Property = {
   name: 'clean output',
   kind: 'safety',
   statement: 'when the job is over, all files mr-out-* are output files: mr-out-<number>',
-  hint: 'the name of a temporary or intermediate file begins with mr-out, and a crash leaves the file behind',
+  hint: 'the name of an output file has more in it than the number of its reduce task; a temporary or intermediate file whose name begins with mr-out is left behind',
 };
 
 export const stableOutput: Property = {

@@ -147,6 +147,14 @@ test('a server that restarts begins behind the snapshot on its disk', () => {
   });
 });
 
+test('a snapshot with foreign data has usual causes of its own', () => {
+  const { events } = groupOfThree();
+  const hint = expect.stringMatching(/^Usual causes: the snapshot is not saved/);
+  expect(() => events.applySnapshot(2, 3, '')).toThrow(
+    expect.objectContaining({ details: expect.objectContaining({ hint }) }),
+  );
+});
+
 test('a disk with a snapshot that the service did not make is found out at the boot', () => {
   const { events } = groupOfThree();
   events.persist(0, 'state', 'garbage');
