@@ -82,3 +82,13 @@ test('a rejection that repeats is neither a mistake nor a hint if the run shows 
   expect(story.keyEvents[0]?.text).toMatch(/^server \d rejects RequestVote from server \d, the first of \d+ times$/);
   expect(hintFromStory(story, failure!)).toBe('');
 });
+
+test('a follower that rightly ignores a snapshot and rejects a false prevLogTerm is not accused', async () => {
+  const { run, failure } = await recordedRun('raft/snapshots/vote-after-snapshot', [
+    inFile('raft/server.ts')('saved.lastIncludedTerm, saved.log', 'saved.lastIncludedIndex, saved.log'),
+  ]);
+  expect(failure?.kind).toBe('liveness');
+  const { keyEvents } = new Story(run, failure);
+  expect(keyEvents.map(({ role }) => role)).not.toContain('mistake');
+  expect(keyEvents[0]?.text).toMatch(/index \d+ with term 1\b/);
+});

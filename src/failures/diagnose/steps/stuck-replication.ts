@@ -48,17 +48,72 @@ function isRefused(run: RecordedRun, series: Series): KeyEvent[] | undefined {
   const rejects = `rejects ${name} with ${first.names.index} ${index + first.zero} ${showTimes(same.length)}`;
   const cause = causeOfRefusal(run, series, first);
   if (cause !== undefined) return [{ ...seen(run, replied, rejects), role: 'consequence' }, ...cause];
-  const snapshot = series.find((call) => call.kind === 'snapshot' && call.index === index);
+  const snapshot = series.find(
+    (call) => call.kind === 'snapshot' && call.index === index && run.appliedAt(to, call.arrived - 1) < index,
+  );
   if (snapshot !== undefined) {
+    if (differ(snapshot.logTerm, first.logTerm)) return withoutBlame(run, first, snapshot, rejects);
     const rule = run.appliedAt(to, last.replied) < index ? 'take-snapshot' : undefined;
     return [mistake(run, snapshot.arrived, `gets a snapshot up to index ${index}, and then ${rejects}`, rule)];
   }
-  if (index <= run.appliedAt(to, replied) || series.some((call) => call.isAccepted && call.lastIndex >= index))
+  if (index <= run.appliedAt(to, replied) || series.some((call) => call.isAccepted && call.lastIndex >= index)) {
+    const source = sourceOfEntry(run, first);
+    // A rejection is wrong only if the follower has the very entry that the request asks for.
+    if (index > 0 && (source === undefined || termIn(source, index) !== first.logTerm))
+      return withoutBlame(run, first, source, rejects);
     return [mistake(run, replied, `${rejects}, although its log has matched the leader’s up to there`)];
+  }
   const again = `is rejected, and sends ${run.name(to)} the same ${name} ${showTimes(same.length)}`;
   return [
     seen(run, replied, `rejects ${name} from ${run.name(from)}: its log does not match at index ${index}`),
     { ...mistake(run, returned, again, 'go-back'), isUnchecked: true },
+  ];
+}
+
+/** False if one of the terms is unknown. */
+function differ(term: number, other: number): boolean {
+  return Math.abs(term - other) > 0;
+}
+
+/** The last call that shows a follower's entry at the index that it refuses: one that it took, or sent as a leader. */
+function sourceOfEntry(run: RecordedRun, { to, index, arrived }: AnsweredCall): AnsweredCall | undefined {
+  const calls = answeredCalls(run).filter((call) => {
+    const carries = call.kind === 'append' && call.index < index && index <= call.lastIndex;
+    if (call.from === to) return carries;
+    if (call.to !== to || call.replyTerm > call.term) return false;
+    if (call.kind === 'snapshot') return call.index === index && run.appliedAt(to, call.arrived - 1) < index;
+    return carries && call.isAccepted === true;
+  });
+  const eventOf = (call: AnsweredCall) => (call.from === to ? call.sent : call.replied);
+  return calls.sort((a, b) => eventOf(a) - eventOf(b)).findLast((call) => eventOf(call) < arrived);
+}
+
+/** A refusal that may be right, with the two terms that disagree. Only a sender that was not elected is accused. */
+function withoutBlame(
+  run: RecordedRun,
+  refused: AnsweredCall,
+  source: AnsweredCall | undefined,
+  rejects: string,
+): KeyEvent[] {
+  const { from, to, index, logTerm, replied } = refused;
+  if (source === undefined || !differ(termIn(source, index), logTerm))
+    return [{ ...seen(run, replied, rejects), role: 'consequence' }];
+  const entry = `index ${index} with term ${termIn(source, index)}`;
+  const has =
+    source.from === to
+      ? seen(run, source.sent, `sends ${entry}`)
+      : seen(run, source.replied, `gets ${entry} from ${run.name(source.from)}`);
+  const unelected = modelOf(run, from)?.suspicions.findLast(
+    ({ rule, node, term, event }) =>
+      rule === 'only-leader-sends' && node === source.from && term === source.term && event <= source.sent,
+  );
+  return [
+    ...(unelected === undefined ? [] : tell(run, unelected)),
+    unelected === undefined ? has : { ...has, role: 'consequence' },
+    {
+      ...seen(run, replied, `${rejects}: ${run.name(from)} says that this entry has term ${logTerm}`),
+      role: 'consequence',
+    },
   ];
 }
 

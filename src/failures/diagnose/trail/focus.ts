@@ -8,7 +8,7 @@ import { taskAttemptsOf } from '../../record/task-attempts.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { stepsOf } from '../mistakes/detector.ts';
 import { serviceChanges } from './holdings.ts';
-import { missedWrites, READ, storedConfiguration, type Trail } from './trail.ts';
+import { missedWrites, overwritesOf, READ, storedConfiguration, type Trail } from './trail.ts';
 
 /** A step whose statements are shown. */
 export interface Focus {
@@ -56,7 +56,8 @@ function originsOf(trail: Trail): Events {
   const write = (missedWrites(trail).at(-1)?.requests ?? requests).findLast(isWrite)?.replied;
   // A read returns what the last write, or a later restore or move, has left.
   const read = [(writer?.event ?? 0) > (write ?? 0) ? writer?.event : undefined, write, answer.replied];
-  return READ.test(operation.method) ? read : [answer.replied, writer?.event];
+  const overwrite = overwritesOf(trail).find(({ step }) => step.event > (write ?? until) && step.event <= until);
+  return READ.test(operation.method) ? [overwrite?.step.event, ...read] : [answer.replied, writer?.event];
 }
 
 function originsInJob({ run, failure, attempt }: Trail): Events {

@@ -3,7 +3,7 @@ import { segmentOf, showPath, showValue, type Value } from '../../../harness/nod
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import type { CodeOfRun } from '../../own-code/code-of-run.ts';
 import { isOfRaft } from '../../own-code/excerpt.ts';
-import { applyChange, asValue, noVariables, overlaps, variableAt } from '../../own-code/variable.ts';
+import { applyChange, asValue, noVariables, overlaps, type Variable, variableAt } from '../../own-code/variable.ts';
 import type { Difference } from '../../own-code/variable-history.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 
@@ -18,6 +18,8 @@ export interface Holding extends Difference {
 /** A solution may keep a copy for each configuration. */
 const PATHS_MAX = 24;
 const VALUE_CHARS = 48;
+/** A long value keeps so much of its end in a variable. */
+export const VALUE_END_CHARS = 20;
 
 /** The changes that a step makes outside Raft. */
 export function serviceChanges(code: CodeOfRun, { changes = [] }: RecordedStep): Change[] {
@@ -45,7 +47,7 @@ export function holdingsOf(run: RecordedRun, code: CodeOfRun, paths: readonly Pa
   for (const step of paths.length === 0 ? [] : run.record.steps) {
     if (step.told === 'boot') roots[step.node] = noVariables();
     const sites = new Map<Path, number>(step.isRestart ? paths.map((path) => [path, -1]) : []);
-    for (const change of step.changes ?? []) {
+    for (const change of step.changes?.flatMap((each) => withLaterElements(roots[step.node]!, each, paths)) ?? []) {
       const changed = paths.filter((path) => overlaps(change[0], path));
       if (changed.length > 0) applyChange(roots[step.node]!, code.variables.shown(change), step.event);
       for (const path of changed) sites.set(path, change[2]);
@@ -62,4 +64,14 @@ export function holdingsOf(run: RecordedRun, code: CodeOfRun, paths: readonly Pa
     }
   }
   return holdings;
+}
+
+/** The end of a list takes all later elements with it. Those on one of the paths get a change of their own. */
+function withLaterElements(root: Variable, change: Change, paths: readonly Path[]): Change[] {
+  const [removed, value, site] = change;
+  const list = removed.slice(0, -1);
+  if (value !== null || variableAt(root, list)?.text !== 'list') return [change];
+  const indexIn = (path: Path) => Number(path[list.length]?.slice(1, -1));
+  const later = paths.filter((path) => overlaps(list, path) && indexIn(path) > indexIn(removed));
+  return [change, ...later.map((path): Change => [path.slice(0, removed.length), null, site])];
 }

@@ -80,6 +80,18 @@ export function missedWrites({ run, key, failure: { evidence } }: Trail): Attemp
   );
 }
 
+/** The steps that replace the key's value although they neither apply a write of it nor restore a snapshot. */
+export function overwritesOf({ holdings, entries }: Trail): Holding[] {
+  const commands = new Set(entries.map(({ command }) => command));
+  return holdings.filter(
+    ({ before, after, step: { applies, installs, isRestart } }) =>
+      before !== undefined &&
+      after !== undefined &&
+      !(isRestart || installs) &&
+      applies?.every(({ command }) => !commands.has(command)),
+  );
+}
+
 /** The last put by which a controller has stored a configuration, up to an event. */
 export function storedConfiguration({ run }: Trail, until: number): Request | undefined {
   const isStored = ({ name, to, err, replied = until }: Request) =>

@@ -7,6 +7,7 @@ import { ignoredReport, spoiledFile, unknownMethod, unreadFiles } from '../mista
 import { falseHolder, waitsForItself } from '../mistakes/wrong-lock.ts';
 import { lostOnTheWay, orphanedShard, twoPlans, wrongOwner } from '../mistakes/wrong-shard.ts';
 import { wrongCount, wrongSubmit } from '../mistakes/wrong-submit.ts';
+import { VALUE_END_CHARS } from './holdings.ts';
 import { READ, type StepCheck, type Trail } from './trail.ts';
 import { appliedTwice, lostInRestore, neverStored } from './wrong-value.ts';
 
@@ -45,11 +46,8 @@ export function isOwnFault(
   const since = own.findLastIndex(({ step }) => step.event < (answer.arrived ?? 0));
   const isStored = own
     .slice(Math.max(0, since))
-    .some(({ whole = '' }) => whole.includes(String(value).slice(-VALUE_CHARS)));
+    .some(({ whole = '' }) => whole.includes(String(value).slice(-VALUE_END_CHARS)));
   // Several writes in one step leave only the last value to be seen.
   const isExact = (run.step(event)?.applies?.length ?? 0) <= 1 && /^[\w ]+$/.test(String(value));
   return own.length > 0 && typeof value === 'string' && isExact && !isStored;
 }
-
-/** A long value keeps so much of its end in a variable. */
-const VALUE_CHARS = 20;

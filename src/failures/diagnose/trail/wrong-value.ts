@@ -7,8 +7,8 @@ import type { RecordedRun } from '../../record/recorded-run.ts';
 import { groupName, showRequest } from '../../record/requests.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { firstOf, mistake, seen, stepsOf } from '../mistakes/detector.ts';
-import { type Holding, serviceChanges } from './holdings.ts';
-import { type Entry, missedWrites, type StepCheck, type Trail } from './trail.ts';
+import { type Holding, serviceChanges, VALUE_END_CHARS } from './holdings.ts';
+import { type Entry, missedWrites, overwritesOf, type StepCheck, type Trail } from './trail.ts';
 
 /** The value of a variable at a server that has applied the log up to an index. */
 interface Reading {
@@ -135,9 +135,11 @@ export const appliedTwice: StepCheck = (trail) => {
       (text) => typeof text === 'string' && text !== key && String(result).split(text).length > 2,
     );
   const isNoticed = failure.property === exactlyOnce.name;
+  // A write whose effect has been wiped out is rightly applied again.
+  const isUnexplained = failure.kind === 'safety' && overwritesOf(trail).length === 0;
   const [first, again] =
     pairs.find(([entry]) => isNoticed && isInResultTwice(entry)) ??
-    pairs.find((pair) => failure.kind === 'safety' && pair.every((entry) => changesAlone(trail, entry))) ??
+    pairs.find((pair) => isUnexplained && pair.every((entry) => changesAlone(trail, entry))) ??
     pairs.find((pair) => isNoticed && key === undefined && writesAlike(trail, pair)) ??
     [];
   if (first === undefined || again === undefined) return handledTwice(trail);
@@ -168,8 +170,12 @@ export const appliedTwice: StepCheck = (trail) => {
 };
 
 /** Has a step that applies this write, and no other one of the key, changed the key's variable? */
-function changesAlone({ holdings, entries }: Trail, entry: Entry): boolean {
-  return holdings.some(({ step: { applies = [], installs } }) => {
+function changesAlone({ run, key, holdings, entries }: Trail, entry: Entry): boolean {
+  const { args = [] } = operationIn(run.value(entry.command)) ?? {};
+  const texts = args.flatMap((text) => (typeof text === 'string' && text !== key ? text.slice(-VALUE_END_CHARS) : []));
+  return holdings.some(({ whole, step: { applies = [], installs } }) => {
+    // Another entry of the step may have moved the key, with its shard.
+    if (applies.length > 1 && !texts.some((text) => whole?.includes(text))) return false;
     const writes = entries.filter(({ index, command }) =>
       applies.some((each) => each.index === index && each.command === command),
     );

@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import { type Holding, holdingsOf } from '../../../src/failures/diagnose/trail/holdings.ts';
+import type { Trail } from '../../../src/failures/diagnose/trail/trail.ts';
+import { appliedTwice } from '../../../src/failures/diagnose/trail/wrong-value.ts';
+import type { CodeOfRun } from '../../../src/failures/own-code/code-of-run.ts';
+import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
+import type { Change } from '../../../src/harness/nodes/variables/changes.ts';
+import type { RecordedStep } from '../../../src/labs/lab-test/observed-run/run-record.ts';
+
+function runOf(parts: readonly Partial<RecordedStep>[], texts: string[] = []): RecordedRun {
+  const steps = parts.map((part, at): RecordedStep => ({ event: at + 1, atMs: at, node: 0, told: 'timer', ...part }));
+  const nodes = [{ name: 'server 0', kind: 'server' as const }];
+  return new RecordedRun({ endMs: 9, nodes, steps, texts, messages: [], faults: [], stops: [], stacks: [] });
+}
+
+test('an element is gone when its list is cut before it', () => {
+  const changes: Change[] = [
+    [['.list'], { kind: 'list', keys: [], items: ['1'] }, 0],
+    [['.list', '[1]'], '2', 0],
+    [['.list', '[2]'], '3', 0],
+    [['.list', '[0]'], null, 0],
+  ];
+  const run = runOf(changes.map((change) => ({ changes: [change] })));
+  const code = { variables: { shown: (change: Change) => change } } as CodeOfRun;
+  expect(holdingsOf(run, code, [['.list', '[2]']]).map(({ after }) => after)).toEqual(['3', undefined]);
+});
+
+/** Is a step accused where an append is at indices 1 and 3, and the steps leave these values of its key? */
+function isAccused(values: readonly (string | undefined)[], firstStep = [{ index: 1, command: 0 }]): boolean {
+  const run = runOf(
+    [firstStep, [{ index: 2, command: 1 }], [{ index: 3, command: 0 }]].map((applies) => ({ applies })),
+    ['{"op":"Append","key":"k","value":"x"}', '{"op":"InstallShard"}'],
+  );
+  const holdings = run.record.steps.flatMap((step, at): Holding | [] =>
+    values[at] === undefined ? [] : { step, path: [], site: 0, before: 'old', after: values[at], whole: values[at] },
+  );
+  const entries = [1, 3].map((index) => ({ event: index, node: 0, index, command: 0 }));
+  const trail = { run, failure: { kind: 'safety' }, key: 'k', holdings, entries, requests: [] };
+  return appliedTwice(trail as unknown as Trail) !== undefined;
+}
+
+test('a write is applied twice only if it has had an effect, which nothing has wiped out', () => {
+  expect(isAccused(['ax', undefined, 'axx'])).toBe(true);
+  expect(isAccused(['ax', 'a', 'ax'])).toBe(false);
+  const withMove = [
+    { index: 0, command: 1 },
+    { index: 1, command: 0 },
+  ];
+  expect(isAccused(['a', undefined, 'ax'], withMove)).toBe(false);
+});
