@@ -14,11 +14,26 @@ const MARKS = { before: chalk.green('✓'), mistake: chalk.red.bold('✗'), cons
 const TURN = chalk.magenta('●');
 const TEXT_CHARS_MAX = 200;
 
-/** The lines of a story for a terminal: a dozen at most, and the student's statement that decided below the mistake. */
-export function formatStory(story: Story, code: CodeOfRun | undefined): string[] {
+/** The surroundings of a story on the first screen. */
+interface Screen {
+  /** Lines that stand before the story. */
+  above?: readonly string[];
+  /** Number of the lines that are left for them and the story. */
+  room?: number;
+}
+
+/**
+ * The lines of a story for a terminal: a dozen at most, and the student's statement that decided below the mistake. A mistake
+ * whose lines would not be on the first screen comes before everything else.
+ */
+export function formatStory(
+  story: Story,
+  code: CodeOfRun | undefined,
+  { above = [], room = Number.POSITIVE_INFINITY }: Screen = {},
+): string[] {
   const rows = keyRows(story);
   const widest = Math.max(0, ...rows.map((row) => wordsOf(story, row).who.length));
-  const lines = rows.flatMap((row) => {
+  const blocks = rows.map((row) => {
     const { who, text } = wordsOf(story, row);
     const at = `${showNumber(row.atMs)} ms`.padStart(12);
     const told = shownLine(text, TEXT_CHARS_MAX);
@@ -45,7 +60,26 @@ export function formatStory(story: Story, code: CodeOfRun | undefined): string[]
     ...(roles.has('mistake') ? [`${MARKS.mistake} the mistake`] : []),
     ...(roles.has('consequence') ? [`${MARKS.consequence} the consequence`] : []),
   ];
+  const keyEvents = rows.map((row) => (row.kind === 'fault' ? undefined : story.keyEvents[row.keyEvent ?? -1]));
+  const first = keyEvents.findIndex((each) => each?.role === 'mistake');
+  const isDecisive = (place: number) => first >= 0 && (place === first || (place > first && keyEvents[place]?.isCause));
+  const end = blocks.findLastIndex((_, place) => isDecisive(place)) + 1;
+  const lines =
+    end === 0 || heightOf([...above, ...blocks.slice(0, end).flat()]) <= room
+      ? [...above, ...blocks.flat()]
+      : [
+          ...blocks.filter((_, place) => isDecisive(place)).flat(),
+          '',
+          ...above,
+          chalk.bold('In the order of time:'),
+          ...blocks.flatMap((block, place) => (isDecisive(place) ? block.slice(0, 1) : block)),
+        ];
   return [...lines, '', chalk.dim([...legend, `(${rows.length} of ${showNumber(length)} events)`].join('   '))];
+}
+
+/** Number of the lines that texts take, each of which may have been wrapped. */
+export function heightOf(texts: readonly string[]): number {
+  return texts.flatMap((text) => text.split('\n')).length;
 }
 
 /**

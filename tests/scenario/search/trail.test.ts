@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { formatStory } from '../../../src/cli/explain/format-story.ts';
 import { trailOf } from '../../../src/failures/diagnose/trail/trail.ts';
 import { firstWrongStep } from '../../../src/failures/diagnose/trail/wrong-step.ts';
 import { Story } from '../../../src/failures/explain/story.ts';
@@ -166,6 +167,16 @@ test('of many submissions, the one that got OK is marked, with the fault that it
   expect(screen).toMatch(/✗ .* returns OK for a submitted request, although another entry has taken index 2/);
   expect(screen).toContain('this.answer(msg.commandIndex, result); → yes');
   expect(screen).toContain('partition');
+});
+
+test('a mistake that would be below the first screen comes first, and no line is lost', async () => {
+  const { story, code } = await explained('kvraft/snapshots/retry-after-restore', [forgetsSessions]);
+  const plain = formatStory(story, code, { above: ['waits'] });
+  expect(formatStory(story, code, { above: ['waits'], room: plain.length })).toEqual(plain);
+  const moved = formatStory(story, code, { above: ['waits'], room: 5 });
+  expect(moved[0]).toMatch(/✗.* saves a snapshot/);
+  expect(moved.slice(0, moved.indexOf('waits')).join()).toContain('sessions: {}');
+  expect(moved).toEqual(expect.arrayContaining(plain));
 });
 
 const ACCUSATIONS_MAX = 20;
