@@ -156,3 +156,14 @@ func work(mapf func(string, string) []KeyValue, reducef func(string, []string) s
     expect(hint).toContain('func (c *Coordinator) Name(args *Args, reply *Reply) error');
   });
 });
+
+test.skipIf(!hasGo)('a deposed leader that still sends is accused, and not the follower that it has misled', () => {
+  const { message, hint } = failureOf(
+    '2B/rejoin',
+    'raft/replication.go',
+    'if !rf.isStillLeader(args.Term, reply.Term) {',
+    'if reply.Term > rf.currentTerm {\nrf.becomeFollower(reply.Term)',
+  );
+  expect(message).toContain('failed to reach agreement');
+  expect(hint).toMatch(/sends AppendEntries with term \d+, although it was not elected/);
+});
