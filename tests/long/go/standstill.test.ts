@@ -157,7 +157,7 @@ func work(mapf func(string, string) []KeyValue, reducef func(string, []string) s
   });
 });
 
-test.skipIf(!hasGo)('a deposed leader that still sends is accused, and not the follower that it has misled', () => {
+test.skipIf(!hasGo())('a deposed leader that still sends is accused, and not the follower that it has misled', () => {
   const { message, hint } = failureOf(
     '2B/rejoin',
     'raft/replication.go',
