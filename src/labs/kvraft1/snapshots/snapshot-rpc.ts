@@ -37,7 +37,7 @@ export const snapshotRpc = defineKvraft1Test({
     const { log } = cluster;
     if (log.isObserving && log.installedBy(third) === 0) {
       cluster.fail(catchUpBySnapshot, {
-        message: `${third.spec.name} caught up without a snapshot`,
+        message: `${third.spec.name} needed a snapshot to catch up, but Raft never delivered one to its service`,
         expected: 'a snapshot delivered to its service: the other servers have trimmed the entries that it lacks',
         actual: 'entries only',
       });
