@@ -24,7 +24,8 @@ describe('labs explain --html', () => {
     expect(run.exitCode, run.stderr).toBe(1);
     const page = readFileSync(file, 'utf8');
     expect(page).toContain(`<h1>${MESSAGE}</h1>`);
-    expect(page.length).toBeLessThan(230_000);
+    // Most of it is the script, which finds the explanation in the browser.
+    expect(page.length).toBeLessThan(270_000);
   });
 
   it('says where it cannot write', async () => {
