@@ -20,17 +20,21 @@ import { HOSTILE_WORDS } from '../../unit/pages/hostile-words.ts';
 /** Planted bugs of all labs, and what each page marks first. R05, R12, R37, K07 and C12 break liveness. */
 const DECISIVE: Readonly<Record<string, string>> = {
   R01: 'server 2 also votes for candidate 1',
-  R05: 'denies its free vote',
+  R05: 'server 6 denies its vote to server 0, whose log is up-to-date',
   R06: 'server 0 votes for server 1',
   R12: 'server 0 denies a stale leader, and never starts an election',
   R37: 'server 2 sends nothing for',
-  M02: 'worker 3 begins to reduce',
   K01: 'server 2 answers clerk 0',
-  K03: 'server 0 receives "x 0 y" again',
+  K03: 'server 0 applies append("k", "x 0 y") again',
   K07: 'server 2 steps down, and never answers the PutAppend from clerk 0',
   C10: 'controller 2 answers clerk 1',
   C12: 'controller 2 steps down, and never answers the Join from clerk 1',
-  S05: 'applies adopt(configuration 2)',
+};
+
+/** Bugs whose runs prove no step wrong, and the step that gave out the task or last wrote the key. */
+const FOLLOWED: Readonly<Record<string, RegExp>> = {
+  M02: /coordinator.*reduce/is,
+  S05: /server-100-0 applies.*put/is,
 };
 
 const FOLDER = packagePath('reference', 'labs');
@@ -88,6 +92,12 @@ describe.skipIf(!hasChromium('the pages of runs'))('the page of a run', () => {
     const marked = page.locator('.key-events button[aria-pressed="true"] strong').last();
     expect((await marked.innerText()).toLowerCase()).toContain(decisive.toLowerCase());
     expect(await page.locator('.panel .grip strong .pin').count()).toBe(1);
+    expect(noticed).toEqual([]);
+  });
+
+  test.each(Object.entries(FOLLOWED))('of %s opens at the task or key that failed', async (id, followed) => {
+    await open(await explainedRun(id));
+    expect(await page.locator('.panel .grip').innerText()).toMatch(followed);
     expect(noticed).toEqual([]);
   });
 
