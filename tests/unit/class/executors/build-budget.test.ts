@@ -37,7 +37,10 @@ test('after two builds that reach the limits, the other labs of that submission 
   const unit = { key: '', submissionDigest: '', testId: '2A/initial-election', seed: 1, isHeldOut: false };
   expect(await worker.run(unit)).toMatchObject({
     status: 'inconclusive',
-    failure: { kind: 'build', message: expect.stringContaining('run `labs grade` again to build and test the skipped labs') },
+    failure: {
+      kind: 'build',
+      message: expect.stringContaining('run `labs grade` again to build and test the skipped labs'),
+    },
   });
 });
 
