@@ -1,4 +1,5 @@
 import type { FindingReason } from '../labs/lab-test/finding.ts';
+import { partOf } from '../labs/lab-test/lab-test.ts';
 import type { FindingReport, TestReport } from './document.ts';
 
 /** A finding, with the tests that have met it. */
@@ -24,7 +25,6 @@ const SUSPICIONS_MAX = 2;
 /** The findings of some runs, each cause once. A failure says more than a suspicion in the same part. */
 export function findingsOf(runs: readonly TestReport[]): MetFinding[] {
   const met = new Map<string, MetFinding>();
-  const partOf = (id: string) => id.slice(0, id.lastIndexOf('/'));
   const failed = new Set(
     runs.filter(({ status }) => !['passed', 'inconclusive', 'skipped'].includes(status)).map(({ id }) => partOf(id)),
   );

@@ -49,8 +49,6 @@ export interface NemesisOptions {
 export interface Round {
   /** No fault begins after so many events of this round. */
   events: number;
-  /** The most faults. Absent: the events decide. */
-  faults?: number;
   /** Gives the system work. It is called around each fault, so that requests are in flight when the fault begins. */
   work?(trigger: Trigger | undefined): void;
   /** True ends the round early. */
@@ -210,7 +208,7 @@ export class Nemesis {
     return [...some(deposing, 2), ...some(all, 4), ...some(Object.values(ownFaults), 3)];
   }
 
-  async #strike({ faults = FAULTS_MAX, work }: Round, isOver: () => boolean): Promise<void> {
+  async #strike({ work }: Round, isOver: () => boolean): Promise<void> {
     const random = this.#random;
     const { triggers } = this;
     const strikes = this.#drawStrikes();
@@ -220,7 +218,7 @@ export class Nemesis {
     // A gap between two critical sections mostly does harm only if the term changes in it.
     const electionShare =
       this.#groups.length === 0 || this.#sparesLeaders ? 0 : drawsHolds(this.#cluster.world.variation) ? 0.6 : 0.25;
-    for (let step = 0; step < faults && !isOver(); step++) {
+    for (let step = 0; step < FAULTS_MAX && !isOver(); step++) {
       work?.(undefined);
       const kind = this.#awaitsElection(electionShare) ? 'elected' : random.chance(0.8) ? triggers.draw() : undefined;
       const waitMs = this.#sparesLeaders && kind !== 'elected' ? HEARTBEAT_MS : TRIGGER_MS;
@@ -244,7 +242,7 @@ export class Nemesis {
     return this.#random.chance(this.#groups.some(({ leader }) => leader === undefined) ? 0.6 : share);
   }
 
-  async #rigElections({ faults = FAULTS_MAX, work }: Round, isOver: () => boolean): Promise<void> {
+  async #rigElections({ work }: Round, isOver: () => boolean): Promise<void> {
     const random = this.#random;
     const { crashes = false, skewsClocks = false } = this.#options;
     const group = random.pick(this.#groups);
@@ -259,7 +257,7 @@ export class Nemesis {
       if (leader !== undefined && random.chance(0.6)) this.#release({ kind: 'elected', node: leader });
       if (this.#sendsStale && random.chance(0.3)) this.#stale?.deliverSome(random.pick(group.servers), random);
     };
-    for (let term = 0; term < faults && !isOver() && this.#groups.includes(group); term++) {
+    for (let term = 0; term < FAULTS_MAX && !isOver() && this.#groups.includes(group); term++) {
       group.restart(...group.servers.filter(({ isAlive }) => random.chance(restartShare) || !isAlive));
       await rigged.playTerm(meanwhile, isOver);
     }
