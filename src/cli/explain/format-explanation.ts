@@ -1,0 +1,44 @@
+import chalk from 'chalk';
+import { wrapText } from '../../base/wrap-text.ts';
+import type { Explanation } from '../../failures/explain/explain-run.ts';
+import type { RunFailure } from '../../labs/lab-test/test-run.ts';
+import { windowColumns } from '../window-columns.ts';
+import { formatLastState } from './format-code.ts';
+import { formatCrash } from './format-crash.ts';
+import { formatStall } from './format-stall.ts';
+import { formatStory, heightOf } from './format-story.ts';
+
+/** The height of a terminal that nobody has enlarged. */
+const SCREEN_LINES = 24;
+
+export function formatFailure({ message, expected, actual, stack, conditions = '' }: RunFailure, hint = ''): string[] {
+  const fields = Object.entries({ expected, actual, where: stack, conditions, hint }).flatMap(([name, text]) =>
+    text === '' ? [] : wrapText(`  ${name.padEnd(conditions === '' ? 10 : 12)}`, text, windowColumns()),
+  );
+  return [chalk.red.bold(wrapText('', message, windowColumns())), ...fields, ''];
+}
+
+/** The lines of `labs explain`. @param head the verdict, which takes the top of the first screen. */
+export function formatExplanation(
+  head: readonly string[],
+  failure: RunFailure | null,
+  explanation: Explanation | undefined,
+): readonly string[] {
+  if (explanation === undefined) return head;
+  const { story, code, waits } = explanation;
+  const stall = code ? formatStall(waits, story.run, code) : [];
+  const state = [...(code && failure ? formatCrash(failure, story.run, code) : []), ...stall];
+  // The first screen is for the mistake, if it is known. An omission has no line, so the waits say more about it.
+  const isKnown = story.keyEvents.some(
+    ({ role, rule, site, field }) =>
+      role === 'mistake' && (story.followed || (stall.length === 0 ? rule : (site ?? field) !== undefined)),
+  );
+  const [above, below] = isKnown && state.length > 0 ? [[], ['', ...state.slice(0, -1)]] : [state, []];
+  const last = code && failure?.kind === 'liveness' ? formatLastState(code, story.run, true) : [];
+  return [
+    ...head,
+    ...formatStory(story, code, { above, room: SCREEN_LINES - heightOf(head) }),
+    ...below,
+    ...(last.length > 0 ? ['', 'At the end:', ...last] : []),
+  ];
+}
