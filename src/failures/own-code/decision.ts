@@ -16,6 +16,8 @@ export interface Decision {
 export interface Focus {
   site?: number;
   field?: string;
+  /** Matches the statement that has had the wrong effect. */
+  effect?: RegExp;
   /** True if the step has acted on a message that it should have refused or ignored. */
   isUnchecked?: true;
 }
