@@ -156,3 +156,5 @@ function spoilerOf({ run }: Trail, use: FileOperation): KeyEvent[] | undefined {
     uses,
   ];
 }
+
+export const OF_JOBS = [unknownMethod, ignoredReport, unreadFiles, spoiledFile];

@@ -3,11 +3,11 @@ import type { TextId } from '../../../labs/lab-test/observed-run/run-record.ts';
 import { key2shard } from '../../../sdk/shardkv1.ts';
 import type { CodeOfRun } from '../../own-code/code-of-run.ts';
 import { operationIn } from '../../record/describe-step.ts';
-import { fileOperationsOf } from '../../record/file-operations.ts';
 import { speaksMaelstrom } from '../../record/maelstrom-steps.ts';
-import type { Json, RecordedRun } from '../../record/recorded-run.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
 import { type Attempts, attemptsOf, groupName, pendingOf, type Request, requestsOf } from '../../record/requests.ts';
-import { type TaskAttempt, taskAttemptsOf } from '../../record/task-attempts.ts';
+import type { TaskAttempt } from '../../record/task-attempts.ts';
+import { jobTrail } from '../job/job-trail.ts';
 import type { KeyEvent } from '../key-event.ts';
 import type { ToldFailure } from '../mistakes/detector.ts';
 import { type Holding, holdingsOf, pathsMarked } from './holdings.ts';
@@ -59,7 +59,7 @@ export function trailOf(run: RecordedRun, failure: ToldFailure, code: CodeOfRun 
   if (speaksMaelstrom(run) || !['safety', 'liveness', 'performance'].includes(failure.kind)) return undefined;
   const isJob = run.record.nodes.some(({ name }) => name === 'coordinator');
   const empty: Trail = { run, failure, code, isJob, marks: [], requests: [], entries: [], holdings: [] };
-  if (isJob) return ofTask(empty);
+  if (isJob) return jobTrail(empty);
   const operation = failedOperation(run, failure);
   if (operation !== undefined) return ofKey(empty, operation);
   const last = run.step(failure.evidence.at(-1)?.event);
@@ -169,38 +169,4 @@ function entriesOf(run: RecordedRun, key: string | undefined): Entry[] {
     const { op = '', args = [key] } = operationIn(run.value(command)) ?? {};
     return !READ.test(op) && (key === undefined || args.includes(key));
   });
-}
-
-function ofTask(trail: Trail): Trail {
-  const { run, code } = trail;
-  const attempt = failedAttempt(trail);
-  if (attempt === undefined) return trail;
-  const marks = leavesOf(run.value(attempt.given.value)).map((leaf) => `[${JSON.stringify(leaf)}]`);
-  const givings = taskAttemptsOf(run).flatMap(
-    ({ task, given }) => (task === attempt.task && run.step(given.replied)) || [],
-  );
-  // The step that hands a task out may also finish another one.
-  const each = givings.map((step) => (code === undefined ? [] : pathsMarked(code, [step], marks)));
-  const paths = each[0]?.filter((path) => each.every((some) => some.some((other) => other.join() === path.join())));
-  return { ...trail, attempt, marks, holdings: code ? holdingsOf(run, code, paths?.slice(-2) ?? []) : [] };
-}
-
-/** The last attempt of the task that the checker names; else of one that has missed a file, was never reported, or was repeated. */
-function failedAttempt({ run, failure: { evidence, kind } }: Trail): TaskAttempt | undefined {
-  const attempts = taskAttemptsOf(run);
-  const named = attempts.find(({ steps }) => steps.some(({ event }) => event === evidence.at(-1)?.event));
-  const tasks = [...groupBy(attempts, ({ task }) => task).values()].reverse();
-  const unfinished = tasks.find((own) => own.every(({ report }) => report === undefined));
-  const [repeated = []] = tasks.sort((a, b) => b.length - a.length);
-  if (named !== undefined) return attempts.findLast(({ task }) => task === named.task);
-  const made = new Set(fileOperationsOf(run).flatMap(({ isChange, target }) => (isChange ? target : [])));
-  const deprived = attempts.findLast(({ files }) =>
-    files.some((use) => !use.isChange && use.isMissing && made.has(use.name)),
-  );
-  if (kind === 'liveness') return (repeated.length > 2 ? repeated : (unfinished ?? repeated)).at(-1);
-  return deprived ?? (unfinished ?? (repeated.length > 1 ? repeated : [])).at(-1);
-}
-
-function leavesOf(value: Json): Json[] {
-  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(leavesOf) : [value];
 }

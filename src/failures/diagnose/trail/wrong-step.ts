@@ -3,7 +3,7 @@ import { fileOperationsOf } from '../../record/file-operations.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { stepsOf } from '../mistakes/detector.ts';
 import { asksOneServer, deniedPut, earlyReply, localRead, owedAnswer } from '../mistakes/wrong-answer.ts';
-import { ignoredReport, spoiledFile, unknownMethod, unreadFiles } from '../mistakes/wrong-job.ts';
+import { OF_JOBS } from '../mistakes/wrong-job.ts';
 import { falseHolder, waitsForItself } from '../mistakes/wrong-lock.ts';
 import { lostOnTheWay, orphanedShard, twoPlans, wrongOwner } from '../mistakes/wrong-shard.ts';
 import { wrongCount, wrongSubmit } from '../mistakes/wrong-submit.ts';
@@ -11,7 +11,6 @@ import { VALUE_END_CHARS } from './holdings.ts';
 import { READ, type StepCheck, type Trail } from './trail.ts';
 import { appliedTwice, lostInRestore, neverStored } from './wrong-value.ts';
 
-const OF_JOBS = [unknownMethod, ignoredReport, unreadFiles, spoiledFile];
 const OF_RESULTS = [deniedPut, falseHolder, earlyReply, localRead, wrongOwner, lostOnTheWay, appliedTwice, neverStored];
 const OF_WAITS = [waitsForItself, owedAnswer, asksOneServer, orphanedShard, wrongOwner];
 const OF_STATE = [lostInRestore, twoPlans, wrongCount, wrongSubmit];
