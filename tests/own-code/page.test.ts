@@ -53,6 +53,22 @@ describe.skipIf(!hasChromium('variables in the page of a run'))('the page of a r
     );
   });
 
+  test('shows the waits of a run that hangs, and their values stay text', async () => {
+    const cwd = buggyReference(
+      { file: 'raft/leader.ts', from: 'holders.length + 1', to: 'holders.length - 1' },
+      { file: 'raft.ts', from: 'server.currentTerm, command }', to: "server.currentTerm, command: '<i>x</i>' }" },
+    );
+    const folder = folderWith({});
+    await labs(['test', '2B/basic-agree', '--submission', '.', '--seeds', '1', '--html', folder], { cwd });
+    const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+    await page.goto(pathToFileURL(join(folder, '2B-basic-agree@1.html')).href);
+    const waits = await page.getByRole('region', { name: 'Still waiting at the end' }).innerText();
+    expect(waits).toMatch(/^Server \d has applied nothing, although it is leader/m);
+    expect(waits).toMatch(/^raft\/leader\.ts:\d+ if \(n === server\.commitIndex .* → yes, \d+ times$/m);
+    expect(waits).toContain('server.commitIndex = 0 (since the start)');
+    expect(waits).toContain('command: "<i>x</i>"');
+  });
+
   test.skipIf(!hasGo())('leads from a wrong value to its line and its message in Go', () => {
     const to = 'rf.votedFor = 40 + args.CandidateId';
     return followVote(changedReference({ 'raft/election.go': ['rf.votedFor = args.CandidateId', to] }), 'rf', to);

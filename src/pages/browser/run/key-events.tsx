@@ -11,6 +11,7 @@ import { LogStrip } from './log-strip.tsx';
 import type { PageState } from './page-state.ts';
 import { RepetitionRate } from './repetition-rate.tsx';
 import { fieldsAround } from './server-state.ts';
+import { Waits } from './waits.tsx';
 
 /** Length above which a headline has smaller letters. */
 const LONG_CHARS = 100;
@@ -49,6 +50,7 @@ export function KeyEvents({ page }: { page: PageState }) {
           <Card key={position} page={page} keyEvent={keyEvent} position={position} />
         ))}
       </ol>
+      <Waits data={page.data} />
     </header>
   );
 }

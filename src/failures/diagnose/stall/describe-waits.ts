@@ -1,0 +1,58 @@
+import { shownLine } from '../../../base/shown-text.ts';
+import type { CodeOfRun } from '../../own-code/code-of-run.ts';
+import type { Writer } from '../../own-code/variable.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
+import type { ExplainedWait } from './explain-stall.ts';
+import type { Reading } from './values-read.ts';
+import { timeOf } from './wait.ts';
+
+/** Variables shown for one statement. */
+const READINGS_MAX = 3;
+/** A function of so few lines only sets a variable, so its caller is named, too. */
+const SETTER_LINES_MAX = 4;
+
+/** A wait in words, for the terminal and for the page of a run. */
+export interface DescribedWait {
+  /** A sentence whose subject is the node that waits. */
+  text: string;
+  reasons: readonly {
+    statement?: { file: string; line: number; text: string; note: string } | undefined;
+    /** Each is a variable with its value and its last writer. */
+    values: readonly string[];
+  }[];
+}
+
+/** The waits of a run that hangs, each with the statements that keep it from ending. A variable is shown once for each node. */
+export function describeWaits(waits: readonly ExplainedWait[], run: RecordedRun, code: CodeOfRun): DescribedWait[] {
+  const shown = new Set<string>();
+  const isInitial = ({ writer }: Reading) => Number(run.step(writer.event)?.told === 'boot');
+  return waits.map(({ node, text, reasons }) => ({
+    text: `${run.name(node)} ${text}`,
+    reasons: reasons.map(({ statement, note = '', readings }) => {
+      const fresh = readings
+        .filter(({ name }) => !shown.has(`${node} ${name}`))
+        .sort((a, b) => isInitial(a) - isInitial(b))
+        .slice(0, READINGS_MAX);
+      for (const { name } of fresh) shown.add(`${node} ${name}`);
+      return {
+        statement: statement && { file: statement.file, line: statement.line, text: code.textOf(statement), note },
+        values: fresh.map(({ name, value, writer }) => `${name} = ${value} (${writtenBy(writer, run, code)})`),
+      };
+    }),
+  }));
+}
+
+/** `set at 3,100 ms in raft.go:87`. */
+function writtenBy({ event, site }: Writer, run: RecordedRun, code: CodeOfRun): string {
+  const [step, statement] = [run.step(event), code.statementAt(site)];
+  if (step === undefined || step.told === 'boot') return 'since the start';
+  if (statement === undefined) return `set at ${timeOf(run, event)}`;
+  const { firstLine = 0, lastLine = 0 } = code.code.functions[statement.function] ?? {};
+  const ran = lastLine - firstLine < SETTER_LINES_MAX ? code.ranIn(step) : [];
+  const position = ran.findLastIndex((each) => each.statement === statement);
+  const caller = ran.slice(0, Math.max(0, position)).findLast(({ depth }) => depth < ran[position]!.depth);
+  const places = [statement, caller?.statement].flatMap((each) =>
+    each === undefined ? [] : shownLine(`${each.file}:${each.line}`).replace(/.*\//, ''),
+  );
+  return `set at ${timeOf(run, event)} in ${places.join(', called from ')}`;
+}
