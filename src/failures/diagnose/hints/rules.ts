@@ -22,6 +22,7 @@ export const RULES = {
   // Logs
   'match-sent':
     'when an AppendEntries succeeds, set matchIndex to its prevLogIndex + the number of entries that it carried, and nextIndex to the index after that: the log may have grown since it was sent (Figure 2, Leaders)',
+  'send-commit': 'leaderCommit is the leader’s commitIndex (Figure 2, AppendEntries)',
   'go-back':
     'when a follower rejects an AppendEntries (even a heartbeat) because of a log mismatch, move its nextIndex back before the conflict and retry (Figure 2, Leaders)',
   'go-back-fast':
@@ -30,7 +31,17 @@ export const RULES = {
     'keep sending a follower the entries from its nextIndex until it has them, even if no new command arrives (Figure 2, Leaders)',
   apply:
     'update commitIndex from leaderCommit on every matching AppendEntries, and apply committed entries right away, also after a heartbeat or a snapshot (Figure 2, All Servers)',
+  'keep-index':
+    'an entry has the same index on every server, also after a snapshot: entries[i] of an AppendEntries belongs at prevLogIndex + 1 + i (Figure 2, AppendEntries)',
+  restore:
+    'a restart restores every persistent variable as it was saved: encode and decode the same variables in the same order, and do not overwrite them afterwards (Figure 2, State)',
   // Snapshots
+  'save-snapshot':
+    'every save must leave the saved log together with the snapshot that ends where the log begins (Raft §7)',
+  'send-snapshot':
+    'the data, the index and the term of a snapshot belong together, in InstallSnapshot and in the message to the service (Figure 13)',
+  'trim-at-index': 'a snapshot replaces exactly the entries up to its index: the others keep their indices (Raft §7)',
+  'skip-old-snapshot': 'ignore an InstallSnapshot that does not go beyond what the server has applied (Raft §7)',
   'take-snapshot':
     'a follower installs every snapshot that goes beyond its commitIndex, however long its log is, and the leader continues with the entries after it (Figure 13)',
   'unlock-to-apply':

@@ -1,4 +1,4 @@
-import { commitNeedsMajority, leaderCompleteness, termStability } from '../../../labs/raft/properties.ts';
+import { commitNeedsMajority, durability, leaderCompleteness, termStability } from '../../../labs/raft/properties.ts';
 import { replicasAgree } from '../../../labs/rsm/properties.ts';
 import {
   applyOrder,
@@ -11,6 +11,8 @@ import {
 } from '../../../labs/servers/properties.ts';
 import { followsPaper } from '../../../labs/servers/rules/statements.ts';
 import { speaksMaelstrom } from '../../record/maelstrom-steps.ts';
+import type { Damage } from '../steps/damage.ts';
+import { firstDamage } from '../steps/first-damage.ts';
 import { asSuspected, beforeCrash, inElection, inLog, inOrder } from '../steps/first-wrong-step.ts';
 import { stuckReplication } from '../steps/stuck-replication.ts';
 import { firstOf, type MistakeDetector, type ToldFailure } from './detector.ts';
@@ -47,8 +49,19 @@ const DETECTORS: Readonly<Record<string, readonly MistakeDetector[]>> = {
 };
 
 /** Looks for the mistake behind a failure in what the nodes sent, saved and applied. */
-export const findMistake: MistakeDetector = (run, failure) =>
-  firstOf(speaksMaelstrom(run) ? [] : detectorsOf(failure), (find) => find(run, failure));
+export const findMistake: MistakeDetector = (run, failure) => {
+  if (speaksMaelstrom(run)) return undefined;
+  const found = firstOf(detectorsOf(failure), (find) => find(run, failure));
+  return firstDamage(run, failure, { found, of: damagesOf(failure) }) ?? found;
+};
+
+/** The kinds of damaged state that can cause a failure. */
+function damagesOf({ kind, property, cause }: ToldFailure): readonly Damage['of'][] {
+  if (cause !== undefined) return [];
+  if (DETECTORS[property]?.includes(inElection)) return ['election'];
+  if (property === durability.name) return ['election', 'log'];
+  return kind === 'safety' || kind === 'liveness' || kind === 'crash' ? ['log'] : [];
+}
 
 /** The detectors that may explain a failure; none where only its checker can. */
 export function detectorsOf({ kind, property, cause }: ToldFailure): readonly MistakeDetector[] {

@@ -2,7 +2,8 @@ import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-recor
 import type { Suspicion } from '../../../labs/servers/rules/suspicion.ts';
 import { raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import { type MistakeDetector, seen, type ToldFailure } from '../mistakes/detector.ts';
+import type { KeyEvent } from '../key-event.ts';
+import { type MistakeDetector, mistake, seen, type ToldFailure } from '../mistakes/detector.ts';
 import { sliceOf } from '../slice.ts';
 import { modelOf, tell } from './suspicions.ts';
 
@@ -55,8 +56,19 @@ export const inOrder: MistakeDetector = (run, failure) => {
   const found = pastOf(run, failure).findLast(
     ({ event, rule }) => event === failure.event && (rule === 'snapshot-in-turn' || rule === 'snapshot-at-start'),
   );
-  return found && tell(run, found);
+  return found ? tell(run, found) : oldSnapshot(run, run.step(failure.event));
 };
+
+/** The arrival of the snapshot that a step delivers, if the server had applied more by then. */
+function oldSnapshot(run: RecordedRun, step: RecordedStep | undefined): KeyEvent[] | undefined {
+  const index = step?.installs?.at(-1)?.index;
+  const { arrived } =
+    raftCalls(run).findLast((call) => call.kind === 'snapshot' && call.to === step?.node && call.index === index && call.arrived) ?? {};
+  if (step === undefined || index === undefined || arrived === undefined) return undefined;
+  const applied = run.appliedAt(step.node, arrived - 1);
+  const what = `accepts a snapshot up to index ${index}, although it has applied index ${applied}`;
+  return applied > index ? [{ ...mistake(run, arrived, what, 'skip-old-snapshot'), isUnchecked: true }] : undefined;
+}
 
 /** The step that a note is about. */
 export const asSuspected: MistakeDetector = (run, failure) => {

@@ -1,8 +1,9 @@
 import { showPath } from '../../../harness/nodes/variables/value.ts';
-import { fieldsOf, type Variable, variableAt } from '../../own-code/variable.ts';
+import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import { applyChange, fieldsOf, noVariables, type Variable, variableAt } from '../../own-code/variable.ts';
 import { VariableHistory } from '../../own-code/variable-history.ts';
 import { oncePerRun } from '../../record/once-per-run.ts';
-import { answeredCalls, groupOf, type RaftCall, raftCalls } from '../../record/raft-calls.ts';
+import { answeredCalls, groupOf, numberIn, type RaftCall, raftCalls, raftGroups } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 
 export type Path = readonly string[];
@@ -21,7 +22,13 @@ const WORDS = {
   log: /log|entries/i,
   commitIndex: /commit/i,
   matchIndex: /match/i,
+  nextIndex: /next/i,
+  snapshotIndex: /^(?!.*term).*(inclu|snap|base|offset|first|start)/i,
 };
+/** The paper's name, or a word of it, counts as this share of the samples: a bug makes the right variable fit fewer of them. */
+const SHARES = { name: 1.1, word: 0.6 };
+
+type Meanings = Partial<Record<keyof typeof WORDS | 'snapshotTerm', Path | undefined>>;
 
 const historyOf = oncePerRun((run) => new VariableHistory(run.record));
 
@@ -29,7 +36,7 @@ const historyOf = oncePerRun((run) => new VariableHistory(run.record));
  * The student's variables that have the meanings of Figure 2, learned from their values. A meaning is undefined if no
  * variable has it, or nobody has looked at the code.
  */
-export const raftVariables = oncePerRun((run): Partial<Record<keyof typeof WORDS, Path>> => {
+export const raftVariables = oncePerRun((run): Meanings => {
   if (run.record.code === undefined) return {};
   const accepted = answeredCalls(run).filter(({ isAccepted }) => isAccepted);
   const stored = accepted.filter(({ entries }) => entries.length > 0);
@@ -61,21 +68,69 @@ export const raftVariables = oncePerRun((run): Partial<Record<keyof typeof WORDS
       const fits = (variable: Variable) => is(call.lastIndex + call.zero)(variable.parts?.get(slotOf(run, call)));
       return call.returned === undefined ? [] : { node: call.from, event: call.returned, fits };
     }),
+    nextIndex: stored.map((call) => ({
+      node: call.from,
+      event: call.sent,
+      fits: (variable: Variable) => is(call.index + call.zero + 1)(variable.parts?.get(slotOf(run, call))),
+    })),
+    snapshotIndex: run.record.steps.flatMap((step) => {
+      const { node, event, persists } = step;
+      const index = persists && snapshotTakenIn(run, step)?.index;
+      return index ? { node, event, fits: (each: Variable) => is(index)(each) && each.writer.event === event } : [];
+    }),
   };
   const meanings = Object.keys(WORDS) as (keyof typeof WORDS)[];
-  return Object.fromEntries(meanings.map((meaning) => [meaning, learn(run, samples[meaning], WORDS[meaning])]));
+  const learned: Meanings = Object.fromEntries(meanings.map((each) => [each, learn(run, samples[each], each)]));
+  return { ...learned, snapshotTerm: termBeside(learned.snapshotIndex) };
 });
 
-/** The variable that fits the most samples. A word in the name decides between those that fit equally well. */
-function learn(run: RecordedRun, all: readonly Sample[], word: RegExp): Path | undefined {
+/** `lastIncludedTerm` for `lastIncludedIndex`. The program need not have it. */
+function termBeside(index: Path | undefined): Path | undefined {
+  const name = index?.at(-1)?.replace(/Index|Idx/, 'Term');
+  return name === undefined || name === index?.at(-1) ? undefined : index?.with(-1, name);
+}
+
+/** The snapshot that a service hands to Raft in a step. A student's service tells only the length of its data. */
+export function snapshotTakenIn(
+  run: RecordedRun,
+  { call, observes }: RecordedStep,
+): { index: number; data: string | number } | undefined {
+  const args = call?.method === 'snapshot' ? run.value(call.args) : null;
+  if (Array.isArray(args)) return { index: Number(args[0]), data: String(args[1]) };
+  const value = observes?.findLast(({ topic }) => topic === 'snapshot')?.value;
+  if (value === undefined) return undefined;
+  return { index: numberIn(run.value(value), 'index'), data: numberIn(run.value(value), 'length') };
+}
+
+/** The steps of Raft servers, each with its server's variables after it. The next step changes these in place. */
+export function* withVariables(run: RecordedRun): Generator<[RecordedStep, Variable]> {
+  const roots = new Map(raftGroups(run).flatMap((servers) => servers.map((node) => [node, noVariables()])));
+  for (const step of run.record.steps) {
+    if (step.event >= (run.record.code?.fullAt ?? Number.POSITIVE_INFINITY)) return;
+    if (step.told === 'boot' && roots.has(step.node)) roots.set(step.node, noVariables());
+    const root = roots.get(step.node);
+    if (root === undefined) continue;
+    for (const change of step.changes ?? []) applyChange(root, change, step.event);
+    yield [step, root];
+  }
+}
+
+/** NaN unless the variable exists and holds a number. */
+export function numberAt(root: Variable, path: Path | undefined): number {
+  return Number(path && variableAt(root, path)?.text);
+}
+
+/** The variable that fits the most samples. A word in the name decides between those that fit about as well. */
+function learn(run: RecordedRun, all: readonly Sample[], meaning: keyof typeof WORDS): Path | undefined {
   const samples = all.filter((_sample, place) => (all.length - 1 - place) % Math.ceil(all.length / SAMPLES) === 0);
   const scores = new Map<string, { path: Path; score: number }>();
   for (const { node, event, fits } of samples) {
     for (const [path, variable] of fieldsOf(historyOf(run).at(node, event))) {
-      if (!fits(variable)) continue;
+      const [isFit, isNamed] = [fits(variable), lastName(path) === meaning];
+      if (!isFit && !isNamed) continue;
       const name = showPath(path);
-      const score = scores.get(name)?.score ?? (word.test(path.at(-1) ?? '') ? 0.5 : 0);
-      scores.set(name, { path, score: score + 1 });
+      const share = isNamed ? SHARES.name : WORDS[meaning].test(path.at(-1) ?? '') ? SHARES.word : 0;
+      scores.set(name, { path, score: (scores.get(name)?.score ?? share * samples.length) + Number(isFit) });
     }
   }
   const [best, second] = [...scores.values()].sort((a, b) => b.score - a.score);

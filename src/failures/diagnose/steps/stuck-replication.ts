@@ -1,12 +1,14 @@
 import { groupsOf } from '../../../base/group-by.ts';
 import { showTimes } from '../../../base/show-number.ts';
 import { termIn } from '../../../labs/servers/rules/vocabulary.ts';
+import type { Focus } from '../../own-code/decision.ts';
 import { type AnsweredCall, answeredCalls, groupOf } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { endOf, firstOf, type MistakeDetector, mistake, msBetween, seen } from '../mistakes/detector.ts';
 import { LOSSES } from './first-wrong-step.ts';
-import { modelOf, overcountedMatch, tell } from './suspicions.ts';
+import { lastName, raftVariables, valueAt } from './raft-variables.ts';
+import { changeOf, modelOf, overcountedMatch, tell } from './suspicions.ts';
 
 /** Less often it is no pattern. */
 const TIMES_MIN = 10;
@@ -54,20 +56,39 @@ function isRefused(run: RecordedRun, series: Series): KeyEvent[] | undefined {
   if (snapshot !== undefined) {
     if (differ(snapshot.logTerm, first.logTerm)) return withoutBlame(run, first, snapshot, rejects);
     const rule = run.appliedAt(to, last.replied) < index ? 'take-snapshot' : undefined;
-    return [mistake(run, snapshot.arrived, `gets a snapshot up to index ${index}, and then ${rejects}`, rule)];
+    const gets = mistake(run, snapshot.arrived, `gets a snapshot up to index ${index}, and then ${rejects}`, rule);
+    return [rule === undefined ? gets : { ...gets, isUnchecked: true }];
   }
   if (index <= run.appliedAt(to, replied) || series.some((call) => call.isAccepted && call.lastIndex >= index)) {
     const source = sourceOfEntry(run, first);
     // A rejection is wrong only if the follower has the very entry that the request asks for.
     if (index > 0 && (source === undefined || termIn(source, index) !== first.logTerm))
       return withoutBlame(run, first, source, rejects);
-    return [mistake(run, replied, `${rejects}, although its log has matched the leader’s up to there`)];
+    const what = `${rejects}, although its log has matched the leader’s up to there`;
+    return [{ ...mistake(run, replied, what), isUnchecked: true }];
   }
   const again = `is rejected, and sends ${run.name(to)} the same ${name} ${showTimes(same.length)}`;
+  const rejection = seen(run, replied, `rejects ${name} from ${run.name(from)}: its log does not match at index ${index}`);
   return [
-    seen(run, replied, `rejects ${name} from ${run.name(from)}: its log does not match at index ${index}`),
-    { ...mistake(run, returned, again, 'go-back'), isUnchecked: true },
+    { ...rejection, ...conflictHint(run, first) },
+    { ...mistake(run, returned, again, 'go-back'), ...backingUp(run, first) },
   ];
+}
+
+/** The number in a rejection that may have sent the leader to the same index again. */
+function conflictHint(run: RecordedRun, { value, names, index, zero }: AnsweredCall): Partial<KeyEvent> {
+  const hints = Object.entries(run.value(value) ?? {}).filter(([name]) => name !== names.replyTerm && !/term/i.test(name));
+  const [field] = [1, 0].flatMap((more) => hints.find(([, hint]) => hint === index + zero + more) ?? []);
+  return typeof field === 'string' ? { field, isCause: true } : {};
+}
+
+/** The statement by which a leader sets nextIndex after a rejection, or else the checks that keep it from doing so. */
+function backingUp(run: RecordedRun, { returned = 0 }: AnsweredCall): Focus {
+  const { nextIndex } = raftVariables(run);
+  const site = changeOf(run, returned, nextIndex)?.[2];
+  if (site !== undefined) return { site };
+  const name = /\w+$/.exec(nextIndex?.at(-1) ?? '')?.[0] ?? 'nextIndex';
+  return { effect: new RegExp(`${name}\\[.*\\] *(-?=[^=]|--)`), isUnchecked: true };
 }
 
 /** False if one of the terms is unknown. */
@@ -171,6 +192,16 @@ function isNotApplied(run: RecordedRun, series: Series): KeyEvent[] | undefined 
       lastIndex >= leaderCommit && leaderCommit > applied && (isNothingApplied || run.appliedAt(from, sent) > applied),
   );
   if (call === undefined || !run.changesOf(call.to).at(-1)?.isUp) return undefined;
+  const unchecked = modelOf(run, call.to)?.suspicions.find(
+    ({ event, rule }) => event === call.replied && rule === 'match-previous',
+  );
+  if (unchecked !== undefined) return tell(run, unchecked);
+  const { commitIndex } = raftVariables(run);
+  const kept = Number(valueAt(run, call.to, Number.POSITIVE_INFINITY, commitIndex)?.text);
+  if (commitIndex !== undefined && kept < call.leaderCommit + call.names.commitZero) {
+    const leaves = `learns that index ${call.leaderCommit} is committed, and leaves ${lastName(commitIndex)} at ${kept}`;
+    return [{ ...mistake(run, call.replied, leaves, 'apply'), isUnchecked: true }];
+  }
   const what = `learns that index ${call.leaderCommit} is committed, and applies nothing${applied === 0 ? '' : ` after index ${applied}`}`;
   return [mistake(run, call.replied, what, hasService ? undefined : 'apply')];
 }

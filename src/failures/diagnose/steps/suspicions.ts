@@ -3,7 +3,7 @@ import { GroupModel } from '../../../labs/servers/rules/group-model.ts';
 import type { Suspicion } from '../../../labs/servers/rules/suspicion.ts';
 import { overlaps } from '../../own-code/variable.ts';
 import { oncePerRun } from '../../record/once-per-run.ts';
-import { answeredCalls, groupOf } from '../../record/raft-calls.ts';
+import { answeredCalls, groupOf, raftCalls } from '../../record/raft-calls.ts';
 import { raftStepsOf } from '../../record/raft-steps.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { stateAt } from '../../record/saved-state.ts';
@@ -52,6 +52,8 @@ export function tell(run: RecordedRun, suspicion: Suspicion): KeyEvent[] {
 function wrongWrite(run: RecordedRun, suspicion: Suspicion): KeyEvent | undefined {
   const { node, event, rule, what, indices: [from] = [0] } = suspicion;
   const { currentTerm, log, commitIndex } = raftVariables(run);
+  const stale = rule === 'only-leader-sends' ? staleReply(run, event, what) : undefined;
+  if (stale !== undefined) return stale;
   if (rule === 'one-vote') return clearedVote(run, suspicion);
   if (rule === 'persist' && run.step(event)?.isRestart) return unsavedChange(run, suspicion);
   if (rule === 'persist') {
@@ -72,7 +74,13 @@ function wrongWrite(run: RecordedRun, suspicion: Suspicion): KeyEvent | undefine
   const overcounted = OF_COUNTING.includes(rule) ? overcountedMatch(run, node, event, from) : undefined;
   if (overcounted !== undefined || ![...OF_COUNTING, 'own-term', 'follower-commit'].includes(rule)) return overcounted;
   const variable = valueAt(run, node, event, commitIndex);
-  if (commitIndex === undefined || variable === undefined || !(Number(variable.text) >= from)) return undefined;
+  if (commitIndex === undefined || variable === undefined) return undefined;
+  if (!(Number(variable.text) >= from)) {
+    // The variable is right, so the wrong number was made for the message.
+    const field = raftCalls(run).find(({ sent, leaderCommit }) => sent === event && leaderCommit >= from)?.names.commit;
+    const text = `${what}; its own ${lastName(commitIndex)} is ${variable.text}`;
+    return field === undefined ? undefined : { ...mistake(run, event, text, 'send-commit'), field };
+  }
   const { writer, text } = variable;
   return {
     ...mistake(run, writer.event, `sets ${lastName(commitIndex)} to ${text}, and then ${what}`, rule),
@@ -113,8 +121,17 @@ export function overcountedMatch(
         'count-replicas',
       );
     const rule = run.step(written)?.told === 'reply' ? 'match-sent' : 'count-replicas';
-    return { ...mistake(run, written, `sets ${name} to ${variable.text}, although ${truth}`, rule), site };
+    const sets = `sets ${name} to ${variable.text}, although ${truth}`;
+    return staleReply(run, written, sets) ?? { ...mistake(run, written, sets, rule), site };
   });
+}
+
+/** A step that has done wrong on a reply which it had to ignore, because the term of the request is over. */
+function staleReply(run: RecordedRun, event: number, does: string): KeyEvent | undefined {
+  const call = raftCalls(run).find(({ returned }) => returned === event);
+  if (call === undefined || call.kind === 'vote' || run.statusAt(call.from, event).term <= call.term) return undefined;
+  const what = `acts on a stale reply to its ${call.name} of term ${call.term}, and ${does}`;
+  return { ...mistake(run, event, what, 'late-reply'), isUnchecked: true };
 }
 
 /** The change that a restart has undone, if it was never saved. Otherwise the restart itself is the mistake. */
@@ -159,6 +176,6 @@ function clearedVote(run: RecordedRun, { node, event, term, basis: [first] = [] 
 }
 
 /** The last change of a variable, or of a part of it, in a step. */
-function changeOf(run: RecordedRun, event: number, path: Path | undefined) {
+export function changeOf(run: RecordedRun, event: number, path: Path | undefined) {
   return path && run.step(event)?.changes?.findLast(([changed]) => overlaps(changed, path));
 }
