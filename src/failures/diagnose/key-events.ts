@@ -6,6 +6,7 @@ import type { Repetition } from '../record/repetitions.ts';
 import type { KeyEvent } from './key-event.ts';
 import { seen, type ToldFailure } from './mistakes/detector.ts';
 import { findMistake } from './mistakes/find-mistake.ts';
+import { focusEvidence } from './steps/focus-evidence.ts';
 import { touchesOf } from './trail/touches.ts';
 import type { Trail } from './trail/trail.ts';
 import { firstWrongStep, isOwnFault } from './trail/wrong-step.ts';
@@ -55,7 +56,8 @@ function withMistake(
   // A service waits when its Raft does.
   const inRaft = findMistake(run, failure)?.filter(isStep);
   if (inRaft?.length) return { keyEvents: merged(ending, inRaft) };
-  const shown = named.length > 0 ? named : lastStep(run, failure, trail);
+  const focused = named.map((each) => focusEvidence(run, failure, each));
+  const shown = named.length > 0 ? focused : lastStep(run, failure, trail);
   if (trail !== undefined) {
     const wrong = firstWrongStep(trail)?.filter(isStep) ?? [];
     // The checker finds the two copies of a request by their text alone.
@@ -64,7 +66,7 @@ function withMistake(
     return { keyEvents: shown.flatMap((each) => (isOwnFault(trail, each) ? each : withoutMistake([each]))), trail };
   }
   if (repetition === undefined || shown.some(({ role }) => role === 'mistake')) return { keyEvents: inOrder(shown) };
-  return { keyEvents: merged(named, repeated(run, repetition)) };
+  return { keyEvents: merged(focused, repeated(run, repetition)) };
 }
 
 /** One key event for each event. A mistake that was found in the run replaces the checker's words. */

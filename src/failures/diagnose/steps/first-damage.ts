@@ -53,7 +53,13 @@ export function firstDamage(
   if (raftGroups(run).length === 0) return undefined;
   const blamed = found.find(({ role }) => role === 'mistake');
   const shown = (blamed ? [blamed] : [...found, ...failure.evidence]).filter(({ event }) => run.step(event));
-  const past = shown.length === 0 || failure.kind === 'liveness' ? undefined : sliceOf(run, shown.map(({ event }) => event));
+  const past =
+    shown.length === 0 || failure.kind === 'liveness'
+      ? undefined
+      : sliceOf(
+          run,
+          shown.map(({ event }) => event),
+        );
   const isCause = ({ event, of: kind }: Damage) => {
     if (!of.includes(kind)) return false;
     // A goroutine may be held between two writes that belong together.
@@ -64,9 +70,9 @@ export function firstDamage(
     const isOwn = kind === 'log' ? groupOf(run, victim).includes(node) : node === victim;
     return isSymptom && isOwn && (failure.kind === 'liveness' || event <= blamed.event);
   };
-  const [first] = SEARCHES.flatMap((search) => firstOf(search(run), (each) => (isCause(each) ? each : undefined)) ?? []).sort(
-    (a, b) => a.event - b.event,
-  );
+  const [first] = SEARCHES.flatMap(
+    (search) => firstOf(search(run), (each) => (isCause(each) ? each : undefined)) ?? [],
+  ).sort((a, b) => a.event - b.event);
   if (first === undefined) return undefined;
   const later = found.filter(({ event, role }) => event > first.event && role !== 'before');
   const sequels = later.map(({ event, node, text }): KeyEvent => ({ event, node, text, role: 'consequence' }));

@@ -63,7 +63,9 @@ export const inOrder: MistakeDetector = (run, failure) => {
 function oldSnapshot(run: RecordedRun, step: RecordedStep | undefined): KeyEvent[] | undefined {
   const index = step?.installs?.at(-1)?.index;
   const { arrived } =
-    raftCalls(run).findLast((call) => call.kind === 'snapshot' && call.to === step?.node && call.index === index && call.arrived) ?? {};
+    raftCalls(run).findLast(
+      (call) => call.kind === 'snapshot' && call.to === step?.node && call.index === index && call.arrived,
+    ) ?? {};
   if (step === undefined || index === undefined || arrived === undefined) return undefined;
   const applied = run.appliedAt(step.node, arrived - 1);
   const what = `accepts a snapshot up to index ${index}, although it has applied index ${applied}`;

@@ -22,6 +22,7 @@ interface Misplaced {
 }
 
 interface Origin {
+  /** NaN if unknown. */
   index: number;
   event: number;
 }
@@ -40,7 +41,8 @@ export function misplacedEntries(run: RecordedRun): Damage[] {
   if (found === undefined || (found.isTrim && goesOn(run, found.step))) return [];
   const { step, entry, index, origin, isTrim } = found;
   const shown = showValue(asValue(entry), 40);
-  const appended = origin.event === step.event ? [] : [seen(run, origin.event, `appends ${shown} at index ${origin.index}`)];
+  const appended =
+    origin.event === step.event ? [] : [seen(run, origin.event, `appends ${shown} at index ${origin.index}`)];
   const where = `${shown} at index ${index} of ${showPath(log.slice(1))}, although it belongs at index ${origin.index}`;
   const call = raftCalls(run).find(({ arrived }) => arrived === step.event);
   const request = call && wrongRequest(run, call, found);
@@ -49,7 +51,10 @@ export function misplacedEntries(run: RecordedRun): Damage[] {
   const wrong = isTrim
     ? mistake(run, step.event, `trims its log, and then has ${where}`, 'trim-at-index')
     : mistake(run, step.event, `stores ${where}`, 'keep-index');
-  const site = entry.writer.event === step.event ? entry.writer.site : step.changes?.find(([path]) => overlaps(path, raftVariables(run).snapshotIndex ?? log))?.[2];
+  const site =
+    entry.writer.event === step.event
+      ? entry.writer.site
+      : step.changes?.find(([path]) => overlaps(path, raftVariables(run).snapshotIndex ?? log))?.[2];
   return [damageBy({ ...wrong, ...(site !== undefined && site >= 0 && { site }) }, appended)];
 }
 
@@ -87,22 +92,23 @@ function firstMisplaced(run: RecordedRun, log: Path, shift: number): Misplaced |
     if (entries === undefined || (list?.writer.event !== event && !isTrim)) continue;
     // The index of the first element. Without a variable for it, the first entry that is known tells it.
     const isUnknown = Number.isNaN(trimmed) && (withSnapshot.has(node) || step.call?.method === 'snapshot');
-    let base = isUnknown ? undefined : (first ?? 0) + (trimmed > 0 ? trimmed + shift : 0);
+    let base = isUnknown ? Number.NaN : (first ?? 0) + (trimmed > 0 ? trimmed + shift : 0);
     const mayAppend = run.statusAt(node, event).isLeader;
     let [position, isAnchored] = [-1, !isTrim];
     for (const entry of entries.values()) {
       position++;
       // The first element may stand for the snapshot.
       if (position === 0 && (first === 0 || isUnknown)) continue;
-      if (entry.writer.event !== event && !isTrim && base !== undefined) continue;
+      if (entry.writer.event !== event && !isTrim && !isUnknown) continue;
       const key = `${groupOf(run, node)[0]} ${JSON.stringify(asValue(entry))}`;
       const known = origins.get(key) ?? [];
-      if (base === undefined && known.length === 1 && (!mayAppend || entry.writer.event !== event)) base = known[0]!.index - position;
-      if (base === undefined) continue;
+      if (Number.isNaN(base) && known.length === 1 && (!mayAppend || entry.writer.event !== event))
+        base = known[0]!.index - position;
       const [index, origin] = [base + position, known.at(-1)];
       if (known.some((each) => each.index === index)) isAnchored = true;
       else if (mayAppend && (isAnchored || origin === undefined)) origins.set(key, [...known, { index, event }]);
-      else if (origin !== undefined) return told === 'boot' ? undefined : { step, entry, index, origin, isTrim };
+      else if (origin !== undefined && known.every((each) => Math.abs(each.index - index) > 0))
+        return told === 'boot' ? undefined : { step, entry, index, origin, isTrim };
     }
   }
   return undefined;

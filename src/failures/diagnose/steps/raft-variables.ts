@@ -79,8 +79,9 @@ export const raftVariables = oncePerRun((run): Meanings => {
       return index ? { node, event, fits: (each: Variable) => is(index)(each) && each.writer.event === event } : [];
     }),
   };
-  const meanings = Object.keys(WORDS) as (keyof typeof WORDS)[];
-  const learned: Meanings = Object.fromEntries(meanings.map((each) => [each, learn(run, samples[each], each)]));
+  const learned: Meanings = {};
+  for (const meaning of Object.keys(WORDS) as (keyof typeof WORDS)[])
+    learned[meaning] = learn(run, samples[meaning], { meaning, log: learned.log });
   return { ...learned, snapshotTerm: termBeside(learned.snapshotIndex) };
 });
 
@@ -121,20 +122,39 @@ export function numberAt(root: Variable, path: Path | undefined): number {
 }
 
 /** The variable that fits the most samples. A word in the name decides between those that fit about as well. */
-function learn(run: RecordedRun, all: readonly Sample[], meaning: keyof typeof WORDS): Path | undefined {
+function learn(
+  run: RecordedRun,
+  all: readonly Sample[],
+  { meaning, log }: { meaning: keyof typeof WORDS; log: Path | undefined },
+): Path | undefined {
   const samples = all.filter((_sample, place) => (all.length - 1 - place) % Math.ceil(all.length / SAMPLES) === 0);
   const scores = new Map<string, { path: Path; score: number }>();
   for (const { node, event, fits } of samples) {
-    for (const [path, variable] of fieldsOf(historyOf(run).at(node, event))) {
+    const root = historyOf(run).at(node, event);
+    // The first element of a log may hold the index of the snapshot.
+    const head = meaning === 'snapshotIndex' && log ? [...log, '[0]'] : undefined;
+    const inHead = [...((head && variableAt(root, head)?.parts) ?? [])].map(
+      ([name, part]) => [[...(head ?? []), name], part] as const,
+    );
+    for (const [path, variable] of [...fieldsOf(root), ...inHead]) {
       const [isFit, isNamed] = [fits(variable), lastName(path) === meaning];
       if (!isFit && !isNamed) continue;
       const name = showPath(path);
       const share = isNamed ? SHARES.name : WORDS[meaning].test(path.at(-1) ?? '') ? SHARES.word : 0;
-      scores.set(name, { path, score: (scores.get(name)?.score ?? share * samples.length) + Number(isFit) });
+      scores.set(name, {
+        path,
+        score: (scores.get(name)?.score ?? share * samples.length + nearness(path, log)) + Number(isFit),
+      });
     }
   }
   const [best, second] = [...scores.values()].sort((a, b) => b.score - a.score);
   return best !== undefined && best.score !== second?.score && best.score * 3 >= samples.length ? best.path : undefined;
+}
+
+/** Less than one sample, and greater for a variable that is nearer to the log. A service may have a copy of Raft's variable. */
+function nearness(path: Path, log: Path = []): number {
+  const depth = log.findIndex((segment, place) => segment !== path[place]);
+  return Math.max(0, depth) / 10;
 }
 
 /** A server's variable after an event. */

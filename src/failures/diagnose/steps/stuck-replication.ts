@@ -68,7 +68,11 @@ function isRefused(run: RecordedRun, series: Series): KeyEvent[] | undefined {
     return [{ ...mistake(run, replied, what), isUnchecked: true }];
   }
   const again = `is rejected, and sends ${run.name(to)} the same ${name} ${showTimes(same.length)}`;
-  const rejection = seen(run, replied, `rejects ${name} from ${run.name(from)}: its log does not match at index ${index}`);
+  const rejection = seen(
+    run,
+    replied,
+    `rejects ${name} from ${run.name(from)}: its log does not match at index ${index}`,
+  );
   return [
     { ...rejection, ...conflictHint(run, first) },
     { ...mistake(run, returned, again, 'go-back'), ...backingUp(run, first) },
@@ -77,7 +81,9 @@ function isRefused(run: RecordedRun, series: Series): KeyEvent[] | undefined {
 
 /** The number in a rejection that may have sent the leader to the same index again. */
 function conflictHint(run: RecordedRun, { value, names, index, zero }: AnsweredCall): Partial<KeyEvent> {
-  const hints = Object.entries(run.value(value) ?? {}).filter(([name]) => name !== names.replyTerm && !/term/i.test(name));
+  const hints = Object.entries(run.value(value) ?? {}).filter(
+    ([name]) => name !== names.replyTerm && !/term/i.test(name),
+  );
   const [field] = [1, 0].flatMap((more) => hints.find(([, hint]) => hint === index + zero + more) ?? []);
   return typeof field === 'string' ? { field, isCause: true } : {};
 }

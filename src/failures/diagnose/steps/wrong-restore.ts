@@ -20,7 +20,10 @@ export function* wrongRestores(run: RecordedRun): Generator<Damage> {
   for (const boot of run.record.steps.filter(({ isRestart, changes }) => isRestart && changes)) {
     // A server may start an election at once.
     const ofElection = boot.sends === undefined ? [currentTerm, votedFor] : [];
-    for (const [of, paths] of [['election', ofElection] as const, ['log', [snapshotIndex, snapshotTerm, log]] as const]) {
+    for (const [of, paths] of [
+      ['election', ofElection] as const,
+      ['log', [snapshotIndex, snapshotTerm, log]] as const,
+    ]) {
       const damage = firstOf(paths, (path) => path && wrongRestore(run, boot, path));
       if (damage !== undefined) yield { ...damage, of };
     }
@@ -55,7 +58,9 @@ function wrongRestore(run: RecordedRun, boot: RecordedStep, path: Path): Damage 
 /** False if the variable had its initial value before a step. A restart with that value may as well have restored nothing. */
 function hasSaved(run: RecordedRun, { node, event }: RecordedStep, path: Path): boolean {
   const [first] = stepsOf(run, node);
-  return differenceOf(valueAt(run, node, first?.event ?? 0, path), valueAt(run, node, event - 1, path), path) !== undefined;
+  return (
+    differenceOf(valueAt(run, node, first?.event ?? 0, path), valueAt(run, node, event - 1, path), path) !== undefined
+  );
 }
 
 /** Only lengths and numbers count: an encoding may turn an empty command into nil. */

@@ -28,7 +28,9 @@ export function* wrongSnapshotTerms(run: RecordedRun): Generator<Damage> {
           : to === node && arrived > event && kind === 'append' && isAccepted === false && replyTerm === call.term),
     );
     // A follower is right to believe an InstallSnapshot.
-    const isTold = raftCalls(run).some((each) => each.arrived === event && each.kind === 'snapshot' && each.logTerm === kept);
+    const isTold = raftCalls(run).some(
+      (each) => each.arrived === event && each.kind === 'snapshot' && each.logTerm === kept,
+    );
     if (call === undefined || isTold) continue;
     const { writer = written } = variableAt(variables, path) ?? {};
     const what = `trims its log up to index ${index} with ${showPath(path.slice(1))} ${kept}, although that entry has term ${term}`;

@@ -45,11 +45,17 @@ export function* wrongSnapshots(run: RecordedRun): Generator<Damage> {
     const call = untrue && calls.findLast(({ to, arrived = Number.NaN }) => to === node && arrived <= event);
     if (disk.wrong !== undefined && (use !== undefined || lastSteps.has(event))) {
       const others = use === undefined || event === disk.wrong.event ? [] : [seen(run, event, use)];
-      yield damageBy(disk.wrong, others.map((each) => ({ ...each, role: 'consequence' })));
+      yield damageBy(
+        disk.wrong,
+        others.map((each) => ({ ...each, role: 'consequence' })),
+      );
     } else if (untrue !== undefined) {
       const data = run.record.texts[untrue.snapshot] ?? '';
       const delivers = `delivers ${made.describe(data)} to its service as the snapshot up to index ${untrue.index}`;
-      const delivery = { ...mistake(run, event, delivers, 'send-snapshot'), field: made.has(data) ? 'SnapshotIndex' : 'Snapshot' };
+      const delivery = {
+        ...mistake(run, event, delivers, 'send-snapshot'),
+        field: made.has(data) ? 'SnapshotIndex' : 'Snapshot',
+      };
       const request = call?.index === untrue.index ? wrongRequest(run, call, senders.get(call.sent), made) : undefined;
       yield request ? damageBy(request, [{ ...seen(run, event, delivers), role: 'consequence' }]) : damageBy(delivery);
     }
@@ -67,7 +73,8 @@ function afterSave(
   { event, persists = [] }: RecordedStep,
   { before, index, made }: { before: Disk; index: number; made: MadeSnapshots },
 ): Disk {
-  const data = run.record.texts[persists.findLast(({ snapshot }) => snapshot !== undefined)?.snapshot ?? -1] ?? before.data;
+  const data =
+    run.record.texts[persists.findLast(({ snapshot }) => snapshot !== undefined)?.snapshot ?? -1] ?? before.data;
   if (data === before.data && index === before.index) return before;
   // A log with no-op entries has greater indices than its service.
   const isNew = data !== '' && data !== before.data && index > before.index;
@@ -80,7 +87,12 @@ function afterSave(
 }
 
 /** An InstallSnapshot that contradicts the snapshot which its sender has saved. */
-function wrongRequest(run: RecordedRun, call: RaftCall, disk: Disk | undefined, made: MadeSnapshots): KeyEvent | undefined {
+function wrongRequest(
+  run: RecordedRun,
+  call: RaftCall,
+  disk: Disk | undefined,
+  made: MadeSnapshots,
+): KeyEvent | undefined {
   if (disk === undefined) return undefined;
   const { sent, name, names, index, message } = call;
   if (!made.mayEndAt(disk.data, index) && names.index !== undefined) {
@@ -88,7 +100,8 @@ function wrongRequest(run: RecordedRun, call: RaftCall, disk: Disk | undefined, 
     return { ...mistake(run, sent, what, 'send-snapshot'), field: names.index };
   }
   // Go's bytes are escaped in a message.
-  if (message.args.length > disk.data.length && `${marksIn(message.args)}` === `${marksIn(disk.data)}`) return undefined;
+  if (message.args.length > disk.data.length && `${marksIn(message.args)}` === `${marksIn(disk.data)}`)
+    return undefined;
   const [field] = Object.entries(parseMessage(message.args) ?? {}).find(([, value]) => typeof value !== 'number') ?? [];
   const what = `sends ${name} with other data than its saved snapshot up to index ${index}`;
   return { ...mistake(run, sent, what, 'send-snapshot'), ...(field && { field }) };
@@ -109,7 +122,7 @@ class MadeSnapshots {
 
   /** The greatest index that a snapshot may end at; NaN for unknown data. */
   endOf(data: string): number {
-    return data === '' ? 0 : Math.max(...(this.#indicesOf(data) ?? [Number.NaN]));
+    return Math.max(...(this.#indicesOf(data) ?? [data === '' ? 0 : Number.NaN]));
   }
 
   mayEndAt(data: string, index: number): boolean {
