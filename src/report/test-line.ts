@@ -1,5 +1,6 @@
 import type { ChalkInstance } from 'chalk';
 import { showNumber } from '../base/show-number.ts';
+import { joinToken } from '../execution/token.ts';
 import type { TestReport } from './document.ts';
 import type { TestOutcome } from './test-outcome.ts';
 
@@ -52,7 +53,7 @@ interface Line {
  */
 export function testLine(outcome: TestOutcome, paint: ChalkInstance, terminal?: Terminal): string {
   const { id, seed, strategy, suite, goName, title, status, failure, figures } = outcome.shown;
-  const token = failure === null ? id : `${id}@${seed}${strategy === undefined ? '' : `~${strategy}`}`;
+  const token = failure === null ? id : joinToken(id, seed, strategy);
   const replay = terminal === undefined && failure !== null ? `  ${failure.replay}` : '';
   const own = { status, kind: suite, name: goName ?? token, token, title, tail: replay };
   const lines: Line[] = [];

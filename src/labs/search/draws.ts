@@ -22,7 +22,7 @@ export class Draws {
 
   /** At least one of the features, and at most so many. */
   some<T>(features: readonly T[], most = features.length): T[] {
-    return this.random.shuffled(features).slice(0, this.random.int(1, most));
+    return someOf(this.random, features, most);
   }
 
   /** A whole number from a range, in which 1 to 10 is about as likely as 10 to 100. */
@@ -48,4 +48,9 @@ export class Draws {
     const chosen = [...(this.random.chance(0.5) ? [''] : []), ...this.some(odd, count)];
     return [...new Set([...chosen, ...plain])].slice(0, count);
   }
+}
+
+/** At least one of the items, unless there are none, and at most so many. */
+export function someOf<T>(random: RandomStream, items: readonly T[], most = items.length): T[] {
+  return random.shuffled(items).slice(0, random.int(1, most));
 }

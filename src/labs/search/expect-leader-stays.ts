@@ -1,5 +1,4 @@
 import { drawsHolds } from '../../harness/holds.ts';
-import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { termStability } from '../raft/properties.ts';
 import type { ServerGroup } from '../servers/server-group.ts';
 
@@ -14,14 +13,13 @@ const SETTLE_MS = 5_000;
  */
 export async function expectLeaderStays(group: ServerGroup, meanwhile: () => Promise<unknown>): Promise<void> {
   const { watch, world } = group;
-  const termOf = (server: SimNode | undefined) => server && watch.roleOf(server)?.term;
   const leaderOf = () => group.connected.find((server) => watch.leads(server));
-  const outside = (term: number | undefined) => group.connected.find((server) => termOf(server) !== term);
+  const outside = (term: number) => group.connected.find((server) => watch.termOf(server) !== term);
   const sinceMs = world.nowMs;
   for (let elections = 1; elections <= ELECTIONS; elections++) {
-    const isSettled = await watch.until(() => leaderOf() !== undefined && !outside(termOf(leaderOf())), SETTLE_MS);
+    const isSettled = await watch.until(() => leaderOf() !== undefined && !outside(watch.termOf(leaderOf())), SETTLE_MS);
     const leader = leaderOf();
-    const term = termOf(leader);
+    const term = watch.termOf(leader);
     await meanwhile();
     const candidate = outside(term);
     // A held goroutine can miss a heartbeat.
@@ -30,7 +28,7 @@ export async function expectLeaderStays(group: ServerGroup, meanwhile: () => Pro
     group.failBeyondCourse('further check', termStability, {
       message: 'new elections keep starting, although the leader’s RPCs reach its followers',
       expected: `${leader.spec.name} stays leader of term ${term}`,
-      actual: `${candidate.spec.name} is in term ${termOf(candidate)}: that is the third election since ${(sinceMs / 1_000).toFixed(1)} s`,
+      actual: `${candidate.spec.name} is in term ${watch.termOf(candidate)}: that is the third election since ${(sinceMs / 1_000).toFixed(1)} s`,
     });
   }
 }

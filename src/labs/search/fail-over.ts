@@ -58,13 +58,11 @@ async function partition(group: ServerGroup, leader: SimNode, options: FailOverO
 
 /** Lets a follower come back with a later term, so that the leader steps down without any wait (Raft dissertation §9.6). */
 async function disrupt(group: ServerGroup, leader: SimNode, { random, work }: FailOverOptions): Promise<void> {
-  const termOf = (server: SimNode) => group.watch.roleOf(server)?.term ?? 0;
   const follower = random.pick(group.others(leader));
-  const others = group.others(follower);
-  const ends = [group.cut([follower], others), group.cut(others, [follower])];
-  await group.watch.until(() => termOf(follower) > termOf(leader), ELECTION_MS / 2);
+  const reconnect = group.cutBothWays([follower], group.others(follower));
+  await group.watch.until(() => group.watch.termOf(follower) > group.watch.termOf(leader), ELECTION_MS / 2);
   if (random.chance(0.7)) interceptReplies(group, 'delay', leader, group.others(leader, follower));
-  for (const end of ends) end();
+  reconnect();
   work(undefined);
   await pause(group, random);
 }

@@ -23,8 +23,3 @@ export interface Aim {
 
 /** Begins a fault. @returns the function that ends it; nothing if it needs no end. */
 export type Strike = (aim: Aim) => (() => void) | undefined;
-
-/** At least one of the nodes, unless there are none. */
-export function someOf(random: RandomStream, nodes: readonly SimNode[]): SimNode[] {
-  return random.shuffled(nodes).slice(0, random.int(1, nodes.length));
-}

@@ -1,19 +1,20 @@
 import type { Interception } from '../../harness/network/interceptor.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { idsOf } from '../servers/cluster.ts';
-import { type Aim, type Strike, someOf } from './strike.ts';
+import { someOf } from './draws.ts';
+import type { Aim, Strike } from './strike.ts';
 
 /** A crash point that has not been reached by then is given up. */
 export const CRASH_POINT_MS = 200;
 
 /** Faults after which a Raft group elects another leader, if they hit the leader. */
 export const DEPOSING: Readonly<Record<string, Strike>> = {
-  isolate: (aim) => cutBothWays(aim, [aim.node], aim.peers),
+  isolate: (aim) => aim.cluster.cutBothWays([aim.node], aim.peers),
   'minority partition'(aim) {
     const { random, node, peers } = aim;
     const companions = random.shuffled(peers).slice(0, Math.floor((peers.length - 1) / 2));
     const rest = peers.filter((peer) => !companions.includes(peer));
-    return cutBothWays(aim, [node, ...companions], rest);
+    return aim.cluster.cutBothWays([node, ...companions], rest);
   },
   'random partition'({ random, node, peers, group }) {
     const side = [node, ...someOf(random, peers).slice(1)];
@@ -37,14 +38,14 @@ export const DEPOSING: Readonly<Record<string, Strike>> = {
 
 /** Faults that leave a follower behind. */
 export const LAGGING: Readonly<Record<string, Strike>> = {
-  isolate: (aim) => cutBothWays(aim, [aim.node], aim.peers),
+  isolate: (aim) => aim.cluster.cutBothWays([aim.node], aim.peers),
   deaf: ({ cluster, node, peers }) => cluster.cut(peers, [node]),
   unheard: ({ cluster, node, peers }) => cluster.cut([node], peers),
 };
 
 /** Faults of the links between a server and its peers. */
 export const WITHIN_GROUP: Readonly<Record<string, Strike>> = {
-  'partial partition': (aim) => cutBothWays(aim, [aim.node], someOf(aim.random, aim.peers)),
+  'partial partition': (aim) => aim.cluster.cutBothWays([aim.node], someOf(aim.random, aim.peers)),
   'cannot send': ({ cluster, random, node, peers }) => cluster.cut([node], someOf(random, peers)),
   'cannot receive': ({ cluster, random, node, peers }) =>
     cluster.cut(random.chance(0.5) ? peers : someOf(random, peers), [node]),
@@ -53,7 +54,7 @@ export const WITHIN_GROUP: Readonly<Record<string, Strike>> = {
 
 /** Faults of the links between a server, or its whole group, and clients or other groups. */
 export const TO_OUTSIDERS: Readonly<Record<string, Strike>> = {
-  unreachable: (aim) => cutBothWays(aim, side(aim), someOf(aim.random, aim.outsiders)),
+  unreachable: (aim) => aim.cluster.cutBothWays(side(aim), someOf(aim.random, aim.outsiders)),
   'replies lost': (aim) => aim.cluster.cut(side(aim), someOf(aim.random, aim.outsiders)),
   'slow outside link': (aim) => slowDown(aim, someOf(aim.random, aim.outsiders)),
 };
@@ -88,13 +89,6 @@ export const CRASHING: Readonly<Record<string, Strike>> = {
 /** The node alone, or with its peers. */
 function side({ random, node, peers }: Aim): SimNode[] {
   return random.chance(0.5) ? [node] : [node, ...peers];
-}
-
-function cutBothWays({ cluster }: Aim, a: readonly SimNode[], b: readonly SimNode[]): () => void {
-  const ends = [cluster.cut(a, b), cluster.cut(b, a)];
-  return () => {
-    for (const end of ends) end();
-  };
 }
 
 function slowDown({ cluster, random, node }: Aim, others: readonly SimNode[]): () => void {

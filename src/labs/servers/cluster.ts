@@ -50,6 +50,14 @@ export class Cluster {
     return () => this.faults.inject({ ...fault, isCut: false });
   }
 
+  /** Like {@link cut}, in both directions. */
+  cutBothWays(a: readonly SimNode[], b: readonly SimNode[]): () => void {
+    const ends = [this.cut(a, b), this.cut(b, a)];
+    return () => {
+      for (const end of ends) end();
+    };
+  }
+
   /** Changes how messages travel from some nodes to others. */
   changeLinks(change: LinkQuality['change'], from: readonly SimNode[], to: readonly SimNode[]): void {
     this.faults.inject({ kind: 'link-quality', from: idsOf(from), to: idsOf(to), change });

@@ -57,7 +57,7 @@ export class GroupWatch implements Observer {
   get leader(): SimNode | undefined {
     let latest: SimNode | undefined;
     for (const [server, { isLeader }] of this.#roles) {
-      if (isLeader && (latest === undefined || this.#termOf(server) > this.#termOf(latest))) latest = server;
+      if (isLeader && (latest === undefined || this.termOf(server) > this.termOf(latest))) latest = server;
     }
     return latest;
   }
@@ -65,6 +65,11 @@ export class GroupWatch implements Observer {
   /** Term and role of a server that runs. */
   roleOf(server: SimNode): RaftState | undefined {
     return this.#roles.get(server);
+  }
+
+  /** The term of a server that runs; otherwise 0. */
+  termOf(server: SimNode | undefined): number {
+    return (server && this.roleOf(server)?.term) ?? 0;
   }
 
   leads(server: SimNode): boolean {
@@ -141,10 +146,6 @@ export class GroupWatch implements Observer {
 
   onObserve(node: SimNode, topic: string, value: string): void {
     if (this.#servers.has(node)) this.#log.onObserve(node, topic, value);
-  }
-
-  #termOf(server: SimNode): number {
-    return this.roleOf(server)?.term ?? 0;
   }
 
   #look(): void {

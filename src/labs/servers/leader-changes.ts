@@ -23,7 +23,7 @@ export class LeaderChanges {
   readonly #random: RandomStream;
   readonly #crashes: boolean;
   /** The last entry that a server has applied as a leader. */
-  #led: { leader: SimNode; term: number | undefined; index: number } | undefined;
+  #led: { leader: SimNode; term: number; index: number } | undefined;
 
   constructor(group: ServerGroup, random: RandomStream, crashes: boolean) {
     this.#group = group;
@@ -31,7 +31,7 @@ export class LeaderChanges {
     this.#crashes = crashes;
     group.world.observers.add({
       onApply: (node, index) => {
-        if (node === group.leader) this.#led = { leader: node, term: this.#termOf(node), index };
+        if (node === group.leader) this.#led = { leader: node, term: group.watch.termOf(node), index };
       },
     });
   }
@@ -61,12 +61,12 @@ export class LeaderChanges {
   async #depose(leader: SimNode, { isCrash, request }: { isCrash: boolean; request: () => void }): Promise<void> {
     const group = this.#group;
     const { faults, watch } = group;
-    const term = this.#termOf(leader) ?? 0;
+    const term = watch.termOf(leader);
     const absent = isCrash || this.#random.chance(0.6) ? leader : this.#random.pick(group.others(leader));
     const [node, others] = [absent.id, idsOf(group.others(absent))];
     faults.inject(isCrash ? { kind: 'crash', node } : { kind: 'isolate', node, from: others });
     request();
-    await watch.until(() => (this.#termOf(absent === leader ? group.leader : absent) ?? 0) > term, ELECTION_MS);
+    await watch.until(() => watch.termOf(absent === leader ? group.leader : absent) > term, ELECTION_MS);
     request();
     await group.elapse(this.#random.between(...REQUEST_PAUSE_MS));
     faults.inject(isCrash ? { kind: 'restart', node } : { kind: 'reconnect', node, to: others });
@@ -78,7 +78,7 @@ export class LeaderChanges {
     if (this.#led === undefined) return;
     const { leader, term, index } = this.#led;
     const behind = () =>
-      group.leader === leader && this.#termOf(leader) === term
+      group.leader === leader && group.watch.termOf(leader) === term
         ? group.running.find((server) => !group.log.mayHaveApplied(server, index))
         : undefined;
     for (let server = behind(); server !== undefined; server = behind()) {
@@ -91,9 +91,5 @@ export class LeaderChanges {
         actual: `${server.spec.name} has applied nothing after index ${before} for ${PROGRESS_MS / 1000} s`,
       });
     }
-  }
-
-  #termOf(server: SimNode | undefined): number | undefined {
-    return server && this.#group.watch.roleOf(server)?.term;
   }
 }

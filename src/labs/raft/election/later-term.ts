@@ -61,17 +61,17 @@ async function laterServer(cluster: RaftCluster): Promise<[later: SimNode, leade
 
 /** Lets the server answer only, and waits until another one leads in its term. */
 async function expectOneTerm(cluster: RaftCluster, later: SimNode, message: string): Promise<void> {
-  const termOf = (server: SimNode) => cluster.watch.roleOf(server)?.term;
+  const { watch } = cluster;
   const isFollowed = () =>
-    cluster.connected.some((server) => cluster.watch.leads(server) && termOf(server) === termOf(later));
+    cluster.connected.some((server) => watch.leads(server) && watch.termOf(server) === watch.termOf(later));
   cluster.mute(later);
   cluster.setClock(later, SLOW_RATE);
-  const isHeard = await cluster.watch.until(isFollowed, ELECTION_MS);
+  const isHeard = await watch.until(isFollowed, ELECTION_MS);
   cluster.setClock(later, 1);
   if (isHeard) return;
   cluster.fail(leaderElection, {
     message,
-    expected: `within ${ELECTION_MS / 1_000} s a leader in the term of ${later.spec.name}, which is in term ${termOf(later)}`,
-    actual: cluster.connected.map((server) => `${server.spec.name}: term ${termOf(server)}`).join(', '),
+    expected: `within ${ELECTION_MS / 1_000} s a leader in the term of ${later.spec.name}, which is in term ${watch.termOf(later)}`,
+    actual: cluster.connected.map((server) => `${server.spec.name}: term ${watch.termOf(server)}`).join(', '),
   });
 }

@@ -30,7 +30,7 @@ export const oneVoter = defineRaftTest({
     const leader = await cluster.electedLeader();
     const [candidate, ...others] = cluster.random.shuffled(cluster.others(leader)) as [SimNode, ...SimNode[]];
     const [first, second] = others as [SimNode, SimNode];
-    const campaign = { candidate, openTerm: cluster.watch.roleOf(candidate)?.term ?? 0 };
+    const campaign = { candidate, openTerm: cluster.watch.termOf(candidate) };
     const answerAfter = (ms: number | undefined) =>
       cluster.changeLinks({ latencyMs: ms === undefined ? undefined : [ms, ms] }, [first], [candidate]);
     for (const voter of [first, second]) cluster.setClock(voter, SLOW_RATE);
@@ -67,7 +67,7 @@ interface Campaign {
 /** Lets a server stand so many times. It must not win. */
 async function stand(cluster: RaftCluster, { candidate, openTerm }: Campaign, times: number): Promise<void> {
   const { watch } = cluster;
-  const term = () => watch.roleOf(candidate)?.term ?? 0;
+  const term = () => watch.termOf(candidate);
   const last = term() + times;
   const hasWon = () => watch.leads(candidate) && term() > openTerm;
   await watch.until(() => term() >= last || hasWon(), times * ELECTION_MS);

@@ -61,8 +61,8 @@ export const splitVotes = defineRaftTest({
 async function constantTimeoutMs({ watch, world }: RaftCluster, server: SimNode): Promise<number | undefined> {
   const stoodAtMs: number[] = [];
   while (stoodAtMs.length <= TIMEOUTS) {
-    const term = watch.roleOf(server)?.term ?? 0;
-    if (!(await watch.until(() => (watch.roleOf(server)?.term ?? 0) > term, TIMEOUT_MS_MAX))) return undefined;
+    const term = watch.termOf(server);
+    if (!(await watch.until(() => watch.termOf(server) > term, TIMEOUT_MS_MAX))) return undefined;
     stoodAtMs.push(world.nowMs);
   }
   const timeoutsMs = stoodAtMs.slice(1).map((atMs, i) => atMs - (stoodAtMs[i] ?? 0));

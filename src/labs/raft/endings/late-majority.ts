@@ -16,7 +16,7 @@ export async function lateMajority(cluster: RaftCluster, ending: Ending): Promis
   ending.stage(`all votes for a candidate are delayed by ${lateMs} ms, and the candidate’s later RPCs are lost`);
   const candidate = cluster.random.pick(cluster.others(await cluster.electedLeader()));
   const voters = cluster.others(candidate);
-  const term = () => watch.roleOf(candidate)?.term ?? 0;
+  const term = () => watch.termOf(candidate);
   const termBefore = term();
   for (const voter of voters) cluster.setClock(voter, SLOW_RATE);
   cluster.mute(...voters);

@@ -40,8 +40,8 @@ export async function electionMemory(cluster: RaftCluster, who: 'voter' | 'winne
     cluster.disconnect(bystander);
     cluster.connect(rival, crashed);
     cluster.mute(crashed);
-    const term = cluster.watch.roleOf(rival)?.term ?? 0;
-    await cluster.watch.until(() => (cluster.watch.roleOf(rival)?.term ?? 0) > term, ELECTION_MS);
+    const term = cluster.watch.termOf(rival);
+    await cluster.watch.until(() => cluster.watch.termOf(rival) > term, ELECTION_MS);
     await cluster.elapse(ROUND_TRIP_MS);
 
     cluster.heal();
