@@ -38,5 +38,5 @@ export function makeEmptyFolder(folder: string): void {
       hint: 'name a new folder: nothing is ever overwritten',
     });
   }
-  makeFolder(folder, 'name another one');
+  makeFolder(folder, 'name another folder');
 }

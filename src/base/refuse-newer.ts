@@ -7,7 +7,7 @@ export function refuseNewer(path: string, contents: unknown, latest: number): vo
   if (typeof version !== 'number' || version <= latest) return;
   throw new LabsError(
     'newer-format',
-    `${path} has format ${version}, and labs ${labsVersion()} reads formats up to ${latest}`,
+    `${path} is in version ${version} of its file format, but labs ${labsVersion()} reads only up to version ${latest}`,
     {
       hint: 'a later version of labs wrote it: update labs',
     },

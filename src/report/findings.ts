@@ -16,7 +16,7 @@ export const FINDING_WORDS: Readonly<Record<FindingReason, { label: string; excu
   advice: { label: 'ADVICE', excuse: 'the course does not require this, and its tests never trigger it' },
   'data race': { label: 'RACE', excuse: 'the course’s grading does not look for data races' },
   'after Kill': { label: 'PANIC', excuse: 'the test can continue here, but this would abort the course’s tester' },
-  suspicion: { label: 'NOTE', excuse: 'this is only a suspicion, and it did no harm in this run' },
+  suspicion: { label: 'NOTE', excuse: 'labs cannot be sure that this is a bug, and it did no harm in this run' },
 };
 
 /** One bug may break several rules. */

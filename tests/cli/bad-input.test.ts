@@ -86,8 +86,8 @@ describe('bad input gets a clear error and exit 2', () => {
     expect(await withConfig('{"version": 1, "seeds": "many", "colour": "red"}')).toMatchInlineSnapshot(`
       "error: grading.config.json is not a valid config:
         seeds: Invalid input: expected number, received string
-        the whole file: Unrecognized key: "colour"; known: $schema, version, course, title, submission, entries, seed, seeds, suite, strict, race, limits, hints, ci, parts, grade, assignments
-      hint:  see grading.config.json in the documentation"
+        top level: Unrecognized key: "colour"; known: $schema, version, course, title, submission, entries, seed, seeds, suite, strict, race, limits, hints, ci, parts, grade, assignments
+      hint:  docs/reference/config.md describes every key of the config"
     `);
     expect(
       await withConfig('{"version": 1, "parts": {"2A": {"points": 5, "tests": {"2A/re-election": 4}}}}'),
@@ -135,7 +135,7 @@ hint:  name a file in a folder that exists and may be written
     const refused = await Promise.all(attempts.map((args) => refusal(...args)));
     expect(refused.join('\n').replaceAll(home, 'DIR')).toMatchInlineSnapshot(`
       "error: cannot make the folder DIR/file/below: ENOTDIR: not a directory, mkdir 'DIR/file/below'
-      hint:  name another one
+      hint:  name another folder
       error: cannot make the folder DIR/file/below: ENOTDIR: not a directory, mkdir 'DIR/file/below'
       hint:  name another one with --reports DIR
       error: cannot make the folder DIR/file/below/code: ENOTDIR: not a directory, mkdir 'DIR/file/below/code'

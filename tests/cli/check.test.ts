@@ -190,7 +190,7 @@ describe('bad histories get a clear error and exit 2', () => {
   it('a history that a level cannot be asked about', async () => {
     const append = '{"client":1,"call":0,"return":1,"op":"append","key":"x","value":1}';
     expect(await refusal(append, '--model', 'causal-plus')).toMatchInlineSnapshot(`
-      "error: history.txt, line 1: this operation cannot be checked: it uses x as a list, and causal-plus is about registers
+      "error: history.txt, line 1: this operation cannot be checked: it uses x as a list, but the check of causal-plus supports only registers
       hint:  labs check --list shows which operations each level accepts"
     `);
     expect(await refusal(KV, '--model', 'causal-plus')).toContain(

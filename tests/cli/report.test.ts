@@ -41,15 +41,15 @@ describe('labs report', () => {
     expect(told.join('\n\n')).toMatchInlineSnapshot(`
       "2
       error: cannot read DIR/nowhere: ENOENT: no such file or directory, open 'DIR/nowhere'
-      hint:  name the folder of a class run, which \`labs grade\` makes, or the grades.json in it
+      hint:  name the folder with the results of \`labs grade\`, or the grades.json in it
 
       2
       error: cannot read DIR/empty/grades.json: ENOENT: no such file or directory, open 'DIR/empty/grades.json'
-      hint:  name the folder of a class run, which \`labs grade\` makes, or the grades.json in it
+      hint:  name the folder with the results of \`labs grade\`, or the grades.json in it
 
       2
       error: DIR/text/grades.json is not JSON: Unexpected token 'g', "grades" is not valid JSON
-      hint:  if this is the grades.json of a run, run the same \`labs grade\` again: it rebuilds the file from the journal
+      hint:  if \`labs grade\` wrote this file, repeat that command: it rebuilds grades.json from its stored test results
 
       2
       error: DIR/other/grades.json does not hold the grades of a class:
@@ -58,7 +58,7 @@ describe('labs report', () => {
         run: Invalid input: expected object, received undefined
         submissions: Invalid input: expected array, received undefined
         summary: Invalid input: expected object, received undefined
-      hint:  if this is the grades.json of a run, run the same \`labs grade\` again: it rebuilds the file from the journal
+      hint:  if \`labs grade\` wrote this file, repeat that command: it rebuilds grades.json from its stored test results
 
       2
       error: DIR/broken/grades.json does not hold the grades of a class:
@@ -68,11 +68,11 @@ describe('labs report', () => {
         submissions.1.points: Invalid input: expected number, received string
         submissions.2.status: Invalid option: expected one of "graded"|"incomplete"|"missing"
         … and 1 more
-      hint:  if this is the grades.json of a run, run the same \`labs grade\` again: it rebuilds the file from the journal
+      hint:  if \`labs grade\` wrote this file, repeat that command: it rebuilds grades.json from its stored test results
 
       2
       error: DIR/twice/grades.json holds the submission "team-001" twice
-      hint:  if this is the grades.json of a run, run the same \`labs grade\` again: it rebuilds the file from the journal"
+      hint:  if \`labs grade\` wrote this file, repeat that command: it rebuilds grades.json from its stored test results"
     `);
   });
 });

@@ -41,7 +41,7 @@ describe.skipIf(!hasGo())('a submission in Go that cannot be built', () => {
       {
         "a malformed go.mod": "error: Go 1.x cannot read DIR/src/go.mod:
       DIR/src/go.mod:5: usage: require module/path v1.2.3
-      hint:  correct it, or install the version of Go that wrote it
+      hint:  correct go.mod, or install the version of Go that wrote it
       ",
         "a missing function": "error: the package 'raft' differs from MIT’s handouts of 2020 to 2026:
         expected  func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg)
@@ -54,7 +54,7 @@ describe.skipIf(!hasGo())('a submission in Go that cannot be built', () => {
       hint:  fix the first error; the others may follow from it
       ",
         "a module that is not here": "error: the package example.org/log is not on this machine
-      hint:  run \`go mod download\` in .; before you submit, run \`go mod vendor -e\`, which puts it into your folder
+      hint:  run \`go mod download\` in the folder '.'; before you submit, run \`go mod vendor -e\`, which copies the package into your code
       ",
         "a replaced module": "error: DIR/src/go.mod replaces the module example.org/log
       hint:  remove the replace line: a submission is compiled from its own folder alone

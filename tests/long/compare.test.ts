@@ -143,7 +143,7 @@ test('bad input is explained', async () => {
     hint:  known: …
     ",
       "2 error: cops cannot run the workload 'bank'
-    hint:  the workload needs transactions of read and add; these can: 2pc, farm, spanner, sundr, bitcoin, ethereum
+    hint:  the workload needs transactions of read and add; systems that can run it: 2pc, farm, spanner, sundr, bitcoin, ethereum
     ",
     ]
   `);

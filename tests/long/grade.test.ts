@@ -166,10 +166,10 @@ describe.skipIf(!HAS_JAIL)('labs grade', () => {
     config.grade.seeds = [1, 2];
     writeFileSync(join(home, 'other.json'), JSON.stringify(config));
     expect((await grade('--config', 'other.json')).stderr).toMatchInlineSnapshot(`
-      "error: run holds a run with different settings:
+      "error: the folder run already has grading results, from different settings:
         seeds: [1], now [1,2]
         rule.kind: "all", now "proportional"
-      hint:  --keep-policy continues with the run’s own settings; \`labs regrade RUN --recount\` applies the new ones to everybody; --fresh starts again in a new folder
+      hint:  --keep-policy continues with the earlier settings; \`labs regrade RUN --recount\` applies the new ones to everybody; --fresh starts again in a new folder
       "
     `);
   });
@@ -339,7 +339,7 @@ describe('what cannot be graded', () => {
       hint:  name folders with submissions (labs grade DIR…), or a roster that has their paths (--roster FILE)
       ",
         "2 error: nowhere does not exist
-      hint:  name folders with submissions
+      hint:  give \`labs grade\` the folders that contain the students’ submissions
       ",
         "2 error: no submission belongs to a student of the roster
       hint:  the ids of the roster must be the names of the submissions: the first id is 'zoe', and the submissions are x

@@ -130,7 +130,7 @@ test('an address where no Redis answers, or that is none, is explained', async (
   expect(errors).toMatchInlineSnapshot(`
     [
       "2 error: no Redis answers at redis://user:…@127.0.0.1:PORT: Connection is closed.
-    hint:  check that it runs and can be reached from this machine",
+    hint:  check that Redis is running and can be reached from this machine",
       "2 error: --redis expects the address of a Redis server, but got 'localhost:6379'
     hint:  an address is redis://HOST:6379, or rediss://HOST:6379 with TLS",
     ]

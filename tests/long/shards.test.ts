@@ -75,24 +75,24 @@ test('what cannot be merged is explained, and changes nothing', async () => {
   for (const runs of attempts) {
     const { exitCode, stderr } = await labs(['merge-reports', ...runs, '--out', 'nothing'], { cwd: folder });
     // The last verdict of a shard depends on the time that each test took in the first run.
-    const shown = stderr.replaceAll(folder, 'DIR').replace(/(first of them 2A)\/[\w-]+/, '$1/…');
+    const shown = stderr.replaceAll(folder, 'DIR').replace(/(such as 2A)\/[\w-]+/, '$1/…');
     errors.push(`${exitCode} ${shown.trimEnd()}`);
   }
   expect(errors).toMatchInlineSnapshot(`
     [
       "2 error: grading was split into 3 shards, but the folders to merge lack shard 2
     hint:  name the folders of all shards; or merge without some with --allow-missing: tests that nobody ran are then incomplete, never passed",
-      "2 error: DIR/whole/run holds an unsharded class run, which cannot be merged with a shard
-    hint:  merge the shards first; then merge the result with the unsharded class run",
-      "2 error: DIR/3/shard-1 and DIR/2/shard-2 are not shards of one run:
+      "2 error: DIR/whole/run was graded without --shard, so it cannot be merged with a shard
+    hint:  merge the shards first; then merge the result with the folder that was graded without --shard",
+      "2 error: DIR/3/shard-1 and DIR/2/shard-2 cannot be merged, because they are not shards of the same \`labs grade\`:
       shards: 3 and 2
     hint:  grade every shard with the same submissions, roster, config and options",
-      "2 error: DIR/other/shard-1 and DIR/3/shard-2 are not shards of one run:
+      "2 error: DIR/other/shard-1 and DIR/3/shard-2 cannot be merged, because they are not shards of the same \`labs grade\`:
       host: "process-per-node", now "process"
     hint:  grade every shard with the same submissions, roster, config and options",
-      "2 error: no shard has a verdict for 1 of 9 test runs, the first of them 2A/… with seed 1
+      "2 error: the grading is incomplete: 1 of 9 test runs have a result in none of the shards, such as 2A/… with seed 1
     hint:  run every shard to completion, all with the same --timings; the same \`labs grade … --shard\` resumes a shard",
-      "2 error: submissions is not the folder of a class run: it has no run.json that can be read
+      "2 error: submissions is not a folder with the results of \`labs grade\`: it has no readable run.json
     hint:  name a folder that \`labs grade DIR --out RUN\` made",
     ]
   `);
@@ -100,7 +100,7 @@ test('what cannot be merged is explained, and changes nothing', async () => {
     cwd: folder,
   });
   expect(`${again.exitCode} ${again.stderr}`.replaceAll(folder, 'DIR')).toMatchInlineSnapshot(`
-    "2 error: 3/shard-1 holds shard 1 of 3, not a whole run
+    "2 error: the folder 3/shard-1 already has the grading results of shard 1 of 3, not of a whole run
     hint:  every shard needs a folder of its own: name another one with --out
     "
   `);

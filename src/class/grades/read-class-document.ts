@@ -41,7 +41,7 @@ function read(path: string): string {
     return readFileSync(path, 'utf8');
   } catch (cause) {
     throw new LabsError('no-grades', `cannot read ${path}: ${(cause as Error).message}`, {
-      hint: `name the folder of a class run, which \`labs grade\` makes, or the ${GRADES_NAME} in it`,
+      hint: `name the folder with the results of \`labs grade\`, or the ${GRADES_NAME} in it`,
       cause,
     });
   }
@@ -65,7 +65,7 @@ function refuseTwice(path: string, { submissions }: ClassDocument): void {
 
 function malformed(message: string): LabsError {
   return new LabsError('bad-grades', message, {
-    hint: `if this is the ${GRADES_NAME} of a run, run the same \`labs grade\` again: it rebuilds the file from the journal`,
+    hint: `if \`labs grade\` wrote this file, repeat that command: it rebuilds ${GRADES_NAME} from its stored test results`,
   });
 }
 

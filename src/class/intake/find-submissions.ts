@@ -46,7 +46,9 @@ export async function findSubmissions(paths: readonly string[], search: Search):
     const place = requirePlace(path);
     const isFolder = statsOf(path)?.isDirectory() === true;
     if (isFolder && readable(path)?.length === 0) {
-      throw new LabsError('no-submission', `the folder ${path} is empty`, { hint: 'name folders with submissions' });
+      throw new LabsError('no-submission', `the folder ${path} is empty`, {
+        hint: 'give `labs grade` the folders that contain the students’ submissions',
+      });
     }
     const collection = isOwned(place, search)
       ? undefined
@@ -145,7 +147,9 @@ function isOwned({ path, name, platform }: Place, { isStudent }: Search): boolea
 
 function requirePlace(path: string): Place {
   if (!existsSync(path))
-    throw new LabsError('no-submission', `${path} does not exist`, { hint: 'name folders with submissions' });
+    throw new LabsError('no-submission', `${path} does not exist`, {
+      hint: 'give `labs grade` the folders that contain the students’ submissions',
+    });
   const place = placeAt(path);
   if (place !== undefined) return place;
   throw new LabsError('no-submission', `${path} is neither a folder nor an archive`, {

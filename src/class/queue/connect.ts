@@ -36,7 +36,7 @@ export async function connect({ Redis }: QueuePackages, url: string): Promise<In
     await probe.ping();
   } catch (cause) {
     throw new LabsError('no-redis', `no Redis answers at ${shown}: ${(cause as Error).message}`, {
-      hint: 'check that it runs and can be reached from this machine',
+      hint: 'check that Redis is running and can be reached from this machine',
       cause,
     });
   } finally {

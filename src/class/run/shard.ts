@@ -76,9 +76,9 @@ function checked(shard: Shard, text: string): Shard {
 function badShard(text: string): LabsError {
   return new LabsError(
     'bad-shard',
-    `--shard expects the number of a shard and their count, such as 2/8, but got '${text}'`,
+    `--shard expects INDEX/TOTAL, such as 2/8 for the second of eight shares of the grading, but got '${text}'`,
     {
-      hint: 'shards are numbered from 1; with --shard auto, a scheduler’s environment gives both numbers',
+      hint: 'INDEX is from 1 to TOTAL; --shard auto takes both from the environment of a CI job or job scheduler',
     },
   );
 }

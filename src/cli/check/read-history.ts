@@ -128,9 +128,9 @@ function detect(start: string, name: string): FormatName {
   if (looksLikeJepsen(text)) return 'edn';
   if (/^[[{#]/.test(text)) return 'jsonl';
   throw new LabsError('unknown-format', `the format of ${name} is not recognized`, {
-    hint: `known formats: ${Object.entries(FORMATS)
-      .map(([format, { title }]) => `${title} (${format})`)
-      .join(', ')}`,
+    hint: `name it with --format: ${Object.entries(FORMATS)
+      .map(([format, { title }]) => `${format} for ${title}`)
+      .join('; ')}`,
   });
 }
 

@@ -75,7 +75,7 @@ export function chooseSystems(names: readonly string[], workload: Workload): rea
   throw new LabsError(
     'bad-workload',
     `${unable.map(({ id }) => id).join(', ')} cannot run the workload '${workload.id}'`,
-    { hint: `${needs}; these can: ${able.map(({ id }) => id).join(', ') || 'none'}` },
+    { hint: `${needs}; systems that can run it: ${able.map(({ id }) => id).join(', ') || 'none'}` },
   );
 }
 

@@ -20,7 +20,7 @@ export interface TermOptions extends ConfigOptions {
 export async function runTerm(path: string, options: TermOptions): Promise<number> {
   const folder = TermFolder.find(path);
   if (folder === undefined) {
-    throw new LabsError('no-term', `${path} is not the folder of a term: it has no ${TERM_NAME}`, {
+    throw new LabsError('no-term', `${path} is not a folder with a semester’s grades: it has no ${TERM_NAME}`, {
       hint: 'name a folder that `labs grade DIR --assignment ID --out TERM` made',
     });
   }

@@ -143,7 +143,10 @@ export const CHALLENGES: readonly Challenge[] = [
     seeds: 6,
     workload: 'g-counter',
     tests: {
-      rush: { title: 'no concurrent add is lost', flags: { ...COUNTER, 'time-limit': 0.2, rate: 1_000 } },
+      rush: {
+        title: 'the counter loses none of many concurrent additions',
+        flags: { ...COUNTER, 'time-limit': 0.2, rate: 1_000 },
+      },
       partition: {
         title: 'after a partition, all nodes read the sum of all adds',
         flags: { ...COUNTER, ...PARTITIONS },

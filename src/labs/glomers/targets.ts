@@ -56,7 +56,7 @@ export function expectTargets(figures: Measured, targets: Targets, slowest: read
     actual: formatFigures(figures),
     hint: isCostly
       ? FEWER_MESSAGES
-      : 'every hop and every wait for a batch adds to the latency: this test offers the grid, so build a topology with fewer hops from node_ids',
+      : 'every hop and every wait for a batch adds to the latency: the topology message of this test suggests a grid, so ignore it, and build a topology with fewer hops from node_ids',
     evidence: isCostly ? slowest.slice(0, 1) : slowest,
   });
 }

@@ -55,7 +55,7 @@ function answered(
   const role = isTwice ? 'consequence' : 'mistake';
   const value = `${callOf(input)} with ${endOf(output)}`;
   if (answer === undefined) return evidence(role, returned, `returns from ${value}`);
-  const applied = answer.applied === undefined ? '' : `, having applied up to ${answer.applied}`;
+  const applied = answer.applied === undefined ? '' : `, having applied up to index ${answer.applied}`;
   return evidence(role, answer, `answers ${returned.node.spec.name}’s ${value}${applied}`);
 }
 

@@ -39,8 +39,11 @@ export function expectAppendsLinearizable(operations: readonly KvOperation[]): v
     message: hasOwnText
       ? 'an append returned an old value that already contains the appended string'
       : `${op === 'get' ? 'a get' : 'an append'} returned a value that no order of the writes produces`,
-    expected: 'the last put and the appends since, each once',
-    actual: ['the last of these operations does not fit:', ...shown.map((each) => `  ${describe(each)}`)].join('\n'),
+    expected: 'a key’s value is that of its last put, followed by each later append exactly once',
+    actual: [
+      'the result of the last of these operations is impossible:',
+      ...shown.map((each) => `  ${describe(each)}`),
+    ].join('\n'),
     evidence: [evidence('mistake', answer ?? returned, `answers the ${op} of ${wrong.clientId} with ${endOf(output)}`)],
   });
 }

@@ -54,8 +54,8 @@ export async function expectGrowth(
   if (growth <= most) return;
   cluster.fail(memoryIsFreed, {
     message: 'the server uses too much memory',
-    expected: `at most ${kilobytes(most)} more after ${after}`,
-    actual: `${kilobytes(growth)} more`,
+    expected: `its memory grows by at most ${kilobytes(most)} after ${after}`,
+    actual: `it grew by ${kilobytes(growth)}`,
   });
 }
 
@@ -72,7 +72,7 @@ async function sendCrowd(cluster: KvappendCluster, op: 'get' | 'put'): Promise<v
 export const CROWD_WORK: readonly MemoryTest[] = [
   {
     name: 'kvappend/mem-put-many-clients',
-    title: 'memory use many put clients: the server keeps little per client',
+    title: 'memory use many put clients: the server keeps little state per client',
     after: `${CLIENTS} clients have written one key`,
     // The course allows 200 bytes. A hash table of another size may have twice the room for each entry.
     growthBytesMax: 400 * CLIENTS,

@@ -27,7 +27,7 @@ export function withDiagnostics(
   const trouble = standstills.find(({ node }) => excuseOf(node) === undefined);
   if (trouble !== undefined && (failure.kind === 'liveness' || failure.kind === 'crash')) {
     const { node, message, actual, hint, stack } = trouble;
-    const effect = failure.kind === 'liveness' ? `\nso ${failure.message}: ${failure.actual}` : '';
+    const effect = failure.kind === 'liveness' ? `\nas a result, ${failure.message}; ${failure.actual}` : '';
     return {
       ...failure,
       message: `${node.spec.name} is stuck: ${message}`,

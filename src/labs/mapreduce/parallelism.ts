@@ -10,7 +10,7 @@ export function expectParallelMaps(cluster: MapReduceCluster): void {
   cluster.fail(parallelMaps, {
     message: 'map workers did not run in parallel',
     expected: 'both workers run map tasks, and at least one of them begins while the other worker runs one',
-    actual: `${workers.size} of 2 workers ran map tasks; ${overlapping.length} of ${maps.length} overlapped with another`,
+    actual: `${workers.size} of 2 workers ran map tasks; ${overlapping.length} of ${maps.length} map tasks overlapped with another one`,
   });
 }
 

@@ -5,7 +5,7 @@ export const sequentialEquivalence: Property = {
   kind: 'safety',
   statement:
     'the output files together hold what a sequential run of the application writes (Dean & Ghemawat 2004, §3.3)',
-  hint: 'a reduce task misses an intermediate file, or reads one twice; a repeated task appends to an old file; a task is reported before its files are complete; a line is not key, space and result',
+  hint: 'a reduce task misses an intermediate file, or reads one twice; a repeated task appends to an old file; a task is reported before its files are complete; an output line does not have the form "key value"',
 };
 
 export const oneReducePerKey: Property = {

@@ -45,7 +45,7 @@ export class PublishedOutput implements Observer {
     const lines = sortedLinesOf(text);
     const before = this.#publications.get(name);
     if (before !== undefined && before.lines.join('\n') !== lines.join('\n')) {
-      this.#fail(name, before, worker, `renamed another file to ${name}, of ${lines.length} lines`);
+      this.#fail(name, before, worker, `replaced ${name} by renaming a file of ${lines.length} lines`);
     }
     this.#publications.set(name, { worker, atMs: this.#world.nowMs, event: this.#world.event, lines });
   }
@@ -62,8 +62,8 @@ export class PublishedOutput implements Observer {
 
   #fail(name: string, { worker, atMs, event, lines }: Publication, node: SimNode, did: string): never {
     throw new PropertyViolated(stableOutput, {
-      message: `the output file ${name} changed after it had been published`,
-      expected: `${name} stays as ${worker.spec.name} published it at ${Math.round(atMs)} ms, with its ${lines.length} lines`,
+      message: `the output file ${name} changed after a worker had completed it`,
+      expected: `${name} stays as ${worker.spec.name} completed it at ${Math.round(atMs)} ms, with its ${lines.length} lines`,
       actual: `${node.spec.name} ${did}`,
       evidence: [
         evidence('before', { node: worker, event }, `published ${name}`),

@@ -26,6 +26,13 @@ export interface TaskCall {
   endMs: number | undefined;
 }
 
+/** The state of a call, as a clause that follows its worker. */
+export const CALL_STATES: Readonly<Record<TaskCall['state'], string>> = {
+  running: 'is still working on it',
+  finished: 'finished it',
+  lost: 'crashed or exited before finishing it',
+};
+
 /**
  * Records every call of map and reduce in a job. No reduce may begin before all files have been mapped. Where nothing
  * gives a reason for it, no task may run twice.
@@ -172,7 +179,7 @@ export class TaskLog implements Observer {
     const what = `${kind} of '${name}'`;
     throw new PropertyViolated(runOnce, {
       message: `the ${kind} function was called a second time for '${name}'`,
-      expected: `one ${what}, which ${first.worker.spec.name} began at ${Math.round(first.beginMs)} ms (${first.state})`,
+      expected: `only one ${what}: ${first.worker.spec.name} began it at ${Math.round(first.beginMs)} ms, and ${CALL_STATES[first.state]}`,
       actual: `${worker.spec.name} started it again`,
       evidence: [
         evidence('before', { node: first.worker, event: first.event }, `begins the ${what}`),

@@ -105,8 +105,15 @@ export const RAFT_TESTS: readonly LabTest[] = [
   figure8,
   unreliableAgree,
   figure8Unreliable,
-  churnTest({ name: 'raft/persistence/reliable-churn', title: 'churn' }),
-  churnTest({ name: 'raft/persistence/unreliable-churn', title: 'unreliable churn', isUnreliable: true }),
+  churnTest({
+    name: 'raft/persistence/reliable-churn',
+    title: 'churn: commands commit while servers crash and disconnect at random',
+  }),
+  churnTest({
+    name: 'raft/persistence/unreliable-churn',
+    title: 'unreliable churn: commands commit despite random crashes and lost messages',
+    isUnreliable: true,
+  }),
   voteSurvivesCrash,
   candidacySurvivesCrash,
   termSurvivesCrash,
@@ -114,7 +121,7 @@ export const RAFT_TESTS: readonly LabTest[] = [
   figure8Commit,
   crashBetweenEffectsTest({
     name: 'raft/persistence/crash-between-effects',
-    title: 'servers crash between persisting, sending and applying',
+    title: 'servers recover from crashes between persisting, sending and applying',
   }),
   swarmTest({
     name: 'raft/persistence/swarm',
@@ -158,7 +165,7 @@ export const RAFT_TESTS: readonly LabTest[] = [
   overtakenSnapshot,
   crashBetweenEffectsTest({
     name: 'raft/snapshots/crash-between-effects',
-    title: 'servers crash between persisting, sending and applying, with snapshots',
+    title: 'servers with snapshots survive crashes between persisting, sending and applying',
     takesSnapshots: true,
   }),
   swarmTest({

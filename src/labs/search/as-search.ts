@@ -10,7 +10,7 @@ export interface SearchSize {
 export function searchOf(part: string): { name: string; title: string; isExtra: true; faults: string[] } {
   return {
     name: `${part}/search`,
-    title: 'random faults and workloads to find bugs',
+    title: 'a search for bugs with random faults and workloads',
     isExtra: true,
     faults: [
       'random kinds of faults, injected right after events such as an election, a write to disk or an RPC’s arrival',

@@ -17,7 +17,10 @@ export async function expectLeaderStays(group: ServerGroup, meanwhile: () => Pro
   const outside = (term: number) => group.connected.find((server) => watch.termOf(server) !== term);
   const sinceMs = world.nowMs;
   for (let elections = 1; elections <= ELECTIONS; elections++) {
-    const isSettled = await watch.until(() => leaderOf() !== undefined && !outside(watch.termOf(leaderOf())), SETTLE_MS);
+    const isSettled = await watch.until(
+      () => leaderOf() !== undefined && !outside(watch.termOf(leaderOf())),
+      SETTLE_MS,
+    );
     const leader = leaderOf();
     const term = watch.termOf(leader);
     await meanwhile();

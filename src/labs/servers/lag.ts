@@ -58,14 +58,16 @@ function describeFurthest(servers: readonly Progress[], isEverybody: boolean): s
   const has = servers.length === 1 ? 'has' : 'have';
   const lastMs = Math.max(...servers.map(({ atMs }) => atMs));
   const since = isEverybody ? `, and nothing since ${seconds(lastMs)}` : '';
-  return `${namesOf(servers)} ${has} applied up to ${servers[0]?.index}${since}`;
+  return `${namesOf(servers)} ${has} applied up to index ${servers[0]?.index}${since}`;
 }
 
 function describeBehind(group: ServerGroup, { server, index, atMs }: Progress): string {
   const stopped =
-    index === 0 ? `has applied nothing since ${seconds(atMs)}` : `stopped at ${index} at ${seconds(atMs)}`;
-  if (!server.isAlive) return `${stopped} and is down`;
-  return group.isConnected(server) ? stopped : `${stopped} and is disconnected`;
+    index === 0
+      ? `has applied nothing since ${seconds(atMs)}`
+      : `stopped applying after index ${index}, at ${seconds(atMs)}`;
+  if (!server.isAlive) return `${stopped}, and is down`;
+  return group.isConnected(server) ? stopped : `${stopped}, and is disconnected`;
 }
 
 /** One clause for each method that was refused. */
@@ -76,7 +78,9 @@ function describeRefusals(servers: readonly Progress[]): string[] {
     const count = refusing.reduce((sum, { refusals }) => sum + (refusals?.count ?? 0), 0);
     const sinceMs = Math.min(...refusing.map(({ refusals }) => refusals?.sinceMs ?? 0));
     const have = refusing.length === 1 ? 'has' : 'have';
-    return [`since ${seconds(sinceMs)} ${namesOf(refusing)} ${have} rejected ${method} ${showNumber(count)} times`];
+    return [
+      `${namesOf(refusing)} ${have} rejected ${showNumber(count)} ${method} RPCs, starting at ${seconds(sinceMs)}`,
+    ];
   });
 }
 

@@ -42,8 +42,8 @@ export function expectRebalanced(before: Config, after: Config): void {
   if (counts.length > 0 && Math.max(...counts) - Math.min(...counts) > 1) {
     throw new PropertyViolated(balance, {
       message: `configuration ${after.num} is not balanced`,
-      expected: 'no group has two shards more than another',
-      actual: `shards [${after.shards.join(' ')}] for groups ${gidsOf(after.groups).join(', ')}`,
+      expected: 'the groups’ numbers of shards differ by at most one',
+      actual: `the shards’ gids are [${after.shards.join(' ')}], and the groups are ${gidsOf(after.groups).join(', ')}`,
     });
   }
 }
@@ -55,8 +55,8 @@ export function expectLeastMoves(before: Config, after: Config): void {
   if (moved !== least) {
     throw new PropertyViolated(minimalTransfer, {
       message: `configuration ${after.num} moves more shards than it has to`,
-      expected: `${least} of the shards [${before.shards.join(' ')}] move, now that the groups are ${gidsOf(after.groups).join(', ') || 'none'}`,
-      actual: `${moved} do: [${after.shards.join(' ')}]`,
+      expected: `only ${least} of the ${before.shards.length} shards move, now that the groups are ${gidsOf(after.groups).join(', ') || 'none'}`,
+      actual: `${moved} moved: the shards’ gids went from [${before.shards.join(' ')}] to [${after.shards.join(' ')}]`,
     });
   }
 }
@@ -79,6 +79,6 @@ function expectServed(config: Config): void {
     message: `configuration ${config.num} assigns shards to groups that are not in it`,
     expected:
       gids.length > 0 ? `every shard at one of the groups ${gids.join(', ')}` : 'no groups, and every shard at gid 0',
-    actual: `shards [${config.shards.join(' ')}]; wrong: ${misplaced.join(', ')}`,
+    actual: `the shards’ gids are [${config.shards.join(' ')}]; wrongly assigned shards: ${misplaced.join(', ')}`,
   });
 }

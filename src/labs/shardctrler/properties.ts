@@ -24,7 +24,7 @@ export const everyShardServed: Property = {
 export const balance: Property = {
   name: 'balance',
   kind: 'safety',
-  statement: 'after a join or leave no group has two shards more than another (shard controller lab)',
+  statement: 'after a join or leave the groups’ numbers of shards differ by at most one (shard controller lab)',
   hint: 'groups that have no shard yet are not counted; the remainder of shards ÷ groups goes to a single group',
 };
 
@@ -32,7 +32,7 @@ export const minimalTransfer: Property = {
   name: 'minimal transfer',
   kind: 'performance',
   statement: 'a join or leave moves as few shards as balance allows (shard controller lab)',
-  hint: 'shards are assigned from scratch; the larger shares do not go to the groups that already have the most shards',
+  hint: 'shards are assigned from scratch; if the shards do not divide evenly, the extra ones do not stay with the groups that already have the most',
 };
 
 export const exactPlacement: Property = {

@@ -82,6 +82,8 @@ function groupFailures(outcomes: readonly TestOutcome[]): [TestOutcome, ...TestO
   return [...groups.values()];
 }
 
+const SHRUNK = 'the run fails with fewer faults, too: in the replay line, ~without lists the faults that are left out';
+
 /** The first failure of a test in full, with the other seeds that fail and the other tests that fail alike. */
 export function failureText(
   { shown: test, passed, failedSeeds, isFurtherFailure }: TestOutcome,
@@ -95,6 +97,7 @@ export function failureText(
     ...(isFurtherFailure
       ? [['course', `${test.goName ?? 'the course’s test'} passes: this is a further check`] as const]
       : []),
+    ...(test.strategy?.includes('without.') ? [['shrunk', SHRUNK] as const] : []),
     ...(passed + failedSeeds.length === 1 ? [] : [['seeds', showSeeds(failedSeeds, passed)] as const]),
     ...(alike.length === 0
       ? []
@@ -120,7 +123,7 @@ export function findingText(
 ): string {
   const { label, excuse } = FINDING_WORDS[finding.reason];
   const rows = [
-    ['why free', excuse] as const,
+    ['ungraded', excuse] as const,
     ...(others.length === 0 ? [] : [['same in', showAlike(others, 'shows this', 'show this')] as const]),
   ];
   const heading = `${label} ${id} (costs no points): ${finding.message}`;

@@ -19,7 +19,7 @@ export function sourceOf(bin: string, entry: LabEntry): string {
     const programs = findPrograms(path);
     return onlyOf(
       programs.length === 1 ? programs : candidatesFor(entry, programs),
-      `cannot tell which program in ${bin} is meant`,
+      `cannot tell which program in the folder '${bin}' to test`,
     );
   }
   if (!stats?.isFile())

@@ -78,7 +78,7 @@ export function explainBuildError(build: FailedBuild): LabsError {
       });
     }
     return new LabsError('missing-module', `the package ${missing} is not on this machine`, {
-      hint: `run \`go mod download\` in ${shownPath(root)}; before you submit, run \`go mod vendor -e\`, which puts it into your folder`,
+      hint: `run \`go mod download\` in the folder '${shownPath(root)}'; before you submit, run \`go mod vendor -e\`, which copies the package into your code`,
     });
   }
   const exhausted = exhaustedMachine(output);

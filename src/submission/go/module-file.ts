@@ -79,7 +79,7 @@ export function readModuleFile(
     const { stderr = '' } = cause as { stderr?: string };
     const reason = String(stderr).replace(/^go: errors parsing .*\n/, '');
     throw new LabsError('bad-go-mod', `Go ${toolchain.version} cannot read ${path}:\n${reason.trim()}`, {
-      hint: 'correct it, or install the version of Go that wrote it',
+      hint: 'correct go.mod, or install the version of Go that wrote it',
       cause,
     });
   }

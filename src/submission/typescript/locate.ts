@@ -35,12 +35,17 @@ export function locateEntry(folder: string, entry: LabEntry, configured: string 
   const path = configured === undefined ? conventionalModule(root, entry.name) : fileAt(join(root, configured));
   if (path !== undefined) return path;
   const hasCode = LAB_ENTRIES.some(({ name }) => conventionalModule(root, name) !== undefined);
-  throw new LabsError('no-entry', `${shownPath(root)} has no module for the lab '${entry.name}'`, {
-    hint:
-      configured === undefined
-        ? `expected ${entry.name}.ts (or src/${entry.name}.ts, or ${entry.name}/index.ts) that exports ${entry.exports.join(' and ')}; \`labs init\` writes one${hasCode ? '' : `. ${IN_GO}`}`
-        : `grading.config.json names ${configured}, which is not a file`,
-  });
+  const shown = shownPath(root);
+  throw new LabsError(
+    'no-entry',
+    `${shown === '.' ? 'the current folder' : shown} has no module for the lab '${entry.name}'`,
+    {
+      hint:
+        configured === undefined
+          ? `expected ${entry.name}.ts (or src/${entry.name}.ts, or ${entry.name}/index.ts) that exports ${entry.exports.join(' and ')}; \`labs init\` writes one${hasCode ? '' : `. ${IN_GO}`}`
+          : `grading.config.json names ${configured}, which is not a file`,
+    },
+  );
 }
 
 /** The absolute path of a lab's module at one of the usual places; undefined when there is none. */

@@ -49,7 +49,7 @@ describe.skipIf(!hasGo())('holds of goroutines', () => {
 
     const token = `2B/swarm@${failed.seed}~holds.1`;
     const explained = await labs(['explain', token], { cwd });
-    expect(codeAt(cwd, /ms {2}server \d {2}holds goroutine .*/s.exec(explained.stdout)?.[0] ?? '')).toContain(
+    expect(codeAt(cwd, /ms {2}server \d {2}pauses goroutine .*/s.exec(explained.stdout)?.[0] ?? '')).toContain(
       '// the gap',
     );
 

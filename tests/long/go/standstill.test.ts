@@ -141,7 +141,7 @@ func work(mapf func(string, string) []KeyValue, reducef func(string, []string) s
     const { actual, hint, code } = failureOf('2A/initial-election', 'raft/election.go', 'VoteGranted', 'voteGranted');
     expect(actual).toContain('labgob error: lower-case field voteGranted of RequestVoteReply');
     expect(code).toBe('\tvoteGranted bool');
-    expect(hint).toContain('rename voteGranted of RequestVoteReply');
+    expect(hint).toContain('capitalize the field voteGranted of the struct RequestVoteReply');
   });
 
   test('because net/rpc does not register the coordinator is told why', () => {

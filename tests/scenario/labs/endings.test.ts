@@ -17,7 +17,7 @@ test.each([
 test('a failure in an ending says what happened there', async () => {
   const { failure } = await runReference(definedTest(R65.scenario), R65.patches);
   expect(failure?.actual).toMatch(
-    /\nin the test’s final phase, since [\d.]+ s: the test starts a fresh cluster of four servers/,
+    /\nafter the test’s main scenario, starting at [\d.]+ s: the test starts a fresh cluster of four servers/,
   );
 });
 

@@ -22,5 +22,5 @@ test.each([
 });
 
 test('a corpus of a later format is not called damaged', () => {
-  expect(() => new Corpus(COURSE, fileWith('{"version":2}\n'))).toThrow('has format 2');
+  expect(() => new Corpus(COURSE, fileWith('{"version":2}\n'))).toThrow('is in version 2 of its file format');
 });

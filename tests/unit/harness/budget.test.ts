@@ -94,7 +94,9 @@ test('a driver that waits too long is stopped when virtual time is up', async ()
 
 test('a driver that waits for what cannot happen any more is stopped at once', async () => {
   const idle = simulate(async ({ world, boot }) => world.call(boot('a'), 'call', [0, 'never', null]));
-  expect(await failure(idle)).toMatchInlineSnapshot(`"timeout: no events are left: every node is idle"`);
+  expect(await failure(idle)).toMatchInlineSnapshot(
+    `"timeout: the test cannot finish: every node is idle, with no timer or message pending"`,
+  );
 });
 
 test('a node that sets too many timers breaks the protocol', async () => {

@@ -32,7 +32,7 @@ test('votes of an earlier term are none, and two of one server are one', () => {
   grant(events, earlier);
   expect(verdict(() => events.role(0, 2, true))).toMatchInlineSnapshot(`
     {
-      "actual": "besides itself, server 2 voted for server 0 in that term",
+      "actual": "only server 2 and server 0 itself voted for server 0 in that term",
       "expected": "votes from a majority of the servers, all cast in term 2",
       "message": "server 0 became leader of term 2 with 2 of 5 votes",
       "property": "leader needs a majority",
@@ -53,7 +53,7 @@ test('a server that has not asked in a term does not lead in it', () => {
   grant(events, ask(events, 0, 1, [1, 2]));
   expect(verdict(() => events.role(0, 2, true))).toMatchInlineSnapshot(`
     {
-      "actual": "besides itself, nobody voted for server 0 in that term",
+      "actual": "only server 0 itself voted for server 0 in that term",
       "expected": "votes from a majority of the servers, all cast in term 2",
       "message": "server 0 became leader of term 2 with 1 of 5 votes",
       "property": "leader needs a majority",

@@ -54,7 +54,12 @@ const cannotTell = () => {
 
 test.each([
   ['the driver finds that something hangs', hangs, 'failed', 'get(k) hangs'],
-  ['time runs out', nothingLeft, 'timeout', 'no events are left: every node is idle'],
+  [
+    'time runs out',
+    nothingLeft,
+    'timeout',
+    'the test cannot finish: every node is idle, with no timer or message pending',
+  ],
 ])(
   '%s: what was lost by then counts more, and a checker that cannot tell does not',
   async (_, driver, status, message) => {

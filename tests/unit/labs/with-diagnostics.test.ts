@@ -10,11 +10,11 @@ const WARNINGS = [{ ...describeWarning('labgob error: lower-case field gid of ma
 test('a warning of a program that has applied commands takes neither the place nor the hint', () => {
   const { actual, hint, stack } = withDiagnostics(FAILURE, WARNINGS, { commits: 30 });
   expect({ hint, stack }).toEqual({ hint: 'its own hint', stack: '' });
-  expect(actual).toMatch(/may be unrelated.*rename gid of machine/);
+  expect(actual).toMatch(/may be unrelated.*capitalize the field gid of the struct machine/);
 });
 
 test('a warning of a program that has got nothing done is a possible cause, beside the hint', () => {
   const { hint, stack } = withDiagnostics(FAILURE, WARNINGS, { commits: 0 });
-  expect(hint).toMatch(/^A possible cause.*rename gid of machine.*\nits own hint$/);
+  expect(hint).toMatch(/^A possible cause.*capitalize the field gid of the struct machine.*\nits own hint$/);
   expect(stack).toBe('field gid of machine');
 });

@@ -164,8 +164,8 @@ test('an output that changes is told as what happened to the file', async () => 
   const { message, expected, actual } =
     (await runLab(REMOVES_FIRST, ['mapreduce/straggler']))['mapreduce/straggler']?.failure ?? {};
   expect([message, expected, actual].join('\n')).toMatchInlineSnapshot(`
-    "the output file mr-out-0 changed after it had been published
-    mr-out-0 stays as worker 0 published it at 22039 ms, with its 40 lines
+    "the output file mr-out-0 changed after a worker had completed it
+    mr-out-0 stays as worker 0 completed it at 22039 ms, with its 40 lines
     worker 3 removed mr-out-0"
   `);
 });

@@ -5,7 +5,7 @@ const WARNINGS: readonly (readonly [RegExp, (...groups: string[]) => string])[] 
   [
     /^labgob error: lower-case field (\S+) of (\S*)/,
     (field, type) =>
-      `only exported (capitalized) fields are sent and persisted: rename ${field}${type === '' ? '' : ` of ${type}`}, and check the others`,
+      `only exported (capitalized) fields are sent and persisted: capitalize the field ${field}${type === '' ? '' : ` of the struct ${type}`}, and check the other fields`,
   ],
   [
     /rpc\.Register: type (\S+) /,

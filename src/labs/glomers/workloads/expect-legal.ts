@@ -21,7 +21,7 @@ export function expectLegal(
   throw new PropertyViolated(property, {
     message: `${message} (anomaly: ${verdict.anomaly})`,
     expected,
-    actual: verdict.reason,
+    actual: `${verdict.reason}\nin brackets: the times of a request and its reply, in ms`,
     evidence,
   });
 }

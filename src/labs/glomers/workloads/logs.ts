@@ -54,9 +54,12 @@ export class Logs {
           entry,
         ]);
       if (atOffset.msg !== entry.msg)
-        throw clash('two messages have the same offset', 'one message at an offset', [atOffset, entry]);
+        throw clash('two messages have the same offset', 'each offset of a key has only one message', [
+          atOffset,
+          entry,
+        ]);
       if (ofMessage.offset !== entry.offset)
-        throw clash('a message has two offsets', 'one offset for a message', [ofMessage, entry]);
+        throw clash('a message has two offsets', 'each message has only one offset', [ofMessage, entry]);
       this.#logs.set(entry.key, log.set(entry.offset, atOffset));
       places.set(name, ofMessage);
     }
@@ -107,7 +110,7 @@ export class Logs {
     for (const entry of polledIn(poll)) {
       const { key, offset } = entry;
       const from = next[key] ?? 0;
-      const expected = `the next message from offset ${from} on`;
+      const expected = `the poll continues with the first message at offset ${from} or later`;
       if (offset < from) throw clash('a poll went back to an earlier offset', expected, [entry]);
       // A log may forget its beginning, as far as that is committed.
       const skipped = this.#between(key, from === 0 ? (committed.get(key) ?? -1) : from - 1, offset);
@@ -122,8 +125,8 @@ export class Logs {
       if (skipped === undefined) continue;
       throw new PropertyViolated(oneLog, {
         message: 'an offset is listed as committed, but no client committed it',
-        expected: `at most offset ${skipped.offset} of key ${key}, whose message nobody has processed`,
-        actual: `${list.node.spec.name} lists offset ${offset}`,
+        expected: `list_committed_offsets returns at most ${skipped.offset} for key ${key}: no client has committed the message at that offset`,
+        actual: `${list.node.spec.name} returns offset ${offset}`,
         hint: 'store each key’s committed offset separately from its latest offset: only commit_offsets may advance it',
         evidence: shownClash([skipped.exchange, list]),
       });

@@ -35,7 +35,8 @@ export function lostValue(router: Router, loss: Loss): PropertyViolated {
   const { name, add, misses, others } = loss;
   const { miss, message, story, hint, mistake } = findCause(router, loss);
   const lacking = formatValue(misses.map(({ node }) => node.spec.name));
-  const more = others === 0 ? '' : ` (${others} more ${others === 1 ? 'is' : 'are'} missing somewhere)`;
+  const more =
+    others === 0 ? '' : ` (${others} other ${others === 1 ? 'value is' : 'values are'} missing on some node, too)`;
   return new PropertyViolated(reachesAll, {
     message,
     expected: `every node has ${name}, which ${add.node.spec.name} got from a client at ${formatTime(add.callAt)}`,
@@ -68,7 +69,7 @@ function findCause({ sent }: Router, { name, numbers, add, misses }: Loss): Caus
     return {
       miss,
       message: `a client sent ${name} to the cluster, but it never reached ${to}`,
-      story: sent === undefined ? 'the nodes sent too many messages to trace it' : `no message to ${to} contains it`,
+      story: sent === undefined ? 'the nodes sent too many messages to trace it' : `no node ever sent it to ${to}`,
       hint: 'forward every new value, including those from other nodes, and do not let an unreachable node block the rest',
       mistake: shown('mistake', add),
     };
@@ -78,7 +79,7 @@ function findCause({ sent }: Router, { name, numbers, add, misses }: Loss): Caus
     return {
       miss,
       message: `${name} was sent to ${to}, but is missing when a client reads from ${to}`,
-      story: `${from} sent it at ${at} in ${body}, and there was no partition`,
+      story: `${from} sent it at ${at} as part of ${body}, and there was no partition`,
       hint: 'the handler for messages from other nodes must store every value that the node does not have yet',
       mistake: evidence('mistake', last, `sends ${body} to ${to}, which does not keep it`),
     };
@@ -87,7 +88,7 @@ function findCause({ sent }: Router, { name, numbers, add, misses }: Loss): Caus
   return {
     miss,
     message: `${name} was lost on its way to ${to}, and ${from} ${times === 1 ? 'sent it only once' : 'gave up'}`,
-    story: `${from} sent it ${times === 1 ? '' : `${times} times, last `}at ${at} in ${body}, during a partition`,
+    story: `${from} sent it ${times === 1 ? '' : `${times} times, last `}at ${at} as part of ${body}, during a partition`,
     hint:
       times === 1
         ? 'a lost message causes no error at the sender: wait for a reply with a timeout, and resend until one arrives'

@@ -16,7 +16,7 @@ interface Explanation {
 const LOST: Explanation = {
   property: durableWrites,
   message: 'an acknowledged put was lost',
-  expected: 'versions only grow',
+  expected: 'a key that has been written stays, and its version never decreases',
 };
 
 const WRONG_VERSION: Explanation = {

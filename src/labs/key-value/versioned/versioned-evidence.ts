@@ -18,7 +18,7 @@ export function versionedEvidence(operations: readonly VersionedOperation[], cul
     if (at < culprits.length - 1) return [evidence('before', events.returned, `returns from ${what}`)];
     const { answer, returned } = events;
     if (answer === undefined) return [evidence('mistake', returned, `returns from ${what}`)];
-    const applied = answer.applied === undefined ? '' : `, having applied up to ${answer.applied}`;
+    const applied = answer.applied === undefined ? '' : `, having applied up to index ${answer.applied}`;
     return [evidence('mistake', answer, `answers ${returned.node.spec.name}’s ${what}${applied}`)];
   });
   return steps.sort((a, b) => a.event - b.event);

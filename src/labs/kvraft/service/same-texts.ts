@@ -8,7 +8,7 @@ import { defineKvTest } from '../define-kv-test.ts';
 const ROUNDS = 3;
 
 const REPEATED = {
-  message: 'a string that a client wrote a second time is missing',
+  message: 'a client wrote the same string more than once, and a repeated write did not take effect',
   hint: usualCauses('a duplicate is recognized by what it writes, not by client id and request number'),
 };
 const EMPTY = {

@@ -10,7 +10,7 @@ const VALUE_CHARS = 150;
 
 export const snapshotRpc = defineKvTest({
   name: 'kvraft/snapshots/snapshot-rpc',
-  title: 'InstallSnapshot RPC',
+  title: 'InstallSnapshot RPC: a lagging server catches up from a snapshot',
   property: catchUpBySnapshot,
   servers: 3,
   maxRaftState: 1000,

@@ -35,6 +35,6 @@ export async function expectMemoryless(cluster: KvsrvCluster): Promise<void> {
   cluster.fail(memoryless, {
     message: 'the server keeps state for every client',
     expected: `at most ${KEPT_MAX} new entries in its tables after ${CLERKS} clients have written one key`,
-    actual: `${kept}`,
+    actual: `${kept} new entries`,
   });
 }

@@ -18,13 +18,18 @@ export async function blameHold(run: TestRun, runWith?: (holds: Hold[]) => Promi
   const { holds = [], failure } = run;
   if (holds.length === 0 || failure === null) return run;
   const count = runWith && (await countNeeded(holds, runWith));
-  if (count) return naming(run, holds.slice(count - 1, count), '; the run passes without this hold and the later ones');
+  if (count)
+    return naming(
+      run,
+      holds.slice(count - 1, count),
+      '; labs injected this pause, and the run passes without it and the later pauses',
+    );
   const lastAtSites = [...new Map(holds.map((taken) => [taken.hold.at, taken])).values()];
   if (count === undefined && lastAtSites.length <= NAMED_MAX) return naming(run, lastAtSites, '');
   const line =
     count === 0
-      ? 'the run fails without any hold of a goroutine, too'
-      : `goroutines were held ${holds.length} times; labs shrink finds the holds that matter`;
+      ? 'the run also fails if labs pauses no goroutine'
+      : `labs paused goroutines ${holds.length} times; labs shrink finds the pauses that matter`;
   return { ...run, failure: { ...failure, actual: `${failure.actual}\n${line}` } };
 }
 
@@ -50,7 +55,7 @@ function naming(run: TestRun, named: readonly TakenHold[], remark: string): Test
   const subject = ({ hold }: TakenHold) => run.nodes[hold.node] ?? `node ${hold.node}`;
   const lines = named.map((taken) => `at ${Math.round(taken.atMs)} ms ${subject(taken)} ${describeHold(taken)}`);
   const frames = named.map(
-    ({ hold, goroutine, inside }) => `goroutine ${goroutine} was held\n${frameAt(inside, hold.at)}`,
+    ({ hold, goroutine, inside }) => `goroutine ${goroutine} was paused\n${frameAt(inside, hold.at)}`,
   );
   return {
     ...run,
@@ -76,5 +81,5 @@ const HINT =
 export function describeHold({ hold: { at, ms, untilMessage }, goroutine, after }: TakenHold): string {
   const duration = ms === 0 ? 'while the others run' : `for ${untilMessage ? 'up to ' : ''}${ms} ms`;
   const since = after === '' || after === at ? '' : `, coming from ${after}`;
-  return `holds goroutine ${goroutine} ${duration} before ${at}${since}`;
+  return `pauses goroutine ${goroutine} ${duration} before ${at}${since}`;
 }

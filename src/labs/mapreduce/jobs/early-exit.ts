@@ -14,7 +14,7 @@ export const earlyExit = defineMapReduceTest({
       cluster.fail(exitWhenFinished, {
         message: `${first} exited while a ${running.kind} task was running`,
         expected: 'all tasks are finished when the first process exits',
-        actual: `${running.worker.spec.name} was still busy with '${running.name}'`,
+        actual: `${running.worker.spec.name} was still in its ${running.kind} function for '${running.name}'`,
       });
     }
     const wasComplete = cluster.output.isComplete;

@@ -5,7 +5,7 @@ import { parallelMaps } from '../properties.ts';
 export const mapParallelism = defineMapReduceTest({
   name: 'mapreduce/map-parallelism',
   goName: 'MapParallel',
-  title: 'map parallelism test',
+  title: 'map parallelism test: two workers run map tasks at the same time',
   property: parallelMaps,
   application: 'mtiming',
   async run({ cluster }) {

@@ -5,7 +5,7 @@ import { parallelReduces } from '../properties.ts';
 export const reduceParallelism = defineMapReduceTest({
   name: 'mapreduce/reduce-parallelism',
   goName: 'ReduceParallel',
-  title: 'reduce parallelism test',
+  title: 'reduce parallelism test: workers run reduce tasks at the same time',
   property: parallelReduces,
   application: 'rtiming',
   async run({ cluster }) {

@@ -29,7 +29,8 @@ export async function evenGroup(
   await cluster.elapse(10);
   const ledBefore = leadsRest();
   await cluster.elapse(SPLIT_MS);
-  if (started?.isLeader) cluster.expectNotApplied(commitNeedsMajority, started.index, 'by two of four servers');
+  if (started?.isLeader)
+    cluster.expectNotApplied(commitNeedsMajority, started.index, 'although only two of four servers can have it');
   cluster.partition(rest);
   if (!ledBefore) await cluster.expectNoLeader();
 

@@ -22,7 +22,7 @@ export async function firstEntryAlone(before: RaftCluster, ending: Ending): Prom
   await cluster.elapse(ALONE_MS);
   // The others are a majority, and their new leader may commit a no-op at that index.
   if (started?.isLeader && cluster.log.commandAt(started.index) === JSON.stringify(command)) {
-    cluster.expectNotApplied(commitNeedsMajority, started.index, 'by the leader alone');
+    cluster.expectNotApplied(commitNeedsMajority, started.index, 'although only the leader can have it');
   }
   await cluster.agree(PATIENTLY);
   cluster.connect(leader);

@@ -4,7 +4,7 @@ import { commitNeedsMajority } from '../properties.ts';
 /** In the hand-out of 2022, and run since 2023. */
 export const followerFailure = defineRaftTest({
   name: 'raft/log/follower-failure',
-  title: 'progressive failure of followers',
+  title: 'progressive failure of followers: commits stop once no majority is left',
   property: commitNeedsMajority,
   servers: 3,
   faults: ['followers disconnected, one after the other'],

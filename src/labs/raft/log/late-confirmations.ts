@@ -62,7 +62,8 @@ export const lateConfirmations = defineRaftTest({
       cluster.partition([leader, other]);
       const first = await startSome(ENTRIES);
       await cluster.elapse(Math.max(0, lateUntilMs - world.nowMs));
-      if (first?.isLeader) cluster.expectNotApplied(commitNeedsMajority, first.index, 'by two of five servers');
+      if (first?.isLeader)
+        cluster.expectNotApplied(commitNeedsMajority, first.index, 'although only two of five servers can have it');
       cluster.heal();
       return true;
     });

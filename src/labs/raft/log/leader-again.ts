@@ -43,7 +43,8 @@ export const leaderAgain = defineRaftTest({
       cluster.partition([leader, other]);
       const first = await cluster.startMany(leader, ENTRIES);
       await cluster.replicate();
-      if (first?.isLeader) cluster.expectNotApplied(commitNeedsMajority, first.index, 'by two of five servers');
+      if (first?.isLeader)
+        cluster.expectNotApplied(commitNeedsMajority, first.index, 'although only two of five servers can have it');
       cluster.heal();
       return true;
     });

@@ -5,7 +5,7 @@ import { commitNeedsMajority } from '../properties.ts';
 /** In the hand-out of 2022, and run since 2023. */
 export const leaderFailure = defineRaftTest({
   name: 'raft/log/leader-failure',
-  title: 'failure of leaders',
+  title: 'failure of leaders: commits resume with a new leader, if it has a majority',
   property: commitNeedsMajority,
   servers: 3,
   faults: ['leaders disconnected, one after the other'],

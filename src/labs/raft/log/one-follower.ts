@@ -31,7 +31,8 @@ export const oneFollower = defineRaftTest({
       }
       await cluster.elapse(REPLIES_MS);
       for (const result of started) {
-        if (result?.isLeader) cluster.expectNotApplied(commitNeedsMajority, result.index, 'by two of five servers');
+        if (result?.isLeader)
+          cluster.expectNotApplied(commitNeedsMajority, result.index, 'although only two of five servers can have it');
       }
       faults.inject({ kind: 'network-mode', isReliable: true, isReorderingReplies: false });
       cluster.heal();

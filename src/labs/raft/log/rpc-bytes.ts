@@ -8,7 +8,7 @@ const LIMIT_BYTES = 3 * COMMANDS * COMMAND_BYTES + 50_000;
 
 export const rpcBytes = defineRaftTest({
   name: 'raft/log/rpc-bytes',
-  title: 'RPC byte count',
+  title: 'RPC byte count: each command is sent to each follower only about once',
   property: messageEconomy,
   servers: 3,
   minimum: { commits: COMMANDS + 1 },

@@ -38,7 +38,8 @@ export const startInFlight = defineRaftTest({
       const letSend = cluster.cut([leader], cluster.others(leader));
       const unheard = await cluster.start(leader);
       await cluster.elapse(3 * oneWayMs);
-      if (unheard?.isLeader) cluster.expectNotApplied(commitNeedsMajority, unheard.index, 'by its leader alone');
+      if (unheard?.isLeader)
+        cluster.expectNotApplied(commitNeedsMajority, unheard.index, 'although only the leader can have it');
 
       // The next leader has no command yet, so its log agrees with the beginning of this one's.
       cluster.disconnect(leader);

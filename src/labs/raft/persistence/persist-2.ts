@@ -8,7 +8,7 @@ const ELECTION_TIMEOUT_MS = 1_000;
 
 export const persist2 = defineRaftTest({
   name: 'raft/persistence/persist-2',
-  title: 'more persistence',
+  title: 'more persistence: committed entries survive rounds of partitions and restarts',
   property: leaderCompleteness,
   servers: 5,
   faults: ['disconnections and restarts, so that successive majorities share only one restarted server'],

@@ -8,7 +8,7 @@ const CONCURRENT_COMMANDS = 4;
 
 export const unreliableAgree = defineRaftTest({
   name: 'raft/persistence/unreliable-agree',
-  title: 'unreliable agreement',
+  title: 'unreliable agreement: concurrent commands commit on a lossy network',
   property: agreement,
   servers: 5,
   isUnreliable: true,

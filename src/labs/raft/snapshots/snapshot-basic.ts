@@ -4,7 +4,7 @@ import { ROUNDS, snapshotRounds } from './snapshot-rounds.ts';
 
 export const snapshotBasic = defineRaftTest({
   name: 'raft/snapshots/snapshot-basic',
-  title: 'snapshots basic',
+  title: 'snapshots basic: servers trim their logs when the service takes snapshots',
   property: logCompaction,
   servers: 3,
   takesSnapshots: true,

@@ -5,7 +5,7 @@ import { SNAPSHOT_INTERVAL } from '../snapshot-service.ts';
 
 export const snapshotInit = defineRaftTest({
   name: 'raft/snapshots/snapshot-init',
-  title: 'snapshot initialization after crash',
+  title: 'snapshot initialization after crash: the snapshot survives two restarts',
   property: leaderCompleteness,
   servers: 3,
   isUnreliable: true,

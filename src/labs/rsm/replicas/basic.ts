@@ -5,7 +5,7 @@ const SUMS = 10;
 
 export const basic = defineRsmTest({
   name: 'rsm/basic',
-  title: 'Test RSM basic',
+  title: 'Test RSM basic: all replicas execute every submitted operation',
   property: replicasAgree,
   minimum: { sums: SUMS },
   async run({ cluster }) {

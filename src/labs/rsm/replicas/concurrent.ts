@@ -5,7 +5,7 @@ const SUMS = 50;
 
 export const concurrent = defineRsmTest({
   name: 'rsm/concurrent',
-  title: 'Test concurrent submit',
+  title: 'Test concurrent submit: each concurrent request gets its own result',
   property: ownResult,
   minimum: { sums: SUMS },
   async run({ cluster }) {

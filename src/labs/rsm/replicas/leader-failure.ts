@@ -3,7 +3,7 @@ import { replicasAgree } from '../properties.ts';
 
 export const leaderFailure = defineRsmTest({
   name: 'rsm/leader-failure',
-  title: 'Test Leader Failure',
+  title: 'Test Leader Failure: requests succeed while the old leader is disconnected',
   property: replicasAgree,
   faults: ['leader partitioned, and reconnected after the others have moved on'],
   minimum: { sums: 2, faults: { isolate: 1, reconnect: 1 } },

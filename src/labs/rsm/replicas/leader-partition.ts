@@ -7,7 +7,7 @@ const SILENCE_MS = 1_000;
 
 export const leaderPartition = defineRsmTest({
   name: 'rsm/leader-partition',
-  title: 'Test Partitioned Leader',
+  title: 'Test Partitioned Leader: its pending requests return, and none succeeds',
   property: submissionsReturn,
   faults: ['leader partitioned with a hundred pending requests'],
   minimum: { sums: 2, faults: { partition: 2 } },

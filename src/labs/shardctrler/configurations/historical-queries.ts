@@ -3,7 +3,7 @@ import { immutableHistory } from '../properties.ts';
 
 export const historicalQueries = defineShardCtrlerTest({
   name: 'shardctrler/historical-queries',
-  title: 'Historical queries (TestBasic)',
+  title: 'Historical queries (TestBasic): old configurations never change',
   property: immutableHistory,
   faults: ['each server down in turn', 'all servers restarted'],
   minimum: { configs: 5, faults: { crash: 6, restart: 6 } },

@@ -33,6 +33,11 @@ export const retryAfterRestore = defineShardCtrlerTest({
     cluster.restartAll();
     cluster.limit(clerk, cluster.servers);
     await join;
-    expectSame(exactlyOnce, await admin.clerk.query(-1), admin.latest, 'after the join has finally returned');
+    expectSame(
+      exactlyOnce,
+      await admin.clerk.query(-1),
+      admin.latest,
+      'after a join that was retried across a restart',
+    );
   },
 });

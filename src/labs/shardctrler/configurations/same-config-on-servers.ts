@@ -7,7 +7,7 @@ const ELECTION_MS = 10_000;
 
 export const sameConfigOnServers = defineShardCtrlerTest({
   name: 'shardctrler/same-config-on-servers',
-  title: 'Check Same config on servers (TestMulti)',
+  title: 'Check Same config on servers (TestMulti): all replicas return the same one',
   property: replicaAgreement,
   faults: ['servers crashed so that each becomes leader in turn'],
   minimum: { configs: 7, faults: { crash: 6, restart: 6 } },

@@ -46,7 +46,7 @@ export const challenge1Delete = defineShardKvTest({
     if (stored > STORED_BYTES_MAX) {
       cluster.fail(shardDeletion, {
         message: 'groups keep shards that they no longer own',
-        expected: `at most ${STORED_BYTES_MAX} bytes in all snapshots and Raft states: ${KEYS} keys of ${VALUE_BYTES} bytes on three replicas, and some more`,
+        expected: `at most ${STORED_BYTES_MAX} bytes in all snapshots and Raft states: ${KEYS} keys of ${VALUE_BYTES} bytes on three replicas, plus an allowance for overhead`,
         actual: `${stored} bytes`,
       });
     }

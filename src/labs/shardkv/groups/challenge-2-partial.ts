@@ -6,7 +6,7 @@ const KEYS = 10;
 
 export const challenge2Partial = defineShardKvTest({
   name: 'shardkv/challenge-2-partial',
-  title: 'partial migration shard access (challenge 2)',
+  title: 'partial migration shard access (challenge 2): a shard is served once it arrives',
   property: unaffectedShards,
   maxRaftState: 100,
   isUnreliable: true,

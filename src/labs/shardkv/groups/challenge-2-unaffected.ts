@@ -6,7 +6,7 @@ const KEYS = 10;
 
 export const challenge2Unaffected = defineShardKvTest({
   name: 'shardkv/challenge-2-unaffected',
-  title: 'unaffected shard access (challenge 2)',
+  title: 'unaffected shard access (challenge 2): shards that do not move stay available',
   property: unaffectedShards,
   maxRaftState: 100,
   isUnreliable: true,

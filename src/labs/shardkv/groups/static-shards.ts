@@ -10,7 +10,7 @@ const SILENCE_MS = 5_000;
 
 export const staticShards = defineShardKvTest({
   name: 'shardkv/static-shards',
-  title: 'static shards',
+  title: 'static shards: with one group down, only the other group’s keys are served',
   property: shardsAreSpread,
   faults: ['one group down'],
   minimum: { operations: 4 * KEYS, faults: { crash: 3, restart: 3 } },

@@ -9,7 +9,7 @@ const LATE_STEPS_MS = 2_000;
 
 export const partitionControllerJoin = defineShardkv1Test({
   name: 'shardkv1/concurrent/partition-controller-join',
-  title: 'partition controller in join',
+  title: 'partition controller in join: a new controller completes the join',
   property: changesEnd,
   groups: 2,
   faults: [

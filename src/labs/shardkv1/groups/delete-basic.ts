@@ -10,7 +10,7 @@ const REST_MS = 500;
 
 export const deleteBasic = defineShardkv1Test({
   name: 'shardkv1/groups/delete-basic',
-  title: 'delete',
+  title: 'delete: a group deletes the shards that have moved to another group',
   property: shardDeletion,
   groups: 2,
   maxRaftState: 1_000,
@@ -31,7 +31,7 @@ export const deleteBasic = defineShardkv1Test({
     if (after <= before + SLACK_BYTES) return;
     cluster.fail(shardDeletion, {
       message: 'a group keeps shards that it no longer owns',
-      expected: `snapshots of at most ${before + SLACK_BYTES} bytes in both groups together, as before in one`,
+      expected: `snapshots of at most ${before + SLACK_BYTES} bytes in both groups together: about as much as the one group had before half of its shards moved`,
       actual: `${after} bytes`,
     });
   },

@@ -5,7 +5,7 @@ const KEYS = 60;
 
 export const shutdown = defineShardkv1Test({
   name: 'shardkv1/groups/shutdown',
-  title: 'shutdown',
+  title: 'shutdown: data survives a crash and restart of all groups',
   property: durableWrites,
   groups: 3,
   faults: ['all groups crashed and restarted'],

@@ -77,13 +77,13 @@ test('a text that is not a shard is explained', () => {
   });
   expect(errors).toMatchInlineSnapshot(`
     [
-      "--shard expects the number of a shard and their count, such as 2/8, but got '0/3' — shards are numbered from 1; with --shard auto, a scheduler’s environment gives both numbers",
-      "--shard expects the number of a shard and their count, such as 2/8, but got '4/3' — shards are numbered from 1; with --shard auto, a scheduler’s environment gives both numbers",
-      "--shard expects the number of a shard and their count, such as 2/8, but got '1/0' — shards are numbered from 1; with --shard auto, a scheduler’s environment gives both numbers",
-      "--shard expects the number of a shard and their count, such as 2/8, but got 'two' — shards are numbered from 1; with --shard auto, a scheduler’s environment gives both numbers",
+      "--shard expects INDEX/TOTAL, such as 2/8 for the second of eight shares of the grading, but got '0/3' — INDEX is from 1 to TOTAL; --shard auto takes both from the environment of a CI job or job scheduler",
+      "--shard expects INDEX/TOTAL, such as 2/8 for the second of eight shares of the grading, but got '4/3' — INDEX is from 1 to TOTAL; --shard auto takes both from the environment of a CI job or job scheduler",
+      "--shard expects INDEX/TOTAL, such as 2/8 for the second of eight shares of the grading, but got '1/0' — INDEX is from 1 to TOTAL; --shard auto takes both from the environment of a CI job or job scheduler",
+      "--shard expects INDEX/TOTAL, such as 2/8 for the second of eight shares of the grading, but got 'two' — INDEX is from 1 to TOTAL; --shard auto takes both from the environment of a CI job or job scheduler",
       "--shard auto: the environment does not contain the number of this job — expected one of SLURM_ARRAY_TASK_ID, JOB_COMPLETION_INDEX, CI_NODE_INDEX, BUILDKITE_PARALLEL_JOB; or give it yourself: --shard 2/8",
       "--shard auto: Kubernetes gives the number of this job (JOB_COMPLETION_INDEX=1), but not the number of jobs — add it: --shard auto/COUNT, or set JOB_COMPLETIONS",
-      "--shard expects the number of a shard and their count, such as 2/8, but got '8 of 7 (GitLab)' — shards are numbered from 1; with --shard auto, a scheduler’s environment gives both numbers",
+      "--shard expects INDEX/TOTAL, such as 2/8 for the second of eight shares of the grading, but got '8 of 7 (GitLab)' — INDEX is from 1 to TOTAL; --shard auto takes both from the environment of a CI job or job scheduler",
     ]
   `);
 });
