@@ -52,8 +52,8 @@ export const progressJoin = defineShardkv1Test({
     if (gets >= least) return;
     cluster.fail(unaffectedShards, {
       message: 'gets for unaffected shards wait for shards that are migrating',
-      expected: `at least ${least} gets in ${CHANGES_MS / 1_000} s, half as many as without changes`,
-      actual: `${gets}`,
+      expected: `at least ${least} gets in ${CHANGES_MS / 1_000} s, half as many as while the configuration did not change`,
+      actual: `${gets} gets`,
     });
   },
 });
