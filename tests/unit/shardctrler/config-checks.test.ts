@@ -64,8 +64,8 @@ test('a group that keeps too much is told apart from one that was moved without 
     verdict(() => expectRebalanced(before, config(2, [1, 2], [1, 1, 1, 1, 1, 1, 2, 2, 2, 2]))),
   ).toMatchInlineSnapshot(`
     {
-      "actual": "shards [1 1 1 1 1 1 2 2 2 2] for groups 1, 2",
-      "expected": "no group has two shards more than another",
+      "actual": "the shards’ gids are [1 1 1 1 1 1 2 2 2 2], and the groups are 1, 2",
+      "expected": "the groups’ numbers of shards differ by at most one",
       "message": "configuration 2 is not balanced",
       "property": "balance",
     }
@@ -75,8 +75,8 @@ test('a group that keeps too much is told apart from one that was moved without 
     verdict(() => expectLeastMoves(even, config(3, [1, 2, 3], [3, 1, 1, 1, 3, 2, 2, 2, 3, 1]))),
   ).toMatchInlineSnapshot(`
     {
-      "actual": "4 do: [3 1 1 1 3 2 2 2 3 1]",
-      "expected": "3 of the shards [1 1 1 1 1 2 2 2 2 2] move, now that the groups are 1, 2, 3",
+      "actual": "4 moved: the shards’ gids went from [1 1 1 1 1 2 2 2 2 2] to [3 1 1 1 3 2 2 2 3 1]",
+      "expected": "only 3 of the 10 shards move, now that the groups are 1, 2, 3",
       "message": "configuration 3 moves more shards than it has to",
       "property": "minimal transfer",
     }
@@ -99,7 +99,7 @@ test('the last group to leave takes no shards with it', () => {
   const stuck = config(2, [], [1, 1, 1, 1, 1, 1, 1, 1, 1, 1]);
   expect(verdict(() => expectGroups(stuck, {}))).toMatchInlineSnapshot(`
     {
-      "actual": "shards [1 1 1 1 1 1 1 1 1 1]; wrong: 0, 1, 2, 3, 4, 5, 6, 7, 8, 9",
+      "actual": "the shards’ gids are [1 1 1 1 1 1 1 1 1 1]; wrongly assigned shards: 0, 1, 2, 3, 4, 5, 6, 7, 8, 9",
       "expected": "no groups, and every shard at gid 0",
       "message": "configuration 2 assigns shards to groups that are not in it",
       "property": "every shard is served",
