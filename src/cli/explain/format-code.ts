@@ -5,9 +5,7 @@ import { shownLine } from '../../base/shown-text.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import { type Reading, valuesRead } from '../../failures/diagnose/stall/values-read.ts';
 import type { CodeOfRun, Ran } from '../../failures/own-code/code-of-run.ts';
-import { decisionIn, type Focus } from '../../failures/own-code/decision.ts';
-import { isOfRaft } from '../../failures/own-code/excerpt.ts';
-import type { Statement } from '../../failures/own-code/own-code.ts';
+import { isOfRaft, type Statement } from '../../failures/own-code/own-code.ts';
 import { asValue, fieldsOf, type Variable } from '../../failures/own-code/variable.ts';
 import { briefly, type Difference, describeDifference } from '../../failures/own-code/variable-history.ts';
 import { describeStep } from '../../failures/record/describe-step.ts';
@@ -20,10 +18,6 @@ import { windowColumns } from '../window-columns.ts';
 /** Of a statement that runs more often in a step, only the first and the last time are shown. */
 const ROUNDS_MAX = 4;
 const CHANGES_MAX = 12;
-/** Changes that stand under a statement of a story. */
-const STORY_CHANGES_MAX = 3;
-/** Room for the values that stand under the statements of a story. */
-const VALUES_CHARS = 160;
 const VARIABLES_MAX = 60;
 /** Values are cut as for a window of this width where there is none. */
 const PIPE_COLUMNS = 140;
@@ -40,34 +34,6 @@ export function headOf(run: RecordedRun, step: RecordedStep): string {
 
 export function placeOf(statement: Statement | undefined): string {
   return statement === undefined ? '' : shownLine(`${statement.file}:${statement.line}`);
-}
-
-/** The statement that decided a step, with what it led to. */
-export function formatDecision(code: CodeOfRun, step: RecordedStep, indent: string, focus?: Focus): string[] {
-  const decision = decisionIn(code, step, focus);
-  if (decision === undefined) return [];
-  const { decided, shown, wrote = decided } = decision;
-  const changes = code.variables.differencesIn(step).filter(({ site }) => code.statementAt(site) === wrote.statement);
-  return [
-    ...shown.map((ran) =>
-      hanging(
-        indent,
-        `${ran.statement.file === decided.statement.file ? ran.statement.line : placeOf(ran.statement)}: ${wordsOf(code, ran)}`,
-      ),
-    ),
-    ...changes
-      .slice(0, STORY_CHANGES_MAX)
-      .map((change) => chalk.cyan(hanging(`${indent}  `, describeDifference(change)))),
-  ];
-}
-
-/** Statements with their places. The file is named where it changes. */
-export function formatLines(code: CodeOfRun, list: readonly Ran[], indent: string): string[] {
-  return list.map((ran, position) => {
-    const { statement } = ran;
-    const place = statement.file === list[position - 1]?.statement.file ? statement.line : placeOf(statement);
-    return hanging(indent, `${place}: ${wordsOf(code, ran)}`);
-  });
 }
 
 /** Statements of a step, and the thing that they are about. */
@@ -93,20 +59,7 @@ export function valuesUsed(code: CodeOfRun, root: Variable, { statements, marks 
     .filter(({ name }) => !names.some((other) => name === other || name.startsWith(`${other}.`)) && names.push(name));
 }
 
-/** The values that the variables of some statements had before a step, with their last writers. Two lines at most. */
-export function formatValues(code: CodeOfRun, step: RecordedStep, use: Use, indent: string): string[] {
-  const root = code.variables.at(step.node, step.told === 'boot' ? step.event : step.event - 1);
-  const boot = code.variables.bootOf(step.node, step.event);
-  const values: string[] = [];
-  for (const { name, value, writer } of valuesUsed(code, root, use)) {
-    const place = writer.event > boot ? placeOf(code.statementAt(writer.site)).replace(/.*[/\\]/, '') : '';
-    const text = `${name} = ${value}${place && ` [${place}]`}`;
-    if ([...values, text].join(', ').length <= VALUES_CHARS) values.push(text);
-  }
-  return values.length === 0 ? [] : [chalk.cyan(hanging(`${indent}  `, `with ${values.join(', ')}`))];
-}
-
-function wordsOf(code: CodeOfRun, { statement, outcome }: Ran): string {
+export function wordsOf(code: CodeOfRun, { statement, outcome }: Ran): string {
   return `${code.textOf(statement)}${outcome === OUTCOME.none ? '' : outcome === OUTCOME.yes ? ' → yes' : ' → no'}`;
 }
 

@@ -1,8 +1,12 @@
 import chalk from 'chalk';
+import { groupBy } from '../../base/group-by.ts';
+import { showNumber } from '../../base/show-number.ts';
 import type { Reading } from '../../failures/diagnose/stall/values-read.ts';
 import { timeOf } from '../../failures/diagnose/stall/wait.ts';
 import { marksOf } from '../../failures/diagnose/trail/trail.ts';
-import type { CodeOfRun } from '../../failures/own-code/code-of-run.ts';
+import type { CodeOfRun, Ran } from '../../failures/own-code/code-of-run.ts';
+import { originsOf } from '../../failures/own-code/excerpt.ts';
+import type { Statement } from '../../failures/own-code/own-code.ts';
 import { nameOf, shorten } from '../../failures/record/describe-step.ts';
 import type { RecordedRun } from '../../failures/record/recorded-run.ts';
 import { keyOf } from '../../failures/record/writes.ts';
@@ -10,31 +14,103 @@ import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.t
 import type { RunFailure } from '../../labs/lab-test/test-run.ts';
 import { placesIn } from '../../submission/places-in.ts';
 import { hanging, placeOf, valuesUsed } from './format-code.ts';
+import { formatExecutions } from './format-excerpt.ts';
 
 /** The innermost frame is often a small function that indexes a list, and its callers have the wrong index. */
 const FRAMES_MAX = 3;
+const ORIGINS_MAX = 4;
+const HOLDER_LINES_MAX = 7;
+const AROUND_HOLD = { before: 5, after: 2 };
 const READINGS_MAX = 4;
 const MESSAGE_CHARS = 150;
 
 /** The lines of a panic or an exception, the message that led to it, and the last writers of the variables that the lines use. */
-export function formatCrash({ kind, event, stack }: RunFailure, run: RecordedRun, code: CodeOfRun): string[] {
+export function formatCrash({ kind, event, stack, holds }: RunFailure, run: RecordedRun, code: CodeOfRun): string[] {
   const step = run.step(event);
-  if (kind !== 'crash' || step === undefined) return [];
   const { statements } = code.code;
-  const frames = placesIn(stack)
+  const frames = placesIn(stack.replaceAll(/^.*\bstarted by .*$/gm, ''))
     .flatMap(
       ({ file, line }) => statements.find((each) => each.line === line && `/${file}`.endsWith(`/${each.file}`)) ?? [],
     )
     .slice(0, FRAMES_MAX);
+  const [first] = frames;
+  if (first === undefined) return [];
+  if (kind !== 'crash' || step === undefined)
+    return kind === 'liveness' && frames.length > 1
+      ? formatBlocked(frames, code)
+      : holds
+        ? formatHeld(first, code)
+        : [];
   // The stacks of a deadlock are those of earlier steps.
-  if (!code.ranIn(step).some(({ statement }) => statement.function === frames[0]?.function)) return [];
+  if (isDeadlock(stack)) return formatDeadlock(frames, step, run, code);
+  if (!code.ranIn(step).some(({ statement }) => statement.function === first.function)) return [];
+  const origins = originsOf(code, first, step)
+    .filter(({ statement }) => !frames.includes(statement))
+    .slice(0, ORIGINS_MAX);
   const use = { statements: frames, marks: marksOf(run, keyOf(run, step)) };
   const readings = valuesUsed(code, code.variables.at(step.node, event), use);
   return [
     chalk.bold(hanging('', `${run.name(step.node)} at the crash:`)),
-    ...frames.map((frame) => hanging('  ', `${placeOf(frame)}: ${code.textOf(frame)}`)),
+    ...frames.map((frame) => quoted(frame, code)),
+    ...formatExecutions(code, origins, step, '    '),
     ...messageIn(step, run).map((text) => hanging('  ', text)),
     ...readings.slice(0, READINGS_MAX).map((each) => chalk.cyan(hanging('    ', withWriter(each, run, code)))),
+    '',
+  ];
+}
+
+function formatBlocked(frames: readonly Statement[], code: CodeOfRun): string[] {
+  return [chalk.bold('The lines of the blocked goroutine:'), ...frames.map((frame) => quoted(frame, code)), ''];
+}
+
+/** The source around the statement before which a goroutine was paused. */
+function formatHeld({ file, line, function: own }: Statement, code: CodeOfRun): string[] {
+  const { firstLine = line, lastLine = line } = code.code.functions[own] ?? {};
+  const from = Math.max(firstLine, line - AROUND_HOLD.before);
+  const lines = code.linesOf(file).slice(from - 1, Math.min(lastLine - 1, line + AROUND_HOLD.after));
+  return [
+    chalk.bold(hanging('', `Other goroutines ran before line ${line} of ${file}:`)),
+    ...lines.map((text, at) => hanging(from + at === line ? '> ' : '  ', `${from + at}: ${text.trim()}`)),
+    '',
+  ];
+}
+
+function quoted(statement: Statement, code: CodeOfRun): string {
+  return hanging('  ', `${placeOf(statement)}: ${code.textOf(statement)}`);
+}
+
+/** A panic has the stack of one goroutine. A deadlock has several, each under a heading. */
+function isDeadlock(stack: string): boolean {
+  return placesIn(stack.split('\n', 1).join()).length === 0;
+}
+
+/** The way that the first goroutine of a deadlock has taken after its line, and the lines of the others. */
+function formatDeadlock(frames: readonly Statement[], end: RecordedStep, run: RecordedRun, code: CodeOfRun): string[] {
+  const [first, ...others] = frames;
+  const isOwn = ({ statement }: Ran) => statement.function === first?.function;
+  // The goroutines that came later have stopped at the same line.
+  const wayIn = (step: RecordedStep) => {
+    const ran = code.ranIn(step);
+    const goesOn = (each: Ran, at: number) =>
+      each.statement === first &&
+      ran.some((next, later) => later > at && next.turn === each.turn && isOwn(next) && next.statement !== first);
+    const start = ran.findLastIndex(goesOn);
+    return ran.flatMap((each, at) =>
+      start >= 0 && at >= start && each.turn === ran[start]?.turn && isOwn(each) ? code.executionAt(step, at) : [],
+    );
+  };
+  const step = run.record.steps.findLast((each) => each.node === end.node && wayIn(each).length > 0);
+  const way = [...groupBy(step ? wayIn(step) : [], ({ line }) => line).values()].flatMap((same) => same.slice(-1));
+  const shown = way.length > HOLDER_LINES_MAX ? [...way.slice(0, 2), ...way.slice(2 - HOLDER_LINES_MAX)] : way;
+  const rest = [...new Set(step ? others : frames)].filter(
+    (frame) => !shown.some(({ statement }) => statement === frame),
+  );
+  return [
+    chalk.bold(
+      hanging('', `${run.name(end.node)} is stuck${step ? ` after this ran at ${showNumber(step.atMs)} ms` : ''}:`),
+    ),
+    ...(step ? formatExecutions(code, shown, step, '  ') : []),
+    ...rest.map((frame) => quoted(frame, code)),
     '',
   ];
 }

@@ -2,6 +2,7 @@ import chalk from 'chalk';
 import { wrapText } from '../../base/wrap-text.ts';
 import type { Explanation } from '../../failures/explain/explain-run.ts';
 import type { RunFailure } from '../../labs/lab-test/test-run.ts';
+import { placesIn } from '../../submission/places-in.ts';
 import { windowColumns } from '../window-columns.ts';
 import { formatLastState } from './format-code.ts';
 import { formatCrash } from './format-crash.ts';
@@ -10,12 +11,21 @@ import { formatStory, heightOf } from './format-story.ts';
 
 /** The height of a terminal that nobody has enlarged. */
 const SCREEN_LINES = 24;
+const STACK_LINES_MAX = 6;
 
 export function formatFailure({ message, expected, actual, stack, conditions = '' }: RunFailure, hint = ''): string[] {
-  const fields = Object.entries({ expected, actual, where: stack, conditions, hint }).flatMap(([name, text]) =>
-    text === '' ? [] : wrapText(`  ${name.padEnd(conditions === '' ? 10 : 12)}`, text, windowColumns()),
+  const fields = Object.entries({ expected, actual, where: shortened(stack), conditions, hint }).flatMap(
+    ([name, text]) =>
+      text === '' ? [] : wrapText(`  ${name.padEnd(conditions === '' ? 10 : 12)}`, text, windowColumns()),
   );
   return [chalk.red.bold(wrapText('', message, windowColumns())), ...fields, ''];
+}
+
+/** The goroutines that only wait behind the first ones would take the first screen. `labs replay` lists them all. */
+function shortened(stack: string): string {
+  const lines = stack.split('\n');
+  const end = lines.findIndex((line, at) => at >= STACK_LINES_MAX && placesIn(line).length === 0);
+  return end < 0 ? stack : [...lines.slice(0, end), '…'].join('\n');
 }
 
 /** The lines of `labs explain`. @param head the verdict, which takes the top of the first screen. */
@@ -37,7 +47,7 @@ export function formatExplanation(
   const last = code && failure?.kind === 'liveness' ? formatLastState(code, story.run, true) : [];
   return [
     ...head,
-    ...formatStory(story, code, { above, room: SCREEN_LINES - heightOf(head) }),
+    ...formatStory(story, code, { above, hasWaits: stall.length > 0, room: SCREEN_LINES - heightOf(head) }),
     ...below,
     ...(last.length > 0 ? ['', 'At the end:', ...last] : []),
   ];

@@ -7,32 +7,37 @@ import type { Story } from '../../failures/explain/story.ts';
 import type { CodeOfRun } from '../../failures/own-code/code-of-run.ts';
 import { decisionIn } from '../../failures/own-code/decision.ts';
 import { windowColumns } from '../window-columns.ts';
-import { formatDecision, formatValues, hanging, placeOf } from './format-code.ts';
-import { formatTouch } from './format-trail.ts';
+import { hanging, placeOf } from './format-code.ts';
+import { formatExcerpt } from './format-excerpt.ts';
 
 const MARKS = { before: chalk.green('✓'), mistake: chalk.red.bold('✗'), consequence: chalk.red('→') };
 const TURN = chalk.magenta('●');
 const TEXT_CHARS_MAX = 200;
+/** Statements below the step that matters most, and below the second one. */
+const STATEMENTS_MAX = { besideWaits: [6, 4], otherwise: [9, 6] };
 
 /** The surroundings of a story on the first screen. */
 interface Screen {
   /** Lines that stand before the story. */
   above?: readonly string[];
+  /** True if the run hangs. Its waits then need a part of the room. */
+  hasWaits?: boolean;
   /** Number of the lines that are left for them and the story. */
   room?: number;
 }
 
 /**
- * The lines of a story for a terminal: a dozen at most, and the student's statement that decided below the mistake. A mistake
- * whose lines would not be on the first screen comes before everything else.
+ * The lines of a story for a terminal: a dozen at most, and the student's statements below the steps that decided. These
+ * steps come first if their lines would otherwise not be on the first screen.
  */
 export function formatStory(
   story: Story,
   code: CodeOfRun | undefined,
-  { above = [], room = Number.POSITIVE_INFINITY }: Screen = {},
+  { above = [], hasWaits = false, room = Number.POSITIVE_INFINITY }: Screen = {},
 ): string[] {
   const rows = keyRows(story);
   const widest = Math.max(0, ...rows.map((row) => wordsOf(story, row).who.length));
+  const decisive = story.decisiveEvents;
   const blocks = rows.map((row) => {
     const { who, text } = wordsOf(story, row);
     const at = `${showNumber(row.atMs)} ms`.padStart(12);
@@ -47,11 +52,9 @@ export function formatStory(
     const words = wrapped(place === '' ? told : `${told}  [${place}]`);
     const line = `${role === undefined ? ' ' : MARKS[role]} ${at}  ${chalk.bold(who.padEnd(widest))}  `;
     const head = line + (role === 'mistake' ? chalk.red(words) : words);
-    if (code !== undefined && followed !== undefined) return [head, ...formatTouch(followed, code, row.step, indent)];
-    if (code === undefined || role !== 'mistake') return [head];
-    const statements = decisionIn(code, row.step, keyEvent)?.shown.map(({ statement }) => statement) ?? [];
-    const values = formatValues(code, row.step, { statements }, indent);
-    return [head, ...formatDecision(code, row.step, indent, keyEvent), ...values];
+    if (code === undefined) return [head];
+    const most = (hasWaits ? STATEMENTS_MAX.besideWaits : STATEMENTS_MAX.otherwise)[decisive.indexOf(row.moment)] ?? 0;
+    return [head, ...formatExcerpt(story, code, row.step, { keyEvent, indent, most })];
   });
   const { length } = story.run.record.steps;
   const roles = new Set(story.keyEvents.map(({ role }) => role));
@@ -60,17 +63,15 @@ export function formatStory(
     ...(roles.has('mistake') ? [`${MARKS.mistake} the mistake`] : []),
     ...(roles.has('consequence') ? [`${MARKS.consequence} the consequence`] : []),
   ];
-  const keyEvents = rows.map((row) => (row.kind === 'fault' ? undefined : story.keyEvents[row.keyEvent ?? -1]));
-  const first = keyEvents.findIndex((each) => each?.role === 'mistake');
-  const isDecisive = (place: number) => first >= 0 && (place === first || (place > first && keyEvents[place]?.isCause));
+  const isDecisive = (place: number) => decisive.includes(rows[place]!.moment);
+  const hasMistake = roles.has('mistake');
   const end = blocks.findLastIndex((_, place) => isDecisive(place)) + 1;
+  const first = decisive.flatMap((event) => blocks[rows.findIndex(({ moment }) => moment === event)] ?? []);
   const lines =
     end === 0 || heightOf([...above, ...blocks.slice(0, end).flat()]) <= room
       ? [...above, ...blocks.flat()]
       : [
-          ...blocks.filter((_, place) => isDecisive(place)).flat(),
-          '',
-          ...above,
+          ...(hasMistake ? [...first, '', ...above] : [...above, ...first, '']),
           chalk.bold('In the order of time:'),
           ...blocks.flatMap((block, place) => (isDecisive(place) ? block.slice(0, 1) : block)),
         ];

@@ -129,14 +129,22 @@ export class Story {
     for (const { moment } of this.neededFaults) this.tell(moment);
   }
 
+  /** The steps whose statements have decided the failure, the most important first. */
+  get decisiveEvents(): number[] {
+    const marked = [
+      ...this.keyEvents.filter(({ role }) => role === 'mistake'),
+      ...this.keyEvents.filter(({ isCause }) => isCause).reverse(),
+    ];
+    return [...new Set([...marked, ...(this.followed?.foci ?? [])].map(({ event }) => event))];
+  }
+
   /** The event at which to begin: the mistake, or else what came of it. A run that passed begins with its story. */
   get decisiveEvent(): number {
-    const decisive =
-      this.keyEvents.find(({ role }) => role === 'mistake') ?? this.followed?.foci[0] ?? this.keyEvents.at(-1);
+    const decisive = this.decisiveEvents[0] ?? this.keyEvents.at(-1)?.event;
     const first = [...this.#told]
       .map((place) => this.#items[place]!)
       .find((item): item is RecordedStep => !isFault(item));
-    return decisive?.event ?? first?.event ?? this.run.record.steps.at(-1)?.event ?? 0;
+    return decisive ?? first?.event ?? this.run.record.steps.at(-1)?.event ?? 0;
   }
 
   /** @param opened ids of the folds that are open. */

@@ -3,6 +3,7 @@ import { MARK, OUTCOME, type Outcome, outcomeOf, siteOf } from '../../harness/no
 import type { RecordedStep, RunRecord } from '../../labs/lab-test/observed-run/run-record.ts';
 import { namingConstants } from './naming-constants.ts';
 import type { OwnCode, Statement } from './own-code.ts';
+import { type Assignment, assignmentsIn, Syntax } from './syntax.ts';
 import { VariableHistory } from './variable-history.ts';
 
 /** One execution of a statement. */
@@ -17,6 +18,15 @@ export interface Ran {
   isAfterGap: boolean;
 }
 
+/** One execution of a statement, with its place in the run. */
+export interface Execution extends Ran {
+  step: RecordedStep;
+  /** Among the statements of the step. */
+  position: number;
+  /** The line to show. It may be a later one of the statement. */
+  line: number;
+}
+
 /** Answers questions about the student's code in a recorded run. */
 export class CodeOfRun {
   readonly code: OwnCode;
@@ -27,6 +37,29 @@ export class CodeOfRun {
   #writes: Map<number, number> | undefined;
   /** Statement → number of the steps in which it runs, by outcome. */
   #runs: Map<Statement | undefined, number[]> | undefined;
+  readonly syntaxOf = remembered((file: string): Syntax => new Syntax(this.linesOf(file).join('\n')));
+  /** All lines of a statement, without comments and strings. */
+  readonly wholeTextOf = remembered(({ file, line }: Statement): string => this.syntaxOf(file).textFrom(line));
+  readonly assignmentsOf = remembered((each: Statement): Assignment[] => assignmentsIn(this.wholeTextOf(each)));
+  readonly #ranOn = remembered((path: number): readonly Ran[] => this.#readPath(path));
+  readonly #statementsIn = remembered((own: number): Statement[] =>
+    this.code.statements.filter((each) => each.function === own).sort((a, b) => a.line - b.line),
+  );
+  /** For a step: statement → the last earlier step since the node's boot that has run it. */
+  readonly #lastSteps = remembered(({ node, event, told }: RecordedStep) => {
+    const [last, seen] = [new Map<Statement | undefined, RecordedStep>(), new Set<number>()];
+    const steps = told === 'boot' ? [] : this.#record.steps.filter((each) => each.node === node && each.event < event);
+    for (const step of steps.reverse()) {
+      const { ran = -1 } = step;
+      for (const entry of seen.has(ran) ? [] : (this.code.paths[ran] ?? [])) {
+        const statement = this.code.statements[siteOf(entry)];
+        if (!last.has(statement)) last.set(statement, step);
+      }
+      seen.add(ran);
+      if (step.told === 'boot') break;
+    }
+    return last;
+  });
 
   constructor(code: OwnCode, record: RunRecord) {
     this.code = code;
@@ -57,11 +90,15 @@ export class CodeOfRun {
   }
 
   /** The statements of a step, in order. */
-  ranIn(step: RecordedStep): Ran[] {
+  ranIn(step: RecordedStep): readonly Ran[] {
+    return this.#ranOn(step.ran ?? -1);
+  }
+
+  #readPath(path: number): Ran[] {
     const list: Ran[] = [];
     let [turn, isAfterGap] = [0, false];
     let calls: number[] = [];
-    for (const entry of this.code.paths[step.ran ?? -1] ?? []) {
+    for (const entry of this.code.paths[path] ?? []) {
       if (entry === MARK.switch && calls.length > 0) [turn, calls] = [turn + 1, []];
       isAfterGap ||= entry === MARK.gap;
       const statement = this.code.statements[siteOf(entry)];
@@ -73,6 +110,67 @@ export class CodeOfRun {
       isAfterGap = false;
     }
     return list;
+  }
+
+  executionAt(step: RecordedStep, position: number): Execution {
+    const all = this.ranIn(step);
+    const ran = all[position]!;
+    // A condition has its outcome after its calls.
+    const next = all.find(({ statement }, at) => at > position && statement.function === ran.statement.function);
+    const { outcome } = ran.outcome === OUTCOME.none && next?.statement === ran.statement ? next : ran;
+    return { ...ran, outcome, step, position, line: ran.statement.line };
+  }
+
+  /** The last execution of one of some statements before another execution, on its node and since its boot. */
+  lastBefore(later: Pick<Execution, 'step' | 'position'>, statements: readonly Statement[]): Execution | undefined {
+    if (statements.length === 0) return undefined;
+    const lastIn = (step: RecordedStep | undefined, end: number) => {
+      const ran = step === undefined ? [] : this.ranIn(step);
+      const position = ran.findLastIndex(({ statement }, at) => at < end && statements.includes(statement));
+      return step === undefined || position < 0 ? undefined : this.executionAt(step, position);
+    };
+    const earlier = () =>
+      statements.flatMap((each) => this.#lastSteps(later.step).get(each) ?? []).sort((a, b) => b.event - a.event)[0];
+    return lastIn(later.step, later.position) ?? lastIn(earlier(), Number.POSITIVE_INFINITY);
+  }
+
+  /** The statements of a statement's function, in the order of their lines. */
+  statementsBeside(statement: Statement): readonly Statement[] {
+    return this.#statementsIn(statement.function);
+  }
+
+  /** The statements that can name the local variables of a statement: those of the outermost function around it. */
+  scopeOf({ file, line }: Statement): readonly Statement[] {
+    const around = this.code.functions.filter(
+      (own) => own.name !== '' && own.file === file && own.firstLine <= line && line <= own.lastLine,
+    );
+    const [{ firstLine = 0, lastLine = -1 } = {}] = around.sort((a, b) => a.firstLine - b.firstLine);
+    return this.code.statements.filter((each) => each.file === file && each.line >= firstLine && each.line <= lastLine);
+  }
+
+  /** The conditions and loops around a statement. */
+  headersAround(statement: Statement): Statement[] {
+    const { firstLine = statement.line } = this.code.functions[statement.function] ?? {};
+    const lines = this.syntaxOf(statement.file).around(statement.line, firstLine);
+    return this.statementsBeside(statement).filter(({ line }) => lines.includes(line));
+  }
+
+  /** The name by which a statement's function is called; empty if it has none. */
+  functionNameOf(statement: Statement): string {
+    const { name = '' } = this.code.functions[statement.function] ?? {};
+    return /^func(tion)?\b/.test(name) ? '' : (/\w*$/.exec(name)?.[0] ?? '');
+  }
+
+  /** The value of a numeric constant that is declared in a statement's folder. */
+  constantNear({ file }: Statement, name: string): string | undefined {
+    const folderOf = (path: string) => path.replace(/[^/\\]*$/, '');
+    const files = Object.keys(this.code.sources).filter((other) => folderOf(other) === folderOf(file));
+    return [file, ...files].flatMap((each) => this.syntaxOf(each).constants.get(name) ?? [])[0];
+  }
+
+  parametersOf(statement: Statement): string[] {
+    const own = this.code.functions[statement.function];
+    return own === undefined ? [] : this.syntaxOf(own.file).parametersAt(own.firstLine);
   }
 
   /** The number of steps in which a site changes something. */
@@ -121,4 +219,13 @@ export class CodeOfRun {
     const passes = this.code.paths.map((path) => path.some((entry) => isThere[siteOf(entry)]));
     return this.#record.steps.filter(({ ran = -1 }) => passes[ran]);
   }
+}
+
+function remembered<Key, Value>(find: (key: Key) => Value): (key: Key) => Value {
+  const values = new Map<Key, Value>();
+  return (key) => {
+    const value = values.get(key) ?? find(key);
+    values.set(key, value);
+    return value;
+  };
 }

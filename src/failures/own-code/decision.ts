@@ -2,7 +2,10 @@ import type { Change } from '../../harness/nodes/variables/changes.ts';
 import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
 import type { CodeOfRun, Ran } from './code-of-run.ts';
-import type { Statement } from './own-code.ts';
+import { narrowed, type Use } from './dependences.ts';
+import { originsOf } from './excerpt.ts';
+import { isOfRaft, type Statement } from './own-code.ts';
+import type { Name } from './syntax.ts';
 
 export interface Decision {
   /** The statement that decided. */
@@ -12,7 +15,7 @@ export interface Decision {
   wrote: Ran | undefined;
 }
 
-/** The part of a step that is known to be wrong: the site of a write, or a field of a request that it sends. */
+/** The part of a step that is known to be wrong: the site of a write, a field of a message that it sends, or a call. */
 export interface Focus {
   site?: number;
   field?: string;
@@ -37,8 +40,7 @@ const OF_TIME = /time|deadline|heartbeat|heard|elapsed|tick/i;
 const ROUTINE_FACTOR = 3;
 /** A condition so few statements before the one that decided is a part of the decision. */
 const NEAR_MAX = 2;
-const LITERAL_LINES_MAX = 12;
-const SOURCES_MAX = 2;
+const ORIGINS_MAX = 2;
 const CHECKS_MAX = 4;
 
 /**
@@ -47,11 +49,12 @@ const CHECKS_MAX = 4;
  */
 export function decisionIn(code: CodeOfRun, step: RecordedStep, focus: Focus | undefined = {}): Decision | undefined {
   const ran = code.ranIn(step);
-  const wrong = code.statementAt(focus.site ?? -1);
-  const known =
-    (wrong && withSources(code, ran, decisionFor(ran, wrong))) ??
-    fillingOf(code, ran, focus.field) ??
-    (focus.isUnchecked ? checksOf(code, ran) : undefined);
+  const [use] = executionsOf(code, [step], focus);
+  const filling = use?.text === undefined ? undefined : { ...use, statement: { ...use.statement, line: use.line } };
+  if (filling !== undefined) return { decided: filling, shown: [filling], wrote: undefined };
+  const known = use
+    ? withOrigins(code, step, decisionFor(ran, use.statement))
+    : focus.isUnchecked && checksOf(code, ran);
   if (known !== undefined) return known;
   const named = ran.findLast(({ statement: { file, line } }) => isAt(step.named, `${file}:${line}`));
   if (named !== undefined) return { decided: named, shown: [named], wrote: undefined };
@@ -66,45 +69,38 @@ export function decisionIn(code: CodeOfRun, step: RecordedStep, focus: Focus | u
   return decided && { decided, shown: [decided, ...actOn(code, ofHandler(own), decided)], wrote: undefined };
 }
 
-/** A write with the statements that its value comes from: the assignments of its local variables, and the call of its function. */
-function withSources(code: CodeOfRun, ran: readonly Ran[], decision: Decision | undefined): Decision | undefined {
+/** A write with the statements of its step that its value comes from. */
+function withOrigins(code: CodeOfRun, step: RecordedStep, decision: Decision | undefined): Decision | undefined {
   if (decision?.wrote === undefined) return decision;
-  const { wrote } = decision;
-  const before = ran.slice(0, ran.indexOf(wrote)).filter(({ turn }) => turn === wrote.turn);
-  const { name = '', file, firstLine = 0 } = code.code.functions[wrote.statement.function] ?? {};
-  const call = `${/\w*$/.exec(name)?.[0]}(`;
-  const callAt = before.findLastIndex(
-    ({ statement }) => statement.function !== wrote.statement.function && code.textOf(statement).includes(call),
-  );
-  const own = before.slice(callAt + 1).filter(({ statement }) => statement.function === wrote.statement.function);
-  const parameters = localsIn(code.textOf({ file: file ?? '', line: firstLine }));
-  const sources = localsIn(code.textOf(wrote.statement).replace(/^[^=]*=/, '')).flatMap((local) => {
-    const assignment = own.findLast(({ statement }) => assigns(code.textOf(statement), local));
-    return assignment ?? (parameters.includes(local) ? before[callAt] : undefined) ?? [];
-  });
-  const caller = before[callAt];
-  if (caller !== undefined && sources.includes(caller)) {
-    const passed = localsIn(code.textOf(caller.statement));
-    const origin = before
-      .slice(0, callAt)
-      .findLast(
-        ({ statement }) =>
-          statement.function === caller.statement.function &&
-          passed.some((local) => assigns(code.textOf(statement), local)),
-      );
-    if (origin !== undefined) sources.unshift(origin);
-  }
-  const shown = new Set([...sources.slice(-SOURCES_MAX), ...decision.shown]);
+  const ran = code.ranIn(step);
+  const origins = originsOf(code, decision.wrote.statement, step).filter((each) => each.step === step);
+  const shown = new Set([...origins.slice(0, ORIGINS_MAX).map(({ position }) => ran[position]), ...decision.shown]);
   return { ...decision, shown: distinct(ran.filter((each) => shown.has(each))) };
 }
 
-/** The names in a line that are neither fields nor have any. */
-function localsIn(text: string): string[] {
-  return [...new Set(text.replace(/\/\/.*/, '').match(/(?<![.\w])[a-zA-Z_]\w*(?![.\w(])/g))];
+/** The executions in some steps that a focus names; none if it names nothing that ran. */
+export function executionsOf(code: CodeOfRun, steps: readonly RecordedStep[], { site, field, effect }: Focus): Use[] {
+  const all = steps.flatMap((step) => code.ranIn(step).map((_, position) => code.executionAt(step, position)));
+  const written = all.findLast(({ statement }) => statement === code.statementAt(site ?? -1));
+  if (written !== undefined) return [written];
+  const isSet = ({ fields }: Name) => fields.at(-1)?.toLowerCase() === field?.toLowerCase();
+  const fillings = all.flatMap((each): Use | [] => {
+    if (field === undefined) return [];
+    const filling = narrowed(code, each, field);
+    return filling.text !== undefined ? filling : code.assignmentsOf(each.statement).some(isSet) ? each : [];
+  });
+  // Raft's messages and state have fields of the same names as those of a service.
+  const own = fillings.filter(({ statement }) => !isOfRaft(statement));
+  if (fillings.length > 0) return own.length > 0 ? own.slice(-1) : fillings.slice(0, 1);
+  const effects = all.filter(({ statement }) => effect?.test(code.textOf(statement)));
+  return [effects.findLast(({ statement }) => !isOfRaft(statement)) ?? effects.at(-1) ?? []].flat();
 }
 
-function assigns(text: string, name: string): boolean {
-  return new RegExp(`(?<![.\\w])${name}\\b(, *\\w+)* *[:+-]?=(?!=)`).test(text);
+/** The executions that an excerpt of a step starts from: those that the focus names, and those that decided. */
+export function criteriaIn(code: CodeOfRun, step: RecordedStep, focus: Focus = {}): Use[] {
+  const named = executionsOf(code, [step], focus);
+  const { shown = [] } = (named.length === 0 && decisionIn(code, step, focus)) || {};
+  return [...named, ...shown.map((ran) => code.executionAt(step, code.ranIn(step).indexOf(ran)))];
 }
 
 /** The last checks that a message has passed, in the goroutine that got it: the conditions and the results of predicates. */
@@ -132,28 +128,6 @@ function checksOf(code: CodeOfRun, ran: readonly Ran[]): Decision | undefined {
 function distinct(ran: readonly Ran[]): Ran[] {
   const places = ran.map(({ statement }) => `${statement.file}:${statement.line}`);
   return ran.filter((_each, position) => places.indexOf(places[position]!) === position);
-}
-
-/** The line that gives a field of a request its value. It may be a later line of a statement. */
-function fillingOf(code: CodeOfRun, ran: readonly Ran[], field: string | undefined): Decision | undefined {
-  if (field === undefined || !/^\w+$/.test(field)) return undefined;
-  const fills = new RegExp(`\\b${field}\\s*(:|=[^=])`, 'i');
-  for (const each of ran) {
-    const { file, line: first } = each.statement;
-    const isOpen = (line: number) => /[{,(]\s*(\/\/.*)?$/.test(code.textOf({ file, line }));
-    for (let line = first; line < first + LITERAL_LINES_MAX; line++) {
-      if (fills.test(code.textOf({ file, line }))) {
-        const decided = { ...each, outcome: OUTCOME.none, statement: { ...each.statement, line } };
-        const value = localsIn(code.textOf(decided.statement).replace(/^.*?[:=]/, ''));
-        const source = ran
-          .slice(0, ran.indexOf(each))
-          .findLast(({ statement }) => value.some((name) => assigns(code.textOf(statement), name)));
-        return { decided, shown: [...(source ? [source] : []), decided], wrote: undefined };
-      }
-      if (!isOpen(line) || isCondition(each)) break;
-    }
-  }
-  return undefined;
 }
 
 /** The first thing that a handler did because a condition held, such as a send; nothing if the condition did not hold. */

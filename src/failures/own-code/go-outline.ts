@@ -26,13 +26,19 @@ const GOES_ON = /([&|,(.=*/<>]|[^+]\+|[^-]-)$/;
 const HEADER_LINES_MAX = 20;
 const HEADER_CHARS_MAX = 1_000;
 
+/** A source without its comments and the insides of its strings. Every line keeps its number. */
+export function withoutComments(text: string): string {
+  return text.replaceAll(COMMENT_OR_STRING, (found) => (found[0] === '/' ? '' : '""') + found.replace(/[^\n]/g, ''));
+}
+
 /** Finds the functions and conditions of a file by its braces. The compiler's listing has nothing but lines. */
 export function outlineOf(text: string): GoOutline {
-  const blank = text.replaceAll(
-    COMMENT_OR_STRING,
-    (found) => (found[0] === '/' ? '' : '""') + found.replace(/[^\n]/g, ''),
-  );
-  const lines = ['', ...blank.split('\n').map((line) => line.trim())];
+  const lines = [
+    '',
+    ...withoutComments(text)
+      .split('\n')
+      .map((line) => line.trim()),
+  ];
   const [opened, inside]: [(Block | undefined)[], (Block | undefined)[]] = [[], []];
   const open: (Block | undefined)[] = [];
   let current: Block | undefined;

@@ -26,3 +26,8 @@ export interface Statement {
   /** Has any node run it? */
   isReached: boolean;
 }
+
+/** Is the statement a part of Raft, and not of a service on top of it? */
+export function isOfRaft(statement: Statement | undefined): boolean {
+  return /(^|[/\\])(raft\d?([/\\]|\.[jt]s$)|persister\.go$)/.test(statement?.file ?? '');
+}

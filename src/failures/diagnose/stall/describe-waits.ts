@@ -1,13 +1,15 @@
 import { shownLine } from '../../../base/shown-text.ts';
 import type { CodeOfRun } from '../../own-code/code-of-run.ts';
+import { inReadingOrder, originsOf } from '../../own-code/excerpt.ts';
 import type { Writer } from '../../own-code/variable.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import type { ExplainedWait } from './explain-stall.ts';
+import type { ExplainedWait, Reason } from './explain-stall.ts';
 import type { Reading } from './values-read.ts';
 import { timeOf } from './wait.ts';
 
 /** Variables shown for one statement. */
 const READINGS_MAX = 3;
+const ORIGINS_MAX = 2;
 /** A function of so few lines only sets a variable, so its caller is named, too. */
 const SETTER_LINES_MAX = 4;
 
@@ -28,18 +30,31 @@ export function describeWaits(waits: readonly ExplainedWait[], run: RecordedRun,
   const isInitial = ({ writer }: Reading) => Number(run.step(writer.event)?.told === 'boot');
   return waits.map(({ node, text, reasons }) => ({
     text: `${run.name(node)} ${text}`,
-    reasons: reasons.map(({ statement, note = '', readings }) => {
-      const fresh = readings
-        .filter(({ name }) => !shown.has(`${node} ${name}`))
-        .sort((a, b) => isInitial(a) - isInitial(b))
-        .slice(0, READINGS_MAX);
-      for (const { name } of fresh) shown.add(`${node} ${name}`);
-      return {
-        statement: statement && { file: statement.file, line: statement.line, text: code.textOf(statement), note },
-        values: fresh.map(({ name, value, writer }) => `${name} = ${value} (${writtenBy(writer, run, code)})`),
-      };
-    }),
+    reasons: reasons
+      .flatMap((reason) => withOrigins(reason, node, run, code))
+      .map(({ statement, note = '', readings }) => {
+        const fresh = readings
+          .filter(({ name }) => !shown.has(`${node} ${name}`))
+          .sort((a, b) => isInitial(a) - isInitial(b))
+          .slice(0, READINGS_MAX);
+        for (const { name } of fresh) shown.add(`${node} ${name}`);
+        return {
+          statement: statement && { file: statement.file, line: statement.line, text: code.textOf(statement), note },
+          values: fresh.map(({ name, value, writer }) => `${name} = ${value} (${writtenBy(writer, run, code)})`),
+        };
+      }),
   }));
+}
+
+/** A reason, after the statements that computed the local variables of its condition the last time. */
+function withOrigins(reason: Reason, node: number, run: RecordedRun, code: CodeOfRun): Reason[] {
+  const end = run.record.steps.findLast((step) => step.node === node);
+  const origins = reason.statement && end ? originsOf(code, reason.statement, end).slice(0, ORIGINS_MAX) : [];
+  const lines = inReadingOrder(origins).map(({ statement, line }) => ({
+    statement: { ...statement, line },
+    readings: [],
+  }));
+  return [...lines, reason];
 }
 
 /** `set at 3,100 ms in raft.go:87`. */

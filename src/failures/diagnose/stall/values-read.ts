@@ -54,7 +54,11 @@ export function valuesRead(
   );
   const readings = new Map(selections.filter(isTelling).map((each) => [showPath(each.path), readingOf(each)]));
   const isWhole = (name: string) => [...readings.keys()].some((other) => other.startsWith(`${name}${EACH}`));
-  return [...readings.values()].filter(({ name }) => !isWhole(name));
+  const constants = [...new Set(chains)].flatMap((name) => {
+    const value = /^[a-z]\w{2,}$/i.test(name) && code.constantNear(statement, name);
+    return value ? { name, value, writer: { event: 0, site: -1 } } : [];
+  });
+  return [...constants, ...[...readings.values()].filter(({ name }) => !isWhole(name))];
 }
 
 /** The lists that have an element for each server of a group, such as `nextIndex`. */

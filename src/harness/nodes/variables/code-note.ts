@@ -1,6 +1,7 @@
 import { FieldReader } from '../effects/field-reader.ts';
 import { NOTE } from '../effects/format.ts';
 import type { Change } from './changes.ts';
+import { ENTRIES_MAX, entryOf } from './line-log.ts';
 import { READ_MAX, type Value } from './value.ts';
 
 /** A statement of the student. Its number is its position in the list of a bundle's sites. */
@@ -31,7 +32,7 @@ export function codeNote(note: CodeNote): string {
 
 const SITES_MAX = 200_000;
 const TEXT_CHARS_MAX = 2_000;
-const RAN_CHARS_MAX = 5_000;
+const RAN_CHARS_MAX = ENTRIES_MAX * `${entryOf(SITES_MAX)} `.length;
 const DEPTH_MAX = 4 * READ_MAX.depth;
 
 /** The note among those of a step, with its length. A node in a jail may say anything, so a malformed note counts as none. */

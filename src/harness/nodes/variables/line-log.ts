@@ -26,24 +26,76 @@ export function outcomeOf(entry: number): Outcome {
 
 /** Of a step that runs more statements, so many are kept of its beginning, and of its end. */
 const HALF = 256;
+/** So many more are kept from between them. */
+const MIDDLE_MAX = 1_024;
+/** No log has more entries. */
+export const ENTRIES_MAX = 2 * HALF + MIDDLE_MAX + 6;
+
+/** The middle of a long step, without the later rounds of its loops: each entry once, with the one before and the one after it. */
+class Middle {
+  readonly #kept: number[] = [];
+  /** By entry: 1 if it is among the kept ones. */
+  readonly #isKept: Uint8Array;
+  /** The last entry if it was left out; otherwise −1. */
+  #omitted = -1;
+  #hasGap = false;
+  #hasSwitched = false;
+  #isAfterNew = false;
+
+  constructor(sites: number) {
+    this.#isKept = new Uint8Array(entryOf(sites));
+  }
+
+  add(entry: number): void {
+    const isNew = this.#isKept[entry] === 0;
+    if ((isNew || this.#isAfterNew) && this.#kept.length < MIDDLE_MAX) {
+      this.#endGap();
+      this.#kept.push(entry);
+      this.#isKept[entry] = 1;
+    } else {
+      this.#hasGap ||= this.#omitted >= 0;
+      this.#hasSwitched ||= this.#omitted === MARK.switch;
+      this.#omitted = entry;
+    }
+    this.#isAfterNew = isNew;
+  }
+
+  take(): number[] {
+    this.#endGap();
+    for (const entry of this.#kept) this.#isKept[entry] = 0;
+    this.#isAfterNew = false;
+    return this.#kept.splice(0);
+  }
+
+  #endGap(): void {
+    if (this.#hasSwitched) this.#kept.push(MARK.switch);
+    if (this.#hasGap) this.#kept.push(MARK.gap);
+    if (this.#omitted >= 0) this.#kept.push(this.#omitted);
+    [this.#omitted, this.#hasGap, this.#hasSwitched] = [-1, false, false];
+  }
+}
 
 /** The statements that a node has run in a step. Adding one costs the same, however long a loop spins. */
 export class LineLog {
   readonly #entries = new Int32Array(2 * HALF);
   #count = 0;
+  readonly #middle: Middle;
   /** By site: 1 from the first time that it has run. */
   readonly #isReached: Uint8Array;
   readonly #firsts: Int32Array;
   #firstCount = 0;
 
   constructor(sites: number) {
+    this.#middle = new Middle(sites);
     this.#isReached = new Uint8Array(sites);
     this.#firsts = new Int32Array(sites);
   }
 
   add(entry: number): void {
     const count = this.#count++;
-    this.#entries[count < HALF ? count : HALF + (count % HALF)] = entry;
+    const place = count < HALF ? count : HALF + (count % HALF);
+    if (count >= 2 * HALF) this.#middle.add(this.#entries[place]!);
+    this.#entries[place] = entry;
     this.reach(siteOf(entry));
   }
 
@@ -60,7 +112,8 @@ export class LineLog {
     this.#count = 0;
     let text = '';
     for (let index = 0; index < count; index++) {
-      if (index === HALF && count > 2 * HALF) [text, index] = [`${text} ${MARK.gap}`, count - HALF];
+      if (index === HALF && count > 2 * HALF)
+        [text, index] = [`${text} ${this.#middle.take().join(' ')}`, count - HALF];
       text += `${index === 0 ? '' : ' '}${entries[index < HALF ? index : HALF + (index % HALF)]}`;
     }
     return text;

@@ -8,6 +8,8 @@ import { partsOfLines } from './parts-of-lines.ts';
 /** Functions of the library that write through one of their first arguments. */
 const WRITES_FOR_CALLER =
   /^runtime\.(map(assign|delete|clear)|memmove|memclr|typed(memmove|memclr|slicecopy)|closechan|chansend|chanrecv|selectnb)|^(sync_atomic|internal_runtime_atomic)\.(\w+\.)?(Store|Add|And|Or|Swap|CompareAndSwap)|^(sort|slices|container_\w+)\.|[sS]ync\.__(HashTrie)?Map.*\.(Store|Swap|Delete|LoadOr|LoadAnd|CompareAnd)|\.Decode$|\.Unmarshal$/;
+/** Such a function may write through so many words of its arguments. */
+const ARGUMENT_WORDS = 3;
 /** Files of which no store is a variable of the student, also where they are inlined. */
 const HIDDEN = /(^|\/)(labs\w*|sync|runtime)\/[^/]*$|\/labs_[^/]*$/;
 
@@ -62,7 +64,9 @@ export const storeHooks: HookPlan = (code, addSite) => {
   const calls = code.calls.flatMap((at): Insertion[] => {
     const name = code.callees[numberAt(code.body, at + 1)]?.name ?? '';
     if (!WRITES_FOR_CALLER.test(name)) return [];
-    const operand = addSite({ ...code.siteAt(at), removes: /^runtime\.map(delete|clear)/.test(name) });
+    // A copy only reads through the argument after its destination.
+    const words = name === 'runtime.memmove' ? 1 : name.startsWith('runtime.typed') ? 2 : ARGUMENT_WORDS;
+    const operand = addSite({ ...code.siteAt(at), words, removes: /^runtime\.map(delete|clear)/.test(name) });
     return [{ at, hook: 'store', operand, hasValue: false }];
   });
   return [...stores, ...calls];

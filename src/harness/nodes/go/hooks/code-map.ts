@@ -28,6 +28,8 @@ export interface Site {
   access?: { offset: number; size: number; isWrite: boolean };
   /** Of a line's hook. `first`: its function begins with the line. `branch`: the code goes one of two ways next. */
   line?: 'first' | 'later' | 'branch' | 'panic';
+  /** Of a call that writes: the number of the words of its arguments through which it may write. */
+  words?: number;
   /** Of a call that writes: does it remove keys of a map? */
   removes?: boolean;
 }

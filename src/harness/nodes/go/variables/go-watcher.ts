@@ -12,8 +12,6 @@ import { GoVariables } from './go-variables.ts';
 const STORES_MAX = 32_768;
 /** Stores that are looked at for all changes of one step. Further changes have no writer. */
 const SEARCHED_MAX = 5_000_000;
-/** A call of the library may write through so many words of its arguments. */
-const ARGUMENT_WORDS = 3;
 const NOTHING: Compound = { kind: 'struct', keys: [], items: [] };
 
 /** A program, as far as looking at it needs. */
@@ -74,9 +72,9 @@ export class GoWatcher {
     });
     if (this.#look === 'coverage') return;
     instance.listen('store', (address, _g, sp, site) => {
-      const { access, removes } = this.#map.sites[site] ?? {};
+      const { access, words = 0, removes } = this.#map.sites[site] ?? {};
       if (access !== undefined) this.#onStore((address >>> 0) + access.offset, access.size, site);
-      for (let word = 1; access === undefined && word <= ARGUMENT_WORDS; word++) {
+      for (let word = 1; word <= words; word++) {
         this.#onStore((instance.words[(sp >>> 2) + 2 * word] ?? 0) + (removes ? 1 : 0), 1, site);
       }
     });

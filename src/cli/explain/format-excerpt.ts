@@ -1,0 +1,138 @@
+import chalk from 'chalk';
+import { showNumber } from '../../base/show-number.ts';
+import type { KeyEvent } from '../../failures/diagnose/key-event.ts';
+import { changesOnTrail } from '../../failures/diagnose/trail/focus.ts';
+import type { Trail } from '../../failures/diagnose/trail/trail.ts';
+import type { Story } from '../../failures/explain/story.ts';
+import type { CodeOfRun, Execution } from '../../failures/own-code/code-of-run.ts';
+import { criteriaIn, executionsOf, type Focus } from '../../failures/own-code/decision.ts';
+import { excerptOf, type Interest, inReadingOrder } from '../../failures/own-code/excerpt.ts';
+import { namesReadIn } from '../../failures/own-code/syntax.ts';
+import { type Difference, describeDifference } from '../../failures/own-code/variable-history.ts';
+import { field, shorten } from '../../failures/record/describe-step.ts';
+import type { RecordedRun } from '../../failures/record/recorded-run.ts';
+import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import { hanging, placeOf, valuesUsed, wordsOf } from './format-code.ts';
+
+const CHANGES_MAX = 2;
+/** Room for the values that stand under the statements. */
+const VALUES_CHARS = 200;
+const REQUEST = /^(args?|req\w*)$/i;
+const REPLY = /^(reply|resp\w*|res)$/i;
+
+/** The place of a step in a story. */
+interface Place {
+  keyEvent: KeyEvent | undefined;
+  indent: string;
+  /** The number of statements to show. */
+  most: number;
+}
+
+/** The student's code below a step: the statements that have made the wrong thing, their changes, and the values that they used. */
+export function formatExcerpt(story: Story, code: CodeOfRun, step: RecordedStep, place: Place): string[] {
+  const { keyEvent = {}, indent, most } = place;
+  const { trail, foci } = story.followed ?? {};
+  const onTrail = trail ? changesOnTrail(trail, code, step) : [];
+  if (most === 0) return formatChanges(code, onTrail, indent);
+  const steps = foci?.find(({ event }) => event === step.event)?.steps ?? [step];
+  const interest = trail
+    ? interestOn(trail, code, { step, steps }, keyEvent, onTrail)
+    : { criteria: criteriaIn(code, step, keyEvent) };
+  const excerpt = excerptOf(code, interest, most);
+  const isNamed = ({ site }: Difference) => interest.criteria.some((each) => each.statement === code.statementAt(site));
+  const changes = (
+    onTrail.some(isNamed) ? onTrail : [...code.variables.differencesIn(step).filter(isNamed), ...onTrail]
+  ).slice(0, CHANGES_MAX);
+  const statements = excerpt.map(({ statement }) => statement);
+  const root = code.variables.at(step.node, step.told === 'boot' ? step.event : step.event - 1);
+  const boot = code.variables.bootOf(step.node, step.event);
+  const readings = valuesUsed(code, root, {
+    statements,
+    marks: trail?.isJob ? [] : (trail?.marks ?? []),
+    except: changes,
+  });
+  const values = readings.map(({ name, value, writer }) => {
+    const place = writer.event > boot ? placeOf(code.statementAt(writer.site)).replace(/.*[/\\]/, '') : '';
+    return `${name} = ${value}${place && ` [${place}]`}`;
+  });
+  return [
+    ...formatExecutions(code, excerpt, step, indent),
+    ...formatChanges(code, changes, indent),
+    ...formatValues([...messageFieldsIn(story.run, code, step, excerpt), ...values], indent),
+  ];
+}
+
+/** Statements with their places. The file is named where it changes, and the time where it is not that of the step. */
+export function formatExecutions(
+  code: CodeOfRun,
+  executions: readonly Execution[],
+  told: RecordedStep,
+  indent: string,
+): string[] {
+  return inReadingOrder(executions).map((each, position, list) => {
+    const statement = { ...each.statement, line: each.line };
+    const place = statement.file === list[position - 1]?.statement.file ? statement.line : placeOf(statement);
+    const time = each.step.atMs === told.atMs ? '' : `  (at ${showNumber(each.step.atMs)} ms)`;
+    return hanging(indent, `${place}: ${wordsOf(code, { ...each, statement })}${time}`);
+  });
+}
+
+function formatChanges(code: CodeOfRun, changes: readonly Difference[], indent: string): string[] {
+  return changes.slice(0, CHANGES_MAX).map((change) => {
+    const place = placeOf(code.statementAt(change.site));
+    return chalk.cyan(hanging(`${indent}  `, `${describeDifference(change)}${place && `  [${place}]`}`));
+  });
+}
+
+function formatValues(values: readonly string[], indent: string): string[] {
+  const shown: string[] = [];
+  for (const text of values) if ([...shown, text].join(', ').length <= VALUES_CHARS) shown.push(text);
+  return shown.length === 0 ? [] : [chalk.cyan(hanging(`${indent}  `, `with ${shown.join(', ')}`))];
+}
+
+/** The fields of the step's request or reply that some statements read, with their values. */
+function messageFieldsIn(run: RecordedRun, code: CodeOfRun, step: RecordedStep, list: readonly Execution[]): string[] {
+  const message = run.messageOf(step);
+  if (message === undefined) return [];
+  const names = list.flatMap((each) => (each.step === step ? namesReadIn(code.wholeTextOf(each.statement)) : []));
+  const texts = names.flatMap(({ base, fields: [name] }) => {
+    const isReply = REPLY.test(base) && message.returned === step.event;
+    const value =
+      name && field(run.value(REQUEST.test(base) ? message.args : isReply ? message.value : undefined), name);
+    return value === undefined || typeof value === 'object' ? [] : `${base}.${name} = ${shorten(value)}`;
+  });
+  return [...new Set(texts)];
+}
+
+/** Starts from the statement that the key event names; else from those that change the thing, or that end the step's work. */
+function interestOn(
+  trail: Trail,
+  code: CodeOfRun,
+  { step, steps }: { step: RecordedStep; steps: readonly RecordedStep[] },
+  focus: Focus,
+  changes: readonly Difference[],
+): Interest {
+  const candidates = [[focus], changes.slice(0, CHANGES_MAX), [{ effect: effectOf(trail, step) }]];
+  const found = candidates.flatMap((foci) =>
+    [[step], steps].map((some) => foci.flatMap((each) => executionsOf(code, some, each))),
+  );
+  return { criteria: found.find(({ length }) => length > 0) ?? [], steps, words: wordsFor(trail, step) };
+}
+
+/** Matches the statement that has the most telling effect of a step. */
+function effectOf({ isJob }: Trail, step: RecordedStep): RegExp {
+  const { isRestart, installs, persists, observes, requests, replies, returns } = step;
+  if (isRestart || installs) return /decode|restore/i;
+  if (persists?.some(({ snapshot }) => snapshot !== undefined)) return /\.snapshot\(/i;
+  if (requests?.some(({ operation }) => operation !== 'read')) return /\b(os|ioutil|files?)\.\w+\(/;
+  if (isJob && observes) return /\b(map|reduce)(f|fn|func)?\(/i;
+  if (requests) return /\b(os|ioutil|files?)\.\w+\(/;
+  return returns ? /\breturn\b/ : replies ? /^\*?(reply|resp\w*)\b.* = |^return \{/ : /\bcall\b[<(]/i;
+}
+
+/** Matches the lines that are about the thing of a trail in a step. */
+function wordsFor({ run, isJob }: Trail, { node, isRestart, installs, persists }: RecordedStep): RegExp {
+  if (isRestart || installs || persists?.some(({ snapshot }) => snapshot !== undefined)) return /snap|restor|[ne]code/i;
+  if (isJob) return run.name(node) === 'coordinator' ? /task|stat/i : /\bos\.|file|rename/i;
+  return run.isClient(node) ? /Err|OK|\.(get|put)\(/i : /key|shard|version|seq|doOp|\bid\b/i;
+}
