@@ -22,7 +22,7 @@ const DECISIVE: Readonly<Record<string, string>> = {
   R01: 'server 2 also votes for candidate 1',
   R05: 'server 6 denies its vote to server 0, whose log is up-to-date',
   R06: 'server 0 votes for server 1',
-  R12: 'server 0 denies a stale leader, and never starts an election',
+  R12: 'server 0 rejects AppendEntries from a stale leader, and never starts an election',
   R37: 'server 2 sends nothing for',
   K01: 'server 2 answers clerk 0',
   K03: 'server 0 applies append("k", "x 0 y") again',

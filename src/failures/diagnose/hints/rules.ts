@@ -38,8 +38,12 @@ export const RULES = {
   // Snapshots
   'save-snapshot':
     'every save must leave the saved log together with the snapshot that ends where the log begins (Raft §7)',
+  'reload-snapshot':
+    'a server that saves its snapshot from a variable must read the snapshot back into that variable when it restarts (Raft §7)',
   'send-snapshot':
     'the data, the index and the term of a snapshot belong together, in InstallSnapshot and in the message to the service (Figure 13)',
+  'trim-log':
+    'snapshot() discards the log through the given index, and persists the shorter log with the snapshot (Raft §7)',
   'trim-at-index': 'a snapshot replaces exactly the entries up to its index: the others keep their indices (Raft §7)',
   'skip-old-snapshot': 'ignore an InstallSnapshot that does not go beyond what the server has applied (Raft §7)',
   'take-snapshot':

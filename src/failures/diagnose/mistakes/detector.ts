@@ -31,6 +31,11 @@ export function seen(run: RecordedRun, event: number, what: string): KeyEvent {
   return { event, node, role: 'before', text: `${run.name(node)} ${what}` };
 }
 
+/** A step that follows from an earlier mistake. */
+export function asConsequence({ event, node, text }: KeyEvent): KeyEvent {
+  return { event, node, text, role: 'consequence' };
+}
+
 /** The first answer that one of the items gives. */
 export function firstOf<Item, Answer>(
   items: Iterable<Item>,

@@ -1,4 +1,10 @@
-import { commitNeedsMajority, durability, leaderCompleteness, termStability } from '../../../labs/raft/properties.ts';
+import {
+  commitNeedsMajority,
+  durability,
+  leaderCompleteness,
+  logCompaction,
+  termStability,
+} from '../../../labs/raft/properties.ts';
 import { replicasAgree } from '../../../labs/rsm/properties.ts';
 import {
   applyOrder,
@@ -15,6 +21,7 @@ import type { Damage } from '../steps/damage.ts';
 import { firstDamage } from '../steps/first-damage.ts';
 import { asSuspected, beforeCrash, inElection, inLog, inOrder } from '../steps/first-wrong-step.ts';
 import { stuckReplication } from '../steps/stuck-replication.ts';
+import { untrimmedLog } from '../steps/untrimmed-log.ts';
 import { firstOf, type MistakeDetector, type ToldFailure } from './detector.ts';
 import { deposesItself, electionStorm, failedElections, hidesTerm, ignoresHigherTerm } from './no-leader.ts';
 import { endlessCall, missingElection, needlessElection, silentLeader } from './standstill.ts';
@@ -45,6 +52,7 @@ const DETECTORS: Readonly<Record<string, readonly MistakeDetector[]>> = {
   [leaderCompleteness.name]: [inLog],
   [followsPaper.name]: [asSuspected],
   [applyOrder.name]: [inOrder],
+  [logCompaction.name]: [untrimmedLog],
   [replicasAgree.name]: [stuckReplication],
 };
 

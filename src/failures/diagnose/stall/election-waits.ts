@@ -67,8 +67,9 @@ function notStanding({ run, calls, since }: Group, node: number): Wait {
   const isOverdue = overdue > 0 && quiet <= overdue && heard.every(({ isAccepted }) => isAccepted === false);
   const [first] = heard;
   if (isOverdue && first?.replied !== undefined && heard.length >= TIMES_MIN) {
-    const denied = first.kind === 'vote' ? `${run.name(first.from)} its vote` : 'a stale leader';
-    const text = `denies ${denied}, and never starts an election while such RPCs keep arriving`;
+    const denied =
+      first.kind === 'vote' ? `denies ${run.name(first.from)} its vote` : `rejects ${first.name} from a stale leader`;
+    const text = `${denied}, and never starts an election while such RPCs keep arriving`;
     return { node, text, questions, mistake: { event: first.replied, rule: 'reset-timer' } };
   }
   const isMute = run.record.messages.every(({ from }) => from !== node);

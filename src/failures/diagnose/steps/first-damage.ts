@@ -2,7 +2,7 @@ import { groupOf, raftGroups } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { RuleName } from '../hints/rules.ts';
 import type { KeyEvent } from '../key-event.ts';
-import { firstOf, type ToldFailure } from '../mistakes/detector.ts';
+import { asConsequence, firstOf, type ToldFailure } from '../mistakes/detector.ts';
 import { sliceOf } from '../slice.ts';
 import type { Damage } from './damage.ts';
 import { droppedEntries } from './dropped-entries.ts';
@@ -75,6 +75,5 @@ export function firstDamage(
   ).sort((a, b) => a.event - b.event);
   if (first === undefined) return undefined;
   const later = found.filter(({ event, role }) => event > first.event && role !== 'before');
-  const sequels = later.map(({ event, node, text }): KeyEvent => ({ event, node, text, role: 'consequence' }));
-  return [...sequels, ...first.keyEvents];
+  return [...later.map(asConsequence), ...first.keyEvents];
 }

@@ -1,5 +1,6 @@
 import { groupsOf } from '../../../base/group-by.ts';
-import { showTimes } from '../../../base/show-number.ts';
+import { showNumber, showTimes } from '../../../base/show-number.ts';
+import { showPath } from '../../../harness/nodes/variables/value.ts';
 import { termIn } from '../../../labs/servers/rules/vocabulary.ts';
 import type { Focus } from '../../own-code/decision.ts';
 import { type AnsweredCall, answeredCalls, groupOf } from '../../record/raft-calls.ts';
@@ -7,7 +8,7 @@ import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { endOf, firstOf, type MistakeDetector, mistake, msBetween, seen } from '../mistakes/detector.ts';
 import { LOSSES } from './first-wrong-step.ts';
-import { lastName, raftVariables, valueAt } from './raft-variables.ts';
+import { lastName, raftVariables, slotOf, valueAt } from './raft-variables.ts';
 import { changeOf, modelOf, overcountedMatch, tell } from './suspicions.ts';
 
 /** Less often it is no pattern. */
@@ -47,7 +48,7 @@ function isRefused(run: RecordedRun, series: Series): KeyEvent[] | undefined {
   const first = same[0]!;
   if (!lasts(run, same)) return undefined;
   const { index, from, to, name, replied, returned = 0 } = first;
-  const rejects = `rejects ${name} with ${first.names.index} ${index + first.zero} ${showTimes(same.length)}`;
+  const rejects = `rejects ${showNumber(same.length)} ${name} with ${first.names.index} ${index + first.zero}`;
   const cause = causeOfRefusal(run, series, first);
   if (cause !== undefined) return [{ ...seen(run, replied, rejects), role: 'consequence' }, ...cause];
   const snapshot = series.find(
@@ -181,9 +182,23 @@ function isNotCommitted(run: RecordedRun, [own]: Series, all: readonly Series[])
   const [first] = calls;
   const size = groupOf(run, first?.from ?? -1).length;
   if (first === undefined || (calls.length + 1) * 2 <= size) return undefined;
+  const uncounted = firstOf(calls, (call) => uncountedSuccess(run, call));
+  if (uncounted !== undefined) return [uncounted];
   const index = Math.min(...calls.map(({ lastIndex }) => lastIndex));
   const what = `knows that ${calls.length + 1} of ${size} servers have index ${index}, and still sends ${first.names.commit} ${first.leaderCommit}`;
   return [mistake(run, Math.max(...calls.map(({ returned = 0 }) => returned)), what, 'count-replicas')];
+}
+
+/** A success that the leader's matchIndex does not show until the end of the run. */
+function uncountedSuccess(run: RecordedRun, call: AnsweredCall): KeyEvent | undefined {
+  const { from, to, lastIndex, zero, returned = 0 } = call;
+  const { matchIndex } = raftVariables(run);
+  const path = matchIndex && [...matchIndex, slotOf(run, call)];
+  const [then, last] = [returned, Number.POSITIVE_INFINITY].map((at) => Number(valueAt(run, from, at, path)?.text));
+  if (path === undefined || !(Number(last) < lastIndex + zero)) return undefined;
+  const what = `gets a success from ${run.name(to)} for its log up to index ${lastIndex}, and leaves ${showPath(path.slice(-2))} at ${then}`;
+  const site = changeOf(run, returned, path)?.[2];
+  return { ...mistake(run, returned, what, 'match-sent'), ...(site === undefined ? { isUnchecked: true } : { site }) };
 }
 
 function isNotApplied(run: RecordedRun, series: Series): KeyEvent[] | undefined {

@@ -1,12 +1,15 @@
+import { showPath } from '../../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import { marksIn } from '../../../labs/servers/rules/marks.ts';
 import { parseMessage } from '../../../labs/servers/rules/parse-message.ts';
+import { fieldsOf } from '../../own-code/variable.ts';
 import { type RaftCall, raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
+import { stateAt } from '../../record/saved-state.ts';
 import type { KeyEvent } from '../key-event.ts';
-import { mistake, seen } from '../mistakes/detector.ts';
+import { asConsequence, mistake, seen, stepsOf } from '../mistakes/detector.ts';
 import { type Damage, damageBy } from './damage.ts';
-import { numberAt, raftVariables, snapshotTakenIn, withVariables } from './raft-variables.ts';
+import { numberAt, raftVariables, snapshotTakenIn, valueAt, withVariables } from './raft-variables.ts';
 
 /** The saved snapshot of a server. */
 interface Disk {
@@ -30,13 +33,16 @@ export function* wrongSnapshots(run: RecordedRun): Generator<Damage> {
   const disks = new Map<number, Disk>();
   const calls = raftCalls(run).filter(({ kind }) => kind === 'snapshot');
   const senders = new Map<number, Disk | undefined>(calls.map(({ sent }) => [sent, undefined]));
+  const stops = new Set(run.record.stops.map(({ node, event }) => `${node} ${event}`));
   const lastSteps = new Set(run.record.stops.map(({ node, event }) => lastEventOf(run, node, event)));
   for (const [step, variables] of withVariables(run)) {
     const { node, event, persists, installs = [] } = step;
     const taken = snapshotTakenIn(run, step);
     if (taken !== undefined) made.add(taken);
     const before = disks.get(node) ?? NO_DISK;
-    const index = numberAt(variables, snapshotIndex) || (step.call && taken?.index) || before.index;
+    // A server that stops within a step may have saved an earlier state than its variables show.
+    const saved = stops.has(`${node} ${event}`) ? stateAt(run, node, event).snapshotIndex : undefined;
+    const index = (saved ?? (numberAt(variables, snapshotIndex) || (step.call && taken?.index))) || before.index;
     const disk = persists === undefined ? before : afterSave(run, step, { before, index, made });
     disks.set(node, disk);
     if (senders.has(event)) senders.set(event, disk);
@@ -45,10 +51,9 @@ export function* wrongSnapshots(run: RecordedRun): Generator<Damage> {
     const call = untrue && calls.findLast(({ to, arrived = Number.NaN }) => to === node && arrived <= event);
     if (disk.wrong !== undefined && (use !== undefined || lastSteps.has(event))) {
       const others = use === undefined || event === disk.wrong.event ? [] : [seen(run, event, use)];
-      yield damageBy(
-        disk.wrong,
-        others.map((each) => ({ ...each, role: 'consequence' })),
-      );
+      const forgotten = forgottenSnapshot(run, disk.wrong.event);
+      const sequels = [...(forgotten ? [disk.wrong] : []), ...others].map(asConsequence);
+      yield damageBy(forgotten ?? disk.wrong, sequels);
     } else if (untrue !== undefined) {
       const data = run.record.texts[untrue.snapshot] ?? '';
       const delivers = `delivers ${made.describe(data)} to its service as the snapshot up to index ${untrue.index}`;
@@ -60,6 +65,26 @@ export function* wrongSnapshots(run: RecordedRun): Generator<Damage> {
       yield request ? damageBy(request, [{ ...seen(run, event, delivers), role: 'consequence' }]) : damageBy(delivery);
     }
   }
+}
+
+/** The restart before a wrong save, if it has not filled the variable that held the snapshot before. */
+function forgottenSnapshot(run: RecordedRun, saving: number): KeyEvent | undefined {
+  const node = run.step(saving)?.node ?? -1;
+  const own = stepsOf(run, node, 0, saving);
+  const saved = own.slice(0, -1).findLast(({ persists }) => persists?.some(({ snapshot }) => snapshot !== undefined));
+  const boot = own.findLast(({ isRestart }) => isRestart);
+  if (saved === undefined || boot === undefined || boot.event < saved.event) return undefined;
+  const { length } =
+    run.record.texts[saved.persists?.findLast(({ snapshot }) => snapshot !== undefined)?.snapshot ?? -1] ?? '';
+  const holds = (text: unknown) =>
+    text === `${length} bytes` || (typeof text === 'string' && text.endsWith(`(length ${length})`));
+  const variables = valueAt(run, node, saved.event, []);
+  const [path] =
+    (variables && fieldsOf(variables).find(([each, { text }]) => holds(text) && /snap/i.test(showPath(each)))) ?? [];
+  const restored = valueAt(run, node, boot.event, path);
+  if (path === undefined || restored === undefined || holds(restored.text)) return undefined;
+  const what = `restarts with ${showPath(path.slice(1))} ${restored.text}, although it held the saved snapshot before`;
+  return { ...mistake(run, boot.event, what, 'reload-snapshot'), effect: /readPersist\(|read(Raft)?State\(/i };
 }
 
 function lastEventOf(run: RecordedRun, node: number, until: number): number | undefined {

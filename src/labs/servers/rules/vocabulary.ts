@@ -58,7 +58,8 @@ export class Vocabulary {
     // Some servers begin in term 1, and some start an election at once.
     this.#firstTerm ??= step.sends.length > 0 ? 0 : step.role?.term;
     server.applied = step.applies.at(-1) ?? step.installs.at(-1) ?? server.applied;
-    if (server.isLeader) this.#ledTerms.add(server.term);
+    // A candidate may win and stop in one step, and then it never reports its role.
+    if (server.isLeader || (step.isCut && step.returned !== undefined)) this.#ledTerms.add(server.term);
     const mayBeYes: boolean = server.isLeader && (!wasLeader || step.applies.length > 0);
     if (step.isCut || (step.sends.length === 0 && step.replies.length === 0 && !mayBeYes)) return false;
     const taught = new Set<RequestShape>();
