@@ -40,3 +40,15 @@ test('no line of a message looks like one of the report', () => {
     "
   `);
 });
+
+test.each([
+  ['without.2-5', true],
+  ['holds.1~without.3', true],
+  ['holds.1', false],
+])('a token that ends in ~%s is explained: %s', (strategy, isExplained) => {
+  const failure = { kind: 'safety', message: 'a write is lost', replay: '', stack: [] };
+  const run = { id: '3B/search', seed: 7, strategy, status: 'failed', points: 0, failure };
+  const [outcome] = outcomesOfPart({ tests: [run] });
+  const text = failureText(outcome as TestOutcome, new Chalk({ level: 0 }));
+  expect(text.includes('~without lists the faults that are left out')).toBe(isExplained);
+});

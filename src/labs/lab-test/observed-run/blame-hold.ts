@@ -1,4 +1,5 @@
 import { known } from '../../../base/assert.ts';
+import { showNumber } from '../../../base/show-number.ts';
 import type { Hold, TakenHold } from '../../../harness/nodes/hold.ts';
 import type { TestRun } from '../test-run.ts';
 
@@ -53,7 +54,7 @@ async function countNeeded(
 function naming(run: TestRun, named: readonly TakenHold[], remark: string): TestRun {
   const failure = known(run.failure ?? undefined, 'failure of the run');
   const subject = ({ hold }: TakenHold) => run.nodes[hold.node] ?? `node ${hold.node}`;
-  const lines = named.map((taken) => `at ${Math.round(taken.atMs)} ms ${subject(taken)} ${describeHold(taken)}`);
+  const lines = named.map((taken) => `at ${showNumber(taken.atMs)} ms ${subject(taken)} ${describeHold(taken)}`);
   const frames = named.map(
     ({ hold, goroutine, inside }) => `goroutine ${goroutine} was paused\n${frameAt(inside, hold.at)}`,
   );
