@@ -23,7 +23,7 @@ function ofStart({ call }: RecordedStep): Focus | undefined {
 const FOCI: Readonly<Record<string, (run: RecordedRun, step: RecordedStep) => Focus | undefined>> = {
   [applyOrder.name]: (_run, { applies, installs }) =>
     (installs ?? applies) && { field: applies ? 'CommandIndex' : 'SnapshotIndex' },
-  [stateMachineSafety.name]: (_run, { applies }) => applies && { field: 'Command' },
+  [stateMachineSafety.name]: (_run, { applies }) => applies && { effect: /ApplyMsg\{|\.Command = |commandIndex:/ },
   [persistBeforeReply.name]: (run, { event }) => {
     const { log, votedFor, currentTerm } = raftVariables(run);
     const isVote = raftCalls(run).some(({ kind, replied }) => kind === 'vote' && replied === event);

@@ -8,8 +8,8 @@ import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { endOf, firstOf, type MistakeDetector, mistake, msBetween, seen } from '../mistakes/detector.ts';
 import { LOSSES } from './first-wrong-step.ts';
-import { lastName, raftVariables, slotOf, valueAt } from './raft-variables.ts';
-import { changeOf, modelOf, overcountedMatch, tell } from './suspicions.ts';
+import { lastName, type Path, raftVariables, slotOf, valueAt } from './raft-variables.ts';
+import { modelOf, overcountedMatch, tell } from './suspicions.ts';
 
 /** Less often it is no pattern. */
 const TIMES_MIN = 10;
@@ -76,7 +76,7 @@ function isRefused(run: RecordedRun, series: Series): KeyEvent[] | undefined {
   );
   return [
     { ...rejection, ...conflictHint(run, first) },
-    { ...mistake(run, returned, again, 'go-back'), ...backingUp(run, first) },
+    { ...mistake(run, returned, again, 'go-back'), ...setting(raftVariables(run).nextIndex) },
   ];
 }
 
@@ -89,13 +89,19 @@ function conflictHint(run: RecordedRun, { value, names, index, zero }: AnsweredC
   return typeof field === 'string' ? { field, isCause: true } : {};
 }
 
-/** The statement by which a leader sets nextIndex after a rejection, or else the checks that keep it from doing so. */
-function backingUp(run: RecordedRun, { returned = 0 }: AnsweredCall): Focus {
-  const { nextIndex } = raftVariables(run);
-  const site = changeOf(run, returned, nextIndex)?.[2];
-  if (site !== undefined) return { site };
-  const name = /\w+$/.exec(nextIndex?.at(-1) ?? '')?.[0] ?? 'nextIndex';
-  return { effect: new RegExp(`${name}\\[.*\\] *(-?=[^=]|--)`), isUnchecked: true };
+/** The statement that sets an element of a leader's list, even to the value that it had, or else the checks that keep it from running. */
+function setting(list: Path = ['.nextIndex']): Focus {
+  return { effect: new RegExp(`${wordOf(list)}\\[.*\\] *(-?=[^=]|--)`), isUnchecked: true };
+}
+
+/** The last condition that has kept commitIndex as it is. */
+function notCommitting(run: RecordedRun): Focus {
+  const name = wordOf(raftVariables(run).commitIndex ?? ['.commitIndex']);
+  return { effect: new RegExp(`^(?!.*applied).*\\b(if|for|while)\\b.*${name}`, 'i') };
+}
+
+function wordOf(path: Path): string {
+  return lastName(path).replaceAll(/\W/g, '');
 }
 
 /** False if one of the terms is unknown. */
@@ -186,7 +192,8 @@ function isNotCommitted(run: RecordedRun, [own]: Series, all: readonly Series[])
   if (uncounted !== undefined) return [uncounted];
   const index = Math.min(...calls.map(({ lastIndex }) => lastIndex));
   const what = `knows that ${calls.length + 1} of ${size} servers have index ${index}, and still sends ${first.names.commit} ${first.leaderCommit}`;
-  return [mistake(run, Math.max(...calls.map(({ returned = 0 }) => returned)), what, 'count-replicas')];
+  const event = Math.max(...calls.map(({ returned = 0 }) => returned));
+  return [{ ...mistake(run, event, what, 'count-replicas'), ...notCommitting(run) }];
 }
 
 /** A success that the leader's matchIndex does not show until the end of the run. */
@@ -197,8 +204,7 @@ function uncountedSuccess(run: RecordedRun, call: AnsweredCall): KeyEvent | unde
   const [then, last] = [returned, Number.POSITIVE_INFINITY].map((at) => Number(valueAt(run, from, at, path)?.text));
   if (path === undefined || !(Number(last) < lastIndex + zero)) return undefined;
   const what = `gets a success from ${run.name(to)} for its log up to index ${lastIndex}, and leaves ${showPath(path.slice(-2))} at ${then}`;
-  const site = changeOf(run, returned, path)?.[2];
-  return { ...mistake(run, returned, what, 'match-sent'), ...(site === undefined ? { isUnchecked: true } : { site }) };
+  return { ...mistake(run, returned, what, 'match-sent'), ...setting(matchIndex) };
 }
 
 function isNotApplied(run: RecordedRun, series: Series): KeyEvent[] | undefined {
@@ -221,7 +227,7 @@ function isNotApplied(run: RecordedRun, series: Series): KeyEvent[] | undefined 
   const kept = Number(valueAt(run, call.to, Number.POSITIVE_INFINITY, commitIndex)?.text);
   if (commitIndex !== undefined && kept < call.leaderCommit + call.names.commitZero) {
     const leaves = `learns that index ${call.leaderCommit} is committed, and leaves ${lastName(commitIndex)} at ${kept}`;
-    return [{ ...mistake(run, call.replied, leaves, 'apply'), isUnchecked: true }];
+    return [{ ...mistake(run, call.replied, leaves, 'apply'), ...notCommitting(run), isUnchecked: true }];
   }
   const what = `learns that index ${call.leaderCommit} is committed, and applies nothing${applied === 0 ? '' : ` after index ${applied}`}`;
   return [mistake(run, call.replied, what, hasService ? undefined : 'apply')];

@@ -139,7 +139,7 @@ function staleReply(run: RecordedRun, event: number, does: string): KeyEvent | u
   const call = raftCalls(run).find(({ returned }) => returned === event);
   if (call === undefined || call.kind === 'vote' || run.statusAt(call.from, event).term <= call.term) return undefined;
   const what = `acts on a stale reply to its ${call.name} of term ${call.term}, and ${does}`;
-  return { ...mistake(run, event, what, 'late-reply'), isUnchecked: true };
+  return { ...mistake(run, event, what, 'late-reply'), effect: /\bif\b.*reply\.term/i, isUnchecked: true };
 }
 
 /** The change that a restart has undone, if it was never saved. Otherwise the restart itself is the mistake. */
