@@ -90,13 +90,17 @@ test('a deposed leader that goes on after a reply is blamed for acting on the re
 test('a log that is never trimmed is blamed on the first snapshot', async () => {
   expect(
     await mistakeIn('snapshots/snapshot-basic', 'raft.ts', 'log.discardThrough(index, log.termAt(index));', ''),
-  ).toMatchInlineSnapshot();
+  ).toMatchInlineSnapshot(
+    `"trim-log: server 0 gets a snapshot up to index 9 from its service, and its saved state does not get smaller"`,
+  );
 });
 
 test('an entry that is never committed is blamed on the success that matchIndex does not show', async () => {
   const from = 'recordMatch(server, peer, args.prevLogIndex + args.entries.length);';
   const to = 'server.nextIndex[peer] = args.prevLogIndex + args.entries.length + 1;';
-  expect(await mistakeIn('log/basic-agree', 'raft/leader.ts', from, to)).toMatchInlineSnapshot();
+  expect(await mistakeIn('log/basic-agree', 'raft/leader.ts', from, to)).toMatchInlineSnapshot(
+    `"match-sent: server 2 gets a success from server 0 for its log up to index 1, and leaves matchIndex[0] at 0"`,
+  );
 });
 
 test('a snapshot that is erased after a restart is blamed on the restart that has not read it', async () => {
@@ -104,7 +108,9 @@ test('a snapshot that is erased after a restart is blamed on the restart that ha
   const to = `snapshot = '';
     persist(): void { this.persistWithSnapshot(this.snapshot); }
     ${from} this.snapshot = snapshot;`;
-  expect(await mistakeIn('snapshots/vote-after-snapshot', 'raft/server.ts', from, to)).toMatchInlineSnapshot();
+  expect(await mistakeIn('snapshots/vote-after-snapshot', 'raft/server.ts', from, to)).toMatchInlineSnapshot(
+    `"reload-snapshot: server 1 restarts with snapshot "", although it held the saved snapshot before"`,
+  );
 });
 
 test('the state of a correct Raft has no damage', async () => {

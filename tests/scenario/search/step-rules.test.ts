@@ -1,6 +1,7 @@
 import { cpSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
+import { noOps } from '../../../reference/variants/raft/no-ops.ts';
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
@@ -221,4 +222,13 @@ test('a snapshot that is older than its index is noticed', async () => {
 
 test.each(['labs', 'second-raft'])('the search has no note about the correct Raft in %s', async (solution) => {
   expect(await notesIn('raft/snapshots/search', 4, [], solution)).toEqual([]);
+});
+
+test('the search has no note about the no-op of a leader that crashes as it wins', async () => {
+  const { play } = await prepared('raft/snapshots/search', noOps.patches);
+  let world!: World;
+  await play(10052, undefined, (made) => {
+    world = made;
+  });
+  expect(ruleWatchOf(world)?.findings).toEqual([]);
 });
