@@ -154,7 +154,7 @@ describe.skipIf(!hasGo())('what students’ Go code does', () => {
       "all goroutines are asleep: a lock is held forever by a goroutine that is itself blocked
       goroutine 10 [sync.Mutex.Lock]
       at raft.(*Raft).Start.func2 (src/raft/raft.go:91)
-      at started by raft.(*Raft).Start (src/raft/raft.go:89)"
+      started by raft.(*Raft).Start (src/raft/raft.go:89)"
     `);
   });
 

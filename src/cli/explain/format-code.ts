@@ -59,8 +59,8 @@ export function valuesUsed(code: CodeOfRun, root: Variable, { statements, marks 
     .filter(({ name }) => !names.some((other) => name === other || name.startsWith(`${other}.`)) && names.push(name));
 }
 
-export function wordsOf(code: CodeOfRun, { statement, outcome }: Ran): string {
-  return `${code.textOf(statement)}${outcome === OUTCOME.none ? '' : outcome === OUTCOME.yes ? ' → yes' : ' → no'}`;
+export function wordsOf(code: CodeOfRun, { statement, outcome }: Ran, text: string = code.textOf(statement)): string {
+  return `${text}${outcome === OUTCOME.none ? '' : outcome === OUTCOME.yes ? ' → yes' : ' → no'}`;
 }
 
 /** The statements of a step in order, each with its changes. */

@@ -73,7 +73,7 @@ export function formatExecutions(
     const statement = { ...each.statement, line: each.line };
     const place = statement.file === list[position - 1]?.statement.file ? statement.line : placeOf(statement);
     const time = each.step.atMs === told.atMs ? '' : `  (at ${showNumber(each.step.atMs)} ms)`;
-    return hanging(indent, `${place}: ${wordsOf(code, { ...each, statement })}${time}`);
+    return hanging(indent, `${place}: ${wordsOf(code, each, code.quote(statement))}${time}`);
   });
 }
 

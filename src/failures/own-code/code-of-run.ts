@@ -27,6 +27,8 @@ export interface Execution extends Ran {
   line: number;
 }
 
+const QUOTED_CHARS_MAX = 200;
+
 /** Answers questions about the student's code in a recorded run. */
 export class CodeOfRun {
   readonly code: OwnCode;
@@ -82,6 +84,15 @@ export class CodeOfRun {
 
   textOf({ file, line }: Pick<Statement, 'file' | 'line'>): string {
     return this.linesOf(file)[line - 1]?.trim() ?? '';
+  }
+
+  /** All lines of a statement as one, as far as they are worth reading. */
+  quote({ file, line }: Pick<Statement, 'file' | 'line'>): string {
+    const lines = this.syntaxOf(file)
+      .linesFrom(line)
+      .map((each) => this.textOf({ file, line: each }));
+    const text = lines.length === 1 ? lines.join() : lines.map((each) => each.replace(/(^|\s)\/\/.*/, '')).join(' ');
+    return text.length > QUOTED_CHARS_MAX ? `${text.slice(0, QUOTED_CHARS_MAX)}…` : text;
   }
 
   #textAt(site: number): string {

@@ -117,7 +117,7 @@ function isTelling(code: CodeOfRun, { statement, outcome }: Execution): boolean 
 }
 
 function isAccessor(code: CodeOfRun, { statement }: Execution): boolean {
-  return code.statementsBeside(statement).length === 1 && /\breturn\b/.test(code.textOf(statement));
+  return code.statementsBeside(statement).length === 1 && /\breturn\b|=> /.test(code.textOf(statement));
 }
 
 function nameOf({ statement, line }: Execution): string {

@@ -125,6 +125,7 @@ test('a commit by half of an even group is told as such', async () => {
   expect(await wrongStep('raft/log/one-follower', 'safety', half)).toMatchInlineSnapshot(`
     [
       "more-than-half: new server 0 applies index 2, although only 2 of 4 servers have acknowledged it",
+      "let n = server.log.lastIndex;",
       "while (n > server.commitIndex && !isOnMajority(server, n)) n -= 1;",
       "if (n === server.commitIndex || !mayCommitByCounting(server, n)) return;",
       "server.commitIndex = n;",

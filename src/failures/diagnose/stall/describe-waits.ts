@@ -1,11 +1,12 @@
 import { shownLine } from '../../../base/shown-text.ts';
-import type { CodeOfRun } from '../../own-code/code-of-run.ts';
+import type { CodeOfRun, Execution } from '../../own-code/code-of-run.ts';
 import { inReadingOrder, originsOf } from '../../own-code/excerpt.ts';
 import type { Writer } from '../../own-code/variable.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { ExplainedWait, Reason } from './explain-stall.ts';
 import type { Reading } from './values-read.ts';
 import { timeOf } from './wait.ts';
+import { BLOCKING } from './why-not.ts';
 
 /** Variables shown for one statement. */
 const READINGS_MAX = 3;
@@ -39,7 +40,7 @@ export function describeWaits(waits: readonly ExplainedWait[], run: RecordedRun,
           .slice(0, READINGS_MAX);
         for (const { name } of fresh) shown.add(`${node} ${name}`);
         return {
-          statement: statement && { file: statement.file, line: statement.line, text: code.textOf(statement), note },
+          statement: statement && { file: statement.file, line: statement.line, text: code.quote(statement), note },
           values: fresh.map(({ name, value, writer }) => `${name} = ${value} (${writtenBy(writer, run, code)})`),
         };
       }),
@@ -49,7 +50,10 @@ export function describeWaits(waits: readonly ExplainedWait[], run: RecordedRun,
 /** A reason, after the statements that computed the local variables of its condition the last time. */
 function withOrigins(reason: Reason, node: number, run: RecordedRun, code: CodeOfRun): Reason[] {
   const end = run.record.steps.findLast((step) => step.node === node);
-  const origins = reason.statement && end ? originsOf(code, reason.statement, end).slice(0, ORIGINS_MAX) : [];
+  const isNear = ({ statement }: Execution) =>
+    statement.function === reason.statement?.function && !BLOCKING.test(code.textOf(statement));
+  const origins =
+    reason.statement && end ? originsOf(code, reason.statement, end).filter(isNear).slice(0, ORIGINS_MAX) : [];
   const lines = inReadingOrder(origins).map(({ statement, line }) => ({
     statement: { ...statement, line },
     readings: [],

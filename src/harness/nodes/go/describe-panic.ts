@@ -102,6 +102,6 @@ function studentFrames(lines: readonly string[]): string[] {
       .replace(/\([^()]*\)$/, '')
       // Of an import path only the package's name.
       .replace(/(^|\s)\S*\//, '$1');
-    return [`    at ${name} (${file}${place})`];
+    return [`    ${name.startsWith('started by ') ? '' : 'at '}${name} (${file}${place})`];
   });
 }
