@@ -51,7 +51,7 @@ interface Place {
 
 export function placeIn(stack: readonly string[]): Place | undefined {
   for (const frame of stack) {
-    const [, file, line, column] = /^at (?:.*? \()?([^()\n]+?):(\d+)(?::(\d+))?\)?$/.exec(frame) ?? [];
+    const [, file, line, column] = /^(?:at|started by) (?:.*? \()?([^()\n]+?):(\d+)(?::(\d+))?\)?$/.exec(frame) ?? [];
     // A path is absolute when the file lies outside the working directory. Such a file is not part of the repository.
     if (file === undefined || file.startsWith('/')) continue;
     return { file, line: Number(line), ...(column === undefined ? {} : { column: Number(column) }) };

@@ -14,11 +14,21 @@ const SCREEN_LINES = 24;
 const STACK_LINES_MAX = 6;
 
 export function formatFailure({ message, expected, actual, stack, conditions = '' }: RunFailure, hint = ''): string[] {
-  const fields = Object.entries({ expected, actual, where: shortened(stack), conditions, hint }).flatMap(
-    ([name, text]) =>
-      text === '' ? [] : wrapText(`  ${name.padEnd(conditions === '' ? 10 : 12)}`, text, windowColumns()),
+  const fields = Object.entries({
+    expected,
+    actual: withoutHistory(actual),
+    where: shortened(stack),
+    conditions,
+    hint,
+  }).flatMap(([name, text]) =>
+    text === '' ? [] : wrapText(`  ${name.padEnd(conditions === '' ? 10 : 12)}`, text, windowColumns()),
   );
   return [chalk.red.bold(wrapText('', message, windowColumns())), ...fields, ''];
+}
+
+/** The operations of a history are listed with an indent. The story tells them again. */
+function withoutHistory(actual: string): string {
+  return actual.replaceAll(/\n {2}\S.*, called at .*/g, '');
 }
 
 /** The goroutines that only wait behind the first ones would take the first screen. `labs replay` lists them all. */
@@ -38,17 +48,10 @@ export function formatExplanation(
   const { story, code, waits } = explanation;
   const stall = code ? formatStall(waits, story.run, code) : [];
   const state = [...(code && failure ? formatCrash(failure, story.run, code) : []), ...stall];
-  // The first screen is for the mistake, if it is known. An omission has no line, so the waits say more about it.
-  const isKnown = story.keyEvents.some(
-    ({ role, rule, site, field }) =>
-      role === 'mistake' && (story.followed || (stall.length === 0 ? rule : (site ?? field) !== undefined)),
-  );
-  const [above, below] = isKnown && state.length > 0 ? [[], ['', ...state.slice(0, -1)]] : [state, []];
   const last = code && failure?.kind === 'liveness' ? formatLastState(code, story.run, true) : [];
   return [
     ...head,
-    ...formatStory(story, code, { above, hasWaits: stall.length > 0, room: SCREEN_LINES - heightOf(head) }),
-    ...below,
+    ...formatStory(story, code, { state, room: SCREEN_LINES - heightOf(head) }),
     ...(last.length > 0 ? ['', 'At the end:', ...last] : []),
   ];
 }

@@ -2,6 +2,7 @@ import chalk from 'chalk';
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { wrapText } from '../../base/wrap-text.ts';
+import type { KeyEvent } from '../../failures/diagnose/key-event.ts';
 import { keyRows, turnAt, wordsOf } from '../../failures/explain/key-rows.ts';
 import type { Story } from '../../failures/explain/story.ts';
 import type { CodeOfRun } from '../../failures/own-code/code-of-run.ts';
@@ -10,18 +11,21 @@ import { windowColumns } from '../window-columns.ts';
 import { hanging, placeOf } from './format-code.ts';
 import { formatExcerpt } from './format-excerpt.ts';
 
-const MARKS = { before: chalk.green('✓'), mistake: chalk.red.bold('✗'), consequence: chalk.red('→') };
+const MARKS = {
+  before: [chalk.green('✓'), 'correct so far'],
+  origin: [chalk.yellow('?'), 'a possible cause'],
+  mistake: [chalk.red.bold('✗'), 'the mistake'],
+  consequence: [chalk.red('→'), 'the consequence'],
+} as const;
 const TURN = chalk.magenta('●');
 const TEXT_CHARS_MAX = 200;
 /** Statements below the step that matters most, and below the second one. */
-const STATEMENTS_MAX = { besideWaits: [6, 4], otherwise: [9, 6] };
+const STATEMENTS_MAX = { besideState: [6, 4], otherwise: [9, 6] };
 
 /** The surroundings of a story on the first screen. */
 interface Screen {
-  /** Lines that stand before the story. */
-  above?: readonly string[];
-  /** True if the run hangs. Its waits then need a part of the room. */
-  hasWaits?: boolean;
+  /** The lines about a crash, or about the waits of a run that hangs. */
+  state?: readonly string[];
   /** Number of the lines that are left for them and the story. */
   room?: number;
 }
@@ -33,7 +37,7 @@ interface Screen {
 export function formatStory(
   story: Story,
   code: CodeOfRun | undefined,
-  { above = [], hasWaits = false, room = Number.POSITIVE_INFINITY }: Screen = {},
+  { state = [], room = Number.POSITIVE_INFINITY }: Screen = {},
 ): string[] {
   const rows = keyRows(story);
   const widest = Math.max(0, ...rows.map((row) => wordsOf(story, row).who.length));
@@ -50,32 +54,43 @@ export function formatStory(
     const { followed } = story;
     const place = isHold || followed ? '' : placeOf(code && decisionIn(code, row.step, keyEvent)?.decided.statement);
     const words = wrapped(place === '' ? told : `${told}  [${place}]`);
-    const line = `${role === undefined ? ' ' : MARKS[role]} ${at}  ${chalk.bold(who.padEnd(widest))}  `;
+    const line = `${markOf(keyEvent)} ${at}  ${chalk.bold(who.padEnd(widest))}  `;
     const head = line + (role === 'mistake' ? chalk.red(words) : words);
     if (code === undefined) return [head];
-    const most = (hasWaits ? STATEMENTS_MAX.besideWaits : STATEMENTS_MAX.otherwise)[decisive.indexOf(row.moment)] ?? 0;
+    const most =
+      (state.length > 0 ? STATEMENTS_MAX.besideState : STATEMENTS_MAX.otherwise)[decisive.indexOf(row.moment)] ?? 0;
     return [head, ...formatExcerpt(story, code, row.step, { keyEvent, indent, most })];
   });
   const { length } = story.run.record.steps;
-  const roles = new Set(story.keyEvents.map(({ role }) => role));
-  const legend = [
-    ...(roles.has('before') ? [`${MARKS.before} correct so far`] : []),
-    ...(roles.has('mistake') ? [`${MARKS.mistake} the mistake`] : []),
-    ...(roles.has('consequence') ? [`${MARKS.consequence} the consequence`] : []),
-  ];
+  const marks = new Set(story.keyEvents.map(markOf));
+  const legend = Object.values(MARKS).flatMap(([mark, words]) => (marks.has(mark) ? `${mark} ${words}` : []));
   const isDecisive = (place: number) => decisive.includes(rows[place]!.moment);
-  const hasMistake = roles.has('mistake');
   const end = blocks.findLastIndex((_, place) => isDecisive(place)) + 1;
-  const first = decisive.flatMap((event) => blocks[rows.findIndex(({ moment }) => moment === event)] ?? []);
+  const [first = [], ...later] = decisive.map(
+    (event) => blocks[rows.findIndex(({ moment }) => moment === event)] ?? [],
+  );
+  // An omission has no line, so the waits say more about it than a step that is only near it.
+  const isKnown = story.keyEvents.some(({ role, isCause }) => role === 'mistake' || isCause);
+  const top =
+    state.length === 0
+      ? [[first, ...later].flat()]
+      : isKnown
+        ? [first, state.slice(0, -1), later.flat()]
+        : [state.slice(0, -1), [first, ...later].flat()];
   const lines =
-    end === 0 || heightOf([...above, ...blocks.slice(0, end).flat()]) <= room
-      ? [...above, ...blocks.flat()]
+    end === 0 || (state.length === 0 && heightOf(blocks.slice(0, end).flat()) <= room)
+      ? [...state, ...blocks.flat()]
       : [
-          ...(hasMistake ? [...first, '', ...above] : [...above, ...first, '']),
+          ...top.flatMap((part) => (part.length === 0 ? [] : [...part, ''])),
           chalk.bold('In the order of time:'),
           ...blocks.flatMap((block, place) => (isDecisive(place) ? block.slice(0, 1) : block)),
         ];
   return [...lines, '', chalk.dim([...legend, `(${rows.length} of ${showNumber(length)} events)`].join('   '))];
+}
+
+function markOf(keyEvent: KeyEvent | undefined): string {
+  if (keyEvent === undefined) return ' ';
+  return MARKS[keyEvent.role === 'before' && keyEvent.isCause ? 'origin' : keyEvent.role][0];
 }
 
 /** Number of the lines that texts take, each of which may have been wrapped. */

@@ -43,6 +43,21 @@ export class CodeOfRun {
   /** All lines of a statement, without comments and strings. */
   readonly wholeTextOf = remembered(({ file, line }: Statement): string => this.syntaxOf(file).textFrom(line));
   readonly assignmentsOf = remembered((each: Statement): Assignment[] => assignmentsIn(this.wholeTextOf(each)));
+  /**
+   * The statements that can name the local variables of a statement: those of the outermost function around it. Lines for which
+   * the compiler has made no code are among them, and never run.
+   */
+  readonly scopeOf = remembered(({ file, line, function: own }: Statement): Statement[] => {
+    const around = this.code.functions.filter(
+      (each) => each.name !== '' && each.file === file && each.firstLine <= line && line <= each.lastLine,
+    );
+    const [{ firstLine = 0, lastLine = -1 } = {}] = around.sort((a, b) => a.firstLine - b.firstLine);
+    const byLine = groupBy(this.code.statements, (each) => (each.file === file ? each.line : 0));
+    const lines = Array.from({ length: lastLine - firstLine + 1 }, (_, at) => firstLine + at);
+    return lines.flatMap(
+      (each) => byLine.get(each) ?? (each === firstLine ? [] : { file, line: each, function: own, isReached: false }),
+    );
+  });
   readonly #ranOn = remembered((path: number): readonly Ran[] => this.#readPath(path));
   readonly #statementsIn = remembered((own: number): Statement[] =>
     this.code.statements.filter((each) => each.function === own).sort((a, b) => a.line - b.line),
@@ -148,15 +163,6 @@ export class CodeOfRun {
   /** The statements of a statement's function, in the order of their lines. */
   statementsBeside(statement: Statement): readonly Statement[] {
     return this.#statementsIn(statement.function);
-  }
-
-  /** The statements that can name the local variables of a statement: those of the outermost function around it. */
-  scopeOf({ file, line }: Statement): readonly Statement[] {
-    const around = this.code.functions.filter(
-      (own) => own.name !== '' && own.file === file && own.firstLine <= line && line <= own.lastLine,
-    );
-    const [{ firstLine = 0, lastLine = -1 } = {}] = around.sort((a, b) => a.firstLine - b.firstLine);
-    return this.code.statements.filter((each) => each.file === file && each.line >= firstLine && each.line <= lastLine);
   }
 
   /** The conditions and loops around a statement. */

@@ -12,7 +12,7 @@ export interface Use extends Execution {
   /** The position of the result that matters, if the statement assigns several. */
   result?: number | undefined;
   /** The later execution. The calls of this one have returned by then. */
-  until?: Execution | undefined;
+  until?: Pick<Execution, 'step' | 'position'> | undefined;
 }
 
 export type Dependence =

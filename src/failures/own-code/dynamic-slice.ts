@@ -3,7 +3,7 @@ import type { CodeOfRun } from './code-of-run.ts';
 import { type Dependence, dependencesOf, type Use } from './dependences.ts';
 import type { Statement } from './own-code.ts';
 
-const LENGTH: Record<Dependence, number> = { value: 0.75, control: 1.5, potential: 2, state: 3.5 };
+const LENGTH: Record<Dependence, number> = { value: 0.75, control: 1, potential: 2, state: 3.5 };
 /** A statement that only hands a value on adds so little to a distance. */
 const PASSING_LENGTH = 0.25;
 const DISTANCE_MAX = 5;
@@ -11,7 +11,7 @@ const VISITS_MAX = 80;
 
 /** Does a statement hand a value on without computing anything? */
 export function onlyPasses(code: CodeOfRun, statement: Statement): boolean {
-  return /^(return [a-z]\w*(, \w+)*;?|[\w, ]+ :?= <-[\w.]+|[\w.[\]]+ <- \w+)$/.test(code.wholeTextOf(statement));
+  return /^(return [a-z]\w*(, \w+)*;?|[\w, ]+ :?= <-[\w.]+:?|[\w.[\]]+ <- \w+)$/.test(code.wholeTextOf(statement));
 }
 
 /**

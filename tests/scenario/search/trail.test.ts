@@ -173,7 +173,7 @@ test('a mistake that would be below the first screen comes first, and no line is
   const { story, code } = await explained('kvraft/snapshots/retry-after-restore', [forgetsSessions]);
   const plain = formatStory(story, code, { above: ['waits'] });
   expect(formatStory(story, code, { above: ['waits'], room: plain.length })).toEqual(plain);
-  const moved = formatStory(story, code, { above: ['waits'], room: 5 });
+  const moved = formatStory(story, code, { state: ['waits', ''], room: 5 });
   expect(moved[0]).toMatch(/✗.* saves a snapshot/);
   expect(moved.slice(0, moved.indexOf('waits')).join()).toContain('sessions: {}');
   expect(moved).toEqual(expect.arrayContaining(plain));
