@@ -17,6 +17,7 @@ import { hanging, placeOf, valuesUsed, wordsOf } from './format-code.ts';
 const CHANGES_MAX = 2;
 /** Room for the values that stand under the statements. */
 const VALUES_CHARS = 200;
+const FILE_CALL = /\b(os|ioutil|files?)\.\w+\(/;
 const REQUEST = /^(args?|req\w*)$/i;
 const REPLY = /^(reply|resp\w*|res)$/i;
 
@@ -112,22 +113,26 @@ function interestOn(
   focus: Focus,
   changes: readonly Difference[],
 ): Interest {
-  const candidates = [[focus], changes.slice(0, CHANGES_MAX), [{ effect: effectOf(trail, step) }]];
+  const candidates = [[focus], changes.slice(0, CHANGES_MAX), ...effectsOf(trail, step).map((effect) => [{ effect }])];
   const found = candidates.flatMap((foci) =>
     [[step], steps].map((some) => foci.flatMap((each) => executionsOf(code, some, each))),
   );
   return { criteria: found.find(({ length }) => length > 0) ?? [], steps, words: wordsFor(trail, step) };
 }
 
-/** Matches the statement that has the most telling effect of a step. */
-function effectOf({ isJob }: Trail, step: RecordedStep): RegExp {
-  const { isRestart, installs, persists, observes, requests, replies, returns } = step;
-  if (isRestart || installs) return /decode|restore/i;
-  if (persists?.some(({ snapshot }) => snapshot !== undefined)) return /\.snapshot\(/i;
-  if (requests?.some(({ operation }) => operation !== 'read')) return /\b(os|ioutil|files?)\.\w+\(/;
-  if (isJob && observes) return /\b(map|reduce)(f|fn|func)?\(/i;
-  if (requests) return /\b(os|ioutil|files?)\.\w+\(/;
-  return returns ? /\breturn\b/ : replies ? /^\*?(reply|resp\w*)\b.* = |^return \{/ : /\bcall\b[<(]/i;
+/** Patterns for the statement that has the most telling effect of a step, the best first. */
+function effectsOf({ run, isJob }: Trail, step: RecordedStep): RegExp[] {
+  const { isRestart, installs, persists, observes, requests, replies, returns, sends = [] } = step;
+  if (isRestart || installs) return [/decode|restore/i];
+  if (persists?.some(({ snapshot }) => snapshot !== undefined)) return [/\.snapshot\(/i];
+  if (requests?.some(({ operation }) => operation !== 'read')) return [FILE_CALL];
+  if (isJob && observes) return [/\b(map|reduce)(f|fn|func)?\(/i];
+  if (requests) return [FILE_CALL];
+  if (returns) return [/\breturn\b/];
+  if (replies) return [/(\*(reply|resp\w*)|\b(reply|resp\w*)\.[\w., ]+) = |^return \{/];
+  // A function that has the name of the RPC is called where the request is decided.
+  const method = /\w+$/.exec(run.record.messages[sends[0] ?? -1]?.method ?? '')?.[0];
+  return [...(method === undefined ? [] : [new RegExp(`\\.${method}\\(`, 'i')]), /\bcall[<(]/i];
 }
 
 /** Matches the lines that are about the thing of a trail in a step. */

@@ -128,13 +128,11 @@ function returnOf(code: CodeOfRun, use: Use, name: string): Use | undefined {
     const { statement, turn, depth = 0 } = ran[position] ?? {};
     return turn === use.turn && (statement === use.statement || depth > use.depth);
   };
-  let [from, to] = [use.position, use.position];
-  while (isInside(from - 1)) from--;
-  while (isInside(to + 1)) to++;
-  const ends = [{ step: use.step, position: to + 1 }, ...(use.until ? [use.until] : [])];
-  const found = ends
-    .map((end) => code.lastBefore(end, returns))
-    .find((each) => each !== undefined && !isBefore(each, { ...use, position: from }));
+  let end = use.position + 1;
+  while (isInside(end)) end++;
+  const found = [{ step: use.step, position: end }, ...(use.until ? [use.until] : [])]
+    .map((until) => code.lastBefore(until, returns))
+    .find((each) => each !== undefined && (isBefore(use, each) || (each.step === use.step && each.turn === use.turn)));
   if (found === undefined) return undefined;
   const results = itemsAfter(code.wholeTextOf(found.statement).replace(/^.*?\breturn\b/, ''), -1);
   const text = results.length > 1 ? results[use.result ?? -1] : undefined;
