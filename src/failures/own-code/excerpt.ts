@@ -28,6 +28,7 @@ const WEIGHT = {
   perDistance: -2,
   isBeside: 4,
   isAccessor: -4,
+  isLabel: -2,
   isUnusual: 3,
   names: 1,
   decides: 2,
@@ -79,17 +80,22 @@ export function excerptOf(code: CodeOfRun, { criteria, steps = [], words }: Inte
     const weight =
       (distance === 0 ? WEIGHT.criterion : Math.max(byDistance, byLooks)) +
       WEIGHT.isAccessor * Number(isAccessor(code, each)) +
+      WEIGHT.isLabel * Number(outcome === OUTCOME.none && /^(case|switch|for)\b/.test(text)) +
       WEIGHT.isUnusual * Number(times > 0 && step.told !== 'boot' && times * UNUSUAL_FACTOR <= typical) +
       WEIGHT.names * Number(words?.test(text) ?? false) +
       WEIGHT.isInStep * Number(step === told);
     return { each, weight, times };
   });
-  return weighed
+  const ranked = weighed
     .reverse()
     .filter(({ weight }) => weight >= WEIGHT_MIN)
     .sort((a, b) => b.weight - a.weight || a.times - b.times)
-    .slice(0, most)
     .map(({ each }) => each);
+  // A statement is quoted with all its lines.
+  const isInside = (part: Execution, { statement: { file }, line }: Execution) =>
+    part.statement.file === file && part.line > line && code.syntaxOf(file).linesFrom(line).includes(part.line);
+  const best = ranked.slice(0, most);
+  return ranked.filter((each) => each === best[0] || !best.some((whole) => isInside(each, whole))).slice(0, most);
 }
 
 /** The statements that have computed the local variables of a statement, when it last ran up to a step. */

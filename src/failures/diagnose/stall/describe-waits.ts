@@ -28,7 +28,7 @@ export interface DescribedWait {
 /** The waits of a run that hangs, each with the statements that keep it from ending. A variable is shown once for each node. */
 export function describeWaits(waits: readonly ExplainedWait[], run: RecordedRun, code: CodeOfRun): DescribedWait[] {
   const shown = new Set<string>();
-  const isInitial = ({ writer }: Reading) => Number(run.step(writer.event)?.told === 'boot');
+  const isInitial = ({ writer }: Reading) => Number((run.step(writer.event)?.told ?? 'boot') === 'boot');
   return waits.map(({ node, text, reasons }) => ({
     text: `${run.name(node)} ${text}`,
     reasons: reasons

@@ -58,7 +58,7 @@ export function valuesRead(
     const value = /^[a-z]\w{2,}$/i.test(name) && code.constantNear(statement, name);
     return value ? { name, value, writer: { event: 0, site: -1 } } : [];
   });
-  return [...constants, ...[...readings.values()].filter(({ name }) => !isWhole(name))];
+  return [...[...readings.values()].filter(({ name }) => !isWhole(name)), ...constants];
 }
 
 /** The lists that have an element for each server of a group, such as `nextIndex`. */
