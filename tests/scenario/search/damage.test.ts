@@ -24,6 +24,11 @@ test('a variable that a restart changes is named with both values', async () => 
   );
 });
 
+test('a vote that was never saved is not blamed on the restart', async () => {
+  const found = await mistakeIn('persistence/vote-survives-crash', 'raft/request-vote.ts', 'server.persist();', '');
+  expect(found).toMatch(/^persist: server \d votes for .*, and does not persist that/);
+});
+
 test('an entry at a wrong index is blamed on the follower that stores it there', async () => {
   expect(
     await mistakeIn('log/rejoin', 'raft/append-entries.ts', 'log.truncateFrom(index);', 'log.truncateFrom(index + 1);'),

@@ -2,6 +2,7 @@ import { showPath } from '../../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import { overlaps, type Variable } from '../../own-code/variable.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
+import { stateAt } from '../../record/saved-state.ts';
 import { firstOf, mistake, seen, stepsOf } from '../mistakes/detector.ts';
 import { type Damage, damageBy } from './damage.ts';
 import { type Path, raftVariables, valueAt } from './raft-variables.ts';
@@ -49,10 +50,20 @@ function wrongRestore(run: RecordedRun, boot: RecordedStep, path: Path): Damage 
     const lost = { ...seen(run, boot.event, restarts), role: 'consequence' as const };
     return damageBy({ ...mistake(run, saving.event, what, 'persist'), site: change[2] }, [lost]);
   }
+  if (change !== undefined && mayBeUnsaved(run, saving, path, restored)) return undefined;
   const what = `${restarts}, although it was ${was} when the state was saved`;
   return damageBy({ ...mistake(run, boot.event, what, 'restore'), ...(site >= 0 && { site }) }, [
     seen(run, saving.event, `saves its state while ${name} is ${was}`),
   ]);
+}
+
+/** A step may save its new term, and then change its vote or its log without another save. Only the disk tells. */
+function mayBeUnsaved(run: RecordedRun, { node, event }: RecordedStep, path: Path, restored?: Variable): boolean {
+  const { votedFor } = raftVariables(run);
+  const [variable, { fields, log }] = [valueAt(run, node, event, path), stateAt(run, node, event)];
+  if (path === votedFor) return ![...fields].some(([name, vote]) => /vote/i.test(name) && `${vote}` === variable?.text);
+  const length = restored?.parts?.size ?? 0;
+  return length < (variable?.parts?.size ?? 0) && log.length <= length;
 }
 
 /** False if the variable had its initial value before a step. A restart with that value may as well have restored nothing. */
