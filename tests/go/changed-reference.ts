@@ -1,31 +1,18 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { expect } from 'vitest';
+import { join } from 'node:path';
+import { changeFiles } from '../../bench/change-files.mjs';
 import { packagePath } from '../../src/base/package-path.ts';
 
-/** Path below `src` → the file's new text, or texts in it, each followed by what replaces it; null removes a file or a folder. */
+/** The changes of {@link changeFiles}, with paths below `src`. */
 export type Changes = Record<string, string | readonly [find: string, replace: string, ...more: string[]] | null>;
 
 /** Copies the Go reference, changes the copy, and returns its folder `src`. */
 export function changedReference(changes: Changes): string {
   const src = join(mkdtempSync(join(tmpdir(), 'labs-go-')), 'src');
   cpSync(packagePath('reference', 'go', 'src'), src, { recursive: true });
-  for (const [file, change] of Object.entries(changes)) {
-    const path = join(src, file);
-    mkdirSync(dirname(path), { recursive: true });
-    if (change === null) rmSync(path, { recursive: true });
-    else if (typeof change === 'string') writeFileSync(path, change);
-    else {
-      let text = readFileSync(path, 'utf8');
-      for (let at = 0; at < change.length; at += 2) {
-        expect(text).toContain(change[at]);
-        text = text.replaceAll(change[at]!, change[at + 1]!);
-      }
-      writeFileSync(path, text);
-    }
-  }
+  changeFiles(src, changes);
   return src;
 }
 
