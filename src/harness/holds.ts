@@ -18,6 +18,8 @@ export function drawsHolds({ strategy }: Variation): boolean {
 export class Holds {
   /** In the order of time. */
   readonly taken: TakenHold[] = [];
+  /** By node: the time by which its holds so far have ended. */
+  readonly #untilMs: number[] = [];
   readonly #variation: Variation;
   readonly #clock: { readonly nowMs: number; readonly event: number };
 
@@ -37,11 +39,18 @@ export class Holds {
     return { seed: bootSeed(`${seed}/holds/${strategy?.salt}/${spec.name}/${incarnation}`) };
   }
 
+  /** Tells whether a goroutine of the node may be held now, or may have just gone on. */
+  mayHold({ id }: SimNode): boolean {
+    return this.#clock.nowMs <= (this.#untilMs[id] ?? -1);
+  }
+
   /** Takes a node's note (`tell` in `src/sdk/go/node/holds.go`). @throws ProtocolViolation for a malformed one. */
   add({ id, incarnation }: SimNode, note: string): void {
     const { nowMs, event } = this.#clock;
     const [, fromMs, skip, ms, until, goroutine, at, after = '', inside = ''] = NOTE.exec(note) ?? [];
     if (at === undefined) throw new ProtocolViolation(`malformed hold ${JSON.stringify(note.slice(0, 80))}`);
+    // A node's clock counts whole milliseconds.
+    if (ms !== '0') this.#untilMs[id] = Math.max(this.#untilMs[id] ?? 0, Math.ceil(nowMs) + Number(ms));
     if (this.taken.length === TAKEN_MAX) return;
     const hold = {
       at: shownLine(at),

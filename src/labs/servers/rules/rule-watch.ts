@@ -141,7 +141,7 @@ export class RuleWatch implements Observer {
     const returned = kind === EVENT.reply ? this.#pending[node.id]?.get(id) : undefined;
     if (returned !== undefined) {
       this.#pending[node.id]?.delete(id);
-      if (detail === 1) this.#stepOf(node).returned = returned;
+      if (detail === 1) Object.assign(this.#stepOf(node), { returned, mayBeLate: this.#world.holds.mayHold(node) });
     }
     if (this.#step !== undefined) this.#check(this.#step, this.#step.node !== node.id || !node.isAlive);
   }

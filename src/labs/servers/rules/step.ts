@@ -27,6 +27,8 @@ export interface Step {
   arrived: Message | undefined;
   /** The server's own request whose reply has arrived. */
   returned: Message | undefined;
+  /** True if the step's effects may be those of an earlier message, whose goroutine was held. */
+  mayBeLate?: boolean;
   sends: Message[];
   replies: Message[];
   /** The indices that were handed to the service, and those of the snapshots. */

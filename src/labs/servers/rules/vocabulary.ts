@@ -60,7 +60,7 @@ export class Vocabulary {
     server.applied = step.applies.at(-1) ?? step.installs.at(-1) ?? server.applied;
     // A candidate may win and stop in one step, and then it never reports its role.
     if (server.isLeader || (step.isCut && step.returned !== undefined)) this.#ledTerms.add(server.term);
-    const mayBeYes: boolean = server.isLeader && (!wasLeader || step.applies.length > 0);
+    const mayBeYes: boolean = server.isLeader && (!wasLeader || step.applies.length > 0) && !step.mayBeLate;
     if (step.isCut || (step.sends.length === 0 && step.replies.length === 0 && !mayBeYes)) return false;
     const taught = new Set<RequestShape>();
     const shapesBefore = this.#shapes.size;

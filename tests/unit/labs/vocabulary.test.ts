@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest';
+import { known } from '../../../src/base/assert.ts';
+import type { Message, Step } from '../../../src/labs/servers/rules/step.ts';
+import { answerTo, Vocabulary } from '../../../src/labs/servers/rules/vocabulary.ts';
+
+const QUIET: Step = {
+  event: 0,
+  atMs: 0,
+  node: 0,
+  isBoot: false,
+  isCut: false,
+  arrived: undefined,
+  returned: undefined,
+  sends: [],
+  replies: [],
+  applies: [],
+  installs: [],
+  commands: [],
+  role: undefined,
+  saved: undefined,
+  snapshot: undefined,
+  taken: undefined,
+  shortensLog: false,
+};
+
+/** The reading of a denied vote, after a candidate has twice become leader in the step in which one arrived. */
+function isReadAsGranted(mayBeLate: boolean): boolean | undefined {
+  const vocabulary = new Vocabulary([0, 1, 2]);
+  const denials = [1, 2].map((term): Message => {
+    const args = JSON.stringify({ term, candidateId: 0, lastLogIndex: 0, lastLogTerm: 0 });
+    const denial = { from: 0, to: 1, method: 'Raft.RequestVote', args, reply: `{"term":${term},"voteGranted":false}` };
+    vocabulary.learn({ ...QUIET, role: { term, isLeader: false }, sends: [denial] });
+    vocabulary.learn({ ...QUIET, role: { term, isLeader: true }, returned: denial, mayBeLate });
+    return denial;
+  });
+  return answerTo(known(vocabulary.read(known(denials[0], 'denial')), 'call')).isAccepted;
+}
+
+test('a reply counts as a yes if its receiver becomes leader, unless a held goroutine may have counted an earlier one', () => {
+  expect([isReadAsGranted(false), isReadAsGranted(true)]).toEqual([true, undefined]);
+});
