@@ -25,6 +25,7 @@ export const HOLD_RUNS: ReadonlyMap<string, number> = new Map(
     'rsm/shutdown': 2,
     'rsm/swarm': 1,
     'kvraft1/service/swarm': 1,
+    'kvraft1/snapshots/snapshot': 1,
     'kvraft1/snapshots/swarm': 1,
     'shardkv1/groups/shutdown': 1,
     'shardkv1/groups/one-concurrent-clerk-reliable': 1,

@@ -4,8 +4,8 @@ import { planCells } from '../../../src/execution/plan.ts';
 import { formatToken } from '../../../src/execution/token.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 import { HOLD_RUNS } from '../../../src/labs/hold-runs.ts';
-import { partOf } from '../../../src/labs/lab-test/lab-test.ts';
-import { definedTest, PARTS } from '../../../src/labs/registry.ts';
+import { type LabTest, partOf } from '../../../src/labs/lab-test/lab-test.ts';
+import { definedTest, definedTests, PARTS } from '../../../src/labs/registry.ts';
 
 function tokensOf(seeds: number): string[] {
   const parts = ['4A/basic', '4A/leader-failure'];
@@ -30,7 +30,9 @@ test('ten times the seeds give ten times the runs with holds', () => {
   expect(tokensOf(20).filter((token) => token.endsWith('~holds.1'))).toHaveLength(20);
 });
 
-test('every part of a lab or a challenge has a run with holds', () => {
-  const served = new Set([...HOLD_RUNS.keys()].map((name) => partOf(definedTest(name).name)));
-  expect(PARTS.map(({ name }) => name).filter((name) => !served.has(name))).toEqual(['maelstrom']);
+test('every program that a part of a lab or a challenge tests has a run with holds in that part', () => {
+  const programOf = ({ name, entry }: LabTest) => `${entry.name} in ${partOf(name)}`;
+  const served = new Set([...HOLD_RUNS.keys()].map(definedTest).map(programOf));
+  const tested = PARTS.filter(({ name }) => name !== 'maelstrom').flatMap(({ name }) => definedTests(name));
+  expect([...new Set(tested.map(programOf))].filter((program) => !served.has(program))).toEqual([]);
 });
