@@ -7,6 +7,7 @@ import type { KeyEvent } from './key-event.ts';
 import { seen, type ToldFailure } from './mistakes/detector.ts';
 import { findMistake } from './mistakes/find-mistake.ts';
 import { focusEvidence } from './steps/focus-evidence.ts';
+import { originsOn } from './trail/origins.ts';
 import { touchesOf } from './trail/touches.ts';
 import type { Trail } from './trail/trail.ts';
 import { firstWrongStep, isOwnFault } from './trail/wrong-step.ts';
@@ -63,10 +64,18 @@ function withMistake(
     // The checker finds the two copies of a request by their text alone.
     const others = wrong.some(({ index }) => index !== undefined) ? ending.filter(({ index }) => !index) : ending;
     if (wrong.length > 0) return { keyEvents: merged(others, wrong), trail };
-    return { keyEvents: shown.flatMap((each) => (isOwnFault(trail, each) ? each : withoutMistake([each]))), trail };
+    const judged = shown.flatMap((each) => (isOwnFault(trail, each) ? each : withoutMistake([each])));
+    return { keyEvents: withOrigins(judged, originsOn(trail)), trail };
   }
   if (repetition === undefined || shown.some(({ role }) => role === 'mistake')) return { keyEvents: inOrder(shown) };
   return { keyEvents: merged(focused, repeated(run, repetition)) };
+}
+
+/** A step that the checker has named keeps its words. */
+function withOrigins(named: readonly KeyEvent[], origins: readonly KeyEvent[]): readonly KeyEvent[] {
+  const all = new Map(origins.map((each) => [each.event, each]));
+  for (const each of named) all.set(each.event, { ...all.get(each.event), ...each });
+  return inOrder([...all.values()]);
 }
 
 /** One key event for each event. A mistake that was found in the run replaces the checker's words. */

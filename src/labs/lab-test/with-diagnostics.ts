@@ -8,6 +8,8 @@ export interface Circumstances {
   heldUp?: readonly HeldUp[] | undefined;
   /** Number of the commands that have been applied. */
   commits?: number;
+  /** True for a service on Raft, where no operation may complete for many reasons that a warning has nothing to do with. */
+  isService?: boolean | undefined;
 }
 
 /** Warnings shown of a failure: all servers run the same code. */
@@ -20,7 +22,7 @@ const WARNINGS_MAX = 3;
 export function withDiagnostics(
   failure: RunFailure,
   diagnostics: readonly (Diagnostic & { node: SimNode })[],
-  { heldUp = [], commits = 0 }: Circumstances = {},
+  { heldUp = [], commits = 0, isService = false }: Circumstances = {},
 ): RunFailure {
   const standstills = diagnostics.filter(({ kind }) => kind === 'standstill');
   const excuseOf = (node: SimNode) => heldUp.find((held) => held.node === node)?.text;
@@ -54,7 +56,7 @@ export function withDiagnostics(
   const actual = [failure.actual, ...lines].join('\n');
   if (first === ignored || first.hint === '') return { ...failure, actual };
   // A program that has got work done may well live with what it was warned of.
-  if (commits > 0 || failure.stack !== '')
+  if (commits > 0 || isService || failure.stack !== '')
     return { ...failure, actual: `${actual}\nthis warning may be unrelated to the failure; ${first.hint}` };
   const hint = [`A possible cause is the warning: ${first.hint}`, failure.hint].filter(Boolean).join('\n');
   return { ...failure, actual, hint, stack: first.stack };

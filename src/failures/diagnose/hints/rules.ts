@@ -53,6 +53,11 @@ export const RULES = {
   // Services
   'restore-snapshot':
     'a snapshot holds the whole state, including the duplicate table; restore it on restart, and whenever Raft delivers one',
+  'same-number':
+    'a clerk numbers an operation once, and sends every retry with that number, also to another server or group',
+  'move-duplicates': 'the duplicate table moves with its shard: a clerk may retry a write at the new group',
+  'stored-plan':
+    'a controller moves shards only for the configuration that is stored as the next one: if its put fails or returns ErrMaybe, it reads that key again',
   'stop-waiting':
     'a request must not wait forever: if the term changes, or a snapshot or another entry takes its index, reply that this server is not the leader',
   'next-server': 'a clerk tries the next server when an RPC fails, or when a server replies that it is not the leader',

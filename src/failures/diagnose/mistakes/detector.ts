@@ -36,6 +36,11 @@ export function asConsequence({ event, node, text }: KeyEvent): KeyEvent {
   return { event, node, text, role: 'consequence' };
 }
 
+/** A step in which something wrong was made, although the run does not prove the step wrong. */
+export function cause(run: RecordedRun, event: number, what: string): KeyEvent {
+  return { ...seen(run, event, what), isCause: true };
+}
+
 /** The first answer that one of the items gives. */
 export function firstOf<Item, Answer>(
   items: Iterable<Item>,

@@ -18,7 +18,7 @@ export const localRead: StepCheck = ({ run, failure, answer, operation }) => {
     stepsOf(run, node, 0, replied).some(({ applies }) => (applies?.at(-1)?.index ?? 0) > run.appliedAt(to, replied)),
   );
   if (wrong === undefined || arrived !== replied || !isBehind || !READ.test(operation?.method ?? '')) return undefined;
-  return [{ ...wrong, text: `${wrong.text}, without going through the log`, rule: 'read-through-log' }];
+  return [{ ...wrong, text: `${wrong.text}, without going through the log`, rule: 'read-through-log', field: 'value' }];
 };
 
 /** A write is reported as done, although no server has confirmed it, or although it is in no log that was applied. */
@@ -31,11 +31,11 @@ export const earlyReply: StepCheck = (trail) => {
       return undefined;
     const taken = requests.findLast(({ err, returned }) => returned !== undefined && !String(err).startsWith('Err'));
     if (taken?.replied === undefined)
-      return [mistake(run, end, `returns from ${showRequest(run, requests[0]!)}, which no server has confirmed`)];
+      return [{...mistake(run, end, `returns from ${showRequest(run, requests[0]!)}, which no server has confirmed`), effect: /\b(return|break)\b/}];
     // Commands that cannot be read show no write at all.
     const isUnseen = (isNamed || entries.length > 0) && !entries.some(({ event }) => event > call && event <= end);
     if (groupOf(run, taken.to).length === 1 || !isUnseen) return undefined;
-    return [mistake(run, taken.replied, `confirms ${showRequest(run, taken)}, although no server has applied it`)];
+    return [{...mistake(run, taken.replied, `confirms ${showRequest(run, taken)}, although no server has applied it`), field: 'err'}];
   });
 };
 
@@ -55,7 +55,7 @@ export const deniedPut: StepCheck = ({ run, key, failure }) => {
   const heard = returned === undefined ? 'no reply' : shorten(err ?? null);
   return [
     seen(run, arrived, `executes the put of ${shorten(written)}, and ${run.name(from)} gets ${heard}`),
-    mistake(run, found.end, `returns ErrVersion from a retry, although an earlier attempt got ${heard}`, 'err-maybe'),
+    {...mistake(run, found.end, `returns ErrVersion from a retry, although an earlier attempt got ${heard}`, 'err-maybe'), effect: /\breturn\b/},
   ];
 };
 

@@ -1,6 +1,8 @@
 import { groupBy } from '../../../base/group-by.ts';
 import { field, operationIn, shorten } from '../../record/describe-step.ts';
 import { numberIn } from '../../record/raft-calls.ts';
+import { readJson } from '../../record/read-json.ts';
+import type { Json } from '../../record/recorded-run.ts';
 import { groupName, type Request, requestsOf, showRequest } from '../../record/requests.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { serviceChanges } from '../trail/holdings.ts';
@@ -142,12 +144,31 @@ export const twoPlans: StepCheck = ({ run, requests }) => {
     );
     if (first === undefined || second === undefined) return undefined;
     const sends = (request: Request) => `sends ${showRequest(run, request)} to ${run.name(request.to)}`;
-    return [
-      seen(run, first.sent, sends(first)),
-      mistake(run, second.sent, `${sends(second)}: two configurations have the number ${first.num}`),
-    ];
+    const plans = requestsOf(run).filter((put) => put.name === 'Put' && numberIn(planIn(put), 'num') === first.num);
+    const stored = plans.filter(({ err }) => err === 'OK').sort((a, b) => (a.replied ?? 0) - (b.replied ?? 0));
+    const rival = stored.find((put) => put.written !== stored[0]?.written);
+    const isStored = ({ to, shard }: Request) => {
+      const shards = field(planIn(stored[0]), 'shards');
+      return Array.isArray(shards) && groupName(run, to).endsWith(`-${shards[shard]}-`);
+    };
+    const [right, wrong] = isStored(second) ? [second, first] : [first, second];
+    const clash = mistake(run, wrong.sent, `${sends(wrong)}: two configurations have the number ${first.num}`);
+    const lost = plans.findLast(({ from, returned = Number.NaN }) => from === wrong.from && returned <= wrong.sent);
+    const shown: KeyEvent[] = [seen(run, right.sent, sends(right)), { ...clash, role: 'consequence' }];
+    if (rival !== undefined && rival.sent < wrong.sent) {
+      const what = `puts a second configuration with the number ${first.num}, although one is stored already`;
+      return [...shown, { ...mistake(run, rival.sent, what), field: 'version' }];
+    }
+    const move = requestsOf(run).find(({ from, num, sent }) => from === wrong.from && num === first.num && sent >= (lost?.returned ?? 0));
+    if (!isStored(right) || move === undefined) return [shown[0]!, clash];
+    const what = `begins to move shards for its own configuration ${first.num}, although that of ${run.name(stored[0]!.from)} is stored`;
+    return [...shown, { ...mistake(run, move.sent, what, 'stored-plan'), isUnchecked: true }];
   });
 };
+
+function planIn(put: Request | undefined): Json {
+  return typeof put?.written === 'string' && put.written.startsWith('{') ? readJson(put.written) : null;
+}
 
 /** The controller of the older lab hands out a configuration in which some shards have a group and others have none. */
 export const orphanedShard: StepCheck = ({ run }) =>

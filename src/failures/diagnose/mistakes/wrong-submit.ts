@@ -2,7 +2,7 @@ import { groupBy } from '../../../base/group-by.ts';
 import { field, shorten } from '../../record/describe-step.ts';
 import { stateAt } from '../../record/saved-state.ts';
 import type { StepCheck } from '../trail/trail.ts';
-import { wrongRestore } from '../trail/wrong-value.ts';
+import { wrongRestore } from '../trail/wrong-state.ts';
 import { firstOf, mistake, seen, stepsOf } from './detector.ts';
 
 /** So many of the last submissions with each outcome are compared with the log. */

@@ -116,5 +116,8 @@ export function receiverOf(run: RecordedRun, { end, messages, last }: Series): W
     .filter((other) => end === 'refused' && other.method === last.method && !isRefusal(run, other))
     .flatMap(({ replied }) => run.step(replied) ?? []);
   const text = `${end === 'refused' ? 'rejects' : 'answers'} ${request}`;
-  return [{ node: step.node, text, questions: [{ kind: 'refusal', step, error: errorOf(run, last), accepted }] }];
+  const refusal: Question = { kind: 'refusal', step, error: errorOf(run, last), accepted };
+  // A handler that gives up on a timer has waited for something else.
+  const taken = end === 'refused' && step.told === 'timer' ? run.step(message.arrived) : undefined;
+  return [{ node: step.node, text, questions: taken ? [{ kind: 'blocked', step: taken }, refusal] : [refusal] }];
 }

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../base/group-by.ts';
 import { showTimes } from '../../../base/show-number.ts';
 import { OUTCOME } from '../../../harness/nodes/variables/line-log.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
@@ -6,11 +7,16 @@ import type { CodeOfRun, Ran } from '../../own-code/code-of-run.ts';
 import type { Statement } from '../../own-code/own-code.ts';
 import { speaksMaelstrom } from '../../record/maelstrom-steps.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
+import { isOfRaft } from '../../own-code/excerpt.ts';
+import { pendingOf } from '../../record/requests.ts';
+import { stepsOf } from '../mistakes/detector.ts';
+import { marksOf } from '../trail/trail.ts';
+import { groupWaits } from './service-waits.ts';
 import { callWaits, coordinatorWaits, ignoredValueWaits, isHeard, pendingCalls, serverWaits } from './call-waits.ts';
 import { needlessElections } from './election-waits.ts';
 import { raftWaits } from './raft-waits.ts';
 import { type Reading, valuesByPeer, valuesRead } from './values-read.ts';
-import { type Question, timeOf, type Wait } from './wait.ts';
+import { msAt, type Question, timeOf, type Wait } from './wait.ts';
 import { BLOCKING, type Obstacle, WhyNot } from './why-not.ts';
 
 /** A statement that keeps a wait from ending, with the variables that it reads; or these alone. */
@@ -27,6 +33,14 @@ export interface ExplainedWait extends Pick<Wait, 'node' | 'text'> {
 
 const END = Number.POSITIVE_INFINITY;
 const WAITS_MAX = 3;
+const GROUPS_MAX = 3;
+const LOOPS_MAX = 2;
+/** A background loop has a round in this time. */
+const ROUND_MS = 1_500;
+/** Statements by which a service does something about its shards. */
+const ACTING = /\.(start|submit|call)(<.*>)?\(/i;
+/** Conditions that every loop has. */
+const ALIVE = /^(for|if|while) \(?!?[\w.]*(killed|isLeader)(\(\))?( == false)?\)? ?(\{|return;)?$/i;
 /** Statements that wake a goroutine, or settle a promise. */
 const WAKING = /[\w\])] *<- *\S|\.(Signal|Broadcast)\(|\bclose\(|(?<!Promise\.)\b(resolve|settle)\w*\(/;
 
@@ -40,16 +54,17 @@ export function explainStall(
   { kind, stack, cause, evidence }: Pick<RunFailure, 'kind' | 'stack' | 'cause' | 'evidence'>,
 ): ExplainedWait[] {
   if (kind !== 'liveness' || stack !== '' || speaksMaelstrom(run)) return [];
-  const waits = cause === 'ignored-value' ? ignoredValueWaits(run, evidence) : waitsOf(run, evidence);
-  return waits.slice(0, WAITS_MAX).map(({ node, text, questions }) => ({
+  const waits = cause === 'ignored-value' ? ignoredValueWaits(run, evidence) : waitsOf(run, code, evidence);
+  const marks = marksOf(run, pendingKey(run, waits[0]?.node));
+  return waits.map(({ node, text, questions }) => ({
     node,
     text,
-    reasons: questions.flatMap((question) => answer({ run, code, node }, question)),
+    reasons: questions.flatMap((question) => answer({ run, code, node, marks }, question)),
   }));
 }
 
 /** The waits from the outside in: the call that does not return, then whatever that call waits for. */
-function waitsOf(run: RecordedRun, evidence: RunFailure['evidence']): Wait[] {
+function waitsOf(run: RecordedRun, code: CodeOfRun, evidence: RunFailure['evidence']): Wait[] {
   const pending = pendingCalls(run);
   // A test may leave a client cut off on purpose, so the one that it names comes first, and then one that is heard.
   const call =
@@ -62,13 +77,22 @@ function waitsOf(run: RecordedRun, evidence: RunFailure['evidence']): Wait[] {
     ofRaft.length > 0
       ? [...ofCall.slice(0, 1).map((wait) => (run.isClient(wait.node) ? { ...wait, questions: [] } : wait)), ...ofRaft]
       : [...ofCall, ...serverWaits(run).slice(ofCall.length > 1 ? -1 : 0), ...coordinatorWaits(run)];
-  return waits.length > 0 ? waits : needlessElections(run);
+  if (waits.length === 0) return needlessElections(run);
+  const ofGroups = ofRaft.length > 0 ? [] : groupWaits(run, code).slice(0, GROUPS_MAX);
+  return [...waits.slice(0, WAITS_MAX), ...ofGroups];
 }
 
 interface Subject {
   run: RecordedRun;
   code: CodeOfRun;
   node: number;
+  /** The segments of the key that is waited for, and of its shard. */
+  marks: readonly string[];
+}
+
+function pendingKey(run: RecordedRun, client: number | undefined): string | undefined {
+  const args = run.value(pendingOf(run).find(({ node }) => node === client)?.args);
+  return Array.isArray(args) && typeof args[0] === 'string' ? args[0] : undefined;
 }
 
 function answer(subject: Subject, question: Question): Reason[] {
@@ -90,6 +114,8 @@ function answer(subject: Subject, question: Question): Reason[] {
       if (last === undefined) return [];
       return [{ statement: last.ran.statement, note: `last ran at ${timeOf(run, last.step.event)}`, readings: [] }];
     }
+    case 'idle':
+      return idle(subject);
     case 'missing':
       return missing(subject, question);
   }
@@ -113,6 +139,34 @@ function missing(subject: Subject, { effect, since, until }: Extract<Question, {
   return next === undefined ? reasons : [...reasons, ...reasonsOf(subject, next)];
 }
 
+/** The last condition about the service's variables in each kind of round. A loop that has stopped has its obstacle instead. */
+function idle(subject: Subject): Reason[] {
+  const { run, code, node } = subject;
+  const end = Math.min(run.record.endMs, msAt(run, run.record.code?.fullAt ?? END));
+  const steps = stepsOf(run, node).filter(({ atMs, ran }) => atMs > end - ROUND_MS && ran !== undefined);
+  const rounds = new Map(steps.filter(({ told }) => told !== 'rpc').map((step) => [step.ran, step]));
+  const byLoop = new Map<number, Reason>();
+  for (const step of rounds.values()) {
+    const own = code.ranIn(step).filter(({ statement }) => !isOfRaft(statement));
+    // Entries that are applied belong to clients.
+    for (const turn of step.applies === undefined ? groupBy(own, ({ turn }) => turn).values() : []) {
+      const depth = Math.min(...turn.map((ran) => ran.depth));
+      const conditions = turn.filter((ran) => isCondition(ran) && !ALIVE.test(code.textOf(ran.statement)));
+      const outer = conditions.filter((ran) => ran.depth <= Math.min(...conditions.map((each) => each.depth), depth + 1));
+      const [reason] = [...conditions, ...outer]
+        .reverse()
+        .flatMap((ran) => decided(subject, step, ran))
+        .map((each) => ({ ...each, readings: each.readings.filter(({ writer }) => !isOfRaft(code.statementAt(writer.site))) }))
+        .filter(({ readings }) => readings.some(({ writer }) => msAt(run, writer.event) < end - ROUND_MS));
+      if (reason?.statement !== undefined) byLoop.set(reason.statement.function, reason);
+    }
+  }
+  const whyNot = new WhyNot(code, run, node);
+  const acting = whyNot.statementsLike(ACTING).filter((each) => !isOfRaft(each));
+  const stopped = whyNot.obstacles(acting, steps[0]?.event ?? END).filter(({ blockedAt }) => blockedAt !== undefined);
+  return [...byLoop.values(), ...stopped.flatMap((each) => reasonsOf(subject, each))].slice(0, LOOPS_MAX);
+}
+
 /** The `return` of a function's last call. If that computes nothing, the last statement before it that reads a variable. */
 function result(subject: Subject, { name, until }: Extract<Question, { kind: 'result' }>): Reason[] {
   const { code, run, node } = subject;
@@ -129,11 +183,11 @@ function result(subject: Subject, { name, until }: Extract<Question, { kind: 're
   return reasons.filter(isComputed).slice(-1);
 }
 
-function decided({ code, node }: Subject, step: RecordedStep, ran: Ran | undefined, more = ''): Reason[] {
+function decided({ code, node, marks }: Subject, step: RecordedStep, ran: Ran | undefined, more = ''): Reason[] {
   if (ran === undefined) return [];
   const { statement, outcome } = ran;
   const note = outcome === OUTCOME.none ? '' : `${outcome === OUTCOME.yes ? 'yes' : 'no'}${more}`;
-  return [{ statement, note, readings: valuesRead(code, statement, code.variables.at(node, step.event)) }];
+  return [{ statement, note, readings: valuesRead(code, statement, code.variables.at(node, step.event), marks) }];
 }
 
 /** A function that is blocked has the values of the end: they may have changed without waking it. */
@@ -184,7 +238,9 @@ function refusing(code: CodeOfRun, { step, error, accepted }: Extract<Question, 
       .toLowerCase()
       .replaceAll(/[=!]=+ *\S+|_/g, '')
       .includes(word);
-  const position = ran.findIndex(names);
+  // In TypeScript a statement may begin before the calls in its condition, and is decided after them.
+  const isOpen = (each: Ran, at: number) => !isCondition(each) && ran.slice(at).some((later) => later.statement === each.statement && isCondition(later));
+  const position = ran.findIndex((each, at) => names(each) && !isOpen(each, at));
   const isGuard = (each: Ran) => isCondition(each) && each.statement.function === ran[position]?.statement.function;
   if (position >= 0) return ran.slice(0, position + 1).findLast(isGuard) ?? ran[position];
   if (accepted.length === 0) return undefined;
@@ -220,12 +276,18 @@ function blocked(subject: Subject, step: RecordedStep): Reason[] {
     wakers.filter((each) => each.function !== statement.function),
     step.event,
   );
+  // A statement that wakes, and has run since, has woken somebody else or nobody.
+  const woken = whyNot.latest(wakers.filter((each) => each.function !== statement.function), 'last');
+  const wakes =
+    woken === undefined || woken.step.event < step.event
+      ? []
+      : decided(subject, woken.step, woken.ran).map((each) => ({ ...each, note: `last ran at ${timeOf(run, woken.step.event)}` }));
   return [
     ...waiting,
     ...(check === undefined || check.ran.statement === obstacle?.ran.statement
       ? []
       : decided(subject, check.step, check.ran, ` at ${timeOf(run, check.step.event)}`)),
-    ...(obstacle === undefined ? [] : reasonsOf(subject, obstacle)),
+    ...(obstacle === undefined ? wakes : reasonsOf(subject, obstacle)),
   ];
 }
 

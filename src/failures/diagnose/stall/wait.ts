@@ -22,6 +22,8 @@ export type Question =
   | { kind: 'reaction'; step: RecordedStep }
   /** The condition that has kept an effect from happening since an event, up to another or to the end. */
   | { kind: 'missing'; effect: Effect; since: number; until?: number }
+  /** The conditions at which a service's background loops turn back. */
+  | { kind: 'idle' }
   /** The last execution of a statement that matches. */
   | { kind: 'latest'; statement: RegExp }
   /** The last answer of a function with this name, up to an event. */

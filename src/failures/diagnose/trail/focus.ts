@@ -1,14 +1,13 @@
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import type { CodeOfRun } from '../../own-code/code-of-run.ts';
 import type { Difference } from '../../own-code/variable-history.ts';
-import { field } from '../../record/describe-step.ts';
-import { attemptsOf, type Request } from '../../record/requests.ts';
+import { attemptsOf } from '../../record/requests.ts';
 import { taskAttemptsOf } from '../../record/task-attempts.ts';
 import { originsInJob } from '../job/job-origins.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { stepsOf } from '../mistakes/detector.ts';
 import { serviceChanges } from './holdings.ts';
-import { missedWrites, overwritesOf, READ, storedConfiguration, type Trail } from './trail.ts';
+import { storedConfiguration, type Trail } from './trail.ts';
 
 /** A step whose statements are shown. */
 export interface Focus {
@@ -33,31 +32,12 @@ export function fociOf(trail: Trail, keyEvents: readonly KeyEvent[]): Focus[] {
 type Events = (number | undefined)[];
 
 function originsOf(trail: Trail): Events {
-  const { run, failure, operation, answer, holdings, entries, requests } = trail;
+  const { run, failure, operation, answer, requests } = trail;
   if (trail.isJob) return originsInJob(trail);
   const move = requests.findLast(({ from, err }) => !run.isClient(from) && err && err !== 'ErrWrongLeader');
   if (operation === undefined) return [move?.replied, move?.returned];
-  if (failure.kind === 'liveness')
-    return [
-      answer?.replied,
-      answer?.err === 'ErrWrongGroup' ? (move?.returned ?? storedConfiguration(trail, failure.event)?.sent) : undefined,
-    ];
-  const until = answer?.replied ?? 0;
-  const writer =
-    holdings.findLast(({ step }) => step.node === answer?.to && step.event <= until)?.step ??
-    entries.findLast(({ event }) => event <= until);
-  const result = run.record.texts[operation.value ?? -1] ?? '';
-  const content = answer?.err === 'OK' || !answer?.err ? field(run.value(answer?.value), 'value') : answer.err;
-  const isPassedOn = answer !== undefined && (!content || result.includes(JSON.stringify(content)));
-  const isLock = operation.method === 'acquire' || operation.method === 'release';
-  if (!isPassedOn || isLock) return [operation.end, answer?.replied];
-  const isWrite = ({ written, err, replied = until }: Request) =>
-    written !== undefined && err === 'OK' && replied < until;
-  const write = (missedWrites(trail).at(-1)?.requests ?? requests).findLast(isWrite)?.replied;
-  // A read returns what the last write, or a later restore or move, has left.
-  const read = [(writer?.event ?? 0) > (write ?? 0) ? writer?.event : undefined, write, answer.replied];
-  const overwrite = overwritesOf(trail).find(({ step }) => step.event > (write ?? until) && step.event <= until);
-  return READ.test(operation.method) ? [overwrite?.step.event, ...read] : [answer.replied, writer?.event];
+  const isMoved = answer?.err === 'ErrWrongGroup';
+  return [answer?.replied, isMoved ? (move?.returned ?? storedConfiguration(trail, failure.event)?.sent) : undefined];
 }
 
 function workBehind({ run, requests, operation }: Trail, step: RecordedStep): RecordedStep[] {

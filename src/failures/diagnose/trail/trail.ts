@@ -1,5 +1,6 @@
 import { groupBy } from '../../../base/group-by.ts';
 import type { TextId } from '../../../labs/lab-test/observed-run/run-record.ts';
+import { key2shard as olderKey2shard } from '../../../sdk/shardkv.ts';
 import { key2shard } from '../../../sdk/shardkv1.ts';
 import type { CodeOfRun } from '../../own-code/code-of-run.ts';
 import { operationIn } from '../../record/describe-step.ts';
@@ -11,6 +12,7 @@ import { jobTrail } from '../job/job-trail.ts';
 import type { KeyEvent } from '../key-event.ts';
 import type { ToldFailure } from '../mistakes/detector.ts';
 import { type Holding, holdingsOf, pathsMarked } from './holdings.ts';
+import { type Divergence, divergencesOf } from './replicas.ts';
 
 /** The thing that failed outside Raft, and everything in the run that has touched it. It is recognized by its content. */
 export interface Trail {
@@ -34,6 +36,8 @@ export interface Trail {
   /** The log entries that write the key, each where it is first applied. Without a key, all that write. */
   entries: readonly Entry[];
   holdings: readonly Holding[];
+  /** The places at which replicas of a state machine begin to differ. */
+  divergences: readonly Divergence[];
 }
 
 export interface Entry {
@@ -58,7 +62,7 @@ export function trailOf(run: RecordedRun, failure: ToldFailure, code: CodeOfRun 
   if (failure.cause === 'ignored-value' || failure.evidence.some(({ place }) => place !== undefined)) return undefined;
   if (speaksMaelstrom(run) || !['safety', 'liveness', 'performance'].includes(failure.kind)) return undefined;
   const isJob = run.record.nodes.some(({ name }) => name === 'coordinator');
-  const empty: Trail = { run, failure, code, isJob, marks: [], requests: [], entries: [], holdings: [] };
+  const empty: Trail = { run, failure, code, isJob, marks: [], requests: [], entries: [], holdings: [], divergences: [] };
   if (isJob) return jobTrail(empty);
   const operation = failedOperation(run, failure);
   if (operation !== undefined) return ofKey(empty, operation);
@@ -77,6 +81,13 @@ export function missedWrites({ run, key, failure: { evidence } }: Trail): Attemp
       isNamed(operation) &&
       /^(put|append)$/.test(operation.method) &&
       operation.requests.some((each) => each.key === key),
+  );
+}
+
+/** The other reads that the checker names. */
+export function namedReads({ run, operation, failure: { evidence } }: Trail): Attempts[] {
+  return attemptsOf(run).filter(
+    (each) => each !== operation && READ.test(each.method) && evidence.some(({ event }) => event === each.end),
   );
 }
 
@@ -104,6 +115,9 @@ function failedOperation(run: RecordedRun, { kind, evidence }: ToldFailure): Att
   const last = ofClients.findLast(({ role }) => role !== 'before') ?? ofClients.at(-1);
   const own = attemptsOf(run).filter(({ node }) => node === (last?.client ?? last?.node));
   if (kind === 'liveness') return own.find(({ end }) => end === undefined) ?? pendingOf(run)[0];
+  // A test judges an operation as soon as it has returned, or at its own end.
+  if (evidence.length === 0 && kind === 'safety')
+    return attemptsOf(run).reduce<Attempts | undefined>((a, b) => ((b.end ?? 0) > (a?.end ?? 0) ? b : a), undefined);
   return own.find(({ end = Number.POSITIVE_INFINITY }) => end >= (last?.event ?? 0));
 }
 
@@ -131,17 +145,21 @@ function ofKey(trail: Trail, operation: Attempts | undefined): Trail {
   const marks = key === undefined && shard !== undefined ? [`[${shard}]`] : marksOf(run, key);
   const followed = code && key !== undefined ? holdingsOf(run, code, pathsMarked(code, steps, [`[${text}]`])) : [];
   const entries = operation === undefined ? [] : entriesOf(run, key);
-  return { ...trail, operation, answer, key, marks, requests, entries, holdings: ofValues(followed, requests) };
+  const [holdings, divergences] = [ofValues(followed, requests), code ? divergencesOf(run, code) : []];
+  return { ...trail, operation, answer, key, marks, requests, entries, holdings, divergences };
 }
 
 /** Solutions of the older lab may have RPCs with the same names, but they have another function for shards. */
-function isSharded({ record }: RecordedRun): boolean {
+export function isSharded({ record }: RecordedRun): boolean {
   return record.nodes.some(({ name }) => name === CONFIG_SERVER);
 }
 
 /** The segments of a key and of its shard. */
 export function marksOf(run: RecordedRun, key: string | undefined): string[] {
-  return key === undefined ? [] : [`[${JSON.stringify(key)}]`, ...(isSharded(run) ? [`[${key2shard(key)}]`] : [])];
+  if (key === undefined) return [];
+  const hasGroups = run.record.nodes.some(({ name }) => name.startsWith('controller'));
+  const shards = isSharded(run) ? [key2shard(key)] : hasGroups ? [olderKey2shard(key)] : [];
+  return [JSON.stringify(key), ...shards].map((segment) => `[${segment}]`);
 }
 
 /** Leaves out variables that have the key for another purpose, such as a table of waiting requests. */

@@ -8,10 +8,11 @@ import { falseHolder, waitsForItself } from '../mistakes/wrong-lock.ts';
 import { lostOnTheWay, orphanedShard, twoPlans, wrongOwner } from '../mistakes/wrong-shard.ts';
 import { wrongCount, wrongSubmit } from '../mistakes/wrong-submit.ts';
 import { VALUE_END_CHARS } from './holdings.ts';
-import { READ, type StepCheck, type Trail } from './trail.ts';
-import { appliedTwice, lostInRestore, neverStored } from './wrong-value.ts';
+import { namedReads, READ, type StepCheck, type Trail } from './trail.ts';
+import { lostInRestore } from './wrong-state.ts';
+import { appliedTwice, neverStored, renumberedRetry, setBack } from './wrong-value.ts';
 
-const OF_RESULTS = [deniedPut, falseHolder, earlyReply, localRead, wrongOwner, lostOnTheWay, appliedTwice, neverStored];
+const OF_RESULTS = [deniedPut, falseHolder, earlyReply, localRead, wrongOwner, lostOnTheWay, renumberedRetry, appliedTwice, setBack, neverStored];
 const OF_WAITS = [waitsForItself, owedAnswer, asksOneServer, orphanedShard, wrongOwner];
 const OF_STATE = [lostInRestore, twoPlans, wrongCount, wrongSubmit];
 
@@ -28,16 +29,16 @@ export function firstWrongStep(trail: Trail): readonly KeyEvent[] | undefined {
  * Has the step that a checker accuses gone wrong by itself? A read that reports its server's variable correctly has not, and
  * neither has a step whose state may have been spoiled by a restore or by a move of its shard.
  */
-export function isOwnFault(
-  { run, failure, isJob, answer, holdings, marks, operation }: Trail,
-  { event }: KeyEvent,
-): boolean {
+export function isOwnFault(trail: Trail, { event, index }: KeyEvent): boolean {
+  const { run, failure, isJob, answer, holdings, marks, operation } = trail;
   if (isJob) return fileOperationsOf(run).some((each) => each.event === event);
   if (failure.kind === 'liveness' || operation?.method === 'acquire') return false;
-  if (answer?.replied !== event) return true;
+  // A retry is rightly in the log twice.
+  if (answer?.replied !== event) return index === undefined;
   if (!READ.test(operation?.method ?? '')) {
+    // Of a get and a put that contradict each other, either may be wrong.
     return (
-      marks.length < 2 && !stepsOf(run, answer.to, 0, event).some(({ isRestart, installs }) => isRestart || installs)
+      namedReads(trail).length === 0 && marks.length < 2 && !stepsOf(run, answer.to, 0, event).some(({ isRestart, installs }) => isRestart || installs)
     );
   }
   const value = field(run.value(answer.value), 'value');

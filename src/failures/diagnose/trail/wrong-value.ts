@@ -1,127 +1,17 @@
 import { groupBy } from '../../../base/group-by.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import { exactlyOnce } from '../../../labs/key-value/properties.ts';
-import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import { field, operationIn, shorten, showCommand } from '../../record/describe-step.ts';
-import type { RecordedRun } from '../../record/recorded-run.ts';
-import { groupName, showRequest } from '../../record/requests.ts';
+import { groupOf } from '../../record/raft-calls.ts';
+import type { Json } from '../../record/recorded-run.ts';
+import { attemptsOf, groupName, type Request, showRequest } from '../../record/requests.ts';
 import type { KeyEvent } from '../key-event.ts';
-import { firstOf, mistake, seen, stepsOf } from '../mistakes/detector.ts';
+import { cause, firstOf, mistake, seen, stepsOf } from '../mistakes/detector.ts';
+import { handoversOf } from './handovers.ts';
 import { type Holding, serviceChanges, VALUE_END_CHARS } from './holdings.ts';
-import { type Entry, missedWrites, overwritesOf, type StepCheck, type Trail } from './trail.ts';
-
-/** The value of a variable at a server that has applied the log up to an index. */
-interface Reading {
-  node: number;
-  index: number;
-  holding: Holding | undefined;
-  /** The server's last start from its disk, or its last snapshot from Raft. */
-  restore: RecordedStep | undefined;
-}
-
-/** So many readings after a restore are compared, until one has a counterpart. */
-const READINGS_MAX = 8;
-
-/** A server restores a snapshot, and then has another value than servers that have applied the same entries. */
-export const lostInRestore: StepCheck = (trail) => {
-  const { run, holdings, answer } = trail;
-  if (holdings.length === 0) return lacksRestoredWrite(trail);
-  return firstOf(
-    groupBy(holdings, ({ path }) => path),
-    ([path, own]) => {
-      const lives = [...groupBy(readingsOf(run, own), ({ node, restore }) => `${node} ${restore?.event}`).values()];
-      const trusted = lives.filter(([first]) => first?.restore === undefined);
-      const found: KeyEvent[][] = [];
-      for (const life of lives) {
-        const { node, restore } = life[0]!;
-        if (restore === undefined) continue;
-        const peers = trusted.filter(([first]) => groupName(run, first!.node) === groupName(run, node));
-        const [reading, due] = firstOf(life.slice(0, READINGS_MAX), (each) => counterpartOf(each, peers)) ?? [];
-        if (reading?.holding?.whole === due?.holding?.whole) trusted.push(life);
-        else {
-          const [has, had] = [reading, due].map((each) => each?.holding?.after ?? 'absent');
-          const result = `at index ${reading?.index}, ${showPath(path)} is ${has} instead of ${had}`;
-          found.push(wrongRestore(run, restore, result));
-        }
-      }
-      return found.find((events) => events.at(-1)?.node === answer?.to) ?? found[0];
-    },
-  );
-};
-
-/** The values before each step that applies entries. The service has then taken all earlier ones. */
-function readingsOf(run: RecordedRun, holdings: readonly Holding[]): Reading[] {
-  const changes = new Map(holdings.map((holding) => [holding.step, holding]));
-  const now = run.record.nodes.map(
-    (_, node): Omit<Reading, 'index'> => ({ node, holding: undefined, restore: undefined }),
-  );
-  return run.record.steps.flatMap((step) => {
-    const { node, applies, installs, isRestart } = step;
-    const before = now[node]!;
-    const isRestore = isRestart || installs !== undefined;
-    now[node] = { node, holding: changes.get(step) ?? before.holding, restore: isRestore ? step : before.restore };
-    return applies === undefined || isRestore ? [] : { ...before, index: applies[0]!.index - 1 };
-  });
-}
-
-/** A reading at the same index, or one before it whose value stays beyond that index. */
-function counterpartOf(reading: Reading, lives: readonly Reading[][]): [Reading, Reading] | undefined {
-  return firstOf(lives, (life) => {
-    const place = life.findLastIndex(({ index }) => index <= reading.index);
-    const [before, after] = [life[place], life[place + 1]];
-    const isKnown = before?.index === reading.index || (after !== undefined && after.holding === before?.holding);
-    return before !== undefined && isKnown ? [reading, before] : undefined;
-  });
-}
-
-/** Without variables: an answer lacks a write that its server knows from a snapshot alone. */
-function lacksRestoredWrite(trail: Trail): KeyEvent[] | undefined {
-  const { run, answer: { to = -1, replied = 0 } = {}, entries, key = '' } = trail;
-  // With several groups, a write may also have been lost on its way from one to another.
-  if (new Set(entries.map(({ node }) => groupName(run, node))).size !== 1 || trail.marks.length > 1) return undefined;
-  return firstOf(missedWrites(trail), ({ requests }) => {
-    const written = requests.at(-1)?.written ?? null;
-    const entry = entries.find(({ command }) => operationIn(run.value(command))?.args.includes(written));
-    const restore = entry && restoreBeyond(run, entry, to, replied);
-    const result = `it then lacks ${shorten(written)}, which index ${entry?.index} wrote to ${shorten(key)}`;
-    return restore && wrongRestore(run, restore, result);
-  });
-}
-
-/** The restore from which a server has an entry at some event, if it has not applied the entry itself. */
-function restoreBeyond(run: RecordedRun, { index }: Entry, node: number, event: number): RecordedStep | undefined {
-  const last = stepsOf(run, node, 0, event).findLast(
-    ({ isRestart, installs, applies }) => isRestart || installs || applies?.some((each) => each.index === index),
-  );
-  const isApplied = last?.applies?.some((each) => each.index === index);
-  return isApplied || run.appliedAt(node, event) < index ? undefined : last;
-}
-
-/** The run does not show whether the saving or the restoring has lost something, so both are told. */
-export function wrongRestore(run: RecordedRun, restore: RecordedStep, result: string): KeyEvent[] {
-  const saved = savingOf(run, restore);
-  const what = `${restore.isRestart ? 'restarts from' : 'installs'} a snapshot; ${result}`;
-  if (saved === undefined) return [mistake(run, restore.event, `restarts; ${result}`)];
-  if (saved.persists?.findLast(({ snapshot }) => snapshot !== undefined && run.record.texts[snapshot] === ''))
-    return [
-      mistake(run, saved.event, 'saves its state without its snapshot', 'snapshot-at-start'),
-      { ...seen(run, restore.event, `restarts; ${result}`), role: 'consequence' },
-    ];
-  return [
-    { ...seen(run, saved.event, 'saves a snapshot'), isCause: true },
-    mistake(run, restore.event, what, 'restore-snapshot'),
-  ];
-}
-
-/** The step in which the snapshot was made that a server restarts from, or gets from another server. */
-function savingOf(run: RecordedRun, { event, node, installs }: RecordedStep): RecordedStep | undefined {
-  const installed = installs?.at(-1)?.snapshot;
-  if (installed !== undefined)
-    return run.record.steps.find(({ persists }) => persists?.some(({ snapshot }) => snapshot === installed));
-  return stepsOf(run, node, 0, event - 1).findLast(({ persists }) =>
-    persists?.some(({ snapshot }) => snapshot !== undefined),
-  );
-}
+import { mismatchOf } from './replicas.ts';
+import { type Entry, missedWrites, overwritesOf, READ, type StepCheck, type Trail } from './trail.ts';
+import { afterRestore, ENCODED, restoreBeyond, wrongRestore } from './wrong-state.ts';
 
 /** A request is in the log twice, which is right, and takes effect twice. */
 export const appliedTwice: StepCheck = (trail) => {
@@ -149,24 +39,113 @@ export const appliedTwice: StepCheck = (trail) => {
   const own = stepsOf(run, node, 0, replied).findLast(({ applies }) =>
     applies?.some(({ command, index }) => index === again.index && command === again.command),
   );
-  const twice = {
-    ...mistake(run, own?.event ?? again.event, `applies ${what} again, at index ${again.index}`),
+  const event = own?.event ?? again.event;
+  const site = trail.holdings.find(({ step }) => step.event === event)?.site;
+  const twice: KeyEvent = {
+    ...mistake(run, event, `applies ${what} again, at index ${again.index}`),
     index: again.index,
+    ...(site === undefined ? { isUnchecked: true } : { site }),
   };
   const isSameLog = groupName(run, first.node) === groupName(run, node);
-  const restore = own && isSameLog ? restoreBeyond(run, first, node, own.event) : undefined;
-  const saved = restore && savingOf(run, restore);
-  if (restore === undefined || saved === undefined) return [before, twice];
-  return [
-    before,
-    mistake(
-      run,
-      saved.event,
-      `saves a snapshot, after whose restore the request of index ${first.index} is not recognized as a duplicate`,
-      'restore-snapshot',
-    ),
-    { ...twice, role: 'consequence', isCause: true },
-  ];
+  const origin = isSameLog ? forgottenInRestore(trail, first, twice) : forgottenInMove(trail, first, twice);
+  if (origin === undefined) return [before, twice];
+  const isProved = origin.some(({ role }) => role === 'mistake');
+  return [before, ...origin, isProved ? { ...twice, role: 'consequence', isCause: true } : twice];
+};
+
+/** The server knows the first copy from a snapshot alone, after whose restore a variable differs from that of the others. */
+function forgottenInRestore(trail: Trail, first: Entry, { node, event }: KeyEvent): KeyEvent[] | undefined {
+  const { run, code, divergences } = trail;
+  const restore = restoreBeyond(run, first, node ?? -1, event);
+  if (restore === undefined) return undefined;
+  const restored = divergences.filter(({ odd }) => odd.restore !== undefined && odd.restore.event <= event);
+  const divergence = restored.find(({ odd }) => odd.node === node) ?? restored[0];
+  if (code && divergence) return afterRestore(trail, divergence, mismatchOf(code, divergence, []));
+  // Replicas that agree have lost nothing.
+  if (code !== undefined && stepsOf(run, node ?? -1, restore.event, event).filter(({ applies }) => applies).length > 1) {
+    const peers = groupOf(run, node ?? -1);
+    if (peers.some((peer) => !restoreBeyond(run, first, peer, event) && run.appliedAt(peer, event) >= first.index))
+      return undefined;
+  }
+  return wrongRestore(run, restore, `the request of index ${first.index} is then not recognized as a duplicate`);
+}
+
+/** The key has moved to another group between the two copies, without the id of their client or with it. */
+function forgottenInMove(trail: Trail, first: Entry, twice: KeyEvent): KeyEvent[] | undefined {
+  const { run } = trail;
+  const handover = handoversOf(trail).findLast(
+    ({ to, left, came }) =>
+      left > first.event && came < twice.event && groupName(run, to) === groupName(run, twice.node ?? -1),
+  );
+  if (handover === undefined) return undefined;
+  const ids = run.record.texts[first.command]?.matchAll(/"\w*(?:id|client|clerk)\w*":"?(-?\w{6,12})/gi) ?? [];
+  const tokens = [...ids].map(([, id = '']) => id);
+  if (!ENCODED.test(handover.text) && tokens.length > 0 && !tokens.some((id) => handover.text.includes(id))) {
+    const what = `sends the shard to ${run.name(handover.to)} without the id of the client that wrote to it`;
+    return [{ ...mistake(run, handover.left, what, 'move-duplicates'), ...handover.focus }];
+  }
+  const arrival = trail.holdings.find(({ step }) => step.node === twice.node && step.event >= handover.came);
+  return arrival && arrival.step.event < twice.event
+    ? [{ ...cause(run, arrival.step.event, 'takes over the shard'), site: arrival.site }]
+    : undefined;
+}
+
+/** A clerk repeats a write with none of the numbers by which servers could tell it from the clerk's next one. */
+export const renumberedRetry: StepCheck = ({ run, failure, key, answer }) => {
+  if (failure.property !== exactlyOnce.name) return undefined;
+  const result = String(field(run.value(answer?.value), 'value'));
+  const isTwice = ({ written }: Request) => key === undefined || result.split(String(written)).length > 2;
+  const operations = attemptsOf(run).filter(({ method }) => !READ.test(method));
+  return firstOf(operations, ({ node, call, method, requests }) => {
+    const own = requests.filter((each) => !each.isCopy && each.key === key && !READ.test(each.name));
+    const [first, ...later] = own.filter(({ arrived }) => arrived !== undefined);
+    const other = operations.findLast((each) => each.node === node && each.call !== call)?.requests;
+    if (first === undefined || !isTwice(first)) return undefined;
+    const ids = idsIn(run.value(first.args));
+    const unlike = (request: Request | undefined) =>
+      idsIn(run.value(request?.args)).filter((id) => !ids.some((each) => each.join() === id.join()));
+    const numbers = unlike(other?.findLast(({ name }) => !READ.test(name))).map(([name]) => name);
+    const isRenumbered = (retry: Request) => {
+      const changed = unlike(retry).map(([name]) => name);
+      return changed.length > 0 && numbers.every((name) => changed.includes(name));
+    };
+    const retry = later.find(isRenumbered);
+    const [name = '', value] = unlike(retry)[0] ?? [];
+    if (retry === undefined) return undefined;
+    const what = `retries its ${method} with ${name} ${value} instead of ${ids.find(([each]) => each === name)?.[1]}`;
+    return [{ ...mistake(run, retry.sent, what, 'same-number'), field: name }];
+  });
+};
+
+/** The fields of a request that tell who asks, and for which time. */
+function idsIn(args: Json): [name: string, value: string][] {
+  if (typeof args !== 'object' || args === null || Array.isArray(args)) return [];
+  return Object.entries(args).flatMap(([name, value]): [string, string][] => {
+    if (typeof value === 'object') return idsIn(value);
+    return /seq|serial|req|id$/i.test(name) && !/gid|leader|server/i.test(name) ? [[name, String(value)]] : [];
+  });
+}
+
+/** A step that applies no write of the key puts an older value of it in the place of a newer one. */
+export const setBack: StepCheck = (trail) => {
+  const { run, holdings, key = '', failure } = trail;
+  const ages = new Map<string | undefined, number>();
+  for (const [place, { whole }] of holdings.entries()) if (!ages.has(whole)) ages.set(whole, place);
+  const overwrites = new Set(overwritesOf(trail));
+  const last = new Map<string, Holding>();
+  const missed = missedWrites(trail).at(-1)?.call ?? 0;
+  return firstOf(failure.kind === 'safety' ? holdings : [], (holding) => {
+    const { step, path, whole, site } = holding;
+    const name = `${step.node} ${showPath(path)}`;
+    const old = last.get(name);
+    last.set(name, holding);
+    // Copies that wait for a handover may be older. The variable in question is the one that writes go to.
+    const isWritten = old?.step.applies?.some((each) => trail.entries.some(({ command }) => command === each.command));
+    if (!overwrites.has(holding) || !isWritten || step.event < missed) return undefined;
+    if ((ages.get(whole) ?? 0) >= (ages.get(old?.whole) ?? 0)) return undefined;
+    const what = `replaces the value of ${shorten(key)} by an older one, although it applies no write of that key`;
+    return [{ ...mistake(run, step.event, what), site, isUnchecked: true }];
+  });
 };
 
 /** Has a step that applies this write, and no other one of the key, changed the key's variable? */

@@ -1,0 +1,37 @@
+import { showPath } from '../../../harness/nodes/variables/value.ts';
+import { applyChange, noVariables, variableAt } from '../../own-code/variable.ts';
+import type { KeyEvent } from '../key-event.ts';
+import { cause } from '../mistakes/detector.ts';
+import { isSharded, type Trail } from './trail.ts';
+
+/** Names of numbers that only grow: of configurations, versions and requests. */
+const GROWING = /num|version|seq|last|req|dup/i;
+/** The number of the configuration that a group of the older lab is in. */
+export const CONFIGURATION_NUMBER = /^[^[]*\.(?!\w*(prev|last|old|pre))\w*(conf|cfg)\w*\.?num$/i;
+
+/** The first step that applies entries and lowers a number which otherwise grows, or that skips a configuration. */
+export function numberOutOfOrder({ run, code, marks }: Trail): KeyEvent[] {
+  const roots = run.record.nodes.map(noVariables);
+  const rises = new Map<string, number>();
+  const odd: { kind: string; found: KeyEvent }[] = [];
+  const isOneByOne = marks.length > 1 && !isSharded(run);
+  for (const { node, event, told, applies, installs, changes = [] } of code ? run.record.steps : []) {
+    if (told === 'boot') roots[node] = noVariables();
+    for (const change of changes.filter(([[root]]) => root !== '.rf')) {
+      const [path, value, site] = change;
+      const list = path.findIndex((_, end) => variableAt(roots[node]!, path.slice(0, end))?.text === 'list');
+      const [before, after] = [Number(variableAt(roots[node]!, path)?.text), Number(value ?? Number.NaN)];
+      const isQueue = list >= 0 && !marks.includes(path[list]!);
+      applyChange(roots[node]!, change, event);
+      if (applies === undefined || installs !== undefined || isQueue || !(before >= 0 && after > 0)) continue;
+      const [name, kind] = [showPath(path), path.filter((segment) => segment.startsWith('.')).join('')];
+      if (!GROWING.test(path.findLast((segment) => segment.startsWith('.')) ?? '') || /id$/i.test(kind)) continue;
+      const skips = isOneByOne && CONFIGURATION_NUMBER.test(name) && after - before > applies.length;
+      rises.set(kind, (rises.get(kind) ?? 0) + (after > before ? 1 : -2));
+      if (after > before && !skips) continue;
+      const what = `${skips ? 'skips a configuration' : 'lowers a number'}: ${name} goes from ${before} to ${after}`;
+      odd.push({ kind, found: { ...cause(run, event, what), site } });
+    }
+  }
+  return odd.flatMap(({ kind, found }) => ((rises.get(kind) ?? 0) > 0 ? found : [])).slice(0, 1);
+}
