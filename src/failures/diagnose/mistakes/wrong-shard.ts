@@ -7,7 +7,7 @@ import { groupName, type Request, requestsOf, showRequest } from '../../record/r
 import type { KeyEvent } from '../key-event.ts';
 import { serviceChanges } from '../trail/holdings.ts';
 import type { StepCheck, Trail } from '../trail/trail.ts';
-import { firstOf, mistake, seen } from './detector.ts';
+import { cause, firstOf, mistake, seen } from './detector.ts';
 
 type Answered = Request & { replied: number };
 
@@ -162,7 +162,9 @@ export const twoPlans: StepCheck = ({ run, requests }) => {
     const move = requestsOf(run).find(({ from, num, sent }) => from === wrong.from && num === first.num && sent >= (lost?.returned ?? 0));
     if (!isStored(right) || move === undefined) return [shown[0]!, clash];
     const what = `begins to move shards for its own configuration ${first.num}, although that of ${run.name(stored[0]!.from)} is stored`;
-    return [...shown, { ...mistake(run, move.sent, what, 'stored-plan'), isUnchecked: true }];
+    const learns = `goes on after its put of configuration ${first.num} has been rejected`;
+    const before = lost?.returned && lost.err !== 'OK' ? [{ ...cause(run, lost.returned, learns), effect: /\.put\(/i }] : [];
+    return [...before, ...shown, { ...mistake(run, move.sent, what, 'stored-plan'), isUnchecked: true }];
   });
 };
 

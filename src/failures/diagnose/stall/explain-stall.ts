@@ -1,4 +1,3 @@
-import { groupBy } from '../../../base/group-by.ts';
 import { showTimes } from '../../../base/show-number.ts';
 import { OUTCOME } from '../../../harness/nodes/variables/line-log.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
@@ -9,14 +8,13 @@ import { speaksMaelstrom } from '../../record/maelstrom-steps.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { isOfRaft } from '../../own-code/excerpt.ts';
 import { pendingOf } from '../../record/requests.ts';
-import { stepsOf } from '../mistakes/detector.ts';
 import { marksOf } from '../trail/trail.ts';
 import { groupWaits } from './service-waits.ts';
 import { callWaits, coordinatorWaits, ignoredValueWaits, isHeard, pendingCalls, serverWaits } from './call-waits.ts';
 import { needlessElections } from './election-waits.ts';
 import { raftWaits } from './raft-waits.ts';
 import { type Reading, valuesByPeer, valuesRead } from './values-read.ts';
-import { msAt, type Question, timeOf, type Wait } from './wait.ts';
+import { eventBeforeEnd, msAt, type Question, timeOf, type Wait } from './wait.ts';
 import { BLOCKING, type Obstacle, WhyNot } from './why-not.ts';
 
 /** A statement that keeps a wait from ending, with the variables that it reads; or these alone. */
@@ -39,8 +37,7 @@ const LOOPS_MAX = 2;
 const ROUND_MS = 1_500;
 /** Statements by which a service does something about its shards. */
 const ACTING = /\.(start|submit|call)(<.*>)?\(/i;
-/** Conditions that every loop has. */
-const ALIVE = /^(for|if|while) \(?!?[\w.]*(killed|isLeader)(\(\))?( == false)?\)? ?(\{|return;)?$/i;
+const ACTING_MAX = 20;
 /** Statements that wake a goroutine, or settle a promise. */
 const WAKING = /[\w\])] *<- *\S|\.(Signal|Broadcast)\(|\bclose\(|(?<!Promise\.)\b(resolve|settle)\w*\(/;
 
@@ -53,7 +50,10 @@ export function explainStall(
   code: CodeOfRun,
   { kind, stack, cause, evidence }: Pick<RunFailure, 'kind' | 'stack' | 'cause' | 'evidence'>,
 ): ExplainedWait[] {
-  if (kind !== 'liveness' || stack !== '' || speaksMaelstrom(run)) return [];
+  // A test may conclude from an operation which never returns that data was lost.
+  const isAbout = ({ node, event }: RecordedStep) => evidence.some((each) => each.client === node && each.event > event);
+  const isHang = kind === 'liveness' || (kind === 'safety' && pendingCalls(run).some(isAbout));
+  if (!isHang || stack !== '' || speaksMaelstrom(run)) return [];
   const waits = cause === 'ignored-value' ? ignoredValueWaits(run, evidence) : waitsOf(run, code, evidence);
   const marks = marksOf(run, pendingKey(run, waits[0]?.node));
   return waits.map(({ node, text, questions }) => ({
@@ -139,32 +139,23 @@ function missing(subject: Subject, { effect, since, until }: Extract<Question, {
   return next === undefined ? reasons : [...reasons, ...reasonsOf(subject, next)];
 }
 
-/** The last condition about the service's variables in each kind of round. A loop that has stopped has its obstacle instead. */
+/** The conditions that keep a service from adding to its log or calling another group, as far as they are about its own state. */
 function idle(subject: Subject): Reason[] {
   const { run, code, node } = subject;
   const end = Math.min(run.record.endMs, msAt(run, run.record.code?.fullAt ?? END));
-  const steps = stepsOf(run, node).filter(({ atMs, ran }) => atMs > end - ROUND_MS && ran !== undefined);
-  const rounds = new Map(steps.filter(({ told }) => told !== 'rpc').map((step) => [step.ran, step]));
-  const byLoop = new Map<number, Reason>();
-  for (const step of rounds.values()) {
-    const own = code.ranIn(step).filter(({ statement }) => !isOfRaft(statement));
-    // Entries that are applied belong to clients.
-    for (const turn of step.applies === undefined ? groupBy(own, ({ turn }) => turn).values() : []) {
-      const depth = Math.min(...turn.map((ran) => ran.depth));
-      const conditions = turn.filter((ran) => isCondition(ran) && !ALIVE.test(code.textOf(ran.statement)));
-      const outer = conditions.filter((ran) => ran.depth <= Math.min(...conditions.map((each) => each.depth), depth + 1));
-      const [reason] = [...conditions, ...outer]
-        .reverse()
-        .flatMap((ran) => decided(subject, step, ran))
-        .map((each) => ({ ...each, readings: each.readings.filter(({ writer }) => !isOfRaft(code.statementAt(writer.site))) }))
-        .filter(({ readings }) => readings.some(({ writer }) => msAt(run, writer.event) < end - ROUND_MS));
-      if (reason?.statement !== undefined) byLoop.set(reason.statement.function, reason);
-    }
-  }
+  const since = eventBeforeEnd(run, run.record.endMs - end + ROUND_MS);
   const whyNot = new WhyNot(code, run, node);
   const acting = whyNot.statementsLike(ACTING).filter((each) => !isOfRaft(each));
-  const stopped = whyNot.obstacles(acting, steps[0]?.event ?? END).filter(({ blockedAt }) => blockedAt !== undefined);
-  return [...byLoop.values(), ...stopped.flatMap((each) => reasonsOf(subject, each))].slice(0, LOOPS_MAX);
+  const obstacles = acting.slice(0, ACTING_MAX).flatMap((each) => whyNot.obstacles([each], since).slice(0, 1));
+  const isOwn = ({ name, writer }: Reading) =>
+    writer.event <= since && !isOfRaft(code.statementAt(writer.site)) && !/leader|stopped|killed/i.test(name);
+  // The handlers of clients' requests are no part of a loop.
+  const inLoops = obstacles.filter(({ step, blockedAt }) => step.told !== 'rpc' || blockedAt !== undefined);
+  return [...new Map(inLoops.map((each) => [each.ran.statement, each])).values()]
+    .flatMap((each) => reasonsOf(subject, each).map((reason) => ({ ...reason, readings: reason.readings.filter(isOwn), each })))
+    .filter(({ readings, each }) => readings.length > 0 || each.blockedAt !== undefined)
+    .map(({ each, ...reason }) => reason)
+    .slice(0, LOOPS_MAX);
 }
 
 /** The `return` of a function's last call. If that computes nothing, the last statement before it that reads a variable. */

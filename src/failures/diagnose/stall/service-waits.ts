@@ -34,7 +34,7 @@ export function groupWaits(run: RecordedRun, code: CodeOfRun): Wait[] {
     const { term } = run.statusAt(leader, END);
     const sits =
       leftOver &&
-      `; it has appended nothing in its term ${term}, so index ${leftOver.index} of term ${leftOver.term} cannot commit (Raft §5.4.2)`;
-    return { node: leader, text: `leads its group${stays}${sits ?? ''}`, questions: [{ kind: 'idle' }] };
+      `is leader of term ${term} and has appended no entry, so index ${leftOver.index} of term ${leftOver.term} cannot commit (Raft §5.4.2)`;
+    return { node: leader, text: sits ?? `leads its group${stays}`, questions: [{ kind: 'idle' }] };
   });
 }

@@ -1,23 +1,28 @@
 import { showPath } from '../../../harness/nodes/variables/value.ts';
-import { applyChange, noVariables, variableAt } from '../../own-code/variable.ts';
+import { applyChange, noVariables, overlaps, variableAt } from '../../own-code/variable.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { cause } from '../mistakes/detector.ts';
+import { serviceChanges } from './holdings.ts';
 import { isSharded, type Trail } from './trail.ts';
 
 /** Names of numbers that only grow: of configurations, versions and requests. */
 const GROWING = /num|version|seq|last|req|dup/i;
+/** Such a number rises at least so many times as often as it falls. */
+const RISES_MIN = 2;
 /** The number of the configuration that a group of the older lab is in. */
 export const CONFIGURATION_NUMBER = /^[^[]*\.(?!\w*(prev|last|old|pre))\w*(conf|cfg)\w*\.?num$/i;
 
 /** The first step that applies entries and lowers a number which otherwise grows, or that skips a configuration. */
-export function numberOutOfOrder({ run, code, marks }: Trail): KeyEvent[] {
+export function numberOutOfOrder({ run, code, marks, state }: Trail): KeyEvent[] {
   const roots = run.record.nodes.map(noVariables);
   const rises = new Map<string, number>();
   const odd: { kind: string; found: KeyEvent }[] = [];
   const isOneByOne = marks.length > 1 && !isSharded(run);
-  for (const { node, event, told, applies, installs, changes = [] } of code ? run.record.steps : []) {
+  if (code === undefined) return [];
+  for (const step of run.record.steps) {
+    const { node, event, told, applies, installs } = step;
     if (told === 'boot') roots[node] = noVariables();
-    for (const change of changes.filter(([[root]]) => root !== '.rf')) {
+    for (const change of serviceChanges(code, step).filter(([path]) => state.some((each) => overlaps(each, path)))) {
       const [path, value, site] = change;
       const list = path.findIndex((_, end) => variableAt(roots[node]!, path.slice(0, end))?.text === 'list');
       const [before, after] = [Number(variableAt(roots[node]!, path)?.text), Number(value ?? Number.NaN)];
@@ -27,7 +32,7 @@ export function numberOutOfOrder({ run, code, marks }: Trail): KeyEvent[] {
       const [name, kind] = [showPath(path), path.filter((segment) => segment.startsWith('.')).join('')];
       if (!GROWING.test(path.findLast((segment) => segment.startsWith('.')) ?? '') || /id$/i.test(kind)) continue;
       const skips = isOneByOne && CONFIGURATION_NUMBER.test(name) && after - before > applies.length;
-      rises.set(kind, (rises.get(kind) ?? 0) + (after > before ? 1 : -2));
+      rises.set(kind, (rises.get(kind) ?? 0) + (after > before ? 1 : -RISES_MIN));
       if (after > before && !skips) continue;
       const what = `${skips ? 'skips a configuration' : 'lowers a number'}: ${name} goes from ${before} to ${after}`;
       odd.push({ kind, found: { ...cause(run, event, what), site } });

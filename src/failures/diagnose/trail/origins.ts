@@ -7,7 +7,7 @@ import { handoversOf } from './handovers.ts';
 import { type Holding, serviceChanges, VALUE_END_CHARS } from './holdings.ts';
 import { costlyStep } from './costly-step.ts';
 import { numberOutOfOrder } from './numbers.ts';
-import { touchesOf } from './touches.ts';
+import { fateOf } from './touches.ts';
 import { missedWrites, namedReads, overwritesOf, READ, type Trail } from './trail.ts';
 import { divergenceCauses } from './wrong-state.ts';
 
@@ -24,7 +24,7 @@ export function originsOn(trail: Trail): KeyEvent[] {
   const all =
     kind === 'performance' && trail.key !== undefined
       ? costlyStep(trail)
-      : [...ofState, ...(kind === 'liveness' ? ofLostShard(trail) : ofResult(trail))];
+      : [...ofState, ...(kind === 'liveness' || trail.operation?.end === undefined ? ofLostShard(trail) : ofResult(trail))];
   return all.filter((each, place) => all.findIndex(({ event }) => event === each.event) === place).slice(0, ORIGINS_MAX);
 }
 
@@ -32,8 +32,9 @@ export function originsOn(trail: Trail): KeyEvent[] {
 function told(trail: Trail, event: number | undefined, focus: Focus): KeyEvent[] {
   const step = trail.run.step(event);
   if (step === undefined) return [];
-  const touch = touchesOf(trail, []).find((each) => each.event === event);
-  return [{ ...cause(trail.run, step.event, touch?.text ?? describeStep(trail.run, step).text), ...focus }];
+  const request = [trail.answer ?? [], trail.requests].flat().find(({ replied }) => replied === event);
+  const { text } = request === undefined ? describeStep(trail.run, step) : fateOf(trail.run, request);
+  return [{ ...cause(trail.run, step.event, text), ...focus }];
 }
 
 function ofResult(trail: Trail): KeyEvent[] {
@@ -63,7 +64,7 @@ function ofResult(trail: Trail): KeyEvent[] {
   const stored = holdings.findLast(({ step }) => step.node === write?.to && step.event <= since);
   // A read returns what the last write, or a later restore or move, has left.
   return [
-    ...(write === undefined || missedWrites(trail).length === 0 ? [] : ofMissedWrite(trail, write, stored)),
+    ...(write === undefined || String(content).includes(String(write.written)) ? [] : ofMissedWrite(trail, write, stored)),
     ...told(trail, overwrite?.step.event, { site: overwrite?.site ?? -1 }),
     ...writer.filter(({ event }) => event > since),
     ...(isFaithful(held, content) ? [] : reply),
@@ -84,7 +85,7 @@ function ofMissedWrite(trail: Trail, write: Request, stored: Holding | undefined
   const isFrom = (node: number) => groupName(run, node) === groupName(run, write.to);
   const handovers = handoversOf(trail).filter(({ from, came }) => isFrom(from) && came > since && came <= until);
   const [first] = handovers;
-  if (first !== undefined && !handovers.some((each) => each.text.includes(text))) {
+  if (first !== undefined && stored?.whole?.includes(text.slice(-VALUE_END_CHARS)) && !handovers.some((each) => each.text.includes(text))) {
     const what = `sends ${shorten(key)} to ${run.name(first.to)} without ${shorten(write.written ?? null)}`;
     const executes = `executes ${showRequest(run, write)}, which its group does not hand over`;
     return [
@@ -120,13 +121,13 @@ function ofLostShard(trail: Trail): KeyEvent[] {
   const isKept = [...now.values()].some(({ whole }) => whole !== undefined);
   const removals = holdings.filter(({ whole }) => whole === undefined);
   const last = removals.at(-1);
-  if (marks.length < 2 || run.record.code?.fullAt !== undefined && run.record.code.fullAt < (last?.step.event ?? 0))
-    return [];
-  const handover = handoversOf(trail).findLast(({ request, left }) => request.sent === left && request.err === 'OK');
+  if (marks.length < 2) return [];
+  const handovers = handoversOf(trail);
+  const handover = handovers.findLast(({ request, left }) => request.sent === left && request.err === 'OK');
   const isStored = holdings.some(
     ({ step, whole }) =>
       whole !== undefined &&
-      step.event >= (handoversOf(trail).find(({ text }) => text === handover?.text)?.came ?? 0) &&
+      step.event >= (handovers.find(({ text }) => text === handover?.text)?.came ?? 0) &&
       groupName(run, step.node) === groupName(run, handover?.to ?? -1),
   );
   const confirms = `replies OK to ${handover && showRequest(run, handover.request)}, but its group never stores ${shorten(key)}`;
@@ -137,7 +138,7 @@ function ofLostShard(trail: Trail): KeyEvent[] {
   if (isKept || last === undefined) return confirmation;
   const removes = `removes the last copy of ${shorten(key)} that any server has`;
   // The leader has decided that, and has put the decision into the log.
-  const proposal = handoversOf(trail).findLast(
+  const proposal = handovers.findLast(
     ({ from, request: { returned = Number.NaN } }) =>
       groupName(run, from) === groupName(run, last.step.node) && returned < last.step.event,
   )?.request;

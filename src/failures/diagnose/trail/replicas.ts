@@ -3,7 +3,7 @@ import type { Change } from '../../../harness/nodes/variables/changes.ts';
 import { showPath, showValue, UNREAD } from '../../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import type { CodeOfRun } from '../../own-code/code-of-run.ts';
-import { applyChange, asValue, noVariables, type Variable, variableAt, type Writer } from '../../own-code/variable.ts';
+import { applyChange, asValue, noVariables, overlaps, type Variable, variableAt, type Writer } from '../../own-code/variable.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { groupName } from '../../record/requests.ts';
 import { serviceChanges } from './holdings.ts';
@@ -71,9 +71,8 @@ export function replicatedVariables(run: RecordedRun, code: CodeOfRun): Path[] {
 }
 
 /** The first divergence of each variable of the state machine at each server, in the order of time. */
-export function divergencesOf(run: RecordedRun, code: CodeOfRun): Divergence[] {
-  const variables = replicatedVariables(run, code);
-  const { nodes, steps, code: recorded } = run.record;
+export function divergencesOf(run: RecordedRun, variables: readonly Path[]): Divergence[] {
+  const { nodes, steps, stops, code: recorded } = run.record;
   const groups = nodes.map((_, node) => groupName(run, node));
   const roots = nodes.map(noVariables);
   const restores = nodes.map((): (RecordedStep | undefined)[] => []);
@@ -98,22 +97,28 @@ export function divergencesOf(run: RecordedRun, code: CodeOfRun): Divergence[] {
       } else if (first.restore === undefined) restores[node]![place] = undefined;
     }
   };
+  // A server that is stopped in a step of its own may be halfway through that.
+  const compareLast = (node: number, event: number) => {
+    const index = run.appliedAt(node, event);
+    if (index > 0 && run.step(event)?.node !== node) compare(node, event, index);
+  };
+  let isLagging = false;
   const isRead = ({ event }: RecordedStep) => event < (recorded?.fullAt ?? Number.POSITIVE_INFINITY);
   for (const step of variables.length === 0 ? [] : steps.filter(isRead)) {
     const { node, event, told, applies, installs, isRestart } = step;
+    if (isRestart) compareLast(node, stops.findLast((stop) => stop.node === node && stop.event < event)?.event ?? 0);
     if (told === 'boot') roots[node] = noVariables();
     if (isRestart || installs !== undefined) restores[node] = variables.map(() => step);
     else if (applies !== undefined && told !== 'boot') compare(node, event - 1, applies[0]!.index - 1);
-    for (const change of step.changes ?? []) if (change[0][0] !== '.rf') applyChange(roots[node]!, change, event);
+    const changes = step.changes?.filter(([path]) => variables.some((variable) => overlaps(variable, path))) ?? [];
+    for (const change of changes) applyChange(roots[node]!, change, event);
+    isLagging ||= changes.length > 0 && told === 'timer' && !applies && !installs && !run.statusAt(node, event).isLeader;
   }
-  // A service may still be busy with the entries of its last step.
-  const settled = steps.findLast(({ atMs }) => atMs < run.record.endMs)?.event ?? 0;
-  for (const node of recorded?.fullAt === undefined ? nodes.keys() : []) {
-    const index = run.appliedAt(node, Number.POSITIVE_INFINITY);
-    const isUp = run.statusAt(node, Number.POSITIVE_INFINITY).isUp;
-    if (isUp && index > 0 && index === run.appliedAt(node, settled)) compare(node, Number.POSITIVE_INFINITY, index);
-  }
-  return found;
+  const end = steps.at(-1)?.event ?? 0;
+  for (const node of recorded?.fullAt === undefined ? nodes.keys() : [])
+    if (run.statusAt(node, Number.POSITIVE_INFINITY).isUp) compareLast(node, end);
+  // A service that takes its entries some time after Raft has delivered them is at an unknown index.
+  return isLagging ? [] : found;
 }
 
 /** Equal values have equal digests. Blank values have 0, and those that were not read completely NaN. */

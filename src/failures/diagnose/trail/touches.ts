@@ -82,7 +82,7 @@ function folded(run: RecordedRun, requests: readonly Request[]): Touch[] {
   return touches.sort((a, b) => a.event - b.event);
 }
 
-function fateOf(run: RecordedRun, request: Request): Required<Touch> {
+export function fateOf(run: RecordedRun, request: Request): Required<Touch> {
   const { from, to, sent, arrived, replied, value, lost, isCopy } = request;
   const what = showRequest(run, request);
   if (arrived === undefined) {

@@ -12,7 +12,7 @@ import { jobTrail } from '../job/job-trail.ts';
 import type { KeyEvent } from '../key-event.ts';
 import type { ToldFailure } from '../mistakes/detector.ts';
 import { type Holding, holdingsOf, pathsMarked } from './holdings.ts';
-import { type Divergence, divergencesOf } from './replicas.ts';
+import { type Divergence, divergencesOf, replicatedVariables } from './replicas.ts';
 
 /** The thing that failed outside Raft, and everything in the run that has touched it. It is recognized by its content. */
 export interface Trail {
@@ -36,6 +36,8 @@ export interface Trail {
   /** The log entries that write the key, each where it is first applied. Without a key, all that write. */
   entries: readonly Entry[];
   holdings: readonly Holding[];
+  /** The variables of the replicated state machine. */
+  state: readonly (readonly string[])[];
   /** The places at which replicas of a state machine begin to differ. */
   divergences: readonly Divergence[];
 }
@@ -62,7 +64,7 @@ export function trailOf(run: RecordedRun, failure: ToldFailure, code: CodeOfRun 
   if (failure.cause === 'ignored-value' || failure.evidence.some(({ place }) => place !== undefined)) return undefined;
   if (speaksMaelstrom(run) || !['safety', 'liveness', 'performance'].includes(failure.kind)) return undefined;
   const isJob = run.record.nodes.some(({ name }) => name === 'coordinator');
-  const empty: Trail = { run, failure, code, isJob, marks: [], requests: [], entries: [], holdings: [], divergences: [] };
+  const empty: Trail = { run, failure, code, isJob, marks: [], requests: [], entries: [], holdings: [], state: [], divergences: [] };
   if (isJob) return jobTrail(empty);
   const operation = failedOperation(run, failure);
   if (operation !== undefined) return ofKey(empty, operation);
@@ -145,8 +147,9 @@ function ofKey(trail: Trail, operation: Attempts | undefined): Trail {
   const marks = key === undefined && shard !== undefined ? [`[${shard}]`] : marksOf(run, key);
   const followed = code && key !== undefined ? holdingsOf(run, code, pathsMarked(code, steps, [`[${text}]`])) : [];
   const entries = operation === undefined ? [] : entriesOf(run, key);
-  const [holdings, divergences] = [ofValues(followed, requests), code ? divergencesOf(run, code) : []];
-  return { ...trail, operation, answer, key, marks, requests, entries, holdings, divergences };
+  const state = code ? replicatedVariables(run, code) : [];
+  const [holdings, divergences] = [ofValues(followed, requests), divergencesOf(run, state)];
+  return { ...trail, operation, answer, key, marks, requests, entries, holdings, state, divergences };
 }
 
 /** Solutions of the older lab may have RPCs with the same names, but they have another function for shards. */

@@ -200,11 +200,13 @@ export const neverStored: StepCheck = (trail) =>
     // An empty append changes nothing, and neither does a put of the value that is there.
     const text = String(acknowledged?.written);
     if (!/^[\w ]{1,40}$/.test(text) || trail.holdings.some(({ whole }) => whole?.includes(text))) return undefined;
-    if (
-      acknowledged?.replied === undefined ||
-      trail.holdings.some(({ step }) => step.event > call && step.event <= end)
-    )
-      return undefined;
-    const what = `replies OK to ${showRequest(trail.run, acknowledged)}, but ${showPath(trail.holdings[0]!.path)} has not changed on any server`;
-    return [mistake(trail.run, acknowledged.replied, what)];
+    // Several writes in one step leave only the last value to be seen.
+    const isHidden = ({ step: { event, applies, installs } }: Holding) =>
+      event > call &&
+      event <= end &&
+      (applies === undefined || installs || applies.filter(({ command }) => commands.has(command)).length > 1);
+    const commands = new Set(trail.entries.map(({ command }) => command));
+    if (acknowledged?.replied === undefined || trail.holdings.some(isHidden)) return undefined;
+    const what = `replies OK to ${showRequest(trail.run, acknowledged)}, but ${showPath(trail.holdings[0]!.path)} gets that value on no server`;
+    return [{ ...mistake(trail.run, acknowledged.replied, what), isUnchecked: true }];
   });
