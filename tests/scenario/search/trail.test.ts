@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
+import { known } from '../../../src/base/assert.ts';
 import { formatStory } from '../../../src/cli/explain/format-story.ts';
 import { trailOf } from '../../../src/failures/diagnose/trail/trail.ts';
 import { firstWrongStep } from '../../../src/failures/diagnose/trail/wrong-step.ts';
@@ -81,10 +83,30 @@ describe('the story of a service follows its key', () => {
   test('to the snapshot that lacks the duplicate table, with none of the lines of Raft', async () => {
     const screen = await screenOf('kvraft/snapshots/retry-after-restore', [forgetsSessions]);
     expect(screen).toMatch(
-      /✗ .* saves a snapshot.*sessions: \{\} \}.*data\["k"\] "x start yx once y" → "x start yx once yx once y"/s,
+      /✗ .* saves a snapshot without \S+sessions\.latest.*sessions: \{\} \}.*data\["k"\] "x start yx once y" → "x start yx once yx once y"/s,
     );
     expect(screen).not.toMatch(/\braft\//);
   });
+});
+
+describe('a write that is lost or repeated leads to the step that has made it so', () => {
+  async function keyEventsOf(id: string): Promise<string> {
+    const { scenario, patches } = known(
+      LAB_BUGS.find((bug) => bug.id === id),
+      id,
+    );
+    const bugs = patches.map(({ file, find, replace }) => ({ file, from: find, to: replace }));
+    const { story } = await explained(scenario, bugs);
+    return story.keyEvents.map(({ role, isCause, text }) => `${isCause ? 'cause' : role}: ${text}`).join('\n');
+  }
+
+  test.each([
+    ['K26', /mistake: .* installs a snapshot; at index \d+, \S+sessions\.latest is \{\} instead of/],
+    ['K08', /mistake: clerk 0 retries its append with seq \d+ instead of \d+/],
+    ['C01', /cause: .* applies join.*configs\[1\]\.shards is \[.*\], but \[.*\] on controller/],
+    ['S13', /mistake: .* replaces the value of "\w+" by an older one/],
+    ['H08', /cause: controller.* stores configuration \d+, although .* has not confirmed/],
+  ])('%s', async (id, expected) => expect(await keyEventsOf(id)).toMatch(expected));
 });
 
 describe('the story of a sharded service follows the shard', () => {

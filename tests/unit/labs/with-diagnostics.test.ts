@@ -18,3 +18,8 @@ test('a warning of a program that has got nothing done is a possible cause, besi
   expect(hint).toMatch(/^A possible cause.*capitalize the field gid of the struct machine.*\nits own hint$/);
   expect(stack).toBe('field gid of machine');
 });
+
+test('a service that completes no operation keeps its own place and hint', () => {
+  const { hint, stack } = withDiagnostics(FAILURE, WARNINGS, { commits: 0, isService: true });
+  expect({ hint, stack }).toEqual({ hint: 'its own hint', stack: '' });
+});

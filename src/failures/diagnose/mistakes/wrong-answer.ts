@@ -1,4 +1,4 @@
-import { showTimes } from '../../../base/show-number.ts';
+import { showNumber } from '../../../base/show-number.ts';
 import { shorten } from '../../record/describe-step.ts';
 import { groupOf } from '../../record/raft-calls.ts';
 import { attemptsOf, pendingOf, type Request, showRequest } from '../../record/requests.ts';
@@ -31,11 +31,21 @@ export const earlyReply: StepCheck = (trail) => {
       return undefined;
     const taken = requests.findLast(({ err, returned }) => returned !== undefined && !String(err).startsWith('Err'));
     if (taken?.replied === undefined)
-      return [{...mistake(run, end, `returns from ${showRequest(run, requests[0]!)}, which no server has confirmed`), effect: /\b(return|break)\b/}];
+      return [
+        {
+          ...mistake(run, end, `returns from ${showRequest(run, requests[0]!)}, which no server has confirmed`),
+          effect: /\b(return|break)\b/,
+        },
+      ];
     // Commands that cannot be read show no write at all.
     const isUnseen = (isNamed || entries.length > 0) && !entries.some(({ event }) => event > call && event <= end);
     if (groupOf(run, taken.to).length === 1 || !isUnseen) return undefined;
-    return [{...mistake(run, taken.replied, `confirms ${showRequest(run, taken)}, although no server has applied it`), field: 'err'}];
+    return [
+      {
+        ...mistake(run, taken.replied, `confirms ${showRequest(run, taken)}, although no server has applied it`),
+        field: 'err',
+      },
+    ];
   });
 };
 
@@ -55,7 +65,15 @@ export const deniedPut: StepCheck = ({ run, key, failure }) => {
   const heard = returned === undefined ? 'no reply' : shorten(err ?? null);
   return [
     seen(run, arrived, `executes the put of ${shorten(written)}, and ${run.name(from)} gets ${heard}`),
-    {...mistake(run, found.end, `returns ErrVersion from a retry, although an earlier attempt got ${heard}`, 'err-maybe'), effect: /\breturn\b/},
+    {
+      ...mistake(
+        run,
+        found.end,
+        `returns ErrVersion from a retry, although an earlier attempt got ${heard}`,
+        'err-maybe',
+      ),
+      effect: /\breturn\b/,
+    },
   ];
 };
 
@@ -70,7 +88,7 @@ export const asksOneServer: StepCheck = ({ run }) =>
     const ended = requests.slice(0, -1);
     const vain = ended.slice(ended.findLastIndex((request) => !isVain(request)) + 1);
     if (vain.length <= TRIES_MAX || vain[0]!.sent > endOf(run)) return undefined;
-    const what = `tries ${run.name(last.to)} ${showTimes(vain.length)} without success, and no other server`;
+    const what = `makes ${showNumber(vain.length)} attempts at ${run.name(last.to)} without success, and tries no other server`;
     return [mistake(run, vain[1]!.sent, what, 'next-server')];
   });
 

@@ -1,4 +1,5 @@
 import { groupBy } from '../../../base/group-by.ts';
+import { key2shard } from '../../../sdk/shardkv1.ts';
 import { field, operationIn, shorten } from '../../record/describe-step.ts';
 import { numberIn } from '../../record/raft-calls.ts';
 import { readJson } from '../../record/read-json.ts';
@@ -6,7 +7,7 @@ import type { Json } from '../../record/recorded-run.ts';
 import { groupName, type Request, requestsOf, showRequest } from '../../record/requests.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { serviceChanges } from '../trail/holdings.ts';
-import type { StepCheck, Trail } from '../trail/trail.ts';
+import { isSharded, type StepCheck, type Trail } from '../trail/trail.ts';
 import { cause, firstOf, mistake, seen } from './detector.ts';
 
 type Answered = Request & { replied: number };
@@ -159,14 +160,37 @@ export const twoPlans: StepCheck = ({ run, requests }) => {
       const what = `puts a second configuration with the number ${first.num}, although one is stored already`;
       return [...shown, { ...mistake(run, rival.sent, what), field: 'version' }];
     }
-    const move = requestsOf(run).find(({ from, num, sent }) => from === wrong.from && num === first.num && sent >= (lost?.returned ?? 0));
+    const move = requestsOf(run).find(
+      ({ from, num, sent }) => from === wrong.from && num === first.num && sent >= (lost?.returned ?? 0),
+    );
     if (!isStored(right) || move === undefined) return [shown[0]!, clash];
     const what = `begins to move shards for its own configuration ${first.num}, although that of ${run.name(stored[0]!.from)} is stored`;
     const learns = `goes on after its put of configuration ${first.num} has been rejected`;
-    const before = lost?.returned && lost.err !== 'OK' ? [{ ...cause(run, lost.returned, learns), effect: /\.put\(/i }] : [];
+    const before =
+      lost?.returned && lost.err !== 'OK' ? [{ ...cause(run, lost.returned, learns), effect: /\.put\(/i }] : [];
     return [...before, ...shown, { ...mistake(run, move.sent, what, 'stored-plan'), isUnchecked: true }];
   });
 };
+
+/** A controller makes a configuration the one that clerks read, although the shard's new group has not installed it. */
+export function publishedEarly({ run, requests, key }: Trail): KeyEvent[] {
+  if (key === undefined || !isSharded(run)) return [];
+  const all = requestsOf(run);
+  const readers = new Set(requests.flatMap((each) => (each.key === key ? each.from : [])));
+  const read = new Set(all.flatMap(({ from, name, key }) => (name === 'Get' && readers.has(from) ? [key] : [])));
+  const stored = all.filter((put) => put.name === 'Put' && put.err === 'OK' && read.has(put.key) && planIn(put));
+  const shard = key2shard(key);
+  const ownerIn = (put: Request | undefined) => [field(planIn(put), 'shards')].flat()[shard];
+  const early = stored.find((put, place) => {
+    const [num, from] = [numberIn(planIn(put), 'num'), ownerIn(stored[place - 1])];
+    const isDone = (move: Request) =>
+      isInstall(move) && move.err === 'OK' && move.num === num && (move.replied ?? 0) < put.sent;
+    return from && ownerIn(put) && from !== ownerIn(put) && !requests.some(isDone);
+  });
+  if (early === undefined) return [];
+  const what = `stores configuration ${numberIn(planIn(early), 'num')}, although group ${ownerIn(early)} has not confirmed the InstallShard of shard ${shard}`;
+  return [{ ...cause(run, early.sent, what), effect: /\.put\(/i, isUnchecked: true }];
+}
 
 function planIn(put: Request | undefined): Json {
   return typeof put?.written === 'string' && put.written.startsWith('{') ? readJson(put.written) : null;

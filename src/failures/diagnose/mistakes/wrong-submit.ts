@@ -70,9 +70,11 @@ export const wrongCount: StepCheck = ({ run }) => {
     const own = life.flatMap(({ applies = [] }) => applies).filter(({ index }) => increments.includes(index)).length;
     const restored = life.findLast(({ isRestart, installs }) => isRestart || installs !== undefined);
     if (restored !== undefined && own < due)
-      return count < own ? undefined : wrongRestore(run, restored, `it ends with the count ${count} instead of ${due}`);
+      return count < own
+        ? undefined
+        : wrongRestore(run, restored, `its replicated counter ends at ${count} instead of ${due}`);
     const event = life.findLast(({ applies }) => applies !== undefined)?.event;
-    const what = `has applied up to index ${last}, and has the count ${count} instead of ${due}`;
+    const what = `has applied up to index ${last}, and its replicated counter is ${count} instead of ${due}`;
     return event === undefined ? undefined : [mistake(run, event, what, 'do-every-op')];
   });
 };

@@ -3,16 +3,16 @@ import { OUTCOME } from '../../../harness/nodes/variables/line-log.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import type { RunFailure } from '../../../labs/lab-test/test-run.ts';
 import type { CodeOfRun, Ran } from '../../own-code/code-of-run.ts';
+import { isOfRaft } from '../../own-code/excerpt.ts';
 import type { Statement } from '../../own-code/own-code.ts';
 import { speaksMaelstrom } from '../../record/maelstrom-steps.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import { isOfRaft } from '../../own-code/excerpt.ts';
 import { pendingOf } from '../../record/requests.ts';
 import { marksOf } from '../trail/trail.ts';
-import { groupWaits } from './service-waits.ts';
 import { callWaits, coordinatorWaits, ignoredValueWaits, isHeard, pendingCalls, serverWaits } from './call-waits.ts';
 import { needlessElections } from './election-waits.ts';
 import { raftWaits } from './raft-waits.ts';
+import { groupWaits } from './service-waits.ts';
 import { type Reading, valuesByPeer, valuesRead } from './values-read.ts';
 import { eventBeforeEnd, msAt, type Question, timeOf, type Wait } from './wait.ts';
 import { BLOCKING, type Obstacle, WhyNot } from './why-not.ts';
@@ -51,7 +51,8 @@ export function explainStall(
   { kind, stack, cause, evidence }: Pick<RunFailure, 'kind' | 'stack' | 'cause' | 'evidence'>,
 ): ExplainedWait[] {
   // A test may conclude from an operation which never returns that data was lost.
-  const isAbout = ({ node, event }: RecordedStep) => evidence.some((each) => each.client === node && each.event > event);
+  const isAbout = ({ node, event }: RecordedStep) =>
+    evidence.some((each) => each.client === node && each.event > event);
   const isHang = kind === 'liveness' || (kind === 'safety' && pendingCalls(run).some(isAbout));
   if (!isHang || stack !== '' || speaksMaelstrom(run)) return [];
   const waits = cause === 'ignored-value' ? ignoredValueWaits(run, evidence) : waitsOf(run, code, evidence);
@@ -152,7 +153,9 @@ function idle(subject: Subject): Reason[] {
   // The handlers of clients' requests are no part of a loop.
   const inLoops = obstacles.filter(({ step, blockedAt }) => step.told !== 'rpc' || blockedAt !== undefined);
   return [...new Map(inLoops.map((each) => [each.ran.statement, each])).values()]
-    .flatMap((each) => reasonsOf(subject, each).map((reason) => ({ ...reason, readings: reason.readings.filter(isOwn), each })))
+    .flatMap((each) =>
+      reasonsOf(subject, each).map((reason) => ({ ...reason, readings: reason.readings.filter(isOwn), each })),
+    )
     .filter(({ readings, each }) => readings.length > 0 || each.blockedAt !== undefined)
     .map(({ each, ...reason }) => reason)
     .slice(0, LOOPS_MAX);
@@ -230,7 +233,8 @@ function refusing(code: CodeOfRun, { step, error, accepted }: Extract<Question, 
       .replaceAll(/[=!]=+ *\S+|_/g, '')
       .includes(word);
   // In TypeScript a statement may begin before the calls in its condition, and is decided after them.
-  const isOpen = (each: Ran, at: number) => !isCondition(each) && ran.slice(at).some((later) => later.statement === each.statement && isCondition(later));
+  const isOpen = (each: Ran, at: number) =>
+    !isCondition(each) && ran.slice(at).some((later) => later.statement === each.statement && isCondition(later));
   const position = ran.findIndex((each, at) => names(each) && !isOpen(each, at));
   const isGuard = (each: Ran) => isCondition(each) && each.statement.function === ran[position]?.statement.function;
   if (position >= 0) return ran.slice(0, position + 1).findLast(isGuard) ?? ran[position];
@@ -268,11 +272,17 @@ function blocked(subject: Subject, step: RecordedStep): Reason[] {
     step.event,
   );
   // A statement that wakes, and has run since, has woken somebody else or nobody.
-  const woken = whyNot.latest(wakers.filter((each) => each.function !== statement.function), 'last');
+  const woken = whyNot.latest(
+    wakers.filter((each) => each.function !== statement.function),
+    'last',
+  );
   const wakes =
     woken === undefined || woken.step.event < step.event
       ? []
-      : decided(subject, woken.step, woken.ran).map((each) => ({ ...each, note: `last ran at ${timeOf(run, woken.step.event)}` }));
+      : decided(subject, woken.step, woken.ran).map((each) => ({
+          ...each,
+          note: `last ran at ${timeOf(run, woken.step.event)}`,
+        }));
   return [
     ...waiting,
     ...(check === undefined || check.ran.statement === obstacle?.ran.statement

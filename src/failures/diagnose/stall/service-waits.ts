@@ -26,7 +26,12 @@ export function groupWaits(run: RecordedRun, code: CodeOfRun): Wait[] {
     const last = stateAt(run, leader, END).log.at(-1);
     const isLeftOver =
       last !== undefined && last.term < run.statusAt(leader, END).term && last.index > run.appliedAt(leader, END);
-    return { leader, num: Number(number?.text ?? 0), since: number?.writer.event, leftOver: isLeftOver ? last : undefined };
+    return {
+      leader,
+      num: Number(number?.text ?? 0),
+      since: number?.writer.event,
+      leftOver: isLeftOver ? last : undefined,
+    };
   });
   leaders.sort((a, b) => Number(!a.leftOver) - Number(!b.leftOver) || a.num - b.num);
   return leaders.map(({ leader, num, since, leftOver }) => {

@@ -77,5 +77,7 @@ function longestPause({ run, requests }: Trail): KeyEvent[] {
     ...cause(run, until, `${what} only ${showNumber(ms, 0)} ms after ${after}`),
     effect: /sleep|timeout|after\(|tick|timer/i,
   };
-  return from === arrived ? [{ ...cause(run, from, 'appends the request to its log'), effect: /append\(|push\(/ }, late] : [late];
+  return from === arrived
+    ? [{ ...cause(run, from, 'appends the request to its log'), effect: /append\(|push\(/ }, late]
+    : [late];
 }

@@ -3,9 +3,10 @@ import { describeStep, field, shorten } from '../../record/describe-step.ts';
 import { groupName, type Request, showRequest } from '../../record/requests.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { cause } from '../mistakes/detector.ts';
+import { publishedEarly } from '../mistakes/wrong-shard.ts';
+import { costlyStep } from './costly-step.ts';
 import { handoversOf } from './handovers.ts';
 import { type Holding, serviceChanges, VALUE_END_CHARS } from './holdings.ts';
-import { costlyStep } from './costly-step.ts';
 import { numberOutOfOrder } from './numbers.ts';
 import { fateOf } from './touches.ts';
 import { missedWrites, namedReads, overwritesOf, READ, type Trail } from './trail.ts';
@@ -20,12 +21,17 @@ const ORIGINS_MAX = 2;
 export function originsOn(trail: Trail): KeyEvent[] {
   const { kind } = trail.failure;
   if (trail.isJob) return [];
-  const ofState = [...(divergenceCauses(trail) ?? []), ...numberOutOfOrder(trail)];
+  const ofState = [...(divergenceCauses(trail) ?? []), ...numberOutOfOrder(trail), ...publishedEarly(trail)];
   const all =
     kind === 'performance' && trail.key !== undefined
       ? costlyStep(trail)
-      : [...ofState, ...(kind === 'liveness' || trail.operation?.end === undefined ? ofLostShard(trail) : ofResult(trail))];
-  return all.filter((each, place) => all.findIndex(({ event }) => event === each.event) === place).slice(0, ORIGINS_MAX);
+      : [
+          ...ofState,
+          ...(kind === 'liveness' || trail.operation?.end === undefined ? ofLostShard(trail) : ofResult(trail)),
+        ];
+  return all
+    .filter((each, place) => all.findIndex(({ event }) => event === each.event) === place)
+    .slice(0, ORIGINS_MAX);
 }
 
 /** A step in its usual words. */
@@ -60,11 +66,15 @@ function ofResult(trail: Trail): KeyEvent[] {
     written !== undefined && err === 'OK' && replied < until;
   const write = (missedWrites(trail).at(-1)?.requests ?? trail.requests).findLast(isWrite);
   const since = write?.replied ?? 0;
-  const overwrite = overwritesOf(trail).find(({ step }) => step.event > (write?.replied ?? until) && step.event <= until);
+  const overwrite = overwritesOf(trail).find(
+    ({ step }) => step.event > (write?.replied ?? until) && step.event <= until,
+  );
   const stored = holdings.findLast(({ step }) => step.node === write?.to && step.event <= since);
   // A read returns what the last write, or a later restore or move, has left.
   return [
-    ...(write === undefined || String(content).includes(String(write.written)) ? [] : ofMissedWrite(trail, write, stored)),
+    ...(write === undefined || String(content).includes(String(write.written))
+      ? []
+      : ofMissedWrite(trail, write, stored)),
     ...told(trail, overwrite?.step.event, { site: overwrite?.site ?? -1 }),
     ...writer.filter(({ event }) => event > since),
     ...(isFaithful(held, content) ? [] : reply),
@@ -85,7 +95,11 @@ function ofMissedWrite(trail: Trail, write: Request, stored: Holding | undefined
   const isFrom = (node: number) => groupName(run, node) === groupName(run, write.to);
   const handovers = handoversOf(trail).filter(({ from, came }) => isFrom(from) && came > since && came <= until);
   const [first] = handovers;
-  if (first !== undefined && stored?.whole?.includes(text.slice(-VALUE_END_CHARS)) && !handovers.some((each) => each.text.includes(text))) {
+  if (
+    first !== undefined &&
+    stored?.whole?.includes(text.slice(-VALUE_END_CHARS)) &&
+    !handovers.some((each) => each.text.includes(text))
+  ) {
     const what = `sends ${shorten(key)} to ${run.name(first.to)} without ${shorten(write.written ?? null)}`;
     const executes = `executes ${showRequest(run, write)}, which its group does not hand over`;
     return [

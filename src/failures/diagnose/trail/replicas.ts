@@ -3,7 +3,15 @@ import type { Change } from '../../../harness/nodes/variables/changes.ts';
 import { showPath, showValue, UNREAD } from '../../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import type { CodeOfRun } from '../../own-code/code-of-run.ts';
-import { applyChange, asValue, noVariables, overlaps, type Variable, variableAt, type Writer } from '../../own-code/variable.ts';
+import {
+  applyChange,
+  asValue,
+  noVariables,
+  overlaps,
+  type Variable,
+  variableAt,
+  type Writer,
+} from '../../own-code/variable.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { groupName } from '../../record/requests.ts';
 import { serviceChanges } from './holdings.ts';
@@ -112,7 +120,8 @@ export function divergencesOf(run: RecordedRun, variables: readonly Path[]): Div
     else if (applies !== undefined && told !== 'boot') compare(node, event - 1, applies[0]!.index - 1);
     const changes = step.changes?.filter(([path]) => variables.some((variable) => overlaps(variable, path))) ?? [];
     for (const change of changes) applyChange(roots[node]!, change, event);
-    isLagging ||= changes.length > 0 && told === 'timer' && !applies && !installs && !run.statusAt(node, event).isLeader;
+    isLagging ||=
+      changes.length > 0 && told === 'timer' && !applies && !installs && !run.statusAt(node, event).isLeader;
   }
   const end = steps.at(-1)?.event ?? 0;
   for (const node of recorded?.fullAt === undefined ? nodes.keys() : [])

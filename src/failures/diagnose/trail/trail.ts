@@ -64,7 +64,18 @@ export function trailOf(run: RecordedRun, failure: ToldFailure, code: CodeOfRun 
   if (failure.cause === 'ignored-value' || failure.evidence.some(({ place }) => place !== undefined)) return undefined;
   if (speaksMaelstrom(run) || !['safety', 'liveness', 'performance'].includes(failure.kind)) return undefined;
   const isJob = run.record.nodes.some(({ name }) => name === 'coordinator');
-  const empty: Trail = { run, failure, code, isJob, marks: [], requests: [], entries: [], holdings: [], state: [], divergences: [] };
+  const empty: Trail = {
+    run,
+    failure,
+    code,
+    isJob,
+    marks: [],
+    requests: [],
+    entries: [],
+    holdings: [],
+    state: [],
+    divergences: [],
+  };
   if (isJob) return jobTrail(empty);
   const operation = failedOperation(run, failure);
   if (operation !== undefined) return ofKey(empty, operation);

@@ -51,7 +51,8 @@ export function divergenceCauses(trail: Trail): KeyEvent[] | undefined {
     return step?.node === node && step.told !== 'boot' ? { step, side, site: writers[side]?.site ?? -1 } : [];
   });
   // The server that has written the variable last has done something that the other has not, or has done differently.
-  const position = ({ step }: (typeof sides)[number]) => run.appliedAt(step.node, step.event) + (step.applies ? 0 : 0.5);
+  const position = ({ step }: (typeof sides)[number]) =>
+    run.appliedAt(step.node, step.event) + (step.applies ? 0 : 0.5);
   const [last] = sides.sort((a, b) => position(b) - position(a));
   if (last === undefined) return undefined;
   const { step, side, site } = last;
@@ -119,7 +120,12 @@ function lacksRestoredWrite(trail: Trail): KeyEvent[] | undefined {
 }
 
 /** The restore from which a server has an entry at some event, if it has not applied the entry itself. */
-export function restoreBeyond(run: RecordedRun, { index }: Entry, node: number, event: number): RecordedStep | undefined {
+export function restoreBeyond(
+  run: RecordedRun,
+  { index }: Entry,
+  node: number,
+  event: number,
+): RecordedStep | undefined {
   const last = stepsOf(run, node, 0, event).findLast(
     ({ isRestart, installs, applies }) => isRestart || installs || applies?.some((each) => each.index === index),
   );

@@ -12,7 +12,18 @@ import { namedReads, READ, type StepCheck, type Trail } from './trail.ts';
 import { lostInRestore } from './wrong-state.ts';
 import { appliedTwice, neverStored, renumberedRetry, setBack } from './wrong-value.ts';
 
-const OF_RESULTS = [deniedPut, falseHolder, earlyReply, localRead, wrongOwner, lostOnTheWay, renumberedRetry, appliedTwice, setBack, neverStored];
+const OF_RESULTS = [
+  deniedPut,
+  falseHolder,
+  earlyReply,
+  localRead,
+  wrongOwner,
+  lostOnTheWay,
+  renumberedRetry,
+  appliedTwice,
+  setBack,
+  neverStored,
+];
 const OF_WAITS = [waitsForItself, owedAnswer, asksOneServer, orphanedShard, wrongOwner];
 const OF_STATE = [lostInRestore, twoPlans, wrongCount, wrongSubmit];
 
@@ -38,7 +49,9 @@ export function isOwnFault(trail: Trail, { event, index }: KeyEvent): boolean {
   if (!READ.test(operation?.method ?? '')) {
     // Of a get and a put that contradict each other, either may be wrong.
     return (
-      namedReads(trail).length === 0 && marks.length < 2 && !stepsOf(run, answer.to, 0, event).some(({ isRestart, installs }) => isRestart || installs)
+      namedReads(trail).length === 0 &&
+      marks.length < 2 &&
+      !stepsOf(run, answer.to, 0, event).some(({ isRestart, installs }) => isRestart || installs)
     );
   }
   const value = field(run.value(answer.value), 'value');

@@ -62,7 +62,10 @@ function forgottenInRestore(trail: Trail, first: Entry, { node, event }: KeyEven
   const divergence = restored.find(({ odd }) => odd.node === node) ?? restored[0];
   if (code && divergence) return afterRestore(trail, divergence, mismatchOf(code, divergence, []));
   // Replicas that agree have lost nothing.
-  if (code !== undefined && stepsOf(run, node ?? -1, restore.event, event).filter(({ applies }) => applies).length > 1) {
+  if (
+    code !== undefined &&
+    stepsOf(run, node ?? -1, restore.event, event).filter(({ applies }) => applies).length > 1
+  ) {
     const peers = groupOf(run, node ?? -1);
     if (peers.some((peer) => !restoreBeyond(run, first, peer, event) && run.appliedAt(peer, event) >= first.index))
       return undefined;
