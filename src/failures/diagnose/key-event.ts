@@ -10,6 +10,8 @@ export interface KeyEvent extends Evidence, Focus {
   rule?: RuleName;
   /** May the mistake be in the statements of this step, too? */
   isCause?: true;
+  /** True for the likeliest of several causes. */
+  isMain?: true;
   /** Is a goroutine held in the step? Then the text names the statement. */
   isHold?: true;
 }

@@ -133,6 +133,7 @@ export class Story {
   get decisiveEvents(): number[] {
     const marked = [
       ...this.keyEvents.filter(({ role }) => role === 'mistake'),
+      ...this.keyEvents.filter(({ isMain }) => isMain),
       ...this.keyEvents.filter(({ isCause }) => isCause).reverse(),
     ];
     return [...new Set([...marked, ...(this.followed?.foci ?? [])].map(({ event }) => event))];

@@ -1,7 +1,7 @@
 import { showNumber } from '../../../base/show-number.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import { logIsTrimmed, promptReplication, snapshotsOnlyWhenAsked } from '../../../labs/key-value/properties.ts';
-import { isOfRaft } from '../../own-code/excerpt.ts';
+import { isOfRaft } from '../../own-code/own-code.ts';
 import { asValue, fieldsOf } from '../../own-code/variable.ts';
 import { raftCalls } from '../../record/raft-calls.ts';
 import type { KeyEvent } from '../key-event.ts';

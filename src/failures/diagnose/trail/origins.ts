@@ -31,7 +31,8 @@ export function originsOn(trail: Trail): KeyEvent[] {
         ];
   return all
     .filter((each, place) => all.findIndex(({ event }) => event === each.event) === place)
-    .slice(0, ORIGINS_MAX);
+    .slice(0, ORIGINS_MAX)
+    .map((each, place) => (place === 0 ? { ...each, isMain: true } : each));
 }
 
 /** A step in its usual words. */
