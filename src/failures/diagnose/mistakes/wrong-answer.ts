@@ -25,8 +25,16 @@ export const localRead: StepCheck = ({ run, failure, answer, operation }) => {
 export const earlyReply: StepCheck = (trail) => {
   const { run, operation, failure, entries } = trail;
   const isNamed = failure.evidence.at(-1)?.role === 'mistake' && failure.evidence.at(-1)?.node === operation?.node;
-  const writes = [...missedWrites(trail), ...(isNamed && operation ? [operation] : [])];
-  return firstOf(writes, ({ method, requests, value, end = 0, call }) => {
+  const commands = entries.map(({ command }) => run.record.texts[command] ?? '');
+  const isLogged = ({ written }: Request) => commands.some((text) => text.includes(JSON.stringify(written)));
+  const isPlain = ({ key, written }: Request) => key === trail.key && /^[\w .-]{1,40}$/.test(String(written ?? ''));
+  const own = attemptsOf(run).filter(({ end, requests }) => end !== undefined && requests.some(isPlain));
+  // Values that are encoded in the log are found for no write.
+  const isReadable = own.some(({ requests }) => requests.filter(isPlain).some(isLogged));
+  const unlogged = isReadable ? own.filter(({ requests }) => !requests.filter(isPlain).some(isLogged)) : [];
+  const writes = [...missedWrites(trail), ...(isNamed && operation ? [operation] : []), ...unlogged];
+  return firstOf(writes, (write) => {
+    const { method, requests, value, end = 0, call } = write;
     if (!/^(put|append)$/.test(method) || (run.value(value) ?? 'OK') !== 'OK' || requests.length === 0)
       return undefined;
     const taken = requests.findLast(({ err, returned }) => returned !== undefined && !String(err).startsWith('Err'));
@@ -39,7 +47,7 @@ export const earlyReply: StepCheck = (trail) => {
       ];
     // Commands that cannot be read show no write at all.
     const isUnseen = (isNamed || entries.length > 0) && !entries.some(({ event }) => event > call && event <= end);
-    if (groupOf(run, taken.to).length === 1 || !isUnseen) return undefined;
+    if (groupOf(run, taken.to).length === 1 || !(isUnseen || unlogged.includes(write))) return undefined;
     return [
       {
         ...mistake(run, taken.replied, `confirms ${showRequest(run, taken)}, although no server has applied it`),

@@ -1,13 +1,11 @@
 import { groupBy } from '../../../base/group-by.ts';
-import { key2shard } from '../../../sdk/shardkv1.ts';
 import { field, operationIn, shorten } from '../../record/describe-step.ts';
 import { numberIn } from '../../record/raft-calls.ts';
-import { readJson } from '../../record/read-json.ts';
-import type { Json } from '../../record/recorded-run.ts';
 import { groupName, type Request, requestsOf, showRequest } from '../../record/requests.ts';
 import type { KeyEvent } from '../key-event.ts';
+import { planIn } from '../trail/config-changes.ts';
 import { serviceChanges } from '../trail/holdings.ts';
-import { isSharded, type StepCheck, type Trail } from '../trail/trail.ts';
+import type { StepCheck, Trail } from '../trail/trail.ts';
 import { cause, firstOf, mistake, seen } from './detector.ts';
 
 type Answered = Request & { replied: number };
@@ -53,7 +51,10 @@ function lateMove({ run }: Trail, latest: Answered, late: Answered): KeyEvent[] 
     late.num < latest.num ? `after a request with num ${latest.num}` : 'a second time, after writes to the shard';
   return [
     seen(run, latest.replied, `executes ${showRequest(run, latest)}`),
-    mistake(run, late.replied, `replies OK to ${showRequest(run, late)} ${when}`, 'shard-number'),
+    {
+      ...mistake(run, late.replied, `replies OK to ${showRequest(run, late)} ${when}`, 'shard-number'),
+      isUnchecked: true,
+    },
   ];
 }
 
@@ -87,7 +88,12 @@ export const wrongOwner: StepCheck = (trail) => {
     if (late !== undefined) return lateMove(trail, latest, late);
     const executes = `executes ${showRequest(run, latest)}`;
     const refuses = `${executes}, but its group still replies ${shorten(err)} for key ${shorten(key)} of that shard`;
-    if (!isServed) return [mistake(run, latest.replied, refuses, 'serve-installed')];
+    const refusal: KeyEvent = {
+      ...cause(run, replied, `replies ${shorten(err)} for key ${shorten(key)}`),
+      field: 'err',
+    };
+    if (!isServed)
+      return [mistake(run, latest.replied, refuses, 'serve-installed'), { ...refusal, role: 'consequence' }];
     const what = `answers ${request.name} ${shorten(key)} with ${err} after ${showRequest(run, latest)}`;
     return [seen(run, latest.replied, executes), mistake(run, replied, what, 'refuse-frozen')];
   });
@@ -131,7 +137,8 @@ export const lostOnTheWay: StepCheck = (trail) => {
     .find((move) => newerThan(move) && mayHaveEffect(trail, move));
   if (late !== undefined) return [...lateMove(trail, newerThan(late)!, late), { ...lacks, role: 'consequence' }];
   const deleted = earlier.findLast(({ name, num }) => name.startsWith('Delete') && num === empty.num);
-  if (deleted === undefined || (installOf(empty)?.replied ?? 0) < deleted.replied) return [lacks];
+  if (deleted === undefined || (installOf(empty)?.replied ?? 0) < deleted.replied)
+    return [{ ...lacks, field: 'state' }];
   const what = `sends ${showRequest(run, deleted)} before any group has installed the shard`;
   return [mistake(run, deleted.sent, what, 'move-in-order'), { ...lacks, role: 'consequence' }];
 };
@@ -171,30 +178,6 @@ export const twoPlans: StepCheck = ({ run, requests }) => {
     return [...before, ...shown, { ...mistake(run, move.sent, what, 'stored-plan'), isUnchecked: true }];
   });
 };
-
-/** A controller makes a configuration the one that clerks read, although the shard's new group has not installed it. */
-export function publishedEarly({ run, requests, key }: Trail): KeyEvent[] {
-  if (key === undefined || !isSharded(run)) return [];
-  const all = requestsOf(run);
-  const readers = new Set(requests.flatMap((each) => (each.key === key ? each.from : [])));
-  const read = new Set(all.flatMap(({ from, name, key }) => (name === 'Get' && readers.has(from) ? [key] : [])));
-  const stored = all.filter((put) => put.name === 'Put' && put.err === 'OK' && read.has(put.key) && planIn(put));
-  const shard = key2shard(key);
-  const ownerIn = (put: Request | undefined) => [field(planIn(put), 'shards')].flat()[shard];
-  const early = stored.find((put, place) => {
-    const [num, from] = [numberIn(planIn(put), 'num'), ownerIn(stored[place - 1])];
-    const isDone = (move: Request) =>
-      isInstall(move) && move.err === 'OK' && move.num === num && (move.replied ?? 0) < put.sent;
-    return from && ownerIn(put) && from !== ownerIn(put) && !requests.some(isDone);
-  });
-  if (early === undefined) return [];
-  const what = `stores configuration ${numberIn(planIn(early), 'num')}, although group ${ownerIn(early)} has not confirmed the InstallShard of shard ${shard}`;
-  return [{ ...cause(run, early.sent, what), effect: /\.put\(/i, isUnchecked: true }];
-}
-
-function planIn(put: Request | undefined): Json {
-  return typeof put?.written === 'string' && put.written.startsWith('{') ? readJson(put.written) : null;
-}
 
 /** The controller of the older lab hands out a configuration in which some shards have a group and others have none. */
 export const orphanedShard: StepCheck = ({ run }) =>

@@ -1,9 +1,10 @@
 import type { Focus } from '../../own-code/decision.ts';
+import { overlaps } from '../../own-code/variable.ts';
 import { describeStep, field, shorten } from '../../record/describe-step.ts';
 import { groupName, type Request, showRequest } from '../../record/requests.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { cause } from '../mistakes/detector.ts';
-import { publishedEarly } from '../mistakes/wrong-shard.ts';
+import { changeOutOfOrder } from './config-changes.ts';
 import { costlyStep } from './costly-step.ts';
 import { handoversOf } from './handovers.ts';
 import { type Holding, serviceChanges, VALUE_END_CHARS } from './holdings.ts';
@@ -21,7 +22,7 @@ const ORIGINS_MAX = 2;
 export function originsOn(trail: Trail): KeyEvent[] {
   const { kind } = trail.failure;
   if (trail.isJob) return [];
-  const ofState = [...(divergenceCauses(trail) ?? []), ...numberOutOfOrder(trail), ...publishedEarly(trail)];
+  const ofState = [...(divergenceCauses(trail) ?? []), ...numberOutOfOrder(trail), ...changeOutOfOrder(trail)];
   const all =
     kind === 'performance' && trail.key !== undefined
       ? costlyStep(trail)
@@ -58,7 +59,10 @@ function ofResult(trail: Trail): KeyEvent[] {
     return [...told(trail, operation.end, { effect: /\breturn\b/ }), ...reply];
   const held = holdings.findLast(({ step }) => step.node === answer.to && step.event <= until);
   const entry = held === undefined ? entries.findLast(({ event }) => event <= until) : undefined;
-  const writer = held === undefined ? told(trail, entry?.event, {}) : told(trail, held.step.event, { site: held.site });
+  const writer =
+    held === undefined
+      ? told(trail, entry?.event, mainWriteIn(trail, entry?.event))
+      : told(trail, held.step.event, { site: held.site });
   const reads = namedReads(trail).flatMap(({ requests }) =>
     told(trail, requests.findLast(({ returned }) => returned !== undefined)?.replied, { field: 'version' }),
   );
@@ -82,6 +86,13 @@ function ofResult(trail: Trail): KeyEvent[] {
     ...told(trail, write?.replied, stored === undefined ? {} : { site: stored.site }),
     ...reply,
   ];
+}
+
+/** The largest change that a step makes to the state machine. */
+function mainWriteIn({ run, state }: Trail, event: number | undefined): Focus {
+  const own = run.step(event)?.changes?.filter(([path]) => state.some((each) => overlaps(each, path))) ?? [];
+  const [[, , site] = []] = own.sort(([, a], [, b]) => JSON.stringify(b).length - JSON.stringify(a).length);
+  return site === undefined ? {} : { site };
 }
 
 function isFaithful(held: Holding | undefined, content: unknown): boolean {
@@ -115,12 +126,15 @@ function ofMissedWrite(trail: Trail, write: Request, stored: Holding | undefined
   return change === undefined ? [] : [{ ...cause(run, change.event, what), site: change.site }];
 }
 
-function lastChangeOfShard({ run, code, marks: [, shard] }: Trail, server: number, until: number) {
+function lastChangeOfShard({ run, code, state, marks: [, shard] }: Trail, server: number, until: number) {
   const changes = run.record.steps.flatMap((step) =>
     code === undefined || step.node !== server || step.event > until || step.told === 'boot'
       ? []
       : serviceChanges(code, step).flatMap(([path, value, site]) =>
-          path.includes(shard ?? '') && value !== null && !path.join('').includes('["')
+          path.includes(shard ?? '') &&
+          state.some((each) => overlaps(each, path)) &&
+          value !== null &&
+          !path.join('').includes('["')
             ? { event: step.event, site, isData: typeof value !== 'string' }
             : [],
         ),

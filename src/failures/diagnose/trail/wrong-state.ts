@@ -40,11 +40,13 @@ export function divergenceCauses(trail: Trail): KeyEvent[] | undefined {
   if (code === undefined || divergence === undefined) return undefined;
   const mismatch = mismatchOf(code, divergence, marks);
   if (divergence.odd.restore !== undefined)
-    return afterRestore(trail, divergence, mismatch).map(({ rule, ...each }) => ({
-      ...each,
-      role: 'before',
-      isCause: true,
-    }));
+    return afterRestore(trail, divergence, mismatch)
+      .sort((a, b) => Number(b.role === 'mistake') - Number(a.role === 'mistake'))
+      .map(({ rule, ...each }) => ({
+        ...each,
+        role: 'before',
+        isCause: true,
+      }));
   const { path, has, due, writers } = mismatch;
   const sides = [divergence.odd, divergence.other].flatMap(({ node }, side) => {
     const step = run.step(writers[side]?.event);
