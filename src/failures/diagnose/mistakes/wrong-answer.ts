@@ -2,6 +2,7 @@ import { showNumber } from '../../../base/show-number.ts';
 import { shorten } from '../../record/describe-step.ts';
 import { groupOf } from '../../record/raft-calls.ts';
 import { attemptsOf, pendingOf, type Request, showRequest } from '../../record/requests.ts';
+import { WAKING } from '../stall/why-not.ts';
 import { missedWrites, READ, type StepCheck } from '../trail/trail.ts';
 import { endOf, firstOf, mistake, msBetween, seen, stepsOf } from './detector.ts';
 
@@ -51,7 +52,8 @@ export const earlyReply: StepCheck = (trail) => {
     return [
       {
         ...mistake(run, taken.replied, `confirms ${showRequest(run, taken)}, although no server has applied it`),
-        field: 'err',
+        // A request that waits for the log is answered by whoever wakes it.
+        ...(run.step(taken.replied)?.applies ? { effect: WAKING } : { field: 'err' }),
       },
     ];
   });

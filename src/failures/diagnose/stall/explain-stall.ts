@@ -15,7 +15,7 @@ import { raftWaits } from './raft-waits.ts';
 import { groupWaits } from './service-waits.ts';
 import { type Reading, valuesByPeer, valuesRead } from './values-read.ts';
 import { eventBeforeEnd, msAt, type Question, timeOf, type Wait } from './wait.ts';
-import { BLOCKING, type Obstacle, WhyNot } from './why-not.ts';
+import { BLOCKING, type Obstacle, WAKING, WhyNot } from './why-not.ts';
 
 /** A statement that keeps a wait from ending, with the variables that it reads; or these alone. */
 export interface Reason {
@@ -38,8 +38,8 @@ const ROUND_MS = 1_500;
 /** Statements by which a service does something about its shards. */
 const ACTING = /\.(start|submit|call)(<.*>)?\(/i;
 const ACTING_MAX = 20;
-/** Statements that wake a goroutine, or settle a promise. */
-const WAKING = /[\w\])] *<- *\S|\.(Signal|Broadcast)\(|\bclose\(|(?<!Promise\.)\b(resolve|settle)\w*\(/;
+/** Conditions that every loop has. */
+const ROUTINE = /killed|stopped|leader|err|reply|\bok\b/i;
 
 /**
  * Explains what never happened in a run that hangs: who waits for what, at which line, and which condition keeps saying no.
@@ -156,7 +156,10 @@ function idle(subject: Subject): Reason[] {
     .flatMap((each) =>
       reasonsOf(subject, each).map((reason) => ({ ...reason, readings: reason.readings.filter(isOwn), each })),
     )
-    .filter(({ readings, each }) => readings.length > 0 || each.blockedAt !== undefined)
+    .filter(
+      ({ readings, each }) => readings.length > 0 || each.blockedAt || !ROUTINE.test(code.textOf(each.ran.statement)),
+    )
+    .sort((a, b) => Math.sign(b.readings.length) - Math.sign(a.readings.length))
     .map(({ each, ...reason }) => reason)
     .slice(0, LOOPS_MAX);
 }

@@ -23,6 +23,9 @@ const DISTANCE_MAX = 4;
 /** Of the statements that may have an effect, so many are looked at. */
 const TARGETS_MAX = 12;
 export const BLOCKING = /new Promise|\.Wait\(|<-|^select\b|\bawait\b|\.R?Lock\(|\.Call\(|\brange \S*[cC]h/;
+/** Statements that wake a goroutine, or settle a promise. */
+export const WAKING =
+  /[\w\])](?<!\bcase|\breturn) *<- *\S|\.(Signal|Broadcast)\(|\bclose\(|(?<!Promise\.)\b(resolve|settle)\w*\(/;
 
 /** Finds out why statements do not run on one node, from the conditions that did (Ko & Myers 2008, the Whyline). */
 export class WhyNot {
