@@ -34,6 +34,8 @@ export interface FailureDetails {
   hint?: string | undefined;
   /** Present if the test waited in vain because of a value that the submission gave it. */
   cause?: 'ignored-value';
+  /** The thing that is wrong, for the story: a key of a job, the name of a file, or the number of a configuration. */
+  subject?: string | number;
   /** Places in the submission's bundle. */
   stack?: string;
   /** The steps that show the violation, in the order of time, where they are known. */

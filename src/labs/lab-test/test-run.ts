@@ -50,6 +50,8 @@ export interface RunFailure {
   stack: string;
   /** The steps that show the failure, in the order of time; empty where none are known. */
   evidence: readonly Evidence[];
+  /** The thing that is wrong, for the story: a key of a job, the name of a file, or the number of a configuration. */
+  subject?: string | number;
   /** Of a data race: a text that is equal for one cause, and a hold that lets the later access come first. */
   race?: { cause: string; swap?: Hold };
   /** The holds of goroutines that are known to matter. */

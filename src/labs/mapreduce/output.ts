@@ -69,11 +69,13 @@ export class JobOutput {
     if (this.isComplete) return;
     this.#expectKeysApart(when);
     const { missing, extra } = this.#difference();
+    const key = keyOf(missing[0] ?? extra[0] ?? '');
     throw new PropertyViolated(property, {
       message: `${when}, the job’s output files had missing or wrong lines`,
       expected: `the ${this.expected.length} lines that a sequential run writes`,
       actual: [describe(missing, 'missing'), describe(extra, 'wrong')].filter((text) => text !== '').join('; '),
-      evidence: this.#witness(keyOf(missing[0] ?? extra[0] ?? '')),
+      subject: key,
+      evidence: this.#witness(key),
     });
   }
 
@@ -83,11 +85,12 @@ export class JobOutput {
       .names()
       .filter((name) => name.startsWith('mr-out') && !isOutputName(name))
       .filter((name) => sortedLinesOf(this.#files.read(name) ?? '').length > 0);
-    if (stray.length === 0) return;
+    if (stray[0] === undefined) return;
     throw new PropertyViolated(cleanOutput, {
       message: `stray files named like output files existed ${when}`,
       expected: 'every file whose name starts with mr-out ends with a number, like mr-out-0',
       actual: stray.slice(0, 5).join(', ') + (stray.length > 5 ? ` and ${stray.length - 5} more` : ''),
+      subject: stray[0],
     });
   }
 
@@ -102,6 +105,7 @@ export class JobOutput {
             message: `the key '${key}' was in the output twice ${when}`,
             expected: `one line for '${key}' in one of the output files`,
             actual: other === name ? `two lines in ${name}` : `a line in ${other} and another in ${name}`,
+            subject: key,
             evidence: this.#witness(key),
           });
         }

@@ -37,6 +37,7 @@ export class Admin {
         message: 'the first configuration is not numbered 0',
         expected: 'num 0 before the first join',
         actual: configText(config),
+        subject: config.num,
       });
     }
     expectGroups(config, {});
@@ -64,6 +65,7 @@ export class Admin {
         message: `moving shard ${shard} from group ${before.shards[shard]} to group ${gid} created no new configuration`,
         expected: `configuration ${before.num + 1}`,
         actual: configText(after),
+        subject: before.num + 1,
       });
     }
     const expected = { num: before.num + 1, shards: before.shards.with(shard, gid), groups: before.groups };

@@ -96,6 +96,7 @@ export class ChangeLog {
         message: `${describe(repeated.change)} took effect twice`,
         expected: `only configuration ${repeated.num} comes from it`,
         actual: `configuration ${after.num} does, too: ${configText(after)}`,
+        subject: after.num,
       });
     }
     const isRegrouped = groupsText(before.groups) !== groupsText(after.groups);
@@ -105,6 +106,7 @@ export class ChangeLog {
       message: `no requested join, leave or move turns configuration ${before.num} into configuration ${after.num}`,
       expected: `${configText(before)}${next.length === 0 ? ' stays' : `, changed by ${next.join(' or ')}`}`,
       actual: configText(after),
+      subject: after.num,
     });
   }
 
@@ -127,6 +129,7 @@ export class ChangeLog {
       message: `${this.changes} joins, leaves and moves created ${configs.length - 1} configurations`,
       expected: 'one configuration for each of them',
       actual: `configuration ${surplus.num} equals the one before: ${configText(surplus)}`,
+      subject: surplus.num,
     });
   }
 

@@ -19,6 +19,7 @@ export function expectGroups(config: Config, groups: Groups): void {
       message: `configuration ${config.num} has the wrong groups`,
       expected: groupsText(groups),
       actual: groupsText(config.groups),
+      subject: config.num,
     });
   }
   expectServed(config);
@@ -35,6 +36,7 @@ export function expectRebalanced(before: Config, after: Config): void {
       message: `a single join or leave took the configuration number from ${before.num} to ${after.num}`,
       expected: `configuration ${before.num + 1}`,
       actual: configText(after),
+      subject: after.num,
     });
   }
   expectServed(after);
@@ -44,6 +46,7 @@ export function expectRebalanced(before: Config, after: Config): void {
       message: `configuration ${after.num} is not balanced`,
       expected: 'the groups’ numbers of shards differ by at most one',
       actual: `the shards’ gids are [${after.shards.join(' ')}], and the groups are ${gidsOf(after.groups).join(', ')}`,
+      subject: after.num,
     });
   }
 }
@@ -57,6 +60,7 @@ export function expectLeastMoves(before: Config, after: Config): void {
       message: `configuration ${after.num} moves more shards than it has to`,
       expected: `only ${least} of the ${before.shards.length} shards move, now that the groups are ${gidsOf(after.groups).join(', ') || 'none'}`,
       actual: `${moved} moved: the shards’ gids went from [${before.shards.join(' ')}] to [${after.shards.join(' ')}]`,
+      subject: after.num,
     });
   }
 }
@@ -68,6 +72,7 @@ export function expectSame(property: Property, config: Config, expected: Config,
     message: `a query did not return the expected configuration ${expected.num} ${where}`,
     expected: configText(expected),
     actual: configText(config),
+    subject: expected.num,
   });
 }
 
@@ -80,5 +85,6 @@ function expectServed(config: Config): void {
     expected:
       gids.length > 0 ? `every shard at one of the groups ${gids.join(', ')}` : 'no groups, and every shard at gid 0',
     actual: `the shards’ gids are [${config.shards.join(' ')}]; wrongly assigned shards: ${misplaced.join(', ')}`,
+    subject: config.num,
   });
 }

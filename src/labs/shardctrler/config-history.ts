@@ -23,6 +23,7 @@ export class ConfigHistory {
         message: `there are two different configurations with number ${config.num}`,
         expected: `${first.text}, which ${first.by} was told at ${first.atMs.toFixed(1)} ms`,
         actual: `${text}, which ${by} was told`,
+        subject: config.num,
       });
     }
   }

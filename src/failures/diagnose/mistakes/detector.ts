@@ -10,7 +10,7 @@ import type { KeyEvent } from '../key-event.ts';
 /** The part of a failure that its story needs. */
 export type ToldFailure = Pick<
   RunFailure,
-  'kind' | 'event' | 'evidence' | 'property' | 'expected' | 'actual' | 'holds' | 'cause'
+  'kind' | 'event' | 'evidence' | 'property' | 'expected' | 'actual' | 'holds' | 'cause' | 'subject'
 > & { stack?: string };
 
 /**
