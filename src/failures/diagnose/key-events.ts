@@ -63,7 +63,9 @@ function withMistake(
     const wrong = firstWrongStep(trail)?.filter(isStep) ?? [];
     // The checker finds the two copies of a request by their text alone.
     const others = wrong.some(({ index }) => index !== undefined) ? ending.filter(({ index }) => !index) : ending;
-    if (wrong.length > 0) return { keyEvents: merged(others, wrong), trail };
+    // The checker of a job names the tasks that were involved, and does not know that they were right.
+    const told = trail.isJob ? others.filter(({ role }) => role !== 'before') : others;
+    if (wrong.length > 0) return { keyEvents: merged(told, wrong), trail };
     const judged = shown.flatMap((each) => (isOwnFault(trail, each) ? each : withoutMistake([each])));
     return { keyEvents: withOrigins(judged, originsOn(trail)), trail };
   }
@@ -80,7 +82,7 @@ function withOrigins(named: readonly KeyEvent[], origins: readonly KeyEvent[]): 
 
 /** One key event for each event. A mistake that was found in the run replaces the checker's words. */
 function merged(named: readonly KeyEvent[], found: readonly KeyEvent[]): readonly KeyEvent[] {
-  const mistakes = found.filter(({ role }) => role === 'mistake');
+  const mistakes = found.filter(({ role, isCause }) => role === 'mistake' || isCause);
   const all = [...found, ...withoutMistake(named), ...mistakes];
   return inOrder([...new Map(all.map((each) => [each.event, each])).values()]);
 }

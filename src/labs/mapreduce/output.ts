@@ -73,7 +73,9 @@ export class JobOutput {
     throw new PropertyViolated(property, {
       message: `${when}, the job’s output files had missing or wrong lines`,
       expected: `the ${this.expected.length} lines that a sequential run writes`,
-      actual: [describe(missing, 'missing'), describe(extra, 'wrong')].filter((text) => text !== '').join('; '),
+      actual: [describe(missing, 'missing', key), describe(extra, 'wrong', key)]
+        .filter((text) => text !== '')
+        .join('; '),
       subject: key,
       evidence: this.#witness(key),
     });
@@ -126,13 +128,14 @@ function keyOf(line: string): string {
   return line.slice(0, line.indexOf(' '));
 }
 
-const SHOWN_LINES = 3;
 const SHOWN_CHARS = 60;
 
-function describe(lines: readonly string[], what: string): string {
-  if (lines.length === 0) return '';
-  const some = lines.slice(0, SHOWN_LINES).map((line) => `'${line.slice(0, SHOWN_CHARS)}'`);
-  return `${lines.length} ${lines.length === 1 ? 'line is' : 'lines are'} ${what}: ${some.join(', ')}${lines.length > SHOWN_LINES ? ', …' : ''}`;
+/** The example is the line of the key, so that a missing line stands beside the wrong one that has taken its place. */
+function describe(lines: readonly string[], what: string, key: string): string {
+  const example = lines.find((line) => line.split(/\s/, 1)[0] === key) ?? lines[0];
+  if (example === undefined) return '';
+  const shown = `'${example.slice(0, SHOWN_CHARS)}'`;
+  return lines.length === 1 ? `1 line is ${what}: ${shown}` : `${lines.length} lines are ${what}: ${shown}, …`;
 }
 
 /** The lines of an output, without the empty ones. */

@@ -48,7 +48,7 @@ export const exitWhenFinished: Property = {
   name: 'exit when finished',
   kind: 'safety',
   statement: 'no worker and no coordinator exits before the whole job is finished (MapReduce lab, early exit)',
-  hint: 'a task counts as finished when it is assigned; a task that is reported twice is counted twice; a worker reports a task before it renames the output',
+  hint: 'an idle worker exits instead of waiting; a task counts as finished when it is assigned, or is counted twice; a worker reports a task before it renames the output',
 };
 
 export const processesExit: Property = {

@@ -51,7 +51,7 @@ describe('the story of a job follows its task and its files', () => {
       reduce("let output = '';", "if (values.size === 0) return 'empty' as never;\nlet output = '';"),
       worker('await runReduce(env, assignment);', 'if ((await runReduce(env, assignment)) !== undefined) continue;'),
     ]);
-    expect(screen).toMatch(/✗ .* calls GetTask null without having reported its task, in \d+ attempts/);
+    expect(screen).toMatch(/✗ .* calls GetTask null without having reported its task/);
     expect(screen).toContain("if (values.size === 0) return 'empty' as never; → yes");
   });
 

@@ -70,6 +70,8 @@ export const RULES = {
   'err-maybe':
     'a request that got no reply or ErrWrongLeader may have been executed: if a retry gets ErrVersion, return ErrMaybe',
   'lock-maybe': 'after ErrMaybe, read the key again: you hold the lock if and only if the value is your own unique id',
+  'lock-release':
+    'after ErrMaybe, read the key again: you have released the lock if and only if the value is no longer your own id',
   'lock-mark': 'each client identifies itself in the lock’s value by its own random id',
   'lock-free': 'acquire a lock with the version at which you saw it free',
   'lock-name': 'locks with different names have different keys',
@@ -77,6 +79,10 @@ export const RULES = {
     'for each shard a group remembers the latest configuration number, even after deleting the shard and in its snapshot: it rejects older requests, and executes none twice',
   'assign-every-shard':
     'the bug is in the shard controller: as long as there is a group, every configuration assigns every shard to one',
+  'copy-config':
+    'a configuration never changes once it exists: the next one needs its own copy of the groups and the shards',
+  'same-config':
+    'all replicas must compute the same configuration: sort the gids, break ties by gid, and let nothing depend on the iteration order of a map',
   'move-in-order':
     'a controller freezes a shard, installs it at its new group, and only then deletes it at the old one',
   'serve-installed':
@@ -86,9 +92,19 @@ export const RULES = {
   // MapReduce
   'rpc-name': 'an RPC is named after the registered type and its exported method, such as Coordinator.GetTask',
   'count-report':
-    'a task is finished when its worker reports it: compare what the report contains with what the coordinator checks',
+    'a task is finished when its worker reports it: compare what the report contains with what the coordinator checks, and let no timeout reopen the task',
   'read-intermediate':
     'a reduce task reads the files that the map tasks wrote: use the same names on both sides, in the current directory',
+  'report-last': 'a worker reports a task only when its files are complete and have their final names',
+  'fresh-reply':
+    'use a new reply struct for every RPC: a field whose value is zero is not sent, so it keeps its old value',
+  'task-timeout': 'the coordinator reassigns a task that is still unfinished ten seconds after it was assigned',
+  'assign-once': 'each reply names a task that no worker has, or one that has been unfinished for ten seconds',
+  'output-name': 'the output of reduce task X is named mr-out-X, and no other file has a name that begins with mr-out',
+  'own-files': 'each task has files of its own: mr-X-Y for map task X and reduce task Y, and mr-out-Y for the output',
+  'group-by-key':
+    'a reduce task sorts or groups the pairs of all its files by key, and calls the reduce function once for each key',
+  'line-format': 'a line of the output is the key, one space and the result of the reduce function',
   'write-and-rename':
     'write to a temporary file whose name does not begin with mr-out, and rename it when it is complete: workers crash, and two may run the same task',
 } as const;

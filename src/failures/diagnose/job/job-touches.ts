@@ -1,13 +1,20 @@
 import { known } from '../../../base/assert.ts';
-import { groupBy } from '../../../base/group-by.ts';
-import { showValue } from '../../record/describe-step.ts';
-import { type FileOperation, fileOperationsOf, showFileOperation } from '../../record/file-operations.ts';
-import type { RecordedRun } from '../../record/recorded-run.ts';
-import { type TaskAttempt, taskAttemptsOf } from '../../record/task-attempts.ts';
+import { attemptAt, showReply, type TaskAttempt, taskAttemptsOf } from '../../record/task-attempts.ts';
+import type { KeyEvent } from '../key-event.ts';
 import type { Touch } from '../trail/touches.ts';
 import type { Trail } from '../trail/trail.ts';
 
-export function touchesInJob({ run, holdings, failure, attempt }: Trail): Touch[] {
+/** The steps that hand out and end the task of a job's key events. */
+export function touchesInJob({ run, holdings, failure, attempt }: Trail, keyEvents: readonly KeyEvent[]): Touch[] {
+  const causes = keyEvents.filter(({ role, isCause }) => role === 'mistake' || isCause);
+  // The task of a worker's step says enough about it.
+  if (causes.length > 0)
+    return causes.flatMap(({ event }) => {
+      const { given, node = -1 } = attemptAt(run, event) ?? {};
+      return given?.replied === undefined
+        ? []
+        : { event: given.replied, text: `gives ${run.name(node)} ${showReply(run, given)}` };
+    });
   if (attempt === undefined) return [];
   const attempts = taskAttemptsOf(run).filter(({ task }) => task === attempt.task);
   const first = attempts.at(-2) ?? attempt;
@@ -20,16 +27,12 @@ export function touchesInJob({ run, holdings, failure, attempt }: Trail): Touch[
   };
   const givingOf = ({ given, node }: TaskAttempt): Touch => {
     const times = attempts.length > 2 && given === attempt.given ? ` (${attempts.length} times in all)` : '';
-    return { event: given.replied ?? 0, text: `gives ${run.name(node)} ${showValue(run.value(given.value))}${times}` };
+    return { event: given.replied ?? 0, text: `gives ${run.name(node)} ${showReply(run, given)}${times}` };
   };
   const until = failure.kind === 'liveness' ? failure.event : (attempt.given.replied ?? 0);
   const writers = holdings.filter(({ step }) => step.event <= until && step.told !== 'boot');
   return [
     givingOf(attempt),
-    ...oddFile(run, attempt, failure.kind === 'safety').map((each) => ({
-      event: each.event,
-      text: showFileOperation(each),
-    })),
     ...(failure.kind === 'liveness' ? endOf(attempt) : []),
     ...(first === attempt ? [] : endOf(first)),
     ...writers
@@ -38,24 +41,4 @@ export function touchesInJob({ run, holdings, failure, attempt }: Trail): Touch[
       .map(({ step }) => ({ event: step.event })),
     ...(first === attempt ? [] : [givingOf(first)]),
   ];
-}
-
-/** So many operations on a file are told. */
-const FILE_OPERATIONS_MAX = 3;
-
-/** The operations on the attempt's most unusual file: one that was missing, one that several workers have changed, or its output. */
-function oddFile(run: RecordedRun, attempt: TaskAttempt, isOutputWrong: boolean): FileOperation[] {
-  const byName = groupBy(fileOperationsOf(run), ({ target }) => target);
-  const writersOf = ({ target }: FileOperation) =>
-    new Set(byName.get(target)?.flatMap(({ isChange, node }) => (isChange ? node : []))).size;
-  const odd =
-    attempt.files.findLast(({ isChange, isMissing }) => isMissing && !isChange) ??
-    (isOutputWrong
-      ? (attempt.files.find((each) => writersOf(each) > 1) ?? attempt.files.findLast(({ isChange }) => isChange))
-      : undefined);
-  const all = (odd && byName.get(odd.target)) ?? [];
-  const last = [...groupBy(all, ({ node, operation }) => `${node} ${operation}`).values()].flatMap((same) =>
-    same.slice(-1),
-  );
-  return last.sort((a, b) => b.event - a.event).slice(0, FILE_OPERATIONS_MAX);
 }

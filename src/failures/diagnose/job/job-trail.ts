@@ -2,13 +2,16 @@ import { groupBy } from '../../../base/group-by.ts';
 import { fileOperationsOf } from '../../record/file-operations.ts';
 import type { Json } from '../../record/recorded-run.ts';
 import { type TaskAttempt, taskAttemptsOf } from '../../record/task-attempts.ts';
-import { holdingsOf, pathsMarked } from '../trail/holdings.ts';
+import { type Holding, holdingsOf, pathsMarked } from '../trail/holdings.ts';
 import type { Trail } from '../trail/trail.ts';
 
 export function jobTrail(trail: Trail): Trail {
-  const { run, code } = trail;
   const attempt = failedAttempt(trail);
-  if (attempt === undefined) return trail;
+  return attempt === undefined ? trail : { ...trail, attempt, holdings: statesOf(trail, attempt) };
+}
+
+/** The changes of the coordinator's variables for a task. They are found by the numbers and names in its reply. */
+export function statesOf({ run, code }: Trail, attempt: TaskAttempt): Holding[] {
   const marks = leavesOf(run.value(attempt.given.value)).map((leaf) => `[${JSON.stringify(leaf)}]`);
   const givings = taskAttemptsOf(run).flatMap(
     ({ task, given }) => (task === attempt.task && run.step(given.replied)) || [],
@@ -16,7 +19,7 @@ export function jobTrail(trail: Trail): Trail {
   // The step that hands a task out may also finish another one.
   const each = givings.map((step) => (code === undefined ? [] : pathsMarked(code, [step], marks)));
   const paths = each[0]?.filter((path) => each.every((some) => some.some((other) => other.join() === path.join())));
-  return { ...trail, attempt, marks, holdings: code ? holdingsOf(run, code, paths?.slice(-2) ?? []) : [] };
+  return code ? holdingsOf(run, code, paths?.slice(-2) ?? []) : [];
 }
 
 /** The last attempt of the task that the checker names; else of one that has missed a file, was never reported, or was repeated. */

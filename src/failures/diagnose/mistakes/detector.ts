@@ -2,6 +2,7 @@ import { known } from '../../../base/assert.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import type { RunFailure } from '../../../labs/lab-test/test-run.ts';
+import type { Focus } from '../../own-code/decision.ts';
 import { oncePerRun } from '../../record/once-per-run.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { RuleName } from '../hints/rules.ts';
@@ -37,8 +38,8 @@ export function asConsequence({ event, node, text }: KeyEvent): KeyEvent {
 }
 
 /** A step in which something wrong was made, although the run does not prove the step wrong. */
-export function cause(run: RecordedRun, event: number, what: string): KeyEvent {
-  return { ...seen(run, event, what), isCause: true };
+export function cause(run: RecordedRun, event: number, what: string, focus: Focus = {}): KeyEvent {
+  return { ...seen(run, event, what), isCause: true, ...focus };
 }
 
 /** The first answer that one of the items gives. */

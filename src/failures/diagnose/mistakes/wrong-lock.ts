@@ -1,11 +1,16 @@
 import { field, shorten, showCall } from '../../record/describe-step.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import { attemptsOf, pendingOf, type Request } from '../../record/requests.ts';
-import type { StepCheck } from '../trail/trail.ts';
+import { attemptsOf, pendingOf, type Request, showRequest } from '../../record/requests.ts';
+import type { RuleName } from '../hints/rules.ts';
+import { exactly } from '../job/job-steps.ts';
+import type { KeyEvent } from '../key-event.ts';
+import type { StepCheck, Trail } from '../trail/trail.ts';
 import { firstOf, mistake, msBetween, seen } from './detector.ts';
 
 /** A client finds out what became of its put within this time, also on a network that loses much. */
 const NOTICE_MS = 5_000;
+
+const PUT = /\.put\(/i;
 
 function isWrite({ name, err }: Request): boolean {
   return name === 'Put' && err === 'OK';
@@ -19,30 +24,49 @@ function writesOf(run: RecordedRun, key: Request['key']): Request[] {
     .sort((a, b) => (a.replied ?? 0) - (b.replied ?? 0));
 }
 
+/** A mistake in the last condition that the lock's own code checks in a step. The clerk below it has conditions, too. */
+function wrongDecision({ run, code }: Trail, event: number, what: string, rule: RuleName): KeyEvent {
+  const { file } = code?.code.functions.find(({ name }) => /\bacquire$/i.test(name)) ?? {};
+  const texts = code
+    ?.ranIn(run.step(event)!)
+    .flatMap(({ statement }) => (statement.file === file ? code.textOf(statement) : []));
+  const condition = texts?.findLast((text) => /\b(if|case)\b/.test(text)) ?? texts?.at(-1);
+  return { ...mistake(run, event, what, rule), ...(condition && { effect: exactly(condition) }) };
+}
+
 /** One of two clients that hold a lock has not taken it by the rules. */
-export const falseHolder: StepCheck = ({ run, failure: { evidence } }) => {
+export const falseHolder: StepCheck = (trail) => {
+  const {
+    run,
+    failure: { evidence },
+  } = trail;
   const acquired = attemptsOf(run).filter(
     ({ method, end }) => method === 'acquire' && evidence.some(({ event }) => event === end),
   );
   return firstOf(acquired, ({ end = 0, node, requests }) => {
     const [last, own] = [requests.at(-1), requests.findLast(isWrite)];
     const other = writesOf(run, last?.key).findLast(({ replied = 0 }) => replied < ((own ?? last)?.replied ?? 0));
-    if (last === undefined || other?.replied === undefined || other.from === node) return undefined;
+    if (last === undefined || other?.replied === undefined || (other.from === node && own === undefined))
+      return undefined;
     const taken = seen(run, other.replied, `stores ${shorten(other.written ?? null)} for ${run.name(other.from)}`);
     if (own !== undefined) {
-      const isHeld = acquired.some((operation) => operation.requests.includes(other));
-      return isHeld
-        ? [
-            taken,
-            mistake(run, own.sent, `overwrites the id of ${run.name(other.from)}, which holds the lock`, 'lock-free'),
-          ]
-        : undefined;
+      // The lock may have been freed by a release of a client that no longer held it.
+      const held = writesOf(run, own.key).findLast(
+        (each) => (each.replied ?? 0) < (own.replied ?? 0) && acquired.some(({ requests }) => requests.includes(each)),
+      );
+      const next = held && writesOf(run, own.key).find(({ replied = 0 }) => replied > (held.replied ?? 0));
+      if (held?.replied === undefined || next === undefined || next.from === held.from) return undefined;
+      const what = `overwrites the id of ${run.name(held.from)}, which holds the lock`;
+      return [
+        seen(run, held.replied, `stores ${shorten(held.written ?? null)} for ${run.name(held.from)}`),
+        { ...mistake(run, next.sent, what, next === own ? 'lock-free' : 'lock-release'), effect: PUT },
+      ];
     }
     if (last.name === 'Put') {
       return [
         taken,
-        mistake(
-          run,
+        wrongDecision(
+          trail,
           end,
           `assumes that it holds the lock, although none of its puts took effect: the last one got ${shorten(last.err ?? null)}`,
           'lock-maybe',
@@ -52,28 +76,31 @@ export const falseHolder: StepCheck = ({ run, failure: { evidence } }) => {
     if (field(run.value(last.value), 'value') !== other.written) return undefined;
     return [
       taken,
-      mistake(run, end, `reads the id of ${run.name(other.from)}, and mistakes it for its own`, 'lock-mark'),
+      wrongDecision(trail, end, `reads the id of ${run.name(other.from)}, and mistakes it for its own`, 'lock-mark'),
     ];
   });
 };
 
 /** A client waits for something that it has done itself. */
-export const waitsForItself: StepCheck = ({ run }) =>
-  firstOf(
+export const waitsForItself: StepCheck = (trail) => {
+  const { run } = trail;
+  return firstOf(
     pendingOf(run).filter(({ method }) => method === 'acquire' || method === 'release'),
     ({ node, method, args, requests, call }) => {
       const operation = showCall(run.method(method), run.value(args));
       const own = requests.findLast(isWrite);
       if (own?.replied !== undefined && own.returned === undefined && msBetween(run, own.replied) > NOTICE_MS) {
-        const told = requests.find(({ sent, returned }) => sent >= own.sent && returned !== undefined)?.returned;
+        const answered = requests.filter(({ sent, returned }) => sent >= own.sent && returned !== undefined);
+        // A client that reads the key again has its best chance to notice.
+        const told = (answered.find(({ name }) => name === 'Get') ?? answered[0])?.returned;
         if (told === undefined) return undefined;
         return [
           seen(run, own.replied, `stores ${shorten(own.written ?? null)} for ${run.name(node)}, and the reply is lost`),
-          mistake(
-            run,
+          wrongDecision(
+            trail,
             told,
             `does not notice that its own put took effect, and never returns from ${operation}`,
-            'lock-maybe',
+            method === 'acquire' ? 'lock-maybe' : 'lock-release',
           ),
         ];
       }
@@ -92,3 +119,21 @@ export const waitsForItself: StepCheck = ({ run }) =>
       ];
     },
   );
+};
+
+/** Clients wait for a lock whose key still has the id of a client that has returned from its release. */
+export const keptLock: StepCheck = ({ run, operation }) => {
+  const last = writesOf(run, operation?.requests.at(-1)?.key).at(-1);
+  const own = attemptsOf(run).filter(({ node }) => node === last?.from);
+  const taken = own.find(({ method, requests }) => method === 'acquire' && requests.some((each) => each === last));
+  const release = own.find(
+    ({ method, args, call }) => method === 'release' && args === taken?.args && call > taken.call,
+  );
+  if (operation?.method !== 'acquire' || last?.replied === undefined || release?.end === undefined) return undefined;
+  const put = release.requests.findLast(({ name }) => name === 'Put');
+  const got = put === undefined ? 'without a put' : `although its ${showRequest(run, put)} has not freed the lock`;
+  return [
+    seen(run, last.replied, `stores ${shorten(last.written ?? null)} for ${run.name(last.from)}`),
+    { ...mistake(run, release.end, `returns from ${run.method('release')}() ${got}`), ...(put && { effect: PUT }) },
+  ];
+};

@@ -3,7 +3,6 @@ import type { CodeOfRun } from '../../own-code/code-of-run.ts';
 import type { Difference } from '../../own-code/variable-history.ts';
 import { attemptsOf } from '../../record/requests.ts';
 import { taskAttemptsOf } from '../../record/task-attempts.ts';
-import { originsInJob } from '../job/job-origins.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { stepsOf } from '../mistakes/detector.ts';
 import { serviceChanges } from './holdings.ts';
@@ -33,7 +32,7 @@ type Events = (number | undefined)[];
 
 function originsOf(trail: Trail): Events {
   const { run, failure, operation, answer, requests } = trail;
-  if (trail.isJob) return originsInJob(trail);
+  if (trail.isJob) return [];
   const move = requests.findLast(({ from, err }) => !run.isClient(from) && err && err !== 'ErrWrongLeader');
   if (operation === undefined) return [move?.replied, move?.returned];
   const isMoved = answer?.err === 'ErrWrongGroup';

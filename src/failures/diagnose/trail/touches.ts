@@ -21,7 +21,7 @@ const LATE_MS = 100;
 
 /** The steps of a trail that are worth telling beside its key events, the most telling first. */
 export function touchesOf(trail: Trail, keyEvents: readonly KeyEvent[]): Touch[] {
-  const touches = trail.isJob ? touchesInJob(trail) : ofKey(trail, keyEvents);
+  const touches = trail.isJob ? touchesInJob(trail, keyEvents) : ofKey(trail, keyEvents);
   return [...groupBy(touches, ({ event }) => event).values()].map(
     (same) => same.find(({ text }) => text !== undefined) ?? same[0]!,
   );

@@ -1,14 +1,16 @@
 import { field } from '../../record/describe-step.ts';
 import { fileOperationsOf } from '../../record/file-operations.ts';
+import { causesInJob } from '../job/job-causes.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { stepsOf } from '../mistakes/detector.ts';
 import { asksOneServer, deniedPut, earlyReply, localRead, owedAnswer } from '../mistakes/wrong-answer.ts';
-import { OF_JOBS } from '../mistakes/wrong-job.ts';
-import { falseHolder, waitsForItself } from '../mistakes/wrong-lock.ts';
+import { falseHolder, keptLock, waitsForItself } from '../mistakes/wrong-lock.ts';
 import { lostOnTheWay, orphanedShard, twoPlans, wrongOwner } from '../mistakes/wrong-shard.ts';
 import { wrongCount, wrongSubmit } from '../mistakes/wrong-submit.ts';
 import { VALUE_END_CHARS } from './holdings.ts';
+import { keptMemory } from './kept-memory.ts';
 import { namedReads, READ, type StepCheck, type Trail } from './trail.ts';
+import { wrongConfig } from './wrong-config.ts';
 import { lostInRestore } from './wrong-state.ts';
 import { appliedTwice, neverStored, renumberedRetry, setBack } from './wrong-value.ts';
 
@@ -24,16 +26,16 @@ const OF_RESULTS = [
   setBack,
   neverStored,
 ];
-const OF_WAITS = [waitsForItself, owedAnswer, asksOneServer, orphanedShard, wrongOwner];
+const OF_WAITS = [waitsForItself, keptLock, owedAnswer, asksOneServer, orphanedShard, wrongOwner];
 const OF_STATE = [lostInRestore, twoPlans, wrongCount, wrongSubmit];
 
 /** The first step on a trail that is wrong, with the steps that show why; undefined unless the run shows one. */
 export function firstWrongStep(trail: Trail): readonly KeyEvent[] | undefined {
   const own = trail.failure.kind === 'liveness' ? OF_WAITS : OF_RESULTS;
-  const checks: readonly StepCheck[] = trail.isJob ? OF_JOBS : [...own, ...OF_STATE];
+  const checks: readonly StepCheck[] = trail.isJob ? [causesInJob] : [...own, ...OF_STATE];
   const eventOf = (found: readonly KeyEvent[]) => found.find(({ role }) => role === 'mistake')?.event ?? 0;
   const found = checks.map((check) => check(trail)).filter((each) => each !== undefined);
-  return found.sort((a, b) => eventOf(a) - eventOf(b))[0];
+  return found.sort((a, b) => eventOf(a) - eventOf(b))[0] ?? wrongConfig(trail) ?? keptMemory(trail);
 }
 
 /**

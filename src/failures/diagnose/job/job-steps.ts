@@ -1,0 +1,52 @@
+import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
+import type { KeyEvent } from '../key-event.ts';
+import { seen, stepsOf } from '../mistakes/detector.ts';
+import type { Trail } from '../trail/trail.ts';
+
+/** Statements of a solution, by their effect. */
+export const EFFECTS = {
+  naming: /\b(Rename|Create|OpenFile|WriteFile|Link)\(|\bfiles\.(rename|write)\(/,
+  opening: /\b(Create|CreateTemp|TempFile|OpenFile|WriteFile)\(|\bfiles\.write\(/,
+  reading: /\b(Open|OpenFile|ReadFile)\(|\bfiles\.read\(/,
+  removing: /\b(Remove|RemoveAll|Rename)\(|\bfiles\.(remove|rename)\(/,
+  printing: /\b(Fprint\w*|WriteString|Write|Encode|Marshal|stringify)\(|\\n/,
+  partitioning: /(?<!func )\bihash\(/,
+  reducing: /\b(reduce_?f\w*|env\.reduce)\(/i,
+  returning: /\b(return|break|Exit)\b|\bdone:/,
+  timing: /\b(Since|After|AfterFunc|Before|Sub|NewTimer|setTimeout)\(|time_?out|deadline|expire|Unix\w*\(\) *[-<>]/i,
+  waiting: /\b(Sleep|After|AfterFunc|NewTimer|setTimeout)\(/,
+} as const;
+
+export function consequence(run: RecordedRun, event: number, what: string): KeyEvent {
+  return { ...seen(run, event, what), role: 'consequence' };
+}
+
+/** Has a statement with this effect run in a step? */
+export function hasEffect({ code }: Trail, step: RecordedStep, effect: RegExp): boolean {
+  return code?.ranIn(step).some(({ statement }) => effect.test(code.textOf(statement))) === true;
+}
+
+export function coordinatorOf({ record }: RecordedRun): number {
+  return record.nodes.findIndex(({ name }) => name === 'coordinator');
+}
+
+/** The last step, up to an event, in which the coordinator is asked whether the job is done. */
+export function lastDone({ run, code }: Trail, until: number): RecordedStep | undefined {
+  const isDone = (inside: number) => /\bdone$/i.test(code?.code.functions[inside]?.name ?? '');
+  return stepsOf(run, coordinatorOf(run), 0, until).findLast((step) =>
+    code?.ranIn(step).some(({ statement }) => isDone(statement.function)),
+  );
+}
+
+/** The ends of the processes that no fault has killed, in the order of time. */
+export function exitsOf({ record: { stops, faults } }: RecordedRun): { event: number; node: number }[] {
+  return stops.filter(
+    ({ event, node }) => !faults.some((fault) => fault.event === event && fault.groups.flat().includes(node)),
+  );
+}
+
+/** Matches the statement that has this text. */
+export function exactly(text: string): RegExp {
+  return new RegExp(text.replace(/[^\w\s]/g, '\\$&'));
+}
