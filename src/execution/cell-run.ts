@@ -1,13 +1,20 @@
 import type { TestRun } from '../labs/lab-test/test-run.ts';
 
+/**
+ * Reasons why a run of the search neither passes nor fails. `vacuous`: nothing was at stake. `undecided`: a check got no
+ * verdict, such as that of a history which is too hard.
+ */
+export const UNCOUNTED = ['event-limit', 'vacuous', 'undecided'] as const;
+export type Uncounted = (typeof UNCOUNTED)[number];
+
 /** The end of a cell, as reported by its worker process or by the parent. */
 export interface CellRun extends Omit<TestRun, 'status'> {
   /** `build-error`: the submission does not build, so nothing ran. */
   status: TestRun['status'] | 'skipped' | 'build-error';
   /** The verdict of the course's tester, where that may be another one (`judge-cell.ts`). */
   courseStatus?: CellRun['status'];
-  /** Present for a run of the search that does not count: it had nothing at stake, or got no verdict. */
-  isVacuous?: true;
+  /** Present for a run of the search that does not count. */
+  uncounted?: Uncounted;
   /** Real time, ms. */
   durationMs: number;
 }

@@ -18,7 +18,9 @@ export type RunCell = (cell: Cell) => Promise<CellRun>;
 export async function judgeCell(cell: Cell, run: CellRun, runCell: RunCell): Promise<CellRun> {
   if (run.failure === null) return run;
   if (isSearch(cell.test) && run.status === 'inconclusive') {
-    return { ...run, status: 'passed', failure: null, isVacuous: true };
+    const { kind, cause } = run.failure;
+    const uncounted = cause === 'event-limit' ? cause : kind === 'vacuous' ? kind : 'undecided';
+    return { ...run, status: 'passed', failure: null, uncounted };
   }
   // A race fails only a run that has passed otherwise, and the course grades without -race.
   if (run.failure.property === NO_DATA_RACE) return { ...run, courseStatus: 'passed' };

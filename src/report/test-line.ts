@@ -86,8 +86,8 @@ function lineText({ status, kind, name, token, title, tail }: Line, paint: Chalk
 }
 
 /** The number of seeds with which a test passes. A single run has the figures that the Go labs print. */
-function figuresOf({ shown: test, runs, passed, vacuous }: TestOutcome): string {
-  if (runs > 1) return `  ${passed - vacuous} of ${runs - vacuous} seeds`;
+function figuresOf({ shown: test, runs, passed, uncounted }: TestOutcome): string {
+  if (runs > 1) return `  ${passed - uncounted} of ${runs - uncounted} seeds`;
   return [
     `${(test.virtualMs / 1000).toFixed(1)} s`.padStart(8),
     `${test.peers} peers`.padStart(9),

@@ -32,8 +32,8 @@ export interface FailureDetails {
   actual: string;
   /** Advice that follows from what the check has seen. Absent: the failure lists its usual causes. */
   hint?: string | undefined;
-  /** Present if the test waited in vain because of a value that the submission gave it. */
-  cause?: 'ignored-value';
+  /** Present if the test waited in vain because of a value that the submission gave it, or has used up its events. */
+  cause?: 'ignored-value' | 'event-limit';
   /** The thing that is wrong, for the story: a key of a job, the name of a file, or the number of a configuration. */
   subject?: string | number;
   /** Places in the submission's bundle. */

@@ -41,6 +41,7 @@ export function requireMinimum(minimums: readonly Minimum[]): void {
 /** The end of a run of the search that has used up its events. */
 export function tooLong(events: number): Inconclusive {
   return new Inconclusive(enoughHappened, 'the run reached its limit of events before a verdict', {
+    cause: 'event-limit',
     expected: `at most ${events} events`,
     actual: 'the run was still going on',
   });

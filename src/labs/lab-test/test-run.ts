@@ -20,8 +20,9 @@ export type RunStatus =
 /**
  * Causes of a failure that its kind does not tell. `nondeterministic`: another run with the same seed ended differently.
  * `ignored-value`: the test waited in vain because of a value that the submission gave it, which the failure names.
+ * `event-limit`: a run of the search has used up its events.
  */
-export const FAILURE_CAUSES = [...END_CAUSES, 'nondeterministic', 'ignored-value'] as const;
+export const FAILURE_CAUSES = [...END_CAUSES, 'nondeterministic', 'ignored-value', 'event-limit'] as const;
 
 /** The texts are for people, and may be reworded: whatever decides something reads the other fields. */
 export interface RunFailure {

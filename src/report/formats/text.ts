@@ -10,6 +10,7 @@ import type { ReportFormat } from '../format.ts';
 import { pollingNote } from '../polling-note.ts';
 import { LABELS, type Terminal, testLine } from '../test-line.ts';
 import { countVerdicts, outcomesOf, outcomesOfPart, type TestOutcome } from '../test-outcome.ts';
+import { uncountedNotes } from '../uncounted-notes.ts';
 import { chanceText, verdictsText } from '../verdicts.ts';
 
 /** The report for people, without colour: one line per test, followed by the failures in full. */
@@ -55,6 +56,7 @@ export function closingText(
     ...groupFailures(outcomes).map(([first, ...alike]) => failureText(first, paint, { alike, terminal })),
     ...findingsOf(runs).map((met) => findingText(met, paint, terminal)),
     ...pollingNote(document),
+    ...uncountedNotes(runs, terminal?.columns),
     ...(next.length === 0 ? [] : [nextText(next, paint, terminal)]),
     ...(chance === undefined ? [] : [`${wrapText('', chance, terminal?.columns)}\n`]),
     ...(summary.verdicts === undefined

@@ -27,7 +27,7 @@ export function nextSearchSlot(grid: ResultGrid, isGo: boolean): Slot | undefine
 export function noteSearched(slot: Slot): void {
   const { row, run } = slot;
   if (run === undefined || !isCurrent(slot) || row.slots.includes(slot)) return;
-  if (!run.isVacuous) searchOf(row).counted++;
+  if (run.uncounted === undefined) searchOf(row).counted++;
   const known = new Set(row.slots.flatMap((each) => each.run?.findings?.map(({ key }) => key) ?? []));
   if (hasFailed(slot) || run.findings?.some(({ key }) => !known.has(key))) row.slots.push(slot);
 }
