@@ -1,7 +1,7 @@
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { changeFiles } from '../../bench/change-files.mjs';
 import { packagePath } from '../../src/base/package-path.ts';
 
@@ -9,9 +9,10 @@ import { packagePath } from '../../src/base/package-path.ts';
 export type Changes = Record<string, string | readonly [find: string, replace: string, ...more: string[]] | null>;
 
 /** Copies the Go reference, changes the copy, and returns its folder `src`. */
-export function changedReference(changes: Changes): string {
+export function changedReference(changes: Changes, layout: 'until 2024' | 'since 2025' = 'until 2024'): string {
   const src = join(mkdtempSync(join(tmpdir(), 'labs-go-')), 'src');
-  cpSync(packagePath('reference', 'go', 'src'), src, { recursive: true });
+  if (layout === 'until 2024') cpSync(packagePath('reference', 'go', 'src'), src, { recursive: true });
+  else execFileSync(process.execPath, [packagePath('scripts', 'go-since-2025.mjs'), dirname(src)]);
   changeFiles(src, changes);
   return src;
 }

@@ -12,6 +12,9 @@ export interface Circumstances {
   isService?: boolean | undefined;
 }
 
+/** The property of a program that the simulator has ended because it cannot go on. It has neither panicked nor exited. */
+const NO_DEADLOCK = { property: 'no deadlock', statement: 'no goroutine keeps a server from answering forever' };
+
 /** Warnings shown of a failure: all servers run the same code. */
 const WARNINGS_MAX = 3;
 
@@ -32,6 +35,7 @@ export function withDiagnostics(
     const effect = failure.kind === 'liveness' ? `\nas a result, ${failure.message}; ${failure.actual}` : '';
     return {
       ...failure,
+      ...(failure.kind === 'crash' && NO_DEADLOCK),
       message: `${node.spec.name} is stuck: ${message}`,
       expected: 'no goroutine stays blocked',
       actual: `${actual}${effect}`,

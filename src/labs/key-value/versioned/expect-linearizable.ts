@@ -86,7 +86,12 @@ function explain(operations: readonly VersionedOperation[], { anomaly, culprits 
   const known = EXPLANATIONS[anomaly === 'order-read' ? 'stale-read' : anomaly] ?? NO_ORDER;
   const isAboutGet = culprits.some((place) => operations[place]?.input.op === 'get');
   if (anomaly === 'same-version' && isAboutGet) return WRONG_VERSION;
-  return known.property === freshReads && isLostForGood(operations, culprits.at(-1) ?? -1) ? LOST : known;
+  if (known.property !== freshReads) return known;
+  const last = culprits.at(-1) ?? -1;
+  if (isLostForGood(operations, last)) return LOST;
+  const { input, output } = operations[last] ?? {};
+  const isMissing = output === 'ErrNoKey' || (typeof output === 'object' && output.version === 0);
+  return isMissing ? { ...known, message: `a ${input?.op} did not find a key that an earlier put had created` } : known;
 }
 
 /** A get found an older version than others before it. Has any later get found a newer one again? */

@@ -26,5 +26,5 @@ export const knownOutcome: Property = {
   name: 'ErrMaybe only when in doubt',
   kind: 'safety',
   statement: 'a clerk returns ErrMaybe only if a retry was rejected with ErrVersion (key/value server lab)',
-  hint: 'the clerk returns ErrMaybe although its first attempt got ErrVersion, or a retry got OK; it gives up when an RPC fails',
+  hint: 'the clerk returns ErrMaybe although its first attempt got ErrVersion, or a retry got OK or ErrNoKey; it gives up when an RPC fails',
 };
