@@ -5,9 +5,9 @@ import { packagePath } from '../src/base/package-path.ts';
 /** `tests/long/grade-agrees.test.ts` writes these files. A line has the name of a test, and its digest with seed 1. */
 export const DIGESTS = packagePath('tests', 'fixtures', 'digests');
 
-/** Name of a test → the digest of the reference in TypeScript. */
-export function storedDigests(): Map<string, string> {
-  const files = readdirSync(DIGESTS).filter((name) => name.startsWith('labs-'));
+/** Name of a test → the digest of a solution in TypeScript. */
+export function storedDigests(solution = 'labs'): Map<string, string> {
+  const files = readdirSync(DIGESTS).filter((name) => name.startsWith(`${solution}-`));
   const lines = files.flatMap((name) => readFileSync(join(DIGESTS, name), 'utf8').trimEnd().split('\n'));
   return new Map(lines.map((line) => line.split(' ') as [string, string]));
 }

@@ -95,6 +95,9 @@ async function expectFullMarks(
   expect(runs.filter(({ status }) => status !== 'passed')).toEqual([]);
   expect(runs.length).toBe(parts.flatMap((part) => testsOf(course, part)).length);
   expect(earned).toBe(report.summary.points);
+  // A run that only gets advice has the status `passed`, too.
+  const findings = report.parts.flatMap(({ tests }) => tests.flatMap((run) => run.findings ?? []));
+  if (!code.startsWith('go')) expect(findings.filter(({ reason }) => reason === 'advice')).toEqual([]);
 
   const digests = runs.map(({ id, digest }) => `${findTest(course, id).name} ${digest}\n`).join('');
   const path = join(DIGESTS, `${code}-${year}-${names.replaceAll(', ', '-')}.txt`);

@@ -1,21 +1,43 @@
-import { expect, test } from 'vitest';
-import { PARTS } from '../../src/labs/registry.ts';
-import { labs } from '../cli/labs.ts';
+import { describe, expect, test } from 'vitest';
+import { LAB_BUGS } from '../../reference/planted-bugs/labs/index.ts';
+import { known } from '../../src/base/assert.ts';
+import { packagePath } from '../../src/base/package-path.ts';
+import { loadConfig } from '../../src/config/load-config.ts';
+import { hostFor } from '../../src/harness/nodes/host-for.ts';
+import type { LabTest } from '../../src/labs/lab-test/lab-test.ts';
+import { runTest } from '../../src/labs/lab-test/run-test.ts';
+import { definedTest } from '../../src/labs/registry.ts';
+import { bugsOf } from '../../src/selfcheck/load-lab-bugs.ts';
+import type { LabBug } from '../../src/selfcheck/planted-bug.ts';
+import { checkBug } from '../../src/selfcheck/selfcheck.ts';
+import { findSubmission } from '../../src/submission/find-submission.ts';
+import { readBundle } from '../../src/submission/read-bundle.ts';
 import { SELFCHECK_COURSES } from '../selfcheck-courses.ts';
 
-/**
- * Every run is the same for the same seed, so that one seed suffices. A bug that its own test catches is caught by its
- * part, so the other tests could not change the verdict.
- */
-const SEEDS = ['--seeds', '1', '--part-seeds', '0', '--reference-seeds', '1', '--jobs', '1'];
+const config = { ...loadConfig(packagePath()), entries: {} };
 
-// Each uses one core.
-test.concurrent.each(PARTS.map(({ name }) => name))(
-  '%s: every planted bug is caught for what it breaks, and every reference and variant passes',
-  async (part) => {
-    const { course, id } = SELFCHECK_COURSES.get(part)!;
-    const { exitCode, stdout, stderr } = await labs(['selfcheck', id, '--course', course.id, ...SEEDS]);
-    expect(exitCode, stdout + stderr).toBe(0);
-    expect(stdout).toContain('reference labs: ');
-  },
-);
+function load({ patches }: LabBug, tests: readonly LabTest[]) {
+  const entries = [...new Set(tests.map(({ entry }) => entry))];
+  return findSubmission(packagePath('reference', 'labs'), config).load(entries, { patches });
+}
+
+// Most of these runs are shorter than the start of the process that `labs selfcheck` gives to each bug.
+describe('a planted bug is caught by its own test, for what it breaks', () => {
+  test.each(LAB_BUGS.filter(({ control }) => control === undefined))('$id $name', async (bug) => {
+    const labTest = definedTest(bug.scenario);
+    const { bundleFiles } = await load(bug, [labTest]);
+    const host = hostFor(readBundle(known(bundleFiles[labTest.entry.name], 'bundle')));
+    const variation = { ...labTest.variation, checks: 'strict' } as const;
+    const { failure } = await runTest(labTest, { seed: 1, host, variation }).finally(() => host.close());
+    expect(bug.expected, failure?.message).toContain(failure?.property);
+  });
+});
+
+describe('a control passes all tests of its part', () => {
+  test.each(LAB_BUGS.filter(({ control }) => control !== undefined))('$id $name', async ({ id, part }) => {
+    const { course } = known(SELFCHECK_COURSES.get(part), `course with ${part}`);
+    const control = (await bugsOf(course)).find((bug) => bug.id === id);
+    const options = { course, seeds: [1], partSeeds: 1, limits: config.limits, load };
+    expect((await checkBug(known(control, id), options)).catches).toEqual([]);
+  });
+});

@@ -23,9 +23,9 @@ export async function expectFound(bug: SystemBug): Promise<number> {
   return seed;
 }
 
-/** Expects the system to keep its promise where the bug breaks it. */
-export async function expectKeptWithout(bug: SystemBug): Promise<void> {
-  const plan = { ...planOfBug(bug), seed: await expectFound(bug) };
+/** Expects the system to keep its promise with the seed with which the bug breaks it. */
+export async function expectKeptWithout(bug: SystemBug, seed: number): Promise<void> {
+  const plan = { ...planOfBug(bug), seed };
   const sound = await runOnSeeds(find('system', bug.system, SYSTEMS), plan, { submission });
   expect(sound.reason).toBeNull();
   expect(sound.claims).toContain(bug.expected);

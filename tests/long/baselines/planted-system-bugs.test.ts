@@ -3,12 +3,10 @@ import { SYSTEM_BUGS } from '../../../reference/planted-bugs/systems/index.ts';
 import { expectFound, expectKeptWithout, FIRST_OF_SYSTEM } from './planted-bug.ts';
 
 for (const bug of SYSTEM_BUGS) {
-  test(`${bug.id} ${bug.name}: the checker finds that ${bug.system} breaks its promise`, async () => {
-    await expectFound(bug);
+  const isFirst = FIRST_OF_SYSTEM.has(bug);
+  const control = isFirst ? ', and keeps it without the bug' : '';
+  test(`${bug.id} ${bug.name}: the checker finds that ${bug.system} breaks its promise${control}`, async () => {
+    const seed = await expectFound(bug);
+    if (isFirst) await expectKeptWithout(bug, seed);
   });
-}
-
-for (const bug of FIRST_OF_SYSTEM) {
-  test(`the checker finds that ${bug.system} keeps its promise where ${bug.id} breaks it`, () =>
-    expectKeptWithout(bug));
 }

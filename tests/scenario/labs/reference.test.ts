@@ -13,7 +13,7 @@ import { closingText } from '../../../src/report/formats/text.ts';
 import { SELFCHECK_COURSES } from '../../selfcheck-courses.ts';
 import { storedDigests } from '../../stored-digests.ts';
 
-/** `tests/long/selfcheck.test.ts` runs these with the same seed. The first test of each part runs here, too. */
+/** `grade-agrees.test.ts` or `correct-solutions.test.ts` in `tests/long` runs these with the same seed. The first test of each part runs here, too. */
 const LEFT_TO_SELFCHECK = new Set(
   [...SELFCHECK_COURSES.values()].flatMap(({ course, id }) => testsOf(course, id).slice(1)).map(({ name }) => name),
 );
