@@ -103,7 +103,7 @@ describe('a write that is lost or repeated leads to the step that has made it so
   test.each([
     ['K26', /mistake: .* installs a snapshot; at index \d+, \S+sessions\.latest is \{\} instead of/],
     ['K08', /mistake: clerk 0 retries its append with seq \d+ instead of \d+/],
-    ['C01', /cause: .* applies join.*configs\[1\]\.shards is \[.*\], but \[.*\] on controller/],
+    ['C01', /mistake: .* applies join.*makes another configuration 1 than controller/],
     ['S13', /mistake: .* replaces the value of "\w+" by an older one/],
     ['H08', /cause: controller.* stores configuration \d+, although .* has not confirmed/],
   ])('%s', async (id, expected) => expect(await keyEventsOf(id)).toMatch(expected));
