@@ -5,7 +5,8 @@ import type { Reading } from '../../failures/diagnose/stall/values-read.ts';
 import { timeOf } from '../../failures/diagnose/stall/wait.ts';
 import { marksOf } from '../../failures/diagnose/trail/trail.ts';
 import type { CodeOfRun, Ran } from '../../failures/own-code/code-of-run.ts';
-import { originsOf } from '../../failures/own-code/excerpt.ts';
+import { executionsOf } from '../../failures/own-code/decision.ts';
+import { excerptOf, originsOf } from '../../failures/own-code/excerpt.ts';
 import type { Statement } from '../../failures/own-code/own-code.ts';
 import { nameOf, shorten } from '../../failures/record/describe-step.ts';
 import type { RecordedRun } from '../../failures/record/recorded-run.ts';
@@ -14,13 +15,14 @@ import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.t
 import type { RunFailure } from '../../labs/lab-test/test-run.ts';
 import { placesIn } from '../../submission/places-in.ts';
 import { hanging, placeOf, valuesUsed } from './format-code.ts';
-import { formatExecutions } from './format-excerpt.ts';
+import { formatExecutions, SETS_REPLY } from './format-excerpt.ts';
 
 /** The innermost frame is often a small function that indexes a list, and its callers have the wrong index. */
 const FRAMES_MAX = 3;
 const ORIGINS_MAX = 4;
 const HOLDER_LINES_MAX = 7;
 const AROUND_HOLD = { before: 5, after: 2 };
+const REPLIER_LINES_MAX = 7;
 const READINGS_MAX = 4;
 const MESSAGE_CHARS = 150;
 
@@ -54,6 +56,7 @@ export function formatCrash({ kind, event, stack, holds }: RunFailure, run: Reco
     ...frames.map((frame) => quoted(frame, code)),
     ...formatExecutions(code, origins, step, '    '),
     ...messageIn(step, run).map((text) => hanging('  ', text)),
+    ...formatReplier(step, run, code),
     ...readings.slice(0, READINGS_MAX).map((each) => chalk.cyan(hanging('    ', withWriter(each, run, code)))),
     '',
   ];
@@ -123,6 +126,16 @@ function messageIn(step: RecordedStep, run: RecordedRun): string[] {
   if (step.told === 'rpc') return [`on ${request} from ${run.name(message.from)}`];
   const reply = message.returned === step.event ? shorten(run.value(message.value), MESSAGE_CHARS) : 'no reply';
   return [`on ${reply} from ${run.name(message.to)} to ${request}`];
+}
+
+/** A client has little state of its own. So the statements that made the reply are shown, on which it has crashed. */
+function formatReplier(step: RecordedStep, run: RecordedRun, code: CodeOfRun): string[] {
+  const message = run.messageOf(step);
+  const replying = run.isClient(step.node) && message?.returned === step.event ? run.step(message.replied) : undefined;
+  if (replying === undefined) return [];
+  const steps = [...new Set([run.step(message?.arrived) ?? replying, replying])];
+  const excerpt = excerptOf(code, { criteria: executionsOf(code, steps, { effect: SETS_REPLY }) }, REPLIER_LINES_MAX);
+  return formatExecutions(code, excerpt, replying, '    ');
 }
 
 function withWriter({ name, value, writer }: Reading, run: RecordedRun, code: CodeOfRun): string {

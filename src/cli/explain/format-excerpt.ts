@@ -18,6 +18,7 @@ const CHANGES_MAX = 2;
 /** Room for the values that stand under the statements. */
 const VALUES_CHARS = 200;
 const FILE_CALL = /\b(os|ioutil|files?)\.\w+\(/;
+export const SETS_REPLY = /(\*(reply|resp\w*)|\b(reply|resp\w*)\.[\w., ]+) = |^return \{/;
 const REQUEST = /^(args?|req\w*)$/i;
 const REPLY = /^(reply|resp\w*|res)$/i;
 
@@ -129,7 +130,7 @@ function effectsOf({ run, isJob }: Trail, step: RecordedStep): RegExp[] {
   if (isJob && observes) return [/\b(map|reduce)(f|fn|func)?\(/i];
   if (requests) return [FILE_CALL];
   if (returns) return [/\breturn\b/];
-  if (replies) return [/(\*(reply|resp\w*)|\b(reply|resp\w*)\.[\w., ]+) = |^return \{/];
+  if (replies) return [SETS_REPLY];
   // A function that has the name of the RPC is called where the request is decided.
   const method = /\w+$/.exec(run.record.messages[sends[0] ?? -1]?.method ?? '')?.[0];
   return [...(method === undefined ? [] : [new RegExp(`\\.${method}\\(`, 'i')]), /\bcall[<(]/i];

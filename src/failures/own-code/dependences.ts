@@ -86,7 +86,16 @@ function localSourcesOf(code: CodeOfRun, use: Use, base: string, field: string |
       const result = code.assignmentsOf(statement).findIndex((each) => each.base === base);
       return ['value', narrowed(code, { ...last, result, until: use }, field)];
     }
-    const condition = code.lastBefore(use, code.headersAround(statement));
+    const headers = code.headersAround(statement);
+    // A line without code of its own has run if every way to the later one leads through it.
+    const isOnWay =
+      statement.line < use.line && headers.every((each) => code.headersAround(use.statement).includes(each));
+    if (!statement.isReached && isOnWay && !code.code.statements.includes(statement))
+      return [
+        'value',
+        { ...code.executionAt(use.step, use.position), statement, line: statement.line, outcome: OUTCOME.none, field },
+      ];
+    const condition = code.lastBefore(use, headers);
     return ['potential', isCurrent(condition) ? condition : undefined];
   });
   if (call === undefined || start !== call) return assigned;
@@ -151,11 +160,13 @@ function conditionsOf(code: CodeOfRun, use: Use): Found[] {
     .map((each) => code.lastBefore(use, [each]))
     .filter((each) => each !== undefined && each.outcome !== OUTCOME.yes && !(entry && isBefore(each, entry)));
   const call = callOf(code, use);
+  // The start of a goroutine that serves for ever says nothing about one of its rounds.
+  const isLaunch = call?.step.told === 'boot' && call.step !== use.step;
   return [
     ...headers.map((header): Found => ['control', code.lastBefore(use, [header])]),
     ...exits.map((exit): Found => ['potential', exit]),
     // A function of one statement does what its caller has decided.
-    [beside.length === 1 ? 'control' : 'potential', call && { ...call, text: '' }],
+    [beside.length === 1 ? 'control' : 'potential', call && !isLaunch ? { ...call, text: '' } : undefined],
   ];
 }
 

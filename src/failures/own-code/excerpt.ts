@@ -5,6 +5,7 @@ import type { CodeOfRun, Execution } from './code-of-run.ts';
 import { callOf, isBefore, type Use } from './dependences.ts';
 import { dynamicSlice, onlyPasses } from './dynamic-slice.ts';
 import { isOfRaft, type Statement } from './own-code.ts';
+import { callsIn } from './syntax.ts';
 
 /** The thing that an excerpt is about. */
 export interface Interest {
@@ -26,7 +27,7 @@ const WEIGHT = {
   criterion: 20,
   inSlice: 12,
   perDistance: -2,
-  isBeside: 4,
+  isBeside: 5,
   isAccessor: -4,
   isLabel: -2,
   isUnusual: 3,
@@ -47,10 +48,19 @@ const SMALL_FUNCTION_MAX = 3;
  */
 export function excerptOf(code: CodeOfRun, { criteria, steps = [], words }: Interest, most: number): Execution[] {
   const slice = dynamicSlice(code, criteria);
-  // A missing statement has no dependences, but is usually missing near the wrong one, or near the call of a small function.
+  // A missing statement has no dependences, but is usually missing near the wrong one, in what it calls, or near the call of a small function.
   const isSmall = ({ statement }: Use) => code.statementsBeside(statement).length <= SMALL_FUNCTION_MAX;
   const callers = criteria.filter(isSmall).flatMap((use) => callOf(code, use) ?? []);
-  const functions = new Set([...criteria, ...callers].map(({ statement }) => statement.function));
+  const callees = criteria.flatMap(({ statement, step }) => {
+    const names = callsIn(code.wholeTextOf(statement));
+    return code
+      .ranIn(step)
+      .filter(
+        (each) =>
+          names.includes(code.functionNameOf(each.statement)) && isOfRaft(each.statement) === isOfRaft(statement),
+      );
+  });
+  const functions = new Set([...criteria, ...callers, ...callees].map(({ statement }) => statement.function));
   const isWanted = (statement: Statement) =>
     functions.has(statement.function) || (steps.length > 0 && !isOfRaft(statement));
   const lines = new Map<string, Execution & { distance?: number }>();

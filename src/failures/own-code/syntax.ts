@@ -146,7 +146,7 @@ export function namesReadIn(statement: string): Name[] {
   const { targets, value, isReplaced } = sidesOf(statement);
   const read = [value, ...targets.map((target) => (isReplaced ? (/\[.*/.exec(target)?.[0] ?? '') : target))].join(' ');
   // The keys of a literal are no variables, and a received value does not come from the making of its channel.
-  const text = read.replaceAll(/(?<=[{,] ?)\w+:|<-[\w.]+/g, '');
+  const text = read.replaceAll(/(?<=[{,] ?)\w+:|<-[\w.]+|\brange \S*[cC]h\b/g, '');
   const chains = `${withoutIndexes(text)} ${text.match(/\[.*\]/)?.[0] ?? ''}`.match(CHAIN) ?? [];
   const variables = new Set(chains.map((chain) => chain.replace(/\.?#?\w+\($/, '')).filter((chain) => chain !== ''));
   const receives = /(?<![\w\]] )<-|\breturn <-|\brange \S*[cC]h\b/.test(statement);
