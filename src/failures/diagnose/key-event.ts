@@ -15,3 +15,10 @@ export interface KeyEvent extends Evidence, Focus {
   /** Is a goroutine held in the step? Then the text names the statement. */
   isHold?: true;
 }
+
+/** A step that has touched the thing that failed. */
+export interface Touch {
+  event: number;
+  /** The words for the step, if they differ from its usual ones. */
+  text?: string;
+}

@@ -1,10 +1,10 @@
 import { known } from '../../base/assert.ts';
 import type { RecordedFault, RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
-import type { KeyEvent } from '../diagnose/key-event.ts';
+import type { KeyEvent, Touch } from '../diagnose/key-event.ts';
 import { proofOf } from '../diagnose/key-events.ts';
 import type { ToldFailure } from '../diagnose/mistakes/detector.ts';
 import { type Focus, fociOf } from '../diagnose/trail/focus.ts';
-import { type Touch, touchesOf } from '../diagnose/trail/touches.ts';
+import { touchesOf } from '../diagnose/trail/touches.ts';
 import { type Trail, trailOf } from '../diagnose/trail/trail.ts';
 import type { CodeOfRun } from '../own-code/code-of-run.ts';
 import { describeStep } from '../record/describe-step.ts';

@@ -69,7 +69,7 @@ it('no value does more than harm its own server', async () => {
       "a server whose members throw": "failed: leader election: no leader was elected",
       "a state that differs each time": "failed: election safety: two leaders were elected in term 1",
       "a state that is a proxy": "crashed: no uncaught error: server 0 crashed: Error: trapped",
-      "a state that never settles": "timeout: leader election: the test cannot finish: every node is idle, with no timer or message pending",
+      "a state that never settles": "timeout: leader election: the test cannot finish: no node has a timer or message pending",
       "a state that settles twice": "failed: election safety: two leaders in term 1",
       "a state to save that is an object": "crashed: no uncaught error: server 0 crashed: TypeError: persister.saveState needs strings, not object",
       "a state whose \`then\` throws": "crashed: no uncaught error: server 0 crashed: Error: no then",

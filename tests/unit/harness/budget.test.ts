@@ -95,7 +95,7 @@ test('a driver that waits too long is stopped when virtual time is up', async ()
 test('a driver that waits for what cannot happen any more is stopped at once', async () => {
   const idle = simulate(async ({ world, boot }) => world.call(boot('a'), 'call', [0, 'never', null]));
   expect(await failure(idle)).toMatchInlineSnapshot(
-    `"timeout: the test cannot finish: every node is idle, with no timer or message pending"`,
+    `"timeout: the test cannot finish: no node has a timer or message pending"`,
   );
 });
 

@@ -54,12 +54,7 @@ const cannotTell = () => {
 
 test.each([
   ['the driver finds that something hangs', hangs, 'failed', 'get(k) hangs'],
-  [
-    'time runs out',
-    nothingLeft,
-    'timeout',
-    'the test cannot finish: every node is idle, with no timer or message pending',
-  ],
+  ['time runs out', nothingLeft, 'timeout', 'the test cannot finish: no node has a timer or message pending'],
 ])(
   '%s: what was lost by then counts more, and a checker that cannot tell does not',
   async (_, driver, status, message) => {

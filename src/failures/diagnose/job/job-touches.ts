@@ -1,7 +1,6 @@
 import { known } from '../../../base/assert.ts';
 import { attemptAt, showReply, type TaskAttempt, taskAttemptsOf } from '../../record/task-attempts.ts';
-import type { KeyEvent } from '../key-event.ts';
-import type { Touch } from '../trail/touches.ts';
+import type { KeyEvent, Touch } from '../key-event.ts';
 import type { Trail } from '../trail/trail.ts';
 
 /** The steps that hand out and end the task of a job's key events. */

@@ -5,16 +5,9 @@ import { field, showValue } from '../../record/describe-step.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { attemptsOf, groupName, type Request, showRequest } from '../../record/requests.ts';
 import { touchesInJob } from '../job/job-touches.ts';
-import type { KeyEvent } from '../key-event.ts';
+import type { KeyEvent, Touch } from '../key-event.ts';
 import { stepsOf } from '../mistakes/detector.ts';
 import { storedConfiguration, type Trail } from './trail.ts';
-
-/** A step that has touched the thing that failed. */
-export interface Touch {
-  event: number;
-  /** The words for the step, if they differ from its usual ones. */
-  text?: string;
-}
 
 /** A request that takes longer to arrive is called late. */
 const LATE_MS = 100;

@@ -76,7 +76,7 @@ export function trailOf(run: RecordedRun, failure: ToldFailure, code: CodeOfRun 
     state: [],
     divergences: [],
   };
-  if (isJob) return jobTrail(empty);
+  if (isJob) return { ...empty, ...jobTrail(empty) };
   const operation = failedOperation(run, failure);
   if (operation !== undefined) return ofKey(empty, operation);
   const last = run.step(failure.evidence.at(-1)?.event);
