@@ -3,11 +3,15 @@ import { callWaits, isOfServer, pendingCalls } from '../stall/call-waits.ts';
 import { electionWaits, needlessElections } from '../stall/election-waits.ts';
 import { liveGroups } from '../stall/group.ts';
 import type { Wait } from '../stall/wait.ts';
-import { firstOf, type MistakeDetector, mistake } from './detector.ts';
+import { asConsequence, firstOf, type MistakeDetector, mistake } from './detector.ts';
 
-/** A call of a server's own API never returns, although the server goes on running. */
-export const endlessCall: MistakeDetector = (run) =>
-  firstOf(pendingCalls(run), (step) => (isOfServer(step.call) ? firstMistake(run, callWaits(run, step)) : undefined));
+/** A call of a server's own API never returns, although the server goes on running. In a deadlock, it only waits for the culprit. */
+export const endlessCall: MistakeDetector = (run, { stack }) => {
+  const found = firstOf(pendingCalls(run), (step) =>
+    isOfServer(step.call) ? firstMistake(run, callWaits(run, step)) : undefined,
+  );
+  return stack ? found?.map(asConsequence) : found;
+};
 
 /** Nobody stands, or a winner does not lead. A failure with a place has a warning that says why RPCs are not sent. */
 export const missingElection: MistakeDetector = (run, { stack }) => {

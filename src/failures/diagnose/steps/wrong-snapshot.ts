@@ -44,6 +44,10 @@ export function* wrongSnapshots(run: RecordedRun): Generator<Damage> {
     const saved = stops.has(`${node} ${event}`) ? stateAt(run, node, event).snapshotIndex : undefined;
     const index = (saved ?? (numberAt(variables, snapshotIndex) || (step.call && taken?.index))) || before.index;
     const disk = persists === undefined ? before : afterSave(run, step, { before, index, made });
+    // A follower that saves what it is sent is not to blame for it.
+    const received = disk.wrong?.event === event ? calls.find(({ arrived }) => arrived === event) : undefined;
+    if (received?.index === index)
+      disk.wrong = wrongRequest(run, received, senders.get(received.sent), made) ?? disk.wrong;
     disks.set(node, disk);
     if (senders.has(event)) senders.set(event, disk);
     const untrue = installs.find(({ index, snapshot }) => !made.mayEndAt(run.record.texts[snapshot] ?? '', index));

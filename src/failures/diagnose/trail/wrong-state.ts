@@ -91,9 +91,11 @@ function omittedIn({ run, code }: Trail, saved: RecordedStep, { variable }: Dive
   const text = /^[[{]/.test(bytes ?? '') ? bytes : JSON.stringify(readGob(bytes ?? ''));
   // A snapshot may be wrapped in another encoding.
   if (!bytes || text === undefined || ENCODED.test(text) || saved.installs) return undefined;
-  const root = code?.variables.at(saved.node, saved.event - 1);
   const whole = path.at(-1)?.startsWith('[') && path.length > variable.length ? path.slice(0, -1) : path;
-  const tokens = tokensOf(root && variableAt(root, whole));
+  const tokensAt = (event: number) => tokensOf(code && variableAt(code.variables.at(saved.node, event), whole));
+  // The step may change the variable before it saves, and after.
+  const later = new Set(tokensAt(saved.event));
+  const tokens = tokensAt(saved.event - 1).filter((token) => later.has(token));
   const isLacking = tokens.length > 0 && !tokens.some((token) => text.includes(token));
   return isLacking ? showPath(whole) : undefined;
 }
