@@ -60,12 +60,14 @@ const WAY_PATTERNS: readonly (readonly [Way, RegExp])[] = [
   ['map', /^(runtime\.map|internal_runtime_maps\.|maps\.)/],
   ['channel', /^runtime\.(closechan|chansend|select)/],
   ['sync', /^(internal_)?sync\./],
+  // A module may wrap the locks of sync, as go-deadlock does. Its `Lock` may be inlined, and leave a call of its `lock`.
+  ['sync', /\.(try)?r?lock$/i],
   ['random', /^math_rand/],
   ['print', /^(fmt|log)\./],
 ];
 
 /** The position in {@link WAYS} of the way in which a function uses memory for its caller. */
-export function wayOf({ name }: FunctionCode): number {
+export function wayOf({ name }: Pick<FunctionCode, 'name'>): number {
   return WAYS.indexOf(WAY_PATTERNS.find(([, pattern]) => pattern.test(name))?.[0] ?? 'itself');
 }
 
