@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../../src/base/assert.ts';
-import { formatStory } from '../../../src/cli/explain/format-story.ts';
+import { formatStory, heightOf } from '../../../src/cli/explain/format-story.ts';
 import { trailOf } from '../../../src/failures/diagnose/trail/trail.ts';
 import { firstWrongStep } from '../../../src/failures/diagnose/trail/wrong-step.ts';
 import { Story } from '../../../src/failures/explain/story.ts';
@@ -193,11 +193,13 @@ test('of many submissions, the one that got OK is marked, with the fault that it
 
 test('a mistake that would be below the first screen comes first, and no line is lost', async () => {
   const { story, code } = await explained('kvraft/snapshots/retry-after-restore', [forgetsSessions]);
-  const plain = formatStory(story, code, { above: ['waits'] });
-  expect(formatStory(story, code, { above: ['waits'], room: plain.length })).toEqual(plain);
-  const moved = formatStory(story, code, { state: ['waits', ''], room: 5 });
+  const plain = formatStory(story, code);
+  expect(plain[0]).not.toContain('✗');
+  expect(formatStory(story, code, { room: heightOf(plain) })).toEqual(plain);
+  const moved = formatStory(story, code, { room: 5 });
+  expect(formatStory(story, code, { state: ['waits', ''] }).indexOf('waits')).toBeLessThan(12);
   expect(moved[0]).toMatch(/✗.* saves a snapshot/);
-  expect(moved.slice(0, moved.indexOf('waits')).join()).toContain('sessions: {}');
+  expect(moved.slice(0, moved.indexOf('')).join()).toContain('sessions: {}');
   expect(moved).toEqual(expect.arrayContaining(plain));
 });
 
