@@ -69,7 +69,7 @@ describe('a submission that cannot be loaded is bad input: exit 2', () => {
       {
         "exitCode": 2,
         "stderr": "error: loading the submission's module for 'raft' failed: TypeError: the export makeRaft is not a function but number
-      hint:  code at the top level of a module must not throw",
+      hint:  code at the top level of a module must end quickly, and must not throw",
         "stdout": "",
       }
     `);
@@ -81,7 +81,7 @@ describe('a submission that cannot be loaded is bad input: exit 2', () => {
         "exitCode": 2,
         "stderr": "error: loading the submission's module for 'raft' failed: TypeError: Cannot set properties of null (setting 'y')
           at DIR/raft.ts:2:3
-      hint:  code at the top level of a module must not throw",
+      hint:  code at the top level of a module must end quickly, and must not throw",
         "stdout": "",
       }
     `);
@@ -156,7 +156,7 @@ describe('a submission that cannot be loaded is bad input: exit 2', () => {
         "exitCode": 2,
         "stderr": "error: loading the submission's module for 'raft' failed: its top level did not return within 0.5 s
           at DIR/raft.ts:1:1
-      hint:  code at the top level of a module must not throw",
+      hint:  code at the top level of a module must end quickly, and must not throw",
       }
     `);
   });

@@ -12,7 +12,7 @@ test('labs demo plants a bug in a program that passes, and the explanation names
   expect(exitCode, stderr).toBe(0);
   expect(stdout).toContain('FAIL maelstrom/lin-kv');
   expect(stdout).toMatch(
-    /^✓ .* write .*\n(.*\n)*✗ .* answers read .*lin-kv\.js:\d+.*\n +\d+: if .*request\.type === 'read'/m,
+    /^✓ .* write .*\n(.*\n)*✗ .* answers read .*lin-kv\.js:\d+.*\n( {20}.*\n)* +\d+: if .*request\.type === 'read'/m,
   );
   expect(readFileSync(join(cwd, 'labs-demo.html'), 'utf8')).toContain('are not linearizable');
 });

@@ -7,6 +7,7 @@ import type { Story } from '../../failures/explain/story.ts';
 import type { CodeOfRun, Execution } from '../../failures/own-code/code-of-run.ts';
 import { criteriaIn, executionsOf, type Focus } from '../../failures/own-code/decision.ts';
 import { excerptOf, type Interest, inReadingOrder } from '../../failures/own-code/excerpt.ts';
+import { isOfRaft } from '../../failures/own-code/own-code.ts';
 import { namesReadIn } from '../../failures/own-code/syntax.ts';
 import { type Difference, describeDifference } from '../../failures/own-code/variable-history.ts';
 import { field, shorten } from '../../failures/record/describe-step.ts';
@@ -15,10 +16,12 @@ import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.t
 import { hanging, placeOf, valuesUsed, wordsOf } from './format-code.ts';
 
 const CHANGES_MAX = 2;
+/** The values are those of so many statements, the most telling ones. */
+const READ_STATEMENTS_MAX = 6;
 /** Room for the values that stand under the statements. */
 const VALUES_CHARS = 200;
 const FILE_CALL = /\b(os|ioutil|files?)\.\w+\(/;
-export const SETS_REPLY = /(\*(reply|resp\w*)|\b(reply|resp\w*)\.[\w., ]+) = |^return \{/;
+export const SETS_REPLY = /(\*(reply|resp\w*)|\b(reply|resp\w*)\.[\w., ]+) = |\breturn \{/;
 const REQUEST = /^(args?|req\w*)$/i;
 const REPLY = /^(reply|resp\w*|res)$/i;
 
@@ -45,7 +48,7 @@ export function formatExcerpt(story: Story, code: CodeOfRun, step: RecordedStep,
   const changes = (
     onTrail.some(isNamed) ? onTrail : [...code.variables.differencesIn(step).filter(isNamed), ...onTrail]
   ).slice(0, CHANGES_MAX);
-  const statements = excerpt.map(({ statement }) => statement);
+  const statements = excerpt.slice(0, READ_STATEMENTS_MAX).map(({ statement }) => statement);
   const root = code.variables.at(step.node, step.told === 'boot' ? step.event : step.event - 1);
   const boot = code.variables.bootOf(step.node, step.event);
   const readings = valuesUsed(code, root, {
@@ -118,7 +121,9 @@ function interestOn(
   const found = candidates.flatMap((foci) =>
     [[step], steps].map((some) => foci.flatMap((each) => executionsOf(code, some, each))),
   );
-  return { criteria: found.find(({ length }) => length > 0) ?? [], steps, words: wordsFor(trail, step) };
+  // The step in which a service answers often begins in Raft, which is not what the trail is about.
+  const own = found.map((uses) => uses.filter(({ statement }) => !isOfRaft(statement)));
+  return { criteria: own.find(({ length }) => length > 0) ?? [], steps, words: wordsFor(trail, step) };
 }
 
 /** Patterns for the statement that has the most telling effect of a step, the best first. */

@@ -41,7 +41,9 @@ export function formatStory(
 ): string[] {
   const rows = keyRows(story);
   const widest = Math.max(0, ...rows.map((row) => wordsOf(story, row).who.length));
-  const decisive = story.decisiveEvents;
+  // Without a cause, a crash or a wait, the step in which the failure showed is the nearest to it.
+  const isBare = story.decisiveEvents.length === 0 && state.length === 0;
+  const decisive = isBare ? story.keyEvents.slice(-1).map(({ event }) => event) : story.decisiveEvents;
   const blocks = rows.map((row) => {
     const { who, text } = wordsOf(story, row);
     const at = `${showNumber(row.atMs)} ms`.padStart(12);

@@ -7,7 +7,7 @@ import type { KeyEvent } from './key-event.ts';
 import { seen, type ToldFailure } from './mistakes/detector.ts';
 import { findMistake } from './mistakes/find-mistake.ts';
 import { focusEvidence } from './steps/focus-evidence.ts';
-import { originsOn } from './trail/origins.ts';
+import { isPassedOn, originsOn } from './trail/origins.ts';
 import { touchesOf } from './trail/touches.ts';
 import type { Trail } from './trail/trail.ts';
 import { firstWrongStep, isOwnFault } from './trail/wrong-step.ts';
@@ -51,7 +51,9 @@ function withMistake(
   const isCurrent = ({ event, client }: KeyEvent) =>
     client === undefined || !isHang || event > (trail?.operation?.call ?? 0);
   const isHang = failure.kind === 'liveness';
-  const named = failure.evidence.filter((each) => isStep(each) && isCurrent(each));
+  const named = failure.evidence
+    .filter((each) => isStep(each) && isCurrent(each))
+    .map((each) => atItsMaker(each, trail));
   // Of a run that hangs, the checker knows only how it ended.
   const ending = isHang ? named.filter(({ role }) => role === 'consequence') : named;
   // A service waits when its Raft does.
@@ -71,6 +73,13 @@ function withMistake(
   }
   if (repetition === undefined || shown.some(({ role }) => role === 'mistake')) return { keyEvents: inOrder(shown) };
   return { keyEvents: merged(focused, repeated(run, repetition)) };
+}
+
+/** A checker takes a wrong result for the last server's answer. If no server has replied that, the clerk's return is told. */
+function atItsMaker(evidence: KeyEvent, trail: Trail | undefined): KeyEvent {
+  const { node, end } = trail?.operation ?? {};
+  const isAnswer = evidence.role !== 'before' && evidence.client === node && trail?.failure.kind === 'safety';
+  return isAnswer && end !== undefined && !isPassedOn(trail) ? keyEvent(trail.run, end, 'consequence') : evidence;
 }
 
 /** A step that the checker has named keeps its words. */

@@ -66,11 +66,16 @@ function sourcesOf(code: CodeOfRun, use: Use, name: Name, field: string | undefi
 
 /** The assignments of a local variable since the last one of its whole value, or since the call that has passed it. */
 function localSourcesOf(code: CodeOfRun, use: Use, base: string, field: string | undefined): Found[] {
+  const position = code.parametersOf(use.statement).indexOf(base);
+  // A parameter that is used as a whole is mostly the server, of whose fields few matter.
   const own = (statement: Statement) =>
     code
       .assignmentsOf(statement)
-      .find((each) => each.base === base && (field === undefined || (each.fields[0] ?? field) === field));
-  const position = code.parametersOf(use.statement).indexOf(base);
+      .find(
+        (each) =>
+          each.base === base &&
+          (each.fields.length === 0 || (field === undefined ? position < 0 : each.fields[0] === field)),
+      );
   const scope = position < 0 ? code.scopeOf(use.statement) : code.statementsBeside(use.statement);
   const candidates = scope.filter(own);
   const wholes = candidates.filter((each) => own(each)?.isWhole);

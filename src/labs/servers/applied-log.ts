@@ -3,7 +3,7 @@ import type { Observer } from '../../harness/observer.ts';
 import { abbreviate } from '../../harness/trace/abbreviate.ts';
 import type { SnapshotSighting } from '../../sdk/programs/observe-raft.ts';
 import { type Clock, type Evidence, evidence, type Sighting } from '../lab-test/evidence.ts';
-import { PropertyViolated } from '../lab-test/failure.ts';
+import { PropertyViolated, usualCauses } from '../lab-test/failure.ts';
 import { applyOrder, stateMachineSafety } from './properties.ts';
 
 /** The command that a group has agreed on at an index: the first that any server applied there. */
@@ -142,7 +142,9 @@ export class AppliedLog implements Observer {
         message: `${node.spec.name} went back to an older snapshot`,
         expected: `no snapshot older than index ${least}, which ${node.spec.name} has applied`,
         actual: `${node.spec.name} delivered a snapshot that ends at index ${index}`,
-        hint: 'ignore an InstallSnapshot that does not go beyond what the server has applied (Raft §7)',
+        hint: usualCauses(
+          'an InstallSnapshot is accepted although it does not go beyond what the server has applied (Raft §7); a snapshot is delivered after later entries, or one that the service made itself is handed back to it',
+        ),
         evidence: this.#outOfOrder(node, least, `applies a snapshot that ends at index ${index}`),
       });
     }

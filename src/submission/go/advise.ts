@@ -1,4 +1,4 @@
-import { NO_UNCAUGHT_ERROR, STEPS_END } from '../../labs/lab-test/failure.ts';
+import { NO_UNCAUGHT_ERROR, STEPS_END, usualCauses } from '../../labs/lab-test/failure.ts';
 import type { FailedRun, Wording } from '../loaded-submission.ts';
 
 const PAUSE = 'time.Sleep(10 * time.Millisecond) in the loop, a channel or a sync.Cond';
@@ -36,7 +36,11 @@ export function advise({ status, failure }: FailedRun): { statement?: string; hi
     return { hint: `look for a loop that neither sleeps nor blocks: ${PAUSE} lets other goroutines run` };
   }
   if (status === 'livelock' && failure?.stack === '') {
-    return { hint: `look for a loop without a pause, or for messages that answer each other at once: use ${PAUSE}` };
+    return {
+      hint: usualCauses(
+        `a loop repeats a step because a variable does not advance; messages answer each other at once; a loop that polls lacks ${PAUSE}`,
+      ),
+    };
   }
   if (failure?.property === NO_UNCAUGHT_ERROR) {
     const hint = PANICS.find(([pattern]) => pattern.test(failure.message))?.[1];

@@ -30,7 +30,7 @@ export const inElection: MistakeDetector = (run, failure) => {
   const named = failure.evidence.find((each) => each.role === 'mistake' && each.event === first?.event);
   const told = first && tell(run, first);
   const isSame = named !== undefined && first?.rule === 'one-vote' && told?.at(-1)?.role === 'mistake';
-  return isSame ? [{ ...named, rule: first.rule, isUnchecked: true }] : told;
+  return isSame ? [{ ...named, rule: first.rule }] : told;
 };
 
 /** The first wrong step that concerns the entry that was applied too early, replaced or lost. */

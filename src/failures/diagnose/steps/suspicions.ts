@@ -12,15 +12,7 @@ import { firstOf, mistake, seen, stepsOf } from '../mistakes/detector.ts';
 import { lastName, type Path, raftVariables, slotOf, valueAt } from './raft-variables.ts';
 
 /** Rules that a step breaks by letting a message pass. */
-const UNCHECKED = [
-  'late-reply',
-  'one-vote',
-  'grant-vote',
-  'count-voters',
-  'up-to-date',
-  'refuse-old-term',
-  'match-previous',
-];
+const UNCHECKED = ['late-reply', 'grant-vote', 'count-voters', 'up-to-date', 'refuse-old-term', 'match-previous'];
 const OF_COUNTING = ['count-replicas', 'more-than-half'];
 /** So many saved states after a vote are read. */
 const STATES_MAX = 50;

@@ -1,6 +1,7 @@
 import type { Focus } from '../../own-code/decision.ts';
 import { overlaps } from '../../own-code/variable.ts';
 import { describeStep, field, shorten } from '../../record/describe-step.ts';
+import type { Json } from '../../record/recorded-run.ts';
 import { groupName, type Request, showRequest } from '../../record/requests.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { cause } from '../mistakes/detector.ts';
@@ -45,17 +46,30 @@ function told(trail: Trail, event: number | undefined, focus: Focus): KeyEvent[]
   return [{ ...cause(trail.run, step.event, text), ...focus }];
 }
 
+/** The error or the value in the last reply that the failed operation got. */
+function contentOf({ run, answer }: Trail): Json | undefined {
+  return answer?.err === 'OK' || !answer?.err ? field(run.value(answer?.value), 'value') : answer.err;
+}
+
+/** Has the clerk returned what a server replied? Otherwise it has made the result itself. */
+export function isPassedOn(trail: Trail): boolean {
+  const { run, operation, answer } = trail;
+  const [content, result] = [contentOf(trail), run.record.texts[operation?.value ?? -1] ?? ''];
+  const isEmptyWrite = content === '' && !READ.test(operation?.method ?? '');
+  return (
+    answer !== undefined && (typeof content !== 'string' || isEmptyWrite || result.includes(JSON.stringify(content)))
+  );
+}
+
 function ofResult(trail: Trail): KeyEvent[] {
   const { run, operation, answer, holdings, entries } = trail;
   if (operation === undefined) return [];
   const until = answer?.replied ?? 0;
   const isDone = answer?.err === 'OK' || !answer?.err;
-  const content = isDone ? field(run.value(answer?.value), 'value') : answer.err;
-  const result = run.record.texts[operation.value ?? -1] ?? '';
-  const isPassedOn = answer !== undefined && (typeof content !== 'string' || result.includes(JSON.stringify(content)));
+  const content = contentOf(trail);
   const isRead = READ.test(operation.method);
   const reply = told(trail, answer?.replied, { field: isRead && isDone && content ? 'value' : 'err' });
-  if (!isPassedOn || /^(acquire|release)$/.test(operation.method))
+  if (answer === undefined || !isPassedOn(trail) || /^(acquire|release)$/.test(operation.method))
     return [...told(trail, operation.end, { effect: /\breturn\b/ }), ...reply];
   const held = holdings.findLast(({ step }) => step.node === answer.to && step.event <= until);
   const entry = held === undefined ? entries.findLast(({ event }) => event <= until) : undefined;
