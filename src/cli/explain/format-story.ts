@@ -56,7 +56,7 @@ export function formatStory(
     const { followed } = story;
     const place = isHold || followed ? '' : placeOf(code && decisionIn(code, row.step, keyEvent)?.decided.statement);
     const words = wrapped(place === '' ? told : `${told}  [${place}]`);
-    const line = `${markOf(keyEvent)} ${at}  ${chalk.bold(who.padEnd(widest))}  `;
+    const line = `${markOf(keyEvent, decisive)} ${at}  ${chalk.bold(who.padEnd(widest))}  `;
     const head = line + (role === 'mistake' ? chalk.red(words) : words);
     if (code === undefined) return [head];
     const most =
@@ -64,7 +64,7 @@ export function formatStory(
     return [head, ...formatExcerpt(story, code, row.step, { keyEvent, indent, most })];
   });
   const { length } = story.run.record.steps;
-  const marks = new Set(story.keyEvents.map(markOf));
+  const marks = new Set(story.keyEvents.map((each) => markOf(each, decisive)));
   const legend = Object.values(MARKS).flatMap(([mark, words]) => (marks.has(mark) ? `${mark} ${words}` : []));
   const isDecisive = (place: number) => decisive.includes(rows[place]!.moment);
   const end = blocks.findLastIndex((_, place) => isDecisive(place)) + 1;
@@ -90,9 +90,9 @@ export function formatStory(
   return [...lines, '', chalk.dim([...legend, `(${rows.length} of ${showNumber(length)} events)`].join('   '))];
 }
 
-function markOf(keyEvent: KeyEvent | undefined): string {
+function markOf(keyEvent: KeyEvent | undefined, decisive: readonly number[]): string {
   if (keyEvent === undefined) return ' ';
-  return MARKS[keyEvent.role === 'before' && keyEvent.isCause ? 'origin' : keyEvent.role][0];
+  return MARKS[keyEvent.role === 'before' && decisive.includes(keyEvent.event) ? 'origin' : keyEvent.role][0];
 }
 
 /** Number of the lines that texts take, each of which may have been wrapped. */

@@ -39,7 +39,7 @@ export class KvClerk {
         hint: 'keep values in a Map, since a plain object has inherited keys such as __proto__; the value of a missing key is the empty string',
       });
     }
-    this.#history.return(call, value, this.#world.nowMs, this.#events);
+    this.#history.return(call, value, this.#world.nowMs, this.#takeEvents());
     return value;
   }
 
@@ -54,11 +54,11 @@ export class KvClerk {
   async #write(input: KvInput & { value: string }): Promise<void> {
     this.#commits.onCall(this.node);
     const { call } = await this.#perform(input, [input.key, input.value]);
-    this.#history.return(call, undefined, this.#world.nowMs, this.#events);
+    this.#history.return(call, undefined, this.#world.nowMs, this.#takeEvents());
   }
 
-  get #events(): OperationEvents {
-    return { returned: { node: this.node, event: this.#world.event }, answer: this.#answers.latestTo(this.node) };
+  #takeEvents(): OperationEvents {
+    return { returned: { node: this.node, event: this.#world.event }, answer: this.#answers.takeLatest(this.node) };
   }
 
   async #perform(input: KvInput, args: readonly string[]): Promise<{ call: number; json: string }> {

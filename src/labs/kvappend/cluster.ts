@@ -51,7 +51,7 @@ export class KvappendCluster extends OneServer {
         hint: 'get() and append() return a string; keep values in a Map, since a plain object has inherited keys such as __proto__',
       });
     }
-    const events: OperationEvents = { returned: { node, event: world.event }, answer: this.answers.latestTo(node) };
+    const events: OperationEvents = { returned: { node, event: world.event }, answer: this.answers.takeLatest(node) };
     history.return(call, output, world.nowMs, events);
   }
 }

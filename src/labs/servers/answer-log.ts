@@ -39,6 +39,14 @@ export class AnswerLog implements Observer {
     return this.#clients.get(client)?.answer;
   }
 
+  /** The answer that ends a client's operation; undefined if no server has answered since the operation before. */
+  takeLatest(client: SimNode): Answer | undefined {
+    const requests = this.#clients.get(client);
+    const answer = requests?.answer;
+    if (requests !== undefined) requests.answer = undefined;
+    return answer;
+  }
+
   /** The reason why a client is waiting, as far as it can be seen. */
   waitOf(name: string): Evidence[] {
     const found = [...this.#clients].find(([{ spec }]) => spec.name === name);

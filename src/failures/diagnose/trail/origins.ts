@@ -62,7 +62,7 @@ export function isPassedOn(trail: Trail): boolean {
 }
 
 function ofResult(trail: Trail): KeyEvent[] {
-  const { run, operation, answer, holdings, entries } = trail;
+  const { operation, answer, holdings, entries } = trail;
   if (operation === undefined) return [];
   const until = answer?.replied ?? 0;
   const isDone = answer?.err === 'OK' || !answer?.err;

@@ -88,7 +88,7 @@ export class VersionedClerk {
     }
     const events: OperationEvents = {
       returned: { node: this.node, event: this.#world.event },
-      answer: this.#answers.latestTo(this.node),
+      answer: this.#answers.takeLatest(this.node),
     };
     this.#history.return(call, output, this.#world.nowMs, events);
     return output;
