@@ -16,15 +16,15 @@ test('labs explain tells two votes in one term, and the line of code that gave t
     ✗     940.6 ms  server 6  also votes for candidate 4 in term 2  [raft/request-vote.ts:38]
                               raft.ts:24: RequestVote: (args: RequestVoteArgs) => onRequestVote(server, args),
                               raft/request-vote.ts:18: if (args.term > server.currentTerm) becomeFollower(server, args.term); → no
-                              19: const voteGranted =
+                              19: const voteGranted = args.term === server.currentTerm && isVoteFree(server, args.candidateId) && isUpToDate(server, args);
                               21: if (voteGranted) grantVote(server, args.candidateId); → yes
+                              22: return { term: server.currentTerm, voteGranted };
                               27: return candidateId >= 0;
-                              32: if (lastLogTerm !== server.log.lastTerm) return lastLogTerm > server.log.lastTerm; → no
                               33: return lastLogIndex >= server.log.lastIndex;
                               38: if (server.votedFor !== candidateId) { → yes
                               39: server.votedFor = candidateId;
                                 server.votedFor 3 → 4 [raft/request-vote.ts:39]
-                                with args.candidateId = 4, args.term = 2, server.currentTerm = 2 [roles.ts:23], server.killed = false, server.role = "follower", server.heartbeatTimer = undefined, server.commitIndex = 0
+                                with args.candidateId = 4, args.term = 2, server.currentTerm = 2 [roles.ts:23]
 
     In the order of time:
           420.8 ms  server 2  becomes leader of term 1  [raft/roles.ts:40]

@@ -143,7 +143,12 @@ export class CodeOfRun {
     const ran = all[position]!;
     // A condition has its outcome after its calls.
     const next = all.find(({ statement }, at) => at > position && statement.function === ran.statement.function);
-    const { outcome } = ran.outcome === OUTCOME.none && next?.statement === ran.statement ? next : ran;
+    // In TypeScript a statement may stand on the line of its condition.
+    const { statement: before, outcome: held } = all[position - 1] ?? ran;
+    const isOnLine =
+      held === OUTCOME.yes && before.line === ran.statement.line && before.function === ran.statement.function;
+    const later = next?.statement === ran.statement ? next.outcome : OUTCOME.none;
+    const outcome = ran.outcome || (isOnLine ? held : later);
     return { ...ran, outcome, step, position, line: ran.statement.line };
   }
 

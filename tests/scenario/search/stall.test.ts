@@ -70,8 +70,8 @@ test('a server that never stands shows the statement that keeps resetting its ti
         raft/request-vote.ts: server.electionTimer.restart(); → last ran at 21,538 ms
       server 1 has won none of its elections since 2,598 ms, one every 611 ms: RequestVote to server 0 got {term: 35, voteGranted: false} (32 times); RequestVote to server 2 failed: unreachable (210 times)
       server 0 rejects RequestVote {term: 35, candidateId: 1, lastLogIndex: 1, lastLogTerm: 1}
-        raft/roles.ts: server.currentTerm = term;
-        raft/request-vote.ts: const voteGranted =
+        raft/request-vote.ts: if (args.term > server.currentTerm) becomeFollower(server, args.term);
+        raft/request-vote.ts: const voteGranted = args.term === server.currentTerm && isVoteFree(server, args.candidateId) && isUpToDate(server, args);
         raft/request-vote.ts: if (voteGranted) grantVote(server, args.candidateId); → no
           server.currentTerm = 35 (set at 21,538 ms in roles.ts, called from roles.ts), server.votedFor = null (set at 2,600 ms in roles.ts, called from roles.ts)
     "
@@ -92,8 +92,6 @@ test('a clerk that asks a server which is down shows its repeated RPCs, and a he
   expect((await stallOf('K21')).text).toMatchInlineSnapshot(`
     "Still waiting at the end:
       clerk 0 has been in append("k", "x 0 y") since 440 ms: PutAppend to server 2 failed: down (183 times)
-        kvraft/clerk.ts: await session.perform((id) => servers.callUntilAnswered('PutAppend', { ...id, op, key, value }));
-        rsm/server-group.ts: const reply = await this.call<R>(method, args);
         rsm/server-group.ts: if (reply) return reply; → no
     "
   `);
@@ -105,7 +103,6 @@ test('a request that is never answered shows the line at which it waits', async 
       clerk 0 has been in append("k", "x 0 y") since 440 ms: PutAppend to server 2 arrived, but got no reply
       server 2 has not replied to PutAppend {clientId: "9wctolut", seq: 2, op: "append", key: "k", value: "x 0 y"} since 441 ms, although it steps down at 2,468 ms
         rsm/replicated-state-machine.ts: return new Promise((resolve) => { → waits here
-        raft/append-entries.ts: advanceCommitIndex(server, args.leaderCommit, args.prevLogIndex + args.entries.length);
         raft/append-entries.ts: const commitIndex = Math.min(leaderCommit, lastNewIndex);
         raft/append-entries.ts: if (commitIndex <= server.commitIndex) return; → yes, 300 times
           server.commitIndex = 1 (set at 438 ms in leader.ts)
@@ -119,8 +116,7 @@ test('a leader whose service the test has stopped is not said to apply nothing',
   expect(text).toMatchInlineSnapshot(`
     "Still waiting at the end:
       server 1 has not brought server 0 up to date since 9,568 ms: AppendEntries to server 0 got {term: 3, success: false, xLen: 23} (13,670 times)
-        raft/leader.ts: const pacing = server.pacing[peer]!;
-        raft/leader.ts: const reply = await pacing.replyTo(call, entries.length === 0);
+        raft/leader.ts: server.nextIndex[peer] = nextIndexAfterConflict(server, args, reply);
         raft/leader.ts: if (reply.success) { → no
           server.nextIndex = [24, 20, 31] (set at 8,837 ms in leader.ts, called from leader.ts), server.matchIndex = [23, 0, 30] (set at 8,837 ms in leader.ts, called from leader.ts)
       server 0 rejects AppendEntries {term: 3, leaderId: 1, prevLogIndex: 23, prevLogTerm: 3, entries: [… 7], leaderCommit: 30}
