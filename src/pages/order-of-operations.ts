@@ -5,13 +5,13 @@ import type { Json, RecordedRun } from '../failures/record/recorded-run.ts';
 import { keyOf } from '../failures/record/writes.ts';
 
 /**
- * The operations on the key that a step is about, in the longest order that explains what the clients saw.
+ * The operations on the key that a failure is about, in the longest order that explains what the clients saw.
  *
- * @returns the events of their calls; empty where the step is about no key of a key/value service.
+ * @param events the first of them that is about a key names it.
+ * @returns the events of their calls; empty where no step is about a key of a key/value service.
  */
-export function orderOfOperations(run: RecordedRun, event: number): readonly number[] {
-  const step = run.step(event);
-  const key = step && keyOf(run, step);
+export function orderOfOperations(run: RecordedRun, events: readonly number[]): readonly number[] {
+  const [key] = events.flatMap((event) => run.step(event) ?? []).flatMap((step) => keyOf(run, step) ?? []);
   if (key === undefined) return [];
   const operations = [...operationsOf(run).values()].flat().sort((a, b) => a.call - b.call);
   const onKey = operations.flatMap((operation) => {

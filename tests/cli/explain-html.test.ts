@@ -1,8 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { gunzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { type ExplainedRun, renderRunPage } from '../../src/pages/render-run-page.ts';
+import type { RunPageData } from '../../src/pages/run-page-data.ts';
 import { hasChromium, launchChromium } from '../chromium.ts';
 import { buggyReference, votesTwice } from '../scenario/search/buggy.ts';
 import { labs } from './in-process.ts';
@@ -19,13 +22,33 @@ beforeAll(async () => {
   run = await labs(['explain', TOKEN, '--submission', buggyReference(votesTwice), '--html', file]);
 });
 
+function dataIn(page: string): RunPageData {
+  const [, packed = ''] = /id="data">([^<]*)</.exec(page) ?? [];
+  return JSON.parse(gunzipSync(Buffer.from(packed, 'base64')).toString());
+}
+
 describe('labs explain --html', () => {
   it('writes one file that says what failed also without its script', () => {
     expect(run.exitCode, run.stderr).toBe(1);
     const page = readFileSync(file, 'utf8');
     expect(page).toContain(`<h1>${MESSAGE}</h1>`);
-    // Most of it is the script, which finds the explanation in the browser.
+    // Most of it is the script. That is given the diagnosis, and must not bundle the search for it.
     expect(page.length).toBeLessThan(270_000);
+  });
+
+  it('shows the evidence of the checker if the diagnosis fails', () => {
+    const { token, title, failure, record } = dataIn(readFileSync(file, 'utf8'));
+    const unreadable = { ...failure, stack: '', holds: [null] };
+    const explained = {
+      token,
+      title,
+      failure: unreadable,
+      record: { ...record, code: undefined },
+      submission: { folder },
+    };
+    const { diagnosis } = dataIn(renderRunPage(explained as unknown as ExplainedRun));
+    expect(diagnosis?.keyEvents.map(({ role }) => role)).toContain('mistake');
+    expect(diagnosis?.keyEvents).toEqual(failure?.evidence);
   });
 
   it('says where it cannot write', async () => {

@@ -4,7 +4,7 @@ import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.t
 import { describeStep } from '../record/describe-step.ts';
 import { faultLines } from '../record/fault-lines.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
-import type { FaultRow, StepRow, Story } from './story.ts';
+import type { FaultRow, StepRow, Storyline } from './storyline.ts';
 
 /** The rows that fit on a screen, together with what failed. */
 const ROWS_MAX = 12;
@@ -13,7 +13,7 @@ const ROWS_MAX = 12;
 export type KeyRow = (StepRow | FaultRow) & { times?: number };
 
 /** The rows of a story that matter most, in the order of time: the key events and their faults, what led to them, then the rest. */
-export function keyRows(story: Story): KeyRow[] {
+export function keyRows(story: Storyline): KeyRow[] {
   const told = story.rows().filter((row) => row.kind !== 'fold');
   if (story.keyEvents.length === 0) return told.slice(0, ROWS_MAX);
   const isExplained = story.followed !== undefined || story.keyEvents.some(({ role }) => role === 'mistake');
@@ -27,7 +27,7 @@ export function keyRows(story: Story): KeyRow[] {
 }
 
 /** Folds the steps that have the same words, unless a key event or a fault lies between them. */
-function folded(story: Story, rows: readonly KeyRow[]): KeyRow[] {
+function folded(story: Storyline, rows: readonly KeyRow[]): KeyRow[] {
   let part = 0;
   const alike = groupBy(
     rows.toSorted((a, b) => a.moment - b.moment),
@@ -42,7 +42,7 @@ function folded(story: Story, rows: readonly KeyRow[]): KeyRow[] {
 }
 
 /** Earlier steps of the nodes that the last key event is about. Of steps that are the same, the last is enough. */
-function earlierRows(story: Story, most: number): StepRow[] {
+function earlierRows(story: Storyline, most: number): StepRow[] {
   const { run, keyEvents } = story;
   const last = run.step(keyEvents.at(-1)?.event);
   if (last === undefined) return [];
@@ -60,7 +60,7 @@ function earlierRows(story: Story, most: number): StepRow[] {
 }
 
 /** The steps that the student has marked in the code. */
-function notedRows(story: Story): (StepRow | FaultRow)[] {
+function notedRows(story: Storyline): (StepRow | FaultRow)[] {
   const noted = story.run.record.steps.filter((step) => notesOf(step).length > 0);
   return noted.map(({ event }) => story.rowAt(event)).filter((row) => row !== undefined);
 }
@@ -70,7 +70,7 @@ function notesOf({ prints = [] }: RecordedStep): string[] {
 }
 
 /** The faults just before the event, or at once after a question that the event answered; or else the event itself. */
-export function turnAt(story: Story, event: number): StepRow | FaultRow | undefined {
+export function turnAt(story: Storyline, event: number): StepRow | FaultRow | undefined {
   const own = story.rowAt(event);
   const between = (from: number, to: number) => story.faults.find(({ moment }) => moment > from && moment < to);
   const before = between(event - 1, event);
@@ -82,14 +82,14 @@ export function turnAt(story: Story, event: number): StepRow | FaultRow | undefi
 
 const EXHIBIT_WEIGHT = 2;
 
-function weightOf({ neededFaults, followed }: Story, row: StepRow | FaultRow): number {
+function weightOf({ neededFaults, followed }: Storyline, row: StepRow | FaultRow): number {
   if (row.kind === 'fault') return neededFaults.includes(row) ? EXHIBIT_WEIGHT : 0;
   if (row.keyEvent !== undefined || followed?.foci.some(({ event }) => event === row.moment)) return EXHIBIT_WEIGHT;
   return row.step.role?.isLeader ? 0 : 1;
 }
 
 /** The words for a row: for a key event those of its checker. */
-export function wordsOf({ run, keyEvents, followed }: Story, row: KeyRow): { who: string; text: string } {
+export function wordsOf({ run, keyEvents, followed }: Storyline, row: KeyRow): { who: string; text: string } {
   if (row.kind === 'fault') return { who: '', text: faultsText(run, row.faults) };
   const who = run.name(row.step.node);
   const touch = followed?.touches.find(({ event }) => event === row.moment);

@@ -13,6 +13,8 @@ import type { GradedClass } from './graded-class.ts';
 /** Limits for a run that was made to be too large, or slow to read. */
 const BYTES_MAX = 100_000_000;
 const RENDERING_MS_MAX = 30_000;
+/** A search that is given up leaves time to render the page without its findings. */
+const SEARCH_MS_MAX = RENDERING_MS_MAX / 3;
 
 export interface JailedRun {
   html: string;
@@ -56,7 +58,15 @@ export async function jailedRun(
   // A student may look at this screen in office hours.
   const token = unit.isHeldOut ? id : formatToken(id, unit.seed);
   const render = () =>
-    renderRunPage({ token, title, failure: run.failure, record, submission, map: submission.sourceMap(entry.name) });
+    renderRunPage({
+      token,
+      title,
+      failure: run.failure,
+      record,
+      submission,
+      map: submission.sourceMap(entry.name),
+      searchMsMax: SEARCH_MS_MAX,
+    });
   return {
     html: runInNewContext('render()', { render }, { timeout: RENDERING_MS_MAX }),
     isAsGraded: run.digest === graded?.digest,

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
-import { DETAIL, type Row, Story } from '../../../src/failures/explain/story.ts';
+import { Story } from '../../../src/failures/explain/story.ts';
+import { DETAIL, type Row } from '../../../src/failures/explain/storyline.ts';
 import { describeStep } from '../../../src/failures/record/describe-step.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { RunRecorder } from '../../../src/labs/lab-test/observed-run/run-recorder.ts';

@@ -1,4 +1,4 @@
-import type { Story } from '../../../failures/explain/story.ts';
+import type { Storyline } from '../../../failures/explain/storyline.ts';
 
 /** With so few lanes there is room for all. */
 const LANES_MAX = 8;
@@ -7,7 +7,7 @@ const LANES_MAX = 8;
  * Nodes without a part in the story of a failure, whose lanes begin folded where there are many: clients, and groups of servers
  * in which nothing is told. Servers that had ended for good before the story are always folded. If the rest is still too much, only those with a part remain.
  */
-export function quietNodes(story: Story): ReadonlySet<number> {
+export function quietNodes(story: Storyline): ReadonlySet<number> {
   const { run } = story;
   const { nodes } = run.record;
   const [first] = story.keyEvents;

@@ -1,5 +1,5 @@
 import type { Divergence } from '../../../failures/diff/divergence.ts';
-import { DETAIL } from '../../../failures/explain/story.ts';
+import { DETAIL } from '../../../failures/explain/storyline.ts';
 import { counted, formatMoment } from '../run/format.ts';
 import type { PageState } from '../run/page-state.ts';
 import type { Tab } from './student-page.ts';

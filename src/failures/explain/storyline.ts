@@ -1,0 +1,379 @@
+import { known } from '../../base/assert.ts';
+import type { RecordedFault, RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { KeyEvent, Touch } from '../diagnose/key-event.ts';
+import { describeStep } from '../record/describe-step.ts';
+import type { RecordedRun } from '../record/recorded-run.ts';
+import type { Repetition } from '../record/repetitions.ts';
+import { groupName } from '../record/requests.ts';
+import { causesOf, sequelsOf } from './causes.ts';
+import { neededFaults } from './needed-faults.ts';
+import { summarise } from './summarise.ts';
+
+/**
+ * Amounts of detail, each with more than the one before: what led to the failure; leaders and faults; every step that changed
+ * something; every step. A fold of one amount opens to the next.
+ */
+export const DETAIL = { story: 0, landmarks: 1, changes: 2, everything: 3 } as const;
+export type Detail = (typeof DETAIL)[keyof typeof DETAIL];
+
+/** In place of a method's name: only the steps that printed something. */
+export const PRINTED = 'printed lines';
+
+/** The steps to show besides the evidence: the requests of a method, those that have {@link PRINTED}, or these events. */
+export type Filter = string | ReadonlySet<number>;
+
+export type Row = StepRow | FaultRow | FoldRow;
+
+export interface StepRow {
+  kind: 'step';
+  /** The step's event. */
+  moment: number;
+  atMs: number;
+  step: RecordedStep;
+  /** Position of the evidence that the step is; absent: the step is none. */
+  keyEvent?: number;
+}
+
+/** The faults that were injected at the same time. */
+export interface FaultRow {
+  kind: 'fault';
+  /** Between the event before them and the next. */
+  moment: number;
+  atMs: number;
+  faults: readonly RecordedFault[];
+}
+
+/** Events that are left out, with a summary of what they hold. */
+export interface FoldRow {
+  kind: 'fold';
+  /** Names the fold as long as the story is the same. */
+  id: string;
+  detail: Detail;
+  /** The first and the last moment inside. */
+  moment: number;
+  lastMoment: number;
+  atMs: number;
+  untilMs: number;
+  text: string;
+  /** Did so little happen that the summary is not worth reading? */
+  isRoutine: boolean;
+  /** The repetition inside that explains the failure, if there is one. */
+  repetition: { text: string; times: number } | undefined;
+}
+
+type Item = RecordedStep | FaultRow;
+
+/** Leaders and faults between two told steps belong to the story if they are so few. */
+const LANDMARKS_MAX = 3;
+/** So many of them are told before the first of these steps, and after the last. */
+const LANDMARKS_AROUND = 3;
+
+/** So many steps of a trail are told beside its key events: their statements and variables need room, too. */
+const TOUCHES_MAX = { besideMistake: 3, otherwise: 5 };
+
+/** The thing that failed outside Raft, the steps that have touched it, and those whose statements have decided. */
+export interface Followed {
+  trail: { isJob: boolean };
+  touches: readonly Touch[];
+  foci: readonly { event: number }[];
+}
+
+/** The findings about a run that failed. */
+export interface Diagnosis<F extends Followed = Followed> {
+  isHang: boolean;
+  /** The steps that prove the failure, in the order of time. */
+  keyEvents: readonly KeyEvent[];
+  /** Repetitions that went on until the end of a run that hung, and that a key event is a part of. The most frequent comes first. */
+  repetitions: readonly Repetition[];
+  followed: F | undefined;
+}
+
+/** Chooses what to tell of a run, and sums up the rest. It is given the diagnosis, so that a page's script needs no search. */
+export class Storyline<F extends Followed = Followed> implements Diagnosis<F> {
+  readonly run: RecordedRun;
+  readonly isHang: boolean;
+  readonly keyEvents: readonly KeyEvent[];
+  readonly repetitions: readonly Repetition[];
+  readonly followed: F | undefined;
+  /** The faults that are told whatever else is left out. */
+  readonly neededFaults: readonly FaultRow[];
+  readonly #items: readonly Item[];
+  /** Event → position of its key event. */
+  readonly #positions: ReadonlyMap<number, number>;
+  /** Positions of items that the story tells. */
+  readonly #told: Set<number>;
+
+  /**
+   * @param diagnosis null for a run that passed. Its story is made of elections, faults and what clients were told.
+   * @param rowsMax the most rows, besides folds, that tell the story before anybody asks for more.
+   */
+  constructor(run: RecordedRun, diagnosis: Diagnosis<F> | null, rowsMax: number = Number.POSITIVE_INFINITY) {
+    this.run = run;
+    this.isHang = diagnosis?.isHang ?? false;
+    this.keyEvents = diagnosis?.keyEvents ?? [];
+    this.repetitions = diagnosis?.repetitions ?? [];
+    this.followed = diagnosis?.followed;
+    this.#items = inOrder(run);
+    this.neededFaults = neededFaults(run, this.keyEvents, this.faults);
+    this.#positions = new Map(this.keyEvents.map(({ event }, position) => [event, position]));
+    this.#told =
+      diagnosis === null ? this.#outline(rowsMax) : this.#nearest(this.#alongTrail() ?? this.#choose(), rowsMax);
+    for (const { moment } of this.neededFaults) this.tell(moment);
+  }
+
+  /** The steps whose statements have decided the failure, the most important first. */
+  get decisiveEvents(): number[] {
+    const marked = [
+      ...this.keyEvents.filter(({ role }) => role === 'mistake'),
+      ...this.keyEvents.filter(({ isMain }) => isMain),
+      ...this.keyEvents.filter(({ isCause }) => isCause).reverse(),
+    ];
+    return [...new Set([...marked, ...(this.followed?.foci ?? [])].map(({ event }) => event))];
+  }
+
+  /** The event at which to begin: the mistake, or else what came of it. A run that passed begins with its story. */
+  get decisiveEvent(): number {
+    const decisive = this.decisiveEvents[0] ?? this.keyEvents.at(-1)?.event;
+    const first = [...this.#told]
+      .map((place) => this.#items[place]!)
+      .find((item): item is RecordedStep => !isFault(item));
+    return decisive ?? first?.event ?? this.run.record.steps.at(-1)?.event ?? 0;
+  }
+
+  /** @param opened ids of the folds that are open. */
+  rows(detail: Detail = DETAIL.story, opened: ReadonlySet<string> = new Set(), filter?: Filter): Row[] {
+    return this.#rows([0, this.#items.length], detail, opened, filter);
+  }
+
+  /** The step or the faults of a moment; undefined: nothing happened then. */
+  rowAt(moment: number): StepRow | FaultRow | undefined {
+    const item = this.#items[this.#placeOf(moment) ?? -1];
+    return item === undefined ? undefined : this.#rowOf(item);
+  }
+
+  /** Makes a moment a part of the story. */
+  tell(moment: number): void {
+    const place = this.#placeOf(moment);
+    if (place !== undefined) this.#told.add(place);
+  }
+
+  /** All faults of the run, those of one time together. */
+  get faults(): readonly FaultRow[] {
+    return this.#items.filter(isFault);
+  }
+
+  /** The folds to open besides those that are, so that a moment has a row of its own. */
+  reveal(moment: number, detail: Detail, opened: ReadonlySet<string>): ReadonlySet<string> {
+    const place = this.#placeOf(moment);
+    const next = new Set(opened);
+    while (place !== undefined) {
+      const fold = this.rows(detail, next).find((row) => row.kind === 'fold' && isInside(row.id, place));
+      if (fold?.kind !== 'fold') break;
+      next.add(fold.id);
+    }
+    return next;
+  }
+
+  #rows([from, to]: readonly [number, number], detail: Detail, opened: ReadonlySet<string>, filter?: Filter): Row[] {
+    const rows: Row[] = [];
+    let start = from;
+    for (let place = from; place <= to; place++) {
+      if (place < to && !this.#isShown(place, detail, filter)) continue;
+      if (place > start) rows.push(...this.#fold([start, place], detail, opened));
+      if (place < to) rows.push(this.#rowOf(this.#items[place]!));
+      start = place + 1;
+    }
+    return rows;
+  }
+
+  /** Position of a moment among the items, found by halving: a table of all of them would take longer than the rest. */
+  #placeOf(moment: number): number | undefined {
+    let [from, to] = [0, this.#items.length];
+    while (from < to) {
+      const middle = (from + to) >> 1;
+      if (momentOf(this.#items[middle]!) < moment) from = middle + 1;
+      else to = middle;
+    }
+    const found = this.#items[from];
+    return found !== undefined && momentOf(found) === moment ? from : undefined;
+  }
+
+  #rowOf(item: Item): StepRow | FaultRow {
+    if (isFault(item)) return item;
+    const keyEvent = this.#positions.get(item.event);
+    const row: StepRow = { kind: 'step', moment: item.event, atMs: item.atMs, step: item };
+    return keyEvent === undefined ? row : { ...row, keyEvent };
+  }
+
+  #fold(span: readonly [number, number], detail: Detail, opened: ReadonlySet<string>): Row[] {
+    const id = span.join('-');
+    if (opened.has(id)) {
+      for (let next = detail + 1; next <= DETAIL.everything; next++) {
+        const inside = this.#rows(span, next as Detail, opened);
+        if (inside.length > 1 || next === DETAIL.everything) return inside;
+      }
+    }
+    const items = this.#items.slice(...span);
+    const [first, last] = [items[0]!, known(items.at(-1), 'step in the fold')];
+    return [
+      {
+        kind: 'fold',
+        id,
+        detail,
+        moment: momentOf(first),
+        lastMoment: momentOf(last),
+        atMs: first.atMs,
+        untilMs: last.atMs,
+        ...summarise(this.run, items.filter((item) => !isFault(item)) as RecordedStep[], {
+          faults: items.flatMap((item) => (isFault(item) ? item.faults : [])),
+          repetition: this.repetitions[0],
+        }),
+      },
+    ];
+  }
+
+  #isShown(place: number, detail: Detail, filter: Filter | undefined): boolean {
+    const item = this.#items[place]!;
+    if (!isFault(item) && this.#positions.has(item.event)) return true;
+    if (typeof filter === 'object') return !isFault(item) && filter.has(item.event);
+    if (filter === PRINTED) return !isFault(item) && item.prints !== undefined;
+    if (filter !== undefined) {
+      return !isFault(item) && item.told === 'rpc' && this.run.messageOf(item)?.method === filter;
+    }
+    switch (detail) {
+      case DETAIL.story:
+        return this.#told.has(place);
+      case DETAIL.landmarks:
+        return isLandmark(item);
+      case DETAIL.changes:
+        return isFault(item) || !describeStep(this.run, item).isRoutine;
+      case DETAIL.everything:
+        return true;
+    }
+  }
+
+  /** The beginning of a run that passed: the first election step by step, then leaders, faults and finished work. */
+  #outline(rowsMax: number): Set<number> {
+    const elected = this.run.record.steps.find(({ role }) => role?.isLeader);
+    const election = new Set(elected === undefined ? [] : causesOf(this.run, elected));
+    const isWork = ({ node, event, returns, observes, applies }: RecordedStep) => {
+      if (this.run.isClient(node)) return returns !== undefined;
+      return applies === undefined ? observes !== undefined : this.run.statusAt(node, event).isLeader;
+    };
+    const places = this.#items.flatMap((item, place) =>
+      isFault(item) || isLandmark(item) || election.has(item.event) || isWork(item) ? [place] : [],
+    );
+    return new Set(places.slice(0, rowsMax));
+  }
+
+  /** The key events, and the steps of their trail that matter most; undefined if there is no trail to follow. */
+  #alongTrail(): Set<number> | undefined {
+    if (!this.followed?.touches.length && !this.followed?.trail.isJob) return undefined;
+    const events = new Set([...this.keyEvents, ...this.followed.foci].map(({ event }) => event));
+    const most = TOUCHES_MAX[this.keyEvents.some(({ role }) => role === 'mistake') ? 'besideMistake' : 'otherwise'];
+    const more = this.followed.touches.filter(({ event }) => !events.has(event)).slice(0, most);
+    return new Set([...events, ...more.map(({ event }) => event)].flatMap((event) => this.#placeOf(event) ?? []));
+  }
+
+  /** The key events, what led to each of them, and the leaders and faults near these. */
+  #choose(): Set<number> {
+    const steps = new Set<number>();
+    for (const keyEvent of this.keyEvents) {
+      const sequels = this.isHang ? sequelsOf(this.run, keyEvent) : [];
+      for (const cause of [keyEvent.event, ...causesOf(this.run, keyEvent), ...sequels]) {
+        const place = this.#placeOf(cause);
+        if (place !== undefined) steps.add(place);
+      }
+    }
+    for (const { event } of this.followed?.foci ?? []) steps.add(known(this.#placeOf(event), 'step of a focus'));
+    const told = new Set(steps);
+    const inOrder = [...steps].sort((a, b) => a - b);
+    for (const [position, from] of inOrder.entries()) {
+      const to = inOrder[position + 1];
+      if (to === undefined) break;
+      const between: number[] = [];
+      for (let place = from + 1; place < to && between.length <= LANDMARKS_MAX; place++) {
+        if (isLandmark(this.#items[place]!)) between.push(place);
+      }
+      if (between.length <= LANDMARKS_MAX) for (const place of between) told.add(place);
+    }
+    const groups = new Set(inOrder.map((place) => this.#groupOf(this.#items[place]!)));
+    const landmarks = [...this.#items.keys()].filter((place) => {
+      const item = this.#items[place]!;
+      return isLandmark(item) && (isFault(item) || groups.has(this.#groupOf(item)));
+    });
+    const [first = 0, last = 0] = [inOrder[0], inOrder.at(-1)];
+    for (const place of landmarks.filter((landmark) => landmark < first).slice(-LANDMARKS_AROUND)) told.add(place);
+    for (const place of landmarks.filter((landmark) => landmark > last).slice(0, LANDMARKS_AROUND)) told.add(place);
+    if (this.isHang) for (const place of [...told]) told.add(this.#endOfLeadership(this.#items[place]!) ?? place);
+    return told;
+  }
+
+  /** Position of the step in which a server stops leading; undefined unless the item is its election. */
+  #endOfLeadership(item: Item): number | undefined {
+    if (isFault(item) || !item.role?.isLeader) return undefined;
+    const end = this.run.changesOf(item.node).find(({ at, isLeader }) => at > item.event && !isLeader);
+    return end && this.#placeOf(end.at);
+  }
+
+  /** The key events, leaders and faults between them, and then what is nearest to a key event. */
+  #nearest(told: Set<number>, rowsMax: number): Set<number> {
+    if (told.size <= rowsMax) return told;
+    const keyEvents = this.keyEvents.flatMap(({ event }) => this.#placeOf(event) ?? []);
+    const [first = 0, last = 0] = [keyEvents[0], keyEvents.at(-1)];
+    const distance = (place: number) => {
+      const isBetween = place > first && place < last && isLandmark(this.#items[place]!);
+      return isBetween ? 1 : Math.min(...keyEvents.map((keyEvent) => Math.abs(keyEvent - place)));
+    };
+    return new Set([...told].sort((a, b) => distance(a) - distance(b)).slice(0, rowsMax));
+  }
+
+  /** Faults belong to no group. */
+  #groupOf(item: Item): string {
+    return isFault(item) ? '' : groupName(this.run, item.node);
+  }
+}
+
+function isFault(item: Item): item is FaultRow {
+  return 'faults' in item;
+}
+
+function momentOf(item: Item): number {
+  return isFault(item) ? item.moment : item.event;
+}
+
+function isLandmark(item: Item): boolean {
+  return isFault(item) || item.role?.isLeader === true;
+}
+
+function isInside(id: string, place: number): boolean {
+  const [from = 0, to = 0] = id.split('-').map(Number);
+  return place >= from && place < to;
+}
+
+/** Moments between the same two events are so far apart. */
+const BETWEEN = 1 / 64;
+
+/** Steps and faults in one order. Faults of the same time are one item. */
+function inOrder({ record: { steps, faults } }: RecordedRun): Item[] {
+  const items: Item[] = [];
+  let next = 0;
+  const addFaults = (before: number) => {
+    while (next < faults.length && faults[next]!.event < before) {
+      const { event, atMs } = faults[next]!;
+      const end = faults.findIndex((fault, place) => place > next && (fault.event !== event || fault.atMs !== atMs));
+      const together = faults.slice(next, end < 0 ? undefined : end);
+      const before = items.at(-1);
+      const isNext = before !== undefined && momentOf(before) > event;
+      const moment = isNext ? momentOf(before) + BETWEEN : event + 0.5;
+      items.push({ kind: 'fault', moment, atMs, faults: together });
+      next += together.length;
+    }
+  };
+  for (const step of steps) {
+    addFaults(step.event);
+    items.push(step);
+  }
+  addFaults(Number.POSITIVE_INFINITY);
+  return items;
+}
