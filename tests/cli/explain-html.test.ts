@@ -33,7 +33,7 @@ describe('labs explain --html', () => {
     const page = readFileSync(file, 'utf8');
     expect(page).toContain(`<h1>${MESSAGE}</h1>`);
     // Most of it is the script. That is given the diagnosis, and must not bundle the search for it.
-    expect(page.length).toBeLessThan(270_000);
+    expect(page.length).toBeLessThan(200_000);
   });
 
   it('shows the evidence of the checker if the diagnosis fails', () => {
