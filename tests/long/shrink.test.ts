@@ -55,7 +55,7 @@ test('what passes is not shrunk', async () => {
 
 test.each([
   ['{', /^error: cannot read .*bad\.json: /],
-  ['{"version":2}', /^error: .*bad\.json\s+has\s+format\s+2/],
+  ['{"version":2}', /^error: .*bad\.json\s+is\s+in\s+version\s+2\s+of\s+its\s+file\s+format/],
   [
     '{"version":1,"kind":"labs-run","test":"2A/initial-election","seed":1,"variation":{"quiet":true}}',
     /^error: .*bad\.json: variation: .*quiet/,
