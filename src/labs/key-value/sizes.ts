@@ -35,7 +35,7 @@ export function expectSizes({ maxRaftState, servers }: Servers): void {
     }
     if (maxRaftState > 0 && disk.stateSizeBytes > limit) {
       throw new PropertyViolated(logIsTrimmed, {
-        message: `${spec.name} did not trim its log`,
+        message: `the persisted Raft state of ${spec.name} is too large`,
         expected: `at most ${limit} bytes of Raft state: maxRaftState is ${maxRaftState}`,
         actual: `${disk.stateSizeBytes} bytes`,
       });

@@ -104,7 +104,7 @@ function uncounted({ run }: Trail, first: TaskAttempt, second: TaskAttempt): Key
   if (asks(first) && (!attempts.every(asks) || (isSilent(first) && !attempts.every(isSilent))))
     return [mistake(run, report.sent, `calls ${call} without having reported its task`)];
   const twin = attempts.find((each) => each.task !== first.task && each.report?.args === report.args);
-  const isSame = given.value === second.given.value || first.kind === 'map';
+  const isSame = given.value === second.given.value;
   const what = `gets ${call}, and ${isSame ? 'reassigns the task' : `gives out ${showReply(run, second.given)}`}`;
   return [
     cause(

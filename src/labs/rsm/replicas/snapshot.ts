@@ -17,7 +17,7 @@ export const snapshot = defineRsmTest({
     for (const { disk, spec } of cluster.servers) {
       if (disk.stateSizeBytes <= 2 * MAX_RAFT_STATE) continue;
       cluster.fail(logIsTrimmed, {
-        message: `${spec.name} did not trim its log`,
+        message: `the persisted Raft state of ${spec.name} is too large`,
         expected: `at most ${2 * MAX_RAFT_STATE} bytes of Raft state: maxRaftState is ${MAX_RAFT_STATE}`,
         actual: `${disk.stateSizeBytes} bytes`,
       });
