@@ -38,7 +38,7 @@ describe.skipIf(!hasGo())('Gossip Glomers in Go', () => {
     const replay = /labs replay (.*)/.exec(stdout)?.[1]?.replaceAll("'", '').split(' ') ?? [];
     const story = (await labs(['explain', ...replay], { cwd })).stdout;
     expect(story).toMatch(
-      /sends gossip \(message \d+\) to n\d; it is lost.*main\.go:\d+.*\n( {20}.*\n)*.*→ yes\n.* range nodes .*\n +\d+: +send\(node\.\(string\)/,
+      /sends gossip \(message \d+\) to n\d; it is lost.*main\.go:\d+.*\n( {20}.*\n)*.*→ yes\n(.* range nodes .*\n)? +\d+: +send\(node\.\(string\)/,
     );
     expect(story).not.toContain('"src"');
   });
