@@ -40,7 +40,8 @@ describe.skipIf(!hasGo())('Gossip Glomers in Go', () => {
     expect(story).toMatch(
       /sends gossip \(message \d+\) to n\d; it is lost.*main\.go:\d+.*\n( {20}.*\n)*.*→ yes\n(.* range nodes .*\n)? +\d+: +send\(node\.\(string\)/,
     );
-    expect(story).not.toContain('"src"');
+    // The source names the field, too, but only a raw message has a text for it.
+    expect(story).not.toMatch(/"src": ?"/);
   });
 
   test('a command of Maelstrom passes arguments on, and logs messages', async () => {
