@@ -37,12 +37,8 @@ export function formatCrash({ kind, event, stack, holds }: RunFailure, run: Reco
     .slice(0, FRAMES_MAX);
   const [first] = frames;
   if (first === undefined) return [];
-  if (kind !== 'crash' || step === undefined)
-    return kind === 'liveness' && frames.length > 1
-      ? formatBlocked(frames, code)
-      : holds
-        ? formatHeld(first, code)
-        : [];
+  if (kind === 'liveness' && frames.length > 1) return formatBlocked(frames, code);
+  if (kind !== 'crash' || step === undefined) return holds ? formatHeld(first, code) : [];
   // The stacks of a deadlock are those of earlier steps.
   if (isDeadlock(stack)) return formatDeadlock(frames, step, run, code);
   if (!code.ranIn(step).some(({ statement }) => statement.function === first.function)) return [];
@@ -98,8 +94,9 @@ function formatDeadlock(frames: readonly Statement[], end: RecordedStep, run: Re
       each.statement === first &&
       ran.some((next, later) => later > at && next.turn === each.turn && isOwn(next) && next.statement !== first);
     const start = ran.findLastIndex(goesOn);
+    if (start < 0) return [];
     return ran.flatMap((each, at) =>
-      start >= 0 && at >= start && each.turn === ran[start]?.turn && isOwn(each) ? code.executionAt(step, at) : [],
+      at >= start && each.turn === ran[start]?.turn && isOwn(each) ? code.executionAt(step, at) : [],
     );
   };
   const step = run.record.steps.findLast((each) => each.node === end.node && wayIn(each).length > 0);

@@ -73,12 +73,8 @@ export function formatStory(
   );
   // An omission has no line, so the waits say more about it than a step that is only near it.
   const isKnown = story.keyEvents.some(({ role, isCause }) => role === 'mistake' || isCause);
-  const top =
-    state.length === 0
-      ? [[first, ...later].flat()]
-      : isKnown
-        ? [first, state.slice(0, -1), later.flat()]
-        : [state.slice(0, -1), [first, ...later].flat()];
+  const waits = state.slice(0, -1);
+  const top = isKnown && state.length > 0 ? [first, waits, later.flat()] : [waits, [first, ...later].flat()];
   const lines =
     end === 0 || (state.length === 0 && heightOf(blocks.slice(0, end).flat()) <= room)
       ? [...state, ...blocks.flat()]

@@ -80,6 +80,7 @@ function withOrigins(code: CodeOfRun, step: RecordedStep, decision: Decision | u
 
 /** The executions in some steps that a focus names; none if it names nothing that ran. */
 export function executionsOf(code: CodeOfRun, steps: readonly RecordedStep[], { site, field, effect }: Focus): Use[] {
+  if (site === undefined && field === undefined && effect === undefined) return [];
   const until = steps.slice(-1).map((step) => ({ step, position: Number.POSITIVE_INFINITY }))[0];
   const all = steps.flatMap((step) =>
     code.ranIn(step).map((_, position) => ({ ...code.executionAt(step, position), until })),

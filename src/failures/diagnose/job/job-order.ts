@@ -18,7 +18,7 @@ const END = Number.POSITIVE_INFINITY;
 /** A worker reports a task before its files are in place, and the job goes on without them. */
 export const earlyReport: StepCheck = ({ run }) => {
   const attempts = taskAttemptsOf(run);
-  const [exit] = exitsOf(run).filter(({ node }) => !attempts.some((each) => each.node === node && !each.report));
+  const [exit] = idleExitsOf(run);
   const found = attempts.map((attempt) => {
     const { report, files, kind } = attempt;
     const late = files.filter(({ event, isChange, operation }) => {
@@ -101,8 +101,7 @@ export const earlyEnd: StepCheck = (trail) => {
   const { run, failure } = trail;
   const attempts = taskAttemptsOf(run);
   const coordinator = coordinatorOf(run);
-  // The application of the crash test ends its worker in the middle of a task.
-  const exits = exitsOf(run).filter(({ node }) => !attempts.some((each) => each.node === node && !each.report));
+  const exits = idleExitsOf(run);
   const isHang = failure.kind === 'liveness';
   const isDeserted = run.record.nodes.every((_, node) => node === coordinator || !run.statusAt(node, END).isUp);
   const exit = isHang ? exits.at(-1) : exits[0];
@@ -181,6 +180,11 @@ export const idleWorker: StepCheck = ({ run, failure }) => {
     return [next ? seen(run, replied, answer) : cause(run, replied, answer), reaction];
   return [cause(run, replied, `${answer} ${meanwhile}`)];
 };
+
+/** The exits of processes without an open task. The application of the crash test ends its worker in the middle of one. */
+function idleExitsOf(run: RecordedRun): ReturnType<typeof exitsOf> {
+  return exitsOf(run).filter(({ node }) => !taskAttemptsOf(run).some((each) => each.node === node && !each.report));
+}
 
 /** Has a report of the task, by any worker, reached the coordinator up to an event? */
 export function isReported(run: RecordedRun, { task }: TaskAttempt, until: number): boolean {

@@ -7,6 +7,7 @@ import { raftCalls } from '../../record/raft-calls.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { cause, msBetween, stepsOf } from '../mistakes/detector.ts';
 import type { Trail } from './trail.ts';
+import { SAVING } from './wrong-state.ts';
 
 const THRESHOLD = /max_?raft_?state|threshold/i;
 
@@ -48,7 +49,7 @@ function largestSnapshot({ run, code, failure }: Trail): KeyEvent[] {
     .filter(([[root], { writer }]) => root !== '.rf' && !isOfRaft(code?.statementAt(writer.site)))
     .map(([path, variable]) => ({ path, variable, size: JSON.stringify(asValue(variable)).length }))
     .sort((a, b) => b.size - a.size);
-  const saving: KeyEvent = { ...cause(run, event, 'saves the largest snapshot'), effect: /encode|marshal|stringify/i };
+  const saving: KeyEvent = { ...cause(run, event, 'saves the largest snapshot'), effect: SAVING };
   if (biggest?.variable.parts === undefined) return [saving];
   const { path, variable } = biggest;
   const name = `${showPath(path)}, with ${showNumber(variable.parts?.size ?? 0)} elements`;

@@ -12,7 +12,7 @@ import { type Entry, missedWrites, type StepCheck, type Trail } from './trail.ts
 
 /** JSON with bytes in it, or with base64. */
 export const ENCODED = /\\u0000|⟨U\+|"[\w+/=]{40,}"/;
-const SAVING = /encode|marshal|stringify/i;
+export const SAVING = /encode|marshal|stringify/i;
 const RESTORING = /decode|unmarshal|\bparse\(|restore|snapshot/i;
 /** So many divergences are looked at closely. */
 const DIVERGENCES_MAX = 6;
