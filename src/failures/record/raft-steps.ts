@@ -52,6 +52,7 @@ function stepOf(run: RecordedRun, step: RecordedStep, messages: readonly Message
     isCut,
     arrived: told === 'rpc' ? message : undefined,
     returned: run.messageOf(step)?.returned === event ? message : undefined,
+    mayBeLate: step.mayBeLate ?? false,
     sends: step.sends?.flatMap((place) => messages[place] ?? []) ?? [],
     replies: step.replies?.flatMap((place) => messages[place] ?? []) ?? [],
     applies: step.applies?.map(({ index }) => index) ?? [],

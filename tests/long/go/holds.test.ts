@@ -4,6 +4,8 @@ import { describe, expect, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
 import { CellRunner } from '../../../src/execution/cell-runner.ts';
 import { parseToken } from '../../../src/execution/token.ts';
+import { raftStepsOf } from '../../../src/failures/record/raft-steps.ts';
+import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 import type { ReportDocument, TestReport } from '../../../src/report/document.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
@@ -69,8 +71,17 @@ describe.skipIf(!hasGo())('holds of goroutines', () => {
     try {
       const { run: drawn } = await runner.run(cell, 'situations');
       const list = drawn.holds?.map(({ hold }) => hold) ?? [];
-      const { run: listed } = await runner.run({ ...cell, variation: { ...cell.variation, holds: list } });
-      expect([drawn.digest, listed.digest]).toEqual([failed.digest, failed.digest]);
+      const listed = await runner.run({ ...cell, variation: { ...cell.variation, holds: list } }, 'events');
+      expect([drawn.digest, listed.run.digest]).toEqual([failed.digest, failed.digest]);
+
+      // The rules of Raft read a record with the same caution as a run: a held goroutine may go on at any reply.
+      const { groups } = raftStepsOf(new RecordedRun(known(listed.observations.record, 'record')));
+      const replies = groups.flatMap(({ steps }) => steps).filter(({ returned }) => returned !== undefined);
+      const duringHolds = replies.filter(({ node, atMs }) =>
+        drawn.holds?.some(({ hold, atMs: fromMs }) => hold.node === node && fromMs < atMs && atMs < fromMs + hold.ms),
+      );
+      expect(new Set(duringHolds.map(({ mayBeLate }) => mayBeLate))).toEqual(new Set([true]));
+      expect(replies.some(({ mayBeLate }) => !mayBeLate)).toBe(true);
     } finally {
       runner.close();
     }

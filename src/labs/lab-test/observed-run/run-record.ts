@@ -58,6 +58,8 @@ export interface RecordedStep {
   named?: string;
   /** `rpc` and `reply`: position of the message in the record. */
   message?: number;
+  /** `reply`: the step's effects may be those of an earlier message, whose goroutine was held. */
+  mayBeLate?: true;
   /** `timer`: the event in which the timer was set. */
   setBy?: number;
   /** `call`: the harness, or a client's workload, calls the node's own API. */

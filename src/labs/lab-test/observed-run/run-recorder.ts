@@ -257,6 +257,7 @@ export class RunRecorder implements Observer {
       const place = this.#bySender.get(`${node.id} ${node.incarnation} ${id}`);
       if (place === undefined) return;
       step.message = place;
+      if (this.#world.holds.mayHold(node)) step.mayBeLate = true;
       if (detail === 1) this.#messageAt(place).returned = step.event;
       else this.#messageAt(place).failed = step.event;
     }
