@@ -64,7 +64,7 @@ async function compete(cluster: RaftCluster, spread: Spread, entries = 1): Promi
   cluster.partition([s1, s2]);
   const command = cluster.freshCommand();
   const older = await cluster.start(s1, command);
-  if (!older?.isLeader) return false;
+  if (!older?.isLeader) return giveUp(cluster);
   for (let entry = 1; entry < entries; entry++) await cluster.start(s1);
   await cluster.replicate();
 
@@ -75,7 +75,8 @@ async function compete(cluster: RaftCluster, spread: Spread, entries = 1): Promi
   const [s3, s4] = rest.filter((server) => server !== s5) as [SimNode, SimNode];
   cluster.partition([s5]);
   const newer = await cluster.start(s5);
-  if (!newer?.isLeader || newer.index !== older.index) return false;
+  // A no-op of S5 may have taken that index.
+  if (!newer?.isLeader || newer.index < older.index) return giveUp(cluster);
 
   // (c) S1, or S2, leads again, and replicates the older entry to S3: a majority has it, but it is not committed.
   cluster.partition([s1, s2, s3]);
@@ -88,6 +89,12 @@ async function compete(cluster: RaftCluster, spread: Spread, entries = 1): Promi
 
   cluster.connect(s1, s2);
   return true;
+}
+
+/** Ends a round early. The next agreement needs a majority. */
+function giveUp(cluster: RaftCluster): false {
+  cluster.heal();
+  return false;
 }
 
 async function replicateOlder(cluster: RaftCluster): Promise<void> {
