@@ -40,6 +40,7 @@ export class SharedFiles implements Observer {
   readonly #files = new Map<string, GrowingFile>();
   /** Writes in progress, by writer. */
   readonly #writes = new Map<SimNode, Map<FileWrite, GrowingFile>>();
+  readonly #lastWriters = new WeakMap<GrowingFile, SimNode>();
   readonly #waitedMs = new Map<SimNode, number>();
   #charsWritten = 0;
 
@@ -56,6 +57,12 @@ export class SharedFiles implements Observer {
   /** The file's content at this moment; undefined when there is no such file. */
   read(name: string): string | undefined {
     return this.#files.get(name)?.contentAt(this.#world.nowMs);
+  }
+
+  /** The node that has last written to a file, under whatever name; undefined when no node has. */
+  lastWriterOf(name: string): SimNode | undefined {
+    const file = this.#files.get(name);
+    return file && this.#lastWriters.get(file);
   }
 
   /** The names of all files, sorted. */
@@ -114,6 +121,7 @@ export class SharedFiles implements Observer {
     }
     const file = known ?? new GrowingFile('');
     this.#files.set(name, file);
+    this.#lastWriters.set(file, node);
     const { nowMs } = this.#world;
     const durationMs = this.#duration(node, text);
     const write = file.beginWrite(text, nowMs, nowMs + durationMs, at);

@@ -1,7 +1,7 @@
 import type { SharedFiles } from '../../harness/storage/shared-files.ts';
 import type { Evidence } from '../lab-test/evidence.ts';
 import { type Property, PropertyViolated } from '../lab-test/failure.ts';
-import { cleanOutput, oneReducePerKey, sequentialEquivalence } from './properties.ts';
+import { oneReducePerKey } from './properties.ts';
 
 /**
  * The names that solutions give their output, and that the course's tester accepts. Some number reduce tasks on from the
@@ -57,14 +57,8 @@ export class JobOutput {
   /**
    * @param when a clause for the message: `when the coordinator exited`.
    * @param property the property that does not hold if the output is not that of a sequential run.
-   * @throws PropertyViolated unless the output is complete and right, and no other file looks like output.
+   * @throws PropertyViolated unless the output is complete and right.
    */
-  expectComplete(when: string, property: Property = sequentialEquivalence): void {
-    this.#expectClean(when);
-    this.expectRight(when, property);
-  }
-
-  /** The same for a job that is still running, and may yet remove files that look like output. */
   expectRight(when: string, property: Property): void {
     if (this.isComplete) return;
     this.#expectKeysApart(when);
@@ -78,21 +72,6 @@ export class JobOutput {
         .join('; '),
       subject: key,
       evidence: this.#witness(key),
-    });
-  }
-
-  #expectClean(when: string): void {
-    // Empty ones add nothing to what the Go script reads.
-    const stray = this.#files
-      .names()
-      .filter((name) => name.startsWith('mr-out') && !isOutputName(name))
-      .filter((name) => sortedLinesOf(this.#files.read(name) ?? '').length > 0);
-    if (stray[0] === undefined) return;
-    throw new PropertyViolated(cleanOutput, {
-      message: `stray files named like output files existed ${when}`,
-      expected: 'every file whose name starts with mr-out ends with a number, like mr-out-0',
-      actual: stray.slice(0, 5).join(', ') + (stray.length > 5 ? ` and ${stray.length - 5} more` : ''),
-      subject: stray[0],
     });
   }
 

@@ -10,6 +10,9 @@ import { type Evidence, evidence } from '../lab-test/evidence.ts';
 import { PropertyViolated } from '../lab-test/failure.ts';
 import { reduceAfterMaps, runOnce } from './properties.ts';
 
+/** The lab's time for a task. The coordinator reassigns it after that. */
+export const TASK_TIMEOUT_MS = 10_000;
+
 /** One call of the application's map or reduce. */
 export interface TaskCall {
   worker: SimNode;

@@ -2,9 +2,11 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { VmHost } from '../../../src/harness/nodes/vm-host.ts';
+import type { Variation } from '../../../src/harness/variation.ts';
 import { runTest } from '../../../src/labs/lab-test/run-test.ts';
 import type { TestRun } from '../../../src/labs/lab-test/test-run.ts';
 import { MAPREDUCE_ENTRY } from '../../../src/labs/mapreduce/entry.ts';
+import { MAPREDUCE_SEARCH } from '../../../src/labs/mapreduce/search/search.ts';
 import { MAPREDUCE_TESTS } from '../../../src/labs/mapreduce/tests.ts';
 import { bundleSubmission } from '../../../src/submission/typescript/bundle.ts';
 
@@ -107,12 +109,13 @@ export async function runLab(
   changes: Readonly<Record<string, string>>,
   ids: readonly string[] = MAPREDUCE_TESTS.map(({ id }) => id),
   seed = 1,
+  variation: Variation = { checks: 'strict' },
 ): Promise<Record<string, TestRun>> {
   const bundle = { code: await bundleOf(changes), fileName: 'labs-bundle.js' };
   const runs: Record<string, TestRun> = {};
-  for (const test of MAPREDUCE_TESTS.filter(({ id }) => ids.includes(id))) {
+  for (const test of [...MAPREDUCE_TESTS, MAPREDUCE_SEARCH].filter(({ id }) => ids.includes(id))) {
     const host = new VmHost(bundle);
-    runs[test.id] = await runTest(test, { seed, host, variation: { checks: 'strict' } });
+    runs[test.id] = await runTest(test, { seed, host, variation });
     host.close();
   }
   return runs;

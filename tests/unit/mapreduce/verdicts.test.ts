@@ -151,6 +151,21 @@ test.each([
   expect(await verdicts(changes as Record<string, string>, Object.keys(expected))).toEqual(expected);
 });
 
+test.each([
+  ['mapreduce/late-map', 1],
+  ['mapreduce/search', 1],
+])('in %s, a stray file that only a straggler leaves behind is advice', async (id, seed) => {
+  const yieldsToFirst = {
+    "'tmp-' + env.pid": "'mr-out-tmp-' + env.pid",
+    'await env.files.rename': 'if (!(await env.files.list()).includes(name)) await env.files.rename',
+  };
+  expect((await runLab(yieldsToFirst, [id], seed, {}))[id]).toMatchObject({
+    status: 'passed',
+    findings: [{ reason: 'advice', property: 'clean output' }],
+  });
+  expect((await runLab(yieldsToFirst, [id], seed))[id]?.failure?.property).toBe('clean output');
+});
+
 test('an output that was not computed by map and reduce does not count', async () => {
   const runs = await runLab({ '(await env.reduce(key, all))': 'all.length' }, ['mapreduce/wc']);
   expect(runs['mapreduce/wc']?.failure).toMatchObject({

@@ -7,6 +7,7 @@ import type { TaskKind } from '../../../sdk/programs/worker.ts';
 import type { Draws } from '../../search/draws.ts';
 import { Triggers } from '../../search/triggers.ts';
 import type { MapReduceCluster } from '../cluster.ts';
+import { TASK_TIMEOUT_MS } from '../task-log.ts';
 import type { WorkerCrashes } from '../worker-crashes.ts';
 
 /** The steps of a task. `call` is one of map or reduce, and `report` the first RPC after the task's files. */
@@ -26,8 +27,6 @@ const RESUMING = [
   'report',
 ];
 
-/** The lab's time for a task. */
-const TIMEOUT_MS = 10_000;
 /** A paused worker waits this long for the trigger that resumes it. */
 const TRIGGER_MS = 12_000;
 /** The job has the rest of its time without new faults. */
@@ -136,9 +135,9 @@ export class WorkerFaults implements Observer {
     const cluster = this.#cluster;
     const random = this.#random;
     cluster.faults.inject({ kind: 'pause', node: worker.id, isPaused: true });
-    if (random.chance(0.2)) await cluster.elapse(random.between(0, 2 * TIMEOUT_MS));
+    if (random.chance(0.2)) await cluster.elapse(random.between(0, 2 * TASK_TIMEOUT_MS));
     else {
-      await cluster.elapse(TIMEOUT_MS - random.between(0, 100));
+      await cluster.elapse(TASK_TIMEOUT_MS - random.between(0, 100));
       const kind = random.pick(RESUMING);
       this.#overdue++;
       const deadlineMs = cluster.world.nowMs + TRIGGER_MS;

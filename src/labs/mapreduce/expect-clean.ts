@@ -1,0 +1,59 @@
+import type { FaultInjector } from '../../harness/faults/injector.ts';
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import type { SharedFiles } from '../../harness/storage/shared-files.ts';
+import type { World } from '../../harness/world.ts';
+import { beyondCourse } from '../lab-test/checks.ts';
+import { PropertyViolated } from '../lab-test/failure.ts';
+import { isOutputName, sortedLinesOf } from './output.ts';
+import { cleanOutput } from './properties.ts';
+import { TASK_TIMEOUT_MS, type TaskLog } from './task-log.ts';
+
+const SHOWN_FILES = 5;
+const STRAGGLER_HINT =
+  'a slow worker can write its files after the others have finished the job and cleaned up. Give intermediate and temporary files names that do not begin with mr-out, such as mr-X-Y';
+
+interface Job {
+  world: World;
+  faults: FaultInjector;
+  files: SharedFiles;
+  tasks: TaskLog;
+}
+
+/**
+ * Expects that no other file looks like output when a job is over. The course's script reads `mr-out*`.
+ *
+ * A straggler's files are only advice. The handout leaves the names of intermediate files open, and a program may remove
+ * them in the end. A straggler can write one after that, but no task in the course's tests outlasts the timeout.
+ *
+ * @param when a clause for the message: `when the coordinator exited`.
+ */
+export function expectClean(job: Job, when: string): void {
+  const { files, world } = job;
+  // Empty ones add nothing to what the script reads.
+  const stray = files
+    .names()
+    .filter((name) => name.startsWith('mr-out') && !isOutputName(name))
+    .filter((name) => sortedLinesOf(files.read(name) ?? '').length > 0);
+  const [subject] = stray;
+  if (subject === undefined) return;
+  const more = stray.length > SHOWN_FILES ? ` and ${stray.length - SHOWN_FILES} more` : '';
+  const details = {
+    message: `stray files named like output files existed ${when}`,
+    expected: 'every file whose name starts with mr-out ends with a number, like mr-out-0',
+    actual: stray.slice(0, SHOWN_FILES).join(', ') + more,
+    subject,
+  };
+  const areStragglers = stray.every((name) => isStraggler(job, files.lastWriterOf(name)));
+  if (!areStragglers) throw new PropertyViolated(cleanOutput, details);
+  beyondCourse(world, 'advice', () => {
+    throw new PropertyViolated(cleanOutput, { ...details, hint: STRAGGLER_HINT });
+  });
+}
+
+/** Tells whether the test has paused a worker, or has stalled one of its tasks beyond the timeout. */
+function isStraggler({ faults, tasks }: Job, worker: SimNode | undefined): boolean {
+  return (
+    faults.schedule.some(({ fault }) => fault.kind === 'pause' && fault.node === worker?.id) ||
+    tasks.calls.some((call) => call.worker === worker && (call.endMs ?? 0) - call.beginMs > TASK_TIMEOUT_MS)
+  );
+}
