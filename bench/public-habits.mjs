@@ -1,6 +1,6 @@
 /**
  * Habits of public solutions, written anew as changes of the Go reference, with the tests that come closest to them:
- * `[habit, lab, tests, changes, seeds, a test that is too hard for it]`.
+ * `[habit, lab, tests, changes, seeds, tests that are too hard for it]`.
  *
  * @param isForWholeLab leaves out the checks that hold only in those tests.
  */
@@ -25,6 +25,20 @@ func callAgain(method string, args, reply any) bool {
 	return false
 }
 `,
+    },
+  ],
+  [
+    'a worker tries a call again every second, until dialing fails as in the handout',
+    'mapreduce',
+    ['lost-reply'],
+    {
+      'mr/worker.go': [
+        'if !call("Coordinator.NextTask", task, &next) {\n\t\t\treturn',
+        'for !call("Coordinator.NextTask", task, &next) {\ntime.Sleep(time.Second)',
+        '"sort"',
+        '"sort"; "time"',
+      ],
+      'mr/rpc.go': ['\t\treturn false', 'log.Fatal("dialing:", err)', '"net/rpc"', '"log"; "net/rpc"'],
     },
   ],
   [
@@ -101,7 +115,7 @@ func callAgain(method string, args, reply any) bool {
     },
     3,
     // Leaders change too often to repair a long log. The course's own tester fails this, too: in 3 of 40 runs.
-    'raft/persistence/figure-8-unreliable',
+    ['raft/persistence/figure-8-unreliable'],
   ],
   [
     'a context ends a call after 200 ms',
@@ -146,6 +160,20 @@ func callBriefly[R any](peer *labrpc.ClientEnd, method string, args any, reply *
         'for left := 2; !rf.peers[peer].Call("Raft.RequestVote", args, reply); left-- {\nif left == 0 { return }',
       ],
     },
+  ],
+  [
+    'a new leader appends a no-op entry',
+    'raft',
+    ['log/leader-failure', 'persistence/figure-8-commit'],
+    {
+      'raft/replication.go': [
+        'go rf.sendHeartbeats(',
+        'rf.log.append(Entry{Term: rf.currentTerm}); rf.persist(); go rf.sendHeartbeats(',
+      ],
+    },
+    1,
+    // These tests of the course expect fixed indices, also in the original.
+    ['basic-agree', 'rpc-bytes', 'follower-failure', 'fail-no-agree'].map((name) => `raft/log/${name}`),
   ],
   [
     'a server hands its snapshot to the service after a restart',

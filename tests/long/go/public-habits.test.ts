@@ -3,19 +3,19 @@ import { describe, expect, test } from 'vitest';
 import { publicHabits } from '../../../bench/public-habits.mjs';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { definedTests, PARTS } from '../../../src/labs/registry.ts';
-import { type Changes, changedReference, resultIn } from '../../go/changed-reference.ts';
+import { type Changes, changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 /** With LABS_HABIT_SEEDS=30, each habit runs all tests of its lab with 30 seeds. */
 const SEEDS = process.env.LABS_HABIT_SEEDS;
 
-type Habit = [habit: string, lab: string, tests: string[], changes: Changes, seeds?: number, tooHard?: string];
+type Habit = [habit: string, lab: string, tests: string[], changes: Changes, seeds?: number, tooHard?: string[]];
 const HABITS: Habit[] = publicHabits(SEEDS !== undefined);
 
 describe.skipIf(!hasGo())('correct habits of public solutions pass', () => {
-  test.each(HABITS)('%s', (_habit, lab, tests, changes, seeds = 1, tooHard = '') => {
+  test.each(HABITS)('%s', (_habit, lab, tests, changes, seeds = 1, tooHard = []) => {
     const all = PARTS.filter(({ name }) => name.startsWith(lab)).flatMap(({ name }) => definedTests(name));
-    const fair = all.map(({ name }) => name).filter((name) => name !== tooHard);
+    const fair = all.map(({ name }) => name).filter((name) => !tooHard.includes(name));
     const names = SEEDS === undefined ? tests.map((name) => `${lab}/${name}`) : fair;
     const command = [
       packagePath('bin', 'labs.js'),
@@ -30,27 +30,5 @@ describe.skipIf(!hasGo())('correct habits of public solutions pass', () => {
     const cwd = changedReference(changes);
     const { status, stdout, stderr } = spawnSync(process.execPath, command, { cwd, encoding: 'utf8' });
     expect(status, stdout + stderr).toBe(0);
-  });
-
-  test('a worker reaches the coordinator again after a lost reply', () => {
-    const src = changedReference({
-      'mr/worker.go': [
-        'if !call("Coordinator.NextTask", task, &next) {\n\t\t\treturn',
-        'for !call("Coordinator.NextTask", task, &next) {\ntime.Sleep(time.Second)',
-        '"sort"',
-        '"sort"; "time"',
-      ],
-    });
-    expect(resultIn(src, ['mapreduce/lost-reply']).failure).toBeNull();
-  });
-
-  test('the no-op of a new leader is not taken for the command of a leader that is cut off', () => {
-    const src = changedReference({
-      'raft/replication.go': [
-        'go rf.sendHeartbeats(',
-        'rf.log.append(Entry{Term: rf.currentTerm}); rf.persist(); go rf.sendHeartbeats(',
-      ],
-    });
-    expect(resultIn(src, ['raft/log/leader-failure']).failure).toBeNull();
   });
 });
