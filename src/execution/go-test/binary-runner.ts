@@ -22,7 +22,7 @@ export class BinaryRunner {
   #isClosed = false;
 
   async run({ run, findProgram, onOutput }: BinaryTask): Promise<BinaryEnd> {
-    this.#worker ??= new WorkerProcess({ memoryMb: MEMORY_MB, consoleFd: undefined, script: 'go-test/go-worker.js' });
+    this.#worker ??= new WorkerProcess({ memoryMb: MEMORY_MB, consoleFd: undefined, script: 'go-test/go-worker.cjs' });
     const worker = this.#worker;
     let next: ToGoWorker = { type: 'run', run };
     for (;;) {
