@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { FLAGS, Shadow, WORD_MASK, WRITES } from '../../../src/harness/nodes/go/races/shadow.ts';
+import { FLAGS, Shadow, WRITES } from '../../../src/harness/nodes/go/races/shadow.ts';
 
 const MANY = 5_000;
 
@@ -19,11 +19,22 @@ test('a program that touches much memory loses its oldest accesses, and none of 
   const shadow = new Shadow();
   shadow.setClock(8, [7]);
   for (let word = 1; word < 600_000; word++) {
-    const record = shadow.add(shadow.page(8 * word), word & WORD_MASK);
+    const record = shadow.add(shadow.wordAt(8 * word));
     shadow.records[record + FLAGS] = WRITES | 1;
   }
   expect(shadow.records.byteLength).toBeLessThan(10_000_000);
   expect(shadow.clockAt(8)).toEqual([7]);
   shadow.clear(8, 8);
   expect(shadow.clockAt(8)).toBeUndefined();
+});
+
+test('the next program of an instance inherits neither accesses nor clocks', () => {
+  const shadow = new Shadow();
+  const addresses = Array.from({ length: MANY }, (_, index) => 808 * (index + 1));
+  for (const address of addresses) shadow.setClock(address, [7]);
+  shadow.reset();
+  const words = addresses.toReversed().map((address) => shadow.wordAt(address));
+  expect(new Set(words).size).toBe(MANY);
+  expect(shadow.heads.subarray(0, Math.max(...words)).some((record) => record !== 0)).toBe(false);
+  expect(addresses.filter((address) => shadow.clockAt(address) !== undefined)).toEqual([]);
 });

@@ -14,7 +14,6 @@ import {
   SLOT,
   STEP,
   TIME,
-  WORD_MASK,
   WRITES,
 } from './shadow.ts';
 import { Stacks } from './stacks.ts';
@@ -70,13 +69,16 @@ export class WatchedCode {
 
 export const SITE_FIELDS = 5;
 
+/** The programs of an instance use one shadow in turn. New arrays at each boot would cost page faults and collections. */
+const shadows = new WeakMap<Memory, Shadow>();
+
 /**
  * Compares each access with the latest ones to the same bytes, and remembers it.
  *
  * @see Flanagan & Freund 2009, "FastTrack: Efficient and Precise Dynamic Race Detection"
  */
 export class Accesses {
-  readonly shadow = new Shadow();
+  readonly shadow: Shadow;
   /** The number of the program's step. */
   step = 0;
   readonly #stacks: Stacks;
@@ -92,6 +94,9 @@ export class Accesses {
   #caller = -1;
 
   constructor(stacks: Stacks, memory: Memory, onRace: (address: number, earlier: Access, later: Access) => void) {
+    this.shadow = shadows.get(memory) ?? new Shadow();
+    this.shadow.reset();
+    shadows.set(memory, this.shadow);
     this.#stacks = stacks;
     this.#memory = memory;
     this.#onRace = onRace;
@@ -124,8 +129,7 @@ export class Accesses {
 
   #checkWord(goroutine: Goroutine, address: number, flags: number): void {
     const { shadow } = this;
-    const page = shadow.page(address);
-    const word = (address >>> 3) & WORD_MASK;
+    const word = shadow.wordAt(address);
     const { clock, slot } = goroutine;
     const now = clock[slot]!;
     const leavesTrace = !goroutine.isSampler || (goroutine.lockedAt === 0 && (flags & WRITES) === 0);
@@ -133,7 +137,7 @@ export class Accesses {
     let count = 0;
     let oldest = 0;
     let replaced = 0;
-    for (let before = 0, record = page[word]!, next = 0; record !== 0; record = next) {
+    for (let before = 0, record = shadow.heads[word]!, next = 0; record !== 0; record = next) {
       next = records[record + NEXT]!;
       const old = records[record + FLAGS]!;
       if ((old & flags & BYTES) !== 0) {
@@ -147,7 +151,7 @@ export class Accesses {
         } else if (leavesTrace && (old & ~flags & (BYTES | WRITES)) === 0 && (flags & ~old & ATOMIC) === 0) {
           // Whatever races with that access from now on races with this one.
           if (replaced !== 0) {
-            shadow.remove(page, word, before, record);
+            shadow.remove(word, before, record);
             continue;
           }
           replaced = record;
@@ -159,7 +163,7 @@ export class Accesses {
     }
     if (!leavesTrace) return;
     let record = replaced;
-    if (record === 0) record = count >= RECORDS_MAX && oldest !== 0 ? oldest : shadow.add(page, word);
+    if (record === 0) record = count >= RECORDS_MAX && oldest !== 0 ? oldest : shadow.add(word);
     if (this.#caller < 0) this.#findPlace();
     records = shadow.records;
     records[record + FLAGS] = flags;
