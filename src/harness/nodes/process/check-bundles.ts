@@ -1,4 +1,5 @@
 import { type BundleError, readBundleError } from '../bundle-error.ts';
+import { isGo } from '../host-for.ts';
 import type { Bundle } from '../vm-host.ts';
 import type { Child } from './child.ts';
 import type { ChildPool } from './child-pool.ts';
@@ -27,12 +28,14 @@ export async function checkBundles(pool: ChildPool, bundles: ReadonlyMap<string,
       return [...errors, { entry, message: inWords(death), stack: '', death }];
     }
   }
-  child.close();
+  // The check runs no code of a Go program.
+  if ([...bundles.values()].every(isGo)) pool.putBackUnused(child);
+  else child.close();
   return errors;
 }
 
-function check(child: Child, { code, fileName }: Bundle): string {
-  child.request.uint32(REQUEST.check).text(code).text(fileName);
+function check(child: Child, bundle: Bundle): string {
+  child.requestFor(REQUEST.check, bundle);
   return child.exchange().notes;
 }
 

@@ -49,6 +49,11 @@ export class ChildPool {
     this.#used.push(child);
   }
 
+  /** @param child has run none of the submission's code. */
+  putBackUnused(child: Child): void {
+    this.#spares.unshift(child);
+  }
+
   /** See {@link Child.death}. */
   death(child: Child, cause: BrokenChannel): Promise<Death> {
     if (this.#served.has(child)) this.#hasUsedDied = true;
