@@ -19,6 +19,7 @@ export const BENCHMARKS = [
   'go',
   'go-build',
   'races',
+  'default-run',
   'go-test',
   'ports',
   'glomers',

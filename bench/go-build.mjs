@@ -1,22 +1,11 @@
 // Measures the CPU time of one short test against that of `go test -c`: with empty caches, and after an edit.
 // LABS_BENCH_HAND_OUT names the folder `src` of a hand-out; the reference has no tester, and so a quicker `go test -c`.
-import { execFileSync } from 'node:child_process';
-import { appendFileSync, cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { appendFileSync, cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { packagePath } from '../dist/base/package-path.js';
+import { cpuSeconds } from './cpu-seconds.mjs';
 import { sized } from './sized.mjs';
-
-/** Linux counts the time of a process's children in hundredths of a second. */
-function cpuSeconds(command, args, options) {
-  const used = () => {
-    const fields = readFileSync('/proc/self/stat', 'utf8').split(') ')[1].split(' ');
-    return (Number(fields[13]) + Number(fields[14])) / 100;
-  };
-  const before = used();
-  execFileSync(command, args, { ...options, stdio: 'ignore' });
-  return used() - before;
-}
 
 export async function run() {
   const folder = mkdtempSync(join(tmpdir(), 'labs-bench-'));
