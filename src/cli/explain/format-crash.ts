@@ -5,8 +5,9 @@ import type { Reading } from '../../failures/diagnose/stall/values-read.ts';
 import { timeOf } from '../../failures/diagnose/stall/wait.ts';
 import { marksOf } from '../../failures/diagnose/trail/trail.ts';
 import type { CodeOfRun, Ran } from '../../failures/own-code/code-of-run.ts';
-import { executionsOf } from '../../failures/own-code/decision.ts';
-import { excerptOf, originsOf } from '../../failures/own-code/excerpt.ts';
+import { EFFECTS } from '../../failures/own-code/effects.ts';
+import { excerptOf } from '../../failures/own-code/excerpt.ts';
+import { executionsOf } from '../../failures/own-code/focus.ts';
 import type { Statement } from '../../failures/own-code/own-code.ts';
 import { nameOf, shorten } from '../../failures/record/describe-step.ts';
 import type { RecordedRun } from '../../failures/record/recorded-run.ts';
@@ -15,11 +16,11 @@ import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.t
 import type { RunFailure } from '../../labs/lab-test/test-run.ts';
 import { placesIn } from '../../submission/places-in.ts';
 import { hanging, placeOf, valuesUsed } from './format-code.ts';
-import { formatExecutions, SETS_REPLY } from './format-excerpt.ts';
+import { formatExecutions } from './format-excerpt.ts';
 
 /** The innermost frame is often a small function that indexes a list, and its callers have the wrong index. */
 const FRAMES_MAX = 3;
-const ORIGINS_MAX = 4;
+const ORIGINS_MAX = 6;
 const HOLDER_LINES_MAX = 7;
 const AROUND_HOLD = { before: 5, after: 2 };
 const REPLIER_LINES_MAX = 7;
@@ -42,7 +43,9 @@ export function formatCrash({ kind, event, stack, holds }: RunFailure, run: Reco
   // The stacks of a deadlock are those of earlier steps.
   if (isDeadlock(stack)) return formatDeadlock(frames, step, run, code);
   if (!code.ranIn(step).some(({ statement }) => statement.function === first.function)) return [];
-  const origins = originsOf(code, first, step)
+  const end = { step, position: Number.POSITIVE_INFINITY };
+  const criteria = frames.flatMap((frame) => code.lastBefore(end, [frame]) ?? []);
+  const origins = excerptOf(code, { criteria }, ORIGINS_MAX + frames.length)
     .filter(({ statement }) => !frames.includes(statement))
     .slice(0, ORIGINS_MAX);
   const use = { statements: frames, marks: marksOf(run, keyOf(run, step)) };
@@ -131,11 +134,16 @@ function formatReplier(step: RecordedStep, run: RecordedRun, code: CodeOfRun): s
   const replying = run.isClient(step.node) && message?.returned === step.event ? run.step(message.replied) : undefined;
   if (replying === undefined) return [];
   const steps = [...new Set([run.step(message?.arrived) ?? replying, replying])];
-  const excerpt = excerptOf(code, { criteria: executionsOf(code, steps, { effect: SETS_REPLY }) }, REPLIER_LINES_MAX);
+  const excerpt = excerptOf(
+    code,
+    { criteria: executionsOf(code, steps, { effect: EFFECTS.replying }) },
+    REPLIER_LINES_MAX,
+  );
   return formatExecutions(code, excerpt, replying, '    ');
 }
 
-function withWriter({ name, value, writer }: Reading, run: RecordedRun, code: CodeOfRun): string {
+function withWriter({ name, value, writer, declared }: Reading, run: RecordedRun, code: CodeOfRun): string {
+  if (declared !== undefined) return `${name} = ${value} [${declared}]`;
   const statement = code.statementAt(writer.site);
   const by = statement === undefined ? '' : ` by ${placeOf(statement)}: ${code.textOf(statement)}`;
   return `${name} = ${value}, set at ${timeOf(run, writer.event)}${by}`;

@@ -2,12 +2,11 @@ import chalk from 'chalk';
 import { showNumber } from '../../base/show-number.ts';
 import type { KeyEvent } from '../../failures/diagnose/key-event.ts';
 import { changesOnTrail } from '../../failures/diagnose/trail/focus.ts';
-import type { Trail } from '../../failures/diagnose/trail/trail.ts';
+import { interestOn } from '../../failures/diagnose/trail/interest.ts';
 import type { Story } from '../../failures/explain/story.ts';
 import type { CodeOfRun, Execution } from '../../failures/own-code/code-of-run.ts';
-import { criteriaIn, executionsOf, type Focus } from '../../failures/own-code/decision.ts';
-import { excerptOf, type Interest, inReadingOrder } from '../../failures/own-code/excerpt.ts';
-import { isOfRaft } from '../../failures/own-code/own-code.ts';
+import { criteriaIn } from '../../failures/own-code/decision.ts';
+import { excerptOf, inReadingOrder } from '../../failures/own-code/excerpt.ts';
 import { namesReadIn } from '../../failures/own-code/syntax.ts';
 import { type Difference, describeDifference } from '../../failures/own-code/variable-history.ts';
 import { field, shorten } from '../../failures/record/describe-step.ts';
@@ -20,8 +19,6 @@ const CHANGES_MAX = 2;
 const READ_STATEMENTS_MAX = 6;
 /** Room for the values that stand under the statements. */
 const VALUES_CHARS = 200;
-const FILE_CALL = /\b(os|ioutil|files?)\.\w+\(/;
-export const SETS_REPLY = /(\*(reply|resp\w*)|\b(reply|resp\w*)\.[\w., ]+) = |\breturn \{/;
 const REQUEST = /^(args?|req\w*)$/i;
 const REPLY = /^(reply|resp\w*|res)$/i;
 
@@ -34,14 +31,15 @@ interface Place {
 }
 
 /** The student's code below a step: the statements that have made the wrong thing, their changes, and the values that they used. */
-export function formatExcerpt(story: Story, code: CodeOfRun, step: RecordedStep, place: Place): string[] {
-  const { keyEvent = {}, indent, most } = place;
+export function formatExcerpt(story: Story, code: CodeOfRun, whole: RecordedStep, place: Place): string[] {
+  const { keyEvent, indent, most } = place;
   const { trail, foci } = story.followed ?? {};
-  const onTrail = trail ? changesOnTrail(trail, code, step) : [];
+  const onTrail = trail ? changesOnTrail(trail, code, whole) : [];
   if (most === 0) return formatChanges(code, onTrail, indent);
-  const steps = foci?.find(({ event }) => event === step.event)?.steps ?? [step];
+  const step = trail ? code.partFor(whole, keyEvent?.index) : whole;
+  const steps = (step === whole && foci?.find(({ event }) => event === step.event)?.steps) || [step];
   const interest = trail
-    ? interestOn(trail, code, { step, steps }, keyEvent, onTrail)
+    ? interestOn(trail, code, { step, steps }, keyEvent ?? {}, onTrail.slice(0, CHANGES_MAX))
     : { criteria: criteriaIn(code, step, keyEvent) };
   const excerpt = excerptOf(code, interest, most);
   const isNamed = ({ site }: Difference) => interest.criteria.some((each) => each.statement === code.statementAt(site));
@@ -56,8 +54,8 @@ export function formatExcerpt(story: Story, code: CodeOfRun, step: RecordedStep,
     marks: trail?.isJob ? [] : (trail?.marks ?? []),
     except: changes,
   });
-  const values = readings.map(({ name, value, writer }) => {
-    const place = writer.event > boot ? placeOf(code.statementAt(writer.site)).replace(/.*[/\\]/, '') : '';
+  const values = readings.map(({ name, value, writer, declared = '' }) => {
+    const place = writer.event > boot ? placeOf(code.statementAt(writer.site)).replace(/.*[/\\]/, '') : declared;
     return `${name} = ${value}${place && ` [${place}]`}`;
   });
   return [
@@ -107,43 +105,4 @@ function messageFieldsIn(run: RecordedRun, code: CodeOfRun, step: RecordedStep, 
     return value === undefined || typeof value === 'object' ? [] : `${base}.${name} = ${shorten(value)}`;
   });
   return [...new Set(texts)];
-}
-
-/** Starts from the statement that the key event names; else from those that change the thing, or that end the step's work. */
-function interestOn(
-  trail: Trail,
-  code: CodeOfRun,
-  { step, steps }: { step: RecordedStep; steps: readonly RecordedStep[] },
-  focus: Focus,
-  changes: readonly Difference[],
-): Interest {
-  const candidates = [[focus], changes.slice(0, CHANGES_MAX), ...effectsOf(trail, step).map((effect) => [{ effect }])];
-  const found = candidates.flatMap((foci) =>
-    [[step], steps].map((some) => foci.flatMap((each) => executionsOf(code, some, each))),
-  );
-  // The step in which a service answers often begins in Raft, which is not what the trail is about.
-  const own = found.map((uses) => uses.filter(({ statement }) => !isOfRaft(statement)));
-  return { criteria: own.find(({ length }) => length > 0) ?? [], steps, words: wordsFor(trail, step) };
-}
-
-/** Patterns for the statement that has the most telling effect of a step, the best first. */
-function effectsOf({ run, isJob }: Trail, step: RecordedStep): RegExp[] {
-  const { isRestart, installs, persists, observes, requests, replies, returns, sends = [] } = step;
-  if (isRestart || installs) return [/decode|restore/i];
-  if (persists?.some(({ snapshot }) => snapshot !== undefined)) return [/\.snapshot\(/i];
-  if (requests?.some(({ operation }) => operation !== 'read')) return [FILE_CALL];
-  if (isJob && observes) return [/\b(map|reduce)(f|fn|func)?\(/i];
-  if (requests) return [FILE_CALL];
-  if (returns) return [/\breturn\b/];
-  if (replies) return [SETS_REPLY];
-  // A function that has the name of the RPC is called where the request is decided.
-  const method = /\w+$/.exec(run.record.messages[sends[0] ?? -1]?.method ?? '')?.[0];
-  return [...(method === undefined ? [] : [new RegExp(`\\.${method}\\(`, 'i')]), /\bcall[<(]/i];
-}
-
-/** Matches the lines that are about the thing of a trail in a step. */
-function wordsFor({ run, isJob }: Trail, { node, isRestart, installs, persists }: RecordedStep): RegExp {
-  if (isRestart || installs || persists?.some(({ snapshot }) => snapshot !== undefined)) return /snap|restor|[ne]code/i;
-  if (isJob) return run.name(node) === 'coordinator' ? /task|stat/i : /\bos\.|file|rename/i;
-  return run.isClient(node) ? /Err|OK|\.(get|put)\(/i : /key|shard|version|seq|doOp|\bid\b/i;
 }

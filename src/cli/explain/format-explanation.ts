@@ -47,11 +47,12 @@ export function formatExplanation(
   if (explanation === undefined) return head;
   const { story, code, waits } = explanation;
   const stall = code ? formatStall(waits, story.run, code) : [];
-  const state = [...(code && failure ? formatCrash(failure, story.run, code) : []), ...stall];
+  const crash = code && failure ? formatCrash(failure, story.run, code) : [];
+  const hasStatements = crash.length > 0 || waits.some(({ reasons }) => reasons.some(({ statement }) => statement));
   const last = code && failure?.kind === 'liveness' ? formatLastState(code, story.run, true) : [];
   return [
     ...head,
-    ...formatStory(story, code, { state, room: SCREEN_LINES - heightOf(head) }),
+    ...formatStory(story, code, { state: [...crash, ...stall], hasStatements, room: SCREEN_LINES - heightOf(head) }),
     ...(last.length > 0 ? ['', 'At the end:', ...last] : []),
   ];
 }

@@ -26,6 +26,8 @@ const STATEMENTS_MAX = { besideState: [6, 4], otherwise: [9, 6] };
 interface Screen {
   /** The lines about a crash, or about the waits of a run that hangs. */
   state?: readonly string[];
+  /** Do they quote the student's code? */
+  hasStatements?: boolean;
   /** Number of the lines that are left for them and the story. */
   room?: number;
 }
@@ -37,7 +39,7 @@ interface Screen {
 export function formatStory(
   story: Story,
   code: CodeOfRun | undefined,
-  { state = [], room = Number.POSITIVE_INFINITY }: Screen = {},
+  { state = [], hasStatements = false, room = Number.POSITIVE_INFINITY }: Screen = {},
 ): string[] {
   const rows = keyRows(story);
   const widest = Math.max(0, ...rows.map((row) => wordsOf(story, row).who.length));
@@ -52,13 +54,17 @@ export function formatStory(
     const wrapped = (words: string) => wrapText(indent, words, windowColumns()).slice(indent.length);
     if (row.kind === 'fault') return [`  ${at}  ${' '.repeat(widest)}  ${chalk.yellow(wrapped(told))}`];
     const keyEvent = story.keyEvents[row.keyEvent ?? -1];
-    const { role, isHold } = keyEvent ?? {};
-    const { followed } = story;
-    const place = isHold || followed ? '' : placeOf(code && decisionIn(code, row.step, keyEvent)?.decided.statement);
+    const { role, isHold, isOmission = false } = keyEvent ?? {};
+    // An omission has no line, so the waits say more about it than a step that is only near it.
+    const isBesidePoint = isOmission && hasStatements;
+    const place =
+      isHold || isBesidePoint || story.followed
+        ? ''
+        : placeOf(code && decisionIn(code, row.step, keyEvent)?.decided.statement);
     const words = wrapped(place === '' ? told : `${told}  [${place}]`);
     const line = `${markOf(keyEvent, decisive)} ${at}  ${chalk.bold(who.padEnd(widest))}  `;
     const head = line + (role === 'mistake' ? chalk.red(words) : words);
-    if (code === undefined) return [head];
+    if (code === undefined || isBesidePoint) return [head];
     const most =
       (state.length > 0 ? STATEMENTS_MAX.besideState : STATEMENTS_MAX.otherwise)[decisive.indexOf(row.moment)] ?? 0;
     return [head, ...formatExcerpt(story, code, row.step, { keyEvent, indent, most })];
@@ -71,7 +77,6 @@ export function formatStory(
   const [first = [], ...later] = decisive.map(
     (event) => blocks[rows.findIndex(({ moment }) => moment === event)] ?? [],
   );
-  // An omission has no line, so the waits say more about it than a step that is only near it.
   const isKnown = story.keyEvents.some(({ role, isCause }) => role === 'mistake' || isCause);
   const waits = state.slice(0, -1);
   const top = isKnown && state.length > 0 ? [first, waits, later.flat()] : [waits, [first, ...later].flat()];

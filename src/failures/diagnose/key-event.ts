@@ -1,5 +1,5 @@
 import type { Evidence } from '../../labs/lab-test/evidence.ts';
-import type { Focus } from '../own-code/decision.ts';
+import type { Focus } from '../own-code/focus.ts';
 import type { RuleName } from './hints/rules.ts';
 
 /** A step that is shown as proof of a failure. */
@@ -12,6 +12,8 @@ export interface KeyEvent extends Evidence, Focus {
   isCause?: true;
   /** True for the likeliest of several causes. */
   isMain?: true;
+  /** Has the step only shown that something is missing? Then the waits tell which statement is in the way. */
+  isOmission?: true;
   /** Is a goroutine held in the step? Then the text names the statement. */
   isHold?: true;
 }

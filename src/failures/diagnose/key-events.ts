@@ -1,16 +1,18 @@
 import { known } from '../../base/assert.ts';
 import { describeHold } from '../../labs/lab-test/observed-run/blame-hold.ts';
+import type { CodeOfRun } from '../own-code/code-of-run.ts';
 import { describeStep } from '../record/describe-step.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Repetition } from '../record/repetitions.ts';
 import type { KeyEvent } from './key-event.ts';
-import { seen, type ToldFailure } from './mistakes/detector.ts';
+import { asConsequence, seen, type ToldFailure } from './mistakes/detector.ts';
 import { findMistake } from './mistakes/find-mistake.ts';
 import { focusEvidence } from './steps/focus-evidence.ts';
 import { isPassedOn, originsOn } from './trail/origins.ts';
 import { touchesOf } from './trail/touches.ts';
 import type { Trail } from './trail/trail.ts';
 import { firstWrongStep, isOwnFault } from './trail/wrong-step.ts';
+import { readOfUnsent } from './unsent-field.ts';
 
 /** The steps that show a failure, in the order of time, and the trail on which they lie unless Raft has failed. */
 interface Proof {
@@ -25,9 +27,12 @@ interface Proof {
 export function proofOf(
   run: RecordedRun,
   failure: ToldFailure,
-  found: { repetition: Repetition | undefined; trail: Trail | undefined },
+  found: { repetition: Repetition | undefined; trail: Trail | undefined; code: CodeOfRun | undefined },
 ): Proof {
-  const proof = withMistake(run, failure, found);
+  const unsent = readOfUnsent(run, failure, found.code);
+  const first = withMistake(run, failure, found);
+  // A step that looks wrong may have acted rightly on a message that was incomplete.
+  const proof = unsent ? { ...first, keyEvents: merged(first.keyEvents.map(asConsequence), [unsent]) } : first;
   if (failure.holds === undefined) return proof;
   const keyEvents = new Map(proof.keyEvents.map((each) => [each.event, each]));
   for (const taken of failure.holds) {
@@ -60,7 +65,8 @@ function withMistake(
   const inRaft = findMistake(run, failure)?.filter(isStep);
   if (inRaft?.length) return { keyEvents: merged(ending, inRaft) };
   const focused = named.map((each) => focusEvidence(run, failure, each));
-  const shown = named.length > 0 ? focused : lastStep(run, failure, trail);
+  const shown =
+    named.length > 0 ? focused : lastStep(run, failure, trail).map((each) => focusEvidence(run, failure, each));
   if (trail !== undefined) {
     const wrong = firstWrongStep(trail)?.filter(isStep) ?? [];
     // The checker finds the two copies of a request by their text alone.

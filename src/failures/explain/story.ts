@@ -34,6 +34,7 @@ function diagnose(run: RecordedRun, failure: ToldFailure, code: CodeOfRun | unde
   const { keyEvents, trail } = proofOf(run, failure, {
     repetition: repetitions[0],
     trail: trailOf(run, failure, code),
+    code,
   });
   // Healthy servers repeat things, too.
   // And a repetition is beside the point when another mistake is known.

@@ -1,9 +1,9 @@
-import { groupBy } from '../../base/group-by.ts';
+import { groupBy, groupsOf } from '../../base/group-by.ts';
 import { MARK, OUTCOME, type Outcome, outcomeOf, siteOf } from '../../harness/nodes/variables/line-log.ts';
 import type { RecordedStep, RunRecord } from '../../labs/lab-test/observed-run/run-record.ts';
 import { namingConstants } from './naming-constants.ts';
-import type { OwnCode, Statement } from './own-code.ts';
-import { type Assignment, assignmentsIn, Syntax } from './syntax.ts';
+import { isOfRaft, type OwnCode, type Statement } from './own-code.ts';
+import { type Assignment, assignmentsIn, type Constant, Syntax } from './syntax.ts';
 import { VariableHistory } from './variable-history.ts';
 
 /** One execution of a statement. */
@@ -39,6 +39,7 @@ export class CodeOfRun {
   #writes: Map<number, number> | undefined;
   /** Statement → number of the steps in which it runs, by outcome. */
   #runs: Map<Statement | undefined, number[]> | undefined;
+  readonly #parts = new WeakMap<RecordedStep, readonly Ran[]>();
   readonly syntaxOf = remembered((file: string): Syntax => new Syntax(this.linesOf(file).join('\n')));
   /** All lines of a statement, without comments and strings. */
   readonly wholeTextOf = remembered(({ file, line }: Statement): string => this.syntaxOf(file).textFrom(line));
@@ -117,7 +118,24 @@ export class CodeOfRun {
 
   /** The statements of a step, in order. */
   ranIn(step: RecordedStep): readonly Ran[] {
-    return this.#ranOn(step.ran ?? -1);
+    return this.#parts.get(step) ?? this.#ranOn(step.ran ?? -1);
+  }
+
+  /**
+   * A step of a service that applies several entries, as if it applied only the one at an index. Its part begins with a statement
+   * that runs once for each entry. It is the whole step if there is no such statement.
+   */
+  partFor(step: RecordedStep, index: number | undefined): RecordedStep {
+    const { applies = [], installs } = step;
+    const place = applies.findIndex((each) => each.index === index);
+    if (place < 0 || applies.length === 1 || installs !== undefined) return step;
+    const ran = this.ranIn(step).filter(({ statement }) => !isOfRaft(statement));
+    const rounds = groupsOf([...ran.keys()], (position) => ran[position]!.statement);
+    const starts = rounds.find(({ length }) => length === applies.length);
+    if (starts === undefined) return step;
+    const part = { ...step };
+    this.#parts.set(part, ran.slice(starts[place], starts[place + 1]));
+    return part;
   }
 
   #readPath(path: number): Ran[] {
@@ -183,11 +201,20 @@ export class CodeOfRun {
     return /^func(tion)?\b/.test(name) ? '' : (/\w*$/.exec(name)?.[0] ?? '');
   }
 
-  /** The value of a numeric constant that is declared in a statement's folder. */
-  constantNear({ file }: Statement, name: string): string | undefined {
+  /** The name of the receiver of a statement's method in Go. */
+  receiverOf(statement: Statement): string | undefined {
+    const { file, firstLine = 0 } = { ...statement, ...this.code.functions[statement.function] };
+    return /^func \((\w+) /.exec(this.textOf({ file, line: firstLine }))?.[1];
+  }
+
+  /** A numeric constant that is declared in a statement's folder. */
+  constantNear({ file }: Statement, name: string): (Constant & { file: string }) | undefined {
     const folderOf = (path: string) => path.replace(/[^/\\]*$/, '');
     const files = Object.keys(this.code.sources).filter((other) => folderOf(other) === folderOf(file));
-    return [file, ...files].flatMap((each) => this.syntaxOf(each).constants.get(name) ?? [])[0];
+    return [file, ...files].flatMap((each) => {
+      const constant = this.syntaxOf(each).constants.get(name);
+      return constant === undefined ? [] : { ...constant, file: each };
+    })[0];
   }
 
   parametersOf(statement: Statement): string[] {

@@ -2,10 +2,10 @@ import type { Change } from '../../harness/nodes/variables/changes.ts';
 import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
 import type { CodeOfRun, Ran } from './code-of-run.ts';
-import { narrowed, type Use } from './dependences.ts';
+import type { Use } from './dependences.ts';
 import { originsOf } from './excerpt.ts';
-import { isOfRaft, type Statement } from './own-code.ts';
-import type { Name } from './syntax.ts';
+import { executionsOf, type Focus } from './focus.ts';
+import type { Statement } from './own-code.ts';
 
 export interface Decision {
   /** The statement that decided. */
@@ -13,16 +13,6 @@ export interface Decision {
   /** That one with the condition before it, and with the statement that acted on it, as far as there are any. */
   shown: readonly Ran[];
   wrote: Ran | undefined;
-}
-
-/** The part of a step that is known to be wrong: the site of a write, a field of a message that it sends, or a call. */
-export interface Focus {
-  site?: number;
-  field?: string;
-  /** Matches the statement that has had the wrong effect. */
-  effect?: RegExp;
-  /** True if the step has acted on a message that it should have refused or ignored. */
-  isUnchecked?: true;
 }
 
 /** The last execution of a statement that has changed a field. */
@@ -52,6 +42,9 @@ export function decisionIn(code: CodeOfRun, step: RecordedStep, focus: Focus | u
   const [use] = executionsOf(code, [step], focus);
   const filling = use?.text === undefined ? undefined : { ...use, statement: { ...use.statement, line: use.line } };
   if (filling !== undefined) return { decided: filling, shown: [filling], wrote: undefined };
+  // A condition is named if it has kept a write from running.
+  if (use !== undefined && isCondition(use) && focus.effect === undefined)
+    return { decided: use, shown: [use], wrote: undefined };
   const known = use
     ? withOrigins(code, step, decisionFor(ran, use.statement))
     : focus.isUnchecked && checksOf(code, ran);
@@ -76,28 +69,6 @@ function withOrigins(code: CodeOfRun, step: RecordedStep, decision: Decision | u
   const origins = originsOf(code, decision.wrote.statement, step).filter((each) => each.step === step);
   const shown = new Set([...origins.slice(0, ORIGINS_MAX).map(({ position }) => ran[position]), ...decision.shown]);
   return { ...decision, shown: distinct(ran.filter((each) => shown.has(each))) };
-}
-
-/** The executions in some steps that a focus names; none if it names nothing that ran. */
-export function executionsOf(code: CodeOfRun, steps: readonly RecordedStep[], { site, field, effect }: Focus): Use[] {
-  if (site === undefined && field === undefined && effect === undefined) return [];
-  const until = steps.slice(-1).map((step) => ({ step, position: Number.POSITIVE_INFINITY }))[0];
-  const all = steps.flatMap((step) =>
-    code.ranIn(step).map((_, position) => ({ ...code.executionAt(step, position), until })),
-  );
-  const written = all.findLast(({ statement }) => statement === code.statementAt(site ?? -1));
-  if (written !== undefined) return [written];
-  const isSet = ({ fields }: Name) => fields.at(-1)?.toLowerCase() === field?.toLowerCase();
-  const fillings = all.flatMap((each): Use | [] => {
-    if (field === undefined) return [];
-    const filling = narrowed(code, each, field);
-    return filling.text !== undefined ? filling : code.assignmentsOf(each.statement).some(isSet) ? each : [];
-  });
-  // Raft's messages and state have fields of the same names as those of a service.
-  const own = fillings.filter(({ statement }) => !isOfRaft(statement));
-  if (fillings.length > 0) return own.length > 0 ? own.slice(-1) : fillings.slice(0, 1);
-  const effects = all.filter(({ statement }) => effect?.test(code.textOf(statement)));
-  return [effects.findLast(({ statement }) => !isOfRaft(statement)) ?? effects.at(-1) ?? []].flat();
 }
 
 /** The executions that an excerpt of a step starts from: those that the focus names, and those that decided. */

@@ -11,6 +11,12 @@ export interface Assignment extends Name {
   isWhole: boolean;
 }
 
+export interface Constant {
+  /** As the source has it: `100 * time.Millisecond`. */
+  value: string;
+  line: number;
+}
+
 /** Stands for the value in any channel. A send assigns this field, and a receive reads it. */
 const CHANNEL = '<-';
 const LINE_CHARS_MAX = 300;
@@ -30,8 +36,8 @@ const OPENS_BLOCK = /^(\} ?)?(if|else|for|switch|select|while|do|try|catch|final
 export class Syntax {
   /** Without comments and the insides of strings. Line 1 is at position 1. */
   readonly #lines: readonly string[];
-  /** The file's named numbers, such as timeouts, as they are written there. */
-  readonly constants: ReadonlyMap<string, string>;
+  /** The file's named numbers, such as timeouts. */
+  readonly constants: ReadonlyMap<string, Constant>;
 
   constructor(text: string) {
     this.#lines = ['', ...withoutComments(text).split('\n')].map((line) => line.slice(0, LINE_CHARS_MAX).trimEnd());
@@ -96,15 +102,16 @@ export class Syntax {
     return itemsAfter(header, header.indexOf('(')).map((item) => /\w+/.exec(item)?.[0] ?? '');
   }
 
-  #findConstants(): Map<string, string> {
-    const constants = new Map<string, string>();
+  #findConstants(): Map<string, Constant> {
+    const constants = new Map<string, Constant>();
     let isInGroup = false;
-    for (const text of this.#lines) {
+    for (const [line, text] of this.#lines.entries()) {
       if (/^\S/.test(text)) isInGroup = /^(const|var) \($/.test(text);
       const declaration = isInGroup || /^(export )?(const|var) /.test(text) ? text.trim() : '';
       const [, name, value = ''] = /^(?:export )?(?:const |var )?(\w+)[\w .:]*= ([^;]*)/.exec(declaration) ?? [];
       // Numbers below ten mostly stand for states and roles.
-      if (name !== undefined && /\d\d|\d \*|\* \d/.test(value) && !/\biota\b/.test(value)) constants.set(name, value);
+      if (name !== undefined && /\d\d|\d \*|\* \d/.test(value) && !/\biota\b/.test(value))
+        constants.set(name, { value, line });
     }
     return constants;
   }

@@ -6,15 +6,17 @@ export interface Diagnostic {
   /**
    * `warning`: the program has printed it. `standstill`: the program cannot go on. `unplaced`: the same, but the places in
    * the code are known only in a run that notes them. `exit`: the program has ended itself with an error. `ignored`: the
-   * program has handed over a value that the harness had to drop.
+   * program has handed over a value that the harness had to drop. `unsent`: an RPC has left out a field that had a value.
    */
-  kind: 'warning' | 'standstill' | 'unplaced' | 'exit' | 'ignored';
+  kind: 'warning' | 'standstill' | 'unplaced' | 'exit' | 'ignored' | 'unsent';
   /** One sentence, without a name for the node. */
   message: string;
   actual: string;
   hint: string;
   /** A stack inside the bundle; empty when there is none. */
   stack: string;
+  /** `unsent`: the name of the field. */
+  field?: string;
 }
 
 /** The level of the notes that are diagnostics. */
@@ -38,12 +40,13 @@ export function diagnosticsIn(notes: string): Diagnostic[] {
 }
 
 function readDiagnostic(json: string): Diagnostic {
-  const { kind, message, actual, hint, stack } = JSON.parse(String(JSON.parse(json)));
+  const { kind, message, actual, hint, stack, field } = JSON.parse(String(JSON.parse(json)));
   return {
-    kind: ['standstill', 'unplaced', 'exit', 'ignored'].includes(kind) ? kind : 'warning',
+    kind: ['standstill', 'unplaced', 'exit', 'ignored', 'unsent'].includes(kind) ? kind : 'warning',
     message: String(message),
     actual: String(actual),
     hint: String(hint),
     stack: String(stack),
+    ...(field !== undefined && { field: String(field) }),
   };
 }

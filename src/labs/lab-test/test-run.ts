@@ -20,9 +20,16 @@ export type RunStatus =
 /**
  * Causes of a failure that its kind does not tell. `nondeterministic`: another run with the same seed ended differently.
  * `ignored-value`: the test waited in vain because of a value that the submission gave it, which the failure names.
+ * `unsent-field`: an RPC has lost the value of a field that is not exported, which is the failure's subject.
  * `event-limit`: a run of the search has used up its events.
  */
-export const FAILURE_CAUSES = [...END_CAUSES, 'nondeterministic', 'ignored-value', 'event-limit'] as const;
+export const FAILURE_CAUSES = [
+  ...END_CAUSES,
+  'nondeterministic',
+  'ignored-value',
+  'unsent-field',
+  'event-limit',
+] as const;
 
 /** The texts are for people, and may be reworded: whatever decides something reads the other fields. */
 export interface RunFailure {
@@ -51,7 +58,7 @@ export interface RunFailure {
   stack: string;
   /** The steps that show the failure, in the order of time; empty where none are known. */
   evidence: readonly Evidence[];
-  /** The thing that is wrong, for the story: a key of a job, the name of a file, or the number of a configuration. */
+  /** The thing that is wrong, for the story: a key of a job, the name of a file or a field, or the number of a configuration. */
   subject?: string | number;
   /** Of a data race: a text that is equal for one cause, and a hold that lets the later access come first. */
   race?: { cause: string; swap?: Hold };

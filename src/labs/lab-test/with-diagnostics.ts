@@ -53,6 +53,8 @@ export function withDiagnostics(
   // Some solutions mark their no-op entries as invalid on purpose. Their commands are applied.
   if (ignored !== undefined && commits === 0)
     return { ...failure, cause: 'ignored-value', actual: `${failure.actual}\n${ignored.message}`, hint: ignored.hint };
+  const unsent = diagnostics.find(({ kind }) => kind === 'unsent');
+  if (unsent !== undefined && failure.kind !== 'harness') return withUnsent(failure, unsent);
   const warnings = diagnostics.filter((each) => each.kind === 'warning' || each === ignored);
   const first = warnings.find(({ kind, hint }) => kind === 'warning' && hint !== '') ?? warnings[0];
   if (first === undefined || failure.kind === 'crash' || failure.kind === 'harness') return failure;
@@ -64,4 +66,15 @@ export function withDiagnostics(
     return { ...failure, actual: `${actual}\nthis warning may be unrelated to the failure; ${first.hint}` };
   const hint = [`A possible cause is the warning: ${first.hint}`, failure.hint].filter(Boolean).join('\n');
   return { ...failure, actual, hint, stack: first.stack };
+}
+
+/** A value that was lost on its way is likelier to matter than a warning about a type. */
+function withUnsent(failure: RunFailure, { message, hint, stack, field = '' }: Diagnostic): RunFailure {
+  return {
+    ...failure,
+    ...(failure.cause === undefined && { cause: 'unsent-field', subject: field }),
+    actual: `${failure.actual}\n${message}`,
+    hint: [`A possible cause is the lost value: ${hint}`, failure.hint].filter(Boolean).join('\n'),
+    stack: failure.stack || stack,
+  };
 }

@@ -7,6 +7,8 @@ import type { ServerGroup } from './server-group.ts';
 
 /** Fewer refusals belong to every election and every conflict of logs. */
 const REFUSALS_MIN = 5;
+/** A follower may apply an entry one heartbeat after its leader. */
+const RECENT_MS = 300;
 
 interface Progress {
   server: SimNode;
@@ -62,6 +64,7 @@ function describeFurthest(servers: readonly Progress[], isEverybody: boolean): s
 }
 
 function describeBehind(group: ServerGroup, { server, index, atMs }: Progress): string {
+  if (index > 0 && server.isAlive && group.world.nowMs - atMs < RECENT_MS) return `has applied up to index ${index}`;
   const stopped =
     index === 0
       ? `has applied nothing since ${seconds(atMs)}`

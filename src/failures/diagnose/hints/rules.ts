@@ -14,6 +14,10 @@ export const RULES = {
     'reset the election timer only on an RPC from the current leader, when you grant a vote, and when you start an election (Figure 2, Followers)',
   'keep-leader':
     'a leader sends heartbeats well within the election timeout, and each of them resets the election timer of its receiver (Figure 2, Leaders and Followers)',
+  'send-heartbeats':
+    'a leader sends heartbeats as soon as it is elected, and then at intervals well below the election timeout (Figure 2, Leaders)',
+  'limit-heartbeats':
+    'a leader sends each follower about ten heartbeats a second, and sends again at once only if there are entries to send',
   'call-in-parallel':
     'send RPCs to all peers in parallel, without waiting for any one of them: an RPC to a disconnected server can take seconds to fail (Raft §5.1)',
   'skip-self': 'a server does not send RPCs to itself: the list of peers includes it, so skip its own index',
@@ -29,8 +33,12 @@ export const RULES = {
     'have the follower reply with the conflicting term and that term’s first index, so that the leader can skip the whole term (Raft §5.3, end)',
   'send-again':
     'keep sending a follower the entries from its nextIndex until it has them, even if no new command arrives (Figure 2, Leaders)',
+  'send-all': 'an AppendEntries carries all entries from the follower’s nextIndex on (Figure 2, Leaders)',
+  'start-result': 'on a leader, start() appends the command, and returns its index, the term and true',
   apply:
     'update commitIndex from leaderCommit on every matching AppendEntries, and apply committed entries right away, also after a heartbeat or a snapshot (Figure 2, All Servers)',
+  'apply-committed':
+    'whenever commitIndex is greater than lastApplied, apply all entries in between, without waiting for another event (Figure 2, All Servers)',
   'keep-index':
     'an entry has the same index on every server, also after a snapshot: entries[i] of an AppendEntries belongs at prevLogIndex + 1 + i (Figure 2, AppendEntries)',
   restore:
@@ -46,6 +54,8 @@ export const RULES = {
     'snapshot() discards the log through the given index, and persists the shorter log with the snapshot (Raft §7)',
   'trim-at-index': 'a snapshot replaces exactly the entries up to its index: the others keep their indices (Raft §7)',
   'skip-old-snapshot': 'ignore an InstallSnapshot that does not go beyond what the server has applied (Raft §7)',
+  'snapshot-for-laggard':
+    'a follower that needs entries which the leader has discarded gets the snapshot: move its nextIndex back, and send InstallSnapshot if that is at or before lastIncludedIndex (Raft §7)',
   'take-snapshot':
     'a follower installs every snapshot that goes beyond its commitIndex, however long its log is, and the leader continues with the entries after it (Figure 13)',
   'unlock-to-apply':
@@ -55,6 +65,8 @@ export const RULES = {
     'a snapshot holds the whole state, including the duplicate table; restore it on restart, and whenever Raft delivers one',
   'same-number':
     'a clerk numbers an operation once, and sends every retry with that number, also to another server or group',
+  'new-number':
+    'each clerk has an id of its own, and each of its writes a new number: servers take a request whose ids they know for a duplicate',
   'move-duplicates': 'the duplicate table moves with its shard: a clerk may retry a write at the new group',
   'stored-plan':
     'a controller moves shards only for the configuration that is stored as the next one: if its put fails or returns ErrMaybe, it reads that key again',
@@ -69,6 +81,8 @@ export const RULES = {
     'execute every entry that Raft delivers exactly once, on followers too, even if no request is waiting for it',
   'err-maybe':
     'a request that got no reply or ErrWrongLeader may have been executed: if a retry gets ErrVersion, return ErrMaybe',
+  'only-maybe':
+    'a clerk retries a put until it gets a reply, and returns ErrMaybe only if that is ErrVersion and the request was sent more than once',
   'lock-maybe': 'after ErrMaybe, read the key again: you hold the lock if and only if the value is your own unique id',
   'lock-release':
     'after ErrMaybe, read the key again: you have released the lock if and only if the value is no longer your own id',

@@ -2,7 +2,8 @@ import { showNumber } from '../../../base/show-number.ts';
 import { OUTCOME } from '../../../harness/nodes/variables/line-log.ts';
 import type { RecordedMessage } from '../../../labs/lab-test/observed-run/run-record.ts';
 import { exitWhenFinished, parallelMaps } from '../../../labs/mapreduce/properties.ts';
-import type { Focus } from '../../own-code/decision.ts';
+import { EFFECTS, exactly } from '../../own-code/effects.ts';
+import type { Focus } from '../../own-code/focus.ts';
 import { describeDifference } from '../../own-code/variable-history.ts';
 import { field, nameOf } from '../../record/describe-step.ts';
 import { fileOperationsOf, showFileOperation } from '../../record/file-operations.ts';
@@ -11,7 +12,7 @@ import { attemptAt, showReply, showTask, type TaskAttempt, taskAttemptsOf } from
 import type { KeyEvent } from '../key-event.ts';
 import { cause, firstOf, mistake, msBetween, seen, stepsOf } from '../mistakes/detector.ts';
 import type { StepCheck, Trail } from '../trail/trail.ts';
-import { consequence, coordinatorOf, EFFECTS, exactly, exitsOf, lastDone } from './job-steps.ts';
+import { consequence, coordinatorOf, exitsOf, lastDone } from './job-steps.ts';
 
 const END = Number.POSITIVE_INFINITY;
 

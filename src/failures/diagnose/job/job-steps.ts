@@ -4,20 +4,6 @@ import type { KeyEvent } from '../key-event.ts';
 import { seen, stepsOf } from '../mistakes/detector.ts';
 import type { Trail } from '../trail/trail.ts';
 
-/** Statements of a solution, by their effect. */
-export const EFFECTS = {
-  naming: /\b(Rename|Create|OpenFile|WriteFile|Link)\(|\bfiles\.(rename|write)\(/,
-  opening: /\b(Create|CreateTemp|TempFile|OpenFile|WriteFile)\(|\bfiles\.write\(/,
-  reading: /\b(Open|OpenFile|ReadFile)\(|\bfiles\.read\(/,
-  removing: /\b(Remove|RemoveAll|Rename)\(|\bfiles\.(remove|rename)\(/,
-  printing: /\b(Fprint\w*|WriteString|Write|Encode|Marshal|stringify)\(|\\n/,
-  partitioning: /(?<!func )\bihash\(/,
-  reducing: /\b(reduce_?f\w*|env\.reduce)\(/i,
-  returning: /\b(return|break|Exit)\b|\bdone:/,
-  timing: /\b(Since|After|AfterFunc|Before|Sub|NewTimer|setTimeout)\(|time_?out|deadline|expire|Unix\w*\(\) *[-<>]/i,
-  waiting: /\b(Sleep|After|AfterFunc|NewTimer|setTimeout)\(/,
-} as const;
-
 export function consequence(run: RecordedRun, event: number, what: string): KeyEvent {
   return { ...seen(run, event, what), role: 'consequence' };
 }
@@ -44,9 +30,4 @@ export function exitsOf({ record: { stops, faults } }: RecordedRun): { event: nu
   return stops.filter(
     ({ event, node }) => !faults.some((fault) => fault.event === event && fault.groups.flat().includes(node)),
   );
-}
-
-/** Matches the statement that has this text. */
-export function exactly(text: string): RegExp {
-  return new RegExp(text.replace(/[^\w\s]/g, '\\$&'));
 }

@@ -1,6 +1,7 @@
 import { groupBy } from '../../../base/group-by.ts';
 import { showNumber } from '../../../base/show-number.ts';
 import type { RecordedMessage, RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import { EFFECTS, exactly } from '../../own-code/effects.ts';
 import { field, nameOf, shorten } from '../../record/describe-step.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { attemptAt, showReply, showTask, type TaskAttempt, taskAttemptsOf } from '../../record/task-attempts.ts';
@@ -8,7 +9,7 @@ import type { KeyEvent } from '../key-event.ts';
 import { cause, firstOf, mistake, msBetween, seen, stepsOf } from '../mistakes/detector.ts';
 import type { StepCheck, Trail } from '../trail/trail.ts';
 import { callOf, isReported } from './job-order.ts';
-import { coordinatorOf, EFFECTS, exactly, hasEffect, lastDone } from './job-steps.ts';
+import { coordinatorOf, hasEffect, lastDone } from './job-steps.ts';
 import { statesOf } from './job-trail.ts';
 
 const END = Number.POSITIVE_INFINITY;
@@ -105,7 +106,8 @@ function uncounted({ run }: Trail, first: TaskAttempt, second: TaskAttempt): Key
     return [mistake(run, report.sent, `calls ${call} without having reported its task`)];
   const twin = attempts.find((each) => each.task !== first.task && each.report?.args === report.args);
   const isSame = given.value === second.given.value;
-  const what = `gets ${call}, and ${isSame ? 'reassigns the task' : `gives out ${showReply(run, second.given)}`}`;
+  const again = isSame ? 'reassigns the task' : `gives out ${showReply(run, second.given)}`;
+  const what = `gets ${call}, and ${second.given.replied === report.arrived ? '' : 'later '}${again}`;
   return [
     cause(
       run,

@@ -1,11 +1,12 @@
 import { isOutputName } from '../../../labs/mapreduce/output.ts';
+import { EFFECTS } from '../../own-code/effects.ts';
 import { type FileOperation, fileOperationsOf, showFileOperation, writesUpTo } from '../../record/file-operations.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { attemptAt, showReply, taskAttemptsOf } from '../../record/task-attempts.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { firstOf, mistake, seen, stepsOf } from '../mistakes/detector.ts';
 import type { StepCheck } from '../trail/trail.ts';
-import { consequence, EFFECTS } from './job-steps.ts';
+import { consequence } from './job-steps.ts';
 
 /** The operation that has given its name to a file which looks like output, and is none. */
 export const strayFile: StepCheck = ({ run, failure: { subject } }) => {

@@ -2,6 +2,7 @@ import { showTimes } from '../../../base/show-number.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import { isOutputName } from '../../../labs/mapreduce/output.ts';
 import { oneReducePerKey } from '../../../labs/mapreduce/properties.ts';
+import { EFFECTS } from '../../own-code/effects.ts';
 import { cutMiddle, shorten } from '../../record/describe-step.ts';
 import {
   type FileOperation,
@@ -16,7 +17,7 @@ import type { KeyEvent } from '../key-event.ts';
 import { cause, firstOf, mistake, seen } from '../mistakes/detector.ts';
 import type { StepCheck, Trail } from '../trail/trail.ts';
 import { endingOf } from './job-order.ts';
-import { consequence, coordinatorOf, EFFECTS, exitsOf, hasEffect } from './job-steps.ts';
+import { consequence, coordinatorOf, exitsOf, hasEffect } from './job-steps.ts';
 
 /** A file as a task has left it. */
 interface Product {

@@ -2,7 +2,7 @@ import { known } from '../../../base/assert.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import type { RunFailure } from '../../../labs/lab-test/test-run.ts';
-import type { Focus } from '../../own-code/decision.ts';
+import type { Focus } from '../../own-code/focus.ts';
 import { oncePerRun } from '../../record/once-per-run.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { RuleName } from '../hints/rules.ts';

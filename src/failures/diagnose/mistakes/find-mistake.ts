@@ -3,6 +3,7 @@ import {
   durability,
   leaderCompleteness,
   logCompaction,
+  messageEconomy,
   termStability,
 } from '../../../labs/raft/properties.ts';
 import { replicasAgree } from '../../../labs/rsm/properties.ts';
@@ -20,11 +21,12 @@ import { speaksMaelstrom } from '../../record/maelstrom-steps.ts';
 import type { Damage } from '../steps/damage.ts';
 import { firstDamage } from '../steps/first-damage.ts';
 import { asSuspected, beforeCrash, inElection, inLog, inOrder } from '../steps/first-wrong-step.ts';
+import { largestState, wastefulSends } from '../steps/raft-costs.ts';
 import { stuckReplication } from '../steps/stuck-replication.ts';
 import { untrimmedLog } from '../steps/untrimmed-log.ts';
 import { firstOf, type MistakeDetector, type ToldFailure } from './detector.ts';
 import { deposesItself, electionStorm, failedElections, hidesTerm, ignoresHigherTerm } from './no-leader.ts';
-import { endlessCall, missingElection, needlessElection, silentLeader } from './standstill.ts';
+import { endlessCall, missingElection, needlessElection, refusedCommands, silentLeader } from './standstill.ts';
 
 /** Raft comes before the service on top of it, and that before its clients: each waits when the one below does. */
 const STANDSTILL = [
@@ -32,6 +34,7 @@ const STANDSTILL = [
   ignoresHigherTerm,
   hidesTerm,
   endlessCall,
+  refusedCommands,
   electionStorm,
   failedElections,
   missingElection,
@@ -52,7 +55,8 @@ const DETECTORS: Readonly<Record<string, readonly MistakeDetector[]>> = {
   [leaderCompleteness.name]: [inLog],
   [followsPaper.name]: [asSuspected],
   [applyOrder.name]: [inOrder],
-  [logCompaction.name]: [untrimmedLog],
+  [logCompaction.name]: [untrimmedLog, largestState],
+  [messageEconomy.name]: [wastefulSends],
   [replicasAgree.name]: [stuckReplication],
 };
 
@@ -65,7 +69,7 @@ export const findMistake: MistakeDetector = (run, failure) => {
 
 /** The kinds of damaged state that can cause a failure. */
 function damagesOf({ kind, property, cause }: ToldFailure): readonly Damage['of'][] {
-  if (cause !== undefined) return [];
+  if (cause !== undefined && cause !== 'unsent-field') return [];
   if (DETECTORS[property]?.includes(inElection)) return ['election'];
   if (property === durability.name) return ['election', 'log'];
   return kind === 'safety' || kind === 'liveness' || kind === 'crash' ? ['log'] : [];

@@ -1,8 +1,8 @@
 import { showNumber } from '../../../base/show-number.ts';
+import { EFFECTS } from '../../own-code/effects.ts';
 import { shorten } from '../../record/describe-step.ts';
 import { groupOf } from '../../record/raft-calls.ts';
 import { attemptsOf, pendingOf, type Request, showRequest } from '../../record/requests.ts';
-import { WAKING } from '../stall/why-not.ts';
 import { missedWrites, READ, type StepCheck } from '../trail/trail.ts';
 import { endOf, firstOf, mistake, msBetween, seen, stepsOf } from './detector.ts';
 
@@ -43,7 +43,7 @@ export const earlyReply: StepCheck = (trail) => {
       return [
         {
           ...mistake(run, end, `returns from ${showRequest(run, requests[0]!)}, which no server has confirmed`),
-          effect: /\b(return|break)\b/,
+          effect: EFFECTS.returning,
         },
       ];
     // Commands that cannot be read show no write at all.
@@ -53,7 +53,7 @@ export const earlyReply: StepCheck = (trail) => {
       {
         ...mistake(run, taken.replied, `confirms ${showRequest(run, taken)}, although no server has applied it`),
         // A request that waits for the log is answered by whoever wakes it.
-        ...(run.step(taken.replied)?.applies ? { effect: WAKING } : { field: 'err' }),
+        ...(run.step(taken.replied)?.applies ? { effect: EFFECTS.waking } : { field: 'err' }),
       },
     ];
   });
@@ -82,10 +82,23 @@ export const deniedPut: StepCheck = ({ run, key, failure }) => {
         `returns ErrVersion from a retry, although an earlier attempt got ${heard}`,
         'err-maybe',
       ),
-      effect: /\breturn\b/,
+      effect: EFFECTS.returning,
     },
   ];
 };
+
+/** A clerk returns ErrMaybe, although it has sent the put once and knows its result, or has got no reply at all. */
+export const needlessMaybe: StepCheck = ({ run, key, failure: { evidence }, operation }) =>
+  firstOf(attemptsOf(run), (attempts) => {
+    const { method, end = 0, requests, value } = attempts;
+    const isNamed = evidence.length === 0 || attempts === operation || evidence.some(({ event }) => event === end);
+    if (method !== 'put' || !isNamed || run.value(value) !== 'ErrMaybe') return undefined;
+    const puts = requests.filter((each) => each.key === key && !each.isCopy);
+    const answered = puts.filter(({ returned }) => returned !== undefined);
+    if (puts.length === 0 || (puts.length > 1 && answered.length > 0)) return undefined;
+    const got = answered[0] ? `its only request got ${answered[0].err}` : 'none of its requests got a reply';
+    return [{ ...mistake(run, end, `returns ErrMaybe, although ${got}`, 'only-maybe'), effect: EFFECTS.returning }];
+  });
 
 /** A clerk that waits keeps asking one server, which does not lead or cannot be reached. */
 export const asksOneServer: StepCheck = ({ run }) =>

@@ -1,8 +1,8 @@
+import { exactly } from '../../own-code/effects.ts';
 import { field, shorten, showCall } from '../../record/describe-step.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { attemptsOf, pendingOf, type Request, showRequest } from '../../record/requests.ts';
 import type { RuleName } from '../hints/rules.ts';
-import { exactly } from '../job/job-steps.ts';
 import type { KeyEvent } from '../key-event.ts';
 import type { StepCheck, Trail } from '../trail/trail.ts';
 import { firstOf, mistake, msBetween, seen } from './detector.ts';

@@ -71,8 +71,7 @@ function serverCallWait(
   const text = `never returns from ${call}`;
   const questions: Question[] = [{ kind: 'blocked', step }];
   if (method !== 'submit') {
-    const rule = method === 'snapshot' ? 'unlock-to-apply' : undefined;
-    return { node, text, questions, mistake: { event, rule } };
+    return { node, text, questions, mistake: { event, ...(method === 'snapshot' && { rule: 'unlock-to-apply' }) } };
   }
   const isOverdue = (deposalAfter(run, step) ?? Number.POSITIVE_INFINITY) <= eventBeforeEnd(run, 2 * PATIENCE_MS);
   if (!isOverdue) return { node, text: `has been in ${call} since ${timeOf(run, event)}`, questions };

@@ -1,12 +1,12 @@
 import { shownLine } from '../../../base/shown-text.ts';
 import type { CodeOfRun, Execution } from '../../own-code/code-of-run.ts';
+import { EFFECTS } from '../../own-code/effects.ts';
 import { inReadingOrder, originsOf } from '../../own-code/excerpt.ts';
 import type { Writer } from '../../own-code/variable.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { ExplainedWait, Reason } from './explain-stall.ts';
 import type { Reading } from './values-read.ts';
 import { timeOf } from './wait.ts';
-import { BLOCKING } from './why-not.ts';
 
 /** Variables shown for one statement. */
 const READINGS_MAX = 3;
@@ -41,7 +41,9 @@ export function describeWaits(waits: readonly ExplainedWait[], run: RecordedRun,
         for (const { name } of fresh) shown.add(`${node} ${name}`);
         return {
           statement: statement && { file: statement.file, line: statement.line, text: code.quote(statement), note },
-          values: fresh.map(({ name, value, writer }) => `${name} = ${value} (${writtenBy(writer, run, code)})`),
+          values: fresh.map(
+            ({ name, value, writer, declared }) => `${name} = ${value} (${declared ?? writtenBy(writer, run, code)})`,
+          ),
         };
       }),
   }));
@@ -51,7 +53,7 @@ export function describeWaits(waits: readonly ExplainedWait[], run: RecordedRun,
 function withOrigins(reason: Reason, node: number, run: RecordedRun, code: CodeOfRun): Reason[] {
   const end = run.record.steps.findLast((step) => step.node === node);
   const isNear = ({ statement }: Execution) =>
-    statement.function === reason.statement?.function && !BLOCKING.test(code.textOf(statement));
+    statement.function === reason.statement?.function && !EFFECTS.blocking.test(code.textOf(statement));
   const origins =
     reason.statement && end ? originsOf(code, reason.statement, end).filter(isNear).slice(0, ORIGINS_MAX) : [];
   const lines = inReadingOrder(origins).map(({ statement, line }) => ({

@@ -1,5 +1,6 @@
 import { groupBy } from '../../../base/group-by.ts';
 import { showNumber } from '../../../base/show-number.ts';
+import { EFFECTS } from '../../own-code/effects.ts';
 import { nameOf } from '../../record/describe-step.ts';
 import { type RaftCall, raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
@@ -47,7 +48,10 @@ function wonInVain({ run, servers }: Group, elections: readonly (readonly RaftCa
     last && {
       node: last.from,
       text: `has ${last.count} of ${servers.length} votes in term ${last.term}, but does not report that it is leader`,
-      questions: [{ kind: 'missing', effect: WINNING, since: last.sent - 1 }],
+      questions: [
+        { kind: 'missing', effect: WINNING, since: last.sent - 1 },
+        { kind: 'result', name: 'getState' },
+      ],
       mistake: won.length < TIMES_MIN ? undefined : { event: last.event, rule: 'count-voters' },
     }
   );
@@ -70,12 +74,17 @@ function notStanding({ run, calls, since }: Group, node: number): Wait {
     const denied =
       first.kind === 'vote' ? `denies ${run.name(first.from)} its vote` : `rejects ${first.name} from a stale leader`;
     const text = `${denied}, and never starts an election while such RPCs keep arriving`;
-    return { node, text, questions, mistake: { event: first.replied, rule: 'reset-timer' } };
+    return { node, text, questions, mistake: { event: first.replied, rule: 'reset-timer', effect: RESETTING } };
   }
   const isMute = run.record.messages.every(({ from }) => from !== node);
   const text = isMute ? 'starts and never sends an RPC' : `has started no election since ${timeOf(run, quiet)}`;
   const isAlone = isOverdue && last !== undefined && calls.every(({ sent }) => sent <= overdue);
-  return { node, text, questions, mistake: isAlone ? { event: last.event, rule: 'start-election' } : undefined };
+  return {
+    node,
+    text,
+    questions,
+    mistake: isAlone ? { event: last.event, rule: 'start-election', isOmission: true } : undefined,
+  };
 }
 
 /** The elections of the last candidate, and the answer of a voter. */
@@ -131,11 +140,17 @@ function interruption({ run, present, calls, since }: Group): Wait[] {
   const reason = awaited && `, while it waits for ${run.name(awaited.to)} to reply to ${nameOf(awaited)}`;
   // A clock that runs slow makes every leader silent.
   const isOnTime = !run.record.faults.some(({ kind }) => kind === 'clock' || kind === 'pause');
+  // A leader's last step is the one that should have set the timer for its next heartbeat.
+  const lastStep = Math.max(last.sent, run.changesOf(leader).findLast(({ at }) => at < event)?.at ?? 0);
+  const found: Wait['mistake'] =
+    awaited === undefined
+      ? { event: lastStep, rule: 'send-heartbeats', effect: EFFECTS.waiting }
+      : { event: awaited.sent, rule: 'call-in-parallel' };
   const silent: Wait = {
     node: leader,
     text: `sends nothing for ${(silenceMs / 1000).toFixed(1)} s as leader${reason ?? ''}`,
     questions: [{ kind: 'missing', effect: sendingAppends(run), since: last.sent, until: event }],
-    mistake: awaited && isOnTime ? { event: awaited.sent, rule: 'call-in-parallel' } : undefined,
+    mistake: isOnTime ? found : undefined,
   };
   return [silent, candidate];
 }

@@ -3,6 +3,7 @@ import { OUTCOME } from '../../../harness/nodes/variables/line-log.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import type { RunFailure } from '../../../labs/lab-test/test-run.ts';
 import type { CodeOfRun, Ran } from '../../own-code/code-of-run.ts';
+import { EFFECTS } from '../../own-code/effects.ts';
 import type { Statement } from '../../own-code/own-code.ts';
 import { isOfRaft } from '../../own-code/own-code.ts';
 import { speaksMaelstrom } from '../../record/maelstrom-steps.ts';
@@ -15,7 +16,7 @@ import { raftWaits } from './raft-waits.ts';
 import { groupWaits } from './service-waits.ts';
 import { type Reading, valuesByPeer, valuesRead } from './values-read.ts';
 import { eventBeforeEnd, msAt, type Question, timeOf, type Wait } from './wait.ts';
-import { BLOCKING, type Obstacle, WAKING, WhyNot } from './why-not.ts';
+import { type Obstacle, WhyNot } from './why-not.ts';
 
 /** A statement that keeps a wait from ending, with the variables that it reads; or these alone. */
 export interface Reason {
@@ -259,7 +260,7 @@ function blocked(subject: Subject, step: RecordedStep): Reason[] {
     .ranIn(step)
     .findLast(
       ({ turn, statement }) =>
-        turn === 0 && (BLOCKING.test(code.textOf(statement)) || code.textOf(statement).includes('Sleep(')),
+        turn === 0 && (EFFECTS.blocking.test(code.textOf(statement)) || code.textOf(statement).includes('Sleep(')),
     );
   if (last === undefined) return [];
   const { statement } = last;
@@ -269,7 +270,7 @@ function blocked(subject: Subject, step: RecordedStep): Reason[] {
   const check = [conditions.filter((each) => each.function === statement.function), conditions]
     .map((some) => whyNot.latest(some, 'last'))
     .find((found) => found !== undefined && found.step.event > step.event);
-  const wakers = whyNot.statementsLike(WAKING).filter(({ file }) => file === statement.file);
+  const wakers = whyNot.statementsLike(EFFECTS.waking).filter(({ file }) => file === statement.file);
   const [obstacle] = whyNot.obstacles(
     wakers.filter((each) => each.function !== statement.function),
     step.event,

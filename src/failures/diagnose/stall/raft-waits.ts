@@ -1,6 +1,8 @@
 import { termIn } from '../../../labs/servers/rules/vocabulary.ts';
+import { EFFECTS } from '../../own-code/effects.ts';
 import { field } from '../../record/describe-step.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
+import { lacksSnapshot } from '../steps/stuck-replication.ts';
 import { electionWaits } from './election-waits.ts';
 import { describeSeries, reactionTo, receiverOf, seriesOf, showRequest } from './exchange.ts';
 import { type Group, liveGroups, sending, sendingAppends, TIMEOUT_MS_MAX } from './group.ts';
@@ -10,7 +12,7 @@ const END = Number.POSITIVE_INFINITY;
 
 const APPLYING: Effect = {
   isIn: ({ applies }) => applies !== undefined,
-  statement: /appl\w*\s*<-|\.apply\(/i,
+  statement: EFFECTS.delivering,
   isIndirect: true,
 };
 
@@ -102,7 +104,11 @@ function followerWaits(
   const first = repeated.find(({ end }) => end === 'answered') ?? repeated[0];
   if (first !== undefined) {
     const text = `has not brought ${name} up to date since ${timeOf(run, sinceAccepted[0]!.sent)}: ${describeSeries(run, series)}`;
-    return [{ node: leader, text, questions: [...reactionTo(run, first), peers] }, ...receiverOf(run, first)];
+    const effect = sending(run, ({ kind }) => kind === 'snapshot', /InstallSnapshot['"]/);
+    const why: Question[] = lacksSnapshot(run, sinceAccepted)
+      ? [{ kind: 'missing', effect, since: sinceAccepted[0]!.sent }]
+      : [];
+    return [{ node: leader, text, questions: [...why, ...reactionTo(run, first), peers] }, ...receiverOf(run, first)];
   }
   const last = own.findLast(({ replied }) => replied !== undefined);
   if (last === undefined || last.sent < eventBeforeEnd(run, TIMEOUT_MS_MAX)) {

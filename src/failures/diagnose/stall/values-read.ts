@@ -9,6 +9,8 @@ export interface Reading {
   name: string;
   value: string;
   writer: Writer;
+  /** The declaration of a constant: `raft.go:8`. */
+  declared?: string;
 }
 
 /** A variable, or one field of all elements of a collection. */
@@ -25,6 +27,8 @@ const VALUE_CHARS = 38;
 const DEPTH_MAX = 3;
 /** A longer function is no helper of a condition. */
 const HELPER_LINES_MAX = 25;
+/** The constants of a longer one say little about its result. */
+const FORMULA_LINES_MAX = 5;
 const LINE_CHARS_MAX = 300;
 /** The fields of a request or a reply are not those of the server that have the same names. */
 const MESSAGE = /^(args?|reply|req|request|resp|response|res)$/i;
@@ -41,24 +45,22 @@ export function valuesRead(
   root: Variable,
   marks: readonly string[] = [],
 ): Reading[] {
-  const chains = textsBehind(code, statement).flatMap(
-    (text) =>
-      text
-        .replaceAll(/\[[^[\]]*\]/g, '')
-        .replaceAll(/\?\./g, '.')
-        .concat(' ', text)
-        .match(/#?\w+(?:\.#?\w+)*/g) ?? [],
-  );
-  const selections = [...new Set(chains)].flatMap(
-    (chain) => select({ path: [], items: [root], marks }, chain.split('.')) ?? [],
-  );
+  const chains = chainsIn(textsBehind(code, statement, HELPER_LINES_MAX));
+  const selections = chains.flatMap((chain) => select({ path: [], items: [root], marks }, chain.split('.')) ?? []);
   const readings = new Map(selections.filter(isTelling).map((each) => [showPath(each.path), readingOf(each)]));
   const isWhole = (name: string) => [...readings.keys()].some((other) => other.startsWith(`${name}${EACH}`));
-  const constants = [...new Set(chains)].flatMap((name) => {
-    const value = /^[a-z]\w{2,}$/i.test(name) && code.constantNear(statement, name);
-    return value ? { name, value, writer: { event: 0, site: -1 } } : [];
+  const constants = chainsIn(textsBehind(code, statement, FORMULA_LINES_MAX)).flatMap((name) => {
+    const { value, file = '', line } = (/^[a-z]\w{2,}$/i.test(name) && code.constantNear(statement, name)) || {};
+    const declared = `${file.replace(/.*[/\\]/, '')}:${line}`;
+    return value === undefined ? [] : { name, value, writer: { event: 0, site: -1 }, declared };
   });
   return [...[...readings.values()].filter(({ name }) => !isWhole(name)), ...constants];
+}
+
+/** Names such as `rf.log.entries`, each once. */
+function chainsIn(texts: readonly string[]): string[] {
+  const bare = (text: string) => text.replaceAll(/\[[^[\]]*\]/g, '').replaceAll('?.', '.');
+  return [...new Set(texts.flatMap((text) => `${bare(text)} ${text}`.match(/#?\w+(?:\.#?\w+)*/g) ?? []))];
 }
 
 /** The lists that have an element for each server of a group, such as `nextIndex`. */
@@ -76,7 +78,7 @@ export function valuesByPeer(root: Variable, size: number, position: number | un
 }
 
 /** The text of a statement, and those of the assignments and helpers that it depends on, the nearest first. */
-function textsBehind(code: CodeOfRun, { file, line, function: inside }: Statement): string[] {
+function textsBehind(code: CodeOfRun, { file, line, function: inside }: Statement, linesMax: number): string[] {
   const linesOf = (name: string, first: number, last: number) => joinedLines(code.linesOf(name).slice(first - 1, last));
   const above = linesOf(file, code.code.functions[inside]?.firstLine ?? line, line - 1).reverse();
   const [own = ''] = linesOf(file, line, line + 4);
@@ -94,7 +96,7 @@ function textsBehind(code: CodeOfRun, { file, line, function: inside }: Statemen
       return operator?.startsWith('+') ? [text, above[place + 1] ?? ''] : [text];
     });
     const helpers = code.code.functions
-      .filter(({ name, firstLine, lastLine }) => calls.has(name) && lastLine - firstLine <= HELPER_LINES_MAX)
+      .filter(({ name, firstLine, lastLine }) => calls.has(name) && lastLine - firstLine <= linesMax)
       .flatMap((helper) => linesOf(helper.file, helper.firstLine, helper.lastLine));
     level = [...assignments, ...helpers].filter((text) => !texts.has(text));
     for (const text of level) texts.add(text);

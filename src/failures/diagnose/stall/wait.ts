@@ -1,7 +1,7 @@
 import { showNumber } from '../../../base/show-number.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import type { RuleName } from '../hints/rules.ts';
+import type { KeyEvent } from '../key-event.ts';
 
 /** Something that a node should do, and has not done for a long time. */
 export interface Effect {
@@ -38,7 +38,7 @@ export interface Wait {
   text: string;
   questions: readonly Question[];
   /** Present if a correct server never waits like this: the step that shows it, and the rule if one is known. */
-  mistake?: { event: number; rule?: RuleName | undefined } | undefined;
+  mistake?: Pick<KeyEvent, 'event' | 'rule' | 'effect' | 'isOmission'> | undefined;
 }
 
 /** A correct server acts on what it knows within this time. */

@@ -1,9 +1,12 @@
 import { OUTCOME } from '../../../harness/nodes/variables/line-log.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import type { CodeOfRun, Ran } from '../../own-code/code-of-run.ts';
+import { EFFECTS } from '../../own-code/effects.ts';
+import { callersOf, DISTANCE_MAX, leadsTo, TARGETS_MAX } from '../../own-code/obstacles.ts';
 import type { Statement } from '../../own-code/own-code.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import { type Effect, msAt } from './wait.ts';
+import { TIMEOUT_MS_MAX } from './group.ts';
+import { type Effect, msAt, PATIENCE_MS } from './wait.ts';
 
 /** The statement at which the way to another one ends. */
 export interface Obstacle {
@@ -18,14 +21,6 @@ export interface Obstacle {
 
 /** A loop that waits for its next tick goes on sooner. */
 const BLOCKED_MS = 300;
-/** Callers are followed so far. */
-const DISTANCE_MAX = 4;
-/** Of the statements that may have an effect, so many are looked at. */
-const TARGETS_MAX = 12;
-export const BLOCKING = /new Promise|\.Wait\(|<-|^select\b|\bawait\b|\.R?Lock\(|\.Call\(|\brange \S*[cC]h/;
-/** Statements that wake a goroutine, or settle a promise. */
-export const WAKING =
-  /[\w\])](?<!\bcase|\breturn) *<- *\S|\.(Signal|Broadcast)\(|\bclose\(|(?<!Promise\.)\b(resolve|settle)\w*\(/;
 
 /** Finds out why statements do not run on one node, from the conditions that did (Ko & Myers 2008, the Whyline). */
 export class WhyNot {
@@ -83,9 +78,11 @@ export class WhyNot {
         seen.add(target);
         const visits = this.#visitsTo(target.function);
         const blockedAt = this.#blockedIn(visits.at(-1), target.function);
-        const later = visits.filter(({ event, told }) => event > since && told !== 'boot');
-        if (later.some((step) => this.#ranIn(step).some(({ statement }) => statement === target))) continue;
-        if (later.length === 0 && blockedAt === undefined) callers.push(...this.#callersOf(target));
+        // A statement may have run for another peer, or for another request.
+        const last = visits.findLast((step) => this.#ranIn(step).some(({ statement }) => statement === target));
+        if (last !== undefined && last.event > since && last.atMs > this.#untilMs - PATIENCE_MS) continue;
+        const later = visits.filter(({ event, told }) => event > Math.max(since, last?.event ?? 0) && told !== 'boot');
+        if (later.length === 0 && blockedAt === undefined) callers.push(...callersOf(this.#code, target));
         const obstacle = this.#furthest(later.length === 0 && blockedAt ? visits.slice(-1) : later, target);
         const waiting = blockedAt && { ran: blockedAt, step: visits[visits.length - 1]!, times: 1 };
         const stop = obstacle ?? waiting;
@@ -135,7 +132,9 @@ export class WhyNot {
     const ran = this.#ranIn(visit);
     const position = ran.findLastIndex(({ statement }) => statement.function === inFunction);
     const last = ran[position]!;
-    return ran[position + 1]?.turn !== last.turn && BLOCKING.test(this.#code.textOf(last.statement)) ? last : undefined;
+    const text = this.#code.textOf(last.statement);
+    const oversleeps = visit.atMs < this.#untilMs - TIMEOUT_MS_MAX && EFFECTS.waiting.test(text);
+    return ran[position + 1]?.turn !== last.turn && (oversleeps || EFFECTS.blocking.test(text)) ? last : undefined;
   }
 
   /** The condition nearest to the target that these steps have reached. */
@@ -146,39 +145,12 @@ export class WhyNot {
       for (const ran of this.#ranIn(step)) {
         const { statement, outcome } = ran;
         if (outcome === OUTCOME.none || statement.function !== target.function) continue;
-        if (!isOnWay.has(statement)) isOnWay.set(statement, this.#leadsTo(statement, target));
+        if (!isOnWay.has(statement)) isOnWay.set(statement, leadsTo(this.#code, statement, target));
         if (!isOnWay.get(statement) || statement.line < (best?.ran.statement.line ?? 0)) continue;
         const before = best?.ran.statement === statement ? best : undefined;
         best = { ran, step, times: (before?.times ?? 0) + (before?.step === step ? 0 : 1) };
       }
     }
     return best;
-  }
-
-  /** Is a condition above the target, and not inside another branch of the same `if` or `switch`? */
-  #leadsTo(condition: Statement, target: Statement): boolean {
-    const lines = this.#code.linesOf(target.file);
-    const indentOf = (text = '') => text.search(/\S/);
-    const outer = Math.min(indentOf(lines[condition.line - 1]), indentOf(lines[target.line - 1]));
-    const isOtherBranch = (text: string) => indentOf(text) < outer && /^\s*(\} ?else|case |default:)/.test(text);
-    return condition.line <= target.line && !lines.slice(condition.line, target.line).some(isOtherBranch);
-  }
-
-  /** The statements that call the target's function, or that create it if it has no name. */
-  #callersOf(target: Statement): Statement[] {
-    const { statements, functions } = this.#code.code;
-    const { name = '', firstLine = 0 } = functions[target.function] ?? {};
-    const word = /\w+$/.exec(name)?.[0];
-    const others = statements.filter((each) => each.function !== target.function);
-    if (word !== undefined && !/^func(tion)?\b/.test(name)) {
-      const call = new RegExp(`\\b${word}\\(`);
-      return others.filter((each) => call.test(this.#code.textOf(each)));
-    }
-    const isAround = ({ file, line, function: other }: Statement) =>
-      file === target.file && line <= firstLine && (functions[other]?.lastLine ?? 0) >= target.line;
-    return others
-      .filter(isAround)
-      .sort((a, b) => b.line - a.line)
-      .slice(0, 1);
   }
 }

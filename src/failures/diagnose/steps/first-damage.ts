@@ -31,6 +31,8 @@ const SYMPTOMS: Record<Damage['of'], readonly RuleName[]> = {
     'go-back',
     'send-again',
     'apply',
+    'apply-committed',
+    'snapshot-for-laggard',
     'snapshot-term',
     'take-snapshot',
     'keep-after-snapshot',

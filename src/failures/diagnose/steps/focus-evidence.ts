@@ -1,6 +1,8 @@
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import { startContract } from '../../../labs/raft/properties.ts';
 import { applyOrder, persistBeforeReply, stateMachineSafety } from '../../../labs/servers/properties.ts';
-import type { Focus } from '../../own-code/decision.ts';
+import { EFFECTS } from '../../own-code/effects.ts';
+import type { Focus } from '../../own-code/focus.ts';
 import { raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { KeyEvent } from '../key-event.ts';
@@ -11,18 +13,28 @@ import { changeOf } from './suspicions.ts';
 /** A step that a checker of Raft has named, with the value in it that the checker objects to. */
 export function focusEvidence(run: RecordedRun, { property, cause }: ToldFailure, keyEvent: KeyEvent): KeyEvent {
   const step = run.step(keyEvent.event);
-  if (step === undefined || keyEvent.role === 'before') return keyEvent;
-  const focus = cause === 'ignored-value' ? ofStart(step) : FOCI[property]?.(run, step);
+  if (step === undefined) return keyEvent;
+  // Of a server that has stopped applying, the last delivery is shown.
+  if (keyEvent.role === 'before') return step.applies ? { ...keyEvent, effect: EFFECTS.delivering } : keyEvent;
+  const focus = cause === 'ignored-value' ? ofStart(run, step) : FOCI[property]?.(run, step);
   return focus === undefined ? keyEvent : { ...keyEvent, ...focus, isCause: true };
 }
 
-function ofStart({ call }: RecordedStep): Focus | undefined {
-  return call?.method === 'start' ? { effect: /\breturn\b.*(true|leader)/i } : undefined;
+function ofStart(_run: RecordedRun, { call }: RecordedStep): Focus | undefined {
+  return call?.method === 'start' ? { effect: EFFECTS.returning } : undefined;
+}
+
+/** The index of the entry that is out of turn; if none is, that of the snapshot. */
+function ofDelivery(run: RecordedRun, { node, event, applies = [], installs }: RecordedStep): Focus | undefined {
+  const before = [run.appliedAt(node, event - 1), ...[...applies, ...(installs ?? [])].map(({ index }) => index)];
+  const isInTurn = applies.every(({ index }) => before.includes(index - 1));
+  if (installs !== undefined && isInTurn) return { field: 'SnapshotIndex', effect: EFFECTS.delivering };
+  return applies.length === 0 ? undefined : { field: 'CommandIndex', effect: EFFECTS.delivering };
 }
 
 const FOCI: Readonly<Record<string, (run: RecordedRun, step: RecordedStep) => Focus | undefined>> = {
-  [applyOrder.name]: (_run, { applies, installs }) =>
-    (installs ?? applies) && { field: applies ? 'CommandIndex' : 'SnapshotIndex' },
+  [applyOrder.name]: ofDelivery,
+  [startContract.name]: ofStart,
   [stateMachineSafety.name]: (_run, { applies }) => applies && { effect: /ApplyMsg\{|\.Command = |commandIndex:/ },
   [persistBeforeReply.name]: (run, { event }) => {
     const { log, votedFor, currentTerm } = raftVariables(run);

@@ -1,14 +1,17 @@
 import { groupsOf } from '../../../base/group-by.ts';
 import { showNumber, showTimes } from '../../../base/show-number.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
+import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import { termIn } from '../../../labs/servers/rules/vocabulary.ts';
-import type { Focus } from '../../own-code/decision.ts';
-import { type AnsweredCall, answeredCalls, groupOf } from '../../record/raft-calls.ts';
+import { EFFECTS } from '../../own-code/effects.ts';
+import type { Focus } from '../../own-code/focus.ts';
+import { type AnsweredCall, answeredCalls, groupOf, type RaftCall } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
+import { stateAt } from '../../record/saved-state.ts';
 import type { KeyEvent } from '../key-event.ts';
-import { endOf, firstOf, type MistakeDetector, mistake, msBetween, seen } from '../mistakes/detector.ts';
+import { endOf, firstOf, type MistakeDetector, mistake, msBetween, seen, stepsOf } from '../mistakes/detector.ts';
 import { LOSSES } from './first-wrong-step.ts';
-import { lastName, type Path, raftVariables, slotOf, valueAt } from './raft-variables.ts';
+import { lastName, raftVariables, slotOf, snapshotTakenIn, valueAt } from './raft-variables.ts';
 import { modelOf, overcountedMatch, tell } from './suspicions.ts';
 
 /** Less often it is no pattern. */
@@ -29,7 +32,7 @@ export const stuckReplication: MistakeDetector = (run) => {
   const all = groupsOf(calls, ({ to, term }) => `${to} ${term}`).filter((series) =>
     series.some(({ replied }) => replied >= end),
   );
-  return firstOf([isRefused, isNotSent, isNotCommitted, isNotApplied], (stage) =>
+  return firstOf([isRefused, isNotSent, isNotCommitted, isNotApplied, isSentSingly], (stage) =>
     firstOf(all, (series) => stage(run, series, all)),
   );
 };
@@ -68,6 +71,13 @@ function isRefused(run: RecordedRun, series: Series): KeyEvent[] | undefined {
     const what = `${rejects}, although its log has matched the leader’s up to there`;
     return [{ ...mistake(run, replied, what), isUnchecked: true }];
   }
+  if (lacksSnapshot(run, since)) {
+    const what = `sends ${run.name(to)} no snapshot, although its ${name} for the oldest entries that it has are rejected`;
+    return [
+      { ...seen(run, replied, rejects), role: 'consequence' },
+      { ...mistake(run, returned, what, 'snapshot-for-laggard'), isOmission: true },
+    ];
+  }
   const again = `is rejected, and sends ${run.name(to)} the same ${name} ${showTimes(same.length)}`;
   const rejection = seen(
     run,
@@ -76,7 +86,7 @@ function isRefused(run: RecordedRun, series: Series): KeyEvent[] | undefined {
   );
   return [
     { ...rejection, ...conflictHint(run, first) },
-    { ...mistake(run, returned, again, 'go-back'), ...setting(raftVariables(run).nextIndex) },
+    { ...mistake(run, returned, again, 'go-back'), ...setting(run, 'nextIndex') },
   ];
 }
 
@@ -89,19 +99,19 @@ function conflictHint(run: RecordedRun, { value, names, index, zero }: AnsweredC
   return typeof field === 'string' ? { field, isCause: true } : {};
 }
 
-/** The statement that sets an element of a leader's list, even to the value that it had, or else the checks that keep it from running. */
-function setting(list: Path = ['.nextIndex']): Focus {
-  return { effect: new RegExp(`${wordOf(list)}\\[.*\\] *(-?=[^=]|--)`), isUnchecked: true };
+/** Is the last of a leader's calls rejected where its log begins, and none of them a snapshot? */
+export function lacksSnapshot(run: RecordedRun, calls: readonly RaftCall[]): boolean {
+  const last = calls.findLast(({ isAccepted }) => isAccepted === false);
+  if (last === undefined || last.index === 0 || calls.some(({ kind }) => kind === 'snapshot')) return false;
+  const covers = (step: RecordedStep) =>
+    ((snapshotTakenIn(run, step) ?? step.installs?.at(-1))?.index ?? 0) >= last.index;
+  return stepsOf(run, last.from, 0, last.sent).some(covers);
 }
 
-/** The last condition that has kept commitIndex as it is. */
-function notCommitting(run: RecordedRun): Focus {
-  const name = wordOf(raftVariables(run).commitIndex ?? ['.commitIndex']);
-  return { effect: new RegExp(`^(?!.*applied).*\\b(if|for|while)\\b.*${name}`, 'i') };
-}
-
-function wordOf(path: Path): string {
-  return lastName(path).replaceAll(/\W/g, '');
+/** The statement that sets a variable of Figure 2, even to the value that it had, or else the check that keeps it from running. */
+function setting(run: RecordedRun, name: 'nextIndex' | 'matchIndex' | 'commitIndex'): Focus {
+  const path = raftVariables(run)[name];
+  return { field: path === undefined ? name : lastName(path), isUnchecked: true };
 }
 
 /** False if one of the terms is unknown. */
@@ -168,7 +178,7 @@ function causeOfRefusal(run: RecordedRun, series: Series, refused: AnsweredCall)
   const success = accepted.findLast(({ returned = 0 }) => returned <= sent);
   if (success?.returned === undefined) return undefined;
   const what = `gets a success from ${run.name(to)} for its log up to index ${success.lastIndex}, and goes on after index ${index}`;
-  return [mistake(run, success.returned, what, 'match-sent')];
+  return [{ ...mistake(run, success.returned, what, 'match-sent'), ...setting(run, 'nextIndex') }];
 }
 
 function isNotSent(run: RecordedRun, series: Series): KeyEvent[] | undefined {
@@ -176,7 +186,7 @@ function isNotSent(run: RecordedRun, series: Series): KeyEvent[] | undefined {
   if (call === undefined || run.appliedAt(call.to, Number.POSITIVE_INFINITY) >= call.leaderCommit) return undefined;
   const follower = run.name(call.to);
   const what = `sends ${follower} only heartbeats, although index ${call.index + 1} is committed and ${follower} lacks it`;
-  return [mistake(run, call.sent, what, 'send-again')];
+  return [{ ...mistake(run, call.sent, what, 'send-again'), isOmission: true }];
 }
 
 function isNotCommitted(run: RecordedRun, [own]: Series, all: readonly Series[]): KeyEvent[] | undefined {
@@ -193,7 +203,7 @@ function isNotCommitted(run: RecordedRun, [own]: Series, all: readonly Series[])
   const index = Math.min(...calls.map(({ lastIndex }) => lastIndex));
   const what = `knows that ${calls.length + 1} of ${size} servers have index ${index}, and still sends ${first.names.commit} ${first.leaderCommit}`;
   const event = Math.max(...calls.map(({ returned = 0 }) => returned));
-  return [{ ...mistake(run, event, what, 'count-replicas'), ...notCommitting(run) }];
+  return [{ ...mistake(run, event, what, 'count-replicas'), ...setting(run, 'commitIndex') }];
 }
 
 /** A success that the leader's matchIndex does not show until the end of the run. */
@@ -204,7 +214,7 @@ function uncountedSuccess(run: RecordedRun, call: AnsweredCall): KeyEvent | unde
   const [then, last] = [returned, Number.POSITIVE_INFINITY].map((at) => Number(valueAt(run, from, at, path)?.text));
   if (path === undefined || !(Number(last) < lastIndex + zero)) return undefined;
   const what = `gets a success from ${run.name(to)} for its log up to index ${lastIndex}, and leaves ${showPath(path.slice(-2))} at ${then}`;
-  return { ...mistake(run, returned, what, 'match-sent'), ...setting(matchIndex) };
+  return { ...mistake(run, returned, what, 'match-sent'), ...setting(run, 'matchIndex') };
 }
 
 function isNotApplied(run: RecordedRun, series: Series): KeyEvent[] | undefined {
@@ -227,10 +237,29 @@ function isNotApplied(run: RecordedRun, series: Series): KeyEvent[] | undefined 
   const kept = Number(valueAt(run, call.to, Number.POSITIVE_INFINITY, commitIndex)?.text);
   if (commitIndex !== undefined && kept < call.leaderCommit + call.names.commitZero) {
     const leaves = `learns that index ${call.leaderCommit} is committed, and leaves ${lastName(commitIndex)} at ${kept}`;
-    return [{ ...mistake(run, call.replied, leaves, 'apply'), ...notCommitting(run), isUnchecked: true }];
+    return [{ ...mistake(run, call.replied, leaves, 'apply'), ...setting(run, 'commitIndex') }];
+  }
+  const later = stepsOf(run, call.to, call.replied).filter(({ applies }) => applies !== undefined);
+  const last = later.at(-1);
+  if (last !== undefined && later.length >= TIMES_MIN && msBetween(run, last.event) < PATIENCE_MS) {
+    const seconds = showNumber(msBetween(run, call.replied) / 1_000);
+    const what = `applies index ${applied}, ${seconds} s after it has learned that index ${call.leaderCommit} is committed`;
+    return [{ ...mistake(run, last.event, what, 'apply-committed'), effect: EFFECTS.waiting }];
   }
   const what = `learns that index ${call.leaderCommit} is committed, and applies nothing${applied === 0 ? '' : ` after index ${applied}`}`;
-  return [mistake(run, call.replied, what, hasService ? undefined : 'apply')];
+  const rule = hasService ? undefined : Number.isNaN(kept) ? 'apply' : 'apply-committed';
+  return [{ ...mistake(run, call.replied, what, rule), isOmission: true }];
+}
+
+function isSentSingly(run: RecordedRun, series: Series): KeyEvent[] | undefined {
+  const carrying = series.filter(({ entries, isAccepted }) => entries.length > 0 && isAccepted);
+  const last = carrying.at(-1);
+  if (last === undefined || carrying.length < TIMES_MIN || carrying.some(({ entries }) => entries.length > 1))
+    return undefined;
+  const lacking = (stateAt(run, last.from, last.sent).log.at(-1)?.index ?? 0) - last.index;
+  if (!(lacking >= TIMES_MIN)) return undefined;
+  const what = `sends ${run.name(last.to)} one entry per ${last.name}, although it lacks ${showNumber(lacking)}`;
+  return [{ ...mistake(run, last.sent, what, 'send-all'), field: 'entries' }];
 }
 
 /** The first of the accepted calls at the end of a series for which something holds, if that lasts. */

@@ -1,6 +1,7 @@
 import { checkStep } from '../../../labs/servers/rules/check-step.ts';
 import { GroupModel } from '../../../labs/servers/rules/group-model.ts';
 import type { Suspicion } from '../../../labs/servers/rules/suspicion.ts';
+import { EFFECTS } from '../../own-code/effects.ts';
 import { overlaps } from '../../own-code/variable.ts';
 import { oncePerRun } from '../../record/once-per-run.ts';
 import { answeredCalls, groupOf, raftCalls } from '../../record/raft-calls.ts';
@@ -13,6 +14,7 @@ import { lastName, type Path, raftVariables, slotOf, valueAt } from './raft-vari
 
 /** Rules that a step breaks by letting a message pass. */
 const UNCHECKED = ['late-reply', 'grant-vote', 'count-voters', 'up-to-date', 'refuse-old-term', 'match-previous'];
+const OF_DELIVERY = ['snapshot-in-turn', 'snapshot-at-start'];
 const OF_COUNTING = ['count-replicas', 'more-than-half'];
 /** So many saved states after a vote are read. */
 const STATES_MAX = 50;
@@ -40,7 +42,9 @@ export function tell(run: RecordedRun, suspicion: Suspicion): KeyEvent[] {
   const before = basis.map((deed) => seen(run, deed.event, deed.what));
   const shown = {
     ...mistake(run, event, what, rule),
-    ...(field && { field }),
+    // A field that nobody fills is missing where the request is made.
+    ...(field && { field, effect: EFFECTS.building }),
+    ...(OF_DELIVERY.includes(rule) && { effect: EFFECTS.delivering }),
     ...(UNCHECKED.includes(rule) && { isUnchecked: true as const }),
   };
   const write = wrongWrite(run, suspicion);

@@ -1,13 +1,15 @@
 import { showNumber } from '../../../base/show-number.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import { logIsTrimmed, promptReplication, snapshotsOnlyWhenAsked } from '../../../labs/key-value/properties.ts';
+import { EFFECTS } from '../../own-code/effects.ts';
 import { isOfRaft } from '../../own-code/own-code.ts';
 import { asValue, fieldsOf } from '../../own-code/variable.ts';
 import { raftCalls } from '../../record/raft-calls.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { cause, msBetween, stepsOf } from '../mistakes/detector.ts';
+import { raftVariables } from '../steps/raft-variables.ts';
+import { changeOf } from '../steps/suspicions.ts';
 import type { Trail } from './trail.ts';
-import { SAVING } from './wrong-state.ts';
 
 const THRESHOLD = /max_?raft_?state|threshold/i;
 
@@ -49,7 +51,7 @@ function largestSnapshot({ run, code, failure }: Trail): KeyEvent[] {
     .filter(([[root], { writer }]) => root !== '.rf' && !isOfRaft(code?.statementAt(writer.site)))
     .map(([path, variable]) => ({ path, variable, size: JSON.stringify(asValue(variable)).length }))
     .sort((a, b) => b.size - a.size);
-  const saving: KeyEvent = { ...cause(run, event, 'saves the largest snapshot'), effect: SAVING };
+  const saving: KeyEvent = { ...cause(run, event, 'saves the largest snapshot'), effect: EFFECTS.encoding };
   if (biggest?.variable.parts === undefined) return [saving];
   const { path, variable } = biggest;
   const name = `${showPath(path)}, with ${showNumber(variable.parts?.size ?? 0)} elements`;
@@ -78,7 +80,6 @@ function longestPause({ run, requests }: Trail): KeyEvent[] {
     ...cause(run, until, `${what} only ${showNumber(ms, 0)} ms after ${after}`),
     effect: /sleep|timeout|after\(|tick|timer/i,
   };
-  return from === arrived
-    ? [{ ...cause(run, from, 'appends the request to its log'), effect: /append\(|push\(/ }, late]
-    : [late];
+  const site = changeOf(run, arrived, raftVariables(run).log)?.[2] ?? -1;
+  return from === arrived ? [cause(run, from, 'appends the request to its log', { site }), late] : [late];
 }

@@ -24,7 +24,11 @@ export function fociOf(trail: Trail, keyEvents: readonly KeyEvent[]): Focus[] {
   const marked = keyEvents.filter(({ role, isCause }) => role === 'mistake' || isCause);
   const events = marked.length > 0 ? marked.toReversed().map(({ event }) => event) : originsOf(trail);
   const steps = [...new Set(events)].flatMap((event) => trail.run.step(event) ?? []);
-  const shown = steps.length > 0 ? steps : [trail.run.step(keyEvents.at(-1)?.event) ?? []].flat();
+  // The last step of a run that hangs is no nearer to its cause than any other.
+  const shown =
+    steps.length > 0 || trail.failure.kind === 'liveness'
+      ? steps
+      : [trail.run.step(keyEvents.at(-1)?.event) ?? []].flat();
   return shown.slice(0, FOCI_MAX).map((step) => ({ event: step.event, steps: workBehind(trail, step) }));
 }
 

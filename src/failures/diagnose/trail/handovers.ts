@@ -1,4 +1,4 @@
-import type { Focus } from '../../own-code/decision.ts';
+import type { Focus } from '../../own-code/focus.ts';
 import { field } from '../../record/describe-step.ts';
 import type { Json } from '../../record/recorded-run.ts';
 import type { Request } from '../../record/requests.ts';

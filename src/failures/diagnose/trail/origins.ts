@@ -1,4 +1,5 @@
-import type { Focus } from '../../own-code/decision.ts';
+import { EFFECTS } from '../../own-code/effects.ts';
+import type { Focus } from '../../own-code/focus.ts';
 import { overlaps } from '../../own-code/variable.ts';
 import { describeStep, field, shorten } from '../../record/describe-step.ts';
 import type { Json } from '../../record/recorded-run.ts';
@@ -11,7 +12,7 @@ import { handoversOf } from './handovers.ts';
 import { type Holding, serviceChanges, VALUE_END_CHARS } from './holdings.ts';
 import { numberOutOfOrder } from './numbers.ts';
 import { fateOf } from './touches.ts';
-import { missedWrites, namedReads, overwritesOf, READ, type Trail } from './trail.ts';
+import { mainWriteIn, missedWrites, namedReads, overwritesOf, READ, type Trail } from './trail.ts';
 import { divergenceCauses } from './wrong-state.ts';
 
 const ORIGINS_MAX = 2;
@@ -70,7 +71,7 @@ function ofResult(trail: Trail): KeyEvent[] {
   const isRead = READ.test(operation.method);
   const reply = told(trail, answer?.replied, { field: isRead && isDone && content ? 'value' : 'err' });
   if (answer === undefined || !isPassedOn(trail) || /^(acquire|release)$/.test(operation.method))
-    return [...told(trail, operation.end, { effect: /\breturn\b/ }), ...reply];
+    return [...told(trail, operation.end, { effect: EFFECTS.returning }), ...reply];
   const held = holdings.findLast(({ step }) => step.node === answer.to && step.event <= until);
   const entry = held === undefined ? entries.findLast(({ event }) => event <= until) : undefined;
   const writer =
@@ -100,13 +101,6 @@ function ofResult(trail: Trail): KeyEvent[] {
     ...told(trail, write?.replied, stored === undefined ? {} : { site: stored.site }),
     ...reply,
   ];
-}
-
-/** The largest change that a step makes to the state machine. */
-function mainWriteIn({ run, state }: Trail, event: number | undefined): Focus {
-  const own = run.step(event)?.changes?.filter(([path]) => state.some((each) => overlaps(each, path))) ?? [];
-  const [[, , site] = []] = own.sort(([, a], [, b]) => JSON.stringify(b).length - JSON.stringify(a).length);
-  return site === undefined ? {} : { site };
 }
 
 function isFaithful(held: Holding | undefined, content: unknown): boolean {

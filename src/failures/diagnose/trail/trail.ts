@@ -3,6 +3,8 @@ import type { TextId } from '../../../labs/lab-test/observed-run/run-record.ts';
 import { key2shard as olderKey2shard } from '../../../sdk/shardkv.ts';
 import { key2shard } from '../../../sdk/shardkv1.ts';
 import type { CodeOfRun } from '../../own-code/code-of-run.ts';
+import type { Focus } from '../../own-code/focus.ts';
+import { overlaps } from '../../own-code/variable.ts';
 import { operationIn } from '../../record/describe-step.ts';
 import { speaksMaelstrom } from '../../record/maelstrom-steps.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
@@ -114,6 +116,13 @@ export function overwritesOf({ holdings, entries }: Trail): Holding[] {
       !(isRestart || installs) &&
       applies?.every(({ command }) => !commands.has(command)),
   );
+}
+
+/** The largest change that a step makes to the state machine. */
+export function mainWriteIn({ run, state }: Trail, event: number | undefined): Focus {
+  const own = run.step(event)?.changes?.filter(([path]) => state.some((each) => overlaps(each, path))) ?? [];
+  const [[, , site] = []] = own.sort(([, a], [, b]) => JSON.stringify(b).length - JSON.stringify(a).length);
+  return site === undefined ? {} : { site };
 }
 
 /** The last put by which a controller has stored a configuration, up to an event. */

@@ -1,5 +1,6 @@
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import { EFFECTS } from '../../own-code/effects.ts';
 import { type Variable, variableAt } from '../../own-code/variable.ts';
 import { operationIn, shorten, showCommand } from '../../record/describe-step.ts';
 import { readGob } from '../../record/read-gob.ts';
@@ -12,8 +13,6 @@ import { type Entry, missedWrites, type StepCheck, type Trail } from './trail.ts
 
 /** JSON with bytes in it, or with base64. */
 export const ENCODED = /\\u0000|⟨U\+|"[\w+/=]{40,}"/;
-export const SAVING = /encode|marshal|stringify/i;
-const RESTORING = /decode|unmarshal|\bparse\(|restore|snapshot/i;
 /** So many divergences are looked at closely. */
 const DIVERGENCES_MAX = 6;
 /** A shorter key or value may be in a snapshot by chance. */
@@ -80,7 +79,10 @@ export function afterRestore(trail: Trail, divergence: Divergence, mismatch: Mis
     );
   }
   return [
-    { ...mistake(run, saved.event, `saves a snapshot without ${omitted}`, 'restore-snapshot'), effect: SAVING },
+    {
+      ...mistake(run, saved.event, `saves a snapshot without ${omitted}`, 'restore-snapshot'),
+      effect: EFFECTS.encoding,
+    },
     { ...seen(run, restore.event, `${restoring(restore)} that snapshot; ${result}`), role: 'consequence' },
   ];
 }
@@ -148,8 +150,8 @@ export function wrongRestore(run: RecordedRun, restore: RecordedStep, result: st
       { ...seen(run, restore.event, `restarts; ${result}`), role: 'consequence' },
     ];
   return [
-    { ...cause(run, saved.event, 'saves a snapshot'), effect: SAVING },
-    { ...mistake(run, restore.event, what, 'restore-snapshot'), effect: RESTORING },
+    { ...cause(run, saved.event, 'saves a snapshot'), effect: EFFECTS.encoding },
+    { ...mistake(run, restore.event, what, 'restore-snapshot'), effect: EFFECTS.decoding },
   ];
 }
 

@@ -3,25 +3,35 @@ import { fileOperationsOf } from '../../record/file-operations.ts';
 import { causesInJob } from '../job/job-causes.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { stepsOf } from '../mistakes/detector.ts';
-import { asksOneServer, deniedPut, earlyReply, localRead, owedAnswer } from '../mistakes/wrong-answer.ts';
+import {
+  asksOneServer,
+  deniedPut,
+  earlyReply,
+  localRead,
+  needlessMaybe,
+  owedAnswer,
+} from '../mistakes/wrong-answer.ts';
 import { falseHolder, keptLock, waitsForItself } from '../mistakes/wrong-lock.ts';
 import { lostOnTheWay, orphanedShard, twoPlans, wrongOwner } from '../mistakes/wrong-shard.ts';
 import { wrongCount, wrongSubmit } from '../mistakes/wrong-submit.ts';
 import { VALUE_END_CHARS } from './holdings.ts';
 import { keptMemory } from './kept-memory.ts';
+import { renumberedRetry, reusedIds } from './request-ids.ts';
 import { namedReads, READ, type StepCheck, type Trail } from './trail.ts';
 import { wrongConfig } from './wrong-config.ts';
 import { lostInRestore } from './wrong-state.ts';
-import { appliedTwice, neverStored, renumberedRetry, setBack } from './wrong-value.ts';
+import { appliedTwice, neverStored, setBack, skippedEntry } from './wrong-value.ts';
 
 const OF_RESULTS = [
   deniedPut,
+  needlessMaybe,
   falseHolder,
   earlyReply,
   localRead,
   wrongOwner,
   lostOnTheWay,
   renumberedRetry,
+  reusedIds,
   appliedTwice,
   setBack,
   neverStored,
@@ -35,7 +45,9 @@ export function firstWrongStep(trail: Trail): readonly KeyEvent[] | undefined {
   const checks: readonly StepCheck[] = trail.isJob ? [causesInJob] : [...own, ...OF_STATE];
   const eventOf = (found: readonly KeyEvent[]) => found.find(({ role }) => role === 'mistake')?.event ?? 0;
   const found = checks.map((check) => check(trail)).filter((each) => each !== undefined);
-  return found.sort((a, b) => eventOf(a) - eventOf(b))[0] ?? wrongConfig(trail) ?? keptMemory(trail);
+  return (
+    found.sort((a, b) => eventOf(a) - eventOf(b))[0] ?? skippedEntry(trail) ?? wrongConfig(trail) ?? keptMemory(trail)
+  );
 }
 
 /**

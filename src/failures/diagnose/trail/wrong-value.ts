@@ -1,16 +1,18 @@
-import { groupBy } from '../../../base/group-by.ts';
+import { groupBy, groupsOf } from '../../../base/group-by.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import { exactlyOnce } from '../../../labs/key-value/properties.ts';
+import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import type { Focus } from '../../own-code/focus.ts';
 import { field, operationIn, shorten, showCommand } from '../../record/describe-step.ts';
 import { groupOf } from '../../record/raft-calls.ts';
-import type { Json } from '../../record/recorded-run.ts';
-import { attemptsOf, groupName, type Request, showRequest } from '../../record/requests.ts';
+import { groupName, showRequest } from '../../record/requests.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { cause, firstOf, mistake, seen, stepsOf } from '../mistakes/detector.ts';
 import { handoversOf } from './handovers.ts';
 import { type Holding, serviceChanges, VALUE_END_CHARS } from './holdings.ts';
 import { mismatchOf } from './replicas.ts';
-import { type Entry, missedWrites, overwritesOf, READ, type StepCheck, type Trail } from './trail.ts';
+import { showIdsIn } from './request-ids.ts';
+import { type Entry, mainWriteIn, missedWrites, overwritesOf, type StepCheck, type Trail } from './trail.ts';
 import { afterRestore, ENCODED, restoreBeyond, wrongRestore } from './wrong-state.ts';
 
 /** A request is in the log twice, which is right, and takes effect twice. */
@@ -40,17 +42,47 @@ export const appliedTwice: StepCheck = (trail) => {
     applies?.some(({ command, index }) => index === again.index && command === again.command),
   );
   const event = own?.event ?? again.event;
-  const site = trail.holdings.find(({ step }) => step.event === event)?.site;
   const twice: KeyEvent = {
     ...mistake(run, event, `applies ${what} again, at index ${again.index}`),
     index: again.index,
-    ...(site === undefined ? { isUnchecked: true } : { site }),
+    ...storing(trail, again),
   };
   const isSameLog = groupName(run, first.node) === groupName(run, node);
   const origin = isSameLog ? forgottenInRestore(trail, first, twice) : forgottenInMove(trail, first, twice);
   if (origin === undefined) return [before, twice];
   const isProved = origin.some(({ role }) => role === 'mistake');
   return [before, ...origin, isProved ? { ...twice, role: 'consequence', isCause: true } : twice];
+};
+
+/** The statement by which the service stores a write, if any step shows it; otherwise the checks of the step. */
+function storing(trail: Trail, like?: Entry): Focus {
+  const { run, code, holdings, entries } = trail;
+  const isLike = ({ command }: Entry) => like === undefined || command === like.command;
+  const commands = new Set(entries.filter(isLike).map(({ command }) => command));
+  const isWriting = ({ applies }: RecordedStep) =>
+    applies?.every(({ command }) => commands.has(command)) ?? entries.length === 0;
+  const held = holdings.findLast(({ step, site }) => site >= 0 && !step.installs && !step.isRestart && isWriting(step));
+  if (held !== undefined) return { site: held.site };
+  const step =
+    code && run.record.steps.findLast((each) => each.applies && isWriting(each) && mainWriteIn(trail, each.event).site);
+  return step === undefined ? { isUnchecked: true } : mainWriteIn(trail, step.event);
+}
+
+/** A change of the configuration is acknowledged, but its entry does not get to the statement that carries out the others. */
+export const skippedEntry: StepCheck = (trail) => {
+  const { run, code, key, entries, failure } = trail;
+  const { site = -1 } = key === undefined && failure.property === exactlyOnce.name ? storing(trail) : {};
+  const write = code?.statementAt(site);
+  if (code === undefined || write === undefined) return undefined;
+  const firsts = groupsOf(entries, ({ command }) => command).map(([first]) => first);
+  return firstOf(firsts, ({ event, index, command }) => {
+    const step = run.step(event);
+    if (step === undefined || code.ranIn(code.partFor(step, index)).some(({ statement }) => statement === write))
+      return undefined;
+    const ids = showIdsIn(run.value(command));
+    const what = `applies ${showCommand(run.value(command))}${ids && ` with ${ids}`} for the first time, and skips it`;
+    return [{ ...cause(run, event, what, { site }), index }];
+  });
 };
 
 /** The server knows the first copy from a snapshot alone, after whose restore a variable differs from that of the others. */
@@ -91,42 +123,6 @@ function forgottenInMove(trail: Trail, first: Entry, twice: KeyEvent): KeyEvent[
   return arrival && arrival.step.event < twice.event
     ? [{ ...cause(run, arrival.step.event, 'takes over the shard'), site: arrival.site }]
     : undefined;
-}
-
-/** A clerk repeats a write with none of the numbers by which servers could tell it from the clerk's next one. */
-export const renumberedRetry: StepCheck = ({ run, failure, key, answer }) => {
-  if (failure.property !== exactlyOnce.name) return undefined;
-  const result = String(field(run.value(answer?.value), 'value'));
-  const isTwice = ({ written }: Request) => key === undefined || result.split(String(written)).length > 2;
-  const operations = attemptsOf(run).filter(({ method }) => !READ.test(method));
-  return firstOf(operations, ({ node, call, method, requests }) => {
-    const own = requests.filter((each) => !each.isCopy && each.key === key && !READ.test(each.name));
-    const [first, ...later] = own.filter(({ arrived }) => arrived !== undefined);
-    const other = operations.findLast((each) => each.node === node && each.call !== call)?.requests;
-    if (first === undefined || !isTwice(first)) return undefined;
-    const ids = idsIn(run.value(first.args));
-    const unlike = (request: Request | undefined) =>
-      idsIn(run.value(request?.args)).filter((id) => !ids.some((each) => each.join() === id.join()));
-    const numbers = unlike(other?.findLast(({ name }) => !READ.test(name))).map(([name]) => name);
-    const isRenumbered = (retry: Request) => {
-      const changed = unlike(retry).map(([name]) => name);
-      return changed.length > 0 && numbers.every((name) => changed.includes(name));
-    };
-    const retry = later.find(isRenumbered);
-    const [name = '', value] = unlike(retry)[0] ?? [];
-    if (retry === undefined) return undefined;
-    const what = `retries its ${method} with ${name} ${value} instead of ${ids.find(([each]) => each === name)?.[1]}`;
-    return [{ ...mistake(run, retry.sent, what, 'same-number'), field: name }];
-  });
-};
-
-/** The fields of a request that tell who asks, and for which time. */
-function idsIn(args: Json): [name: string, value: string][] {
-  if (typeof args !== 'object' || args === null || Array.isArray(args)) return [];
-  return Object.entries(args).flatMap(([name, value]): [string, string][] => {
-    if (typeof value === 'object') return idsIn(value);
-    return /seq|serial|req|id$/i.test(name) && !/gid|leader|server/i.test(name) ? [[name, String(value)]] : [];
-  });
 }
 
 /** A step that applies no write of the key puts an older value of it in the place of a newer one. */
@@ -211,5 +207,8 @@ export const neverStored: StepCheck = (trail) =>
     const commands = new Set(trail.entries.map(({ command }) => command));
     if (acknowledged?.replied === undefined || trail.holdings.some(isHidden)) return undefined;
     const what = `replies OK to ${showRequest(trail.run, acknowledged)}, but ${showPath(trail.holdings[0]!.path)} gets that value on no server`;
-    return [{ ...mistake(trail.run, acknowledged.replied, what), isUnchecked: true }];
+    const { event, index } =
+      trail.entries.find(({ event, command }) => event > call && trail.run.record.texts[command]?.includes(text)) ?? {};
+    const skipped = { ...storing(trail), ...(event === acknowledged.replied && index !== undefined && { index }) };
+    return [{ ...mistake(trail.run, acknowledged.replied, what), ...skipped }];
   });

@@ -2,11 +2,7 @@ import type { Diagnostic } from '../diagnostic.ts';
 
 /** Warnings of labgob (`src/sdk/go/labgob/check.go`) and net/rpc (`src/sdk/go/net/register.go`), with advice. */
 const WARNINGS: readonly (readonly [RegExp, (...groups: string[]) => string])[] = [
-  [
-    /^labgob error: lower-case field (\S+) of (\S*)/,
-    (field, type) =>
-      `only exported (capitalized) fields are sent and persisted: capitalize the field ${field}${type === '' ? '' : ` of the struct ${type}`}, and check the other fields`,
-  ],
+  [/^labgob error: lower-case field (\S+) of (\S*)/, capitalize],
   [
     /rpc\.Register: type (\S+) /,
     (type) =>
@@ -24,24 +20,32 @@ const IGNORED = /^labs warning: (an ApplyMsg .*)/;
 const VALID_APPLY =
   'a service takes a command only from an ApplyMsg with CommandValid: true and a CommandIndex, which starts at 1';
 
+/** The warning of `src/sdk/go/labrpc/encode.go`. */
+const UNSENT = /^labs warning: (an RPC has lost the value of the field (\S+) of (\S*))/;
+
 export function isWarning(line: string): boolean {
-  return IGNORED.test(line) || USED_REPLY.test(line) || WARNINGS.some(([pattern]) => pattern.test(line));
+  return (
+    [IGNORED, UNSENT, USED_REPLY].some((pattern) => pattern.test(line)) ||
+    WARNINGS.some(([pattern]) => pattern.test(line))
+  );
 }
 
 export function describeWarning(line: string): Diagnostic {
   const [, ignored] = IGNORED.exec(line) ?? [];
   if (ignored !== undefined)
     return { kind: 'ignored', message: ignored, actual: ignored, hint: VALID_APPLY, stack: '' };
+  const stack = /\bfield \w+ of \w+|(?<=Register: )type \w+/.exec(line)?.[0] ?? '';
+  const [, lost, field = '', type = ''] = UNSENT.exec(line) ?? [];
+  if (lost !== undefined)
+    return { kind: 'unsent', message: lost, actual: lost, hint: capitalize(field, type), stack, field };
   const hint = WARNINGS.flatMap(([pattern, advise]) => {
     const match = pattern.exec(line);
     return match === null ? [] : [advise(...match.slice(1))];
   });
   const message = line.trim() + (USED_REPLY.test(line) ? NEW_REPLY : '');
-  return {
-    kind: 'warning',
-    message,
-    actual: message,
-    hint: hint[0] ?? '',
-    stack: /\bfield \w+ of \w+|(?<=Register: )type \w+/.exec(line)?.[0] ?? '',
-  };
+  return { kind: 'warning', message, actual: message, hint: hint[0] ?? '', stack };
+}
+
+function capitalize(field: string, type: string): string {
+  return `only exported (capitalized) fields are sent and persisted: capitalize the field ${field}${type === '' ? '' : ` of the struct ${type}`}, and check the other fields`;
 }

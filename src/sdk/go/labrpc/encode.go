@@ -41,6 +41,9 @@ func encode(b []byte, v reflect.Value) []byte {
 			refuseFor(err)
 			return node.AppendPacked(b, string(data))
 		}
+		if info.unexported != 0 && !isCommand {
+			warnOfUnsent(v, info)
+		}
 		b = append(b, '{')
 		for i, f := range info.fields {
 			if i > 0 {
@@ -65,6 +68,16 @@ func encode(b []byte, v reflect.Value) []byte {
 		return encodeMap(b, v)
 	}
 	panic("a message cannot hold a " + v.Type().String())
+}
+
+// warnOfUnsent reports a value that does not arrive. The harness reads the line (describe-warning.ts).
+func warnOfUnsent(v reflect.Value, info *structInfo) {
+	for i := 0; i < v.NumField(); i++ {
+		if bit := uint32(1) << uint(i); info.unexported&bit != 0 && !v.Field(i).IsZero() {
+			info.unexported &^= bit
+			fmt.Printf("labs warning: an RPC has lost the value of the field %s of %s\n", v.Type().Field(i).Name, v.Type().Name())
+		}
+	}
 }
 
 func encodeFloat(b []byte, f float64) []byte {

@@ -100,6 +100,8 @@ type structInfo struct {
 	fields []field
 	// The type says itself what goes over the network: time.Time, big.Int.
 	isMarshaler, omitsZero bool
+	// A bit for each of the first fields that is not exported, until one of its values has been left out of an RPC.
+	unexported uint32
 }
 
 var structs = map[reflect.Type]*structInfo{}
@@ -111,6 +113,8 @@ func infoOf(t reflect.Type) *structInfo {
 		for i := 0; i < t.NumField(); i++ {
 			if f := t.Field(i); labgob.IsSent(f) {
 				info.fields = append(info.fields, field{i, `"` + string(f.Name[0]|0x20) + f.Name[1:] + `":`})
+			} else if kind := f.Type.Kind(); f.PkgPath != "" && kind != reflect.Chan && kind != reflect.Func {
+				info.unexported |= 1 << uint(i)
 			}
 		}
 		structs[t] = info

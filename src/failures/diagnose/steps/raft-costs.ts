@@ -1,0 +1,73 @@
+import { groupsOf } from '../../../base/group-by.ts';
+import { showNumber, showTimes } from '../../../base/show-number.ts';
+import { EFFECTS } from '../../own-code/effects.ts';
+import { type RaftCall, raftCalls, raftGroups } from '../../record/raft-calls.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
+import { stateAt } from '../../record/saved-state.ts';
+import type { KeyEvent } from '../key-event.ts';
+import { cause, type MistakeDetector, mistake, msBetween, stepsOf } from '../mistakes/detector.ts';
+
+/** The hand-out allows ten heartbeats a second. An entry and its commit may take some more. */
+const HEARTBEATS_PER_SECOND_MAX = 30;
+/** Fewer calls are no pattern. */
+const CALLS_MIN = 20;
+
+/** The kind of RPC that a group sends too much of, at a step that is typical of it. */
+export const wastefulSends: MistakeDetector = (run) => {
+  const calls = raftCalls(run);
+  const votes = calls.filter(({ kind }) => kind === 'vote');
+  const appends = calls.filter(({ kind }) => kind === 'append');
+  if (votes.length > Math.max(CALLS_MIN, appends.length))
+    return [
+      cause(run, typicalOf(run, votes).sent, `asks for votes; the servers send ${showNumber(votes.length)} such RPCs`),
+    ];
+  const links = groupsOf(appends, ({ to, term }) => `${to} ${term}`).sort((a, b) => b.length - a.length);
+  const [busiest] = links;
+  return busiest && (tooManyHeartbeats(run, busiest) ?? sentAgain(run, links) ?? tooManyCalls(run, busiest));
+};
+
+/** The last state that the server with the largest one has saved. */
+export const largestState: MistakeDetector = (run, { event: end }) => {
+  const sizeOf = (node: number) => run.savedAt(node, end).length;
+  const [node = -1] = raftGroups(run)
+    .flat()
+    .sort((a, b) => sizeOf(b) - sizeOf(a));
+  const step = stepsOf(run, node, 0, end).findLast(({ persists }) => persists !== undefined);
+  if (step === undefined) return undefined;
+  const { length } = stateAt(run, node, step.event).log;
+  const what = `saves its state${length === 0 ? '' : `, with a log of length ${showNumber(length)}`}`;
+  return [cause(run, step.event, what, { effect: EFFECTS.persisting })];
+};
+
+function tooManyHeartbeats(run: RecordedRun, link: readonly RaftCall[]): KeyEvent[] | undefined {
+  const empty = link.filter(({ entries }) => entries.length === 0);
+  const seconds = msBetween(run, link[0]!.sent) / 1_000;
+  if (empty.length < Math.max(CALLS_MIN, seconds * HEARTBEATS_PER_SECOND_MAX)) return undefined;
+  const { sent, to, name } = typicalOf(run, empty);
+  const what = `sends ${run.name(to)} ${showNumber(empty.length)} ${name} without entries in ${showNumber(seconds)} s`;
+  return [{ ...mistake(run, sent, what, 'limit-heartbeats'), effect: EFFECTS.waiting }];
+}
+
+/** Calls with an entry that an earlier call has carried to the same follower. */
+function sentAgain(run: RecordedRun, links: readonly (readonly RaftCall[])[]): KeyEvent[] | undefined {
+  const repeats = links.flatMap((link) => {
+    const carrying = link.filter(({ entries, isAccepted }) => entries.length > 0 && isAccepted);
+    return carrying.filter(({ index }, place) => index < (carrying[place - 1]?.lastIndex ?? 0));
+  });
+  if (repeats.length === 0) return undefined;
+  const { sent, to, index } = typicalOf(run, repeats);
+  const what = `sends ${run.name(to)} index ${index + 1} again: entries are repeated ${showTimes(repeats.length)}`;
+  return [cause(run, sent, what, { field: 'entries' })];
+}
+
+function tooManyCalls(run: RecordedRun, link: readonly RaftCall[]): KeyEvent[] {
+  const { sent, to, name } = typicalOf(run, link);
+  return [cause(run, sent, `sends ${run.name(to)} one of ${showNumber(link.length)} ${name}`)];
+}
+
+/** The middle one of the calls that are sent on the most frequent way through the code. */
+function typicalOf(run: RecordedRun, calls: readonly RaftCall[]): RaftCall {
+  const wayOf = ({ sent }: RaftCall) => run.step(sent)?.ran ?? run.step(sent)?.told;
+  const [alike = calls] = groupsOf(calls, wayOf).sort((a, b) => b.length - a.length);
+  return alike[alike.length >> 1]!;
+}
