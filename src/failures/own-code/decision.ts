@@ -43,7 +43,7 @@ export function decisionIn(code: CodeOfRun, step: RecordedStep, focus: Focus | u
   const filling = use?.text === undefined ? undefined : { ...use, statement: { ...use.statement, line: use.line } };
   if (filling !== undefined) return { decided: filling, shown: [filling], wrote: undefined };
   // A condition is named if it has kept a write from running.
-  if (use !== undefined && isCondition(use) && focus.effect === undefined)
+  if (use !== undefined && (isCondition(use) || focus.effect?.test(code.textOf(use.statement))))
     return { decided: use, shown: [use], wrote: undefined };
   const known = use
     ? withOrigins(code, step, decisionFor(ran, use.statement))

@@ -19,7 +19,7 @@ export interface Interest {
 
 /** Lines that neither decide nor compute anything. */
 const PLUMBING =
-  /^(defer )?[\w.]*(lock|print[fln]*|console\.\w+|labgob\.Register|Broadcast|Signal)\(|^((for|select|switch) \{|[\])}]+[;,]?|for !\w+\.killed\(\) \{|var \w+ [\w.[\]*]+|\w+ := &?[\w.]+\{\})$/i;
+  /^(defer )?[\w.]*(lock|print[fln]*|console\.\w+|labgob\.Register|Broadcast|Signal)\(|^((for|select|switch) \{|[\])}]+[;,]?|for !\w+\.killed\(\) \{|func .*\bkilled\(\) bool.*|var \w+ [\w.[\]*]+|\w+ := &?[\w.]+\{\})$/i;
 const NO_ERROR = /^if err != nil \{$/;
 /** A branch is unusual if the typical statement of the same excerpt runs in so many times as many steps. */
 const UNUSUAL_FACTOR = 6;

@@ -104,7 +104,8 @@ export const RULES = {
   'refuse-frozen':
     'after FreezeShard, a group answers requests for that shard with ErrWrongGroup; check this when their entries are applied',
   // MapReduce
-  'rpc-name': 'an RPC is named after the registered type and its exported method, such as Coordinator.GetTask',
+  'rpc-name':
+    'an RPC is named after the registered type and its exported method, such as Coordinator.GetTask, which takes the arguments and a pointer to the reply, and returns an error',
   'count-report':
     'a task is finished when its worker reports it: compare what the report contains with what the coordinator checks, and let no timeout reopen the task',
   'read-intermediate':

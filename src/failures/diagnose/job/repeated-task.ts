@@ -1,6 +1,7 @@
 import { groupBy } from '../../../base/group-by.ts';
 import { showNumber } from '../../../base/show-number.ts';
 import type { RecordedMessage, RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import type { CodeOfRun } from '../../own-code/code-of-run.ts';
 import { EFFECTS, exactly } from '../../own-code/effects.ts';
 import { field, nameOf, shorten } from '../../record/describe-step.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
@@ -23,14 +24,26 @@ const IN_TIME_MS = 5_000;
 const ROUNDS_MIN = 3;
 
 /** Go's `net/rpc` does not know the method that a worker calls. */
-export const unknownMethod: StepCheck = ({ run }) =>
+export const unknownMethod: StepCheck = ({ run, code }) =>
   firstOf(run.record.messages, (message) => {
     const { value, sent, method } = message;
     const error = run.record.texts[value ?? -1]?.startsWith('{"error":') ? field(run.value(value), 'error') : undefined;
     if (typeof error !== 'string' || !error.startsWith("rpc: can't find")) return undefined;
-    const what = `calls ${method}, and gets the error ${shorten(error, 80)}`;
+    const declared = code && declarationOf(code, nameOf(message));
+    const what = `calls ${method}, and gets the error ${shorten(error, 80)}${declared ? `; ${declared}` : ''}`;
     return [{ ...mistake(run, sent, what, 'rpc-name'), effect: callOf(message) }];
   });
+
+/** A method that nobody can call has no statements, so it is looked for in the text. */
+function declarationOf(code: CodeOfRun, name: string): string | undefined {
+  const declares = (text: string) => /^func \(.*?\) (\w+)\(/.exec(text)?.[1]?.toLowerCase() === name.toLowerCase();
+  return firstOf(Object.keys(code.code.sources), (file) => {
+    const line = code.linesOf(file).findIndex(declares) + 1;
+    return line === 0
+      ? undefined
+      : `${file}:${line} declares ${code.textOf({ file, line }).replace(/^func \(.*?\) | ?\{.*/g, '')}`;
+  });
+}
 
 /** A task runs twice, although no worker has failed. */
 export const secondAttempt: StepCheck = (trail) => {
@@ -108,15 +121,14 @@ function uncounted({ run }: Trail, first: TaskAttempt, second: TaskAttempt): Key
   const isSame = given.value === second.given.value;
   const again = isSame ? 'reassigns the task' : `gives out ${showReply(run, second.given)}`;
   const what = `gets ${call}, and ${second.given.replied === report.arrived ? '' : 'later '}${again}`;
-  return [
-    cause(
-      run,
-      report.sent,
-      `reports ${showTask(run, first)}${twin ? ` in the same words as ${showTask(run, twin)}` : ''}`,
-      { effect },
-    ),
-    isSame && !twin ? mistake(run, report.arrived, what, 'count-report') : cause(run, report.arrived, what),
-  ];
+  const reports = `reports ${showTask(run, first)}`;
+  if (twin === undefined)
+    return [
+      cause(run, report.sent, reports, { effect }),
+      isSame ? mistake(run, report.arrived, what, 'count-report') : cause(run, report.arrived, what),
+    ];
+  const unclear = `finishes ${showTask(run, first)}, and calls ${call}, as after ${showTask(run, twin)}`;
+  return [{ ...cause(run, report.sent, unclear, { effect }), isMain: true }, cause(run, report.arrived, what)];
 }
 
 /** Workers go on asking long after a task was lost. The step that matters is the one in which its time has run out. */

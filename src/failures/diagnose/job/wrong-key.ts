@@ -61,6 +61,7 @@ function readsOneTaskTwice(trail: Trail, attempt: TaskAttempt): KeyEvent[] | und
   const sources = sourcesOf(trail, attempt);
   const all = productsOf(trail, 'map');
   return firstOf(sources, (source) => {
+    if (sources.filter((each) => each === source).length > 1) return [reading(run, attempt, source, ' twice')];
     const other = sources.find(
       ({ maker, naming }) => maker.task === source.maker.task && naming.target !== source.naming.target,
     );

@@ -91,11 +91,12 @@ export const deniedPut: StepCheck = ({ run, key, failure }) => {
 export const needlessMaybe: StepCheck = ({ run, key, failure: { evidence }, operation }) =>
   firstOf(attemptsOf(run), (attempts) => {
     const { method, end = 0, requests, value } = attempts;
-    const isNamed = evidence.length === 0 || attempts === operation || evidence.some(({ event }) => event === end);
-    if (method !== 'put' || !isNamed || run.value(value) !== 'ErrMaybe') return undefined;
+    if (method !== 'put' || run.value(value) !== 'ErrMaybe') return undefined;
     const puts = requests.filter((each) => each.key === key && !each.isCopy);
     const answered = puts.filter(({ returned }) => returned !== undefined);
-    if (puts.length === 0 || (puts.length > 1 && answered.length > 0)) return undefined;
+    // A clerk of a sharded service may give up on a group that is gone.
+    const isNamed = attempts === operation || evidence.some(({ event }) => event === end);
+    if (answered.length > 0 ? puts.length > 1 : !isNamed || puts.length === 0) return undefined;
     const got = answered[0] ? `its only request got ${answered[0].err}` : 'none of its requests got a reply';
     return [{ ...mistake(run, end, `returns ErrMaybe, although ${got}`, 'only-maybe'), effect: EFFECTS.returning }];
   });

@@ -53,10 +53,10 @@ export function callWaits(run: RecordedRun, step: RecordedStep): Wait[] {
   // A clerk that has all its replies and sends nothing more is stuck in its own code.
   if (first === undefined || (last !== undefined && last.event < windowOf(run) && first.end !== 'unanswered'))
     return [{ node, text, questions: [{ kind: 'blocked', step: last ?? step }] }];
-  return [
-    { node, text: `${text}: ${describeSeries(run, series)}`, questions: reactionTo(run, first) },
-    ...receiverOf(run, first),
-  ];
+  const [reaction, others] = [reactionTo(run, first), receiverOf(run, first)];
+  // If no server has a say, the question is why the clerk does not try anything else.
+  const callers = others.length > 0 ? [] : reaction.map((each) => ({ ...each, kind: 'callers' as const }));
+  return [{ node, text: `${text}: ${describeSeries(run, series)}`, questions: [...callers, ...reaction] }, ...others];
 }
 
 /** Raft's own methods never wait. A submission does, as long as its server leads. */

@@ -96,7 +96,7 @@ export function describeDeposal(run: RecordedRun, step: RecordedStep): string {
 }
 
 /** The sender's side of a series: the step in which it learned of the last end. */
-export function reactionTo(run: RecordedRun, { messages }: Series): Question[] {
+export function reactionTo(run: RecordedRun, { messages }: Series): Extract<Question, { kind: 'reaction' }>[] {
   const learned = messages.findLast(({ returned, failed }) => (returned ?? failed) !== undefined);
   const step = run.step(learned?.returned ?? learned?.failed);
   return step === undefined ? [] : [{ kind: 'reaction', step }];

@@ -2,7 +2,8 @@ import { showTimes } from '../../../base/show-number.ts';
 import { OUTCOME } from '../../../harness/nodes/variables/line-log.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import type { RunFailure } from '../../../labs/lab-test/test-run.ts';
-import type { CodeOfRun, Ran } from '../../own-code/code-of-run.ts';
+import type { CodeOfRun, Execution, Ran } from '../../own-code/code-of-run.ts';
+import { callOf } from '../../own-code/dependences.ts';
 import { EFFECTS } from '../../own-code/effects.ts';
 import type { Statement } from '../../own-code/own-code.ts';
 import { isOfRaft } from '../../own-code/own-code.ts';
@@ -33,6 +34,7 @@ export interface ExplainedWait extends Pick<Wait, 'node' | 'text'> {
 const END = Number.POSITIVE_INFINITY;
 const WAITS_MAX = 3;
 const GROUPS_MAX = 3;
+const CALLERS_MAX = 4;
 const LOOPS_MAX = 2;
 /** A background loop has a round in this time. */
 const ROUND_MS = 1_500;
@@ -104,6 +106,8 @@ function answer(subject: Subject, question: Question): Reason[] {
       return [{ readings: valuesByPeer(code.variables.at(node, END), question.size, question.position) }];
     case 'reaction':
       return decided(subject, question.step, lastDecision(subject, question.step));
+    case 'callers':
+      return callers(subject, question.step);
     case 'refusal':
       return decided(subject, question.step, refusing(code, question) ?? lastDecision(subject, question.step));
     case 'blocked':
@@ -126,7 +130,8 @@ function answer(subject: Subject, question: Question): Reason[] {
 /** The obstacle to an effect. If that is a look at some variables, also the obstacle to their change. */
 function missing(subject: Subject, { effect, since, until }: Extract<Question, { kind: 'missing' }>): Reason[] {
   const whyNot = new WhyNot(subject.code, subject.run, subject.node, until);
-  const [first] = whyNot.obstacles(whyNot.statementsWith(effect), since);
+  const targets = whyNot.statementsWith(effect);
+  const [first] = whyNot.obstacles(targets, since);
   if (first === undefined) return [];
   const reasons = reasonsOf(subject, first);
   const isBeside = (each: Statement) => each.function === first.ran.statement.function;
@@ -138,7 +143,11 @@ function missing(subject: Subject, { effect, since, until }: Extract<Question, {
     writers.filter((each) => !isBeside(each)),
     since,
   );
-  return next === undefined ? reasons : [...reasons, ...reasonsOf(subject, next)];
+  // The furthest that any step has come need not be where the steps turn back in the end.
+  const [usual] =
+    until === undefined ? whyNot.obstacles(targets, Math.max(since, eventBeforeEnd(subject.run, ROUND_MS))) : [];
+  const others = [usual?.ran.statement === first.ran.statement ? undefined : usual, next];
+  return [...reasons, ...others.flatMap((each) => (each === undefined ? [] : reasonsOf(subject, each)))];
 }
 
 /** The conditions that keep a service from adding to its log or calling another group, as far as they are about its own state. */
@@ -163,6 +172,19 @@ function idle(subject: Subject): Reason[] {
     .sort((a, b) => Math.sign(b.readings.length) - Math.sign(a.readings.length))
     .map(({ each, ...reason }) => reason)
     .slice(0, LOOPS_MAX);
+}
+
+/** The outermost first. */
+function callers(subject: Subject, step: RecordedStep): Reason[] {
+  const { code } = subject;
+  const last = lastDecision(subject, step);
+  const stack: Execution[] = [];
+  let call = last && callOf(code, code.executionAt(step, code.ranIn(step).indexOf(last)));
+  // Methods of several types may have the same name.
+  const isNew = ({ statement }: Execution) => stack.every((each) => each.statement !== statement);
+  for (; call !== undefined && isNew(call) && stack.length < CALLERS_MAX; call = callOf(code, call))
+    stack.unshift(call);
+  return stack.map(({ statement }) => ({ statement, readings: [] }));
 }
 
 /** The `return` of a function's last call. If that computes nothing, the last statement before it that reads a variable. */

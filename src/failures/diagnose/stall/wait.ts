@@ -20,6 +20,8 @@ export type Question =
   | { kind: 'refusal'; step: RecordedStep; error?: string | undefined; accepted: readonly RecordedStep[] }
   /** The last condition of the step. */
   | { kind: 'reaction'; step: RecordedStep }
+  /** The calls that lead to the last condition of the step. */
+  | { kind: 'callers'; step: RecordedStep }
   /** The condition that has kept an effect from happening since an event, up to another or to the end. */
   | { kind: 'missing'; effect: Effect; since: number; until?: number }
   /** The conditions at which a service's background loops turn back. */

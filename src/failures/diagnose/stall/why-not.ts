@@ -44,7 +44,7 @@ export class WhyNot {
     this.#untilMs = msAt(run, until);
   }
 
-  /** The statements that have an effect: those that look like it, or else the first that runs with it and hardly ever otherwise. */
+  /** The statements that have an effect: those that look like it, or else those that run most often with it and seldom otherwise. */
   statementsWith({ isIn, statement: pattern }: Effect): Statement[] {
     const alike = pattern === undefined ? [] : this.statementsLike(pattern);
     if (alike.length > 0) return alike;
@@ -60,8 +60,8 @@ export class WhyNot {
         counts.set(each, (counts.get(each) ?? 0) + times);
     }
     const own = [...inside].filter(([each, times]) => (outside.get(each) ?? 0) * 10 <= times);
-    const [first] = own.sort((a, b) => b[1] - a[1]);
-    return first === undefined ? [] : [first[0]];
+    const most = Math.max(...own.map(([, times]) => times));
+    return own.flatMap(([each, times]) => (times === most ? each : [])).slice(-TARGETS_MAX);
   }
 
   statementsLike(pattern: RegExp): Statement[] {

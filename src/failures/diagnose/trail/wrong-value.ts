@@ -19,9 +19,12 @@ import { afterRestore, ENCODED, restoreBeyond, wrongRestore } from './wrong-stat
 export const appliedTwice: StepCheck = (trail) => {
   const { run, failure, entries, answer, key } = trail;
   const result = field(run.value(answer?.value), 'value');
-  const pairs = [...groupBy(entries, ({ command }) => command).values()].flatMap(([first, ...later]) =>
-    later.map((again) => [first!, again] as const),
-  );
+  const pairs = groupsOf(entries, ({ command }) => command).flatMap((copies) => {
+    // A copy may have been refused, or recognized as a duplicate.
+    const effective = copies.length > 2 ? copies.filter((each) => isStored(trail, each)) : [];
+    const [first, ...later] = effective.length > 1 ? effective : copies;
+    return later.map((again) => [first!, again] as const);
+  });
   const isInResultTwice = ({ command }: Entry) =>
     operationIn(run.value(command))?.args.some(
       (text) => typeof text === 'string' && text !== key && String(result).split(text).length > 2,
@@ -53,6 +56,16 @@ export const appliedTwice: StepCheck = (trail) => {
   const isProved = origin.some(({ role }) => role === 'mistake');
   return [before, ...origin, isProved ? { ...twice, role: 'consequence', isCause: true } : twice];
 };
+
+/** Has the statement that changed the key's variable in an entry's step run for that entry? */
+function isStored({ run, code, holdings }: Trail, { event, index }: Entry): boolean {
+  const step = run.step(event);
+  if (code === undefined || step === undefined) return false;
+  const writes = holdings.flatMap((each) =>
+    each.step === step && each.whole !== undefined ? code.statementAt(each.site) : [],
+  );
+  return code.ranIn(code.partFor(step, index)).some(({ statement }) => writes.includes(statement));
+}
 
 /** The statement by which the service stores a write, if any step shows it; otherwise the checks of the step. */
 function storing(trail: Trail, like?: Entry): Focus {
