@@ -48,7 +48,7 @@ export function formatCrash({ kind, event, stack, holds }: RunFailure, run: Reco
   const origins = excerptOf(code, { criteria }, ORIGINS_MAX + frames.length)
     .filter(({ statement }) => !frames.includes(statement))
     .slice(0, ORIGINS_MAX);
-  const use = { statements: frames, marks: marksOf(run, keyOf(run, step)) };
+  const use = { statements: [...frames, ...origins.map(({ statement }) => statement)], marks: marksOf(run, keyOf(run, step)) };
   const readings = valuesUsed(code, code.variables.at(step.node, event), use);
   return [
     chalk.bold(hanging('', `${run.name(step.node)} at the crash:`)),

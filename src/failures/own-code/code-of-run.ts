@@ -4,6 +4,7 @@ import type { RecordedStep, RunRecord } from '../../labs/lab-test/observed-run/r
 import { namingConstants } from './naming-constants.ts';
 import { isOfRaft, type OwnCode, type Statement } from './own-code.ts';
 import { type Assignment, assignmentsIn, type Constant, Syntax } from './syntax.ts';
+import { applyChange, type Variable } from './variable.ts';
 import { VariableHistory } from './variable-history.ts';
 
 /** One execution of a statement. */
@@ -181,6 +182,18 @@ export class CodeOfRun {
     const earlier = () =>
       statements.flatMap((each) => this.#lastSteps(later.step).get(each) ?? []).sort((a, b) => b.event - a.event)[0];
     return lastIn(later.step, later.position) ?? lastIn(earlier(), Number.POSITIVE_INFINITY);
+  }
+
+  /** A node's variables as an execution has found them: with the changes that its step had finished by then. */
+  variablesBefore({ step, position }: Pick<Execution, 'step' | 'position'>): Variable {
+    if (step.told === 'boot') return this.variables.at(step.node, step.event);
+    const root = this.variables.at(step.node, step.event - 1);
+    const lasts = new Map(this.ranIn(step).map(({ statement }, at) => [statement as Statement | undefined, at]));
+    for (const change of step.changes ?? []) {
+      const isDone = (lasts.get(this.statementAt(change[2])) ?? position) < position;
+      if (isDone) applyChange(root, this.variables.shown(change), step.event);
+    }
+    return root;
   }
 
   /** The statements of a statement's function, in the order of their lines. */

@@ -14,6 +14,8 @@ export const RULES = {
     'reset the election timer only on an RPC from the current leader, when you grant a vote, and when you start an election (Figure 2, Followers)',
   'keep-leader':
     'a leader sends heartbeats well within the election timeout, and each of them resets the election timer of its receiver (Figure 2, Leaders and Followers)',
+  'stay-leader':
+    'only followers and candidates have an election timeout: a leader stays until it sees a higher term (Figure 4)',
   'send-heartbeats':
     'a leader sends heartbeats as soon as it is elected, and then at intervals well below the election timeout (Figure 2, Leaders)',
   'limit-heartbeats':

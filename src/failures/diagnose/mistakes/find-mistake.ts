@@ -25,12 +25,20 @@ import { largestState, wastefulSends } from '../steps/raft-costs.ts';
 import { stuckReplication } from '../steps/stuck-replication.ts';
 import { untrimmedLog } from '../steps/untrimmed-log.ts';
 import { firstOf, type MistakeDetector, type ToldFailure } from './detector.ts';
-import { deposesItself, electionStorm, failedElections, hidesTerm, ignoresHigherTerm } from './no-leader.ts';
+import {
+  deposesItself,
+  electionStorm,
+  failedElections,
+  hidesTerm,
+  ignoresHigherTerm,
+  opposesItself,
+} from './no-leader.ts';
 import { endlessCall, missingElection, needlessElection, refusedCommands, silentLeader } from './standstill.ts';
 
 /** Raft comes before the service on top of it, and that before its clients: each waits when the one below does. */
 const STANDSTILL = [
   deposesItself,
+  opposesItself,
   ignoresHigherTerm,
   hidesTerm,
   endlessCall,
@@ -49,7 +57,7 @@ const DETECTORS: Readonly<Record<string, readonly MistakeDetector[]>> = {
   [voteOnce.name]: [inElection],
   [onlyLeadersSend.name]: [inElection],
   [termMonotonic.name]: [inElection],
-  [termStability.name]: [deposesItself, needlessElection],
+  [termStability.name]: [deposesItself, opposesItself, needlessElection],
   [stateMachineSafety.name]: [inLog],
   [commitNeedsMajority.name]: [inLog],
   [leaderCompleteness.name]: [inLog],
@@ -86,4 +94,4 @@ export function detectorsOf({ kind, property, cause }: ToldFailure): readonly Mi
   return kind === 'safety' || kind === 'performance' ? own : [];
 }
 
-const WHILE_WAITING = [deposesItself, needlessElection];
+const WHILE_WAITING = [deposesItself, opposesItself, needlessElection];

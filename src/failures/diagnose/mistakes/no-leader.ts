@@ -22,6 +22,17 @@ export const deposesItself: MistakeDetector = (run) =>
     return [mistake(run, arrived, `receives its own ${nameOf(message)}, and steps down`, 'skip-self')];
   });
 
+/** A leader that reaches a majority starts election after election. */
+export const opposesItself: MistakeDetector = (run) => {
+  const own = candidaciesIn(raftCalls(run)).filter(([{ from, sent }]) => {
+    const { isLeader, isCutOff } = run.statusAt(from, sent - 1);
+    return isLeader && !isCutOff && run.step(sent)?.told === 'timer' && !run.statusAt(from, sent).isLeader;
+  });
+  const sent = own.at(-1)?.[0].sent;
+  if (sent === undefined || (own.length < TIMES_MIN && run.record.faults.length > 0)) return undefined;
+  return [mistake(run, sent, 'starts an election, although it is leader', 'stay-leader')];
+};
+
 /** A server hears of a higher term in a reply, and goes on calling with a lower one. */
 export const ignoresHigherTerm: MistakeDetector = (run) => {
   const end = endOf(run);

@@ -13,10 +13,11 @@ import { pendingOf } from '../../record/requests.ts';
 import { marksOf } from '../trail/trail.ts';
 import { callWaits, coordinatorWaits, ignoredValueWaits, isHeard, pendingCalls, serverWaits } from './call-waits.ts';
 import { needlessElections } from './election-waits.ts';
+import { liveGroups } from './group.ts';
 import { raftWaits } from './raft-waits.ts';
 import { groupWaits } from './service-waits.ts';
 import { type Reading, valuesByPeer, valuesRead } from './values-read.ts';
-import { eventBeforeEnd, msAt, type Question, timeOf, type Wait } from './wait.ts';
+import { eventBeforeEnd, lastFault, msAt, type Question, timeOf, type Wait } from './wait.ts';
 import { type Obstacle, WhyNot } from './why-not.ts';
 
 /** A statement that keeps a wait from ending, with the variables that it reads; or these alone. */
@@ -81,9 +82,14 @@ function waitsOf(run: RecordedRun, code: CodeOfRun, evidence: RunFailure['eviden
     ofRaft.length > 0
       ? [...ofCall.slice(0, 1).map((wait) => (run.isClient(wait.node) ? { ...wait, questions: [] } : wait)), ...ofRaft]
       : [...ofCall, ...serverWaits(run).slice(ofCall.length > 1 ? -1 : 0), ...coordinatorWaits(run)];
-  if (waits.length === 0) return needlessElections(run);
-  const ofGroups = ofRaft.length > 0 ? [] : groupWaits(run, code).slice(0, GROUPS_MAX);
-  return [...waits.slice(0, WAITS_MAX), ...ofGroups];
+  // A new leader leaves the entries of its predecessor uncommitted, so a needless election may be where the wait began.
+  const isCalm = run.record.messages.every(({ sent, lost }) => lost === undefined || sent <= lastFault(run));
+  const elections =
+    waits.length === 0 || (isCalm && ofRaft.length > 0 && liveGroups(run).every(({ leader }) => leader !== undefined))
+      ? needlessElections(run)
+      : [];
+  const ofGroups = ofRaft.length > 0 || waits.length === 0 ? [] : groupWaits(run, code).slice(0, GROUPS_MAX);
+  return [...[...elections, ...waits].slice(0, WAITS_MAX), ...ofGroups];
 }
 
 interface Subject {
@@ -207,7 +213,10 @@ function decided({ code, node, marks }: Subject, step: RecordedStep, ran: Ran | 
   if (ran === undefined) return [];
   const { statement, outcome } = ran;
   const note = outcome === OUTCOME.none ? '' : `${outcome === OUTCOME.yes ? 'yes' : 'no'}${more}`;
-  return [{ statement, note, readings: valuesRead(code, statement, code.variables.at(node, step.event), marks) }];
+  const position = code.ranIn(step).lastIndexOf(ran);
+  const isPast = position >= 0 && step.event !== END;
+  const root = isPast ? code.variablesBefore({ step, position }) : code.variables.at(node, step.event);
+  return [{ statement, note, readings: valuesRead(code, statement, root, marks) }];
 }
 
 /** A function that is blocked has the values of the end: they may have changed without waking it. */

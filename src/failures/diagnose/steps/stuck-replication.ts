@@ -71,6 +71,8 @@ function isRefused(run: RecordedRun, series: Series): KeyEvent[] | undefined {
     const what = `${rejects}, although its log has matched the leader’s up to there`;
     return [{ ...mistake(run, replied, what), isUnchecked: true }];
   }
+  const overcounted = overcountedMatch(run, from, last.sent, index, [to]);
+  if (overcounted !== undefined) return [{ ...seen(run, replied, rejects), role: 'consequence' }, overcounted];
   if (lacksSnapshot(run, since)) {
     const what = `sends ${run.name(to)} no snapshot, although its ${name} for the oldest entries that it has are rejected`;
     return [

@@ -124,8 +124,9 @@ export function overcountedMatch(
         `becomes leader and leaves ${name} at ${variable.text}, although ${truth}`,
         'count-replicas',
       );
-    const rule = run.step(written)?.told === 'reply' ? 'match-sent' : 'count-replicas';
-    const sets = `sets ${name} to ${variable.text}, although ${truth}`;
+    const isRejected = calls.some(({ returned, isAccepted }) => returned === written && isAccepted === false);
+    const rule = isRejected ? 'go-back' : run.step(written)?.told === 'reply' ? 'match-sent' : 'count-replicas';
+    const sets = `sets ${name} to ${variable.text}${isRejected ? ' on a rejection' : ''}, although ${truth}`;
     return staleReply(run, written, sets) ?? { ...mistake(run, written, sets, rule), site };
   });
 }
