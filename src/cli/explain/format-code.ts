@@ -44,10 +44,15 @@ interface Use {
   except?: readonly Difference[];
 }
 
-/** The variables that some statements use, each once. Those of the thing that failed come first, and a service's have none of Raft. */
+/**
+ * The variables that some statements use, each once. Those of the thing that failed come first, then those that the
+ * statements name themselves. A service's have none of Raft.
+ */
 export function valuesUsed(code: CodeOfRun, root: Variable, { statements, marks = [], except = [] }: Use): Reading[] {
   const names = except.map(({ path }) => showPath(path));
   const isMarked = ({ name }: Reading) => Number(marks.some((mark) => name.includes(mark)));
+  const words = new Set(statements.flatMap((statement) => code.wholeTextOf(statement).match(/\w+/g) ?? []));
+  const isNamed = ({ name }: Reading) => Number(words.has(/\w+(?=(\[[^.]*\])?$)/.exec(name)?.[0] ?? ''));
   const isBelow = ({ name, writer }: Reading) => name.startsWith('rf.') || isOfRaft(code.statementAt(writer.site));
   const readings = statements.flatMap((statement) =>
     isOfRaft(statement)
@@ -55,7 +60,7 @@ export function valuesUsed(code: CodeOfRun, root: Variable, { statements, marks 
       : valuesRead(code, statement, root, marks).filter((each) => !isBelow(each)),
   );
   return readings
-    .sort((a, b) => isMarked(b) - isMarked(a))
+    .sort((a, b) => isMarked(b) - isMarked(a) || isNamed(b) - isNamed(a))
     .filter(({ name }) => !names.some((other) => name === other || name.startsWith(`${other}.`)) && names.push(name));
 }
 

@@ -46,9 +46,12 @@ export function formatCrash({ kind, event, stack, holds }: RunFailure, run: Reco
   const end = { step, position: Number.POSITIVE_INFINITY };
   const criteria = frames.flatMap((frame) => code.lastBefore(end, [frame]) ?? []);
   const origins = excerptOf(code, { criteria }, ORIGINS_MAX + frames.length)
-    .filter(({ statement }) => !frames.includes(statement))
+    .filter((each) => !frames.includes(each.statement) && (each.step === step || !isFirstBoot(each.step)))
     .slice(0, ORIGINS_MAX);
-  const use = { statements: [...frames, ...origins.map(({ statement }) => statement)], marks: marksOf(run, keyOf(run, step)) };
+  const use = {
+    statements: [...frames, ...origins.map(({ statement }) => statement)],
+    marks: marksOf(run, keyOf(run, step)),
+  };
   const readings = valuesUsed(code, code.variables.at(step.node, event), use);
   return [
     chalk.bold(hanging('', `${run.name(step.node)} at the crash:`)),
@@ -59,6 +62,10 @@ export function formatCrash({ kind, event, stack, holds }: RunFailure, run: Reco
     ...readings.slice(0, READINGS_MAX).map((each) => chalk.cyan(hanging('    ', withWriter(each, run, code)))),
     '',
   ];
+}
+
+function isFirstBoot({ told, isRestart }: RecordedStep): boolean {
+  return told === 'boot' && !isRestart;
 }
 
 function formatBlocked(frames: readonly Statement[], code: CodeOfRun): string[] {

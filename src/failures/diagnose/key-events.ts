@@ -111,13 +111,14 @@ function inOrder(keyEvents: readonly KeyEvent[]): readonly KeyEvent[] {
   return [...keyEvents].sort((a, b) => a.event - b.event);
 }
 
-/** The last step that has touched the thing that failed, or else the last one of the run. */
+/** The last step that has touched the thing that failed, or else the last one that has changed anything. */
 function lastStep(run: RecordedRun, { event }: ToldFailure, trail: Trail | undefined): KeyEvent[] {
   const touches = trail === undefined ? [] : touchesOf(trail, []).sort((a, b) => b.event - a.event);
   // A timer that runs out afterwards says less than the end of a task.
   const touch = touches.find(({ event, text }) => text !== undefined || run.step(event)?.told !== 'timer');
   if (touch?.text !== undefined) return [{ ...seen(run, touch.event, touch.text), role: 'consequence' }];
-  const last = run.step(touch?.event ?? event) ?? run.record.steps.at(-1);
+  const steps = run.record.steps.slice(0, run.positionAt(event) + 1);
+  const last = run.step(touch?.event) ?? steps.findLast((step) => !describeStep(run, step).isRoutine) ?? steps.at(-1);
   return last === undefined ? [] : [keyEvent(run, last.event, 'consequence')];
 }
 

@@ -92,9 +92,11 @@ function localSourcesOf(code: CodeOfRun, use: Use, base: string, field: string |
       return ['value', narrowed(code, { ...last, result, until: use }, field)];
     }
     const headers = code.headersAround(statement);
-    // A line without code of its own has run if every way to the later one leads through it.
-    const isOnWay =
-      statement.line < use.line && headers.every((each) => code.headersAround(use.statement).includes(each));
+    // A line without code of its own has run if every way to the later one leads through it, or through its loop.
+    const isPassed = (header: Statement) =>
+      code.headersAround(use.statement).includes(header) ||
+      (/^for\b/.test(code.textOf(header)) && isCurrent(code.lastBefore(use, [header])));
+    const isOnWay = statement.line < use.line && headers.every(isPassed);
     if (!statement.isReached && isOnWay && !code.code.statements.includes(statement))
       return [
         'value',

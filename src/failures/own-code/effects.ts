@@ -13,6 +13,7 @@ export const EFFECTS = {
   timing: /\b(Since|After|AfterFunc|Before|Sub|NewTimer|setTimeout)\(|time_?out|deadline|expire|Unix\w*\(\) *[-<>]/i,
   waiting: /\b(Sleep|sleep|After|AfterFunc|New(Timer|Ticker)|set(Timeout|Interval))\(|[tT]i(mer|cker)\w*\.Reset\(/,
   blocking: /new Promise|\.Wait\(|<-|^select\b|\bawait\b|\.R?Lock\(|\.Call\(|\brange \S*[cC]h/,
+  awaiting: /\.Wait\(|<-|\bawait\b|\.Call\(/,
   waking: /[\w\])](?<!\bcase|\breturn) *<- *\S|\.(Signal|Broadcast)\(|\bclose\(|(?<!Promise\.)\b(resolve|settle)\w*\(/,
   // MapReduce
   onFile: /\b(os|ioutil|files?)\.\w+\(/,

@@ -33,21 +33,40 @@ export function executionsOf(code: CodeOfRun, steps: readonly RecordedStep[], { 
   // Raft's messages and state have fields of the same names as those of a service.
   const own = fillings.filter(({ statement }) => !isOfRaft(statement));
   if (fillings.length > 0) return own.length > 0 ? own.slice(-1) : fillings.slice(0, 1);
-  const effects = all.filter(({ statement }) => effect?.test(code.textOf(statement)));
-  // The goroutines that a call of the test wakes have effects of their own.
-  const found =
-    effects.findLast(({ step, turn }) => step.call !== undefined && step.returns !== undefined && turn === 0) ??
-    effects.findLast(({ statement }) => !isOfRaft(statement)) ??
-    effects.at(-1);
+  const found = mainOf(
+    code,
+    all.filter(({ statement }) => effect?.test(code.textOf(statement))),
+  );
   const writes = write ? [write] : code.code.statements.filter((each) => field && assigns(code, each, field));
   return [found ?? obstacleIn(code, last, writes) ?? []].flat();
 }
 
+/** Of several statements with an effect, a service's last one. In Raft it is the last one of the first goroutine that has any. */
+function mainOf(code: CodeOfRun, effects: readonly Use[]): Use | undefined {
+  const begun = effects.filter((each) => !isResumed(code, each));
+  const own = begun.filter(({ turn }) => turn === begun[0]?.turn);
+  // The result of a call is that of its outermost function.
+  const isCall = own[0]?.step.call !== undefined && own[0].step.returns !== undefined;
+  if (isCall) return own.findLast(({ depth }) => own.every((other) => other.depth >= depth));
+  return effects.findLast(({ statement }) => !isOfRaft(statement)) ?? own.at(-1) ?? effects.at(-1);
+}
+
+/** Is it the call whose end has set off its step? */
+function isResumed(code: CodeOfRun, { step, statement, turn }: Use): boolean {
+  return step.told === 'reply' && turn === 0 && statement === code.ranIn(step)[0]?.statement;
+}
+
 function fillingsOf(code: CodeOfRun, executions: readonly Use[], field: string): Use[] {
-  return executions.flatMap((each): Use | [] => {
+  const fillings = executions.flatMap((each): Use | [] => {
+    // A pattern of TypeScript looks like a literal.
+    if (/^(const|let) \{/.test(code.textOf(each.statement))) return [];
     const filling = narrowed(code, each, field);
     return filling.text !== undefined ? filling : assigns(code, each.statement, field) ? each : [];
   });
+  // A server and its message may both have the field.
+  const isOfServer = ({ statement }: Use) =>
+    code.assignmentsOf(statement).some(({ base }) => base === code.receiverOf(statement));
+  return fillings.every(isOfServer) ? fillings : fillings.filter((each) => !isOfServer(each));
 }
 
 function assigns(code: CodeOfRun, statement: Statement, field: string): boolean {

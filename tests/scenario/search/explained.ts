@@ -2,6 +2,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { formatCrash } from '../../../src/cli/explain/format-crash.ts';
+import { formatExplanation, formatFailure } from '../../../src/cli/explain/format-explanation.ts';
 import { formatStory } from '../../../src/cli/explain/format-story.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
 import { type Explanation, explainRun } from '../../../src/failures/explain/explain-run.ts';
@@ -34,4 +35,12 @@ export async function screenOf(name: string, bugs: readonly Bug[], seed = 1): Pr
   const { story, code, failure } = await explained(name, bugs, seed);
   const crash = formatCrash(known(failure, `failure of ${name}`), story.run, known(code, 'code'));
   return stripVTControlCharacters([...crash, ...formatStory(story, code)].join('\n')).replaceAll(/ +/g, ' ');
+}
+
+/** The first 24 lines of `labs explain`, without their indentation. */
+export async function firstScreenOf(name: string, bugs: readonly Bug[]): Promise<string> {
+  const explanation = await explained(name, bugs);
+  const failure = known(explanation.failure, `failure of ${name}`);
+  const lines = formatExplanation(formatFailure(failure, explanation.hint), failure, explanation).join('\n');
+  return stripVTControlCharacters(lines).split('\n', 24).join('\n').replaceAll(/ +/g, ' ');
 }

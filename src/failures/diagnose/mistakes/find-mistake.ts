@@ -4,6 +4,7 @@ import {
   leaderCompleteness,
   logCompaction,
   messageEconomy,
+  startContract,
   termStability,
 } from '../../../labs/raft/properties.ts';
 import { replicasAgree } from '../../../labs/rsm/properties.ts';
@@ -20,7 +21,7 @@ import { followsPaper } from '../../../labs/servers/rules/statements.ts';
 import { speaksMaelstrom } from '../../record/maelstrom-steps.ts';
 import type { Damage } from '../steps/damage.ts';
 import { firstDamage } from '../steps/first-damage.ts';
-import { asSuspected, beforeCrash, inElection, inLog, inOrder } from '../steps/first-wrong-step.ts';
+import { asSuspected, beforeCrash, inElection, inLog, inOrder, uninvitedEntry } from '../steps/first-wrong-step.ts';
 import { largestState, wastefulSends } from '../steps/raft-costs.ts';
 import { stuckReplication } from '../steps/stuck-replication.ts';
 import { untrimmedLog } from '../steps/untrimmed-log.ts';
@@ -62,6 +63,7 @@ const DETECTORS: Readonly<Record<string, readonly MistakeDetector[]>> = {
   [commitNeedsMajority.name]: [inLog],
   [leaderCompleteness.name]: [inLog],
   [followsPaper.name]: [asSuspected],
+  [startContract.name]: [uninvitedEntry],
   [applyOrder.name]: [inOrder],
   [logCompaction.name]: [untrimmedLog, largestState],
   [messageEconomy.name]: [wastefulSends],

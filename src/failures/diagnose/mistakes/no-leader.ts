@@ -1,5 +1,6 @@
 import { groupsOf } from '../../../base/group-by.ts';
 import { showTimes } from '../../../base/show-number.ts';
+import { EFFECTS } from '../../own-code/effects.ts';
 import { nameOf } from '../../record/describe-step.ts';
 import { answeredCalls, type RaftCall, raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
@@ -136,12 +137,8 @@ function askedInTurn({ run, present, candidacies }: Vacancy): KeyEvent[] | undef
     const unasked = present.find((node) => node !== from && !prompt.some(({ to }) => to === node));
     const awaited = prompt.at(-1);
     if (unasked === undefined || awaited?.lost === undefined) return [];
-    return mistake(
-      run,
-      awaited.sent,
-      `waits for the vote of ${run.name(awaited.to)}, and does not ask ${run.name(unasked)} meanwhile`,
-      'call-in-parallel',
-    );
+    const what = `waits for the vote of ${run.name(awaited.to)}, and does not ask ${run.name(unasked)} meanwhile`;
+    return { ...mistake(run, awaited.sent, what, 'call-in-parallel'), effect: EFFECTS.awaiting };
   });
   return stuck.length * 2 > candidacies.length ? stuck.slice(0, 1) : undefined;
 }

@@ -36,7 +36,7 @@ export const earlyReply: StepCheck = (trail) => {
   const writes = [...missedWrites(trail), ...(isNamed && operation ? [operation] : []), ...unlogged];
   return firstOf(writes, (write) => {
     const { method, requests, value, end = 0, call } = write;
-    if (!/^(put|append)$/.test(method) || (run.value(value) ?? 'OK') !== 'OK' || requests.length === 0)
+    if (!/^(put|append|join|leave|move)$/.test(method) || (run.value(value) ?? 'OK') !== 'OK' || requests.length === 0)
       return undefined;
     const taken = requests.findLast(({ err, returned }) => returned !== undefined && !String(err).startsWith('Err'));
     if (taken?.replied === undefined)

@@ -145,7 +145,7 @@ function interruption({ run, present, calls, since }: Group): Wait[] {
   const found: Wait['mistake'] =
     awaited === undefined
       ? { event: lastStep, rule: 'send-heartbeats', effect: EFFECTS.waiting }
-      : { event: awaited.sent, rule: 'call-in-parallel' };
+      : { event: awaited.sent, rule: 'call-in-parallel', effect: EFFECTS.awaiting };
   const silent: Wait = {
     node: leader,
     text: `sends nothing for ${(silenceMs / 1000).toFixed(1)} s as leader${reason ?? ''}`,

@@ -33,7 +33,7 @@ const LINE_CHARS_MAX = 300;
 /** The fields of a request or a reply are not those of the server that have the same names. */
 const MESSAGE = /^(args?|reply|req|request|resp|response|res)$/i;
 /** These are the same in a server that works. */
-const PLUMBING = /\.(me|dead|peers|mu)$/;
+const PLUMBING = /\.(me \d+|(dead|peers|mu) .*)$/;
 
 /**
  * The node's variables that a statement reads, also through locals and helpers. The source tells which they are, because a run
@@ -166,7 +166,11 @@ function structsOf({ path, items }: Selection): Selection {
 
 function isTelling({ path, items }: Selection): boolean {
   const isElement = path.at(-1)?.startsWith('[');
-  return isElement || (!PLUMBING.test(path.join('')) && items.every(({ text }) => !/^(struct|chan|→.*)$/.test(text)));
+  return (
+    isElement ||
+    (!PLUMBING.test(`${path.join('')} ${items[0]?.text}`) &&
+      items.every(({ text }) => !/^(struct|chan|→.*)$/.test(text)))
+  );
 }
 
 /** The writer of a collection is that of its odd element: the one task that is not finished. */

@@ -3,9 +3,10 @@ import type { Suspicion } from '../../../labs/servers/rules/suspicion.ts';
 import { raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { KeyEvent } from '../key-event.ts';
-import { type MistakeDetector, mistake, seen, type ToldFailure } from '../mistakes/detector.ts';
+import { cause, firstOf, type MistakeDetector, mistake, seen, type ToldFailure } from '../mistakes/detector.ts';
 import { sliceOf } from '../slice.ts';
-import { modelOf, tell } from './suspicions.ts';
+import { raftVariables } from './raft-variables.ts';
+import { changeOf, modelOf, tell } from './suspicions.ts';
 
 /**
  * A run may have many wrong steps, most of them harmless. The mistake is the first one that the failure depends on: it is
@@ -71,6 +72,13 @@ function oldSnapshot(run: RecordedRun, step: RecordedStep | undefined): KeyEvent
   const what = `accepts a snapshot up to index ${index}, although it has applied index ${applied}`;
   return applied > index ? [{ ...mistake(run, arrived, what, 'skip-old-snapshot'), isUnchecked: true }] : undefined;
 }
+
+/** A new leader appends an entry that nobody has given it. */
+export const uninvitedEntry: MistakeDetector = (run) =>
+  firstOf(run.record.steps, ({ event, role }) => {
+    const site = role?.isLeader ? changeOf(run, event, raftVariables(run).log)?.[2] : undefined;
+    return site === undefined ? undefined : [cause(run, event, 'becomes leader, and changes its log', { site })];
+  });
 
 /** The step that a note is about. */
 export const asSuspected: MistakeDetector = (run, failure) => {

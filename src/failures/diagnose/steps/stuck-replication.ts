@@ -179,6 +179,11 @@ function causeOfRefusal(run: RecordedRun, series: Series, refused: AnsweredCall)
   if (overcounted !== undefined) return [overcounted];
   const success = accepted.findLast(({ returned = 0 }) => returned <= sent);
   if (success?.returned === undefined) return undefined;
+  // A leader may ask about the start of its log, whatever its nextIndex is.
+  const { nextIndex } = raftVariables(run);
+  const next = Number(valueAt(run, from, sent, nextIndex && [...nextIndex, slotOf(run, refused)])?.text);
+  if (Number.isNaN(next) ? lacksSnapshot(run, [refused]) : next <= success.lastIndex + refused.zero + 1)
+    return undefined;
   const what = `gets a success from ${run.name(to)} for its log up to index ${success.lastIndex}, and goes on after index ${index}`;
   return [{ ...mistake(run, success.returned, what, 'match-sent'), ...setting(run, 'nextIndex') }];
 }
@@ -187,6 +192,11 @@ function isNotSent(run: RecordedRun, series: Series): KeyEvent[] | undefined {
   const call = lasting(run, series, ({ entries, leaderCommit, index }) => entries.length === 0 && leaderCommit > index);
   if (call === undefined || run.appliedAt(call.to, Number.POSITIVE_INFINITY) >= call.leaderCommit) return undefined;
   const follower = run.name(call.to);
+  const success = series.find(({ isAccepted, lastIndex }) => isAccepted && lastIndex > call.index);
+  if (success?.returned !== undefined) {
+    const stays = `gets a success from ${follower} for its log up to index ${success.lastIndex}, and keeps sending ${call.names.index} ${call.index + call.zero}`;
+    return [{ ...mistake(run, success.returned, stays, 'match-sent'), ...setting(run, 'nextIndex') }];
+  }
   const what = `sends ${follower} only heartbeats, although index ${call.index + 1} is committed and ${follower} lacks it`;
   return [{ ...mistake(run, call.sent, what, 'send-again'), isOmission: true }];
 }

@@ -5,6 +5,7 @@ import { EFFECTS } from '../../own-code/effects.ts';
 import { isOfRaft } from '../../own-code/own-code.ts';
 import { asValue, fieldsOf } from '../../own-code/variable.ts';
 import { raftCalls } from '../../record/raft-calls.ts';
+import { hasEffect } from '../job/job-steps.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { cause, msBetween, stepsOf } from '../mistakes/detector.ts';
 import { raftVariables } from '../steps/raft-variables.ts';
@@ -20,15 +21,19 @@ export function costlyStep(trail: Trail): KeyEvent[] {
   return property === logIsTrimmed.name ? longestLog(trail) : largestSnapshot(trail);
 }
 
-/** The last entries that the server with the largest state has applied. */
-function longestLog({ run, failure }: Trail): KeyEvent[] {
+/** The last entries that the server with the largest state has applied, and its last look at the size if that is older. */
+function longestLog(trail: Trail): KeyEvent[] {
+  const { run, failure } = trail;
   const sizes = run.record.nodes.map((_, node) => run.savedAt(node, failure.event).length);
   const own = stepsOf(run, sizes.indexOf(Math.max(...sizes)));
   const step = own.findLast(({ applies }) => applies !== undefined);
   if (step === undefined) return [];
   const isSaved = own.some(({ event, persists }) => event >= step.event && persists?.some(({ snapshot }) => snapshot));
   const what = `applies index ${run.appliedAt(step.node, step.event)}, and ${isSaved ? 'saves a snapshot, but keeps a long log' : 'saves no snapshot'}`;
-  return [{ ...cause(run, step.event, what), effect: isSaved ? /\blog\w* = /i : THRESHOLD }];
+  const applying = cause(run, step.event, what, { effect: isSaved ? /\blog\w* = /i : THRESHOLD });
+  const look = isSaved ? undefined : own.findLast((each) => hasEffect(trail, each, THRESHOLD));
+  if (look === undefined || look.event >= step.event) return [applying];
+  return [applying, cause(run, look.event, 'uses maxraftstate for the last time', { effect: THRESHOLD })];
 }
 
 /** The largest of the servers' last snapshots, and the last writer of the largest variable of its service. */

@@ -26,7 +26,7 @@ export function originsOn(trail: Trail): KeyEvent[] {
   if (trail.isJob) return [];
   const ofState = [...(divergenceCauses(trail) ?? []), ...numberOutOfOrder(trail), ...changeOutOfOrder(trail)];
   const all =
-    kind === 'performance' && trail.key !== undefined
+    kind === 'performance' && (trail.key !== undefined || trail.operation === undefined)
       ? costlyStep(trail)
       : [
           ...ofState,

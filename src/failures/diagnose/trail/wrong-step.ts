@@ -16,6 +16,7 @@ import { lostOnTheWay, orphanedShard, twoPlans, wrongOwner } from '../mistakes/w
 import { wrongCount, wrongSubmit } from '../mistakes/wrong-submit.ts';
 import { VALUE_END_CHARS } from './holdings.ts';
 import { keptMemory } from './kept-memory.ts';
+import { isPassedOn } from './origins.ts';
 import { renumberedRetry, reusedIds } from './request-ids.ts';
 import { namedReads, READ, type StepCheck, type Trail } from './trail.ts';
 import { wrongConfig } from './wrong-config.ts';
@@ -54,12 +55,14 @@ export function firstWrongStep(trail: Trail): readonly KeyEvent[] | undefined {
  * Has the step that a checker accuses gone wrong by itself? A read that reports its server's variable correctly has not, and
  * neither has a step whose state may have been spoiled by a restore or by a move of its shard.
  */
-export function isOwnFault(trail: Trail, { event, index }: KeyEvent): boolean {
+export function isOwnFault(trail: Trail, { event, index, client }: KeyEvent): boolean {
   const { run, failure, isJob, answer, holdings, marks, operation } = trail;
   if (isJob) return fileOperationsOf(run).some((each) => each.event === event);
   if (failure.kind === 'liveness' || operation?.method === 'acquire') return false;
-  // A retry is rightly in the log twice.
-  if (answer?.replied !== event) return index === undefined;
+  // A clerk that returns what a server has replied is right.
+  if (operation?.end === event && operation.method !== 'release' && isPassedOn(trail)) return false;
+  // A retry is rightly in the log twice, and of two reads that disagree, either may be right.
+  if (answer?.replied !== event) return index === undefined && client === undefined;
   if (!READ.test(operation?.method ?? '')) {
     // Of a get and a put that contradict each other, either may be wrong.
     return (

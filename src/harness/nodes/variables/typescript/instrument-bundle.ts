@@ -116,21 +116,22 @@ class Instrumenter {
     );
   }
 
-  #visitStatement(node: AnyNode): void {
+  #visitStatement(node: AnyNode, isAlternate = false): void {
     const isDeclaration = /^(Function|Class)Declaration$/.test(node.type) || 'directive' in node;
     const isTopLevel = this.#function < 0 && node.type === 'VariableDeclaration';
     const outer = this.#site;
     if (!isDeclaration && !isTopLevel && node.type !== 'BlockStatement' && node.type !== 'EmptyStatement') {
-      this.#site = this.#addSite(node);
+      // The bundler's source map has no place for the `if` of an `else if`.
+      this.#site = this.#addSite(node.type === 'IfStatement' && isAlternate ? node.test : node);
       this.#before(node, `${PROBES}.statement(${this.#site});`);
     }
     this.#visit(node);
     this.#site = outer;
   }
 
-  #visitBody(node: AnyNode): void {
+  #visitBody(node: AnyNode, isAlternate: boolean): void {
     this.#before(node, '{');
-    this.#visitStatement(node);
+    this.#visitStatement(node, isAlternate);
     this.#after(node, '}');
   }
 
@@ -158,7 +159,7 @@ class Instrumenter {
         for (const [part, child] of Object.entries(node) as [string, AnyNode | null][]) {
           if (typeof child?.type !== 'string') continue;
           if (part === 'test' && node.type !== 'ForStatement') this.#wrap(child, `condition(${this.#site}`);
-          else if (/^(body|consequent|alternate)$/.test(part)) this.#visitBody(child);
+          else if (/^(body|consequent|alternate)$/.test(part)) this.#visitBody(child, part === 'alternate');
           else this.#visit(child, node);
         }
         break;
