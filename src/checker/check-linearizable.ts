@@ -6,6 +6,13 @@ export interface NotLinearizable extends Illegal {
   readonly anomaly: Rule;
 }
 
+let onCheck: ((isChecking: boolean) => void) | undefined;
+
+/** Tells a watchdog when a check begins and ends. Its time is bounded by a budget of its own, and is no student's. */
+export function watchChecks(listener: typeof onCheck): void {
+  onCheck = listener;
+}
+
 /**
  * Judges whether one order of the operations explains every output, where each operation takes effect at a moment between
  * its call and its return. The same history gets the same verdict on every machine.
@@ -17,7 +24,9 @@ export function checkLinearizable<State, Input, Output>(
   operations: readonly Operation<Input, Output>[],
   options: CheckOptions = {},
 ): Ok | NotLinearizable | Unknown {
+  onCheck?.(true);
   const verdict = checkOperations(model, operations, budgetsOf(options));
+  onCheck?.(false);
   if (verdict.outcome === 'ok') return { outcome: 'ok' };
   if (verdict.outcome === 'unknown') {
     const size = `a history of ${operations.length} operations`;

@@ -97,7 +97,8 @@ function localSourcesOf(code: CodeOfRun, use: Use, base: string, field: string |
       code.headersAround(use.statement).includes(header) ||
       (/^for\b/.test(code.textOf(header)) && isCurrent(code.lastBefore(use, [header])));
     const isOnWay = statement.line < use.line && headers.every(isPassed);
-    if (!statement.isReached && isOnWay && !code.code.statements.includes(statement))
+    const isInLoop = headers.some((each) => !code.headersAround(use.statement).includes(each));
+    if (!statement.isReached && isOnWay && (isInLoop || !code.code.statements.includes(statement)))
       return [
         'value',
         { ...code.executionAt(use.step, use.position), statement, line: statement.line, outcome: OUTCOME.none, field },

@@ -44,6 +44,7 @@ export function shrinkPartition<State, Input, Output>(
       : undefined;
   });
   for (const place of kept.toReversed()) {
+    if (allowance.left <= 0) break;
     const rest = kept.filter((other) => other !== place);
     const dependents = rest.filter((other) => supporters.of(other).includes(place));
     const isMissed = dependents.some((dependent) => {

@@ -2,9 +2,11 @@ import { shownLine } from '../../../base/shown-text.ts';
 import type { CodeOfRun, Execution } from '../../own-code/code-of-run.ts';
 import { EFFECTS } from '../../own-code/effects.ts';
 import { inReadingOrder, originsOf } from '../../own-code/excerpt.ts';
+import type { Statement } from '../../own-code/own-code.ts';
 import type { Writer } from '../../own-code/variable.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import type { ExplainedWait, Reason } from './explain-stall.ts';
+import type { ExplainedWait } from './explain-stall.ts';
+import type { Reason } from './reasons.ts';
 import type { Reading } from './values-read.ts';
 import { timeOf } from './wait.ts';
 
@@ -28,11 +30,13 @@ export interface DescribedWait {
 /** The waits of a run that hangs, each with the statements that keep it from ending. A variable is shown once for each node. */
 export function describeWaits(waits: readonly ExplainedWait[], run: RecordedRun, code: CodeOfRun): DescribedWait[] {
   const shown = new Set<string>();
+  const quoted = new Set<Statement | undefined>();
+  const isRepeated = ({ statement }: Reason) => quoted.has(statement) || !quoted.add(statement);
   const isInitial = ({ writer }: Reading) => Number((run.step(writer.event)?.told ?? 'boot') === 'boot');
   return waits.map(({ node, text, reasons }) => ({
     text: `${run.name(node)} ${text}`,
     reasons: reasons
-      .flatMap((reason) => withOrigins(reason, node, run, code))
+      .flatMap((reason) => (isRepeated(reason) ? reason : withOrigins(reason, node, run, code)))
       .map(({ statement, note = '', readings }) => {
         const fresh = readings
           .filter(({ name }) => !shown.has(`${node} ${name}`))

@@ -37,7 +37,7 @@ export const renumberedRetry: StepCheck = ({ run, failure, key, answer }) => {
     const [id] = unlike(retry);
     if (retry === undefined || id === undefined) return undefined;
     const what = `retries its ${method} with ${showIds([id])} instead of ${ids.find(({ name }) => name === id.name)?.value}`;
-    return [{ ...mistake(run, retry.sent, what, 'same-number'), field: id.outer }];
+    return [{ ...mistake(run, retry.sent, what, 'same-number'), field: id.name }];
   });
 };
 
