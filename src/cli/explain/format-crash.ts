@@ -8,6 +8,7 @@ import type { CodeOfRun, Ran } from '../../failures/own-code/code-of-run.ts';
 import { EFFECTS } from '../../failures/own-code/effects.ts';
 import { excerptOf } from '../../failures/own-code/excerpt.ts';
 import { executionsOf } from '../../failures/own-code/focus.ts';
+import { callersOf } from '../../failures/own-code/obstacles.ts';
 import type { Statement } from '../../failures/own-code/own-code.ts';
 import { nameOf, shorten } from '../../failures/record/describe-step.ts';
 import type { RecordedRun } from '../../failures/record/recorded-run.ts';
@@ -73,12 +74,15 @@ function formatBlocked(frames: readonly Statement[], code: CodeOfRun): string[] 
 }
 
 /** The source around the statement before which a goroutine was paused. */
-function formatHeld({ file, line, function: own }: Statement, code: CodeOfRun): string[] {
+function formatHeld(held: Statement, code: CodeOfRun): string[] {
+  const { file, line, function: own } = held;
+  const starts = callersOf(code, held).filter((each) => /^go /.test(code.textOf(each)));
   const { firstLine = line, lastLine = line } = code.code.functions[own] ?? {};
   const from = Math.max(firstLine, line - AROUND_HOLD.before);
   const lines = code.linesOf(file).slice(from - 1, Math.min(lastLine - 1, line + AROUND_HOLD.after));
   return [
     chalk.bold(hanging('', `Other goroutines ran before line ${line} of ${file}:`)),
+    ...starts.slice(0, 1).map((each) => quoted(each, code)),
     ...lines.map((text, at) => hanging(from + at === line ? '> ' : '  ', `${from + at}: ${text.trim()}`)),
     '',
   ];

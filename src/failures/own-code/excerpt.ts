@@ -20,6 +20,7 @@ export interface Interest {
 /** Lines that neither decide nor compute anything. */
 const PLUMBING =
   /^(defer )?[\w.]*(lock|print[fln]*|console\.\w+|labgob\.Register|Broadcast|Signal)\(|^((for|select|switch) \{|[\])}]+[;,]?|for !\w+\.killed\(\) \{|func .*\bkilled\(\) bool.*|var \w+ [\w.[\]*]+|\w+ := &?[\w.]+\{\})$/i;
+const OF_HAND_OUT = /\bpersister\.go$/;
 const NO_ERROR = /^if err != nil \{$/;
 /** A branch is unusual if the typical statement of the same excerpt runs in so many times as many steps. */
 const UNUSUAL_FACTOR = 6;
@@ -129,6 +130,7 @@ export function inReadingOrder(executions: readonly Execution[]): Execution[] {
 
 function isTelling(code: CodeOfRun, { statement, outcome }: Execution): boolean {
   const text = code.textOf(statement);
+  if (OF_HAND_OUT.test(statement.file)) return false;
   return !PLUMBING.test(text) && !onlyPasses(code, statement) && !(outcome === OUTCOME.no && NO_ERROR.test(text));
 }
 

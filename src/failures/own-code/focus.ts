@@ -1,3 +1,4 @@
+import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
 import type { CodeOfRun } from './code-of-run.ts';
 import { narrowed, type Use } from './dependences.ts';
@@ -14,14 +15,17 @@ export interface Focus {
   field?: string;
   /** Matches the statement that has had the wrong effect. */
   effect?: RegExp;
+  /** The method of Raft, in lower case, that has done too little. */
+  method?: string;
   /** True if the step has acted on a message that it should have refused or ignored. */
   isUnchecked?: true;
 }
 
 /** The executions in some steps that a focus names; none if it names nothing that ran, or nearly ran in the last step. */
-export function executionsOf(code: CodeOfRun, steps: readonly RecordedStep[], { site, field, effect }: Focus): Use[] {
+export function executionsOf(code: CodeOfRun, steps: readonly RecordedStep[], focus: Focus): Use[] {
+  const { site, field, effect, method } = focus;
   const last = steps.at(-1);
-  if (last === undefined || (site === undefined && field === undefined && effect === undefined)) return [];
+  if (last === undefined || (site ?? field ?? effect ?? method) === undefined) return [];
   const until = { step: last, position: Number.POSITIVE_INFINITY };
   const all = steps.flatMap((step) =>
     code.ranIn(step).map((_, position): Use => ({ ...code.executionAt(step, position), until })),
@@ -29,6 +33,10 @@ export function executionsOf(code: CodeOfRun, steps: readonly RecordedStep[], { 
   const write = code.statementAt(site ?? -1);
   const written = all.findLast(({ statement }) => statement === write);
   if (written !== undefined) return [written];
+  const isInside = ({ statement }: Use) =>
+    isOfRaft(statement) && code.functionNameOf(statement).toLowerCase() === method;
+  const inside = all.filter(isInside);
+  if (inside.length > 0) return [inside.findLast(({ outcome }) => outcome !== OUTCOME.none) ?? inside[0]!];
   const fillings = field === undefined ? [] : fillingsOf(code, all, field);
   // Raft's messages and state have fields of the same names as those of a service.
   const own = fillings.filter(({ statement }) => !isOfRaft(statement));

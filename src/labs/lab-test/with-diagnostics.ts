@@ -75,6 +75,6 @@ function withUnsent(failure: RunFailure, { message, hint, stack, field = '' }: D
     ...(failure.cause === undefined && { cause: 'unsent-field', subject: field }),
     actual: `${failure.actual}\n${message}`,
     hint: [`A possible cause is the lost value: ${hint}`, failure.hint].filter(Boolean).join('\n'),
-    stack: failure.stack || stack,
+    stack: [stack, failure.stack].filter(Boolean).join('\n'),
   };
 }

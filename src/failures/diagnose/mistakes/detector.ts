@@ -37,6 +37,11 @@ export function asConsequence({ event, node, text }: KeyEvent): KeyEvent {
   return { event, node, text, role: 'consequence' };
 }
 
+/** A step that looks wrong, although the run does not prove that the failure comes from it. */
+export function asCause({ rule: _, ...keyEvent }: KeyEvent): KeyEvent {
+  return { ...keyEvent, role: 'before', isCause: true };
+}
+
 /** A step in which something wrong was made, although the run does not prove the step wrong. */
 export function cause(run: RecordedRun, event: number, what: string, focus: Focus = {}): KeyEvent {
   return { ...seen(run, event, what), isCause: true, ...focus };

@@ -1,3 +1,4 @@
+import { logIsTrimmed } from '../../../labs/key-value/properties.ts';
 import {
   commitNeedsMajority,
   durability,
@@ -66,6 +67,7 @@ const DETECTORS: Readonly<Record<string, readonly MistakeDetector[]>> = {
   [startContract.name]: [uninvitedEntry],
   [applyOrder.name]: [inOrder],
   [logCompaction.name]: [untrimmedLog, largestState],
+  [logIsTrimmed.name]: [untrimmedLog],
   [messageEconomy.name]: [wastefulSends],
   [replicasAgree.name]: [stuckReplication],
 };

@@ -6,7 +6,8 @@ import type { KeyEvent } from '../key-event.ts';
 import { planIn } from '../trail/config-changes.ts';
 import { serviceChanges } from '../trail/holdings.ts';
 import type { StepCheck, Trail } from '../trail/trail.ts';
-import { cause, firstOf, mistake, seen } from './detector.ts';
+import { wrongRestore } from '../trail/wrong-state.ts';
+import { asCause, cause, firstOf, mistake, seen, stepsOf } from './detector.ts';
 
 type Answered = Request & { replied: number };
 
@@ -92,6 +93,14 @@ export const wrongOwner: StepCheck = (trail) => {
       ...cause(run, replied, `replies ${shorten(err)} for key ${shorten(key)}`),
       field: 'err',
     };
+    const restore = stepsOf(run, to, latest.replied, replied).findLast(
+      ({ isRestart, installs }) => isRestart || installs,
+    );
+    if (!isServed && restore !== undefined) {
+      const result = `it later replies ${shorten(err)} for key ${shorten(key)}`;
+      const restores = wrongRestore(run, restore, result).map(asCause);
+      return [cause(run, latest.replied, executes), ...restores, { ...refusal, role: 'consequence', isMain: true }];
+    }
     if (!isServed)
       return [mistake(run, latest.replied, refuses, 'serve-installed'), { ...refusal, role: 'consequence' }];
     const what = `answers ${request.name} ${shorten(key)} with ${err} after ${showRequest(run, latest)}`;

@@ -54,9 +54,13 @@ export function callWaits(run: RecordedRun, step: RecordedStep): Wait[] {
   if (first === undefined || (last !== undefined && last.event < windowOf(run) && first.end !== 'unanswered'))
     return [{ node, text, questions: [{ kind: 'blocked', step: last ?? step }] }];
   const [reaction, others] = [reactionTo(run, first), receiverOf(run, first)];
-  // If no server has a say, the question is why the clerk does not try anything else.
-  const callers = others.length > 0 ? [] : reaction.map((each) => ({ ...each, kind: 'callers' as const }));
-  return [{ node, text: `${text}: ${describeSeries(run, series)}`, questions: [...callers, ...reaction] }, ...others];
+  // If no server is in the way, the question is why the clerk does not get on.
+  const questions = first.end === 'refused' || first.end === 'unanswered' ? reaction : withCallers(reaction);
+  return [{ node, text: `${text}: ${describeSeries(run, series)}`, questions }, ...others];
+}
+
+function withCallers(reactions: ReturnType<typeof reactionTo>): Question[] {
+  return reactions.flatMap((reaction) => [{ ...reaction, kind: 'callers' }, reaction]);
 }
 
 /** Raft's own methods never wait. A submission does, as long as its server leads. */
@@ -112,7 +116,10 @@ function endedWaits(run: RecordedRun): Wait[] {
   if (step === undefined || run.statusAt(step.node, step.event).term > 0) return [];
   const series = seriesOf(run, messages.filter(({ from }) => from === step.node).slice(-1));
   const text = `ended at ${timeOf(run, step.event)}${series.length === 0 ? '' : `, after ${describeSeries(run, series)}`}`;
-  return [{ node: step.node, text, questions: [] }, ...series.flatMap((each) => receiverOf(run, each))];
+  return [
+    { node: step.node, text, questions: withCallers([{ kind: 'reaction', step }]) },
+    ...series.flatMap((each) => receiverOf(run, each)),
+  ];
 }
 
 /** The coordinator of a job that is not finished. */

@@ -26,5 +26,5 @@ export const untrimmedLog: MistakeDetector = (run) =>
     const does = after < before ? 'trims its log, but its saved state' : 'its saved state';
     const what = `gets a snapshot up to index ${index} from its service, and ${does} does not get smaller`;
     const site = after < before ? changeOf(run, event, log)?.[2] : undefined;
-    return [{ ...mistake(run, event, what, 'trim-log'), ...(site === undefined ? { isUnchecked: true } : { site }) }];
+    return [{ ...mistake(run, event, what, 'trim-log'), ...(site === undefined ? { method: 'snapshot' } : { site }) }];
   });

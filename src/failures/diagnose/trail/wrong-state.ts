@@ -7,7 +7,7 @@ import { readGob } from '../../record/read-gob.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { groupName } from '../../record/requests.ts';
 import type { KeyEvent } from '../key-event.ts';
-import { cause, firstOf, mistake, seen, stepsOf } from '../mistakes/detector.ts';
+import { asCause, cause, firstOf, mistake, seen, stepsOf } from '../mistakes/detector.ts';
 import { type Divergence, describeMismatch, type Mismatch, mismatchOf } from './replicas.ts';
 import { type Entry, missedWrites, type StepCheck, type Trail } from './trail.ts';
 
@@ -41,11 +41,7 @@ export function divergenceCauses(trail: Trail): KeyEvent[] | undefined {
   if (divergence.odd.restore !== undefined)
     return afterRestore(trail, divergence, mismatch)
       .sort((a, b) => Number(b.role === 'mistake') - Number(a.role === 'mistake'))
-      .map(({ rule, ...each }) => ({
-        ...each,
-        role: 'before',
-        isCause: true,
-      }));
+      .map(asCause);
   const { path, has, due, writers } = mismatch;
   const sides = [divergence.odd, divergence.other].flatMap(({ node }, side) => {
     const step = run.step(writers[side]?.event);

@@ -44,7 +44,8 @@ const OF_STATE = [lostInRestore, twoPlans, wrongCount, wrongSubmit];
 export function firstWrongStep(trail: Trail): readonly KeyEvent[] | undefined {
   const own = trail.failure.kind === 'liveness' ? OF_WAITS : OF_RESULTS;
   const checks: readonly StepCheck[] = trail.isJob ? [causesInJob] : [...own, ...OF_STATE];
-  const eventOf = (found: readonly KeyEvent[]) => found.find(({ role }) => role === 'mistake')?.event ?? 0;
+  const eventOf = (found: readonly KeyEvent[]) =>
+    found.find(({ role }) => role === 'mistake')?.event ?? Number.MAX_SAFE_INTEGER;
   const found = checks.map((check) => check(trail)).filter((each) => each !== undefined);
   return (
     found.sort((a, b) => eventOf(a) - eventOf(b))[0] ?? skippedEntry(trail) ?? wrongConfig(trail) ?? keptMemory(trail)
