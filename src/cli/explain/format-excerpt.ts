@@ -47,7 +47,12 @@ export function formatExcerpt(story: Story, code: CodeOfRun, whole: RecordedStep
     onTrail.some(isNamed) ? onTrail : [...code.variables.differencesIn(step).filter(isNamed), ...onTrail]
   ).slice(0, CHANGES_MAX);
   const statements = excerpt.slice(0, READ_STATEMENTS_MAX).map(({ statement }) => statement);
-  const position = Math.max(0, ...interest.criteria.map((each) => (each.step === step ? each.position : 0)));
+  const position = Math.max(
+    0,
+    ...(interest.criteria.length > 0 ? interest.criteria : excerpt).map((each) =>
+      each.step === step ? each.position : 0,
+    ),
+  );
   const root = code.variablesBefore({ step, position });
   const boot = code.variables.bootOf(step.node, step.event);
   const readings = valuesUsed(code, root, {

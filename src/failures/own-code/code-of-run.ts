@@ -184,6 +184,16 @@ export class CodeOfRun {
     return lastIn(later.step, later.position) ?? lastIn(earlier(), Number.POSITIVE_INFINITY);
   }
 
+  /** The same for the past of one goroutine. If that has waited for a reply, it has run nothing since it sent the request. */
+  lastOfOwn(later: Execution, statements: readonly Statement[]): Execution | undefined {
+    const last = this.lastBefore(later, statements);
+    const { told, message = -1 } = later.step;
+    const sent = told === 'reply' && later.turn === 0 ? this.#record.messages[message]?.sent : undefined;
+    if (sent === undefined || last === undefined || last.step === later.step || last.step.event <= sent) return last;
+    const step = this.#record.steps.find(({ event }) => event === sent);
+    return step && this.lastBefore({ step, position: Number.POSITIVE_INFINITY }, statements);
+  }
+
   /** A node's variables as an execution has found them: with the changes that its step had finished by then. */
   variablesBefore({ step, position }: Pick<Execution, 'step' | 'position'>): Variable {
     if (step.told === 'boot') return this.variables.at(step.node, step.event);

@@ -1,7 +1,7 @@
 import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
 import type { CodeOfRun, Execution } from './code-of-run.ts';
 import { isOfRaft, type Statement } from './own-code.ts';
-import { type Assignment, callsIn, itemsAfter, type Name, namesReadIn } from './syntax.ts';
+import { type Assignment, CHANNEL, callsIn, itemsAfter, type Name, namesReadIn } from './syntax.ts';
 
 /** An execution, or the part of it that matters to a later one. */
 export interface Use extends Execution {
@@ -22,7 +22,7 @@ export type Dependence =
   | 'control'
   /** It is a condition that has kept another assignment or a jump from running, or the call of the statement's function. */
   | 'potential'
-  /** It is the last assignment of a field, in an earlier step. */
+  /** It is the last assignment of a field, in an earlier step or by another goroutine. */
   | 'state';
 
 type Found = [Dependence, Use | undefined];
@@ -61,7 +61,8 @@ function sourcesOf(code: CodeOfRun, use: Use, name: Name, field: string | undefi
     code.assignmentsOf(each).some((one) => isSet(one) && (local.length === 0 || one.base === name.base)),
   );
   const writer = code.lastBefore(use, writers);
-  return [...local, [writer?.step === use.step ? 'value' : 'state', writer && { ...writer, until: use }]];
+  const isOwn = writer?.step === use.step && (writer.turn === use.turn || last === CHANNEL);
+  return [...local, [isOwn ? 'value' : 'state', writer && { ...writer, until: use }]];
 }
 
 /** The assignments of a local variable since the last one of its whole value, or since the call that has passed it. */
@@ -81,12 +82,12 @@ function localSourcesOf(code: CodeOfRun, use: Use, base: string, field: string |
   const wholes = candidates.filter((each) => own(each)?.isWhole);
   if (position < 0 && wholes.length === 0) return [];
   const call = position < 0 ? undefined : callOf(code, use);
-  const whole = code.lastBefore(use, wholes);
-  const entry = call ?? (position < 0 ? undefined : code.lastBefore(use, scope.slice(0, 1)));
+  const whole = code.lastOfOwn(use, wholes);
+  const entry = call ?? (position < 0 ? undefined : code.lastOfOwn(use, scope.slice(0, 1)));
   const start = whole !== undefined && (entry === undefined || !isBefore(whole, entry)) ? whole : entry;
   const isCurrent = (each: Execution | undefined) => each !== undefined && (!start || !isBefore(each, start));
   const assigned = candidates.map((statement): Found => {
-    const last = code.lastBefore(use, [statement]);
+    const last = code.lastOfOwn(use, [statement]);
     if (last !== undefined && isCurrent(last)) {
       const result = code.assignmentsOf(statement).findIndex((each) => each.base === base);
       return ['value', narrowed(code, { ...last, result, until: use }, field)];
@@ -95,7 +96,7 @@ function localSourcesOf(code: CodeOfRun, use: Use, base: string, field: string |
     // A line without code of its own has run if every way to the later one leads through it, or through its loop.
     const isPassed = (header: Statement) =>
       code.headersAround(use.statement).includes(header) ||
-      (/^for\b/.test(code.textOf(header)) && isCurrent(code.lastBefore(use, [header])));
+      (/^for\b/.test(code.textOf(header)) && isCurrent(code.lastOfOwn(use, [header])));
     const isOnWay = statement.line < use.line && headers.every(isPassed);
     const isInLoop = headers.some((each) => !code.headersAround(use.statement).includes(each));
     if (!statement.isReached && isOnWay && (isInLoop || !code.code.statements.includes(statement)))
@@ -103,7 +104,7 @@ function localSourcesOf(code: CodeOfRun, use: Use, base: string, field: string |
         'value',
         { ...code.executionAt(use.step, use.position), statement, line: statement.line, outcome: OUTCOME.none, field },
       ];
-    const condition = code.lastBefore(use, headers);
+    const condition = code.lastOfOwn(use, headers);
     return ['potential', isCurrent(condition) ? condition : undefined];
   });
   if (call === undefined || start !== call) return assigned;
@@ -131,7 +132,7 @@ export function callOf(code: CodeOfRun, use: Use): Execution | undefined {
   const name = code.functionNameOf(use.statement);
   const calls = (each: Statement) =>
     each.function !== use.statement.function && callsIn(code.wholeTextOf(each)).includes(name);
-  return name === '' ? undefined : code.lastBefore(use, statementsFor(code, use).filter(calls));
+  return name === '' ? undefined : code.lastOfOwn(use, statementsFor(code, use).filter(calls));
 }
 
 /** The `return` of a function that an execution has called. The function may have waited, and returned in a later step. */

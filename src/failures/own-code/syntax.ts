@@ -18,7 +18,7 @@ export interface Constant {
 }
 
 /** Stands for the value in any channel. A send assigns this field, and a receive reads it. */
-const CHANNEL = '<-';
+export const CHANNEL = '<-';
 const LINE_CHARS_MAX = 300;
 const STATEMENT_LINES_MAX = 16;
 

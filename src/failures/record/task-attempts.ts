@@ -67,7 +67,7 @@ const attemptsByEvent = oncePerRun(
 export function showTask(run: RecordedRun, { kind, task, given }: TaskAttempt): string {
   if (kind === 'map') return `the map of ${shorten(task, 40)}`;
   const output = taskAttemptsOf(run).flatMap((each) => (each.task === task && outputOf(each)) || [])[0];
-  return output === undefined ? `the reduce task ${showReply(run, given)}` : `the reduce task for ${output}`;
+  return output === undefined ? `the task ${showReply(run, given)}` : `the reduce task for ${output}`;
 }
 
 /** The reply of the coordinator, without the wrapper of Go's `net/rpc`. */

@@ -40,11 +40,11 @@ export const RULES = {
   apply:
     'update commitIndex from leaderCommit on every matching AppendEntries, and apply committed entries right away, also after a heartbeat or a snapshot (Figure 2, All Servers)',
   'apply-committed':
-    'whenever commitIndex is greater than lastApplied, apply all entries in between, without waiting for another event (Figure 2, All Servers)',
+    'whenever commitIndex is greater than lastApplied, increment lastApplied and deliver that entry, at once and until none is left (Figure 2, All Servers)',
   'keep-index':
     'an entry has the same index on every server, also after a snapshot: entries[i] of an AppendEntries belongs at prevLogIndex + 1 + i (Figure 2, AppendEntries)',
   restore:
-    'a restart restores every persistent variable as it was saved: encode and decode the same variables in the same order, and do not overwrite them afterwards (Figure 2, State)',
+    'a restart restores every persistent variable as it was saved: encode and decode the same variables in the same order, and let nothing overwrite the saved state or the restored values (Figure 2, State)',
   // Snapshots
   'save-snapshot':
     'every save must leave the saved log together with the snapshot that ends where the log begins (Raft §7)',
@@ -104,7 +104,7 @@ export const RULES = {
   'serve-installed':
     'a group serves a shard once it has applied InstallShard, even if the shard is empty or was frozen there before',
   'refuse-frozen':
-    'after FreezeShard, a group answers requests for that shard with ErrWrongGroup; check this when their entries are applied',
+    'from FreezeShard on, also after DeleteShard, a group answers requests for that shard with ErrWrongGroup; check this when their entries are applied',
   // MapReduce
   'rpc-name':
     'an RPC is named after the registered type and its exported method, such as Coordinator.GetTask, which takes the arguments and a pointer to the reply, and returns an error',

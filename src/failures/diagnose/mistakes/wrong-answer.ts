@@ -74,7 +74,7 @@ export const deniedPut: StepCheck = ({ run, key, failure }) => {
   const { arrived = 0, written = null, from, err, returned } = found.taken;
   const heard = returned === undefined ? 'no reply' : shorten(err ?? null);
   return [
-    seen(run, arrived, `executes the put of ${shorten(written)}, and ${run.name(from)} gets ${heard}`),
+    seen(run, arrived, `accepts the put of ${shorten(written)}, and ${run.name(from)} gets ${heard}`),
     {
       ...mistake(
         run,

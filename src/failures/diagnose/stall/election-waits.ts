@@ -77,7 +77,7 @@ function notStanding({ run, calls, since }: Group, node: number): Wait {
     return { node, text, questions, mistake: { event: first.replied, rule: 'reset-timer', effect: RESETTING } };
   }
   const isMute = run.record.messages.every(({ from }) => from !== node);
-  const text = isMute ? 'starts and never sends an RPC' : `has started no election since ${timeOf(run, quiet)}`;
+  const text = isMute ? 'starts and never sends an RPC' : `starts no election after ${timeOf(run, quiet)}`;
   const isAlone = isOverdue && last !== undefined && calls.every(({ sent }) => sent <= overdue);
   return {
     node,

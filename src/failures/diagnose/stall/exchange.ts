@@ -115,7 +115,7 @@ export function receiverOf(run: RecordedRun, { end, messages, last }: Series): W
   const accepted = run.record.messages
     .filter((other) => end === 'refused' && other.method === last.method && !isRefusal(run, other))
     .flatMap(({ replied }) => run.step(replied) ?? []);
-  const text = `${end === 'refused' ? 'rejects' : 'answers'} ${request}`;
+  const text = `${end === 'refused' ? 'rejects' : 'answers the request'} ${request}`;
   const refusal: Question = { kind: 'refusal', step, error: errorOf(run, last), accepted };
   // A handler that gives up on a timer has waited for something else.
   const taken = end === 'refused' && step.told === 'timer' ? run.step(message.arrived) : undefined;

@@ -11,11 +11,14 @@ import { raftVariables } from './raft-variables.ts';
 import { changeOf } from './suspicions.ts';
 
 /** A step that a checker of Raft has named, with the value in it that the checker objects to. */
-export function focusEvidence(run: RecordedRun, { property, cause }: ToldFailure, keyEvent: KeyEvent): KeyEvent {
+export function focusEvidence(run: RecordedRun, { property, cause, event }: ToldFailure, keyEvent: KeyEvent): KeyEvent {
   const step = run.step(keyEvent.event);
   if (step === undefined) return keyEvent;
-  // Of a server that has stopped applying, the last delivery is shown.
-  if (keyEvent.role === 'before') return step.applies ? { ...keyEvent, effect: EFFECTS.delivering } : keyEvent;
+  if (keyEvent.role === 'before') {
+    // A server may have stopped applying, or have lost its place, in its last delivery that was right.
+    const isSuspect = property === applyOrder.name && keyEvent.event !== event;
+    return step.applies ? { ...keyEvent, effect: EFFECTS.delivering, ...(isSuspect && { isCause: true }) } : keyEvent;
+  }
   const focus = cause === 'ignored-value' ? ofStart(run, step) : FOCI[property]?.(run, step);
   return focus === undefined ? keyEvent : { ...keyEvent, ...focus, isCause: true };
 }

@@ -26,7 +26,7 @@ export async function lateAnswers(cluster: RaftCluster, ending: Ending): Promise
     if (!hasStood) return;
     if (round === ROUNDS) {
       cluster.fail(termStability, {
-        message: `${follower.spec.name} started an election while the leader was waiting for its slow reply`,
+        message: `an election began while the leader was waiting for a slow reply from ${follower.spec.name}`,
         expected: `heartbeats from ${leader.spec.name} keep ${follower.spec.name} in term ${term}`,
         actual: `${follower.spec.name} moved to a later term`,
         hint: HEARTBEATS_HINT,
