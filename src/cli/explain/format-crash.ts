@@ -1,6 +1,8 @@
 import chalk from 'chalk';
 import { groupBy } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
+import { exitsOf } from '../../failures/diagnose/job/job-steps.ts';
+import { stepsOf } from '../../failures/diagnose/mistakes/detector.ts';
 import type { Reading } from '../../failures/diagnose/stall/values-read.ts';
 import { timeOf } from '../../failures/diagnose/stall/wait.ts';
 import { marksOf } from '../../failures/diagnose/trail/trail.ts';
@@ -30,7 +32,6 @@ const MESSAGE_CHARS = 150;
 
 /** The lines of a panic or an exception, the message that led to it, and the last writers of the variables that the lines use. */
 export function formatCrash({ kind, event, stack, holds }: RunFailure, run: RecordedRun, code: CodeOfRun): string[] {
-  const step = run.step(event);
   const { statements } = code.code;
   const frames = placesIn(stack.replaceAll(/^.*\bstarted by .*$/gm, ''))
     .flatMap(
@@ -39,8 +40,11 @@ export function formatCrash({ kind, event, stack, holds }: RunFailure, run: Reco
     .slice(0, FRAMES_MAX);
   const [first] = frames;
   if (first === undefined) return [];
-  if (kind === 'liveness' && frames.length > 1) return formatBlocked(frames, code);
-  if (kind !== 'crash' || step === undefined) return holds ? formatHeld(first, code) : [];
+  const step = kind === 'crash' ? run.step(event) : holds ? undefined : exitAt(first, run, code);
+  if (step === undefined) {
+    if (kind === 'liveness' && frames.length > 1) return formatBlocked(frames, code);
+    return holds ? formatHeld(first, code) : [];
+  }
   // The stacks of a deadlock are those of earlier steps.
   if (isDeadlock(stack)) return formatDeadlock(frames, step, run, code);
   if (!code.ranIn(step).some(({ statement }) => statement.function === first.function)) return [];
@@ -65,6 +69,13 @@ export function formatCrash({ kind, event, stack, holds }: RunFailure, run: Reco
   ];
 }
 
+/** The last step of the last process that has ended itself in a statement's function. */
+function exitAt({ function: own }: Statement, run: RecordedRun, code: CodeOfRun): RecordedStep | undefined {
+  return exitsOf(run)
+    .flatMap(({ node, event }) => stepsOf(run, node, 0, event).slice(-1))
+    .findLast((step) => code.ranIn(step).some(({ statement }) => statement.function === own));
+}
+
 function isFirstBoot({ told, isRestart }: RecordedStep): boolean {
   return told === 'boot' && !isRestart;
 }
@@ -76,7 +87,7 @@ function formatBlocked(frames: readonly Statement[], code: CodeOfRun): string[] 
 /** The source around the statement before which a goroutine was paused. */
 function formatHeld(held: Statement, code: CodeOfRun): string[] {
   const { file, line, function: own } = held;
-  const starts = callersOf(code, held).filter((each) => /^go /.test(code.textOf(each)));
+  const starts = callersOf(code, held).filter((each) => /^go (?!func\b)/.test(code.textOf(each)));
   const { firstLine = line, lastLine = line } = code.code.functions[own] ?? {};
   const from = Math.max(firstLine, line - AROUND_HOLD.before);
   const lines = code.linesOf(file).slice(from - 1, Math.min(lastLine - 1, line + AROUND_HOLD.after));

@@ -31,6 +31,7 @@ const WEIGHT = {
   isBeside: 5,
   isAccessor: -4,
   isLabel: -2,
+  isInitial: -3,
   isUnusual: 3,
   names: 1,
   decides: 2,
@@ -92,6 +93,7 @@ export function excerptOf(code: CodeOfRun, { criteria, steps = [], words }: Inte
       (distance === 0 ? WEIGHT.criterion : Math.max(byDistance, byLooks)) +
       WEIGHT.isAccessor * Number(isAccessor(code, each)) +
       WEIGHT.isLabel * Number(outcome === OUTCOME.none && /^(case|switch|for)\b/.test(text)) +
+      WEIGHT.isInitial * Number(step !== told && step.told === 'boot' && !step.isRestart) +
       WEIGHT.isUnusual * Number(times > 0 && step.told !== 'boot' && times * UNUSUAL_FACTOR <= typical) +
       WEIGHT.names * Number(words?.test(text) ?? false) +
       WEIGHT.isInStep * Number(step === told);

@@ -212,6 +212,22 @@ describe.skipIf(!hasGo())('a bug that students have had in Go', () => {
     expect(`${failure?.message} ${failure?.hint}`).not.toMatch(/lock|applyCh/);
   });
 
+  test('of a lower-case field is shown where it is read, and no step that acts on the zero is accused', async () => {
+    const cwd = changedReference({
+      'raft/replication.go': [
+        '\tLeaderCommit int',
+        'leaderCommit int',
+        'LeaderCommit:',
+        'leaderCommit:',
+        'args.LeaderCommit',
+        'args.leaderCommit',
+      ],
+    });
+    const { stdout } = await labs(['explain', '2B/basic-agree@1'], { cwd });
+    expect(stdout).toMatch(/^\? .* gets AppendEntries, and reads the field leaderCommit, which no RPC carries/m);
+    expect(stdout).not.toContain('✗');
+  });
+
   test('of counting a stale vote is shown in the goroutine that got the reply, not at the next RPC', async () => {
     const cwd = changedReference({ 'raft/election.go': [' || rf.currentTerm != args.Term', ''] });
     const { stdout } = await labs(['explain', '2A/late-requests@1'], { cwd });

@@ -25,6 +25,12 @@ test.each([
     'keep-leader',
     ELECTION,
     /starts an election [\d.]+ ms after the last RPC from its leader/,
+    [inFile('raft/append-entries.ts')('server.electionTimer.restart();', '')],
+  ],
+  [
+    'send-heartbeats',
+    ELECTION,
+    /sends nothing for [\d.]+ s as leader/,
     [leader('INTERVAL_MS = 100', 'INTERVAL_MS = 1000')],
   ],
   [

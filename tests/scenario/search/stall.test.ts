@@ -83,6 +83,9 @@ test('a follower that stays behind shows the leader’s variables for it', async
     "Still waiting at the end:
       server 2 last sent server 0 AppendEntries {term: 1, leaderId: 2, prevLogIndex: 1, prevLogTerm: 1, entries: [], leaderCommit: 2}
           server.nextIndex = [2, 3, 1] (set at 453 ms in leader.ts, called from leader.ts), server.matchIndex = [1, 2, 0] (set at 453 ms in leader.ts, called from leader.ts)
+        raft/leader.ts: let n = server.log.lastIndex;
+        raft/leader.ts: while (n > server.commitIndex && !isOnMajority(server, n)) n -= 1; → no, 616 times
+          server.commitIndex = 2 (set at 1,003 ms in leader.ts), server.others = [0, 1] (since the start)
       server 0 has applied nothing after index 1, although index 2 is committed
     "
   `);
@@ -92,6 +95,7 @@ test('a clerk that asks a server which is down shows its repeated RPCs, and a he
   expect((await stallOf('K21')).text).toMatchInlineSnapshot(`
     "Still waiting at the end:
       clerk 0 has been in append("k", "x 0 y") since 440 ms: PutAppend to server 2 failed: down (183 times)
+        kvraft/clerk.ts: await session.perform((id) => servers.callUntilAnswered('PutAppend', { ...id, op, key, value }));
         rsm/server-group.ts: if (reply) return reply; → no
     "
   `);

@@ -116,6 +116,7 @@ test('a miscounted vote is shown with the checks of the function that got the re
       "if (reply === undefined || server.killed) return;",
       "if (reply.term > server.currentTerm) becomeFollower(server, reply.term);",
       "return !server.killed && server.role === 'candidate' && server.currentTerm === args.term;",
+      "else if (reply.voteGranted && isStillCandidate(server, election)) countVote(server, election, peer);",
     ]
   `);
 });

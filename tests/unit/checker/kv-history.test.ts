@@ -1,6 +1,6 @@
 import { kvModel } from 'porcupine-ts';
 import { expect, test } from 'vitest';
-import { checkLinearizable } from '../../../src/checker/check-linearizable.ts';
+import { checkLinearizable, watchChecks } from '../../../src/checker/check-linearizable.ts';
 import { KvHistory } from '../../../src/checker/kv-history.ts';
 
 test('what coincides keeps the order in which it was seen', () => {
@@ -34,4 +34,15 @@ test('what has not returned has no end: it may have taken effect, or not', () =>
     expect(history.completed).toBe(1);
     expect(history.pending).toEqual([{ client: 'a', input: { op: 'append', key: 'k', value: 'x' }, calledAtMs: 1 }]);
   }
+});
+
+test('a watchdog is told when a check begins and ends, so that no student is charged for its time', () => {
+  const history = new KvHistory();
+  history.return(history.call('a', { op: 'get', key: 'k' }, 5), 'unwritten', 6);
+  const told: boolean[] = [];
+  watchChecks((isChecking) => told.push(isChecking));
+  const { outcome } = checkLinearizable(kvModel, history.operations());
+  watchChecks(undefined);
+  expect(outcome).toBe('illegal');
+  expect(told).toEqual([true, false]);
 });

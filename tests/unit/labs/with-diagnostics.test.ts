@@ -23,3 +23,11 @@ test('a service that completes no operation keeps its own place and hint', () =>
   const { hint, stack } = withDiagnostics(FAILURE, WARNINGS, { commits: 0, isService: true });
   expect({ hint, stack }).toEqual({ hint: 'its own hint', stack: '' });
 });
+
+test('a value that an RPC has lost is a possible cause, however much the program has got done', () => {
+  const lost = describeWarning('labs warning: an RPC has lost the value of the field term of Entry');
+  const failure = withDiagnostics(FAILURE, [...WARNINGS, { ...lost, node: {} as SimNode }], { commits: 30 });
+  expect(failure).toMatchObject({ cause: 'unsent-field', subject: 'term', stack: 'field term of Entry' });
+  expect(failure.hint).toMatch(/^A possible cause.*capitalize the field term of the struct Entry.*\nits own hint$/);
+  expect(failure.actual).not.toContain('gid');
+});

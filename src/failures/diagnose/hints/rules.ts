@@ -9,7 +9,7 @@ export const RULES = {
   'wait-for-timeout':
     'a candidate that has lost waits a full election timeout before it starts another election (Raft §5.2)',
   'random-timeout':
-    'draw a new random election timeout for every election, from a range that is much wider than a round trip (Raft §5.2)',
+    'wait a new random election timeout before every election, also as a candidate, and draw it from a range that is much wider than a round trip (Raft §5.2)',
   'reset-timer':
     'reset the election timer only on an RPC from the current leader, when you grant a vote, and when you start an election (Figure 2, Followers)',
   'keep-leader':

@@ -79,7 +79,12 @@ function serverCallWait(
   }
   const isOverdue = (deposalAfter(run, step) ?? Number.POSITIVE_INFINITY) <= eventBeforeEnd(run, 2 * PATIENCE_MS);
   if (!isOverdue) return { node, text: `has been in ${call} since ${timeOf(run, event)}`, questions };
-  return { node, text: text + describeDeposal(run, step), questions, mistake: { event, rule: 'stop-waiting' } };
+  return {
+    node,
+    text: text + describeDeposal(run, step),
+    questions,
+    mistake: { event, rule: 'stop-waiting', isOmission: true },
+  };
 }
 
 /** The RPCs between servers of different groups, or between workers and their coordinator, that get nowhere. */

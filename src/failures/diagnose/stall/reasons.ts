@@ -50,11 +50,10 @@ export function reasonsFor(subject: Subject, question: Question): Reason[] {
       return decided(subject, question.step, lastDecision(subject, question.step));
     case 'callers':
       return callers(subject, question.step);
-    case 'refusal':
-      return withWriters(
-        subject,
-        decided(subject, question.step, refusing(code, question) ?? lastDecision(subject, question.step)),
-      );
+    case 'refusal': {
+      const reasons = decided(subject, question.step, refusing(code, question) ?? lastDecision(subject, question.step));
+      return question.error === undefined ? reasons : withWriters(subject, reasons);
+    }
     case 'blocked':
       return blocked(subject, question.step);
     case 'result':
