@@ -20,6 +20,7 @@ test('labs explain tells two votes in one term, and the line of code that gave t
                               21: if (voteGranted) grantVote(server, args.candidateId); → yes
                               22: return { term: server.currentTerm, voteGranted };
                               27: return candidateId >= 0;
+                              32: if (lastLogTerm !== server.log.lastTerm) return lastLogTerm > server.log.lastTerm; → no
                               33: return lastLogIndex >= server.log.lastIndex;
                               38: if (server.votedFor !== candidateId) { → yes
                               39: server.votedFor = candidateId;

@@ -164,9 +164,9 @@ function formatReplier(step: RecordedStep, run: RecordedRun, code: CodeOfRun): s
   return formatExecutions(code, excerpt, replying, '    ');
 }
 
-function withWriter({ name, value, writer, declared }: Reading, run: RecordedRun, code: CodeOfRun): string {
+function withWriter({ name, value, writer, declared, element }: Reading, run: RecordedRun, code: CodeOfRun): string {
   if (declared !== undefined) return `${name} = ${value} [${declared}]`;
   const statement = code.statementAt(writer.site);
   const by = statement === undefined ? '' : ` by ${placeOf(statement)}: ${code.textOf(statement)}`;
-  return `${name} = ${value}, set at ${timeOf(run, writer.event)}${by}`;
+  return `${name} = ${value}, ${element === undefined ? '' : `${element} `}set at ${timeOf(run, writer.event)}${by}`;
 }

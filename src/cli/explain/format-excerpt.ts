@@ -60,8 +60,11 @@ export function formatExcerpt(story: Story, code: CodeOfRun, whole: RecordedStep
     marks: trail?.isJob ? [] : (trail?.marks ?? []),
     except: changes,
   });
-  const values = readings.map(({ name, value, writer, declared = '' }) => {
-    const place = writer.event > boot ? placeOf(code.statementAt(writer.site)).replace(/.*[/\\]/, '') : declared;
+  const values = readings.map(({ name, value, writer, declared = '', element }) => {
+    const place =
+      writer.event > boot && element === undefined
+        ? placeOf(code.statementAt(writer.site)).replace(/.*[/\\]/, '')
+        : declared;
     return `${name} = ${value}${place && ` [${place}]`}`;
   });
   return [

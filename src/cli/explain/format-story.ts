@@ -20,7 +20,7 @@ const MARKS = {
 const TURN = chalk.magenta('●');
 const TEXT_CHARS_MAX = 200;
 /** Statements below the step that matters most, and below the second one. */
-const STATEMENTS_MAX = { besideState: [6, 4], otherwise: [9, 6] };
+const STATEMENTS_MAX = { besideState: [6, 4], forTwo: [7, 7], forOne: [10] };
 
 /** The surroundings of a story on the first screen. */
 interface Screen {
@@ -46,6 +46,7 @@ export function formatStory(
   // Without a cause, a crash or a wait, the step in which the failure showed is the nearest to it.
   const isBare = story.decisiveEvents.length === 0 && state.length === 0;
   const decisive = isBare ? story.keyEvents.slice(-1).map(({ event }) => event) : story.decisiveEvents;
+  const shares = STATEMENTS_MAX[state.length > 0 ? 'besideState' : decisive.length > 1 ? 'forTwo' : 'forOne'];
   const blocks = rows.map((row) => {
     const { who, text } = wordsOf(story, row);
     const at = `${showNumber(row.atMs)} ms`.padStart(12);
@@ -65,8 +66,7 @@ export function formatStory(
     const line = `${markOf(keyEvent, decisive)} ${at}  ${chalk.bold(who.padEnd(widest))}  `;
     const head = line + (role === 'mistake' ? chalk.red(words) : words);
     if (code === undefined || isBesidePoint) return [head];
-    const most =
-      (state.length > 0 ? STATEMENTS_MAX.besideState : STATEMENTS_MAX.otherwise)[decisive.indexOf(row.moment)] ?? 0;
+    const most = shares[decisive.indexOf(row.moment)] ?? 0;
     return [head, ...formatExcerpt(story, code, row.step, { keyEvent, indent, most })];
   });
   const { length } = story.run.record.steps;

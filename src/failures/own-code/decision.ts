@@ -146,14 +146,19 @@ function guardOf(ran: readonly Ran[], position: number): number {
   return -1;
 }
 
+/** Does a change set a time or a timer? */
+export function isOfTime([path, value]: Change): boolean {
+  const isNamed = path.some((segment) => segment.startsWith('.') && OF_TIME.test(segment));
+  return isNamed || (typeof value === 'string' && value.startsWith('at '));
+}
+
 function writesIn(code: CodeOfRun, ran: readonly Ran[], changes: readonly Change[]): Write[] {
   const writes = new Map<number, Write>();
-  for (const [path, value, site] of changes) {
+  for (const change of changes) {
+    const [path, , site] = change;
     const fields = path.filter((segment) => segment.startsWith('.'));
-    const isOfTime =
-      (typeof value === 'string' && value.startsWith('at ')) || fields.some((field) => OF_TIME.test(field));
-    const position =
-      isOfTime || writes.has(site) ? -1 : ran.findLastIndex(({ statement }) => statement === code.statementAt(site));
+    const isWrite = ({ statement }: Ran) => statement === code.statementAt(site);
+    const position = isOfTime(change) || writes.has(site) ? -1 : ran.findLastIndex(isWrite);
     const field = fields.at(-1)?.slice(1) ?? '';
     if (position >= 0) writes.set(site, { ran: ran[position]!, position, field, times: code.timesWriting(site) });
   }

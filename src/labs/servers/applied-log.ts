@@ -38,6 +38,8 @@ export class AppliedLog implements Observer {
   /** Length of a snapshot → the indices that snapshots of this length cover. */
   readonly #covered = new Map<number, Set<number>>();
   readonly #installed = new Map<SimNode, number>();
+  /** The event of each server's last start. */
+  readonly #boots = new Map<SimNode, number>();
   readonly #clock: Clock;
   /**
    * Is it a mistake to deliver what a server has applied already: the same command at an index, or an older snapshot? A
@@ -100,6 +102,7 @@ export class AppliedLog implements Observer {
   }
 
   onBoot(node: SimNode): void {
+    this.#boots.set(node, this.#clock.event);
     this.#advance(node, node.disk.snapshot === '' ? [0] : this.restore(node, node.disk.snapshot));
   }
 
@@ -191,7 +194,11 @@ export class AppliedLog implements Observer {
 
   #outOfOrder(node: SimNode, lastApplied: number, what: string): Evidence[] {
     const event = this.#applied.get(node)?.events[lastApplied];
-    const before = event === undefined ? [] : [evidence('before', { node, event }, `applies index ${lastApplied}`)];
+    const did =
+      event === this.#boots.get(node)
+        ? `starts, and its service expects index ${lastApplied + 1}`
+        : `applies index ${lastApplied}`;
+    const before = event === undefined ? [] : [evidence('before', { node, event }, did)];
     return [...before, evidence('mistake', this.#now(node), what)];
   }
 

@@ -20,7 +20,7 @@ test('a variable that a restart changes is named with both values', async () => 
   expect(
     await mistakeIn('snapshots/snapshot-all-crash', 'raft/server.ts', 'new Log(saved.lastIncludedIndex,', 'new Log(0,'),
   ).toMatchInlineSnapshot(
-    `"restore: server 0 restarts with log.lastIncludedIndex 0, although it was 9 when the state was saved | this.lastIncludedIndex = lastIncludedIndex;"`,
+    `"restore: server 0 restarts with log.lastIncludedIndex 0, although it was 9 after its last step that saved the state | this.lastIncludedIndex = lastIncludedIndex;"`,
   );
 });
 

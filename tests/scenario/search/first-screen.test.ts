@@ -6,6 +6,7 @@ const inFile =
   (file: string) =>
   (from: string, to: string): Bug => ({ file, from, to });
 const [raft, leader, apply] = ['raft.ts', 'raft/leader.ts', 'raft/apply.ts'].map(inFile);
+const follower = inFile('raft/append-entries.ts');
 const ids = inFile('rsm/operation-id.ts');
 
 describe('in Raft', () => {
@@ -116,6 +117,35 @@ describe('in Raft', () => {
     ]);
     expect(screen).toMatch(/✗ .* one entry per AppendEntries, although it lacks \d+/);
     expect(screen).toContain('log.entriesFrom(nextIndex, ENTRIES_MAX)');
+  });
+
+  test.each([
+    [
+      /acknowledges index \d+ of term \d+, but keeps an entry of term \d+ there/,
+      'raft/log/rejoin',
+      follower(
+        '!log.matches(prevLogIndex + 1 + offset, entry.term)',
+        'entry && prevLogIndex + 1 + offset > log.lastIndex',
+      ),
+    ],
+    [
+      /changes its log for a stale AppendEntries from term \d+ while in term/,
+      'raft/persistence/persist-2',
+      follower(
+        'if (args.term < server.currentTerm) return { term: server.currentTerm, success: false };\n  recog',
+        'if (args.term >= server.currentTerm) recog',
+      ),
+    ],
+    [
+      /stores an entry of term \d+, and keeps one of term \d+ after it/,
+      'raft/persistence/figure-8-unreliable',
+      follower(
+        'removeConflicting(log, index);\n  log.append(...entries.slice(firstNew));',
+        'const end = prevLogIndex + entries.length;\nconst tail = end < log.lastIndex ? log.entriesFrom(end + 1, 9999) : [];\nremoveConflicting(log, index);\nlog.append(...entries.slice(firstNew), ...tail);',
+      ),
+    ],
+  ])('a follower that %s is blamed for that, not for its later steps', async (text, name, bug) => {
+    expect(/^✗.*/m.exec(await firstScreenOf(name, [bug]))?.[0]).toMatch(text);
   });
 
   test('a commitIndex that is not updated leads to the condition in front of the write', async () => {

@@ -82,7 +82,7 @@ test('a follower that stays behind shows the leader’s variables for it', async
   expect((await stallOf('R53')).text).toMatchInlineSnapshot(`
     "Still waiting at the end:
       server 2 last sent server 0 AppendEntries {term: 1, leaderId: 2, prevLogIndex: 1, prevLogTerm: 1, entries: [], leaderCommit: 2}
-          server.nextIndex = [2, 3, 1] (set at 453 ms in leader.ts, called from leader.ts), server.matchIndex = [1, 2, 0] (set at 453 ms in leader.ts, called from leader.ts)
+          server.nextIndex = [2, 3, 1] ([0] set at 453 ms in leader.ts, called from leader.ts), server.matchIndex = [1, 2, 0] ([0] set at 453 ms in leader.ts, called from leader.ts)
         raft/leader.ts: let n = server.log.lastIndex;
         raft/leader.ts: while (n > server.commitIndex && !isOnMajority(server, n)) n -= 1; → no, 616 times
           server.commitIndex = 2 (set at 1,003 ms in leader.ts), server.others = [0, 1] (since the start)
@@ -122,7 +122,7 @@ test('a leader whose service the test has stopped is not said to apply nothing',
       server 1 has not brought server 0 up to date since 9,568 ms: AppendEntries to server 0 got {term: 3, success: false, xLen: 23} (13,670 times)
         raft/leader.ts: server.nextIndex[peer] = nextIndexAfterConflict(server, args, reply);
         raft/leader.ts: if (reply.success) { → no
-          server.nextIndex = [24, 20, 31] (set at 8,837 ms in leader.ts, called from leader.ts), server.matchIndex = [23, 0, 30] (set at 8,837 ms in leader.ts, called from leader.ts)
+          server.nextIndex = [24, 20, 31] ([0] set at 8,837 ms in leader.ts, called from leader.ts), server.matchIndex = [23, 0, 30] ([0] set at 8,837 ms in leader.ts, called from leader.ts)
       server 0 rejects AppendEntries {term: 3, leaderId: 1, prevLogIndex: 23, prevLogTerm: 3, entries: [… 7], leaderCommit: 30}
         raft/append-entries.ts: const { log } = server;
         raft/append-entries.ts: if (args.prevLogIndex < log.lastIncludedIndex) return { term: server.currentTerm, success: false, xLen: args.prevLogIndex }; → yes

@@ -28,6 +28,8 @@ export const RULES = {
   // Logs
   'match-sent':
     'when an AppendEntries succeeds, set matchIndex to its prevLogIndex + the number of entries that it carried, and nextIndex to the index after that: the log may have grown since it was sent (Figure 2, Leaders)',
+  'match-snapshot':
+    'when an InstallSnapshot is answered, set matchIndex to the lastIncludedIndex that it carried, and nextIndex to the index after that (Raft §7)',
   'send-commit': 'leaderCommit is the leader’s commitIndex (Figure 2, AppendEntries)',
   'go-back':
     'when a follower rejects an AppendEntries (even a heartbeat) because of a log mismatch, move its nextIndex back before the conflict and retry (Figure 2, Leaders)',
@@ -44,7 +46,7 @@ export const RULES = {
   'keep-index':
     'an entry has the same index on every server, also after a snapshot: entries[i] of an AppendEntries belongs at prevLogIndex + 1 + i (Figure 2, AppendEntries)',
   restore:
-    'a restart restores every persistent variable as it was saved: encode and decode the same variables in the same order, and let nothing overwrite the saved state or the restored values (Figure 2, State)',
+    'a restart restores every persistent variable: save after each change, encode and decode the same variables in the same order, and let nothing overwrite the saved state or the restored values (Figure 2, State)',
   // Snapshots
   'save-snapshot':
     'every save must leave the saved log together with the snapshot that ends where the log begins (Raft §7)',
@@ -64,7 +66,7 @@ export const RULES = {
     'do not hold a lock while you deliver an entry to the service: the service calls snapshot() before it receives the next entry',
   // Services
   'restore-snapshot':
-    'a snapshot holds the whole state, including the duplicate table; restore it on restart, and whenever Raft delivers one',
+    'a snapshot holds the whole state after the entry at its index, including the duplicate table; restore it on restart, and whenever Raft delivers one',
   'same-number':
     'a clerk numbers an operation once, and sends every retry with that number, also to another server or group',
   'new-number':

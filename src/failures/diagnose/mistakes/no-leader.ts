@@ -7,7 +7,7 @@ import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { liveGroups } from '../stall/group.ts';
 import { modelOf, tell } from '../steps/suspicions.ts';
-import { endOf, firstOf, type MistakeDetector, mistake, msBetween, seen } from './detector.ts';
+import { asCause, cause, endOf, firstOf, type MistakeDetector, mistake, msBetween, seen } from './detector.ts';
 
 /** Less often it may be chance. */
 const TIMES_MIN = 3;
@@ -127,7 +127,13 @@ function wrongVotes({ run, present }: Vacancy): KeyEvent[] | undefined {
   const found = (modelOf(run, present[0])?.suspicions ?? []).filter(
     ({ event, rule }) => event >= end && (rule === 'grant-vote' || rule === 'true-vote-request'),
   );
-  return found.length < TIMES_MIN ? undefined : tell(run, found[0]!);
+  if (found.length < TIMES_MIN) return undefined;
+  const told = tell(run, found[0]!);
+  // An empty log has no last term. The candidate and the voter may stand for that with different numbers.
+  const request = raftCalls(run).find(({ replied }) => replied === found[0]?.event);
+  if (request?.names.logTerm === undefined || !(request.logTerm < 0)) return told;
+  const asks = `asks for votes with ${request.names.logTerm} ${request.logTerm}`;
+  return [cause(run, request.sent, asks, { field: request.names.logTerm }), ...told.map(asCause)];
 }
 
 function askedInTurn({ run, present, candidacies }: Vacancy): KeyEvent[] | undefined {

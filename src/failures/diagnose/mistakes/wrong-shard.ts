@@ -174,7 +174,7 @@ export const twoPlans: StepCheck = ({ run, requests }) => {
     const shown: KeyEvent[] = [seen(run, right.sent, sends(right)), { ...clash, role: 'consequence' }];
     if (rival !== undefined && rival.sent < wrong.sent) {
       const what = `puts a second configuration with the number ${first.num}, although one is stored already`;
-      return [...shown, { ...mistake(run, rival.sent, what), field: 'version' }];
+      return [...shown, { ...mistake(run, rival.sent, what), effect: /\.put\(/i }];
     }
     const move = requestsOf(run).find(
       ({ from, num, sent }) => from === wrong.from && num === first.num && sent >= (lost?.returned ?? 0),

@@ -45,9 +45,7 @@ export function describeWaits(waits: readonly ExplainedWait[], run: RecordedRun,
         for (const { name } of fresh) shown.add(`${node} ${name}`);
         return {
           statement: statement && { file: statement.file, line: statement.line, text: code.quote(statement), note },
-          values: fresh.map(
-            ({ name, value, writer, declared }) => `${name} = ${value} (${declared ?? writtenBy(writer, run, code)})`,
-          ),
+          values: fresh.map((each) => `${each.name} = ${each.value} (${originOf(each, run, code)})`),
         };
       }),
   }));
@@ -67,10 +65,14 @@ function withOrigins(reason: Reason, node: number, run: RecordedRun, code: CodeO
   return [...lines, reason];
 }
 
+function originOf({ writer, declared, element }: Reading, run: RecordedRun, code: CodeOfRun): string {
+  return declared ?? `${element === undefined ? '' : `${shownLine(element)} `}${writtenBy(writer, run, code)}`;
+}
+
 /** `set at 3,100 ms in raft.go:87`. */
 function writtenBy({ event, site }: Writer, run: RecordedRun, code: CodeOfRun): string {
   const [step, statement] = [run.step(event), code.statementAt(site)];
-  if (step === undefined || step.told === 'boot') return 'since the start';
+  if (step === undefined || (step.told === 'boot' && !step.isRestart)) return 'since the start';
   if (statement === undefined) return `set at ${timeOf(run, event)}`;
   const { firstLine = 0, lastLine = 0 } = code.code.functions[statement.function] ?? {};
   const ran = lastLine - firstLine < SETTER_LINES_MAX ? code.ranIn(step) : [];

@@ -1,5 +1,7 @@
 import { groupBy } from '../../../base/group-by.ts';
 import { showNumber } from '../../../base/show-number.ts';
+import { MARK } from '../../../harness/nodes/variables/line-log.ts';
+import { isOfTime } from '../../own-code/decision.ts';
 import { EFFECTS } from '../../own-code/effects.ts';
 import { nameOf } from '../../record/describe-step.ts';
 import { type RaftCall, raftCalls } from '../../record/raft-calls.ts';
@@ -70,7 +72,7 @@ function notStanding({ run, calls, since }: Group, node: number): Wait {
   const last = run.record.steps.findLast((step) => step.node === node && step.told !== 'call');
   const isOverdue = overdue > 0 && quiet <= overdue && heard.every(({ isAccepted }) => isAccepted === false);
   const [first] = heard;
-  if (isOverdue && first?.replied !== undefined && heard.length >= TIMES_MIN) {
+  if (isOverdue && first?.replied !== undefined && heard.length >= TIMES_MIN && mayReset(run, first.replied)) {
     const denied =
       first.kind === 'vote' ? `denies ${run.name(first.from)} its vote` : `rejects ${first.name} from a stale leader`;
     const text = `${denied}, and never starts an election while such RPCs keep arriving`;
@@ -85,6 +87,15 @@ function notStanding({ run, calls, since }: Group, node: number): Wait {
     questions,
     mistake: isAlone ? { event: last.event, rule: 'start-election', isOmission: true } : undefined,
   };
+}
+
+/** False if a step has touched neither a time nor a timer, and has woken no other goroutine that could. */
+function mayReset(run: RecordedRun, event: number): boolean {
+  const { ran = -1, changes = [] } = run.step(event) ?? {};
+  const path = run.record.code?.paths[ran];
+  if (path === undefined) return true;
+  const hasWoken = path.trim().split(' ').slice(1, -1).includes(String(MARK.switch));
+  return hasWoken || changes.some(isOfTime);
 }
 
 /** The elections of the last candidate, and the answer of a voter. */

@@ -9,6 +9,8 @@ export interface Reading {
   name: string;
   value: string;
   writer: Writer;
+  /** The element that the writer has written, if others were written later: `[2]`. */
+  element?: string;
   /** The declaration of a constant: `raft.go:8`. */
   declared?: string;
 }
@@ -73,7 +75,7 @@ export function valuesByPeer(root: Variable, size: number, position: number | un
       !parts.every(({ text }) => /^(-?\d|true|false)/.test(text))
     )
       return [];
-    return { ...readingOf({ path, items: [variable] }), writer: (parts[position ?? -1] ?? variable).writer };
+    return readingOf({ path, items: [variable] }, parts[position ?? -1] ?? variable);
   });
 }
 
@@ -174,7 +176,7 @@ function isTelling({ path, items }: Selection): boolean {
 }
 
 /** The writer of a collection is that of its odd element: the one task that is not finished. */
-function readingOf({ path, items }: Selection): Reading {
+function readingOf({ path, items }: Selection, chosen?: Variable): Reading {
   const whole = path.includes(EACH) ? undefined : items[0];
   const elements = whole === undefined ? items : [...(whole.parts?.values() ?? [])];
   const counts = new Map<string, number>();
@@ -182,10 +184,15 @@ function readingOf({ path, items }: Selection): Reading {
   const [odd] = [...elements].sort(
     (a, b) => (counts.get(a.text) ?? 0) - (counts.get(b.text) ?? 0) || b.writer.event - a.writer.event,
   );
+  const { writer } = chosen ?? odd ?? items[0]!;
+  const segments = whole === undefined ? items.map((_, place) => `[${place}]`) : [...(whole.parts?.keys() ?? [])];
+  const isOlder = elements.some((each) => each.writer.event > writer.event);
+  const element = isOlder ? segments[elements.findIndex((each) => each.writer === writer)] : undefined;
   const value = whole === undefined ? { kind: 'list' as const, keys: [], items: items.map(asValue) } : asValue(whole);
   return {
     name: showPath(path),
     value: showValue(value, elements.every(({ parts }) => parts === undefined) ? 3 * VALUE_CHARS : VALUE_CHARS),
-    writer: (odd ?? items[0]!).writer,
+    writer,
+    ...(element !== undefined && { element }),
   };
 }

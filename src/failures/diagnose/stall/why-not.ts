@@ -21,6 +21,7 @@ export interface Obstacle {
 
 /** A loop that waits for its next tick goes on sooner. */
 const BLOCKED_MS = 300;
+const ENDLESS = /^(for( true)? \{|(for|while)\b.*killed)/;
 
 /** Finds out why statements do not run on one node, from the conditions that did (Ko & Myers 2008, the Whyline). */
 export class WhyNot {
@@ -72,6 +73,7 @@ export class WhyNot {
   obstacles(targets: readonly Statement[], since: number): Obstacle[] {
     const seen = new Set<Statement>();
     let level = targets;
+    let ended: Obstacle | undefined;
     for (let distance = 0; distance <= DISTANCE_MAX && level.length > 0; distance++) {
       const [found, callers]: [Obstacle[], Statement[]] = [[], []];
       for (const target of level.filter((each) => !seen.has(each)).slice(0, TARGETS_MAX)) {
@@ -83,6 +85,7 @@ export class WhyNot {
         if (last !== undefined && last.event > since && last.atMs > this.#untilMs - PATIENCE_MS) continue;
         const later = visits.filter(({ event, told }) => event > Math.max(since, last?.event ?? 0) && told !== 'boot');
         if (later.length === 0 && blockedAt === undefined) callers.push(...callersOf(this.#code, target));
+        if (later.length === 0 && blockedAt === undefined) ended ??= this.#endOfLoop(visits.at(-1), target);
         const obstacle = this.#furthest(later.length === 0 && blockedAt ? visits.slice(-1) : later, target);
         const waiting = blockedAt && { ran: blockedAt, step: visits[visits.length - 1]!, times: 1 };
         const stop = obstacle ?? waiting;
@@ -93,7 +96,16 @@ export class WhyNot {
         return found.sort((a, b) => b.step.event - a.step.event || b.ran.statement.line - a.ran.statement.line);
       level = callers;
     }
-    return [];
+    return ended === undefined ? [] : [ended];
+  }
+
+  /** The last condition of a goroutine that has returned from the loop around a statement. */
+  #endOfLoop(last: RecordedStep | undefined, target: Statement): Obstacle | undefined {
+    const isInLoop = this.#code.headersAround(target).some((each) => ENDLESS.test(this.#code.textOf(each)));
+    const own =
+      last && isInLoop ? this.#ranIn(last).filter(({ statement }) => statement.function === target.function) : [];
+    const ran = own.findLast(({ outcome }) => outcome !== OUTCOME.none);
+    return last && ran && { ran, step: last, times: 1 };
   }
 
   /** The first or the last of some statements, in the last step that ran one. */
@@ -133,6 +145,9 @@ export class WhyNot {
     const position = ran.findLastIndex(({ statement }) => statement.function === inFunction);
     const last = ran[position]!;
     const text = this.#code.textOf(last.statement);
+    // The goroutine may have ended with a call that has returned.
+    const isOver = last.outcome !== OUTCOME.none || (visit.told === 'reply' && last.turn === 0 && !visit.sends);
+    if (isOver && EFFECTS.calling.test(text)) return undefined;
     const oversleeps = visit.atMs < this.#untilMs - TIMEOUT_MS_MAX && EFFECTS.waiting.test(text);
     return ran[position + 1]?.turn !== last.turn && (oversleeps || EFFECTS.blocking.test(text)) ? last : undefined;
   }

@@ -7,12 +7,13 @@ import { sliceOf } from '../slice.ts';
 import type { Damage } from './damage.ts';
 import { droppedEntries } from './dropped-entries.ts';
 import { misplacedEntries } from './misplaced-entry.ts';
+import { wrongAppends } from './wrong-append.ts';
 import { wrongRestores } from './wrong-restore.ts';
 import { wrongSnapshots } from './wrong-snapshot.ts';
 import { wrongSnapshotTerms } from './wrong-snapshot-term.ts';
 
 /** Of two damages in one step, the one that is found first here is the cause of the other. */
-const SEARCHES = [wrongRestores, misplacedEntries, droppedEntries, wrongSnapshotTerms, wrongSnapshots];
+const SEARCHES = [wrongRestores, misplacedEntries, wrongAppends, droppedEntries, wrongSnapshotTerms, wrongSnapshots];
 
 /** The rules that a server seems to break when it acts on damaged state. */
 const SYMPTOMS: Record<Damage['of'], readonly RuleName[]> = {
@@ -21,7 +22,6 @@ const SYMPTOMS: Record<Damage['of'], readonly RuleName[]> = {
     'persist',
     'grant-vote',
     'up-to-date',
-    'true-vote-request',
     'true-append-request',
     'match-previous',
     'truncate-on-conflict',
@@ -53,7 +53,8 @@ export function firstDamage(
   { found = [], of }: { found: readonly KeyEvent[] | undefined; of: readonly Damage['of'][] },
 ): KeyEvent[] | undefined {
   if (raftGroups(run).length === 0) return undefined;
-  const blamed = found.find(({ role }) => role === 'mistake');
+  // A request for votes is judged by what its sender has later, which a later damage may have put there.
+  const blamed = found.find(({ role, rule }) => role === 'mistake' && rule !== 'true-vote-request');
   const shown = (blamed ? [blamed] : [...found, ...failure.evidence]).filter(({ event }) => run.step(event));
   const past =
     shown.length === 0 || failure.kind === 'liveness'

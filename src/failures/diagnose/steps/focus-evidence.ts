@@ -17,7 +17,7 @@ export function focusEvidence(run: RecordedRun, { property, cause, event }: Told
   if (keyEvent.role === 'before') {
     // A server may have stopped applying, or have lost its place, in its last delivery that was right.
     const isSuspect = property === applyOrder.name && keyEvent.event !== event;
-    return step.applies ? { ...keyEvent, effect: EFFECTS.delivering, ...(isSuspect && { isCause: true }) } : keyEvent;
+    return { ...keyEvent, ...(step.applies && { effect: EFFECTS.delivering }), ...(isSuspect && { isCause: true }) };
   }
   const focus = cause === 'ignored-value' ? ofStart(run, step) : FOCI[property]?.(run, step);
   return focus === undefined ? keyEvent : { ...keyEvent, ...focus, isCause: true };

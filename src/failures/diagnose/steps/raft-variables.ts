@@ -137,7 +137,10 @@ function learn(
       ([name, part]) => [[...(head ?? []), name], part] as const,
     );
     for (const [path, variable] of [...fieldsOf(root), ...inHead]) {
-      const [isFit, isNamed] = [fits(variable), lastName(path) === meaning];
+      const [isFit, isNamed] = [
+        fits(variable),
+        lastName(path) === (meaning === 'snapshotIndex' ? 'lastIncludedIndex' : meaning),
+      ];
       if (!isFit && !isNamed) continue;
       const name = showPath(path);
       const share = isNamed ? SHARES.name : WORDS[meaning].test(path.at(-1) ?? '') ? SHARES.word : 0;

@@ -9,7 +9,16 @@ import { type AnsweredCall, answeredCalls, groupOf, type RaftCall } from '../../
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { stateAt } from '../../record/saved-state.ts';
 import type { KeyEvent } from '../key-event.ts';
-import { endOf, firstOf, type MistakeDetector, mistake, msBetween, seen, stepsOf } from '../mistakes/detector.ts';
+import {
+  cause,
+  endOf,
+  firstOf,
+  type MistakeDetector,
+  mistake,
+  msBetween,
+  seen,
+  stepsOf,
+} from '../mistakes/detector.ts';
 import { LOSSES } from './first-wrong-step.ts';
 import { lastName, raftVariables, slotOf, snapshotTakenIn, valueAt } from './raft-variables.ts';
 import { modelOf, overcountedMatch, tell } from './suspicions.ts';
@@ -149,12 +158,15 @@ function withoutBlame(
     source.from === to
       ? seen(run, source.sent, `sends ${entry}`)
       : seen(run, source.replied, `gets ${entry} from ${run.name(source.from)}`);
+  const { kind, name, names, sent } = source;
+  const field = kind === 'snapshot' ? names.logTerm : undefined;
+  const sending = field === undefined ? [] : [cause(run, sent, `sends ${name} with ${entry}`, { field })];
   const unelected = modelOf(run, from)?.suspicions.findLast(
     ({ rule, node, term, event }) =>
       rule === 'only-leader-sends' && node === source.from && term === source.term && event <= source.sent,
   );
   return [
-    ...(unelected === undefined ? [] : tell(run, unelected)),
+    ...(unelected === undefined ? sending : tell(run, unelected)),
     unelected === undefined ? has : { ...has, role: 'consequence' },
     {
       ...seen(run, replied, `${rejects}: ${run.name(from)} says that this entry has term ${logTerm}`),
@@ -185,7 +197,8 @@ function causeOfRefusal(run: RecordedRun, series: Series, refused: AnsweredCall)
   if (Number.isNaN(next) ? lacksSnapshot(run, [refused]) : next <= success.lastIndex + refused.zero + 1)
     return undefined;
   const what = `gets a success from ${run.name(to)} for its log up to index ${success.lastIndex}, and goes on after index ${index}`;
-  return [{ ...mistake(run, success.returned, what, 'match-sent'), ...setting(run, 'nextIndex') }];
+  const rule = success.kind === 'snapshot' ? 'match-snapshot' : 'match-sent';
+  return [{ ...mistake(run, success.returned, what, rule), ...setting(run, 'nextIndex') }];
 }
 
 function isNotSent(run: RecordedRun, series: Series): KeyEvent[] | undefined {
@@ -248,7 +261,8 @@ function isNotApplied(run: RecordedRun, series: Series): KeyEvent[] | undefined 
   const { commitIndex } = raftVariables(run);
   const kept = Number(valueAt(run, call.to, Number.POSITIVE_INFINITY, commitIndex)?.text);
   if (commitIndex !== undefined && kept < call.leaderCommit + call.names.commitZero) {
-    const leaves = `learns that index ${call.leaderCommit} is committed, and leaves ${lastName(commitIndex)} at ${kept}`;
+    const then = valueAt(run, call.to, call.replied, commitIndex)?.text;
+    const leaves = `learns that index ${call.leaderCommit} is committed, and leaves ${lastName(commitIndex)} at ${then}`;
     return [{ ...mistake(run, call.replied, leaves, 'apply'), ...setting(run, 'commitIndex') }];
   }
   const later = stepsOf(run, call.to, call.replied).filter(({ applies }) => applies !== undefined);

@@ -9,7 +9,7 @@ import { raftStepsOf } from '../../record/raft-steps.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { stateAt } from '../../record/saved-state.ts';
 import type { KeyEvent } from '../key-event.ts';
-import { firstOf, mistake, seen, stepsOf } from '../mistakes/detector.ts';
+import { cause, firstOf, mistake, seen, stepsOf } from '../mistakes/detector.ts';
 import { lastName, type Path, raftVariables, slotOf, valueAt } from './raft-variables.ts';
 
 /** Rules that a step breaks by letting a message pass. */
@@ -39,7 +39,7 @@ export function modelOf(run: RecordedRun, node: number | null | undefined): Grou
 /** A suspicion as the mistake of a story. Where a variable went wrong before the step showed it, that write is the mistake. */
 export function tell(run: RecordedRun, suspicion: Suspicion): KeyEvent[] {
   const { event, what, rule, basis = [], field } = suspicion;
-  const before = basis.map((deed) => seen(run, deed.event, deed.what));
+  const before = basis.map((deed) => (OF_DELIVERY.includes(rule) ? cause : seen)(run, deed.event, deed.what));
   const shown = {
     ...mistake(run, event, what, rule),
     // A field that nobody fills is missing where the request is made.
@@ -124,8 +124,10 @@ export function overcountedMatch(
         `becomes leader and leaves ${name} at ${variable.text}, although ${truth}`,
         'count-replicas',
       );
-    const isRejected = calls.some(({ returned, isAccepted }) => returned === written && isAccepted === false);
-    const rule = isRejected ? 'go-back' : run.step(written)?.told === 'reply' ? 'match-sent' : 'count-replicas';
+    const answered = calls.find(({ returned }) => returned === written);
+    const isRejected = answered?.isAccepted === false;
+    const ofReply = answered?.kind === 'snapshot' ? 'match-snapshot' : 'match-sent';
+    const rule = answered === undefined ? 'count-replicas' : isRejected ? 'go-back' : ofReply;
     const sets = `sets ${name} to ${variable.text}${isRejected ? ' on a rejection' : ''}, although ${truth}`;
     return staleReply(run, written, sets) ?? { ...mistake(run, written, sets, rule), site };
   });

@@ -1,9 +1,10 @@
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import { EFFECTS } from '../../own-code/effects.ts';
 import { overlaps, type Variable } from '../../own-code/variable.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { stateAt } from '../../record/saved-state.ts';
-import { firstOf, mistake, seen, stepsOf } from '../mistakes/detector.ts';
+import { cause, firstOf, mistake, seen, stepsOf } from '../mistakes/detector.ts';
 import { type Damage, damageBy } from './damage.ts';
 import { type Path, raftVariables, valueAt } from './raft-variables.ts';
 
@@ -51,9 +52,10 @@ function wrongRestore(run: RecordedRun, boot: RecordedStep, path: Path): Damage 
     return damageBy({ ...mistake(run, saving.event, what, 'persist'), site: change[2] }, [lost]);
   }
   if (change !== undefined && mayBeUnsaved(run, saving, path, restored)) return undefined;
-  const what = `${restarts}, although it was ${was} when the state was saved`;
+  const what = `${restarts}, although it was ${was} after its last step that saved the state`;
   return damageBy({ ...mistake(run, boot.event, what, 'restore'), ...(site >= 0 && { site }) }, [
-    seen(run, saving.event, `saves its state while ${name} is ${was}`),
+    // The run does not show whether the saving or the restoring has lost it.
+    cause(run, saving.event, `saves its state, and then has ${name} ${was}`, { effect: EFFECTS.persisting }),
   ]);
 }
 

@@ -2,7 +2,7 @@ import { showPath } from '../../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import { marksIn } from '../../../labs/servers/rules/marks.ts';
 import { parseMessage } from '../../../labs/servers/rules/parse-message.ts';
-import { fieldsOf } from '../../own-code/variable.ts';
+import { fieldsOf, type Variable, variableAt } from '../../own-code/variable.ts';
 import { type RaftCall, raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { stateAt } from '../../record/saved-state.ts';
@@ -66,9 +66,19 @@ export function* wrongSnapshots(run: RecordedRun): Generator<Damage> {
         field: made.has(data) ? 'SnapshotIndex' : 'Snapshot',
       };
       const request = call?.index === untrue.index ? wrongRequest(run, call, senders.get(call.sent), made) : undefined;
-      yield request ? damageBy(request, [{ ...seen(run, event, delivers), role: 'consequence' }]) : damageBy(delivery);
+      const origin = request ?? wrongTrim(run, snapshotIndex && variableAt(variables, snapshotIndex), untrue.index);
+      yield origin ? damageBy(origin, [{ ...seen(run, event, delivers), role: 'consequence' }]) : damageBy(delivery);
     }
   }
+}
+
+/** The step that has set the index of the server's own snapshot to another one than its service had given. */
+function wrongTrim(run: RecordedRun, variable: Variable | undefined, index: number): KeyEvent | undefined {
+  const step = run.step(variable?.writer.event);
+  const taken = step && step.told !== 'rpc' ? snapshotTakenIn(run, step)?.index : undefined;
+  if (variable?.text !== String(index) || taken === undefined || taken === index) return undefined;
+  const what = `gets a snapshot up to index ${taken} from its service, and trims its log up to index ${index}`;
+  return { ...mistake(run, variable.writer.event, what, 'trim-at-index'), site: variable.writer.site };
 }
 
 /** The restart before a wrong save, if it has not filled the variable that held the snapshot before. */

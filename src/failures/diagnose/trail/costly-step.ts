@@ -1,8 +1,10 @@
 import { showNumber } from '../../../base/show-number.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import { logIsTrimmed, promptReplication, snapshotsOnlyWhenAsked } from '../../../labs/key-value/properties.ts';
+import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import { EFFECTS } from '../../own-code/effects.ts';
-import { isOfRaft } from '../../own-code/own-code.ts';
+import { obstacleIn } from '../../own-code/obstacles.ts';
+import { isOfRaft, type Statement } from '../../own-code/own-code.ts';
 import { asValue, fieldsOf } from '../../own-code/variable.ts';
 import { raftCalls } from '../../record/raft-calls.ts';
 import { hasEffect } from '../job/job-steps.ts';
@@ -30,10 +32,19 @@ function longestLog(trail: Trail): KeyEvent[] {
   if (step === undefined) return [];
   const isSaved = own.some(({ event, persists }) => event >= step.event && persists?.some(({ snapshot }) => snapshot));
   const what = `applies index ${run.appliedAt(step.node, step.event)}, and ${isSaved ? 'saves a snapshot, but keeps a long log' : 'saves no snapshot'}`;
-  const applying = cause(run, step.event, what, { effect: isSaved ? /\blog\w* = /i : THRESHOLD });
-  const look = isSaved ? undefined : own.findLast((each) => hasEffect(trail, each, THRESHOLD));
+  const site = isSaved ? -1 : siteOfCheck(trail, step);
+  const applying = cause(run, step.event, what, { site, effect: isSaved ? /\blog\w* = /i : THRESHOLD });
+  const look = isSaved || site >= 0 ? undefined : own.findLast((each) => hasEffect(trail, each, THRESHOLD));
   if (look === undefined || look.event >= step.event) return [applying];
   return [applying, cause(run, look.event, 'uses maxraftstate for the last time', { effect: THRESHOLD })];
+}
+
+/** The site of the condition that compares the size of the state, if a step has come near it; otherwise −1. */
+function siteOfCheck({ code }: Trail, step: RecordedStep): number {
+  if (code === undefined) return -1;
+  const isCheck = (each: Statement) => /^if\b/.test(code.textOf(each)) && THRESHOLD.test(code.textOf(each));
+  const position = code.code.statements.findIndex((each) => isCheck(each) && obstacleIn(code, step, [each]));
+  return position < 0 ? -1 : code.code.statementOf.indexOf(position);
 }
 
 /** The largest of the servers' last snapshots, and the last writer of the largest variable of its service. */

@@ -3,9 +3,9 @@ import type { Focus } from '../../own-code/focus.ts';
 import { overlaps } from '../../own-code/variable.ts';
 import { describeStep, field, shorten } from '../../record/describe-step.ts';
 import type { Json } from '../../record/recorded-run.ts';
-import { groupName, type Request, showRequest } from '../../record/requests.ts';
+import { groupName, type Request, requestsOf, showRequest } from '../../record/requests.ts';
 import type { KeyEvent } from '../key-event.ts';
-import { cause } from '../mistakes/detector.ts';
+import { cause, endOf } from '../mistakes/detector.ts';
 import { changeOutOfOrder } from './config-changes.ts';
 import { costlyStep } from './costly-step.ts';
 import { handoversOf } from './handovers.ts';
@@ -169,9 +169,10 @@ function ofLostShard(trail: Trail): KeyEvent[] {
   );
   const confirms = `replies OK to ${handover && showRequest(run, handover.request)}, but its group never stores ${shorten(key)}`;
   const confirmation: KeyEvent[] =
-    handover === undefined || isStored || holdings.length === 0
+    handover === undefined || isStored
       ? []
       : [{ ...cause(run, handover.request.replied ?? 0, confirms), field: 'err' }];
+  if (holdings.length === 0) return lastMove(trail);
   if (isKept || last === undefined) return confirmation;
   const removes = `removes the last copy of ${shorten(key)} that any server has`;
   // The leader has decided that, and has put the decision into the log.
@@ -185,4 +186,30 @@ function ofLostShard(trail: Trail): KeyEvent[] {
       ? [{ ...cause(run, proposal.returned ?? 0, `${goesOn}, and appends to its log`), effect: /start\(|submit\(/i }]
       : [];
   return [...reaction, ...confirmation, { ...cause(run, last.step.event, removes), site: last.site }];
+}
+
+/** Both ends of the last request between groups about the shard of a key that no server has ever had. */
+function lastMove(trail: Trail): KeyEvent[] {
+  const {
+    run,
+    marks: [, shard = ''],
+    answer,
+  } = trail;
+  const names = new RegExp(`"shard\\w*":${shard.slice(1, -1)}\\b`, 'i');
+  const isWaitingGroup = (node: number) => groupName(run, node) === groupName(run, answer?.to ?? -1);
+  const move = requestsOf(run).findLast(
+    ({ from, to, args, err, returned }) =>
+      !run.isClient(from) &&
+      [from, to].some(isWaitingGroup) &&
+      returned !== undefined &&
+      err !== 'ErrWrongLeader' &&
+      names.test(run.record.texts[args] ?? ''),
+  );
+  if (move?.returned === undefined || move.replied === undefined) return [];
+  const reply = cause(run, move.replied, fateOf(run, move).text, { field: 'err' });
+  const what = `gets ${shorten(move.err ?? null)} for ${showRequest(run, move)}, and sends no other request about that shard`;
+  // A request that is repeated until the end is a wait.
+  if (move.sent >= endOf(run)) return [];
+  const reaction = cause(run, move.returned, what, { effect: EFFECTS.calling });
+  return move.err === 'OK' ? [reply, reaction] : [reaction, reply];
 }

@@ -73,7 +73,7 @@ export function checkApplyOrder(group: GroupModel, step: Step, index: number): v
   const more = { indices: [index, index], isSure: false } as const;
   if (index !== applied + 1 && snapshot?.call.index === (index > applied ? index - 1 : applied)) {
     const upTo = `snapshot up to index ${snapshot.call.index}`;
-    const what = `applies index ${index} ${index > applied ? 'before' : 'after'} delivering the ${upTo}`;
+    const what = `applies index ${index} ${index > applied ? 'before' : 'after'} its service has installed the ${upTo}`;
     const basis = [{ node, event: snapshot.event, what: `gets a ${upTo}` }];
     group.suspect(step, 'snapshot-in-turn', what, { ...more, basis });
   }
