@@ -30,7 +30,7 @@ export const leaderNeedsMajority: Property = {
   name: 'leader needs a majority',
   kind: 'safety',
   statement: 'a server that cannot reach a majority does not become leader (Raft §5.2)',
-  hint: 'the majority is miscalculated, or leaves out unreachable servers; a vote is counted twice, or in a later term; a deposed leader does not step down (Figure 2, Rules for Servers)',
+  hint: 'the majority is miscalculated, or leaves out unreachable servers; a vote is counted twice, or in a later term; a deposed leader does not step down; a candidate reports that it is the leader (Figure 2, Rules for Servers)',
 };
 
 export const leaderElection: Property = {

@@ -36,6 +36,28 @@ describe('in Raft', () => {
     expect(screen).toContain('log.entriesFrom(1, ENTRIES_MAX)');
   });
 
+  test('entries that are sent again lead to the nextIndex that a reply leaves behind', async () => {
+    const screen = await firstScreenOf('raft/log/rpc-bytes', [leader('matchIndex[peer] + 1);', 'matchIndex[peer]);')]);
+    expect(screen).toContain('server.nextIndex[peer] = Math.max(server.nextIndex[peer]!, server.matchIndex[peer]);');
+  });
+
+  test('a prevLogTerm for an entry that does not exist is the fault of the leader', async () => {
+    const screen = await firstScreenOf('raft/log/basic-agree', [
+      leader('log.termAt(prevLogIndex),', 'log.termAt(log.lastIndex),'),
+    ]);
+    expect(screen).toMatch(/✗ .* sends AppendEntries with prevLogTerm 1, although no entry precedes/);
+  });
+
+  test('a leader that truncates its own log breaks Leader Append-Only', async () => {
+    const screen = await firstScreenOf('raft/log/stale-campaigner', [
+      inFile('raft/roles.ts')(
+        "server.role = 'leader';",
+        "server.role = 'leader';\n  server.log.truncateFrom(server.commitIndex + 1);",
+      ),
+    ]);
+    expect(screen).toMatch(/✗ .* drops the entries up to index \d from .* while it is the leader/);
+  });
+
   test('a state that is too large for another reason than its log leads to its encoding', async () => {
     const screen = await firstScreenOf('raft/snapshots/snapshot-basic', [
       inFile('raft/server.ts')('write({ currentTerm,', "write({ ...{ more: 'x'.repeat(3000) }, currentTerm,"),

@@ -38,6 +38,8 @@ export const RULES = {
   'send-again':
     'keep sending a follower the entries from its nextIndex until it has them, even if no new command arrives (Figure 2, Leaders)',
   'send-all': 'an AppendEntries carries all entries from the follower’s nextIndex on (Figure 2, Leaders)',
+  'leader-append-only':
+    'a leader never overwrites or deletes entries in its log: they may be committed without its knowledge (Figure 3, Leader Append-Only)',
   'start-result': 'on a leader, start() appends the command, and returns its index, the term and true',
   apply:
     'update commitIndex from leaderCommit on every matching AppendEntries, and apply committed entries right away, also after a heartbeat or a snapshot (Figure 2, All Servers)',

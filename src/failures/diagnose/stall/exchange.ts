@@ -1,5 +1,5 @@
 import { groupBy } from '../../../base/group-by.ts';
-import { showTimes } from '../../../base/show-number.ts';
+import { showNumber, showTimes } from '../../../base/show-number.ts';
 import type { RecordedMessage, RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import { cutMiddle, field, nameOf, shorten, showValue } from '../../record/describe-step.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
@@ -68,7 +68,10 @@ export function describeSeries(run: RecordedRun, series: readonly Series[]): str
       unanswered: 'arrived, but got no reply',
       lost: isDown ? 'failed: down' : 'failed: unreachable',
     }[end as string];
-    return `${nameOf(last)} to ${names.join(', ')} ${outcome ?? `got ${showValue(run.value(last.value))}`}${messages.length > 1 ? ` (${showTimes(messages.length)})` : ''}`;
+    const reply = showValue(run.value(last.value));
+    const isSame = outcome !== undefined || messages.every(({ value }) => showValue(run.value(value)) === reply);
+    const times = isSame ? showTimes(messages.length) : `the last of ${showNumber(messages.length)} replies`;
+    return `${nameOf(last)} to ${names.join(', ')} ${outcome ?? `got ${reply}`}${messages.length > 1 ? ` (${times})` : ''}`;
   });
   return clauses.join('; ');
 }

@@ -3,12 +3,12 @@ import { asValue, variableAt } from '../../own-code/variable.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { mistake } from '../mistakes/detector.ts';
 import { type Damage, damageBy } from './damage.ts';
-import { numberAt, raftVariables, snapshotTakenIn, withVariables } from './raft-variables.ts';
+import { hasSnapshots, numberAt, raftVariables, snapshotTakenIn, withVariables } from './raft-variables.ts';
 
-/** The steps in which a server's own snapshot takes the last entry out of its log, although the snapshot ends before it. */
+/** The steps that take the last entry out of a server's log, although no leader has asked for it and no snapshot covers it. */
 export function* droppedEntries(run: RecordedRun): Generator<Damage> {
   const { log, snapshotIndex } = raftVariables(run);
-  if (log === undefined || snapshotIndex === undefined) return;
+  if (log === undefined || (snapshotIndex === undefined && hasSnapshots(run))) return;
   const ends = new Map<number, { last: number; end: string | undefined }>();
   let head: number | undefined;
   for (const [step, variables] of withVariables(run)) {
@@ -16,15 +16,22 @@ export function* droppedEntries(run: RecordedRun): Generator<Damage> {
     if (list?.parts === undefined || (list.writer.event !== step.event && step.told !== 'boot')) continue;
     head ??= list.parts.size;
     const before = ends.get(step.node);
-    const last = Math.max(0, numberAt(variables, snapshotIndex)) + list.parts.size - head;
+    const last = Math.max(0, numberAt(variables, snapshotIndex) || 0) + list.parts.size - head;
     const entry = list.parts.get(`[${list.parts.size - 1}]`);
     const end = entry && JSON.stringify(asValue(entry));
     ends.set(step.node, { last, end });
     // An RPC may have truncated the log in the same step.
-    const index = step.told === 'rpc' ? undefined : snapshotTakenIn(run, step)?.index;
-    if (index === undefined || before === undefined) continue;
-    if (!(last < before.last && index < before.last && end !== before.end)) continue;
-    const what = `takes a snapshot up to index ${index}, and drops the entries up to index ${before.last} from ${showPath(log.slice(1))}`;
-    yield damageBy({ ...mistake(run, step.event, what, 'trim-at-index'), site: list.writer.site });
+    if (step.told === 'rpc' || step.told === 'boot' || before === undefined) continue;
+    if (!(last < before.last && end !== before.end)) continue;
+    const index = snapshotTakenIn(run, step)?.index;
+    const drops = `drops the entries up to index ${before.last} from ${showPath(log.slice(1))}`;
+    const { site } = list.writer;
+    if (index !== undefined && index < before.last)
+      yield damageBy({
+        ...mistake(run, step.event, `takes a snapshot up to index ${index}, and ${drops}`, 'trim-at-index'),
+        site,
+      });
+    else if (run.statusAt(step.node, step.event).isLeader && !hasSnapshots(run))
+      yield damageBy({ ...mistake(run, step.event, `${drops} while it is the leader`, 'leader-append-only'), site });
   }
 }

@@ -1,11 +1,13 @@
 import { groupsOf } from '../../../base/group-by.ts';
 import { showNumber, showTimes } from '../../../base/show-number.ts';
+import { showPath } from '../../../harness/nodes/variables/value.ts';
 import { EFFECTS } from '../../own-code/effects.ts';
 import { type RaftCall, raftCalls, raftGroups } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { stateAt } from '../../record/saved-state.ts';
 import type { KeyEvent } from '../key-event.ts';
-import { cause, type MistakeDetector, mistake, msBetween, stepsOf } from '../mistakes/detector.ts';
+import { cause, type MistakeDetector, mistake, msBetween, seen, stepsOf } from '../mistakes/detector.ts';
+import { lastName, raftVariables, slotOf, valueAt } from './raft-variables.ts';
 
 /** The hand-out allows ten heartbeats a second. An entry and its commit may take some more. */
 const HEARTBEATS_PER_SECOND_MAX = 30;
@@ -55,9 +57,27 @@ function sentAgain(run: RecordedRun, links: readonly (readonly RaftCall[])[]): K
     return carrying.filter(({ index }, place) => index < (carrying[place - 1]?.lastIndex ?? 0));
   });
   if (repeats.length === 0) return undefined;
-  const { sent, to, index } = typicalOf(run, repeats);
+  const { sent, from, to, index, zero } = typicalOf(run, repeats);
   const what = `sends ${run.name(to)} index ${index + 1} again: entries are repeated ${showTimes(repeats.length)}`;
-  return [cause(run, sent, what, { field: 'entries' })];
+  const { nextIndex } = raftVariables(run);
+  const path = nextIndex && [...nextIndex, slotOf(run, { to })];
+  const next = valueAt(run, from, sent, path);
+  const acknowledged = raftCalls(run).findLast(
+    (call) =>
+      call.from === from &&
+      call.to === to &&
+      call.isAccepted &&
+      call.lastIndex > index &&
+      (call.returned ?? Number.NaN) <= sent,
+  );
+  if (path === undefined || acknowledged?.returned === undefined || next?.text !== String(index + zero + 1))
+    return [cause(run, sent, what, { field: 'entries' })];
+  const { returned, lastIndex } = acknowledged;
+  const keeps = `learns that ${run.name(to)} has index ${lastIndex}, but has ${showPath(path.slice(1))} = ${next.text}`;
+  const focus = { field: lastName(path.slice(0, -1)) };
+  return returned === sent || next.writer.event > returned
+    ? [cause(run, sent, what, next.writer.event > returned ? { site: next.writer.site } : focus)]
+    : [cause(run, returned, keeps, focus), { ...seen(run, sent, what), role: 'consequence' }];
 }
 
 function tooManyCalls(run: RecordedRun, link: readonly RaftCall[]): KeyEvent[] {

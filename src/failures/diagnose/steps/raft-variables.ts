@@ -103,6 +103,10 @@ export function snapshotTakenIn(
   return { index: numberIn(run.value(value), 'index'), data: numberIn(run.value(value), 'length') };
 }
 
+export function hasSnapshots({ record }: RecordedRun): boolean {
+  return record.steps.some(({ persists }) => persists?.some(({ snapshot }) => snapshot !== undefined));
+}
+
 /** The steps of Raft servers, each with its server's variables after it. The next step changes these in place. */
 export function* withVariables(run: RecordedRun): Generator<[RecordedStep, Variable]> {
   const roots = new Map(raftGroups(run).flatMap((servers) => servers.map((node) => [node, noVariables()])));

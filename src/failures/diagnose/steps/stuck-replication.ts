@@ -63,6 +63,12 @@ function isRefused(run: RecordedRun, series: Series): KeyEvent[] | undefined {
   const rejects = `rejects ${showNumber(same.length)} ${name} with ${first.names.index} ${index + first.zero}`;
   const cause = causeOfRefusal(run, series, first);
   if (cause !== undefined) return [{ ...seen(run, replied, rejects), role: 'consequence' }, ...cause];
+  const isInvented = index === 0 && first.logTerm > 0 && series.some((call) => call.index === 0 && call.logTerm <= 0);
+  if (isInvented) {
+    const what = `sends ${name} with ${first.names.logTerm} ${first.logTerm}, although no entry precedes those that it sends`;
+    const wrong = { ...mistake(run, first.sent, what, 'true-append-request'), field: first.names.logTerm ?? 'term' };
+    return [{ ...seen(run, replied, rejects), role: 'consequence' }, wrong];
+  }
   const snapshot = series.find(
     (call) => call.kind === 'snapshot' && call.index === index && run.appliedAt(to, call.arrived - 1) < index,
   );

@@ -6,7 +6,7 @@ import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { mistake } from '../mistakes/detector.ts';
 import { type Damage, damageBy } from './damage.ts';
-import { lastName, numberAt, type Path, raftVariables, withVariables } from './raft-variables.ts';
+import { hasSnapshots, lastName, numberAt, type Path, raftVariables, withVariables } from './raft-variables.ts';
 import { modelOf } from './suspicions.ts';
 
 /** A follower's log variable after it has answered an AppendEntries. */
@@ -24,9 +24,7 @@ export function* wrongAppends(run: RecordedRun): Generator<Damage> {
   const { log: path, snapshotIndex } = raftVariables(run);
   if (path === undefined) return;
   const calls = new Map(carryingCalls(run).map((call) => [call.replied, call]));
-  const hasSnapshots = run.record.steps.some(({ persists }) =>
-    persists?.some(({ snapshot }) => snapshot !== undefined),
-  );
+  const isTrimmed = hasSnapshots(run);
   let [head, matches]: [number | undefined, number] = [undefined, 0];
   for (const [{ node, event }, variables] of withVariables(run)) {
     const [call, list] = [calls.get(event), variableAt(variables, path)];
@@ -34,7 +32,7 @@ export function* wrongAppends(run: RecordedRun): Generator<Damage> {
     if (call === undefined || list?.parts === undefined) continue;
     const answered = { call, list, path };
     // The position of an index is known until the log is trimmed, and once it has been right for another call.
-    const isWhole = snapshotIndex === undefined ? !hasSnapshots : !(numberAt(variables, snapshotIndex) > 0);
+    const isWhole = snapshotIndex === undefined ? !isTrimmed : !(numberAt(variables, snapshotIndex) > 0);
     const isComparable = isWhole && list.parts.size - (head ?? 0) >= call.lastIndex;
     const kept = call.isAccepted && isComparable ? keptConflict(run, answered, head ?? 0) : undefined;
     const wrong = staleWrite(run, answered) ?? keptTail(run, answered) ?? (matches > 0 ? kept : undefined);

@@ -1,3 +1,4 @@
+import type { Change } from '../../../harness/nodes/variables/changes.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import { applyChange, noVariables, overlaps, variableAt } from '../../own-code/variable.ts';
 import type { KeyEvent } from '../key-event.ts';
@@ -22,11 +23,15 @@ export function numberOutOfOrder({ run, code, marks, state }: Trail): KeyEvent[]
   for (const step of run.record.steps) {
     const { node, event, told, applies, installs } = step;
     if (told === 'boot') roots[node] = noVariables();
-    for (const change of serviceChanges(code, step).filter(([path]) => state.some((each) => overlaps(each, path)))) {
+    const changes = serviceChanges(code, step).filter(([path]) => state.some((each) => overlaps(each, path)));
+    for (const change of changes) {
       const [path, value, site] = change;
       const list = path.findIndex((_, end) => variableAt(roots[node]!, path.slice(0, end))?.text === 'list');
       const [before, after] = [Number(variableAt(roots[node]!, path)?.text), Number(value ?? Number.NaN)];
-      const isQueue = list >= 0 && !marks.includes(path[list]!);
+      // The elements of a list that becomes shorter may have moved.
+      const shrinks = ([other, to]: Change) =>
+        to === null && other.length === list + 1 && overlaps(path.slice(0, list), other);
+      const isQueue = list >= 0 && (!marks.includes(path[list]!) || changes.some(shrinks));
       applyChange(roots[node]!, change, event);
       if (applies === undefined || installs !== undefined || isQueue || !(before >= 0 && after > 0)) continue;
       const [name, kind] = [showPath(path), path.filter((segment) => segment.startsWith('.')).join('')];

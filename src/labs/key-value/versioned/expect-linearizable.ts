@@ -54,7 +54,7 @@ const EXPLANATIONS: Partial<Record<NotLinearizable['anomaly'], Explanation>> = {
   },
   phantom: {
     property: wholeValues,
-    message: 'a get returned a value that was never put',
+    message: 'a get returned a value with a version that no put has created',
     expected: 'the value of some put, with the version that it created',
   },
 };
