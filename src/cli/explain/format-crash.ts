@@ -29,14 +29,12 @@ const AROUND_HOLD = { before: 5, after: 2 };
 const REPLIER_LINES_MAX = 7;
 const READINGS_MAX = 4;
 const MESSAGE_CHARS = 150;
+const DEFER = /^defer /;
 
 /** The lines of a panic or an exception, the message that led to it, and the last writers of the variables that the lines use. */
 export function formatCrash({ kind, event, stack, holds }: RunFailure, run: RecordedRun, code: CodeOfRun): string[] {
-  const { statements } = code.code;
   const frames = placesIn(stack.replaceAll(/^.*\bstarted by .*$/gm, ''))
-    .flatMap(
-      ({ file, line }) => statements.find((each) => each.line === line && `/${file}`.endsWith(`/${each.file}`)) ?? [],
-    )
+    .flatMap(({ file, line }) => statementOfFrame(file, line, code) ?? [])
     .slice(0, FRAMES_MAX);
   const [first] = frames;
   if (first === undefined) return [];
@@ -50,7 +48,13 @@ export function formatCrash({ kind, event, stack, holds }: RunFailure, run: Reco
   if (!code.ranIn(step).some(({ statement }) => statement.function === first.function)) return [];
   const end = { step, position: Number.POSITIVE_INFINITY };
   const criteria = frames.flatMap((frame) => code.lastBefore(end, [frame]) ?? []);
-  const origins = excerptOf(code, { criteria }, ORIGINS_MAX + frames.length)
+  // A second Unlock or close fails because of the first.
+  const twins = code
+    .statementsBeside(first)
+    .filter((each) => each !== first && callIn(each, code) === callIn(first, code))
+    .flatMap((each) => code.lastBefore(end, [each]) ?? [])
+    .filter((each) => each.step === step);
+  const origins = excerptOf(code, { criteria: [...criteria, ...twins] }, ORIGINS_MAX + frames.length)
     .filter((each) => !frames.includes(each.statement) && (each.step === step || !isFirstBoot(each.step)))
     .slice(0, ORIGINS_MAX);
   const use = {
@@ -67,6 +71,18 @@ export function formatCrash({ kind, event, stack, holds }: RunFailure, run: Reco
     ...readings.slice(0, READINGS_MAX).map((each) => chalk.cyan(hanging('    ', withWriter(each, run, code)))),
     '',
   ];
+}
+
+/** Go puts the frame of a deferred call at the end of its function. */
+function statementOfFrame(file: string, line: number, code: CodeOfRun): Statement | undefined {
+  const { statements, functions } = code.code;
+  const own = statements.filter((each) => `/${file}`.endsWith(`/${each.file}`));
+  const isDeferred = (each: Statement) => functions[each.function]?.lastLine === line && DEFER.test(code.textOf(each));
+  return own.find((each) => each.line === line) ?? own.findLast(isDeferred);
+}
+
+function callIn(statement: Statement, code: CodeOfRun): string {
+  return code.textOf(statement).replace(DEFER, '');
 }
 
 /** The last step of the last process that has ended itself in a statement's function. */

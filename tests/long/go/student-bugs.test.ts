@@ -228,6 +228,17 @@ describe.skipIf(!hasGo())('a bug that students have had in Go', () => {
     expect(stdout).not.toContain('✗');
   });
 
+  test('of unlocking twice is shown with the deferred call and the other one', async () => {
+    const cwd = changedReference({
+      'raft/election.go': [
+        '\t\trf.becomeLeader()\n\t}\n}\n\n// RequestVote',
+        'rf.becomeLeader()\nrf.mu.Unlock()\n}\n}\n\n// RequestVote',
+      ],
+    });
+    const { stdout } = await labs(['explain', '2A/initial-election@1'], { cwd });
+    expect(stdout).toMatch(/at the crash:\n.*79: defer rf\.mu\.Unlock\(\)\n(.+\n)*.*90: rf\.mu\.Unlock\(\)/);
+  });
+
   test('of counting a stale vote is shown in the goroutine that got the reply, not at the next RPC', async () => {
     const cwd = changedReference({ 'raft/election.go': [' || rf.currentTerm != args.Term', ''] });
     const { stdout } = await labs(['explain', '2A/late-requests@1'], { cwd });

@@ -1,6 +1,6 @@
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
-import { applyChange, fieldsOf, noVariables, type Variable, variableAt } from '../../own-code/variable.ts';
+import { applyChange, fieldsOf, noVariables, overlaps, type Variable, variableAt } from '../../own-code/variable.ts';
 import { VariableHistory } from '../../own-code/variable-history.ts';
 import { oncePerRun } from '../../record/once-per-run.ts';
 import { answeredCalls, groupOf, numberIn, type RaftCall, raftCalls, raftGroups } from '../../record/raft-calls.ts';
@@ -107,15 +107,21 @@ export function hasSnapshots({ record }: RecordedRun): boolean {
   return record.steps.some(({ persists }) => persists?.some(({ snapshot }) => snapshot !== undefined));
 }
 
-/** The steps of Raft servers, each with its server's variables after it. The next step changes these in place. */
+/**
+ * The steps of Raft servers, each with the variables of its server's log and snapshot after it. The next step changes these in
+ * place.
+ */
 export function* withVariables(run: RecordedRun): Generator<[RecordedStep, Variable]> {
+  const { log, snapshotIndex, snapshotTerm } = raftVariables(run);
+  const kept = [log, snapshotIndex, snapshotTerm].filter((path) => path !== undefined);
   const roots = new Map(raftGroups(run).flatMap((servers) => servers.map((node) => [node, noVariables()])));
   for (const step of run.record.steps) {
     if (step.event >= (run.record.code?.fullAt ?? Number.POSITIVE_INFINITY)) return;
     if (step.told === 'boot' && roots.has(step.node)) roots.set(step.node, noVariables());
     const root = roots.get(step.node);
     if (root === undefined) continue;
-    for (const change of step.changes ?? []) applyChange(root, change, step.event);
+    for (const change of step.changes ?? [])
+      if (kept.some((path) => overlaps(path, change[0]))) applyChange(root, change, step.event);
     yield [step, root];
   }
 }
