@@ -68,7 +68,7 @@ test('a server that never stands shows the statement that keeps resetting its ti
     "Still waiting at the end:
       server 0 denies server 1 its vote, and never starts an election while such RPCs keep arriving
         raft/request-vote.ts: server.electionTimer.restart(); → last ran at 21,538 ms
-      server 1 has won none of its elections since 2,598 ms, one every 611 ms: RequestVote to server 0 got {term: 35, voteGranted: false} (32 times); RequestVote to server 2 failed: unreachable (210 times)
+      server 1 has won none of its elections since 2,598 ms, one every 611 ms: RequestVote to server 0 got {term: 35, voteGranted: false} (the last of 32 replies); RequestVote to server 2 failed: unreachable (210 times)
       server 0 rejects RequestVote {term: 35, candidateId: 1, lastLogIndex: 1, lastLogTerm: 1}
         raft/request-vote.ts: if (args.term > server.currentTerm) becomeFollower(server, args.term);
         raft/request-vote.ts: const voteGranted = args.term === server.currentTerm && isVoteFree(server, args.candidateId) && isUpToDate(server, args);

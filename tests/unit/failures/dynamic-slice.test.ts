@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { CodeOfRun } from '../../../src/failures/own-code/code-of-run.ts';
-import { executionsOf } from '../../../src/failures/own-code/decision.ts';
 import { dynamicSlice } from '../../../src/failures/own-code/dynamic-slice.ts';
+import { executionsOf } from '../../../src/failures/own-code/focus.ts';
 import { GoStatements } from '../../../src/failures/own-code/go-statements.ts';
 import { StatementTable } from '../../../src/failures/own-code/statement-table.ts';
 import { assignmentsIn, namesReadIn, Syntax } from '../../../src/failures/own-code/syntax.ts';
@@ -84,7 +84,7 @@ test.each([
 });
 
 test('a named timeout is a constant', () => {
-  expect([...new Syntax(SOURCE).constants]).toEqual([['patience', '300 * time.Millisecond']]);
+  expect([...new Syntax(SOURCE).constants]).toEqual([['patience', { line: 2, value: '300 * time.Millisecond' }]]);
 });
 
 test('a long step keeps a statement that runs once between two long loops, with its neighbours', () => {
