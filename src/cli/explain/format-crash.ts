@@ -13,7 +13,7 @@ import { executionsOf } from '../../failures/own-code/focus.ts';
 import { callersOf } from '../../failures/own-code/obstacles.ts';
 import type { Statement } from '../../failures/own-code/own-code.ts';
 import { nameOf, shorten } from '../../failures/record/describe-step.ts';
-import type { RecordedRun } from '../../failures/record/recorded-run.ts';
+import { isFirstBoot, type RecordedRun } from '../../failures/record/recorded-run.ts';
 import { keyOf } from '../../failures/record/writes.ts';
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
 import type { RunFailure } from '../../labs/lab-test/test-run.ts';
@@ -90,10 +90,6 @@ function exitAt({ function: own }: Statement, run: RecordedRun, code: CodeOfRun)
   return exitsOf(run)
     .flatMap(({ node, event }) => stepsOf(run, node, 0, event).slice(-1))
     .findLast((step) => code.ranIn(step).some(({ statement }) => statement.function === own));
-}
-
-function isFirstBoot({ told, isRestart }: RecordedStep): boolean {
-  return told === 'boot' && !isRestart;
 }
 
 function formatBlocked(frames: readonly Statement[], code: CodeOfRun): string[] {

@@ -5,7 +5,7 @@ import { describeStep } from '../record/describe-step.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Repetition } from '../record/repetitions.ts';
 import type { KeyEvent } from './key-event.ts';
-import { asConsequence, seen, type ToldFailure } from './mistakes/detector.ts';
+import { asConsequence, consequence, type ToldFailure } from './mistakes/detector.ts';
 import { findMistake } from './mistakes/find-mistake.ts';
 import { focusEvidence } from './steps/focus-evidence.ts';
 import { isPassedOn, originsOn } from './trail/origins.ts';
@@ -116,7 +116,7 @@ function lastStep(run: RecordedRun, { event }: ToldFailure, trail: Trail | undef
   const touches = trail === undefined ? [] : touchesOf(trail, []).sort((a, b) => b.event - a.event);
   // A timer that runs out afterwards says less than the end of a task.
   const touch = touches.find(({ event, text }) => text !== undefined || run.step(event)?.told !== 'timer');
-  if (touch?.text !== undefined) return [{ ...seen(run, touch.event, touch.text), role: 'consequence' }];
+  if (touch?.text !== undefined) return [consequence(run, touch.event, touch.text)];
   const steps = run.record.steps.slice(0, run.positionAt(event) + 1);
   const last = run.step(touch?.event) ?? steps.findLast((step) => !describeStep(run, step).isRoutine) ?? steps.at(-1);
   return last === undefined ? [] : [keyEvent(run, last.event, 'consequence')];

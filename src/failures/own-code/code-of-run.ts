@@ -19,6 +19,10 @@ export interface Ran {
   isAfterGap: boolean;
 }
 
+export function isCondition({ outcome }: Ran): boolean {
+  return outcome !== OUTCOME.none;
+}
+
 /** One execution of a statement, with its place in the run. */
 export interface Execution extends Ran {
   step: RecordedStep;

@@ -1,7 +1,7 @@
 import type { Change } from '../../harness/nodes/variables/changes.ts';
 import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
-import type { CodeOfRun, Ran } from './code-of-run.ts';
+import { type CodeOfRun, isCondition, type Ran } from './code-of-run.ts';
 import type { Use } from './dependences.ts';
 import { originsOf } from './excerpt.ts';
 import { executionsOf, type Focus } from './focus.ts';
@@ -129,10 +129,6 @@ export function decisionFor(ran: readonly Ran[], statement: Statement): Decision
 function isAt(place: string | undefined, statement: string): boolean {
   const tail = (path: string) => path.split(/[/\\]/).at(-1);
   return place !== undefined && tail(place) === tail(statement);
-}
-
-function isCondition({ outcome }: Ran): boolean {
-  return outcome !== OUTCOME.none;
 }
 
 /** Position of the last condition before a statement, outside of the calls that had returned by then; −1: there is none. */

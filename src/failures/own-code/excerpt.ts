@@ -1,6 +1,7 @@
 import { groupBy } from '../../base/group-by.ts';
 import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import { isFirstBoot } from '../record/recorded-run.ts';
 import type { CodeOfRun, Execution } from './code-of-run.ts';
 import { callOf, isBefore, type Use } from './dependences.ts';
 import { dynamicSlice, onlyPasses } from './dynamic-slice.ts';
@@ -93,7 +94,7 @@ export function excerptOf(code: CodeOfRun, { criteria, steps = [], words }: Inte
       (distance === 0 ? WEIGHT.criterion : Math.max(byDistance, byLooks)) +
       WEIGHT.isAccessor * Number(isAccessor(code, each)) +
       WEIGHT.isLabel * Number(outcome === OUTCOME.none && /^(case|switch|for)\b/.test(text)) +
-      WEIGHT.isInitial * Number(step !== told && step.told === 'boot' && !step.isRestart) +
+      WEIGHT.isInitial * Number(step !== told && isFirstBoot(step)) +
       WEIGHT.isUnusual * Number(times > 0 && step.told !== 'boot' && times * UNUSUAL_FACTOR <= typical) +
       WEIGHT.names * Number(words?.test(text) ?? false) +
       WEIGHT.isInStep * Number(step === told);

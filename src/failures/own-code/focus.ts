@@ -1,6 +1,5 @@
-import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
-import type { CodeOfRun } from './code-of-run.ts';
+import { type CodeOfRun, isCondition } from './code-of-run.ts';
 import { narrowed, type Use } from './dependences.ts';
 import { obstacleIn } from './obstacles.ts';
 import { isOfRaft, type Statement } from './own-code.ts';
@@ -36,7 +35,7 @@ export function executionsOf(code: CodeOfRun, steps: readonly RecordedStep[], fo
   const isInside = ({ statement }: Use) =>
     isOfRaft(statement) && code.functionNameOf(statement).toLowerCase() === method;
   const inside = all.filter(isInside);
-  if (inside.length > 0) return [inside.findLast(({ outcome }) => outcome !== OUTCOME.none) ?? inside[0]!];
+  if (inside.length > 0) return [inside.findLast(isCondition) ?? inside[0]!];
   const fillings = field === undefined ? [] : fillingsOf(code, all, field);
   // Raft's messages and state have fields of the same names as those of a service.
   const own = fillings.filter(({ statement }) => !isOfRaft(statement));

@@ -1,6 +1,5 @@
-import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
-import type { CodeOfRun, Execution } from './code-of-run.ts';
+import { type CodeOfRun, type Execution, isCondition } from './code-of-run.ts';
 import type { Statement } from './own-code.ts';
 
 /** Callers are followed so far. */
@@ -18,7 +17,7 @@ export function obstacleIn(code: CodeOfRun, step: RecordedStep, targets: readonl
   for (let distance = 0; distance <= DISTANCE_MAX && level.length > 0; distance++) {
     const skipped = level.filter((target) => !ran.some(({ statement }) => statement === target));
     const position = ran.findLastIndex(
-      ({ statement, outcome }) => outcome !== OUTCOME.none && skipped.some((each) => leadsTo(code, statement, each)),
+      (each) => isCondition(each) && skipped.some((target) => leadsTo(code, each.statement, target)),
     );
     if (position >= 0) return code.executionAt(step, position);
     level = [...new Set(skipped.flatMap((target) => callersOf(code, target)))].slice(0, TARGETS_MAX);

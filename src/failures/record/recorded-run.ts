@@ -198,3 +198,7 @@ function lastPosition<Item>(items: readonly Item[], test: (item: Item) => boolea
   }
   return holds;
 }
+
+export function isFirstBoot({ told, isRestart }: RecordedStep): boolean {
+  return told === 'boot' && !isRestart;
+}

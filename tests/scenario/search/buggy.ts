@@ -49,3 +49,7 @@ export function buggyReference(...bugs: Bug[]): string {
   }
   return folder;
 }
+
+export const inFile =
+  (file: string) =>
+  (from: string, to: string): Bug => ({ file, from, to });

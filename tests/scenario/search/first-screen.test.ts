@@ -1,10 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { Bug } from './buggy.ts';
+import { inFile } from './buggy.ts';
 import { firstScreenOf } from './explained.ts';
 
-const inFile =
-  (file: string) =>
-  (from: string, to: string): Bug => ({ file, from, to });
 const [raft, leader, apply] = ['raft.ts', 'raft/leader.ts', 'raft/apply.ts'].map(inFile);
 const follower = inFile('raft/append-entries.ts');
 const ids = inFile('rsm/operation-id.ts');

@@ -9,13 +9,10 @@ import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { attemptsOf } from '../../../src/failures/record/requests.ts';
 import { taskAttemptsOf } from '../../../src/failures/record/task-attempts.ts';
 import type { Evidence } from '../../../src/labs/lab-test/evidence.ts';
-import { type Bug, forgetsSessions } from './buggy.ts';
+import { forgetsSessions, inFile } from './buggy.ts';
 import { explained, screenOf } from './explained.ts';
 
 const WRONG = { kind: 'safety', property: 'linearizability', event: 0, expected: '', actual: '' } as const;
-const inFile =
-  (file: string) =>
-  (from: string, to: string): Bug => ({ file, from, to });
 const [files, reduce, worker] = ['files', 'run-reduce', 'worker'].map((name) => inFile(`mapreduce/${name}.ts`));
 const [table, controller] = [inFile('shardkv1/shard-table.ts'), inFile('shardkv1/controller.ts')];
 const skipsMissing = reduce(

@@ -10,9 +10,9 @@ import { fileOperationsOf, showFileOperation } from '../../record/file-operation
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { attemptAt, showReply, showTask, type TaskAttempt, taskAttemptsOf } from '../../record/task-attempts.ts';
 import type { KeyEvent } from '../key-event.ts';
-import { cause, firstOf, mistake, msBetween, seen, stepsOf } from '../mistakes/detector.ts';
+import { cause, consequence, firstOf, mistake, msBetween, seen, stepsOf } from '../mistakes/detector.ts';
 import type { StepCheck, Trail } from '../trail/trail.ts';
-import { consequence, coordinatorOf, exitsOf, lastDone } from './job-steps.ts';
+import { coordinatorOf, exitsOf, lastDone } from './job-steps.ts';
 
 const END = Number.POSITIVE_INFINITY;
 

@@ -1,12 +1,7 @@
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import type { KeyEvent } from '../key-event.ts';
-import { seen, stepsOf } from '../mistakes/detector.ts';
+import { stepsOf } from '../mistakes/detector.ts';
 import type { Trail } from '../trail/trail.ts';
-
-export function consequence(run: RecordedRun, event: number, what: string): KeyEvent {
-  return { ...seen(run, event, what), role: 'consequence' };
-}
 
 /** Has a statement with this effect run in a step? */
 export function hasEffect({ code }: Trail, step: RecordedStep, effect: RegExp): boolean {

@@ -4,9 +4,8 @@ import { type FileOperation, fileOperationsOf, showFileOperation, writesUpTo } f
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { attemptAt, showReply, taskAttemptsOf } from '../../record/task-attempts.ts';
 import type { KeyEvent } from '../key-event.ts';
-import { firstOf, mistake, seen, stepsOf } from '../mistakes/detector.ts';
+import { consequence, firstOf, mistake, seen, stepsOf } from '../mistakes/detector.ts';
 import type { StepCheck } from '../trail/trail.ts';
-import { consequence } from './job-steps.ts';
 
 /** The operation that has given its name to a file which looks like output, and is none. */
 export const strayFile: StepCheck = ({ run, failure: { subject } }) => {

@@ -14,10 +14,10 @@ import {
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { attemptAt, showReply, showTask, type TaskAttempt, taskAttemptsOf } from '../../record/task-attempts.ts';
 import type { KeyEvent } from '../key-event.ts';
-import { cause, firstOf, mistake, seen } from '../mistakes/detector.ts';
+import { cause, consequence, firstOf, mistake, seen } from '../mistakes/detector.ts';
 import type { StepCheck, Trail } from '../trail/trail.ts';
 import { endingOf } from './job-order.ts';
-import { consequence, coordinatorOf, exitsOf, hasEffect } from './job-steps.ts';
+import { coordinatorOf, exitsOf, hasEffect } from './job-steps.ts';
 
 /** A file as a task has left it. */
 interface Product {

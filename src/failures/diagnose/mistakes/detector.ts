@@ -33,6 +33,10 @@ export function seen(run: RecordedRun, event: number, what: string): KeyEvent {
 }
 
 /** A step that follows from an earlier mistake. */
+export function consequence(run: RecordedRun, event: number, what: string): KeyEvent {
+  return asConsequence(seen(run, event, what));
+}
+
 export function asConsequence({ event, node, text }: KeyEvent): KeyEvent {
   return { event, node, text, role: 'consequence' };
 }

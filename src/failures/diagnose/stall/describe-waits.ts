@@ -4,7 +4,7 @@ import { EFFECTS } from '../../own-code/effects.ts';
 import { inReadingOrder, originsOf } from '../../own-code/excerpt.ts';
 import type { Statement } from '../../own-code/own-code.ts';
 import type { Writer } from '../../own-code/variable.ts';
-import type { RecordedRun } from '../../record/recorded-run.ts';
+import { isFirstBoot, type RecordedRun } from '../../record/recorded-run.ts';
 import type { ExplainedWait } from './explain-stall.ts';
 import type { Reason } from './reasons.ts';
 import type { Reading } from './values-read.ts';
@@ -72,7 +72,7 @@ function originOf({ writer, declared, element }: Reading, run: RecordedRun, code
 /** `set at 3,100 ms in raft.go:87`. */
 function writtenBy({ event, site }: Writer, run: RecordedRun, code: CodeOfRun): string {
   const [step, statement] = [run.step(event), code.statementAt(site)];
-  if (step === undefined || (step.told === 'boot' && !step.isRestart)) return 'since the start';
+  if (step === undefined || isFirstBoot(step)) return 'since the start';
   if (statement === undefined) return `set at ${timeOf(run, event)}`;
   const { firstLine = 0, lastLine = 0 } = code.code.functions[statement.function] ?? {};
   const ran = lastLine - firstLine < SETTER_LINES_MAX ? code.ranIn(step) : [];

@@ -69,7 +69,9 @@ export function describeSeries(run: RecordedRun, series: readonly Series[]): str
       lost: isDown ? 'failed: down' : 'failed: unreachable',
     }[end as string];
     const reply = showValue(run.value(last.value));
-    const isSame = outcome !== undefined || messages.every(({ value }) => showValue(run.value(value)) === reply);
+    const isSame =
+      outcome !== undefined ||
+      messages.every(({ value }) => value === last.value || showValue(run.value(value)) === reply);
     const times = isSame ? showTimes(messages.length) : `the last of ${showNumber(messages.length)} replies`;
     return `${nameOf(last)} to ${names.join(', ')} ${outcome ?? `got ${reply}`}${messages.length > 1 ? ` (${times})` : ''}`;
   });

@@ -58,7 +58,8 @@ function waitsOf(run: RecordedRun, code: CodeOfRun, evidence: RunFailure['eviden
       ? [...ofCall.slice(0, 1).map((wait) => (run.isClient(wait.node) ? { ...wait, questions: [] } : wait)), ...ofRaft]
       : [...ofCall, ...serverWaits(run).slice(ofCall.length > 1 ? -1 : 0), ...coordinatorWaits(run)];
   // A new leader leaves the entries of its predecessor uncommitted, so a needless election may be where the wait began.
-  const isCalm = run.record.messages.every(({ sent, lost }) => lost === undefined || sent <= lastFault(run));
+  const fault = lastFault(run);
+  const isCalm = run.record.messages.every(({ sent, lost }) => lost === undefined || sent <= fault);
   const elections =
     waits.length === 0 || (isCalm && ofRaft.length > 0 && liveGroups(run).every(({ leader }) => leader !== undefined))
       ? needlessElections(run)

@@ -2,7 +2,7 @@ import { groupsOf } from '../../../base/group-by.ts';
 import { showTimes } from '../../../base/show-number.ts';
 import { OUTCOME } from '../../../harness/nodes/variables/line-log.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
-import type { CodeOfRun, Execution, Ran } from '../../own-code/code-of-run.ts';
+import { type CodeOfRun, type Execution, isCondition, type Ran } from '../../own-code/code-of-run.ts';
 import { callOf } from '../../own-code/dependences.ts';
 import { EFFECTS } from '../../own-code/effects.ts';
 import type { Statement } from '../../own-code/own-code.ts';
@@ -281,8 +281,4 @@ function blocked(subject: Subject, step: RecordedStep): Reason[] {
       : decided(subject, check.step, check.ran, ` at ${timeOf(run, check.step.event)}`)),
     ...(obstacle === undefined ? wakes : reasonsOf(subject, obstacle)),
   ];
-}
-
-function isCondition({ outcome }: Ran): boolean {
-  return outcome !== OUTCOME.none;
 }

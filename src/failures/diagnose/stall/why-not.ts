@@ -1,6 +1,6 @@
 import { OUTCOME } from '../../../harness/nodes/variables/line-log.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
-import type { CodeOfRun, Ran } from '../../own-code/code-of-run.ts';
+import { type CodeOfRun, isCondition, type Ran } from '../../own-code/code-of-run.ts';
 import { EFFECTS } from '../../own-code/effects.ts';
 import { callersOf, DISTANCE_MAX, leadsTo, TARGETS_MAX } from '../../own-code/obstacles.ts';
 import type { Statement } from '../../own-code/own-code.ts';
@@ -84,8 +84,10 @@ export class WhyNot {
         const last = visits.findLast((step) => this.#ranIn(step).some(({ statement }) => statement === target));
         if (last !== undefined && last.event > since && last.atMs > this.#untilMs - PATIENCE_MS) continue;
         const later = visits.filter(({ event, told }) => event > Math.max(since, last?.event ?? 0) && told !== 'boot');
-        if (later.length === 0 && blockedAt === undefined) callers.push(...callersOf(this.#code, target));
-        if (later.length === 0 && blockedAt === undefined) ended ??= this.#endOfLoop(visits.at(-1), target);
+        if (later.length === 0 && blockedAt === undefined) {
+          callers.push(...callersOf(this.#code, target));
+          ended ??= this.#endOfLoop(visits.at(-1), target);
+        }
         const obstacle = this.#furthest(later.length === 0 && blockedAt ? visits.slice(-1) : later, target);
         const waiting = blockedAt && { ran: blockedAt, step: visits[visits.length - 1]!, times: 1 };
         const stop = obstacle ?? waiting;
@@ -104,7 +106,7 @@ export class WhyNot {
     const isInLoop = this.#code.headersAround(target).some((each) => ENDLESS.test(this.#code.textOf(each)));
     const own =
       last && isInLoop ? this.#ranIn(last).filter(({ statement }) => statement.function === target.function) : [];
-    const ran = own.findLast(({ outcome }) => outcome !== OUTCOME.none);
+    const ran = own.findLast(isCondition);
     return last && ran && { ran, step: last, times: 1 };
   }
 
@@ -146,7 +148,7 @@ export class WhyNot {
     const last = ran[position]!;
     const text = this.#code.textOf(last.statement);
     // The goroutine may have ended with a call that has returned.
-    const isOver = last.outcome !== OUTCOME.none || (visit.told === 'reply' && last.turn === 0 && !visit.sends);
+    const isOver = isCondition(last) || (visit.told === 'reply' && last.turn === 0 && !visit.sends);
     if (isOver && EFFECTS.calling.test(text)) return undefined;
     const oversleeps = visit.atMs < this.#untilMs - TIMEOUT_MS_MAX && EFFECTS.waiting.test(text);
     return ran[position + 1]?.turn !== last.turn && (oversleeps || EFFECTS.blocking.test(text)) ? last : undefined;

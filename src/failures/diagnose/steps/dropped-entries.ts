@@ -8,7 +8,8 @@ import { hasSnapshots, numberAt, raftVariables, snapshotTakenIn, withVariables }
 /** The steps that take the last entry out of a server's log, although no leader has asked for it and no snapshot covers it. */
 export function* droppedEntries(run: RecordedRun): Generator<Damage> {
   const { log, snapshotIndex } = raftVariables(run);
-  if (log === undefined || (snapshotIndex === undefined && hasSnapshots(run))) return;
+  const isTrimmed = hasSnapshots(run);
+  if (log === undefined || (snapshotIndex === undefined && isTrimmed)) return;
   const ends = new Map<number, { last: number; end: string | undefined }>();
   let head: number | undefined;
   for (const [step, variables] of withVariables(run)) {
@@ -31,7 +32,7 @@ export function* droppedEntries(run: RecordedRun): Generator<Damage> {
         ...mistake(run, step.event, `takes a snapshot up to index ${index}, and ${drops}`, 'trim-at-index'),
         site,
       });
-    else if (run.statusAt(step.node, step.event).isLeader && !hasSnapshots(run))
+    else if (run.statusAt(step.node, step.event).isLeader && !isTrimmed)
       yield damageBy({ ...mistake(run, step.event, `${drops} while it is the leader`, 'leader-append-only'), site });
   }
 }

@@ -3,7 +3,7 @@ import type { Suspicion } from '../../../labs/servers/rules/suspicion.ts';
 import { raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { KeyEvent } from '../key-event.ts';
-import { cause, firstOf, type MistakeDetector, mistake, seen, type ToldFailure } from '../mistakes/detector.ts';
+import { cause, consequence, firstOf, type MistakeDetector, mistake, type ToldFailure } from '../mistakes/detector.ts';
 import { sliceOf } from '../slice.ts';
 import { raftVariables } from './raft-variables.ts';
 import { changeOf, modelOf, tell } from './suspicions.ts';
@@ -96,7 +96,7 @@ export const beforeCrash: MistakeDetector = (run, failure) => {
   );
   if (loss?.indices === undefined || loss.event < server.restartedIn || server.least.index >= loss.indices[1])
     return undefined;
-  const crash = { ...seen(run, step.event, 'crashes'), role: 'consequence' as const };
+  const crash = consequence(run, step.event, 'crashes');
   return [...(loss.event < step.event ? [crash] : []), ...tell(run, loss)];
 };
 

@@ -6,7 +6,7 @@ import { asValue, overlaps, type Variable, variableAt } from '../../own-code/var
 import { groupOf, type RaftCall, raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { KeyEvent } from '../key-event.ts';
-import { mistake, seen, stepsOf } from '../mistakes/detector.ts';
+import { consequence, mistake, seen, stepsOf } from '../mistakes/detector.ts';
 import { type Damage, damageBy } from './damage.ts';
 import { numberAt, type Path, raftVariables, withVariables } from './raft-variables.ts';
 
@@ -46,8 +46,7 @@ export function misplacedEntries(run: RecordedRun): Damage[] {
   const where = `${shown} at index ${index} of ${showPath(log.slice(1))}, although it belongs at index ${origin.index}`;
   const call = raftCalls(run).find(({ arrived }) => arrived === step.event);
   const request = call && wrongRequest(run, call, found);
-  if (request !== undefined)
-    return [damageBy(request, [...appended, { ...seen(run, step.event, `stores ${where}`), role: 'consequence' }])];
+  if (request !== undefined) return [damageBy(request, [...appended, consequence(run, step.event, `stores ${where}`)])];
   const wrong = isTrim
     ? mistake(run, step.event, `trims its log, and then has ${where}`, 'trim-at-index')
     : mistake(run, step.event, `stores ${where}`, 'keep-index');

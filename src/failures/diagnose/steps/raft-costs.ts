@@ -6,7 +6,7 @@ import { type RaftCall, raftCalls, raftGroups } from '../../record/raft-calls.ts
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { stateAt } from '../../record/saved-state.ts';
 import type { KeyEvent } from '../key-event.ts';
-import { cause, type MistakeDetector, mistake, msBetween, seen, stepsOf } from '../mistakes/detector.ts';
+import { cause, consequence, type MistakeDetector, mistake, msBetween, stepsOf } from '../mistakes/detector.ts';
 import { lastName, raftVariables, slotOf, valueAt } from './raft-variables.ts';
 
 /** The hand-out allows ten heartbeats a second. An entry and its commit may take some more. */
@@ -73,11 +73,12 @@ function sentAgain(run: RecordedRun, links: readonly (readonly RaftCall[])[]): K
   if (path === undefined || acknowledged?.returned === undefined || next?.text !== String(index + zero + 1))
     return [cause(run, sent, what, { field: 'entries' })];
   const { returned, lastIndex } = acknowledged;
+  if (next.writer.event > returned) return [cause(run, sent, what, { site: next.writer.site })];
   const keeps = `learns that ${run.name(to)} has index ${lastIndex}, but has ${showPath(path.slice(1))} = ${next.text}`;
   const focus = { field: lastName(path.slice(0, -1)) };
-  return returned === sent || next.writer.event > returned
-    ? [cause(run, sent, what, next.writer.event > returned ? { site: next.writer.site } : focus)]
-    : [cause(run, returned, keeps, focus), { ...seen(run, sent, what), role: 'consequence' }];
+  return returned === sent
+    ? [cause(run, sent, what, focus)]
+    : [cause(run, returned, keeps, focus), consequence(run, sent, what)];
 }
 
 function tooManyCalls(run: RecordedRun, link: readonly RaftCall[]): KeyEvent[] {

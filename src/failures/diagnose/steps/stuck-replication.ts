@@ -11,6 +11,7 @@ import { stateAt } from '../../record/saved-state.ts';
 import type { KeyEvent } from '../key-event.ts';
 import {
   cause,
+  consequence,
   endOf,
   firstOf,
   type MistakeDetector,
@@ -62,12 +63,12 @@ function isRefused(run: RecordedRun, series: Series): KeyEvent[] | undefined {
   const { index, from, to, name, replied, returned = 0 } = first;
   const rejects = `rejects ${showNumber(same.length)} ${name} with ${first.names.index} ${index + first.zero}`;
   const cause = causeOfRefusal(run, series, first);
-  if (cause !== undefined) return [{ ...seen(run, replied, rejects), role: 'consequence' }, ...cause];
+  if (cause !== undefined) return [consequence(run, replied, rejects), ...cause];
   const isInvented = index === 0 && first.logTerm > 0 && series.some((call) => call.index === 0 && call.logTerm <= 0);
   if (isInvented) {
     const what = `sends ${name} with ${first.names.logTerm} ${first.logTerm}, although no entry precedes those that it sends`;
     const wrong = { ...mistake(run, first.sent, what, 'true-append-request'), field: first.names.logTerm ?? 'term' };
-    return [{ ...seen(run, replied, rejects), role: 'consequence' }, wrong];
+    return [consequence(run, replied, rejects), wrong];
   }
   const snapshot = series.find(
     (call) => call.kind === 'snapshot' && call.index === index && run.appliedAt(to, call.arrived - 1) < index,
@@ -87,11 +88,11 @@ function isRefused(run: RecordedRun, series: Series): KeyEvent[] | undefined {
     return [{ ...mistake(run, replied, what), isUnchecked: true }];
   }
   const overcounted = overcountedMatch(run, from, last.sent, index, [to]);
-  if (overcounted !== undefined) return [{ ...seen(run, replied, rejects), role: 'consequence' }, overcounted];
+  if (overcounted !== undefined) return [consequence(run, replied, rejects), overcounted];
   if (lacksSnapshot(run, since)) {
     const what = `sends ${run.name(to)} no snapshot, although its ${name} for the oldest entries that it has are rejected`;
     return [
-      { ...seen(run, replied, rejects), role: 'consequence' },
+      consequence(run, replied, rejects),
       { ...mistake(run, returned, what, 'snapshot-for-laggard'), isOmission: true },
     ];
   }
@@ -157,8 +158,7 @@ function withoutBlame(
   rejects: string,
 ): KeyEvent[] {
   const { from, to, index, logTerm, replied } = refused;
-  if (source === undefined || !differ(termIn(source, index), logTerm))
-    return [{ ...seen(run, replied, rejects), role: 'consequence' }];
+  if (source === undefined || !differ(termIn(source, index), logTerm)) return [consequence(run, replied, rejects)];
   const entry = `index ${index} with term ${termIn(source, index)}`;
   const has =
     source.from === to

@@ -9,7 +9,7 @@ import { raftStepsOf } from '../../record/raft-steps.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { stateAt } from '../../record/saved-state.ts';
 import type { KeyEvent } from '../key-event.ts';
-import { cause, firstOf, mistake, seen, stepsOf } from '../mistakes/detector.ts';
+import { cause, consequence, firstOf, mistake, seen, stepsOf } from '../mistakes/detector.ts';
 import { lastName, type Path, raftVariables, slotOf, valueAt } from './raft-variables.ts';
 
 /** Rules that a step breaks by letting a message pass. */
@@ -50,7 +50,7 @@ export function tell(run: RecordedRun, suspicion: Suspicion): KeyEvent[] {
   const write = wrongWrite(run, suspicion);
   if (write === undefined) return [...before, shown];
   if (write.event === event) return [...before, { ...write, ...(write.rule === rule && { text: shown.text }) }];
-  return [...before, write, { ...seen(run, event, what), role: 'consequence' }];
+  return [...before, write, consequence(run, event, what)];
 }
 
 function wrongWrite(run: RecordedRun, suspicion: Suspicion): KeyEvent | undefined {

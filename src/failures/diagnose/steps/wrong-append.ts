@@ -37,8 +37,9 @@ export function* wrongAppends(run: RecordedRun): Generator<Damage> {
     const kept = call.isAccepted && isComparable ? keptConflict(run, answered, head ?? 0) : undefined;
     const wrong = staleWrite(run, answered) ?? keptTail(run, answered) ?? (matches > 0 ? kept : undefined);
     matches += Number(call.isAccepted === true && isComparable && kept === undefined);
+    if (wrong === undefined) continue;
     const isKnown = modelOf(run, node)?.suspicions.some((each) => each.event === event && each.isSure);
-    if (wrong !== undefined && !isKnown) yield damageBy(wrong);
+    if (!isKnown) yield damageBy(wrong);
   }
 }
 

@@ -4,7 +4,7 @@ import { EFFECTS } from '../../own-code/effects.ts';
 import { overlaps, type Variable } from '../../own-code/variable.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { stateAt } from '../../record/saved-state.ts';
-import { cause, firstOf, mistake, seen, stepsOf } from '../mistakes/detector.ts';
+import { cause, consequence, firstOf, mistake, stepsOf } from '../mistakes/detector.ts';
 import { type Damage, damageBy } from './damage.ts';
 import { type Path, raftVariables, valueAt } from './raft-variables.ts';
 
@@ -48,7 +48,7 @@ function wrongRestore(run: RecordedRun, boot: RecordedStep, path: Path): Damage 
   const restarts = `restarts with ${name} ${is}`;
   if (change !== undefined && differenceTo(saving.event - 1) === undefined && hasSaved(run, saving, path)) {
     const what = `changes ${name} from ${is} to ${was}, but saves its state only before that`;
-    const lost = { ...seen(run, boot.event, restarts), role: 'consequence' as const };
+    const lost = consequence(run, boot.event, restarts);
     return damageBy({ ...mistake(run, saving.event, what, 'persist'), site: change[2] }, [lost]);
   }
   if (change !== undefined && mayBeUnsaved(run, saving, path, restored)) return undefined;

@@ -7,7 +7,7 @@ import { type RaftCall, raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { stateAt } from '../../record/saved-state.ts';
 import type { KeyEvent } from '../key-event.ts';
-import { asConsequence, mistake, seen, stepsOf } from '../mistakes/detector.ts';
+import { asConsequence, consequence, mistake, seen, stepsOf } from '../mistakes/detector.ts';
 import { type Damage, damageBy } from './damage.ts';
 import { numberAt, raftVariables, snapshotTakenIn, valueAt, withVariables } from './raft-variables.ts';
 
@@ -67,7 +67,7 @@ export function* wrongSnapshots(run: RecordedRun): Generator<Damage> {
       };
       const request = call?.index === untrue.index ? wrongRequest(run, call, senders.get(call.sent), made) : undefined;
       const origin = request ?? wrongTrim(run, snapshotIndex && variableAt(variables, snapshotIndex), untrue.index);
-      yield origin ? damageBy(origin, [{ ...seen(run, event, delivers), role: 'consequence' }]) : damageBy(delivery);
+      yield origin ? damageBy(origin, [consequence(run, event, delivers)]) : damageBy(delivery);
     }
   }
 }

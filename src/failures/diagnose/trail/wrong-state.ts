@@ -7,7 +7,7 @@ import { readGob } from '../../record/read-gob.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { groupName } from '../../record/requests.ts';
 import type { KeyEvent } from '../key-event.ts';
-import { asCause, cause, firstOf, mistake, seen, stepsOf } from '../mistakes/detector.ts';
+import { asCause, cause, consequence, firstOf, mistake, stepsOf } from '../mistakes/detector.ts';
 import { type Divergence, describeMismatch, type Mismatch, mismatchOf } from './replicas.ts';
 import { type Entry, missedWrites, type StepCheck, type Trail } from './trail.ts';
 
@@ -79,7 +79,7 @@ export function afterRestore(trail: Trail, divergence: Divergence, mismatch: Mis
       ...mistake(run, saved.event, `saves a snapshot without ${omitted}`, 'restore-snapshot'),
       effect: EFFECTS.encoding,
     },
-    { ...seen(run, restore.event, `${restoring(restore)} that snapshot; ${result}`), role: 'consequence' },
+    consequence(run, restore.event, `${restoring(restore)} that snapshot; ${result}`),
   ];
 }
 
@@ -143,7 +143,7 @@ export function wrongRestore(run: RecordedRun, restore: RecordedStep, result: st
   if (saved.persists?.findLast(({ snapshot }) => snapshot !== undefined && run.record.texts[snapshot] === ''))
     return [
       mistake(run, saved.event, 'saves its state without its snapshot', 'snapshot-at-start'),
-      { ...seen(run, restore.event, `restarts; ${result}`), role: 'consequence' },
+      consequence(run, restore.event, `restarts; ${result}`),
     ];
   return [
     { ...cause(run, saved.event, 'saves a snapshot'), effect: EFFECTS.encoding },
