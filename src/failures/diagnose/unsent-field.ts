@@ -28,7 +28,7 @@ export function readOfUnsent(
     const read = message && code.ranIn(step).find(({ statement }) => readers.has(statement));
     if (message === undefined || read === undefined) return undefined;
     const gets = `gets ${step.told === 'rpc' ? '' : 'the reply to '}${nameOf(message)}`;
-    const what = `${gets}, and reads the field ${subject}, which no RPC carries`;
+    const what = `${gets}, and reads the unexported field ${subject}, which RPCs do not send`;
     return { ...cause(run, step.event, what, { effect: exactly(code.textOf(read.statement)) }), isMain: true };
   });
 }

@@ -228,8 +228,7 @@ function call(run: RecordedRun, { event, call: made, returns = [] }: RecordedSte
   const { method, args } = made!;
   const value = run.value(returns.find((returned) => returned.calledAt === event)?.value);
   if (method === 'getState') {
-    if (field(value, 'term') === undefined)
-      return { text: 'is asked for its state, and does not answer', isRoutine: true };
+    if (field(value, 'term') === undefined) return { text: `blocks in ${run.method(method)}()`, isRoutine: true };
     const role = field(value, 'isLeader') === true ? ', and that it is leader' : '';
     return { text: `reports term ${field(value, 'term')}${role}`, isRoutine: true };
   }

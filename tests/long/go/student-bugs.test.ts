@@ -224,7 +224,9 @@ describe.skipIf(!hasGo())('a bug that students have had in Go', () => {
       ],
     });
     const { stdout } = await labs(['explain', '2B/basic-agree@1'], { cwd });
-    expect(stdout).toMatch(/^\? .* gets AppendEntries, and reads the field leaderCommit, which no RPC carries/m);
+    expect(stdout).toMatch(
+      /^\? .* gets AppendEntries, and reads the unexported field leaderCommit, which RPCs do not send/m,
+    );
     expect(stdout).not.toContain('✗');
   });
 

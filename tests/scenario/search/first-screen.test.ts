@@ -134,7 +134,7 @@ describe('in Raft', () => {
         '}\n\n/** The leader, which',
       ),
     ]);
-    expect(screen).toMatch(/✗ .* one entry per AppendEntries, although it lacks \d+/);
+    expect(screen).toMatch(/✗ .* one entry per AppendEntries, although that follower is \d+ entries behind/);
     expect(screen).toContain('log.entriesFrom(nextIndex, ENTRIES_MAX)');
   });
 

@@ -290,7 +290,7 @@ function isSentSingly(run: RecordedRun, series: Series): KeyEvent[] | undefined 
     return undefined;
   const lacking = (stateAt(run, last.from, last.sent).log.at(-1)?.index ?? 0) - last.index;
   if (!(lacking >= TIMES_MIN)) return undefined;
-  const what = `sends ${run.name(last.to)} one entry per ${last.name}, although it lacks ${showNumber(lacking)}`;
+  const what = `sends ${run.name(last.to)} one entry per ${last.name}, although that follower is ${showNumber(lacking)} entries behind`;
   return [{ ...mistake(run, last.sent, what, 'send-all'), field: 'entries' }];
 }
 

@@ -42,7 +42,7 @@ export const STEP_RULES = {
   'keep-after-snapshot':
     'if the log contains the snapshot’s last entry, keep the entries after it: they may have been acknowledged (Figure 13, rule 6)',
   'snapshot-in-turn':
-    'the service must install a snapshot in its turn among the entries: leave none out, deliver both from one loop, and recheck lastApplied before each entry of a batch',
+    'snapshots and entries must reach the service in log order: skip none, deliver both from one loop, and recheck lastApplied before each entry of a batch',
   'snapshot-at-start':
     'persist the snapshot and the trimmed log atomically, and start lastApplied at the snapshot after a restart (Raft §7)',
   'read-through-log':
