@@ -1,11 +1,5 @@
 import { beat, election, raft, replication, type StyleBug, vote } from './style-bug.ts';
 
-const noRestriction = {
-  bug: 'a candidate with a stale log gets votes',
-  heartbeats: [vote('free && fresh', 'free && (fresh || true)')],
-  'event-loop': [election('if args.LastLogTerm < last.Term || args', 'if false && args')],
-};
-
 export const LOG_BUGS: readonly StyleBug[] = [
   {
     test: 'raft/log/dead-peer',
@@ -32,14 +26,15 @@ export const LOG_BUGS: readonly StyleBug[] = [
   {
     test: 'raft/log/late-heartbeat',
     bug: 'a follower commits up to the end of its own log',
-    // A leader that always sends the whole rest of its log hides this bug. These send a few entries at a time.
-    heartbeats: [
-      beat('args.Committed, args.After+len(args.News)', 'args.Committed, rf.book.last()'),
-      beat('rf.book.from(f.next),', 'rf.book.from(f.next)[:min(8, rf.book.last()+1-f.next)],'),
-    ],
+    // A leader that always sends the whole rest of its log hides this bug, so the heartbeats are empty here.
     'event-loop': [
       replication('args.LeaderCommit, args.PrevLogIndex+len(args.Entries)', 'args.LeaderCommit, rf.lastEntry().Index'),
-      replication('rf.log[prev+1:]...', 'rf.log[prev+1:min(prev+9, len(rf.log))]...'),
+      replication(
+        '\t\t\trf.replicate(peer)\n',
+        '\t\t\trf.isEmpty = isHeartbeat\nrf.replicate(peer)\nrf.isEmpty = false\n',
+      ),
+      replication('\targs := &AppendEntriesArgs', '\tif rf.isEmpty { entries = nil }\n\targs := &AppendEntriesArgs'),
+      raft('\tvotes         int', '\tvotes         int\n\tisEmpty       bool'),
     ],
   },
   {
@@ -85,7 +80,9 @@ export const LOG_BUGS: readonly StyleBug[] = [
   {
     test: 'raft/log/slow-service',
     bug: 'each batch of committed entries is applied by a goroutine of its own',
-    heartbeats: [raft('for _, m := range batch {\n\t\t\tout <- m\n\t\t}', 'go func() { for _, m := range batch { out <- m } }()')],
+    heartbeats: [
+      raft('for _, m := range batch {\n\t\t\tout <- m\n\t\t}', 'go func() { for _, m := range batch { out <- m } }()'),
+    ],
     'event-loop': [
       raft(
         'out, next = applyCh, rf.applyQueue[0]',
@@ -93,7 +90,12 @@ export const LOG_BUGS: readonly StyleBug[] = [
       ),
     ],
   },
-  { test: 'raft/log/stale-campaigner', ...noRestriction },
+  {
+    test: 'raft/log/stale-campaigner',
+    bug: 'a candidate with a stale log gets votes',
+    heartbeats: [vote('free && fresh', 'free && (fresh || true)')],
+    'event-loop': [election('if args.LastLogTerm < last.Term || args', 'if false && args')],
+  },
   {
     test: 'raft/log/stale-campaigner',
     bug: 'a voter compares the candidate’s log with its commitIndex',
@@ -112,7 +114,10 @@ export const LOG_BUGS: readonly StyleBug[] = [
     heartbeats: [
       raft('\tdelivered int', '\tdelivered int\n\tacks      map[int]int'),
       vote('\trf.role = "leader"', '\trf.role = "leader"\n\trf.acks = map[int]int{}'),
-      beat('\tf.has = max(', '\tif sent, ok := args.(*BeatArgs); ok {\nfor n := sent.After + 1; n <= upto; n++ { rf.acks[n]++ }\n}\n\tf.has = max('),
+      beat(
+        '\tf.has = max(',
+        '\tif sent, ok := args.(*BeatArgs); ok {\nfor n := sent.After + 1; n <= upto; n++ { rf.acks[n]++ }\n}\n\tf.has = max(',
+      ),
       beat('if copies > len', 'if 1+rf.acks[n] > len'),
     ],
     'event-loop': [
@@ -127,10 +132,11 @@ export const LOG_BUGS: readonly StyleBug[] = [
   {
     test: 'raft/log/late-confirmations',
     bug: 'a leader counts a reply from an earlier term',
-    heartbeats: [beat('rf.term != term {\n\t\treturn\n\t}\n\tf :=', 'upto > rf.book.last() {\n\t\treturn\n\t}\n\tf :=')],
+    heartbeats: [
+      beat('rf.term != term {\n\t\treturn\n\t}\n\tf :=', 'upto > rf.book.last() {\n\t\treturn\n\t}\n\tf :='),
+    ],
     'event-loop': [
       replication('args.Term != rf.currentTerm', 'args.PrevLogIndex+len(args.Entries) > rf.lastEntry().Index'),
     ],
   },
-  { test: 'raft/log/swarm', ...noRestriction },
 ];

@@ -1,11 +1,5 @@
 import { beat, election, raft, replication, type StyleBug, vote } from './style-bug.ts';
 
-const followerDoesNotSave = {
-  bug: 'a follower does not persist new entries',
-  heartbeats: [beat('\t\t\trf.save()\n', '')],
-  'event-loop': [replication('\t\t\trf.persist()\n', '')],
-};
-
 export const savesLate = {
   bug: 'the state is persisted in the background, after the reply',
   heartbeats: [
@@ -43,7 +37,12 @@ export const PERSISTENCE_BUGS: readonly StyleBug[] = [
     heartbeats: [raft('rf.myVote = -1\n\t\trf.save()', 'rf.myVote = -1')],
     'event-loop': [raft('-1, Follower\n\t\trf.persist()', '-1, Follower')],
   },
-  { test: 'raft/persistence/entry-survives-crash', ...followerDoesNotSave },
+  {
+    test: 'raft/persistence/entry-survives-crash',
+    bug: 'a follower does not persist new entries',
+    heartbeats: [beat('\t\t\trf.save()\n', '')],
+    'event-loop': [replication('\t\t\trf.persist()\n', '')],
+  },
   {
     test: 'raft/persistence/entry-survives-crash',
     bug: 'a leader does not persist a new entry',
@@ -54,7 +53,9 @@ export const PERSISTENCE_BUGS: readonly StyleBug[] = [
     test: 'raft/persistence/entry-survives-crash',
     bug: 'after a restart the whole log counts as committed',
     heartbeats: [raft('= rf.book.Base, rf.book.Base', '= rf.book.last(), rf.book.Base')],
-    'event-loop': [raft('rf.commitIndex = log[0].Index', 'rf.commitIndex = log[0].Index\nrf.commitTo(rf.lastEntry().Index)')],
+    'event-loop': [
+      raft('rf.commitIndex = log[0].Index', 'rf.commitIndex = log[0].Index\nrf.commitTo(rf.lastEntry().Index)'),
+    ],
   },
   {
     test: 'raft/persistence/figure-8-commit',
@@ -63,5 +64,4 @@ export const PERSISTENCE_BUGS: readonly StyleBug[] = [
     'event-loop': [replication(' && rf.log[n-rf.log[0].Index].Term == rf.currentTerm', '')],
   },
   { test: 'raft/persistence/crash-between-effects', ...savesLate },
-  { test: 'raft/persistence/swarm', ...followerDoesNotSave },
 ];

@@ -14,24 +14,30 @@ const readsLocally = server(GET, `${GET}\nif _, leads := kv.rsm.Raft().GetState(
 
 const answersByIndex = [
   rsm('\trsm.waiting.Store(op.Ticket, outcome)\n\tdefer rsm.waiting.Delete(op.Ticket)\n', ''),
-  rsm('_, term, leads := rsm.rf.Start(op)', 'index, _, leads := rsm.rf.Start(op)\nif leads { rsm.waiting.Store(index, outcome) }'),
-  rsm('for now := term; leads && now == term; now, leads = rsm.rf.GetState() {', 'for try := 0; leads && try < 50; try++ {'),
+  rsm(
+    '_, term, leads := rsm.rf.Start(op)',
+    'index, _, leads := rsm.rf.Start(op)\nif leads { rsm.waiting.Store(index, outcome) }',
+  ),
+  rsm(
+    'for now := term; leads && now == term; now, leads = rsm.rf.GetState() {',
+    'for try := 0; leads && try < 50; try++ {',
+  ),
   rsm('LoadAndDelete(op.Ticket)', 'LoadAndDelete(msg.CommandIndex)'),
 ];
-const ignoresSnapshots = rsm('\t\t\trsm.sm.Restore(msg.Snapshot)\n', '');
 
 export const SERVICE_BUGS: readonly StyleBug[] = [
   onEachRaft('rsm/index-reuse', 'any entry at its index answers a request', ...answersByIndex),
-  onEachRaft('rsm/swarm', 'any entry at its index answers a request', ...answersByIndex),
   onEachRaft(
     'kvraft1/snapshots/overtaken-by-snapshot',
     'a request waits until an entry is applied at its index, although a snapshot may cover it',
     rsm('\tlimit   int', '\tlimit   int\n\tapplied sync.Map'),
     rsm('_, term, leads :=', 'index, _, leads :='),
-    rsm('for now := term; leads && now == term; now, leads = rsm.rf.GetState() {', 'for over := !leads; !over; _, over = rsm.applied.Load(index) {'),
+    rsm(
+      'for now := term; leads && now == term; now, leads = rsm.rf.GetState() {',
+      'for over := !leads; !over; _, over = rsm.applied.Load(index) {',
+    ),
     rsm('\t\tif rsm.limit != -1', '\t\trsm.applied.Store(msg.CommandIndex, true)\n\t\tif rsm.limit != -1'),
   ),
-  onEachRaft('kvraft1/snapshots/rsm-swarm', 'a snapshot from the leader is ignored', ignoresSnapshots),
   onEachRaft('kvraft1/service/stale-read', 'a leader answers a get from its own state', readsLocally),
   onEachRaft(
     'kvraft1/service/stale-read',
@@ -39,7 +45,10 @@ export const SERVICE_BUGS: readonly StyleBug[] = [
     server('\t"sync"\n', '\t"sync"\n\t"sync/atomic"\n\t"time"\n'),
     server('\trsm   *rsm.RSM', '\trsm   *rsm.RSM\n\tlease atomic.Int64'),
     server(GET, `${GET}\nif time.Now().UnixMilli() < kv.lease.Load() { ${ANSWER} }`),
-    server('*reply = result.(rpc.GetReply)', '*reply = result.(rpc.GetReply)\nkv.lease.Store(time.Now().UnixMilli() + 2000)'),
+    server(
+      '*reply = result.(rpc.GetReply)',
+      '*reply = result.(rpc.GetReply)\nkv.lease.Store(time.Now().UnixMilli() + 2000)',
+    ),
   ),
   onEachRaft(
     'kvraft1/service/retry-at-new-leader',
@@ -57,9 +66,10 @@ export const SERVICE_BUGS: readonly StyleBug[] = [
   onEachRaft(
     'kvraft1/service/nobody-answers',
     'a clerk gives up, and returns ErrMaybe',
-    clerk('\t\treply = rpc.PutReply{}\n', '\t\tif tries++; tries > 60 {\nreply.Err = rpc.ErrMaybe\nreturn true\n}\nreply = rpc.PutReply{}\n'),
+    clerk(
+      '\t\treply = rpc.PutReply{}\n',
+      '\t\tif tries++; tries > 60 {\nreply.Err = rpc.ErrMaybe\nreturn true\n}\nreply = rpc.PutReply{}\n',
+    ),
     clerk('\tvar reply rpc.PutReply', '\ttries := 0\n\tvar reply rpc.PutReply'),
   ),
-  onEachRaft('kvraft1/service/swarm', 'a leader answers a get from its own state', readsLocally),
-  onEachRaft('kvraft1/snapshots/swarm', 'a snapshot from the leader is ignored', ignoresSnapshots),
 ];

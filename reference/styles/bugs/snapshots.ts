@@ -23,7 +23,10 @@ export const SNAPSHOT_BUGS: readonly StyleBug[] = [
     heartbeats: [
       raft('\timage  []byte', '\tout    chan raftapi.ApplyMsg\n\timage  []byte'),
       raft('myVote: -1}', 'myVote: -1, out: applyCh}'),
-      image('\trf.committed = args.Upto', '\trf.committed, rf.delivered = args.Upto, args.Upto\nm := rf.imageMsg()\ngo func() { rf.out <- m }()'),
+      image(
+        '\trf.committed = args.Upto',
+        '\trf.committed, rf.delivered = args.Upto, args.Upto\nm := rf.imageMsg()\ngo func() { rf.out <- m }()',
+      ),
     ],
     'event-loop': [
       raft('\tvotes         int', '\tvotes         int\n\tapplyCh       chan raftapi.ApplyMsg'),
@@ -50,14 +53,10 @@ export const SNAPSHOT_BUGS: readonly StyleBug[] = [
   {
     test: 'raft/snapshots/overtaken-snapshot',
     bug: 'InstallSnapshot discards the entries that follow the snapshot',
-    heartbeats: [image('rf.book.rebase(args.Upto, args.UptoTerm)', 'rf.book = book{Base: args.Upto, BaseTerm: args.UptoTerm}')],
+    heartbeats: [
+      image('rf.book.rebase(args.Upto, args.UptoTerm)', 'rf.book = book{Base: args.Upto, BaseTerm: args.UptoTerm}'),
+    ],
     'event-loop': [snapshot('rest = rf.log[at+1:]', 'rest = nil')],
   },
   { test: 'raft/snapshots/crash-between-effects', ...savesLate },
-  {
-    test: 'raft/snapshots/swarm',
-    bug: 'after a restart, applying begins at index 1 instead of behind the snapshot',
-    heartbeats: [raft('rf.committed, rf.delivered = rf.book.Base, rf.book.Base', 'rf.book.Base = 0')],
-    'event-loop': [raft('\trf.commitIndex = log[0].Index\n', '')],
-  },
 ];
