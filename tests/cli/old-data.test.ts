@@ -73,13 +73,28 @@ describe('0.2.0', () => {
     const { stdout } = await labs([...args, ...BOB], { cwd });
     expect(runsOf(stdout)).toEqual(runsOf(readFileSync(join(cwd, 'report.json'), 'utf8')));
   });
+});
 
-  test('its commands, options and choices are still there', () => {
-    const lines = readFileSync(join(cwd, 'surface.txt'), 'utf8').match(/^labs .*/gm) ?? [];
-    expect(lines.length).toBeGreaterThan(250);
-    const program = makeProgram();
-    expect(lines.filter((line) => !accepts(program, line.split(' ').slice(1)))).toEqual([]);
+describe('0.3.0', () => {
+  test('its term has the same grades when it is reported again', async () => {
+    const grades = () => readFileSync(join(folder, 'ef122b86', 'term', 'grades.csv'), 'utf8');
+    const before = grades();
+    expect(await run('ef122b86', 'report', 'term')).toMatch(/^0: /);
+    expect(grades()).toBe(before);
   });
+
+  test('a run with a test that has changed since is verified, and keeps its digests', async () => {
+    const verified = await run('ef122b86', 'verify', 'term/lab3a', '--student', 'alice', ...VERIFY);
+    expect(verified).toMatch(/^0: /);
+    expect(verified).not.toContain('with labs 0.3.0');
+  });
+});
+
+test.each(['ac786471', 'ef122b86'])('the commands, options and choices of %s are still there', (version) => {
+  const lines = readFileSync(join(folder, version, 'surface.txt'), 'utf8').match(/^labs .*/gm) ?? [];
+  expect(lines.length).toBeGreaterThan(250);
+  const program = makeProgram();
+  expect(lines.filter((line) => !accepts(program, line.split(' ').slice(1)))).toEqual([]);
 });
 
 /** @param words a line of `surface.txt`, such as `ci --hints <level> {off,rule,scenario}`. */

@@ -26,10 +26,11 @@ export async function runReference(
   patches: LabBug['patches'] = [],
   variation: Variation = {},
   seed = SEED,
+  root = ROOT,
 ): Promise<TestRun> {
   const { entry } = labTest;
-  const entryPath = locateEntry(ROOT, entry, undefined);
-  const { code } = await bundleSubmission({ entry, entryPath, root: ROOT, replacements: {}, patches });
+  const entryPath = locateEntry(root, entry, undefined);
+  const { code } = await bundleSubmission({ entry, entryPath, root, replacements: {}, patches });
   const host = new VmHost({ code, fileName: BUNDLE_NAME });
   try {
     return await runTest(labTest, { seed, host, variation });
