@@ -11,6 +11,8 @@ interface Terms {
   current: number;
   /** The greatest term that the server has told others, in any incarnation. */
   told: number;
+  /** The same for the earlier incarnations alone, until getState has answered in this one. */
+  toldBeforeBoot: number | undefined;
   /** The event in which the server was first seen in the greater of both. */
   event: number;
 }
@@ -25,7 +27,9 @@ export class TermMonotonic implements Observer {
   }
 
   onBoot(node: SimNode): void {
-    this.#of(node).current = 0;
+    const terms = this.#of(node);
+    terms.current = 0;
+    terms.toldBeforeBoot = terms.told;
   }
 
   onSend(rpc: Rpc): void {
@@ -39,7 +43,10 @@ export class TermMonotonic implements Observer {
   onRole(node: SimNode, term: number): void {
     const terms = this.#of(node);
     // Within an incarnation the term of getState counts. Across a crash only the terms count that others have heard.
-    const [least, where] = terms.current > 0 ? [terms.current, 'was in'] : [terms.told, 'had told others about'];
+    // The first answer may be older than this incarnation's messages, if it had to wait for a held event loop.
+    const told = terms.toldBeforeBoot ?? terms.told;
+    terms.toldBeforeBoot = undefined;
+    const [least, where] = terms.current > 0 ? [terms.current, 'was in'] : [told, 'had told others about'];
     if (term < least) {
       throw new PropertyViolated(termMonotonic, {
         message: `${node.spec.name} went back from term ${least} to term ${term}`,
@@ -66,7 +73,7 @@ export class TermMonotonic implements Observer {
   #of(node: SimNode): Terms {
     let terms = this.#terms.get(node);
     if (terms === undefined) {
-      terms = { current: 0, told: 0, event: 0 };
+      terms = { current: 0, told: 0, toldBeforeBoot: undefined, event: 0 };
       this.#terms.set(node, terms);
     }
     return terms;
