@@ -3,6 +3,7 @@ import type { CellRun } from '../execution/cell-run.ts';
 import { CellRunner, type CellRunnerOptions } from '../execution/cell-runner.ts';
 import type { Cell } from '../execution/plan.ts';
 import type { CellResult } from '../execution/run-cells.ts';
+import { tokenOf } from '../execution/token.ts';
 import type { Hold } from '../harness/nodes/hold.ts';
 import { NO_DATA_RACE } from '../labs/lab-test/data-races.ts';
 import type { RunFailure } from '../labs/lab-test/test-run.ts';
@@ -66,7 +67,7 @@ async function harmOf(cell: Cell, swap: Hold, runner: CellRunner): Promise<strin
   if (status === 'inconclusive' || status === 'harness-error') return undefined;
   if (swap.ms > HARMLESS_MS && failure.kind !== 'safety' && failure.kind !== 'crash') return undefined;
   const pause = `a pause of ${showNumber(swap.ms)} ms before ${swap.at}`;
-  return `with the accesses in the other order (${pause}), ${cell.test.id}@${cell.seed} fails: ${failure.message}`;
+  return `with the accesses in the other order (${pause}), ${tokenOf(cell)} fails: ${failure.message}`;
 }
 
 function telling({ cell, run }: CellResult, cause: string, harm: string): CellResult {

@@ -54,8 +54,10 @@ export interface TestView {
 /** One seed of a test: a small square on the page. */
 export interface SeedView {
   seed: number;
-  /** The replay token of a run in which goroutines are held; absent for other runs. */
+  /** The replay token; absent if it consists of test and seed. */
   token?: string;
+  /** Present for a run in which goroutines are held. */
+  hasHolds?: true;
   /** `open`: it has never run. */
   state: Verdict | 'open';
   /** Is the state that of earlier code? */

@@ -1,4 +1,5 @@
 import { showNumber } from '../base/show-number.ts';
+import { joinToken } from '../execution/token.ts';
 import type { ReportDocument } from './document.ts';
 
 /** A run with more RPCs than both of these takes long, and its work does not explain why. */
@@ -13,9 +14,9 @@ export function pollingNote({ parts }: ReportDocument): string[] {
     .filter(({ rpcs, commits }) => rpcs > Math.max(RPCS_MAX, RPCS_PER_COMMIT_MAX * commits))
     .sort((a, b) => b.rpcs - a.rpcs);
   if (worst === undefined) return [];
-  const { id, seed, rpcs, commits } = worst;
+  const { rpcs, commits } = worst;
   return [
-    `note: ${id}@${seed} needed ${showNumber(rpcs)} RPCs for ${showNumber(commits)} commits.`,
+    `note: ${joinToken(worst)} needed ${showNumber(rpcs)} RPCs for ${showNumber(commits)} commits.`,
     '      Your tests run faster if every loop that retries sleeps first.\n',
   ];
 }

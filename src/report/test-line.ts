@@ -52,8 +52,8 @@ interface Line {
  * two: the course's verdict, and the failure.
  */
 export function testLine(outcome: TestOutcome, paint: ChalkInstance, terminal?: Terminal): string {
-  const { id, seed, strategy, suite, goName, title, status, failure, figures } = outcome.shown;
-  const token = failure === null ? id : joinToken(id, seed, strategy);
+  const { id, suite, goName, title, status, failure, figures } = outcome.shown;
+  const token = failure === null ? id : joinToken(outcome.shown);
   const replay = terminal === undefined && failure !== null ? `  ${failure.replay}` : '';
   const own = { status, kind: suite, name: goName ?? token, token, title, tail: replay };
   const lines: Line[] = [];

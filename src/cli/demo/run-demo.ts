@@ -10,7 +10,9 @@ import { packagePath } from '../../base/package-path.ts';
 import { referencePath } from '../../base/reference-path.ts';
 import { suggest } from '../../base/suggest.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
-import { COURSES } from '../../labs/courses/registry.ts';
+import { findTest } from '../../execution/plan.ts';
+import { tokenOf } from '../../execution/token.ts';
+import { COURSES, findCourse } from '../../labs/courses/registry.ts';
 import { bugsOf } from '../../selfcheck/load-lab-bugs.ts';
 import type { LabBug } from '../../selfcheck/planted-bug.ts';
 import { writePatched } from '../../submission/source-patch.ts';
@@ -67,7 +69,8 @@ export async function runDemo(id: string | undefined, { html, open, exercise }: 
     console.log(`  ${file}\n${marked('-', find, chalk.red)}\n${marked('+', replace, chalk.green)}\n`);
   }
   const seed = '1';
-  const token = `${bug.scenario}@${seed}`;
+  const test = findTest(findCourse(course), bug.scenario);
+  const token = tokenOf({ test: { ...test, id: bug.scenario }, seed: Number(seed) });
   const which = `--course ${course} --submission ${submission}`;
   console.log(chalk.dim(`$ labs test ${bug.scenario} ${which}`));
   const status = await runTests([bug.scenario], { course, submission, seed, seeds: '1', reporter: 'text' });

@@ -3,6 +3,7 @@ import { wrapText } from '../../base/wrap-text.ts';
 import type { Cell } from '../../execution/plan.ts';
 import type { CellResult } from '../../execution/run-cells.ts';
 import { SearchEnds } from '../../execution/search-cells.ts';
+import { tokenOf } from '../../execution/token.ts';
 import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
 import { closingText, type NextStep, partHeading } from '../../report/formats/text.ts';
 import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
@@ -114,7 +115,7 @@ function terminalFor(cells: readonly Cell[]): Terminal | undefined {
   return {
     columns,
     labs: labsCommand(process.cwd()),
-    tokenWidth: widest(({ test, seed }) => test.courseName ?? `${test.id}@${seed}`),
+    tokenWidth: widest(({ test, seed }) => test.courseName ?? tokenOf({ test, seed })),
     titleWidth: widest(({ test }) => test.title),
   };
 }

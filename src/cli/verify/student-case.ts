@@ -6,12 +6,12 @@ import { gradeSubmission } from '../../class/grades/submission-grade.ts';
 import { findStudent } from '../../class/people/find-student.ts';
 import { shownPerson } from '../../class/people/keys.ts';
 import type { ClassResults } from '../../class/record/class-results.ts';
-import { courseOfSpec } from '../../class/record/grade-spec.ts';
+import { cellOfSpec, courseOfSpec } from '../../class/record/grade-spec.ts';
 import { type Unit, UnitKeys, unitsOf } from '../../class/record/units.ts';
 import { withNames } from '../../class/run/private-names.ts';
 import type { RunFolder } from '../../class/run/run-folder.ts';
 import { shownTime, timeOfEntry } from '../../class/tables/stated-time.ts';
-import { formatToken } from '../../execution/token.ts';
+import { tokenOf } from '../../execution/token.ts';
 import { shellWord } from '../shell-word.ts';
 
 /**
@@ -50,7 +50,7 @@ export function studentCase(folder: RunFolder, results: ClassResults, who: strin
       `${testId}: ${test.earned} of ${test.points}, passed with ${test.passed} of ${test.runs} seeds`,
       `  ${shownLine(results.verdictOf(key)?.failure?.message ?? '')}`,
       ...(isHeldOut ? ['  this seed is held out: do not pass the next line on'] : []),
-      `  labs replay ${formatToken(testId, seed)} --course ${courseOfSpec(spec).id} --host process --submission ${shellWord(code)}`,
+      `  labs replay ${tokenOf(cellOfSpec(spec, { testId, seed }))} --course ${courseOfSpec(spec).id} --host process --submission ${shellWord(code)}`,
     ];
   });
   return { lines: [...facts.flatMap((line) => (line ? [shownText(line)] : [])), ...runs], units };

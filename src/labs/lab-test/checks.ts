@@ -1,6 +1,7 @@
 import type { Observer } from '../../harness/observer.ts';
 import type { Variation } from '../../harness/variation.ts';
 import type { World } from '../../harness/world.ts';
+import { isBeforeEdition } from './edition.ts';
 import { PropertyViolated } from './failure.ts';
 import type { FindingReason } from './finding.ts';
 
@@ -22,16 +23,11 @@ export function toleratedIn(world: World): Tolerated[] {
   return [...(tolerated.get(world)?.values() ?? [])];
 }
 
-/** True for a run of a class, or from a file, of release 0.2.0 or earlier. */
-export function isBeforeEdition3({ edition = 3 }: Variation): boolean {
-  return edition < 3;
-}
-
 /** Tells whether a violation of a check with this standing fails the test. Up to edition 2, every violation did. */
 export function counts(standing: Standing, variation: Variation): boolean {
   const { checks } = variation;
   if (checks === 'course') return false;
-  return checks === 'strict' || isBeforeEdition3(variation) || standing === 'further check';
+  return checks === 'strict' || isBeforeEdition(3, variation) || standing === 'further check';
 }
 
 /**

@@ -49,8 +49,3 @@ export class Ending {
     };
   }
 }
-
-/** Is it a run of a class that was graded before tests had endings? Such runs keep their traces. */
-export function isFirstEdition({ variation }: World): boolean {
-  return variation.edition === 1;
-}

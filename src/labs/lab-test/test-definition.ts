@@ -16,6 +16,8 @@ export interface TestDefinition {
   /** Faults besides an unreliable network, for people to read. */
   faults?: readonly string[];
   limits?: LabTest['limits'];
+  /** See {@link LabTest.edition}. */
+  edition?: number;
 }
 
 /** Makes the part of a test that is the same in every lab. */
@@ -27,6 +29,7 @@ export function describeTest(definition: TestDefinition): Omit<LabTest, 'entry' 
     property,
     hint,
     limits,
+    edition,
     isUnreliable = false,
     isExtra = false,
     faults = [],
@@ -39,6 +42,7 @@ export function describeTest(definition: TestDefinition): Omit<LabTest, 'entry' 
     property,
     ...(hint === undefined ? {} : { hint }),
     ...(limits === undefined ? {} : { limits }),
+    ...(edition === undefined ? {} : { edition }),
     faults: isUnreliable ? ['unreliable network', ...faults] : faults,
     isExtra,
   };

@@ -23,6 +23,7 @@ export function asSearch(test: LabTest, { events }: SearchSize): LabTest {
   return {
     ...test,
     isSearch: true,
+    edition: 4,
     watch: (world) => new RuleWatch(world),
     limits: { virtualMs: 600_000, ...test.limits, events },
   };

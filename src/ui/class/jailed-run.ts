@@ -6,7 +6,7 @@ import { cellOfSpec } from '../../class/record/grade-spec.ts';
 import type { Unit } from '../../class/record/units.ts';
 import { CellRunner } from '../../execution/cell-runner.ts';
 import { requireIsolation } from '../../execution/isolation.ts';
-import { formatToken } from '../../execution/token.ts';
+import { tokenOf } from '../../execution/token.ts';
 import { renderRunPage } from '../../pages/render-run-page.ts';
 import type { GradedClass } from './graded-class.ts';
 
@@ -56,7 +56,7 @@ export async function jailedRun(
       'this run cannot be shown: the process that ran the submission ended before sending its trace',
     );
   // A student may look at this screen in office hours.
-  const token = unit.isHeldOut ? id : formatToken(id, unit.seed);
+  const token = unit.isHeldOut ? id : tokenOf(cell);
   const render = () =>
     renderRunPage({
       token,

@@ -1,6 +1,6 @@
 import { basename, dirname } from 'node:path';
 import { findReference } from '../../base/reference-path.ts';
-import { formatToken } from '../../execution/token.ts';
+import { tokenOf } from '../../execution/token.ts';
 import type { Problem, SeedView, Status, StudentState, TestView } from '../../pages/student-data.ts';
 import { earnedShare, roundPoints, VERDICTS } from '../../report/points.ts';
 import { searchedRuns } from './idle-search.ts';
@@ -70,9 +70,12 @@ function testView(row: Row, { project: { config }, running, grid, building }: Te
   const isOld = (slot: Slot) => slot.run !== undefined && (!isCurrent(slot) || lab.isStale || lab === building);
   const seedView = (slot: Slot): SeedView => {
     const last = slot.run === undefined ? 'open' : VERDICTS[slot.run.status];
+    const { seed, variation } = slot;
+    const token = tokenOf({ test, seed, ...(variation && { variation }) });
     return {
-      seed: slot.seed,
-      ...(slot.variation && { token: formatToken(test.id, slot.seed, slot.variation.strategy) }),
+      seed,
+      ...(token !== `${test.id}@${seed}` && { token }),
+      ...(variation && { hasHolds: true }),
       state: isLimited && !isCurrent(slot) ? 'skipped' : last,
       isOld: isOld(slot),
       isRunning: running.has(slot),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { withHoldCells } from '../../../src/execution/hold-cells.ts';
 import { planCells } from '../../../src/execution/plan.ts';
-import { formatToken } from '../../../src/execution/token.ts';
+import { tokenOf } from '../../../src/execution/token.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 import { HOLD_RUNS } from '../../../src/labs/hold-runs.ts';
 import { type LabTest, partOf } from '../../../src/labs/lab-test/lab-test.ts';
@@ -10,9 +10,7 @@ import { definedTest, definedTests, PARTS } from '../../../src/labs/registry.ts'
 function tokensOf(seeds: number): string[] {
   const parts = ['4A/basic', '4A/leader-failure'];
   const cells = planCells({ course: findCourse('2026'), parts, pattern: undefined, seed: 7, seeds });
-  return withHoldCells(cells, () => 2).map(({ test, seed, variation }) =>
-    formatToken(test.id, seed, variation?.strategy),
-  );
+  return withHoldCells(cells, () => 2).map(tokenOf);
 }
 
 test('runs with holds follow the other runs of their test, with the next seeds', () => {

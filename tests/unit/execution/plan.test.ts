@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { expandParts, planCells } from '../../../src/execution/plan.ts';
-import { formatToken, MAX_SEED, parseToken } from '../../../src/execution/token.ts';
+import { MAX_SEED, parseToken, tokenOf } from '../../../src/execution/token.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 
 const course = findCourse('2022');
@@ -22,10 +22,8 @@ describe('a plan', () => {
 
 describe('a replay token', () => {
   it('names a test, a seed and perhaps a strategy, and comes back as it was', () => {
-    for (const strategy of [undefined, { name: 'delays', salt: 3 } as const]) {
-      const token = formatToken('2B/backup', MAX_SEED, strategy);
-      const { test, seed, variation } = parseToken(course, token);
-      expect(formatToken(test.id, seed, variation?.strategy)).toBe(token);
+    for (const token of [`2B/backup@${MAX_SEED}`, `2B/backup@${MAX_SEED}~delays.3`]) {
+      expect(tokenOf(parseToken(course, token))).toBe(token);
     }
   });
 

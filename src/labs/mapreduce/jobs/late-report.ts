@@ -1,4 +1,4 @@
-import { isFirstEdition } from '../../lab-test/ending.ts';
+import { isBeforeEdition } from '../../lab-test/edition.ts';
 import type { MapReduceCluster } from '../cluster.ts';
 import { defineMapReduceTest } from '../define-mapreduce-test.ts';
 import { sequentialEquivalence } from '../properties.ts';
@@ -21,7 +21,7 @@ export const lateReport = defineMapReduceTest({
     'a worker’s completion report for the last reduce task lost',
   ],
   async run({ cluster }) {
-    if (!isFirstEdition(cluster.world)) loseLastReport(cluster);
+    if (!isBeforeEdition(2, cluster.world.variation)) loseLastReport(cluster);
     const launchHeld = async (holds: readonly ('map' | 'reduce')[]) => {
       const workers = Array.from({ length: WORKERS }, () => cluster.launch(holds));
       await cluster.untilCalls((tasks) => workers.every((worker) => tasks.lastOf(worker) !== undefined));

@@ -1,5 +1,5 @@
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
-import { isFirstEdition } from '../../lab-test/ending.ts';
+import { isBeforeEdition } from '../../lab-test/edition.ts';
 import { leaderElection } from '../../servers/properties.ts';
 import type { RaftCluster } from '../cluster.ts';
 import { defineRaftTest } from '../define-raft-test.ts';
@@ -43,7 +43,8 @@ export const splitVotes = defineRaftTest({
     // Servers that give up a call after some 50 ms of their own never hear of a vote on these links.
     cluster.world.scheduler.scheduleTask(FIRST_ELECTION_MS, () => {
       const mayBeImpatient = cluster.watch.elections === 0 && commonMs === undefined && cluster.totalRpcs > 0;
-      if (mayBeImpatient && !isFirstEdition(cluster.world)) cluster.changeLinks({ latencyMs: SHORT_LATENCY_MS });
+      if (mayBeImpatient && !isBeforeEdition(2, cluster.world.variation))
+        cluster.changeLinks({ latencyMs: SHORT_LATENCY_MS });
     });
 
     // The followers heard the leader's last heartbeat at the same moment.

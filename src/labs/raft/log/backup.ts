@@ -1,6 +1,6 @@
 import { known } from '../../../base/assert.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
-import { isFirstEdition } from '../../lab-test/ending.ts';
+import { isBeforeEdition } from '../../lab-test/edition.ts';
 import type { RaftCluster } from '../cluster.ts';
 import { defineRaftTest } from '../define-raft-test.ts';
 import { fastBackup } from '../properties.ts';
@@ -59,7 +59,8 @@ export const backup = defineRaftTest({
     // Servers that are up to date get the requests that have nothing to do with backing up.
     const usual = Math.max(...cluster.others(...lagging).map(countRequests));
     const seconds = (cluster.world.nowMs - startMs) / 1000;
-    const allowed = CATCH_UP_RPCS + (isFirstEdition(cluster.world) ? Math.floor(OTHER_RPCS_PER_S * seconds) : usual);
+    const allowed =
+      CATCH_UP_RPCS + (isBeforeEdition(2, cluster.world.variation) ? Math.floor(OTHER_RPCS_PER_S * seconds) : usual);
     for (const server of lagging.filter((each) => countRequests(each) > allowed)) {
       // The hand-out asks for this optimisation in the part on persistence.
       cluster.failBeyondCourse('later part', fastBackup, {

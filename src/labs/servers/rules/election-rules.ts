@@ -1,3 +1,4 @@
+import { isBeforeEdition } from '../../lab-test/edition.ts';
 import { EMPTY, type GroupModel, isBehind, showPlace, showTip, tipOf } from './group-model.ts';
 import { blameLoss } from './log-rules.ts';
 import type { Step } from './step.ts';
@@ -150,10 +151,11 @@ function checkOneVote(group: GroupModel, step: Step, { term, message: { from } }
 /** The reply to a RequestVote has reached the candidate. */
 export function countVote(group: GroupModel, { node, event }: Step, call: Call): void {
   const server = group.server(node);
-  const candidacy = server.candidacies.get(server.term);
+  // A server whose event loop is held does not answer `getState`, so its known term may be behind its request's.
+  const term = isBeforeEdition(4, group.variation) ? server.term : Math.max(server.term, call.term);
+  const candidacy = server.candidacies.get(term);
   const { to: voter } = call.message;
   if (candidacy === undefined || voter === node || answerTo(call).isAccepted === false) return;
-  const { term } = server;
   if (call.term < term) {
     const what = `counts a stale vote from term ${call.term} in the election for term ${term}`;
     const vote = group.server(voter).votes.get(call.term);

@@ -1,4 +1,5 @@
 import { known } from '../../../base/assert.ts';
+import type { Variation } from '../../../harness/variation.ts';
 import type { StepRuleName } from './statements.ts';
 import type { Message, Saved, Step } from './step.ts';
 import type { Deed, Suspicion } from './suspicion.ts';
@@ -95,6 +96,8 @@ export class GroupModel {
   readonly leaderships = new Map<number, Leadership>();
   readonly arrivals = new WeakMap<Message, Arrival>();
   readonly name: (node: number) => string;
+  /** Has the edition of a search that the rules steer. Empty for a record, which is read with the latest rules. */
+  readonly variation: Variation;
   /** By applied index: a mark in the command. And the other way round, the last index whose command has a mark. */
   readonly appliedMarks: (string | undefined)[] = [];
   readonly lastIndexOfMark = new Map<string, number>();
@@ -107,10 +110,11 @@ export class GroupModel {
   readonly #vocabulary: Vocabulary;
   readonly #calls = new WeakMap<Message, Call | undefined>();
 
-  constructor(group: readonly number[], vocabulary: Vocabulary, name: (node: number) => string) {
+  constructor(group: readonly number[], vocabulary: Vocabulary, name: (node: number) => string, variation: Variation = {}) {
     this.servers = new Map(group.map((node) => [node, new Server()]));
     this.#vocabulary = vocabulary;
     this.name = name;
+    this.variation = variation;
   }
 
   get size(): number {

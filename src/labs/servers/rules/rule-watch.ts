@@ -7,6 +7,7 @@ import type { Finding } from '../../lab-test/test-run.ts';
 import { checkStep } from './check-step.ts';
 import { GroupModel } from './group-model.ts';
 import { followsPaper, STEP_RULES } from './statements.ts';
+import { STEERING_RULES } from './steering.ts';
 import { groupByNames, type Message, type Step } from './step.ts';
 import type { Suspicion } from './suspicion.ts';
 import { Vocabulary } from './vocabulary.ts';
@@ -32,7 +33,7 @@ export function ruleWatchOf(world: World): RuleWatch | undefined {
 
 /** Checks every step of the Raft groups in a run. It only reads: the run is the same without it, unless somebody listens. */
 export class RuleWatch implements Observer {
-  /** Called with each suspicion at the end of the step that raises it. */
+  /** Called with each suspicion of a steering rule, at the end of the step that raises it. */
   readonly listeners: ((suspicion: Suspicion) => void)[] = [];
   readonly #world: World;
   readonly #groups = new Map<number, Group>();
@@ -162,11 +163,13 @@ export class RuleWatch implements Observer {
     const known = suspicions.length;
     checkStep(group.model, step);
     if (suspicions.length === known) return;
-    for (const suspicion of suspicions.slice(known)) for (const listener of this.listeners) listener(suspicion);
+    for (const suspicion of suspicions.slice(known).filter(({ rule }) => STEERING_RULES.has(rule))) {
+      for (const listener of this.listeners) listener(suspicion);
+    }
   }
 
   #newModel(servers: readonly number[], vocabulary: Vocabulary): GroupModel {
-    return new GroupModel(servers, vocabulary, (node) => this.#world.node(node).spec.name);
+    return new GroupModel(servers, vocabulary, (node) => this.#world.node(node).spec.name, this.#world.variation);
   }
 
   #stepOf({ id: node }: SimNode): Step {

@@ -16,7 +16,7 @@ interface BarProps {
 
 /** The name of the run in view, and what can be done with it. */
 export function RunBar({ page, cell: { test, seed }, title, children }: BarProps) {
-  const token = page.state[`test ${test}`]?.seeds.find((each) => each.seed === seed)?.token;
+  const { token, hasHolds } = page.state[`test ${test}`]?.seeds.find((each) => each.seed === seed) ?? {};
   return (
     <div class="bar">
       <button
@@ -34,7 +34,7 @@ export function RunBar({ page, cell: { test, seed }, title, children }: BarProps
           ‹
         </button>
         seed {seed}
-        {token && ', with held goroutines'}
+        {hasHolds && ', with held goroutines'}
         <button type="button" aria-label="The next seed" onClick={() => page.openSeed(1)}>
           ›
         </button>

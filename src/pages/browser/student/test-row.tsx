@@ -45,7 +45,7 @@ export function TestRow({ page, test }: { page: StudentPage; test: TestView }) {
             type="button"
             tabIndex={-1}
             class={`square ${each.state} ${each.isOld ? 'old' : ''} ${each.isRunning ? 'runs' : ''}`}
-            title={`${id}, seed ${each.seed}${each.token ? ', with held goroutines' : ''}: ${describeSeed(each)}`}
+            title={`${id}, seed ${each.seed}${each.hasHolds ? ', with held goroutines' : ''}: ${describeSeed(each)}`}
             aria-current={isHere && cell.seed === each.seed}
             onClick={() => page.open({ test: id, seed: each.seed })}
           />
