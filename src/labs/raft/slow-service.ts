@@ -9,6 +9,8 @@ const LONGEST_MS = 20;
 export class SlowService implements Observer {
   readonly #world: World;
   readonly #random: RandomStream;
+  /** A server whose service is held → what its service does when it goes on. */
+  readonly #held = new Map<SimNode, (() => void)[]>();
 
   constructor(world: World) {
     this.#world = world;
@@ -17,8 +19,23 @@ export class SlowService implements Observer {
 
   onApply(node: SimNode, _index: number, _command: string, applyId: number): void {
     const { incarnation } = node;
-    this.#world.scheduler.scheduleTask(this.#random.between(0, LONGEST_MS), () => {
-      if (node.incarnation === incarnation) this.#world.acknowledgeApply(node, applyId);
-    });
+    const take = () => {
+      this.#world.scheduler.scheduleTask(this.#random.between(0, LONGEST_MS), () => {
+        if (node.incarnation === incarnation) this.#world.acknowledgeApply(node, applyId);
+      });
+    };
+    const waiting = this.#held.get(node);
+    if (waiting === undefined) take();
+    else waiting.push(take);
+  }
+
+  /** Lets a server's service stay busy with its next message. @returns what ends it. */
+  hold(node: SimNode): () => void {
+    const waiting: (() => void)[] = [];
+    this.#held.set(node, waiting);
+    return () => {
+      this.#held.delete(node);
+      for (const take of waiting) take();
+    };
   }
 }

@@ -2,10 +2,14 @@ import type { RandomStream } from '../../base/random.ts';
 import { FaultInjector } from '../../harness/faults/injector.ts';
 import type { LinkQuality } from '../../harness/faults/link-quality.ts';
 import { drawsHolds } from '../../harness/holds.ts';
+import type { Direction } from '../../harness/network/interceptor.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import { beyondCourse, type Standing } from '../lab-test/checks.ts';
 import { type FailureDetails, Inconclusive, type Property, PropertyViolated } from '../lab-test/failure.ts';
+
+/** More than a server sends in the few seconds for which a test delays its messages. */
+const DELAYED_MAX = 1_000;
 
 /** Nodes in a world, as a lab test drives them: in virtual time, with faults and a random stream of the test's own. */
 export class Cluster {
@@ -56,6 +60,17 @@ export class Cluster {
     return () => {
       for (const end of ends) end();
     };
+  }
+
+  /** Delays the requests or the replies of a node's RPCs to another one, until they are released. */
+  delay(direction: Direction, caller: SimNode, callee: SimNode): void {
+    const ends = { callers: [caller.id], callees: [callee.id] };
+    this.faults.inject({ kind: 'intercept', action: 'delay', direction, ...ends, count: DELAYED_MAX });
+  }
+
+  /** Delivers the delayed messages for a node. Without one it delivers all of them, and no more are delayed. */
+  deliverDelayed(receiver?: SimNode): void {
+    this.faults.inject({ kind: 'release', ...(receiver && { to: [receiver.id] }) });
   }
 
   /** Changes how messages travel from some nodes to others. */

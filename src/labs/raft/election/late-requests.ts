@@ -1,7 +1,10 @@
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
+import { isBeforeEdition } from '../../lab-test/edition.ts';
 import { voteOnce } from '../../servers/properties.ts';
 import { defineRaftTest } from '../define-raft-test.ts';
 import { lateMajority } from '../endings/late-majority.ts';
+import { holdRounds } from '../rounds.ts';
+import { askWithStaleTerm } from './stale-candidate.ts';
 
 const ROUNDS = 2;
 /** The loser asks the voter in this time, in the term that it has lost. */
@@ -21,12 +24,15 @@ export const lateRequests = defineRaftTest({
   hint: 'a RequestVote from an earlier term is granted, or changes votedFor (Figure 2, RequestVote, receiver rule 1)',
   servers: 3,
   isExtra: true,
+  edition: 4,
   faults: [
     'two candidates request the vote of a third server, whose clock is slow, in the same terms',
     'the losing candidate’s RequestVote RPCs are delivered again 8 s later',
+    'a candidate’s RequestVote is delayed until the voter is in a later term',
   ],
   minimum: { faults: { partition: 2 * ROUNDS, mute: ROUNDS, 'link-quality': 2 * ROUNDS } },
   async run({ cluster }) {
+    if (!isBeforeEdition(4, cluster.world.variation)) await holdRounds(1, () => askWithStaleTerm(cluster));
     for (let round = 0; round < ROUNDS; round++) {
       // Both candidates heard the leader's last heartbeat together. So they stand within a timeout of each other, in
       // the same term.

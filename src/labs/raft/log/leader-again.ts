@@ -1,4 +1,5 @@
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
+import { isBeforeEdition } from '../../lab-test/edition.ts';
 import { defineRaftTest } from '../define-raft-test.ts';
 import { startWhileDeposed } from '../endings/start-while-deposed.ts';
 import { commitNeedsMajority } from '../properties.ts';
@@ -13,12 +14,14 @@ export const leaderAgain = defineRaftTest({
   property: commitNeedsMajority,
   servers: 5,
   isExtra: true,
+  edition: 4,
   faults: [
     'successive partitions: the leader and a follower; the other three; that leader and another follower',
     'only the old leader can send RPCs, so that it is re-elected',
   ],
   minimum: { commits: 3 * ROUNDS, elections: ROUNDS, faults: { partition: 3 * ROUNDS, mute: ROUNDS } },
   async run({ cluster }) {
+    let held = 0;
     await holdRounds(ROUNDS, async () => {
       await cluster.agree();
 
@@ -39,7 +42,8 @@ export const leaderAgain = defineRaftTest({
       const leads = await cluster.watch.until(() => cluster.watch.leads(leader), 10_000);
       cluster.heal();
       if (!leads) return false;
-      await cluster.replicate();
+      // A reply of the follower in the new term could overwrite its stale matchIndex, so every other round has none.
+      if (isBeforeEdition(4, cluster.world.variation) || held++ % 2 === 1) await cluster.replicate();
       cluster.partition([leader, other]);
       const first = await cluster.startMany(leader, ENTRIES);
       await cluster.replicate();

@@ -1,8 +1,13 @@
+import { known } from '../../../base/assert.ts';
+import { isBeforeEdition } from '../../lab-test/edition.ts';
 import { applyOrder } from '../../servers/properties.ts';
+import type { RaftCluster } from '../cluster.ts';
 import { defineRaftTest } from '../define-raft-test.ts';
 
 const ROUNDS = 3;
 const COMMANDS = 20;
+const BATCHES = 3;
+const BATCH_COMMANDS = 3;
 
 export const slowService = defineRaftTest({
   name: 'raft/log/slow-service',
@@ -11,7 +16,11 @@ export const slowService = defineRaftTest({
   servers: 3,
   isServiceSlow: true,
   isExtra: true,
-  faults: ['the service takes up to 20 ms to apply each committed entry'],
+  edition: 4,
+  faults: [
+    'the service takes up to 20 ms to apply each committed entry',
+    'a follower’s service is busy while several batches commit',
+  ],
   minimum: { commits: ROUNDS * COMMANDS, elections: 1 },
   async run({ cluster }) {
     for (let round = 0; round < ROUNDS; round++) {
@@ -22,5 +31,17 @@ export const slowService = defineRaftTest({
       }
       await cluster.agree();
     }
+    if (!isBeforeEdition(4, cluster.world.variation)) await commitWhileBusy(cluster);
   },
 });
+
+/** A follower learns of one batch after the other, while its service is still at the first entry. */
+async function commitWhileBusy(cluster: RaftCluster): Promise<void> {
+  const leader = await cluster.currentLeader();
+  const release = known(cluster.slowService, 'slow service').hold(cluster.next(leader));
+  for (let batch = 0; batch < BATCHES && (await cluster.commitAt(leader, BATCH_COMMANDS)); batch++) {
+    await cluster.replicate();
+  }
+  release();
+  await cluster.agree();
+}

@@ -1,6 +1,6 @@
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import { requireMinimum } from '../../lab-test/require-minimum.ts';
-import { within } from '../../lab-test/within.ts';
+import { nextMessage } from '../../servers/next-message.ts';
 import type { RaftCluster } from '../cluster.ts';
 import { defineRaftTest } from '../define-raft-test.ts';
 import { PATIENTLY } from '../endings/expect-caught-up.ts';
@@ -104,21 +104,15 @@ async function replicateOlder(cluster: RaftCluster): Promise<void> {
 
 /** The leader gets a command while S3 confirms the older one. It has an entry of its own term then, but no majority has. */
 async function replicateOlderOnly(cluster: RaftCluster, s3: SimNode, command: string): Promise<void> {
-  const { world } = cluster;
-  const arrival = new Promise<SimNode>((resolve) => {
-    world.observers.add({
-      onArrival({ from, to, args }) {
-        // S1 calls in its old term, too, until it is told of the later one.
-        const isCurrent =
-          cluster.watch.roleOf(from)?.term === cluster.watch.roleOf(s3)?.term && cluster.watch.leads(from);
-        if (to !== s3 || !isCurrent || !args.includes(command)) return;
-        resolve(from);
-        world.wakeDriver();
-      },
-    });
+  const { watch, world } = cluster;
+  // S1 calls in its old term, too, until it is told of the later one.
+  const isCurrent = (server: SimNode) => watch.roleOf(server)?.term === watch.roleOf(s3)?.term && watch.leads(server);
+  const arrival = await nextMessage(world, 'onArrival', {
+    matches: ({ from, to, args }) => to === s3 && isCurrent(from) && args.includes(command),
+    withinMs: ELECTION_MS,
   });
-  const leader = await within(world, ELECTION_MS, arrival);
-  if (leader === undefined) return;
+  if (arrival === undefined) return;
+  const leader = arrival.from;
   const letSend = cluster.cut([leader], [s3]);
   await cluster.start(leader);
   await cluster.elapse(CONFIRMED_MS);

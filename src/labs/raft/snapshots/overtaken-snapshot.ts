@@ -1,9 +1,12 @@
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
+import { isBeforeEdition } from '../../lab-test/edition.ts';
 import type { RaftCluster } from '../cluster.ts';
 import { defineRaftTest } from '../define-raft-test.ts';
 import { snapshotBehindService } from '../endings/snapshot-arrivals.ts';
 import { leaderCompleteness } from '../properties.ts';
+import { holdRounds } from '../rounds.ts';
 import { SNAPSHOT_INTERVAL } from '../snapshot-service.ts';
+import { delaySnapshot } from './delayed-snapshot.ts';
 import { agreeUntilDue } from './snapshot-rounds.ts';
 
 const ROUNDS = 2;
@@ -28,8 +31,10 @@ export const overtakenSnapshot = defineRaftTest({
   servers: 3,
   takesSnapshots: true,
   isExtra: true,
+  edition: 4,
   faults: [
     'slow links, on which a snapshot arrives right after the entries that it covers',
+    'messages delayed to the same effect',
     'the followers’ clocks run slow',
   ],
   minimum: {
@@ -75,6 +80,7 @@ export const overtakenSnapshot = defineRaftTest({
       await cluster.agree();
       cluster.connect(leader);
     }
+    if (!isBeforeEdition(4, cluster.world.variation)) await holdRounds(1, () => delaySnapshot(cluster));
     // Servers that give up slow calls have committed less in the rounds.
     do await cluster.agree();
     while (cluster.log.lastIndex < ROUNDS * SNAPSHOT_INTERVAL);
