@@ -22,12 +22,36 @@ export const builtSource: Plugin = {
   },
 };
 
-/** Builds if the source has changed, so that `npx vitest run FILE` tests what has been saved. */
+/** The folders and files that `npm run build` reads. */
+const INPUTS = [
+  'src',
+  'packages/porcupine-ts/src',
+  'packages/porcupine-ts/tsconfig.json',
+  'reference/labs',
+  'reference/systems',
+  'reference/planted-bugs',
+  'scripts',
+  'package.json',
+  'package-lock.json',
+  'tsconfig.base.json',
+  'tsconfig.build.json',
+];
+
+/** The last step of the build writes into this folder, so an older file in it means that the build has not ended. */
+const LAST_OUTPUT = join(BUILT, 'homework', 'changed');
+
+const changedMs = (path: string) => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+
+/** The time of the last change at or below a path, or 0 if the path does not exist. */
+function lastChangeMs(path: string): number {
+  const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory();
+  const names = isFolder ? readdirSync(path, { recursive: true, encoding: 'utf8' }) : [];
+  return Math.max(changedMs(path), ...names.map((name) => changedMs(join(path, name))));
+}
+
+/** Builds if an input has changed, so that every run of Vitest tests what has been saved. */
 export function setup(): void {
-  const changedMs = (path: string) => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
-  const builtMs = changedMs(join(BUILT, 'program', 'cli', 'main.js'));
-  const isStale = [SOURCE, join(ROOT, 'packages', 'porcupine-ts', 'src')].some((folder) =>
-    readdirSync(folder, { recursive: true, encoding: 'utf8' }).some((path) => changedMs(join(folder, path)) > builtMs),
-  );
-  if (isStale) execSync('npm run build --silent', { cwd: ROOT, stdio: 'inherit' });
+  const builtMs = lastChangeMs(LAST_OUTPUT);
+  if (INPUTS.some((path) => lastChangeMs(join(ROOT, path)) > builtMs))
+    execSync('npm run build --silent', { cwd: ROOT, stdio: 'inherit' });
 }
