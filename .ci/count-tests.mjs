@@ -1,4 +1,4 @@
-// Names what failed in a run of .ci/run, and counts the tests: node .ci/count-tests.mjs FOLDER
+// Names the slowest files and the failures of .ci/run, and counts the tests: node .ci/count-tests.mjs FOLDER
 // The folder has the file `steps`, with the exit code and the command of each step, and Vitest's two reports.
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -13,6 +13,8 @@ const MAY_BE_SKIPPED = [
 
 /** Exit codes of `timeout`, and of a test that cannot be set up. */
 const [TIMED_OUT, KILLED, NOT_SET_UP] = [124, 137, 77];
+
+const SLOWEST_FILES = 20;
 
 const [folder] = process.argv.slice(2);
 const sum = { passed: 0, failed: 0, skipped: 0 };
@@ -30,9 +32,20 @@ function skip(name) {
   console.log(`SKIPPED ${name}: ${reason}`);
 }
 
-for (const report of ['test.json', 'long.json']) {
+const reports = ['test.json', 'long.json'].map((report) => {
   const path = join(folder, report);
-  const files = existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')).testResults : [];
+  return { report, files: existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')).testResults : [] };
+});
+
+const slowest = reports
+  .flatMap(({ files }) => files)
+  .map(({ name, startTime, endTime }) => ({ name, seconds: (endTime - startTime) / 1000 }))
+  .sort((a, b) => b.seconds - a.seconds)
+  .slice(0, SLOWEST_FILES);
+if (slowest.length > 0) console.log('The slowest files, in real time while others ran:');
+for (const { name, seconds } of slowest) console.log(`${seconds.toFixed(0).padStart(6)} s  ${relative('.', name)}`);
+
+for (const { report, files } of reports) {
   if (files.length === 0) fail(report, 'these tests have not run to their end');
   for (const { name, message, assertionResults } of files) {
     const file = relative('.', name);
