@@ -9,6 +9,7 @@ import { RAFT_ENTRY } from '../../src/labs/raft/entry.ts';
 import { findSubmission } from '../../src/submission/find-submission.ts';
 import type { LoadOptions } from '../../src/submission/submission.ts';
 import { labs } from '../cli/labs.ts';
+import { sampled } from '../gate.ts';
 import { SELFCHECK_COURSES } from '../selfcheck-courses.ts';
 import { storedDigests } from '../stored-digests.ts';
 
@@ -30,8 +31,10 @@ const SOLUTIONS: [id: string, tests: LabTest[], options: LoadOptions][] = [
   ['labs', withoutGraded('labs', TESTS), {}],
 ];
 
+const CHOSEN = sampled(SOLUTIONS, ([id]) => ['labs', 'pre-vote', 'no-ops', 'late-refusals'].includes(id));
+
 // Each uses one core.
-test.concurrent.each(SOLUTIONS)('the correct solution %s passes the tests of its labs', async (_, tests, options) => {
+test.concurrent.each(CHOSEN)('the correct solution %s passes the tests of its labs', async (_, tests, options) => {
   const entries = [...new Set(tests.map(({ entry }) => entry))];
   const submission = await findSubmission(packagePath('reference', 'labs'), config).load(entries, options);
   const cells = tests.map((labTest) => ({ test: labTest, seed: 1 }));

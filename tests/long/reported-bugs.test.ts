@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { REPORTED_BUGS } from '../../reference/planted-bugs/reported/index.ts';
 import { definedTest } from '../../src/labs/registry.ts';
 import { VERDICTS } from '../../src/report/points.ts';
+import { everyNth, sampled } from '../gate.ts';
 import { runReference } from '../scenario/services/run-scenario.ts';
 
 /** Bug → the first test that catches it, as `npm run bench -- reported-bugs` finds it. */
@@ -69,7 +70,9 @@ const CAUGHT_BY: Record<string, string> = {
 /** docs/reference/results.md says why no test catches these. */
 const MISSED = ['clerk-waits-for-cut-off-leader', 'single-server-never-commits'];
 
-for (const { id, patches } of REPORTED_BUGS.filter(({ id }) => !MISSED.includes(id))) {
+const CAUGHT = REPORTED_BUGS.filter(({ id }) => !MISSED.includes(id));
+
+for (const { id, patches } of sampled(CAUGHT, everyNth(3))) {
   test(`${CAUGHT_BY[id]} catches ${id}`, async () => {
     const { status } = await runReference(definedTest(CAUGHT_BY[id]), patches, { checks: 'strict' });
     expect(VERDICTS[status]).toBe('failed');
