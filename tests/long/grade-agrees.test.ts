@@ -15,6 +15,7 @@ import type { LabBug } from '../../src/selfcheck/planted-bug.ts';
 import { findToolchain } from '../../src/submission/go/toolchain.ts';
 import { writePatched } from '../../src/submission/source-patch.ts';
 import { folderWith, labs } from '../cli/labs.ts';
+import { everyNth, IS_GATE, sampled } from '../gate.ts';
 import { hasGo } from '../go/has-go.ts';
 import { gradesIn } from '../hostile/thieves.ts';
 import { DIGESTS } from '../stored-digests.ts';
@@ -58,8 +59,8 @@ async function gradeIn(folder: string) {
   return known((await gradesIn(folder)).submissions[0], 'graded submission');
 }
 
-/** Tests the submission as its student does, and expects the runs of its grade. */
-async function expectSameRuns(folder: string, names: readonly string[], graded: ReportDocument): Promise<void> {
+/** Tests the submission as its student does. */
+async function testIn(folder: string, names: readonly string[]) {
   const args = [
     'test',
     ...names,
@@ -72,7 +73,12 @@ async function expectSameRuns(folder: string, names: readonly string[], graded: 
   ];
   const { stdout, stderr } = await labs(args, { cwd: folder });
   expect(stdout, stderr).not.toBe('');
-  expect(runsOf(graded)).toEqual(runsOf(JSON.parse(stdout)));
+  const report: ReportDocument = JSON.parse(stdout);
+  return { report, earned: report.summary.earned };
+}
+
+async function expectSameRuns(folder: string, names: readonly string[], graded: ReportDocument): Promise<void> {
+  expect(runsOf(graded)).toEqual(runsOf((await testIn(folder, names)).report));
 }
 
 /**
@@ -90,7 +96,8 @@ async function expectFullMarks(
   const parts = expandParts(course, [names]);
   // This is also the test that the race detector reports nothing in correct code, and changes no run.
   const folder = classWith(write, { course: year, grade: { parts }, race: code.startsWith('go') });
-  const { report, earned } = await gradeIn(folder);
+  // The jail takes half as much CPU time again, so the gate grades only the planted bugs in it.
+  const { report, earned } = IS_GATE ? await testIn(folder, parts) : await gradeIn(folder);
   const runs = runsOf(report);
   expect(runs.filter(({ status }) => status !== 'passed')).toEqual([]);
   expect(runs.length).toBe(parts.flatMap((part) => testsOf(course, part)).length);
@@ -169,7 +176,7 @@ describe.skipIf(!hasGo())('labs grade and labs test agree in Go (skipped without
     expectFullMarks(row, `go${findToolchain().version}`, context),
   );
 
-  test.concurrent.each(GO_BUGS.slice(0, 4))('the bug $id fails in the same way', (bug) =>
+  test.concurrent.each(sampled(GO_BUGS.slice(0, 4), everyNth(4)))('the bug $id fails in the same way', (bug) =>
     expectSameFailure(bug, '2022', 'go'),
   );
 });
