@@ -1,5 +1,6 @@
 // Names the slowest files and the failures of .ci/run, and counts the tests: node .ci/count-tests.mjs FOLDER
-// The folder has the file `steps`, with the exit code and the command of each step, and Vitest's two reports.
+// The folder has the file `steps`, with the exit code and the command of each step, the file `times` of
+// file-times.mjs, and Vitest's two reports.
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 
@@ -32,20 +33,16 @@ function skip(name) {
   console.log(`SKIPPED ${name}: ${reason}`);
 }
 
-const reports = ['test.json', 'long.json'].map((report) => {
-  const path = join(folder, report);
-  return { report, files: existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')).testResults : [] };
-});
-
-const slowest = reports
-  .flatMap(({ files }) => files)
-  .map(({ name, startTime, endTime }) => ({ name, seconds: (endTime - startTime) / 1000 }))
+const slowest = [...readFileSync(join(folder, 'times'), 'utf8').matchAll(/^(\d+) (.*)$/gm)]
+  .map(([, ms, file]) => ({ file, seconds: Number(ms) / 1000 }))
   .sort((a, b) => b.seconds - a.seconds)
   .slice(0, SLOWEST_FILES);
 if (slowest.length > 0) console.log('The slowest files, in real time while others ran:');
-for (const { name, seconds } of slowest) console.log(`${seconds.toFixed(0).padStart(6)} s  ${relative('.', name)}`);
+for (const { file, seconds } of slowest) console.log(`${seconds.toFixed(0).padStart(6)} s  ${file}`);
 
-for (const { report, files } of reports) {
+for (const report of ['test.json', 'long.json']) {
+  const path = join(folder, report);
+  const files = existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')).testResults : [];
   if (files.length === 0) fail(report, 'these tests have not run to their end');
   for (const { name, message, assertionResults } of files) {
     const file = relative('.', name);
