@@ -9,6 +9,7 @@ import { preparationTool } from '../../../src/submission/go/preparation-tool.ts'
 import { findToolchain } from '../../../src/submission/go/toolchain.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { inStyle } from '../../go/in-style.ts';
 
 function until2024(): string {
   const folder = folderWith({});
@@ -47,6 +48,8 @@ describe.skipIf(!hasGo())('go vet', () => {
   test.each([
     ['the reference until 2024', until2024],
     ['the reference since 2025', since2025],
+    ['the styles heartbeats and services', () => join(inStyle('heartbeats'), 'src')],
+    ['the style event-loop', () => join(inStyle('event-loop'), 'src')],
     ['the tool that prepares submissions', () => join(GO_SOURCES, 'prepare')],
   ])('finds nothing in %s', (_, folderOf) => {
     expect(go(folderOf(), ['vet', './...'])).toEqual({ status: 0, output: '' });

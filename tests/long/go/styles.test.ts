@@ -1,0 +1,47 @@
+import { describe, expect, test } from 'vitest';
+import { STYLE_BUGS } from '../../../reference/styles/bugs/index.ts';
+import { RAFT_STYLES } from '../../../reference/styles/bugs/style-bug.ts';
+import { writePatched } from '../../../src/submission/source-patch.ts';
+import { labs } from '../../cli/labs.ts';
+import { sampled } from '../../gate.ts';
+import { hasGo } from '../../go/has-go.ts';
+import { inStyle } from '../../go/in-style.ts';
+
+async function runsIn(cwd: string, ...args: string[]) {
+  const { stdout, stderr } = await labs([...args, '--course', '2026', '--jobs', '1', '--reporter', 'json'], { cwd });
+  expect(stdout, stderr).not.toBe('');
+  return JSON.parse(stdout).parts.flatMap(({ tests }) => tests);
+}
+
+describe.skipIf(!hasGo())('solutions in other styles', () => {
+  // A Raft that sends entries only with its heartbeats is too slow for the speed tests of the services.
+  const PARTS = [
+    ...['3A', '3B', '3C', '3D'].flatMap((part) => RAFT_STYLES.map((style) => [part, style])),
+    ...['1', '2', '4', '5'].map((lab) => [lab, 'event-loop']),
+  ];
+
+  test.each(sampled(PARTS, (row) => ['3A event-loop', '3C event-loop', '3B heartbeats'].includes(row.join(' '))))(
+    'a default run of %s finds nothing with the Raft %s',
+    async (part, style) => {
+      const runs = await runsIn(inStyle(style), 'test', part);
+      expect(runs.length).toBeGreaterThan(0);
+      expect(runs.filter(({ status, findings }) => status !== 'passed' || findings !== undefined)).toEqual([]);
+    },
+  );
+
+  const BUGS = RAFT_STYLES.flatMap((style) =>
+    STYLE_BUGS.flatMap((row) => (row[style] ? [[row.test, style, row.bug, row[style]]] : [])),
+  );
+
+  test.each(sampled(BUGS, ([name, style]) => style === 'heartbeats' && /overtaken-(append|snapshot)/.test(name)))(
+    '%s fails with 9 of 10 seeds in the style %s if %s',
+    async (name, style, _bug, patches) => {
+      const folder = inStyle(style);
+      writePatched(folder, patches);
+      const runs = await runsIn(folder, 'test', name, '--seeds', '10', '--no-race', '--hints', 'off');
+      const plain = runs.filter(({ strategy }) => strategy === undefined).map(({ status }) => status);
+      expect(plain).toHaveLength(10);
+      expect(plain.filter((status) => ['failed', 'crashed'].includes(status)).length).toBeGreaterThanOrEqual(9);
+    },
+  );
+});
