@@ -1,16 +1,17 @@
 // Plants bugs mechanically in the references, one at a time, and lists those that no test notices
 // (docs/internals/add-a-lab-test.md).
-import { createHash } from 'node:crypto';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Argument, Command, InvalidArgumentError } from 'commander';
+import { Argument, Command } from 'commander';
 import { packagePath } from '../dist/base/package-path.js';
 import { loadConfig } from '../dist/config/load-config.js';
 import { definedTests, PARTS } from '../dist/labs/registry.js';
 import { findSubmission } from '../dist/submission/find-submission.js';
 import { firstFailure } from './first-failure.mjs';
-import { lineChanges, withChange } from './line-changes.mjs';
+import { withChange } from './line-changes.mjs';
+import { diffOf, mutantsOf } from './mutants.mjs';
+import { wholeNumber } from './whole-number.mjs';
 
 /** Name → the reference, the folder in it that is changed, and the labs whose tests judge the change. */
 const TARGETS = new Map([
@@ -32,25 +33,11 @@ const CAUGHT_SHARE_MIN = 0.95;
 
 const config = { ...loadConfig(packagePath()), entries: {} };
 
-function parseCount(text) {
-  if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError('Expected a whole number of at least 1.');
-  return Number(text);
-}
-
-/** The changes in the order of their ids, which are hashes: a sample stays the same when other lines change. */
 function changesIn(root, folder) {
-  const files = readdirSync(join(root, folder)).filter((name) => !UNUSED.test(name));
-  const changes = files.flatMap((name) => {
-    const file = `${folder}/${name}`;
-    const source = readFileSync(join(root, file), 'utf8');
-    const lines = source.split('\n');
-    return lineChanges(source).map((change) => {
-      const equalLinesAbove = lines.slice(0, change.line - 1).filter((line) => line === change.before[0]).length;
-      const facts = JSON.stringify([file, change.before, change.after, equalLinesAbove]);
-      return { ...change, file, source, id: createHash('sha256').update(facts).digest('hex').slice(0, 8) };
-    });
-  });
-  return changes.sort((a, b) => (a.id < b.id ? -1 : 1));
+  const names = readdirSync(join(root, folder)).filter((name) => !UNUSED.test(name));
+  return mutantsOf(
+    names.map((name) => ({ file: `${folder}/${name}`, source: readFileSync(join(root, folder, name), 'utf8') })),
+  );
 }
 
 /**
@@ -83,15 +70,13 @@ async function plantIn(name, { sample, only, jobs }) {
     const changes = changesIn(root, folder);
     const row = { name, possible: changes.length, caught: 0, harmless: 0, missed: 0, invalid: 0 };
     for (const change of changes.slice(0, sample).filter(({ id }) => only?.includes(id) ?? true)) {
-      const { id, file, line, kind, source, before, after } = change;
+      const { id, file, line, kind, source } = change;
       writeFileSync(join(root, file), withChange(source, change));
       const [outcome, why] = id in HARMLESS ? ['harmless', HARMLESS[id]] : await judge(root, tests, jobs);
       writeFileSync(join(root, file), source);
       row[outcome]++;
       console.log(`${outcome.padEnd(8)} ${id} ${file}:${line}, ${kind} (${why})`);
-      if (outcome !== 'missed') continue;
-      for (const text of before) console.log(`    - ${text.trim()}`);
-      for (const text of after) console.log(`    + ${text.trim()}`);
+      if (outcome === 'missed') console.log(diffOf(change).join('\n'));
     }
     return row;
   } finally {
@@ -101,9 +86,9 @@ async function plantIn(name, { sample, only, jobs }) {
 
 await new Command('plant-bugs')
   .addArgument(new Argument('<code...>', 'the code to change').choices([...TARGETS.keys()]))
-  .option('--sample <n>', 'number of changes of each code (default: all)', parseCount)
+  .option('--sample <n>', 'number of changes of each code (default: all)', wholeNumber(1))
   .option('--only <id...>', 'ids of the changes to try')
-  .option('--jobs <j>', 'worker processes', parseCount, 1)
+  .option('--jobs <j>', 'worker processes', wholeNumber(1), 1)
   .action(async (names, options) => {
     const rows = [];
     for (const name of names) rows.push(await plantIn(name, options));
