@@ -10,9 +10,7 @@ export const BENCHMARKS = [
   'run-page',
   'autograder',
   'shrink',
-  'explain',
   'looking',
-  'hints',
   'fuzz',
   'search',
   'hosts',
@@ -24,6 +22,6 @@ export const BENCHMARKS = [
   'ports',
   'glomers',
   'ui',
-  'reported-bugs',
+  'bugs',
   'system-bugs',
 ];

@@ -1,9 +1,9 @@
-// npm run bench -- [--smallest] [name…] measures every figure in the documentation. The words after `reported-bugs`,
-// `system-bugs` or `search` choose its bugs, those after `go-test` or `ports` its folders, and those after `races` its mode.
+// npm run bench -- [--smallest] [name…] measures every figure in the documentation. The words after `system-bugs` or
+// `search` choose its bugs, those after `bugs`, `go-test` or `ports` its folders, and those after `races` its mode.
 import { BENCHMARKS } from './benchmarks.mjs';
 
 const names = process.argv.slice(2).filter((word) => word !== '--smallest');
-const last = names.findIndex((name) => /-bugs$|^(go-test|ports|search|races)$/.test(name));
+const last = names.findIndex((name) => /^(bugs|system-bugs|go-test|ports|search|races)$/.test(name));
 const words = last < 0 ? [] : names.splice(last + 1);
 for (const name of names.length > 0 ? names : BENCHMARKS) {
   if (!BENCHMARKS.includes(name)) {

@@ -22,13 +22,25 @@ function pids() {
 }
 
 function parentOf(pid) {
+  return statOf(pid)?.[1];
+}
+
+/** The numbers of /proc/PID/stat from the third field on; undefined if the process has ended. */
+function statOf(pid) {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-    return Number(stat.slice(stat.lastIndexOf(')') + 2).split(' ')[1]);
+    return stat
+      .slice(stat.lastIndexOf(')') + 2)
+      .split(' ')
+      .map(Number);
   } catch {
-    // The process ended during the search.
     return undefined;
   }
+}
+
+/** CPU time of a process and of its children that have ended. Linux counts it in hundredths of a second. */
+export function usedCpuSeconds(pid) {
+  return (statOf(pid)?.slice(11, 15) ?? []).reduce((sum, ticks) => sum + ticks, 0) / 100;
 }
 
 /** Memory of a process. Memory that several processes share (the program itself) is divided among them. */

@@ -22,9 +22,7 @@ const RESULTS: Record<string, [result: RegExp, canRun?: boolean]> = {
   'run-page': [/100,000 events opens in \d/, hasBrowser],
   autograder: [/reference\/labs: ([1-9]\d*) of \1 points/, HAS_JAIL],
   shrink: [/R02 .*: \d+ faults/],
-  explain: [/shown in 1 of 1 runs/],
   looking: [/Raft: replay [\d.]+ s, opening [\d.]+ s, ratio \d/, /M15: replay [\d.]+ s, story [\d.]+ s/],
-  hints: [/cause shown in 1 of 1 failures/, hasGo()],
   fuzz: [/all in turn \d+ of [1-9]/],
   search: [/^all: 1 of 1, median/m],
   hosts: [/0 failed.*0 failed.*the same digests/s],
@@ -36,7 +34,10 @@ const RESULTS: Record<string, [result: RegExp, canRun?: boolean]> = {
   ports: [/^all: 1 of 1 agree \(1 both pass/m, hasGo()],
   glomers: [/labs test [\d.]+ s, fly.io's command [\d.]+ s$/m],
   ui: [/TypeScript: first verdict \d/],
-  'reported-bugs': [/caught: 1 of 1/],
+  bugs: [
+    /^mutants: [01] of 1 reported, .* 0 cut off.*\npairs: 1 of 1 reported, .*; [01] quoted/m,
+    hasGo() && process.platform === 'linux',
+  ],
   'system-bugs': [/^1 .*: labs (lecture|compare) /m],
 };
 
@@ -46,8 +47,9 @@ async function outputOf(script: string, ...args: string[]): Promise<string> {
 }
 
 test('every benchmark is in the list, and is started here', () => {
-  const files = readdirSync(packagePath('bench')).filter((name) =>
-    /^export async function run\(/m.test(readFileSync(packagePath('bench', name), 'utf8')),
+  const files = readdirSync(packagePath('bench')).filter(
+    (name) =>
+      name.endsWith('.mjs') && /^export async function run\(/m.test(readFileSync(packagePath('bench', name), 'utf8')),
   );
   expect(BENCHMARKS.map((name) => `${name}.mjs`).sort()).toEqual(files.sort());
   expect(Object.keys(RESULTS).sort()).toEqual(BENCHMARKS.toSorted());

@@ -1,0 +1,23 @@
+import { renameSync } from 'node:fs';
+import { join } from 'node:path';
+import { loadReference } from '../../dist/selfcheck/load-reference.js';
+import { writePatched } from '../../dist/submission/source-patch.js';
+import { changeFiles } from '../change-files.mjs';
+import { copyGoReference } from '../copy-go-reference.mjs';
+import { sized } from '../sized.mjs';
+
+const { UNTIL_2024 } = await loadReference('planted-bugs', 'student', 'index.ts');
+
+/** Writes the Go reference as a solution, and as a pair with a planted bug. Returns the folder of both. */
+export function writeReferenceSubjects(scratch) {
+  const folder = join(scratch, 'subjects');
+  const { test, patches } = UNTIL_2024.find(({ id }) => id === 'vote-never-forgotten');
+  const parts = sized(['raft/election', 'raft/log'], [test]);
+  changeFiles(folder, { 'pair/bench.json': JSON.stringify({ parts }) });
+  for (const name of ['solution', 'pair/before', 'pair/after']) {
+    renameSync(copyGoReference('go', scratch), join(folder, name));
+  }
+  changeFiles(folder, { 'solution/bench.json': JSON.stringify({ parts, files: ['src/raft/election.go'] }) });
+  writePatched(join(folder, 'pair', 'before'), patches);
+  return folder;
+}

@@ -1,0 +1,96 @@
+import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { drawMutants } from '../../../bench/bugs/draw-mutants.mjs';
+import { ownFiles } from '../../../bench/bugs/own-files.mjs';
+import { readSubjects } from '../../../bench/bugs/read-subjects.mjs';
+import { ResultsFile } from '../../../bench/bugs/results-file.mjs';
+import { changeFiles } from '../../../bench/change-files.mjs';
+
+function folderWith(files: Record<string, string>): string {
+  const folder = mkdtempSync(join(tmpdir(), 'subject-'));
+  changeFiles(folder, files);
+  return folder;
+}
+
+const WORKER = `package mr
+
+func Worker() {
+	write(file)
+	DPrintf("%v (", describe(),
+		a > b)
+	if debug {
+		log.Printf("written")
+	}
+	/*
+		old()
+	*/
+	// CallExample()
+}
+
+func write(file *os.File) {
+	fmt.Fprintf(file, "a")
+	task.log.append(file)
+}
+
+func describe() {
+	calls++
+}
+
+func CallExample() {
+	call("Coordinator.Example")
+}
+
+func Example() {
+	reply.Y = 1
+}
+`;
+
+describe('mutants', () => {
+  const folder = folderWith({ 'mr/worker.go': WORKER });
+  const drawn = (seed: number) => drawMutants(folder, ['mr/worker.go'], seed);
+
+  it('spare comments, logging, and functions that only these call', () => {
+    expect([...new Set(drawn(1).map(({ before }) => before[0].trim()))].sort()).toEqual([
+      'fmt.Fprintf(file, "a")',
+      'task.log.append(file)',
+      'write(file)',
+    ]);
+  });
+
+  it('come in an order that depends on the seed alone', () => {
+    expect(drawn(1)).toEqual(drawn(1));
+    expect(drawn(1)).not.toEqual(drawn(2));
+  });
+
+  it('spare the tester and the other labs', () => {
+    const files = ['go.mod', 'raft1/raft.go', 'raft1/server.go', 'raft1/raft_test.go', 'kvraft1/server.go'];
+    files.push('kvraft1/test.go', 'kvraft1/rsm/rsm.go', 'kvraft1/rsm/server.go');
+    const handOut = folderWith(Object.fromEntries(files.map((file) => [`src/${file}`, ''])));
+    expect(['raft', 'rsm', 'kvraft1'].map((lab) => ownFiles(handOut, [lab]))).toEqual([
+      ['src/raft1/raft.go'],
+      ['src/kvraft1/rsm/rsm.go'],
+      ['src/kvraft1/server.go'],
+    ]);
+  });
+});
+
+it.each([
+  [{}, /has no solutions/],
+  [{ 'a/src/raft/raft.go': '' }, /cannot read bench.json/],
+  [{ 'bench.json': '{ "part": "2A" }' }, /Unrecognized key: "part"/],
+  [{ 'bench.json': '{ "parts": ["2A"] }' }, /is no handout in Go/],
+  [{ 'bench.json': '{ "parts": ["2A"] }', 'before/raft/raft.go': '' }, /'after' is no handout in Go/],
+  [{ 'bench.json': '{ "parts": ["9Z"] }', 'raft/raft.go': '' }, /'9Z'/],
+  [{ 'bench.json': '{ "parts": ["2A"], "files": ["a.go"] }', 'raft/raft.go': '' }, /'a.go' is none .*: raft\/raft.go/],
+])('a folder with %j is refused', (files, message) => {
+  expect(() => readSubjects([folderWith(files)])).toThrow(message);
+});
+
+it('a file of results is continued, but only for the same clone', () => {
+  const path = join(folderWith({}), 'results.jsonl');
+  new ResultsFile(path, 'new').add({ id: 'a', outcome: 'survived' });
+  expect(new ResultsFile(path, 'new').find('a')).toMatchObject({ outcome: 'survived' });
+  expect(() => new ResultsFile(path, 'old')).toThrow(/other results than those of old/);
+});
