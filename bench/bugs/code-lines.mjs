@@ -5,7 +5,7 @@ const LITERAL_OR_COMMENT = new RegExp(String.raw`${LITERAL.source}|//.*|/\*[^]*?
 const CALLEE = /^\s*(?:defer |go )?([\w.]+)\(/;
 /** `fmt.Fprintf` is not among them: MapReduce writes its output with it. */
 const LOGGING =
-  /logger|^slog\.|(^|\.)((?!fprint)[a-z]{0,2}print\w*|(debug|trace|annotate)\w*|(fatal|info|warn|d?log)(f|ln)?)$/i;
+  /logger|^slog\.|(^|\.)((?!fprint)[a-z]{0,2}print\w*|\w*(debug|trace|annotate)\w*|(fatal|info|warn|d?log)(f|ln)?)$/i;
 
 /**
  * The lines of a source without comments and without logging: its calls, and each `if` that has nothing else in it. Lines
