@@ -2,8 +2,9 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import * as z from 'zod';
 import { LabsError } from '../../dist/base/errors.js';
-import { openWorkspace } from '../../dist/cli/code-options.js';
 import { planFor } from '../../dist/cli/run-tests/run-tests.js';
+import { loadConfig } from '../../dist/config/load-config.js';
+import { findSubmission } from '../../dist/submission/find-submission.js';
 import { ownFiles } from './own-files.mjs';
 
 /**
@@ -85,11 +86,11 @@ function readSettings(path) {
 
 /** The names of the labs whose code the parts test. */
 function labsOf(folder, parts) {
-  const workspace = isFolder(folder) ? openWorkspace({ submission: folder }) : undefined;
-  if (workspace?.submission.courseId === undefined) {
-    throw new LabsError('bad-subject', `'${basename(folder)}' is no handout in Go`);
-  }
-  return [...new Set(planFor(parts, {}, workspace).map(({ test }) => test.entry.name))];
+  const submission = isFolder(folder) ? findSubmission(folder) : undefined;
+  if (submission?.courseId === undefined) throw new LabsError('bad-subject', `'${basename(folder)}' is no handout in Go`);
+  // The config of the working directory may be of another year, in which the parts' numbers mean other labs.
+  const config = loadConfig(folder, { courseOf: () => submission.courseId });
+  return [...new Set(planFor(parts, {}, { config, submission }).map(({ test }) => test.entry.name))];
 }
 
 function isFolder(path) {

@@ -76,6 +76,12 @@ describe('mutants', () => {
   });
 });
 
+it('the number of a part is that of the solution’s year, not of the working directory’s config', () => {
+  const sources = { 'go.mod': '', 'raft1/raft.go': '', 'kvsrv1/server.go': '' };
+  const folder = folderWith({ ...sources, 'bench.json': '{ "parts": ["2"] }' });
+  expect(readSubjects([folder])).toMatchObject([{ files: ['kvsrv1/server.go'], isRaft: false }]);
+});
+
 it.each([
   [{}, /has no solutions/],
   [{ 'a/src/raft/raft.go': '' }, /cannot read bench.json/],
