@@ -35,7 +35,8 @@ export function mutantsOf(files, seed) {
 
 /** @param {Change} change */
 export function diffOf({ before, after }) {
-  return [...before.map((text) => `    - ${text.trim()}`), ...after.map((text) => `    + ${text.trim()}`)];
+  const marked = (mark, lines) => lines.filter((text) => text !== '').map((text) => `    ${mark} ${text.trim()}`);
+  return [...marked('-', before), ...marked('+', after)];
 }
 
 function hashOf(...facts) {

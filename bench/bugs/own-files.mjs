@@ -5,7 +5,7 @@ import { sourceFiles } from '../../dist/submission/go/source-files.js';
 
 /** Files of the course's tester, and packages that the handout has complete. */
 const GIVEN =
-  /^\w+\/(config|persister)\.go$|(^|\/)test\.go$|(raft1|rsm)\/(server|proxy)\.go$|^kvsrv1\/rpc\/|^shardkv1\/(shardcfg|kvsrv1)\//;
+  /^\w+\/(config|persister)\.go$|(^|\/)test\.go$|^(raft1|kvraft1\/rsm)\/(server|proxy)\.go$|^kvsrv1\/rpc\/|^shardkv1\/(shardcfg|kvsrv1)\//;
 
 /**
  * The files in which a student writes some labs, relative to the solution's folder. Those of the labs below, such as the

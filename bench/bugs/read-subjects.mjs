@@ -87,7 +87,8 @@ function readSettings(path) {
 /** The names of the labs whose code the parts test. */
 function labsOf(folder, parts) {
   const submission = isFolder(folder) ? findSubmission(folder) : undefined;
-  if (submission?.courseId === undefined) throw new LabsError('bad-subject', `'${basename(folder)}' is no handout in Go`);
+  if (submission?.courseId === undefined)
+    throw new LabsError('bad-subject', `'${basename(folder)}' is no handout in Go`);
   // The config of the working directory may be of another year, in which the parts' numbers mean other labs.
   const config = loadConfig(folder, { courseOf: () => submission.courseId });
   return [...new Set(planFor(parts, {}, { config, submission }).map(({ test }) => test.entry.name))];
