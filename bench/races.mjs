@@ -11,7 +11,7 @@ import { setImmediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { optimiseEarly, SHORT_LIVED_CODE } from '../dist/base/engine-options.js';
 import { packagePath } from '../dist/base/package-path.js';
-import { formatToken } from '../dist/execution/token.js';
+import { tokenOf } from '../dist/execution/token.js';
 import { hostFor } from '../dist/harness/nodes/host-for.js';
 import { findCourse } from '../dist/labs/courses/registry.js';
 import { HOLD_RUNS } from '../dist/labs/hold-runs.js';
@@ -96,7 +96,7 @@ async function runHeld(tests, bundles) {
   for (let seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) {
     const test = tests[seed % tests.length];
     const { run, seconds } = await timed(test, bundles.get(test.entry), { strategy: HOLDS, races: 'failure' }, seed);
-    const token = formatToken(test.name, seed, HOLDS);
+    const token = tokenOf({ test, seed, variation: { strategy: HOLDS } });
     sum.seconds += seconds;
     if (run.failure?.kind === 'vacuous') sum.vacuous++;
     else if (run.failure !== null) {
