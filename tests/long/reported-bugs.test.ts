@@ -5,7 +5,7 @@ import { VERDICTS } from '../../src/report/points.ts';
 import { everyNth, sampled } from '../gate.ts';
 import { runReference } from '../scenario/services/run-scenario.ts';
 
-/** Bug → the first test that catches it, as `npm run bench -- reported-bugs` finds it. */
+/** Bug → the first test that catches it. */
 const CAUGHT_BY: Record<string, string> = {
   'duplicate-checked-on-arrival-only': 'kvraft/service/many-partitions-one-client',
   'leader-reads-locally': 'kvraft/service/one-partition',
