@@ -59,10 +59,13 @@ export function failedTokenIn(line) {
   return /^ +[A-Z]+ .* labs replay (\S+)/.exec(line)?.[1];
 }
 
-function reportOf({ id, seed, strategy }, { property, message, replay }, { kind, cause }) {
+function reportOf({ id, seed, edition, strategy }, { property, message, replay }, { kind, cause }) {
   // The faults that shrinking has omitted are those of one seed.
   const order = strategy?.replace(/~?without.*/, '') || undefined;
-  const tokens = [joinToken(id, seed, strategy), ...NEXT_SEEDS.map((more) => joinToken(id, seed + more, order))];
+  const tokens = [
+    joinToken({ id, seed, edition, strategy }),
+    ...NEXT_SEEDS.map((more) => joinToken({ id, seed: seed + more, edition, strategy: order })),
+  ];
   return { kind, test: id, property, cause, message, replay, tokens };
 }
 

@@ -39,7 +39,7 @@ test('the search stops at its first find, whose replay line omits faults and fai
   expect(runs.filter(({ failure }) => failure !== null)).toEqual([find]);
   expect(exitCode).toBe(1);
   const token = find.failure.replay.split(' ')[2];
-  expect(token).toMatch(/^3B\/search@\d+~without\./);
+  expect(token).toMatch(/^3B\/search@\d+v4~without\./);
   const { runs: again } = await runsOf(folder, 'replay', token);
   expect(again).toMatchObject([{ digest: find.digest, failure: { message: find.failure.message } }]);
 });

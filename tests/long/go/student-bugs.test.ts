@@ -40,7 +40,7 @@ const BUGS: readonly StudentBug[] = [
         ...['if isDone(tasks) {', 'if c.reducesDone >= len(c.reduces) {'],
       ],
     },
-    token: '1/search@1040',
+    token: '1/search@1040v4',
     message: /exited before the job was finished/,
   },
   {
@@ -56,7 +56,7 @@ const BUGS: readonly StudentBug[] = [
   {
     name: 'retry-hides-no-key',
     changes: { 'kvsrv1/client.go': ['isRetry && reply.Err == rpc.ErrVersion', 'isRetry && reply.Err != rpc.OK'] },
-    token: '2/search@1000',
+    token: '2/search@1000v4',
     message: /^a put returned ErrMaybe, although no server replied with ErrVersion$/,
   },
   {
@@ -112,7 +112,7 @@ func (rf *Raft) unusedTicker() {`,
     changes: {
       'kvraft1/rsm/rsm.go': ['if !isLeader {\n\t\trsm.mu.Unlock()', 'if false && !isLeader {\nrsm.mu.Unlock()'],
     },
-    token: '4A/search@1007',
+    token: '4A/search@1007v4',
     message: /^a request is still blocked at server \d$/,
   },
   {
@@ -131,7 +131,7 @@ func (rf *Raft) unusedTicker() {`,
   {
     name: 'superseded-controller-insists',
     changes: { 'shardkv1/shardctrler/shardctrler.go': ['if sck.Query().Num >= num {', 'if false {'] },
-    token: '5C/search@1013',
+    token: '5C/search@1013v4',
     options: { seeds: '2' },
     message: /keeps retrying a group that has left/,
   },

@@ -25,6 +25,14 @@ describe('a report', () => {
     expect(reportsOf(passed(), found('suspicion', 'a'), ...undecided)).toEqual([]);
   });
 
+  it('keeps the edition of its test in the tokens', () => {
+    expect(reportsOf(failed({}, { edition: 4 }))[0].tokens).toEqual([
+      '3B/backup@1v4',
+      '3B/backup@2v4',
+      '3B/backup@3v4',
+    ]);
+  });
+
   it('names its run and the next seeds, which keep the strategy but omit no faults', () => {
     const tokensOf = (strategy: string) => reportsOf(failed({}, { id: '3B/search', strategy }))[0].tokens;
     expect(tokensOf('holds.1~without.2-9')).toEqual([

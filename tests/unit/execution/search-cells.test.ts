@@ -38,9 +38,9 @@ test('the search has valid tokens with the largest seed', () => {
 
 test('in Go, every third run holds goroutines', () => {
   expect(searched(['3B'], { isGo: true }).slice(0, 3)).toEqual([
-    '3B/search@1000',
-    '3B/search@1001',
-    '3B/search@1002~holds.1',
+    '3B/search@1000v4',
+    '3B/search@1001v4',
+    '3B/search@1002v4~holds.1',
   ]);
 });
 

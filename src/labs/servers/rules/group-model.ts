@@ -110,7 +110,12 @@ export class GroupModel {
   readonly #vocabulary: Vocabulary;
   readonly #calls = new WeakMap<Message, Call | undefined>();
 
-  constructor(group: readonly number[], vocabulary: Vocabulary, name: (node: number) => string, variation: Variation = {}) {
+  constructor(
+    group: readonly number[],
+    vocabulary: Vocabulary,
+    name: (node: number) => string,
+    variation: Variation = {},
+  ) {
     this.servers = new Map(group.map((node) => [node, new Server()]));
     this.#vocabulary = vocabulary;
     this.name = name;
