@@ -134,7 +134,7 @@ describe('labs list', () => {
                                                    faults: a disconnected server with a fast clock starts many elections; then, with a slow clock, it only replies to RPCs
         2A/late-requests                        1  a RequestVote with a stale term is rejected  [extra]
                                                    checks: a server votes for at most one candidate in a term, even across restarts (Raft §5.2)
-                                                   faults: two candidates request the vote of a third server, whose clock is slow, in the same terms; the losing candidate’s RequestVote RPCs are delivered again 8 s later
+                                                   faults: two candidates request the vote of a third server, whose clock is slow, in the same terms; the losing candidate’s RequestVote RPCs are delivered again 8 s later; a candidate’s RequestVote is delayed until the voter is in a later term
         2A/one-voter                            1  duplicate and delayed votes from one server do not add up to a majority  [extra]
                                                    checks: a server that cannot reach a majority does not become leader (Raft §5.2)
                                                    faults: a candidate can reach only one voter at first, and only a different voter in later terms; one voter’s RequestVote replies take 0.15 or 1.5 s; the voters’ clocks run slow

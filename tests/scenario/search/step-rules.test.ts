@@ -15,6 +15,7 @@ import { raftCalls } from '../../../src/failures/record/raft-calls.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { hostFor } from '../../../src/harness/nodes/host-for.ts';
 import type { World } from '../../../src/harness/world.ts';
+import type { LabTest } from '../../../src/labs/lab-test/lab-test.ts';
 import { observedRun } from '../../../src/labs/lab-test/observed-run/observed-run.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { RuleWatch, ruleWatchOf } from '../../../src/labs/servers/rules/rule-watch.ts';
@@ -32,11 +33,11 @@ const CUTS = follower('  if (reconcile(', '  log.truncateFrom(args.prevLogIndex 
 const NEVER_SAVES = inFile('raft/server.ts')('persist(): void {', 'persist(): void {}\n  unused(): void {');
 
 /** A test on a solution in `reference` with changes. */
-async function prepared(name: string, patches: readonly SourcePatch[], solution = 'labs') {
+async function prepared(name: string | LabTest, patches: readonly SourcePatch[], solution = 'labs') {
   const folder = folderWith({});
   cpSync(packagePath('reference', solution), folder, { recursive: true });
   writePatched(folder, patches);
-  const lab = definedTest(name);
+  const lab = typeof name === 'string' ? definedTest(name) : name;
   const submission = await findSubmission(folder, { ...loadConfig(packagePath()), entries: {} }).load([lab.entry], {});
   const bundle = readBundle(known(submission.bundleFiles[lab.entry.name], 'bundle'));
   return {
@@ -47,7 +48,7 @@ async function prepared(name: string, patches: readonly SourcePatch[], solution 
 }
 
 /** The first wrong step of the first seed that fails in this way: its rule, its words, and the statements under it. */
-async function wrongStep(name: string, kind: string, ...patches: readonly SourcePatch[]): Promise<string[]> {
+async function wrongStep(name: string | LabTest, kind: string, ...patches: readonly SourcePatch[]): Promise<string[]> {
   const { play, sources } = await prepared(name, patches);
   let { run, observations } = await play(1, 'steps');
   for (let seed = 2; seed < 20 && run.failure?.kind !== kind; seed++)
@@ -139,7 +140,9 @@ test('a crash is traced to the delayed AppendEntries that shortened a log which 
     '  advanceCommitIndex(server, args',
     '  log.termAt(server.commitIndex);\n  advanceCommitIndex(server, args',
   );
-  expect(await wrongStep('raft/log/overtaken-append', 'crash', CUTS, NEVER_SAVES, reads)).toMatchInlineSnapshot(`
+  // In the run of edition 3, the delayed request has no entries. If it has some, their append is shown instead.
+  const overtaken = { ...definedTest('raft/log/overtaken-append'), edition: 3 };
+  expect(await wrongStep(overtaken, 'crash', CUTS, NEVER_SAVES, reads)).toMatchInlineSnapshot(`
     [
       "truncate-on-conflict: server 0 removes index 5 from its log because of an AppendEntries that ends at index 2, although no entry conflicts",
       "if (!log.matches(args.prevLogIndex, args.prevLogTerm)) {",
