@@ -146,7 +146,7 @@ describe('the page of a submission', () => {
       <dd>raft/request-vote.ts:40:12
       raft.ts:240:5</dd></div><div class="row-noticed"><dt>Noticed</dt>
       <dd>event 405, at 3,341.3 ms of virtual time</dd></div><div class="row-replay"><dt>Replay</dt>
-      <dd><code class="copy">labs replay 2A/late-requests@2v4</code><br><code class="copy">labs explain 2A/late-requests@2v4 --html run.html</code> shows the run on a page</dd></div><div class="row-hint"><dt>Hint</dt>
+      <dd><code class="copy">labs replay 2A/late-requests@2</code><br><code class="copy">labs explain 2A/late-requests@2 --html run.html</code> shows the run on a page</dd></div><div class="row-hint"><dt>Hint</dt>
       <dd>a leader may count replicas only for entries of its own term: older ones are committed along with those (Figure 8)</dd></div></dl>
       </details>"
     `);
