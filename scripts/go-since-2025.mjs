@@ -1,6 +1,6 @@
 // Writes the Go reference in the layout of the hand-outs since 2025 to a new folder:
 // node scripts/go-since-2025.mjs DIR [STYLE…]. The packages of each style of reference/styles replace the reference's.
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { packagePath } from '../dist/base/package-path.js';
 
@@ -23,9 +23,11 @@ for (const name of ['election', 'log', 'raft', 'replication', 'snapshot']) {
   cpSync(older(`raft/${name}.go`), newer(`raft1/${name}.go`));
 }
 const persister = readFileSync(older('raft/persister.go'), 'utf8');
-const save = 'func (ps *Persister) Save(state, snapshot []byte) { ps.SaveStateAndSnapshot(state, snapshot) }';
-writeFileSync(newer('tester1/persister.go'), `${persister.replace('package raft', 'package tester')}\n${save}\n`);
+writeFileSync(newer('tester1/persister.go'), persister.replace('package raft', 'package tester'));
 
+// The styles call the method of the hand-outs since 2023. It would change the heap that the reference's digests contain.
+const SAVE = 'func (ps *Persister) Save(state, snapshot []byte) { ps.SaveStateAndSnapshot(state, snapshot) }';
+if (styles.length > 0) appendFileSync(newer('tester1/persister.go'), `\n${SAVE}\n`);
 for (const style of styles) {
   const packages = new Set(goFilesIn(styled(style), { recursive: true }).map((path) => newer(dirname(path))));
   for (const path of [...packages].filter(existsSync)) for (const name of goFilesIn(path)) rmSync(join(path, name));
