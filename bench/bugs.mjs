@@ -1,25 +1,21 @@
 // npm run bench -- bugs [FOLDER…] measures whether a default `labs test` reports a bug, and whether `labs explain` quotes
 // its line. It needs no labels, and runs on Linux. docs/internals/add-a-lab-test.md describes the folders and the options.
 // LABS_BENCH_BASELINE names a built clone of another version, which is then measured in place of this one.
-import { existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { Command } from 'commander';
 import { LabsError } from '../dist/base/errors.js';
 import { EXIT } from '../dist/base/exit-code.js';
-import { packagePath } from '../dist/base/package-path.js';
 import { temporaryFolder } from '../dist/base/temporary-folder.js';
 import { printError } from '../dist/cli/print-error.js';
 import { wholeNumber } from '../scripts/whole-number.mjs';
+import { chosenClone, userPath } from './bugs/chosen-clone.mjs';
 import { formatResult, formatTotals } from './bugs/format-results.mjs';
 import { measureMutants, measurePair } from './bugs/measure.mjs';
 import { readSubjects } from './bugs/read-subjects.mjs';
 import { writeReferenceSubjects } from './bugs/reference-subjects.mjs';
 import { ResultsFile } from './bugs/results-file.mjs';
 import { sized } from './sized.mjs';
-
-/** npm runs a script in the package's folder, and names the user's own in INIT_CWD. */
-const userPath = (path) => resolve(process.env.INIT_CWD ?? '', path);
 
 export async function run(words) {
   await new Command('npm run bench -- bugs')
@@ -53,14 +49,4 @@ async function benchmark(folders, options) {
   }
   console.log(formatTotals(results).join('\n'));
   if (results.some(({ outcome }) => outcome === 'error')) process.exitCode = EXIT.failed;
-}
-
-function chosenClone() {
-  if (process.platform !== 'linux') throw new LabsError('bad-platform', 'this benchmark needs the /proc of Linux');
-  const baseline = process.env.LABS_BENCH_BASELINE;
-  const clone = baseline ? userPath(baseline) : resolve(packagePath());
-  if (['bin/labs.js', 'dist'].every((path) => existsSync(join(clone, path)))) return clone;
-  throw new LabsError('bad-environment', `LABS_BENCH_BASELINE is '${baseline}', which is no built clone of labs`, {
-    hint: 'run `npm ci` in that clone',
-  });
 }

@@ -1,114 +1,104 @@
-// npm run bench -- ports PARTS FOLDER… holds our versions of the course's tests against the originals, for the solutions
-// in these copies of the hand-out: `labs test --suite course` against `labs go test`, test by test. Each runs with one
-// seed, and with more as long as they differ. A test is flaky if it passes and fails in the same tester.
-import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+// npm run bench -- ports PARTS FOLDER… holds our versions of the course's tests against the originals, on the solutions in
+// these copies of the handout and on faulty and slow copies of them. docs/internals/add-a-lab-test.md describes the options.
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { Command } from 'commander';
+import { LabsError } from '../dist/base/errors.js';
+import { EXIT } from '../dist/base/exit-code.js';
 import { packagePath } from '../dist/base/package-path.js';
-import { testsCalled } from '../dist/execution/plan.js';
-import { findCourse } from '../dist/labs/courses/registry.js';
-import { goNames } from '../dist/labs/lab-test/lab-test.js';
-import { courseOf } from '../dist/submission/go/course-of.js';
-import { findHandOut, folderOf } from '../dist/submission/go/hand-out.js';
+import { temporaryFolder } from '../dist/base/temporary-folder.js';
+import { printError } from '../dist/cli/print-error.js';
+import { findHandOut } from '../dist/submission/go/hand-out.js';
+import { wholeNumber } from '../scripts/whole-number.mjs';
+import { chosenClone, userPath } from './bugs/chosen-clone.mjs';
+import { ResultsFile } from './bugs/results-file.mjs';
+import { compare, formatComparisons, summary } from './ports/compare.mjs';
+import { mutantCopies, slowCopies, UNCHANGED, writeCopy } from './ports/copies.mjs';
+import { hashOf, hashOfFiles } from './ports/hash-of.mjs';
+import { pairsOf } from './ports/pairs-of.mjs';
+import { runOriginals, runPorts } from './ports/testers.mjs';
 
-const SEEDS_MAX = 5;
-/** The course fails a test after 120 s, but only when it has ended. */
-const TIMEOUT = '130s';
+const list = (text) => text.split(',');
 
-function labs(cwd, ...args) {
-  const options = { cwd, encoding: 'utf8', maxBuffer: 2 ** 29 };
-  const { stdout, stderr } = spawnSync(process.execPath, [packagePath('bin', 'labs.js'), ...args.map(String)], options);
-  if (stdout === '' || stdout.includes('[build failed]')) throw new Error(stderr.trim().split('\n', 3).join(' '));
-  return stdout;
-}
-
-/** The pairs of a port and its original, each with the verdicts of its runs: undefined, or the reason of a failure. */
-function pairsOf(handOut, parts) {
-  const ports = testsCalled(findCourse(courseOf(handOut)), parts.split(',')).filter(({ isExtra }) => !isExtra);
-  return [...new Set(ports.map(({ entry }) => entry))].flatMap((entry) => {
-    const folder = join(handOut.root, folderOf(handOut, entry.name));
-    const listed = labs(folder, 'go', 'test', '-list', '.').split('\n');
-    return ports.flatMap((port) => {
-      const name = port.entry === entry && goNames(port).find((each) => listed.includes(each));
-      return name ? { id: port.id, name, folder, ours: [], theirs: [] } : [];
+export async function run(words) {
+  await new Command('npm run bench -- ports')
+    .argument('[parts]', 'parts, labs or tests, with commas between them', 'raft')
+    .argument('[folder...]', 'handouts in Go with a solution and the course’s tests (default: the Go reference)')
+    .option('--mutants <n>', 'mutants of each solution', wholeNumber(0), 0)
+    .option('--delays <ms,…>', 'delays of the slow copies', (text) => list(text).map(wholeNumber(1)), [])
+    .option('--files <path,…>', 'files to change, relative to the folder (default: the student’s of the labs)', list)
+    .option('--tests <n>', 'tests that are drawn for each copy (default: all)', wholeNumber(1))
+    .option('--skip <regexp>', 'leave out the originals whose names match')
+    .option('--only <copy,…>', 'run only these copies, and keep the last one in the folder of the results', list)
+    .option('--seed <n>', 'seed with which mutants and tests are drawn', wholeNumber(0), 1)
+    .option('--seeds <n>', 'most runs of a test whose verdicts differ', wholeNumber(1), 5)
+    .option('--cpu-limit <seconds>', 'CPU time for each test, after which a command is cut off', wholeNumber(1), 120)
+    .option('--results <folder>', 'folder for the verdicts, which are not run again (default: a temporary one)')
+    .exitOverride(({ exitCode }) => process.exit(exitCode && EXIT.usage))
+    .action(benchmark)
+    .parseAsync(words, { from: 'user' })
+    .catch((error) => {
+      if (!(error instanceof LabsError)) throw error;
+      process.exit(printError(error));
     });
-  });
 }
 
-function runBoth(root, pairs, seed) {
-  if (pairs.length === 0) return;
-  const options = ['--suite', 'course', '--no-race', '--seed', seed, '--seeds', 1, '--reporter', 'json'];
-  const { parts } = JSON.parse(labs(root, 'test', ...pairs.map(({ id }) => id), ...options));
-  for (const { id, status, courseStatus = status, failure } of parts.flatMap(({ tests }) => tests)) {
-    const reason = courseStatus === 'passed' ? undefined : `${courseStatus}: ${failure?.message}`;
-    pairs.find((pair) => pair.id === id).ours.push(reason);
-  }
-  for (const folder of new Set(pairs.map((pair) => pair.folder))) {
-    const own = pairs.filter((pair) => pair.folder === folder);
-    const flags = ['-run', `^(${own.map(({ name }) => name).join('|')})$`, '-seed', seed];
-    let reason;
-    for (const line of labs(folder, 'go', 'test', '-json', '-timeout', TIMEOUT, ...flags).match(/^\{.*/gm)) {
-      const { Action, Test, Output = '' } = JSON.parse(line);
-      if (Action === 'run') reason = undefined;
-      reason ??= /^(Fatal|panic|fatal error): .*|(?<=^ {4})\S+\.go:\d+: .*|apply error.*/.exec(Output)?.[0];
-      const verdict = Action === 'fail' ? (reason ?? 'it ends by itself') : undefined;
-      if (['pass', 'fail'].includes(Action)) own.find(({ name }) => name === Test)?.theirs.push(verdict);
+async function benchmark(parts, folders, options) {
+  const clone = chosenClone();
+  const scratch = temporaryFolder('labs-ports-');
+  const results = options.results === undefined ? scratch : userPath(options.results);
+  mkdirSync(results, { recursive: true });
+  const build = hashOfFiles(clone, ['dist', 'src/sdk/go']);
+  const tester = (run, file, labsClone) => ({
+    run: (...args) => run({ clone: labsClone, cpuLimitS: options.cpuLimit, scratch }, ...args),
+    file: new ResultsFile(join(results, `${file}.jsonl`), file),
+  });
+  const testers = {
+    ours: tester(runPorts, `ports-${build}`, clone),
+    theirs: tester(runOriginals, 'originals', resolve(packagePath())),
+  };
+  const all = [];
+  for (const folder of folders.length > 0 ? folders.map(userPath) : [example(scratch)]) {
+    const place = join(options.only === undefined ? scratch : results, 'copy');
+    for await (const { copy, comparisons } of compareCopies(testers, { folder, parts, place }, options)) {
+      console.log(formatComparisons(folder, copy, comparisons).join('\n'));
+      all.push(...(comparisons ?? []));
     }
   }
+  console.log(`all: ${summary(all)}`);
 }
 
-const failures = (runs) => runs.filter((reason) => reason !== undefined);
-const differs = ({ ours, theirs }) => (ours[0] === undefined) !== (theirs[0] === undefined);
-
-function kindOf(pair) {
-  if ([pair.ours, pair.theirs].some((runs) => failures(runs).length % runs.length > 0)) return 'flaky';
-  if (differs(pair)) return 'differ';
-  return pair.ours[0] === undefined ? 'both pass' : 'both fail';
-}
-
-function summary(pairs) {
-  const count = (kind) => pairs.filter((pair) => kindOf(pair) === kind).length;
-  const kinds = ['both pass', 'both fail', 'differ', 'flaky'].map((kind) => `${count(kind)} ${kind}`).join(', ');
-  return `${count('both pass') + count('both fail')} of ${pairs.length - count('flaky')} agree (${kinds})`;
+/** The comparisons of a solution, or of its copies if any are asked for. A mutant that does not compile is replaced. */
+async function* compareCopies(testers, { folder, parts, place }, options) {
+  const handOut = findHandOut(folder);
+  if (handOut === undefined) throw new LabsError('bad-subject', `'${folder}' is no handout in Go`);
+  const pairs = pairsOf(handOut, list(parts)).filter(({ name }) => !(options.skip && name.match(options.skip)));
+  if (pairs.length === 0) throw new LabsError('bad-subject', `'${folder}' has none of the course's tests of ${parts}`);
+  const subject = { folder, labs: [...new Set(pairs.map(({ lab }) => lab))], files: options.files };
+  const compareCopy = (copy) => {
+    const lot = ({ name }) => hashOf(options.seed, copy.id, name);
+    const drawn = pairs.toSorted((a, b) => (lot(a) < lot(b) ? -1 : 1)).slice(0, options.tests);
+    return compare(testers, writeCopy(folder, copy, place), drawn, options.seeds);
+  };
+  const isWanted = ({ id }) => options.only?.includes(id) ?? true;
+  const isAlone = options.mutants === 0 && options.delays.length === 0;
+  for (const copy of (isAlone ? [UNCHANGED] : slowCopies(subject, options.delays)).filter(isWanted)) {
+    yield { copy, comparisons: await compareCopy(copy) };
+  }
+  let left = options.mutants;
+  for (const copy of left > 0 ? mutantCopies(subject, options.seed).filter(isWanted) : []) {
+    const comparisons = await compareCopy(copy);
+    if (comparisons === undefined) continue;
+    yield { copy, comparisons };
+    if (--left === 0) return;
+  }
 }
 
 /** Our solution, with one of its own tests under the name of the course's test that does the same. */
-function example() {
-  const folder = mkdtempSync(join(tmpdir(), 'labs-bench-'));
+function example(scratch) {
+  const folder = join(scratch, 'reference');
   cpSync(packagePath('reference', 'go'), folder, { recursive: true });
   const path = join(folder, 'src', 'raft', 'raft_test.go');
   writeFileSync(path, readFileSync(path, 'utf8').replace('TestAllServersApplyTheSameCommands', 'TestBasicAgree2B'));
   return folder;
-}
-
-export async function run([parts = 'raft', ...folders]) {
-  const all = [];
-  for (const folder of folders.length > 0 ? folders : [example()]) {
-    try {
-      const handOut = findHandOut(folder);
-      if (handOut === undefined) throw new Error('it is no hand-out');
-      const pairs = pairsOf(handOut, parts);
-      runBoth(handOut.root, pairs, 1);
-      const doubtful = pairs.filter(differs);
-      for (let seed = 2; seed <= SEEDS_MAX; seed++)
-        runBoth(
-          handOut.root,
-          doubtful.filter((pair) => kindOf(pair) !== 'flaky'),
-          seed,
-        );
-      console.log(`${folder}: ${summary(pairs)}`);
-      for (const pair of doubtful) {
-        const told = (runs) =>
-          `fails ${failures(runs).length} of ${runs.length} ${failures(runs)[0]?.slice(0, 120) ?? ''}`;
-        console.log(
-          `  ${pair.name}, ${kindOf(pair)}\n    port      ${told(pair.ours)}\n    original  ${told(pair.theirs)}`,
-        );
-      }
-      all.push(...pairs);
-    } catch (error) {
-      console.log(`${folder}: not compared: ${error.message}`);
-    }
-  }
-  console.log(`all: ${summary(all)}`);
 }

@@ -11,6 +11,11 @@ export function processTree(root) {
   return [...parents.keys()].filter(isInside);
 }
 
+/** The process ids of a session. Orphans stay in it, unlike in a tree. */
+export function processSession(leader) {
+  return pids().filter((pid) => statOf(pid)?.[3] === leader);
+}
+
 function pids() {
   try {
     return readdirSync('/proc')

@@ -1,0 +1,40 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { testsCalled } from '../../dist/execution/plan.js';
+import { findCourse } from '../../dist/labs/courses/registry.js';
+import { goNames } from '../../dist/labs/lab-test/lab-test.js';
+import { courseOf } from '../../dist/submission/go/course-of.js';
+import { folderOf } from '../../dist/submission/go/hand-out.js';
+import { scriptOf } from './real-mapreduce.mjs';
+
+/**
+ * An original with its ports. The controller's two tests have several each, and fail if one of them does.
+ *
+ * @typedef {object} Pair
+ * @property {string} name the name of the Go test, or that of a section of `test-mr.sh`.
+ * @property {string} lab
+ * @property {string[]} ids
+ */
+
+/** @returns {Pair[]} the originals of these parts that the handout has. */
+export function pairsOf(handOut, parts) {
+  const pairs = new Map();
+  for (const port of testsCalled(findCourse(courseOf(handOut)), parts).filter(({ isExtra }) => !isExtra)) {
+    const lab = port.entry.name;
+    const listed = originalsOf(handOut, lab);
+    const name = [port.courseName, ...goNames(port), port.id.split('/')[1]].find((each) => listed.includes(each));
+    if (name === undefined) continue;
+    const key = `${lab} ${name}`;
+    pairs.set(key, { name, lab, ids: [...(pairs.get(key)?.ids ?? []), port.id] });
+  }
+  return [...pairs.values()];
+}
+
+function originalsOf(handOut, lab) {
+  const script = lab === 'mapreduce' ? scriptOf(handOut.root) : undefined;
+  if (script !== undefined) return [...script.sections.keys()];
+  const folder = join(handOut.root, folderOf(handOut, lab));
+  return (existsSync(folder) ? readdirSync(folder) : [])
+    .filter((name) => name.endsWith('_test.go'))
+    .flatMap((name) => readFileSync(join(folder, name), 'utf8').match(/(?<=^func )Test\w+/gm) ?? []);
+}

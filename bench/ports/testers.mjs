@@ -1,0 +1,62 @@
+// Both testers yield a verdict for each pair that they are given.
+import { join } from 'node:path';
+import { EXIT } from '../../dist/base/exit-code.js';
+import { findHandOut, folderOf } from '../../dist/submission/go/hand-out.js';
+import { LabsProcess } from '../bugs/labs-process.mjs';
+import { runRealMapReduce } from './real-mapreduce.mjs';
+
+/** The course fails a test after 120 s, but only when it has ended. */
+const TIMEOUT = '130s';
+const REASON = /^(Fatal|panic|fatal error): .*|(?<=^ {4})\S+\.go:\d+: .*|apply error.*/;
+
+function start(labs, folder, pairs, args) {
+  const cpuLimitS = labs.cpuLimitS * pairs.length;
+  return new LabsProcess({ ...labs, cpuLimitS }, folder, [...args, '--jobs', 1].map(String));
+}
+
+export async function* runPorts(labs, folder, pairs, seed) {
+  const options = ['--suite', 'course', '--no-race', '--seed', seed, '--seeds', 1, '--reporter', 'json'];
+  const command = start(labs, folder, pairs, ['test', ...pairs.flatMap(({ ids }) => ids), ...options]);
+  let output = '';
+  for await (const line of command.lines()) output += line;
+  if (command.isCutOff) return yield* pairs.map((pair) => [pair, { status: 'cut off' }]);
+  if (output === '' || command.exitCode === EXIT.usage) throw new Error(`labs test has no verdict: ${command.stderr}`);
+  const tests = JSON.parse(output).parts.flatMap((part) => part.tests);
+  for (const pair of pairs) {
+    const failed = tests.find(
+      ({ id, status, courseStatus = status }) => pair.ids.includes(id) && courseStatus !== 'passed',
+    );
+    const reason = failed && `${failed.id} ${failed.status}: ${failed.failure?.message}`;
+    yield [pair, failed ? { status: 'failed', reason } : { status: 'passed' }];
+  }
+}
+
+export async function* runOriginals(labs, folder, pairs, seed) {
+  const handOut = findHandOut(folder);
+  for (const lab of new Set(pairs.map((pair) => pair.lab))) {
+    const own = pairs.filter((pair) => pair.lab === lab);
+    if (lab === 'mapreduce') yield* runRealMapReduce(labs, handOut, own);
+    else yield* runGoTest(labs, join(handOut.root, folderOf(handOut, lab)), own, seed);
+  }
+}
+
+async function* runGoTest(labs, folder, pairs, seed) {
+  const left = new Map(pairs.map((pair) => [pair.name, pair]));
+  const flags = ['-run', `^(${[...left.keys()].join('|')})$`, '-seed', seed, '-timeout', TIMEOUT];
+  const command = start(labs, folder, pairs, ['go', 'test', '-json', ...flags]);
+  let reason;
+  let isBuilt = true;
+  for await (const line of command.lines()) {
+    if (line.includes('[build failed]')) isBuilt = false;
+    const { Action, Test, Output = '' } = line.startsWith('{') ? JSON.parse(line) : {};
+    if (Action === 'run') reason = undefined;
+    reason ??= REASON.exec(Output)?.[0];
+    if (!['pass', 'fail'].includes(Action) || !left.has(Test)) continue;
+    const verdict =
+      Action === 'pass' ? { status: 'passed' } : { status: 'failed', reason: reason ?? 'it ends by itself' };
+    yield [left.get(Test), verdict];
+    left.delete(Test);
+  }
+  if (left.size > 0 && isBuilt && !command.isCutOff) throw new Error(`labs go test has no verdict: ${command.stderr}`);
+  yield* [...left.values()].map((pair) => [pair, { status: isBuilt ? 'cut off' : 'not built' }]);
+}
