@@ -3,9 +3,10 @@ import { LabsError } from '../base/errors.ts';
 import { suggest } from '../base/suggest.ts';
 import type { Variation } from '../harness/variation.ts';
 import { type Course, type Part, testsOf } from '../labs/courses/course.ts';
+import { goNamesIn } from '../labs/courses/go-names-in.ts';
 import { COURSES } from '../labs/courses/registry.ts';
 import { isInSuite, type Suite } from '../labs/courses/suite.ts';
-import { goNames, type LabTest, partOf } from '../labs/lab-test/lab-test.ts';
+import { type LabTest, partOf } from '../labs/lab-test/lab-test.ts';
 
 /** The usual number of seeds of a search that is asked for by name. */
 const NAMED_SEARCH_SEEDS = 100;
@@ -89,7 +90,7 @@ export function testsCalled(course: Course, names: readonly string[]): LabTest[]
     const ofPackage = testsOfPackage(course, name);
     if (partsCalled(course, name).length > 0) whole.push(name);
     else if (ofPackage.length > 0) single.push(...ofPackage);
-    else if (name.startsWith('Test') || name.includes('/')) single.push(findTest(course, name));
+    else if (name.startsWith('Test') || name.includes('/')) single.push(...testsNamed(course, name));
     else whole.push(name);
   }
   return [...new Set([...expandParts(course, whole).flatMap((part) => testsOf(course, part)), ...single])];
@@ -155,17 +156,29 @@ function unknownPart({ name: year, parts }: Course, text: string): LabsError {
 
 /**
  * @param id a test's id, its name, or its name in the hand-out: `3B/backup`, `raft/log/backup`, `TestBackup3B`.
- * @throws LabsError when the test does not exist.
+ * @throws LabsError when the test does not exist, or the name stands for several.
  */
-export function findTest({ tests, fuzzTests, makeTest }: Course, id: string): LabTest {
+export function findTest(course: Course, id: string): LabTest {
+  const tests = testsNamed(course, id);
+  if (tests.length > 1) throw ambiguous(id, tests);
+  return known(tests[0], `test ${id}`);
+}
+
+/** One test, or the sections of one test of the hand-out. @throws LabsError for any other name. */
+function testsNamed(course: Course, id: string): LabTest[] {
+  const { tests, fuzzTests, makeTest } = course;
   const wanted = plain(id);
   const test =
     // Grades look up thousands of ids as they are.
     tests.find((candidate) => candidate.id === id) ??
     makeTest?.(id) ??
-    [...tests, ...fuzzTests].find(({ id, name }) => [plain(id), plain(name)].includes(wanted)) ??
-    tests.find((candidate) => goNames(candidate).map(plain).includes(wanted));
-  if (test !== undefined) return test;
+    [...tests, ...fuzzTests].find(({ id, name }) => [plain(id), plain(name)].includes(wanted));
+  if (test !== undefined) return [test];
+  const namesOf = goNamesIn(course);
+  const named = tests.filter((candidate) => namesOf(candidate).map(plain).includes(wanted));
+  const originals = new Set(named.map(({ id, entry, courseName = id }) => `${entry.name} ${courseName}`));
+  if (originals.size > 1) throw ambiguous(id, named);
+  if (named.length > 0) return named;
   const part = /\d[A-D]?$/.exec(id)?.[0] ?? partOf(id);
   const sameParts = tests.filter((candidate) => partOf(candidate.id) === part);
   throw new LabsError('unknown-test', `there is no test '${id}'`, {
@@ -173,6 +186,12 @@ export function findTest({ tests, fuzzTests, makeTest }: Course, id: string): La
       id,
       (sameParts.length > 0 ? sameParts : tests).map((candidate) => candidate.id),
     ),
+  });
+}
+
+function ambiguous(name: string, tests: readonly LabTest[]): LabsError {
+  return new LabsError('unknown-test', `'${name}' is the name of ${tests.length} tests`, {
+    hint: `choose one of ${tests.map(({ id }) => id).join(', ')}`,
   });
 }
 

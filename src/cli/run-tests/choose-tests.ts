@@ -3,7 +3,8 @@ import { basename } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { expandParts, partsCalled, testsCalled, testsOfPackage } from '../../execution/plan.ts';
 import type { Course } from '../../labs/courses/course.ts';
-import { goNames, type LabTest, partOf } from '../../labs/lab-test/lab-test.ts';
+import { goNamesIn } from '../../labs/courses/go-names-in.ts';
+import { type LabTest, partOf } from '../../labs/lab-test/lab-test.ts';
 import type { Submission } from '../../submission/submission.ts';
 import { conventionalModule } from '../../submission/typescript/locate.ts';
 import type { Workspace } from '../code-options.ts';
@@ -92,18 +93,19 @@ function matching(pattern: string, offered: readonly LabTest[], course: Course):
     const common = part.filter((test) => offered.includes(test));
     return common.length > 0 ? common : part;
   }
+  const namesOf = goNamesIn(course);
   // Case counts at first, so that Reliable does not match Unreliable.
   const [strict, loose] = [parsePattern(pattern, ''), parsePattern(pattern, 'i')];
-  const exact = offered.filter((test) => goNames(test).some((name) => strict.test(name)));
+  const exact = offered.filter((test) => namesOf(test).some((name) => strict.test(name)));
   if (exact.length > 0) return exact;
-  const similar = offered.filter((test) => goNames(test).some((name) => loose.test(name)));
+  const similar = offered.filter((test) => namesOf(test).some((name) => loose.test(name)));
   if (similar.length > 0) return similar;
   try {
     return testsCalled(course, [pattern]);
   } catch (cause) {
     const byId = offered.filter(({ id }) => loose.test(id));
     if (byId.length > 0) return byId;
-    const examples = offered.slice(0, 2).map((test) => goNames(test)[0]);
+    const examples = offered.slice(0, 2).flatMap((test) => namesOf(test).slice(0, 1));
     throw new LabsError('unknown-test', `-run '${pattern}' matches no test`, {
       hint: `the -run pattern is matched against test names such as ${examples.join(' and ')}; \`labs list\` shows all tests`,
       cause,

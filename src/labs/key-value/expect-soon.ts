@@ -3,9 +3,7 @@ import type { World } from '../../harness/world.ts';
 import { type Property, PropertyViolated } from '../lab-test/failure.ts';
 import { within } from '../lab-test/within.ts';
 import type { AnswerLog } from '../servers/answer-log.ts';
-
-/** Retries, elections and migrations fit in, and servers that give up waiting only after seconds. */
-const PROGRESS_MS = 30_000;
+import { awaitAnswer } from '../servers/await-answer.ts';
 
 /** The clients whose operation is awaited. */
 export interface Expectation {
@@ -16,20 +14,27 @@ export interface Expectation {
   property: Property;
   /** The condition under which operations complete; absent: a majority of the servers can talk. */
   while?: string;
+  /** A limit that the test itself sets. Absent: see {@link awaitAnswer}. */
   withinMs?: number;
 }
 
 /** Waits for something that clients do and nothing hinders. @throws PropertyViolated when it takes too long. */
 export async function expectSoon<T>(promise: Promise<T>, expectation: Expectation): Promise<T> {
-  const { world, history, answers, property, withinMs = PROGRESS_MS } = expectation;
-  const condition = expectation.while ?? 'a majority of the servers can communicate';
+  const { world, withinMs } = expectation;
+  if (withinMs === undefined) return awaitAnswer(world, promise, (limit) => tooLate(expectation, limit));
   const done = promise.then((value) => ({ value }));
   const result = await within(world, withinMs, done);
   if (result !== undefined) return result.value;
+  throw tooLate(expectation, `${withinMs / 1000} s`);
+}
+
+function tooLate(expectation: Expectation, limit: string): PropertyViolated {
+  const { world, history, answers, property } = expectation;
+  const condition = expectation.while ?? 'a majority of the servers can communicate';
   const [first] = history.pending;
-  throw new PropertyViolated(property, {
+  return new PropertyViolated(property, {
     message: first === undefined ? 'the clients did not finish' : `${first.client} has been waiting for too long`,
-    expected: `every operation completes within ${withinMs / 1000} s while ${condition}`,
+    expected: `every operation completes within ${limit} while ${condition}`,
     evidence: first === undefined ? [] : answers.waitOf(first.client),
     actual:
       first === undefined

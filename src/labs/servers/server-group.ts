@@ -4,6 +4,7 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { CrashableEffect } from '../../harness/step-effects.ts';
 import type { World } from '../../harness/world.ts';
 import type { RaftState } from '../../sdk/raft.ts';
+import { observingBeyondCourse } from '../lab-test/checks.ts';
 import type { Property } from '../lab-test/failure.ts';
 import { isWhole } from '../lab-test/is-whole.ts';
 import { AppliedLog } from './applied-log.ts';
@@ -40,7 +41,8 @@ export class ServerGroup extends Cluster {
   constructor(world: World, servers: readonly SimNode[], { log, whole }: ServerGroupOptions = {}) {
     super(world, whole);
     this.servers = servers;
-    this.log = log ?? new AppliedLog(world);
+    // The course's tester cannot see what Raft applies to a service.
+    this.log = log ?? observingBeyondCourse(world, 'further check', new AppliedLog(world));
     this.watch = new GroupWatch(world, servers, this.log);
     for (const server of servers) world.boot(server);
   }

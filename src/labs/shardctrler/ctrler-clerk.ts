@@ -4,14 +4,11 @@ import type { World } from '../../harness/world.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
 import { type Evidence, evidence } from '../lab-test/evidence.ts';
 import { PropertyViolated } from '../lab-test/failure.ts';
-import { within } from '../lab-test/within.ts';
 import type { AnswerLog } from '../servers/answer-log.ts';
+import { awaitAnswer } from '../servers/await-answer.ts';
 import type { CommitCheck } from '../servers/commit-check.ts';
 import { type Groups, parseConfig, withoutFormerOwners } from './config-rules.ts';
 import { administration } from './properties.ts';
-
-/** Elections and retries included, an operation takes a few seconds at most. */
-const OPERATION_MS = 30_000;
 
 /** A submission's clerk of the controller, in a node of its own. */
 export class CtrlerClerk {
@@ -68,13 +65,16 @@ export class CtrlerClerk {
   }
 
   async #call(method: string, ...args: unknown[]): Promise<string> {
-    const json = await within(this.#world, OPERATION_MS, this.#world.call(this.node, method, args));
-    if (json !== undefined) return json;
-    throw new PropertyViolated(administration, {
-      message: `${method}(${args.map((arg) => JSON.stringify(arg)).join(', ')}) did not complete`,
-      expected: `an answer within ${OPERATION_MS / 1000} s`,
-      actual: `${this.node.spec.name} is still waiting for one`,
-      evidence: this.#answers.waitOf(this.node.spec.name),
-    });
+    const late = (limit: string) =>
+      new PropertyViolated(administration, {
+        message: `${method}(${args.map((arg) => JSON.stringify(arg)).join(', ')}) did not complete`,
+        expected: `an answer within ${limit}`,
+        actual: `${this.node.spec.name} is still waiting for one`,
+        evidence: this.#answers.waitOf(this.node.spec.name),
+      });
+    const json = await awaitAnswer(this.#world, this.#world.call(this.node, method, args), late);
+    // The clerk's process has ended.
+    if (json === undefined) throw late('the test’s time');
+    return json;
   }
 }

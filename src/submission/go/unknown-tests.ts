@@ -13,9 +13,6 @@ import { goFiles } from './overlay.ts';
 /** Packages of the course that have tests of themselves, which nobody grades. */
 const UNGRADED = ['labgob', 'labrpc', 'shardcfg', 'porcupine'];
 
-/** Lab → the tests of the course that are several tests here, under other names. */
-const DIVIDED: Readonly<Record<string, readonly string[]>> = { shardctrler: ['TestBasic', 'TestMulti'] };
-
 /** The tests in a lab's package that `labs test` has no version of. */
 export interface UnknownTests {
   lab: string;
@@ -28,8 +25,8 @@ export function unknownTests(handOut: HandOut, { tests }: Course): UnknownTests[
     const name = folderOf(handOut, lab);
     if (name === undefined) return [];
     const folder = join(handOut.root, name);
-    const ours = tests.filter(({ entry }) => entry.name === lab).map((test) => goNames(test)[1]);
-    const known = new Set([...ours, ...(DIVIDED[lab] ?? []), 'TestMain']);
+    const ours = tests.filter(({ entry }) => entry.name === lab).flatMap((test) => [test.courseName, goNames(test)[1]]);
+    const known = new Set([...ours, 'TestMain']);
     // The number of a part changes from year to year.
     const names = testsIn(folder).filter((test) => !known.has(test) && !known.has(test.replace(/\d[A-D]?$/, '')));
     return names.length === 0 ? [] : [{ lab, folder, names }];

@@ -1,0 +1,30 @@
+import type { World } from '../../harness/world.ts';
+import { beyondCourse } from '../lab-test/checks.ts';
+import type { PropertyViolated } from '../lab-test/failure.ts';
+import { within } from '../lab-test/within.ts';
+
+/** Retries, elections and migrations fit in, and servers that give up waiting only after seconds. */
+const ANSWER_MS = 30_000;
+
+/**
+ * Waits for something that clients do and nothing hinders. The course's tester limits only the time of the whole test, so
+ * the shorter limit here is a further check.
+ *
+ * @param late makes the failure from the limit in words: `30 s`.
+ */
+export async function awaitAnswer<T>(
+  world: World,
+  promise: Promise<T>,
+  late: (limit: string) => PropertyViolated,
+): Promise<T> {
+  const done = promise.then((value) => ({ value }));
+  const prompt = await within(world, ANSWER_MS, done);
+  if (prompt !== undefined) return prompt.value;
+  beyondCourse(world, 'further check', () => {
+    throw late(`${ANSWER_MS / 1000} s`);
+  });
+  const { virtualMs } = world.budget.limits;
+  const slow = await within(world, Math.max(0, Math.floor(virtualMs - world.nowMs)), done);
+  if (slow !== undefined) return slow.value;
+  throw late(`the test’s ${virtualMs / 1000} s`);
+}
