@@ -48,6 +48,10 @@ describe.skipIf(!hasGo())('labs go test', () => {
     expect((await goTest('.', `${replay.replaceAll("'", '')} -v`)).stdout).toContain(failure);
   });
 
+  test('a search that calls a model back reaches its own time limit', async () => {
+    expect((await goTest('plain', '-run Callbacks -v')).stdout).toContain('--- PASS: TestCallbacks (1.00s)');
+  });
+
   test('a panic fails its own test alone, also in JSON', async () => {
     const { stdout, exitCode } = await goTest('plain', '-run Panic|SamePass -json');
     const events = stdout.split('\n').flatMap((line) => (line === '' ? [] : [JSON.parse(line)]));

@@ -18,6 +18,11 @@ func (e *editor) forGoTest(file *ast.File, module string) {
 				e.call(literal.Body, "Begin")
 			}
 		}
+		if field, ok := node.(*ast.KeyValueExpr); ok {
+			if literal, ok := field.Value.(*ast.FuncLit); ok {
+				e.call(literal.Body, "CalledBack")
+			}
+		}
 		if function, ok := node.(*ast.FuncDecl); ok && function.Name.Name == "MakeService" && function.Body != nil {
 			// The course's labrpc has been copied by many others. A failure shows the variables of its servers.
 			if names := parameters(function); len(names) == 1 && names[0] != "_" {

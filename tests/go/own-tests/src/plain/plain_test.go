@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"math/rand"
 	"os"
+	"sync/atomic"
 	"testing"
 	"time"
 )
@@ -99,6 +100,15 @@ func TestWork(t *testing.T) {
 	}
 	if start := time.Now(); time.Since(start) == 0 {
 		t.Fatal("two readings of the clock are equal")
+	}
+}
+
+// The loop stands for one in another module, such as Porcupine's search, which ends at a time limit of its own.
+func TestCallbacks(t *testing.T) {
+	var kill int32
+	time.AfterFunc(time.Second, func() { atomic.StoreInt32(&kill, 1) })
+	model := struct{ Step func() bool }{Step: func() bool { return atomic.LoadInt32(&kill) == 0 }}
+	for steps := 0; model.Step(); steps++ {
 	}
 }
 
