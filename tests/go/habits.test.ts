@@ -108,6 +108,16 @@ describe.skipIf(!hasGo())('what students’ Go code does', () => {
     expect((await run('write a file')).lines).toEqual(['10 ms <nil> <nil>']);
   });
 
+  test('it may look for the folder of its logs, whose files have virtual times', async () => {
+    const { lines } = await run('look for the folder of the logs');
+    expect(lines).toEqual(['10 ms true <nil> <nil> 0.log 6 00:00:00.010']);
+  });
+
+  test('a log is written whatever its folder and its length, but a long one cannot be read back', async () => {
+    const { lines } = await run("write a long log into a folder of the student's machine");
+    expect(lines).toEqual(['10 ms <nil> read /home/student/logs/0.log: I/O error']);
+  });
+
   test('an empty map arrives as one that can be written to, as with gob', async () => {
     expect((await run('send maps')).lines).toEqual([expect.stringMatching(/ ms false true$/)]);
   });

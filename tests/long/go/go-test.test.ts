@@ -73,7 +73,7 @@ describe.skipIf(!hasGo())('labs go test', () => {
           counter_test.go:46: fork/exec /bin/sort: labs go test starts only Go programs whose source is in this module, beside their path
       --- PASS: TestProcesses (Ns)
       === RUN   TestSockets
-          counter_test.go:52: listen tcp 127.0.0.1:32768: Address already in use
+          counter_test.go:52: listen tcp 127.0.0.1:32768: address already in use
           counter_test.go:58: deadline: true
           counter_test.go:64: [0 10 255] EOF
       --- PASS: TestSockets (Ns)

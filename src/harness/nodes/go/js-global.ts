@@ -1,6 +1,5 @@
+import { FILE_CALLS, PROCESS_CALLS } from './files/file-calls.ts';
 import { table } from './js-values.ts';
-
-const OPEN_FLAGS = ['O_WRONLY', 'O_RDWR', 'O_CREAT', 'O_TRUNC', 'O_APPEND', 'O_EXCL', 'O_DIRECTORY'];
 
 /** The object to which Go copies printed lines. The host takes them from there. */
 export const CONSOLE = table({});
@@ -19,15 +18,16 @@ export const JS_GLOBAL = table({
   Date: table({ construct: () => table({ getTimezoneOffset: () => 0 }) }),
   crypto: table({ getRandomValues: GET_RANDOM_VALUES }),
   process: table({
+    ...PROCESS_CALLS,
     pid: 1,
     ppid: 0,
-    cwd: () => '/',
     getuid: () => 0,
     geteuid: () => 0,
     getgid: () => 0,
     getegid: () => 0,
+    getgroups: () => table({ length: 0 }),
   }),
-  path: table({ resolve: (path) => path }),
-  fs: table({ constants: table(Object.fromEntries(OPEN_FLAGS.map((name) => [name, -1]))) }),
+  path: table({}),
+  fs: FILE_CALLS,
   labsConsole: CONSOLE,
 });

@@ -1,9 +1,16 @@
+import type { ProcessFiles } from './files/process-files.ts';
+
 /** A value of JavaScript, as far as Go's standard library asks for any. */
 export type JsValue = number | string | boolean | null | undefined | JsTable | Uint8Array;
 
+/** The program that calls a function of a table. */
+export interface JsCaller {
+  readonly files: ProcessFiles;
+}
+
 /** An object without a prototype, whose own properties are all that a program can reach. */
 export interface JsTable {
-  [name: string]: JsValue | ((...args: JsValue[]) => JsValue);
+  [name: string]: JsValue | ((this: JsCaller, ...args: JsValue[]) => JsValue);
 }
 
 export function table(properties: JsTable): JsTable {

@@ -1,3 +1,4 @@
+import type { ProcessFiles } from './files/process-files.ts';
 import type { JsValues } from './js-values.ts';
 import type { MemoryPiece } from './wasm-sections.ts';
 
@@ -10,6 +11,8 @@ export interface ProgramImage {
   globals: readonly unknown[];
   /** The values of JavaScript that it holds. */
   values: JsValues;
+  /** Undefined: it has used none. */
+  files?: ProcessFiles | undefined;
   /** Address of the mailbox, in words of four bytes; 0 when there is none yet. */
   mailbox: number;
   /** The notes of a program that has ended before its first event. */

@@ -1,12 +1,14 @@
 import { FieldReader } from '../../effects/field-reader.ts';
 import { NOTE } from '../../effects/format.ts';
+import { USER_ID } from '../files/file-calls.ts';
+import { FileSystem, type ReadReal } from '../files/file-system.ts';
+import { ProcessFiles } from '../files/process-files.ts';
 import { GoClock } from '../go-clock.ts';
 import { GoProgram } from '../go-program.ts';
 import type { InstancePool } from '../instance-pool.ts';
 import { JS_GLOBAL } from '../js-global.ts';
 import { type JsTable, JsValues, table } from '../js-values.ts';
 import type { ProgramImage } from '../program-image.ts';
-import type { FileSystem } from './file-system.ts';
 
 /** Testers make garbage with every message. Stacks begin with the size that `src/sdk/go/system` sets, and never shrink. */
 const SETTINGS = { GOGC: '300', GODEBUG: 'adaptivestackstart=0,gcshrinkstackoff=1' } as const;
@@ -38,6 +40,14 @@ export interface Surroundings {
   files: FileSystem;
 }
 
+const CAPACITY = { bytes: 2 ** 30, names: 1_000_000, dropsContent: false };
+
+/** @param readReal gives the files that the machine begins with. */
+export function surroundings(skewNs: number, readReal: ReadReal): Surroundings {
+  const options = { capacity: CAPACITY, isRoot: false, makesPaths: false, readReal };
+  return { skewNs, files: FileSystem.create(options, new ProcessClock(skewNs).wallMs) };
+}
+
 /** No two readings are equal. Testers order the operations of a history by them. */
 class ProcessClock extends GoClock {
   override isStandalone = true;
@@ -56,12 +66,18 @@ export class GoProcess extends GoProgram {
   /** The timers that it has set, and not cleared. */
   readonly armed = new Set<number>();
 
-  constructor(command: Command, seed: string, { skewNs, files }: Surroundings) {
+  constructor(command: Command, { pid, seed }: { pid: number; seed: string }, { skewNs, files }: Surroundings) {
     const { executable, folder } = command;
-    const process = table({ ...(JS_GLOBAL.process as JsTable), cwd: () => folder });
-    const values = new JsValues(table({ ...JS_GLOBAL, process, labsFiles: files.calls }));
+    const user = () => USER_ID;
+    const ids = { pid, getuid: user, geteuid: user, getgid: user, getegid: user };
+    const process = table({ ...(JS_GLOBAL.process as JsTable), ...ids });
+    const values = new JsValues(table({ ...JS_GLOBAL, process }));
     super(executable.pool, { ...executable.first, values }, seed, new ProcessClock(skewNs));
     this.command = command;
+    this.ownFiles = new ProcessFiles(files);
+    // The folder may have been removed since the command was given.
+    const cwd = files.folderAt(folder);
+    if (cwd !== undefined) this.ownFiles.chdir(cwd);
   }
 
   /** Starts Go's runtime. The program's own code begins at the boot. */

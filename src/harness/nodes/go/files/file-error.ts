@@ -1,0 +1,29 @@
+type Code =
+  | 'EPERM'
+  | 'ENOENT'
+  | 'EIO'
+  | 'EBADF'
+  | 'EACCES'
+  | 'EBUSY'
+  | 'EEXIST'
+  | 'ENOTDIR'
+  | 'EISDIR'
+  | 'EINVAL'
+  | 'EMFILE'
+  | 'EFBIG'
+  | 'ENOSPC'
+  | 'ESPIPE'
+  | 'ENAMETOOLONG'
+  | 'ENOTEMPTY'
+  | 'ELOOP';
+
+/** A system call on files has failed, as it would on Linux. */
+export class FileError extends Error {
+  override name = 'FileError';
+  readonly code: Code;
+
+  constructor(code: Code) {
+    super(code);
+    this.code = code;
+  }
+}
