@@ -5,9 +5,9 @@ import { VERDICTS } from '../../src/report/points.ts';
 import { everyNth, sampled } from '../gate.ts';
 import { runReference } from '../scenario/services/run-scenario.ts';
 
-/** Bug → the first test that catches it. */
+/** Bug → a test that catches it. */
 const CAUGHT_BY: Record<string, string> = {
-  'duplicate-checked-on-arrival-only': 'kvraft/service/many-partitions-one-client',
+  'duplicate-checked-on-arrival-only': 'kvraft/service/retry-at-new-leader',
   'leader-reads-locally': 'kvraft/service/one-partition',
   'sessions-not-in-snapshot': 'kvraft/snapshots/retry-after-restore',
   'restart-skips-snapshot': 'kvraft/snapshots/snapshot-recover',
@@ -57,7 +57,7 @@ const CAUGHT_BY: Record<string, string> = {
   'rebalance-in-map-order': 'shardctrler/same-config-on-servers',
   'sessions-stay-behind': 'shardkv/concurrent-1',
   'handover-dies-with-leader': 'shardkv/concurrent-3',
-  'shard-installed-twice': 'shardkv/miss-change',
+  'shard-installed-twice': 'shardkv/late-copies',
   'snapshot-merged-into-shards': 'shardkv/miss-change',
   'restarted-group-commits-nothing': 'shardkv/restart-after-handover',
   'late-install-revives-shard': 'shardkv1/concurrent/partition-controller-join',

@@ -1,4 +1,6 @@
 import type { World } from '../../harness/world.ts';
+import { beyondCourse } from '../lab-test/checks.ts';
+import type { Ending } from '../lab-test/ending.ts';
 import type { LabEntry } from '../lab-test/lab-entry.ts';
 import type { LabTest } from '../lab-test/lab-test.ts';
 import { type FaultCounts, faultMinimums, requireMinimum } from '../lab-test/require-minimum.ts';
@@ -12,7 +14,11 @@ export interface OneServerTestDefinition<Cluster> extends TestDefinition {
     operations: number;
     faults?: FaultCounts;
   };
+  /** True if the course's test ignores results of operations, and has no checker. */
+  isHistoryBeyondCourse?: boolean;
   run(context: { cluster: Cluster }): Promise<void>;
+  /** Goes on when the scenario is over. */
+  end?(cluster: Cluster, ending: Ending): Promise<void>;
 }
 
 /** Defines a test of a key/value server on one machine. The whole history must be linearizable at its end. */
@@ -27,16 +33,25 @@ export function defineOneServerTest<Cluster extends OneServer>(
     entry,
     prepare(world) {
       const cluster = new LabCluster(world, { isReliable: !isUnreliable });
+      const expectLinearizable = () =>
+        definition.isHistoryBeyondCourse
+          ? beyondCourse(world, 'further check', () => cluster.expectLinearizable())
+          : cluster.expectLinearizable();
       return {
         async run() {
           await definition.run({ cluster });
-          cluster.expectLinearizable();
+          expectLinearizable();
           requireMinimum([
             { what: 'completed operations', least: minimum.operations, count: cluster.history.completed },
             ...faultMinimums(cluster.faults, minimum.faults),
           ]);
         },
-        judge: () => cluster.expectLinearizable(),
+        async end(ending) {
+          if (definition.end === undefined) return;
+          await definition.end(cluster, ending);
+          cluster.expectLinearizable();
+        },
+        judge: expectLinearizable,
         stats: () => ({ peers: 1, commits: cluster.history.completed, faults: cluster.faults.schedule }),
       };
     },

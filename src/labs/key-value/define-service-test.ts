@@ -1,4 +1,5 @@
 import type { World } from '../../harness/world.ts';
+import { beyondCourse } from '../lab-test/checks.ts';
 import type { Ending } from '../lab-test/ending.ts';
 import type { LabEntry } from '../lab-test/lab-entry.ts';
 import type { LabTest } from '../lab-test/lab-test.ts';
@@ -19,6 +20,8 @@ export interface ServiceTestDefinition<Group> extends TestDefinition {
     operations: number;
     faults?: FaultCounts;
   };
+  /** True if the course's test ignores the result of an operation, and has no checker. */
+  isHistoryBeyondCourse?: boolean;
   run(context: { cluster: Group }): Promise<void>;
   /** Goes on when the scenario is over, and its faults are repaired. */
   end?(cluster: Group, ending: Ending): Promise<void>;
@@ -40,11 +43,15 @@ export function defineServiceTest<Group extends AnyGroup>(
     prepare(world) {
       const servers = world.variation.servers ?? definition.servers;
       const cluster = new makeGroup(world, { servers, isReliable: !isUnreliable, maxRaftState });
+      const expectLinearizable = () =>
+        definition.isHistoryBeyondCourse
+          ? beyondCourse(world, 'further check', () => cluster.expectLinearizable())
+          : cluster.expectLinearizable();
       return {
         async run() {
           await definition.run({ cluster });
-          cluster.expectLinearizable();
-          expectSizes(cluster);
+          expectLinearizable();
+          beyondCourse(world, 'further check', () => expectSizes(cluster));
           requireMinimum([
             { what: 'completed operations', least: minimum.operations, count: cluster.history.completed },
             ...faultMinimums(cluster.faults, minimum.faults),
@@ -56,7 +63,7 @@ export function defineServiceTest<Group extends AnyGroup>(
           await definition.end(cluster, ending);
           cluster.expectLinearizable();
         },
-        judge: () => cluster.expectLinearizable(),
+        judge: expectLinearizable,
         lag: () => lagOf(cluster),
         stats: () => ({ peers: servers, commits: cluster.history.completed, faults: cluster.faults.schedule }),
       };

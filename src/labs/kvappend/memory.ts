@@ -1,3 +1,4 @@
+import { isBeforeEdition } from '../lab-test/edition.ts';
 import type { LabTest } from '../lab-test/lab-test.ts';
 import type { AppendClerk, KvappendCluster } from './cluster.ts';
 import { defineKvappendTest } from './define-kvappend-test.ts';
@@ -8,8 +9,10 @@ const LARGE_BYTES = 256_000;
 const SMALL_BYTES = 1_000;
 const CLIENTS = 2_000;
 const APPENDS = 100;
-/** The course's tests give a server this time to tidy up. */
+/** The course's tests with many operations give a server this time to tidy up. */
 const TIDY_MS = 1_000;
+/** Those with large values measure at once. A message that is under way arrives in this time. */
+const AT_ONCE_MS = 10;
 
 /** Work of clerks, and the memory that a server may keep of it. */
 export interface MemoryWork {
@@ -17,16 +20,25 @@ export interface MemoryWork {
   after: string;
   /** A function is called after the work. */
   growthBytesMax: number | ((cluster: KvappendCluster) => number);
+  /** Does the course's test measure right after the work? */
+  isAtOnce?: boolean;
   work(one: AppendClerk, other: AppendClerk, cluster: KvappendCluster): Promise<void>;
 }
 
-type MemoryTest = MemoryWork & { name: string; title: string };
+type MemoryTest = MemoryWork & {
+  name: string;
+  title: string;
+  /** Does the course's test look at what a get returns? */
+  checksGets?: boolean;
+};
 
-function memoryTest({ name, title, ...work }: MemoryTest): LabTest {
+function memoryTest({ name, title, checksGets, ...work }: MemoryTest): LabTest {
   return defineKvappendTest({
     name,
     title,
     property: memoryIsFreed,
+    ...(work.isAtOnce && { edition: 4 }),
+    isHistoryBeyondCourse: !checksGets,
     minimum: { operations: 4 },
     run: ({ cluster }) => expectGrowth(cluster, work),
   });
@@ -35,18 +47,19 @@ function memoryTest({ name, title, ...work }: MemoryTest): LabTest {
 /** @throws PropertyViolated when the server keeps too much of the work. */
 export async function expectGrowth(
   cluster: KvappendCluster,
-  { after, growthBytesMax, work }: MemoryWork,
+  { after, growthBytesMax, isAtOnce, work }: MemoryWork,
 ): Promise<void> {
   const [one, other] = [cluster.newClerk(), cluster.newClerk()];
-  const weigh = async () => {
-    await cluster.elapse(TIDY_MS);
+  const weigh = async (afterMs: number) => {
+    await cluster.elapse(afterMs);
     return Number(await cluster.world.call(cluster.server, 'weighKept', []));
   };
   // Tables of types and the like are made by the first call of each kind, and do not count.
   for (const op of ['put', 'append', 'get'] as const) await one[op]('first', op);
-  const before = await weigh();
+  const before = await weigh(TIDY_MS);
   await work(one, other, cluster);
-  const growth = (await weigh()) - before;
+  const growth =
+    (await weigh(isAtOnce && !isBeforeEdition(4, cluster.world.variation) ? AT_ONCE_MS : TIDY_MS)) - before;
   const most = typeof growthBytesMax === 'number' ? growthBytesMax : growthBytesMax(cluster);
   // A server that keeps nothing at all must not pass.
   await other.get('first');
@@ -93,7 +106,10 @@ const DEFINITIONS: readonly MemoryTest[] = [
     title: 'memory use get: the server keeps no copy of a value that a get returned',
     after: `a value of ${kilobytes(LARGE_BYTES)} was read and then replaced`,
     growthBytesMax: LARGE_BYTES / 2,
-    async work(one, other) {
+    isAtOnce: true,
+    checksGets: true,
+    async work(one, other, { world, faults }) {
+      if (!isBeforeEdition(4, world.variation)) faults.inject({ kind: 'network-mode', isReliable: false });
       await one.put('k', 'a'.repeat(LARGE_BYTES));
       await one.get('k');
       await other.get('k');
@@ -105,6 +121,7 @@ const DEFINITIONS: readonly MemoryTest[] = [
     title: 'memory use put: the server frees a value that a put has replaced',
     after: `a value of ${kilobytes(LARGE_BYTES)} was replaced`,
     growthBytesMax: LARGE_BYTES / 2,
+    isAtOnce: true,
     async work(one, other) {
       await one.put('k', 'a'.repeat(LARGE_BYTES));
       await other.put('k', '');
@@ -116,6 +133,7 @@ const DEFINITIONS: readonly MemoryTest[] = [
     after: `two appends of ${kilobytes(LARGE_BYTES)}`,
     // Two for the value, and one for the answer to the second append.
     growthBytesMax: 3.5 * LARGE_BYTES,
+    isAtOnce: true,
     async work(one, other) {
       await one.append('k', 'a'.repeat(LARGE_BYTES));
       await other.append('k', 'b'.repeat(LARGE_BYTES));

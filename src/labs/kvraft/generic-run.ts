@@ -2,6 +2,7 @@ import { Burst } from '../key-value/burst.ts';
 import { type BurstSize, keepBusy, splitAtRandom } from '../key-value/keep-busy.ts';
 import { ELECTION_MS } from '../key-value/service-group.ts';
 import { expectSizes } from '../key-value/sizes.ts';
+import { isBeforeEdition } from '../lab-test/edition.ts';
 import type { KvCluster } from './cluster.ts';
 import { WorkloadClient } from './workload-client.ts';
 
@@ -22,18 +23,22 @@ export const ROUNDS = 3;
 const ROUND_MS = 5_000;
 /** Clients work undisturbed for this long before the first partition. */
 const PEACE_MS = 1_000;
+/** Clients fall out of step within this time. */
+const LAST_BURST_MS = [10, 30] as const;
 
 /** The scenario that most tests of the key/value lab vary (Go: `GenericTest`). */
 export class GenericRun {
   readonly #cluster: KvCluster;
   readonly #options: GenericRunOptions;
   readonly #clients: readonly WorkloadClient[];
+  readonly #isOld: boolean;
   /** A client that found another value than it wrote. From then on the run only finds out what has happened. */
   #victim: WorkloadClient | undefined;
 
   constructor(cluster: KvCluster, options: GenericRunOptions) {
     this.#cluster = cluster;
     this.#options = options;
+    this.#isOld = isBeforeEdition(4, cluster.world.variation);
     const { hasRandomKeys = false } = options;
     const clients = cluster.world.variation.clients ?? options.clients;
     this.#clients = Array.from({ length: clients }, (_, id) => {
@@ -45,8 +50,7 @@ export class GenericRun {
   async run(): Promise<void> {
     const reader = this.#cluster.newClerk();
     for (let round = 0; round < ROUNDS; round++) {
-      await this.#work();
-      if (this.#options.restarts) await this.#restartAll();
+      await this.#round(round);
       // A value that is missing after the restart is in no snapshot and no log.
       for (const client of this.#clients) {
         const value = await this.#cluster.soon(reader.get(client.key));
@@ -68,30 +72,54 @@ export class GenericRun {
     );
   }
 
-  async #work(): Promise<void> {
+  async #round(round: number): Promise<void> {
+    const cluster = this.#cluster;
+    const { partitions, restarts, restartsUnderLoad } = this.#options;
+    if (round > 0 && !this.#isOld) for (const client of this.#clients) client.clerk = cluster.newClerk();
+    // The course begins every round with an empty value. One round tests that, and the others keep all values unique.
+    const startsEmpty = !this.#isOld && round === ROUNDS - 1;
     const burst = new Burst();
     const allDone = Promise.all(
       this.#clients.map(async (client) => {
-        if (!(await client.work(burst))) this.#victim = client;
+        if (!(await client.work(burst, { startsEmpty }))) this.#victim = client;
       }),
     );
     // An error of a client is thrown when the driver awaits all of them.
     allDone.catch(() => {});
-    const cluster = this.#cluster;
     const isOver = () => this.#victim !== undefined;
     const busy = { burst, isOver, ...(this.#options.burst === undefined ? {} : { size: this.#options.burst }) };
-    if (this.#options.partitions) {
+    if (partitions) {
       await keepBusy(cluster, { ...busy, forMs: PEACE_MS });
-      await keepBusy(cluster, { ...busy, forMs: ROUND_MS, disturb: () => splitAtRandom(cluster) });
+      await keepBusy(cluster, { ...busy, forMs: ROUND_MS, disturb: () => this.#split() });
+      if (!this.#isOld) burst.end();
       cluster.heal();
       await cluster.elapse(ELECTION_MS);
-    } else if (this.#options.restartsUnderLoad) {
-      await keepBusy(cluster, { ...busy, forMs: ROUND_MS, disturb: () => this.#restartOne() });
     } else {
-      await keepBusy(cluster, { ...busy, forMs: ROUND_MS });
+      await keepBusy(cluster, {
+        ...busy,
+        forMs: ROUND_MS,
+        ...(restartsUnderLoad && { disturb: () => this.#restartOne() }),
+      });
+      if (restarts && !this.#isOld) {
+        // The course's clients never pause, so each has an operation under way when the servers crash.
+        burst.start(Number.POSITIVE_INFINITY);
+        await cluster.elapse(cluster.random.between(...LAST_BURST_MS));
+      }
     }
     burst.end();
-    await this.#cluster.soon(allDone);
+    if (restarts && !this.#isOld) await this.#restartAll();
+    await cluster.soon(allDone);
+    if (restarts && this.#isOld) await this.#restartAll();
+  }
+
+  /** The course tosses a coin for each server, so even parts are the most frequent ones. */
+  #split(): void {
+    const cluster = this.#cluster;
+    if (this.#isOld) splitAtRandom(cluster);
+    else {
+      const some = cluster.servers.filter(() => cluster.random.chance(0.5));
+      cluster.partition(...[some, cluster.others(...some)].filter(({ length }) => length > 0));
+    }
   }
 
   /** Restarts the leader, which has most to forget, half of the time, and else any server. */

@@ -11,8 +11,8 @@ export interface WorkloadOptions {
 /** One client of a generic test. Half of its operations are appends, each of a new text. */
 export class WorkloadClient {
   readonly key: string;
+  clerk: KvClerk;
   readonly #id: number;
-  readonly #clerk: KvClerk;
   readonly #options: WorkloadOptions;
   readonly #random: RandomStream;
   #texts = 0;
@@ -22,17 +22,17 @@ export class WorkloadClient {
   constructor(id: number, clerk: KvClerk, options: WorkloadOptions, random: RandomStream) {
     this.key = String(id);
     this.#id = id;
-    this.#clerk = clerk;
+    this.clerk = clerk;
     this.#options = options;
     this.#random = random;
   }
 
   /** @returns false when the client found another value under its own key than it wrote. */
-  async work(burst: Burst): Promise<boolean> {
+  async work(burst: Burst, { startsEmpty = false } = {}): Promise<boolean> {
     const { hasRandomKeys } = this.#options;
     if (!hasRandomKeys) {
-      this.#own = this.#freshText();
-      await this.#clerk.put(this.key, this.#own);
+      this.#own = startsEmpty ? '' : this.#freshText();
+      await this.clerk.put(this.key, this.#own);
     }
     while (await burst.turn()) {
       if (hasRandomKeys) await this.#useRandomKey();
@@ -47,18 +47,18 @@ export class WorkloadClient {
   }
 
   async #useOwnKey(): Promise<boolean> {
-    if (!this.#random.chance(0.5)) return this.mayBeValue(await this.#clerk.get(this.key));
+    if (!this.#random.chance(0.5)) return this.mayBeValue(await this.clerk.get(this.key));
     const text = this.#freshText();
-    await this.#clerk.append(this.key, text);
+    await this.clerk.append(this.key, text);
     this.#own += text;
     return true;
   }
 
   async #useRandomKey(): Promise<void> {
     const key = String(this.#random.int(0, this.#options.clients - 1));
-    if (this.#random.chance(0.5)) await this.#clerk.append(key, this.#freshText());
-    else if (this.#random.chance(0.1)) await this.#clerk.put(key, this.#freshText());
-    else await this.#clerk.get(key);
+    if (this.#random.chance(0.5)) await this.clerk.append(key, this.#freshText());
+    else if (this.#random.chance(0.1)) await this.clerk.put(key, this.#freshText());
+    else await this.clerk.get(key);
   }
 
   /** Texts are unique, and none is the beginning of another: a value shows which texts it is made of. */

@@ -1,9 +1,13 @@
+import { drawsHolds } from '../../harness/holds.ts';
 import type { World } from '../../harness/world.ts';
 import type { ApplicationName } from '../../sdk/programs/applications/registry.ts';
+import { isBeforeEdition } from '../lab-test/edition.ts';
+import { PropertyViolated } from '../lab-test/failure.ts';
 import type { LabTest } from '../lab-test/lab-test.ts';
 import { type FaultCounts, faultMinimums, requireMinimum } from '../lab-test/require-minimum.ts';
 import { describeTest, type TestDefinition } from '../lab-test/test-definition.ts';
 import { JOB_MS, type JobOptions, MapReduceCluster } from './cluster.ts';
+import { CourseTester } from './course-tester.ts';
 import { MAPREDUCE_ENTRY } from './entry.ts';
 import { sequentialEquivalence } from './properties.ts';
 
@@ -21,6 +25,8 @@ export interface MapReduceTestDefinition extends Omit<TestDefinition, 'isUnrelia
   minimumFaults?: FaultCounts;
   /** Launches the workers and disturbs them. The coordinator runs already. */
   run(context: { cluster: MapReduceCluster }): Promise<void>;
+  /** The course's test, which takes the place of `run`. The end of the job and `check` are then the final phase. */
+  original?(tester: CourseTester): Promise<void>;
   /** Looks at the finished job, whose output is right. */
   check?(context: { cluster: MapReduceCluster }): void;
 }
@@ -30,20 +36,40 @@ export function defineMapReduceTest(definition: MapReduceTestDefinition): LabTes
   const { application, nReduce = 10 } = definition;
   return {
     ...describeTest(definition),
+    ...(definition.original && { edition: 4 }),
     entry: MAPREDUCE_ENTRY,
     limits: { virtualMs: TEST_MS },
     prepare(world) {
       const job = typeof application === 'string' ? { application, nReduce } : application(world);
       const cluster = new MapReduceCluster(world, job);
       cluster.tasks.mustRunOnce = definition.mustRunOnce ?? false;
+      const finish = async () => {
+        await cluster.finish();
+        definition.check?.({ cluster });
+      };
+      const conclude = async () => {
+        await finish();
+        requireMinimum([...work(cluster), ...faultMinimums(cluster.faults, definition.minimumFaults)]);
+      };
+      // A run with holds has no final phase, and is no verdict of the course.
+      const original =
+        isBeforeEdition(4, world.variation) || drawsHolds(world.variation) ? undefined : definition.original;
       return {
         async run() {
           await cluster.start();
-          await definition.run({ cluster });
-          await cluster.finish();
-          definition.check?.({ cluster });
-          requireMinimum([...work(cluster), ...faultMinimums(cluster.faults, definition.minimumFaults)]);
+          if (original === undefined) {
+            await definition.run({ cluster });
+            return conclude();
+          }
+          try {
+            await original(new CourseTester(cluster));
+          } catch (error) {
+            // The test has failed in any case, and the end of the job often shows why.
+            if (error instanceof PropertyViolated && !error.isBeyondCourse) await finish();
+            throw error;
+          }
         },
+        ...(original && { end: conclude }),
         heldUp: () =>
           cluster.tasks.running.map(({ worker: node, kind }) => ({
             node,

@@ -1,9 +1,12 @@
 import type { MapReduceCluster } from './cluster.ts';
 import { parallelMaps, parallelReduces } from './properties.ts';
 
-/** @throws PropertyViolated unless two workers, which began together, have shared the slow maps of a job. */
-export function expectParallelMaps(cluster: MapReduceCluster): void {
-  const maps = cluster.tasks.callsOf('map');
+/**
+ * @param written the keys in the output; absent: all. The course's tester learns of a call only from its output.
+ * @throws PropertyViolated unless two workers, which began together, have shared the slow maps of a job.
+ */
+export function expectParallelMaps(cluster: MapReduceCluster, written?: readonly string[]): void {
+  const maps = cluster.tasks.callsOf('map').filter(({ name }) => written?.includes(name) ?? true);
   const workers = new Set(maps.map(({ worker }) => worker));
   const overlapping = maps.filter(({ workersBusy }) => workersBusy === 2);
   if (workers.size === 2 && overlapping.length > 0) return;
@@ -15,8 +18,8 @@ export function expectParallelMaps(cluster: MapReduceCluster): void {
 }
 
 /** @throws PropertyViolated unless two workers have shared the slow reduces of a job. */
-export function expectParallelReduces(cluster: MapReduceCluster): void {
-  const reduces = cluster.tasks.callsOf('reduce');
+export function expectParallelReduces(cluster: MapReduceCluster, written?: readonly string[]): void {
+  const reduces = cluster.tasks.callsOf('reduce').filter(({ name }) => written?.includes(name) ?? true);
   const overlapping = reduces.filter(({ workersBusy }) => workersBusy === 2);
   if (overlapping.length >= 2) return;
   cluster.fail(parallelReduces, {

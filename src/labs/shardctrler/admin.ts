@@ -1,7 +1,7 @@
 import { known } from '../../base/assert.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
 import { PropertyViolated } from '../lab-test/failure.ts';
-import { expectGroups, expectLeastMoves, expectRebalanced, expectSame } from './config-checks.ts';
+import { expectGroups, expectLeastMoves, expectNewConfig, expectRebalanced, expectSame } from './config-checks.ts';
 import { configText, type Groups, gidsOf } from './config-rules.ts';
 import type { CtrlerClerk } from './ctrler-clerk.ts';
 import { exactlyOnce, exactPlacement, immutableHistory, membership, queryBeyond } from './properties.ts';
@@ -12,7 +12,7 @@ import { exactlyOnce, exactPlacement, immutableHistory, membership, queryBeyond 
  */
 export class Admin {
   readonly clerk: CtrlerClerk;
-  /** Every configuration so far, by number; empty before {@link start}. */
+  /** Every configuration since {@link start} or {@link takeOver}, in order. */
   readonly history: Config[] = [];
   readonly #checkMoves: ((check: () => void) => void) | undefined;
 
@@ -44,6 +44,14 @@ export class Admin {
     this.history.push(config);
   }
 
+  /** Begins where others have worked before: it lets their groups leave. */
+  async takeOver(groups: Groups): Promise<void> {
+    if (gidsOf(groups).length > 0) await this.clerk.leave(gidsOf(groups));
+    const config = await this.clerk.query(-1);
+    expectGroups(config, {});
+    this.history.push(config);
+  }
+
   async join(groups: Groups): Promise<Config> {
     await this.clerk.join(groups);
     return this.#rebalanced({ ...this.latest.groups, ...groups });
@@ -60,14 +68,7 @@ export class Admin {
     const before = this.latest;
     await this.clerk.move(shard, gid);
     const after = await this.clerk.query(-1);
-    if (after.num <= before.num) {
-      throw new PropertyViolated(exactlyOnce, {
-        message: `moving shard ${shard} from group ${before.shards[shard]} to group ${gid} created no new configuration`,
-        expected: `configuration ${before.num + 1}`,
-        actual: configText(after),
-        subject: before.num + 1,
-      });
-    }
+    expectNewConfig(before, after, { shard, gid });
     const expected = { num: before.num + 1, shards: before.shards.with(shard, gid), groups: before.groups };
     expectSame(exactPlacement, after, expected, `after shard ${shard} was moved to group ${gid}`);
     this.history.push(after);

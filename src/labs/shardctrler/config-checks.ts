@@ -40,6 +40,10 @@ export function expectRebalanced(before: Config, after: Config): void {
     });
   }
   expectServed(after);
+  expectBalanced(after);
+}
+
+export function expectBalanced(after: Config): void {
   const counts = shardsPerGroup(after);
   if (counts.length > 0 && Math.max(...counts) - Math.min(...counts) > 1) {
     throw new PropertyViolated(balance, {
@@ -49,6 +53,17 @@ export function expectRebalanced(before: Config, after: Config): void {
       subject: after.num,
     });
   }
+}
+
+/** @throws PropertyViolated unless the move of a shard to another group has raised the configuration's number. */
+export function expectNewConfig(before: Config, after: Config, { shard, gid }: { shard: number; gid: number }): void {
+  if (after.num > before.num) return;
+  throw new PropertyViolated(exactlyOnce, {
+    message: `moving shard ${shard} from group ${before.shards[shard]} to group ${gid} created no new configuration`,
+    expected: `configuration ${before.num + 1}`,
+    actual: configText(after),
+    subject: before.num + 1,
+  });
 }
 
 /** @throws PropertyViolated when a join or leave moved a shard needlessly. */

@@ -31,11 +31,11 @@ export class ClientLoad {
   }
 
   /**
-   * Lets every client finish the operation that it has begun. Clients of a slow service go on until they have done as much
-   * as the test needs.
+   * Lets every client finish the operation that it has begun. Clients of a slow service first go on until there are that
+   * many operations.
    */
-  async stop(): Promise<void> {
-    const { history, leastOperations } = this.#cluster;
+  async stop(leastOperations = this.#cluster.leastOperations): Promise<void> {
+    const { history } = this.#cluster;
     await this.#until(() => history.completed >= leastOperations);
     this.#isStopped = true;
     await this.#cluster.soon(Promise.all(this.#clients));

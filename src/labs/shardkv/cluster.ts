@@ -8,6 +8,7 @@ import type { Config } from '../../sdk/shardctrler.ts';
 import { expectSoon } from '../key-value/expect-soon.ts';
 import { KvClerk } from '../key-value/kv-clerk.ts';
 import { observingBeyondCourse } from '../lab-test/checks.ts';
+import { isBeforeEdition } from '../lab-test/edition.ts';
 import { AnswerLog } from '../servers/answer-log.ts';
 import { Cluster } from '../servers/cluster.ts';
 import { CommitCheck } from '../servers/commit-check.ts';
@@ -52,6 +53,9 @@ export class ShardKvCluster extends Cluster {
   readonly history = new KvHistory();
   readonly maxRaftState: number;
   readonly leastOperations: number;
+  /** True for a run of edition 3 or earlier. */
+  readonly isOld: boolean;
+  readonly #firstClerk: KvClerk | undefined;
   readonly #commits: CommitCheck;
   readonly #answers: AnswerLog;
   readonly #passages: PassageWatch;
@@ -88,6 +92,8 @@ export class ShardKvCluster extends Cluster {
     );
     for (const observer of [this.#commits, this.#answers, this.#passages, this.#owners]) world.observers.add(observer);
     this.#admin = this.ctrlers.newClerk('admin');
+    this.isOld = isBeforeEdition(4, world.variation);
+    this.#firstClerk = this.isOld ? undefined : this.newClerk();
   }
 
   group(gid: Gid): ServerGroup {
@@ -114,6 +120,11 @@ export class ShardKvCluster extends Cluster {
       commits: this.#commits,
       answers: this.#answers,
     });
+  }
+
+  /** The clerk of the test itself. In the course's tests it is there before the first group, and stays to the end. */
+  mainClerk(): KvClerk {
+    return this.#firstClerk ?? this.newClerk();
   }
 
   /** Lets groups join, all in one configuration (Go: `joinm`). */
@@ -144,9 +155,13 @@ export class ShardKvCluster extends Cluster {
     return new Set(shards.flatMap((owner, shard) => (owner === gid ? [shard] : [])));
   }
 
-  /** Gives shards time to reach their new groups, where nothing else shows that they have. */
-  migrate(): Promise<void> {
-    return this.elapse(MIGRATION_MS);
+  /**
+   * Gives shards time to reach their new groups, where nothing else shows that they have.
+   *
+   * @param courseMs the time that the course's test gives them.
+   */
+  migrate(courseMs = MIGRATION_MS): Promise<void> {
+    return this.elapse(this.isOld ? MIGRATION_MS : courseMs);
   }
 
   /**
@@ -197,7 +212,7 @@ export class ShardKvCluster extends Cluster {
 
   /** Reads every key that was written once more. The get must show what all the writes before have made. */
   async readAll(): Promise<void> {
-    const clerk = this.newClerk();
+    const clerk = this.mainClerk();
     const keys = new Set(this.history.operations().map(({ input }) => input.key));
     for (const key of keys) await this.soon(clerk.get(key));
   }

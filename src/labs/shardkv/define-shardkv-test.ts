@@ -12,9 +12,6 @@ import { SHARDKV_ENTRY } from './entry.ts';
 /** The last entries are applied in this time, and snapshots made, on every server. */
 const REST_MS = 500;
 
-/** The tests in which the course's tester checks sizes. */
-const SIZES_OF_COURSE = ['shardkv/static-shards', 'shardkv/join-leave', 'shardkv/snapshot'];
-
 export interface ShardKvTestDefinition extends TestDefinition {
   /** Absent: no snapshots. */
   maxRaftState?: number;
@@ -37,6 +34,7 @@ export function defineShardKvTest(definition: ShardKvTestDefinition): LabTest {
   const { maxRaftState = -1, isUnreliable = false, minimum } = definition;
   return {
     ...describeTest(definition),
+    ...(!definition.isExtra && { edition: 4 }),
     entry: SHARDKV_ENTRY,
     prepare(world) {
       const cluster = new ShardKvCluster(world, {
@@ -49,8 +47,7 @@ export function defineShardKvTest(definition: ShardKvTestDefinition): LabTest {
           await definition.run({ cluster });
           cluster.expectLinearizable();
           await cluster.elapse(REST_MS);
-          if (SIZES_OF_COURSE.includes(definition.name)) expectSizes(cluster);
-          else beyondCourse(world, 'further check', () => expectSizes(cluster));
+          beyondCourse(world, 'further check', () => expectSizes(cluster));
           requireMinimum([
             { what: 'completed operations', least: minimum.operations, count: cluster.history.completed },
             ...faultMinimums(cluster.faults, minimum.faults),

@@ -1,6 +1,7 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { key2shard } from '../../sdk/shardkv.ts';
 import type { KvClerk } from '../key-value/kv-clerk.ts';
+import type { Property } from '../lab-test/failure.ts';
 import type { ShardKvCluster } from './cluster.ts';
 import { shardProgress } from './properties.ts';
 
@@ -11,11 +12,13 @@ export class KnownKeys {
   readonly #clerk: KvClerk;
   readonly #values = new Map<string, string>();
   #writes = 0;
+  /** The course's tests append as much as they have put. */
+  #sizeBytes = 5;
 
   /** The keys are '0', '1' and so on. Ten of them lie in ten different shards. */
   constructor(cluster: ShardKvCluster, count: number) {
     this.#cluster = cluster;
-    this.#clerk = cluster.newClerk();
+    this.#clerk = cluster.mainClerk();
     this.keys = Array.from({ length: count }, (_, i) => String(i));
   }
 
@@ -29,10 +32,11 @@ export class KnownKeys {
     return this.keys.filter((key) => shards.has(key2shard(key)));
   }
 
-  async put(sizeBytes: number, keys = this.keys): Promise<void> {
+  async put(sizeBytes: number, keys = this.keys, property = shardProgress): Promise<void> {
+    this.#sizeBytes = sizeBytes;
     for (const key of keys) {
       const value = this.#freshValue(sizeBytes);
-      await this.#cluster.soon(this.#clerk.put(key, value));
+      await this.#cluster.soon(this.#clerk.put(key, value), property);
       this.#values.set(key, value);
     }
   }
@@ -45,9 +49,18 @@ export class KnownKeys {
   async checkAndAppend(keys = this.keys, property = shardProgress): Promise<void> {
     for (const key of keys) {
       await this.#check(key, property);
-      const suffix = this.#freshValue(5);
+      const suffix = this.#freshValue(this.#cluster.isOld ? 5 : this.#sizeBytes);
       await this.#cluster.soon(this.#clerk.append(key, suffix), property);
       this.#values.set(key, this.#values.get(key) + suffix);
+    }
+  }
+
+  /** Reads each key, replaces its value, and reads it again. */
+  async checkAndReplace(keys: readonly string[], property: Property): Promise<void> {
+    for (const key of keys) {
+      await this.#check(key, property);
+      await this.put(5, [key], property);
+      await this.#check(key, property);
     }
   }
 

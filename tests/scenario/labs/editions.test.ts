@@ -7,6 +7,7 @@ import { findCourse } from '../../../src/labs/courses/registry.ts';
 import { definedTest, TESTS } from '../../../src/labs/registry.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
+import { everyNth, sampled } from '../../gate.ts';
 import { oldData } from '../../old-data.ts';
 import { buggyReference } from '../search/buggy.ts';
 import { runReference } from '../services/run-scenario.ts';
@@ -34,8 +35,82 @@ test.each(CHANGED)('a token of %s without an edition plays the run of 0.3.0', as
   expect((await digestWith({})).slice(0, 12)).not.toBe(digest);
 });
 
+/** The same for the ports of MapReduce and of the labs up to 2024. In some, only faulty code has another run today. */
+const PORTS_UNTIL_2024 = [
+  ['mapreduce/wc', 'f6b73dae4a4c'],
+  ['mapreduce/indexer', '8e1c22a52189'],
+  ['mapreduce/map-parallelism', 'ffca1bc5ea3e'],
+  ['mapreduce/reduce-parallelism', 'e79b137576bf'],
+  ['mapreduce/job-count', 'e7ffbf4ecc63'],
+  ['mapreduce/early-exit', '7cb6a52fe978'],
+  ['mapreduce/crash', 'cb9ec086fe20'],
+  ['kvraft/service/basic', 'ab017f53779e'],
+  ['kvraft/service/concurrent', '2b75bc17713a'],
+  ['kvraft/service/unreliable', '6bd44cd58b73'],
+  ['kvraft/service/unreliable-one-key', '7041ab20c8f9'],
+  ['kvraft/service/many-partitions-one-client', '24d907433f06'],
+  ['kvraft/service/many-partitions-many-clients', '045987aea769'],
+  ['kvraft/service/persist-one-client', '51cbc1df94d6'],
+  ['kvraft/service/persist-concurrent', '31e2a81cad56'],
+  ['kvraft/service/persist-concurrent-unreliable', '85a340952f2b'],
+  ['kvraft/service/persist-partition', '5704ed117dc6'],
+  ['kvraft/service/persist-partition-unreliable', '63cf06dd4ae0'],
+  ['kvraft/service/persist-partition-unreliable-linearizable', 'aa5afe59cf16'],
+  ['kvraft/snapshots/snapshot-rpc', 'c7870e1aa840'],
+  ['kvraft/snapshots/snapshot-recover', '52e482aa9437'],
+  ['kvraft/snapshots/snapshot-recover-many-clients', '81d4dab54722'],
+  ['kvraft/snapshots/snapshot-unreliable', '011bbc5c01c7'],
+  ['kvraft/snapshots/snapshot-unreliable-recover', '0963f6b46d2e'],
+  ['kvraft/snapshots/snapshot-unreliable-recover-concurrent-partition', '23e68e3a239c'],
+  ['kvraft/snapshots/snapshot-unreliable-recover-concurrent-partition-linearizable', '9ea58b51a372'],
+  ['shardctrler/basic-leave-join', 'c2a867cf4ed9'],
+  ['shardctrler/historical-queries', '8bda4b8b90b1'],
+  ['shardctrler/move', 'd3790e00429f'],
+  ['shardctrler/concurrent-leave-join', '49029a1b70d7'],
+  ['shardctrler/minimal-transfers-after-joins', 'c87cf90f12ed'],
+  ['shardctrler/minimal-transfers-after-leaves', '924dd9e55879'],
+  ['shardctrler/multi-leave-join', '966b60dea28a'],
+  ['shardctrler/concurrent-multi-leave-join', '2a280860ccca'],
+  ['shardctrler/minimal-transfers-after-multijoins', 'ef7d24669ef0'],
+  ['shardctrler/minimal-transfers-after-multileaves', '60c32d08260f'],
+  ['shardctrler/same-config-on-servers', 'b3cad3db686f'],
+  ['shardkv/static-shards', 'b65b8759942f'],
+  ['shardkv/join-leave', '14646cabf700'],
+  ['shardkv/snapshot', 'c341c56dfc6f'],
+  ['shardkv/miss-change', '1fec92880696'],
+  ['shardkv/concurrent-1', 'def694ca23a5'],
+  ['shardkv/concurrent-2', '0c2ba9a6c7bc'],
+  ['shardkv/concurrent-3', '9fa6873f9747'],
+  ['shardkv/unreliable-1', 'e3a8ca291298'],
+  ['shardkv/unreliable-2', '1a095b241ee4'],
+  ['shardkv/unreliable-3', 'a77c118aaf8f'],
+  ['shardkv/challenge-1-delete', 'cdeba536b407'],
+  ['shardkv/challenge-2-unaffected', 'fe4e5a728892'],
+  ['shardkv/challenge-2-partial', '55d219151ee8'],
+  ['kvappend/basic', '5748a50aade0'],
+  ['kvappend/concurrent', '2ed3aa5a64cf'],
+  ['kvappend/unreliable', '51e49282a1ba'],
+  ['kvappend/unreliable-one-key', '4ad1ed2f9673'],
+  ['kvappend/mem-get', '8b9a4192edee'],
+  ['kvappend/mem-put', '4cab19efaf21'],
+  ['kvappend/mem-append', 'a44429385d94'],
+];
+
+test.each(sampled(PORTS_UNTIL_2024, everyNth(6)))(
+  'a token of %s without an edition keeps its run',
+  async (name, digest) => {
+    const cell = parseToken(findCourse('2024'), `${name}@1`);
+    expect((await runReference(cell.test, [], cell.variation, 1, released)).digest.slice(0, 12)).toBe(digest);
+  },
+);
+
 test('every test with a later edition has its released digest here', () => {
-  expect(TESTS.filter(({ edition }) => edition > 3).map(({ name }) => name)).toEqual(CHANGED.map(([name]) => name));
+  const listed = [...CHANGED, ...PORTS_UNTIL_2024].map(([name]) => name);
+  expect(
+    TESTS.filter(({ edition }) => edition > 3)
+      .map(({ name }) => name)
+      .sort(),
+  ).toEqual(listed.sort());
 });
 
 test('a change of shared code does not reach a test that does not name its edition', async () => {

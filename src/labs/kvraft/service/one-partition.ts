@@ -1,5 +1,7 @@
-import { freshReads, noMinorityProgress } from '../../key-value/properties.ts';
+import { freshReads, noMinorityProgress, progress } from '../../key-value/properties.ts';
 import { background } from '../../lab-test/background.ts';
+import { beyondCourse } from '../../lab-test/checks.ts';
+import { within } from '../../lab-test/within.ts';
 import type { KvCluster } from '../cluster.ts';
 import { defineKvTest } from '../define-kv-test.ts';
 
@@ -14,6 +16,7 @@ export const onePartition = defineKvTest({
   servers: 5,
   faults: ['the leader and one follower partitioned from the other three'],
   minimum: { operations: 9, faults: { partition: 2 } },
+  isHistoryBeyondCourse: true,
   async run({ cluster }) {
     const everywhere = cluster.newClerk();
     await cluster.soon(everywhere.put('1', '13'));
@@ -33,12 +36,19 @@ export const onePartition = defineKvTest({
     await cluster.expectValue(inMajority, '1', '14');
     await cluster.soon(inMajority.put('1', '16'));
     await cluster.expectValue(inMajority, '1', '16');
-    expectNoneDone(cluster, latePut.isDone(), lateGet.isDone());
+    beyondCourse(cluster.world, 'further check', () => expectNoneDone(cluster, latePut.isDone(), lateGet.isDone()));
 
     cluster.heal();
     for (const clerk of cluster.clerks) cluster.limit(clerk, cluster.servers);
     await cluster.soon(latePut.promise, COMPLETION_MS);
-    await cluster.soon(lateGet.promise, COMPLETION_MS);
+    // The course's tester never waits for the get.
+    if ((await within(cluster.world, COMPLETION_MS, lateGet.promise)) === undefined) {
+      cluster.failBeyondCourse('further check', progress, {
+        message: 'a get from the minority did not complete after the partition had healed',
+        expected: `an answer within ${COMPLETION_MS / 1000} s after that of the put`,
+        actual: 'its clerk is still waiting',
+      });
+    }
     await cluster.expectValue(everywhere, '1', '15');
   },
 });

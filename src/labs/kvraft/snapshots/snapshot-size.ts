@@ -1,5 +1,5 @@
 import { smallSnapshots } from '../../key-value/properties.ts';
-import { expectSmallSnapshots } from '../../key-value/sizes.ts';
+import { expectSizes, expectSmallSnapshots } from '../../key-value/sizes.ts';
 import { defineKvTest } from '../define-kv-test.ts';
 
 const ROUNDS = 200;
@@ -19,6 +19,7 @@ export const snapshotSize = defineKvTest({
         await cluster.expectValue(clerk, 'x', value);
       }
     }
+    expectSizes(cluster);
     expectSmallSnapshots(cluster);
   },
 });

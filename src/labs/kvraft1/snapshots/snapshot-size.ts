@@ -1,5 +1,5 @@
 import { smallSnapshots } from '../../key-value/properties.ts';
-import { expectSmallSnapshots } from '../../key-value/sizes.ts';
+import { expectSizes, expectSmallSnapshots } from '../../key-value/sizes.ts';
 import { expectAnswer, expectFound } from '../../key-value/versioned/expect-answer.ts';
 import { defineKvraft1Test } from '../define-kvraft1-test.ts';
 
@@ -21,6 +21,7 @@ export const snapshotSize = defineKvraft1Test({
       if ((await put) !== 'ErrMaybe') await expectAnswer(put, 'OK', 'nobody else writes');
       await expectFound(cluster.soon(clerk.get('x')), { value, version: version + 1 });
     }
+    expectSizes(cluster);
     expectSmallSnapshots(cluster);
   },
 });

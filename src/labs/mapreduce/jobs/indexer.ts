@@ -6,6 +6,10 @@ export const indexer = defineMapReduceTest({
   title: 'indexer test: an inverted-index job writes the correct output',
   property: sequentialEquivalence,
   application: 'indexer',
+  async original(tester) {
+    await tester.runTwoWorkers();
+    tester.expectRightOutput();
+  },
   async run({ cluster }) {
     cluster.launchSeveral(2);
   },

@@ -8,6 +8,10 @@ export const mapParallelism = defineMapReduceTest({
   title: 'map parallelism test: two workers run map tasks at the same time',
   property: parallelMaps,
   application: 'mtiming',
+  async original(tester) {
+    await tester.runTwoWorkers();
+    expectParallelMaps(tester.cluster, tester.keys());
+  },
   async run({ cluster }) {
     cluster.launchSeveral(2);
   },

@@ -8,6 +8,10 @@ export const reduceParallelism = defineMapReduceTest({
   title: 'reduce parallelism test: workers run reduce tasks at the same time',
   property: parallelReduces,
   application: 'rtiming',
+  async original(tester) {
+    await tester.runTwoWorkers();
+    expectParallelReduces(tester.cluster, tester.keys());
+  },
   async run({ cluster }) {
     cluster.launchSeveral(2);
   },

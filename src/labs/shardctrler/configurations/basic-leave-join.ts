@@ -1,4 +1,5 @@
 import { defineShardCtrlerTest } from '../define-shardctrler-test.ts';
+import { testBasicUpTo } from '../originals/test-basic.ts';
 import { membership } from '../properties.ts';
 
 export const basicLeaveJoin = defineShardCtrlerTest({
@@ -6,6 +7,7 @@ export const basicLeaveJoin = defineShardCtrlerTest({
   title: 'Basic leave/join (TestBasic)',
   property: membership,
   minimum: { configs: 4 },
+  original: () => testBasicUpTo('leaveJoin'),
   async run({ admin }) {
     await admin.join({ 1: ['x', 'y', 'z'] });
     await admin.join({ 2: ['a', 'b', 'c'] });

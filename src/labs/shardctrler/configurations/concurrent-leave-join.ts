@@ -1,5 +1,6 @@
 import type { Groups } from '../config-rules.ts';
 import { defineShardCtrlerTest } from '../define-shardctrler-test.ts';
+import { testBasicUpTo } from '../originals/test-basic.ts';
 import { exactlyOnce } from '../properties.ts';
 
 const CLERKS = 10;
@@ -9,6 +10,7 @@ export const concurrentLeaveJoin = defineShardCtrlerTest({
   title: 'Concurrent leave/join (TestBasic)',
   property: exactlyOnce,
   minimum: { configs: 3 * CLERKS },
+  original: () => testBasicUpTo('concurrent'),
   async run({ cluster, admin }) {
     const staying: Groups = {};
     await Promise.all(

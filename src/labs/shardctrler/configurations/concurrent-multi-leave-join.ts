@@ -1,5 +1,6 @@
 import type { Groups } from '../config-rules.ts';
 import { defineShardCtrlerTest } from '../define-shardctrler-test.ts';
+import { testMultiUpTo } from '../originals/test-multi.ts';
 import { exactlyOnce } from '../properties.ts';
 
 const CLERKS = 10;
@@ -9,6 +10,7 @@ export const concurrentMultiLeaveJoin = defineShardCtrlerTest({
   title: 'Concurrent multi leave/join (TestMulti)',
   property: exactlyOnce,
   minimum: { configs: 2 * CLERKS },
+  original: () => testMultiUpTo('concurrent'),
   async run({ cluster, admin }) {
     const staying: Groups = {};
     await Promise.all(

@@ -1,4 +1,5 @@
 import { defineShardCtrlerTest } from '../define-shardctrler-test.ts';
+import { testBasicUpTo } from '../originals/test-basic.ts';
 import { immutableHistory } from '../properties.ts';
 
 export const historicalQueries = defineShardCtrlerTest({
@@ -7,6 +8,7 @@ export const historicalQueries = defineShardCtrlerTest({
   property: immutableHistory,
   faults: ['each server down in turn', 'all servers restarted'],
   minimum: { configs: 5, faults: { crash: 6, restart: 6 } },
+  original: () => testBasicUpTo('history'),
   async run({ cluster, admin }) {
     await admin.join({ 1: ['x', 'y', 'z'] });
     await admin.join({ 2: ['a', 'b', 'c'] });

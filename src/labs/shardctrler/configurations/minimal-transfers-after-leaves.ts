@@ -1,4 +1,5 @@
 import { defineShardCtrlerTest } from '../define-shardctrler-test.ts';
+import { testBasicUpTo } from '../originals/test-basic.ts';
 import { minimalTransfer } from '../properties.ts';
 
 export const minimalTransfersAfterLeaves = defineShardCtrlerTest({
@@ -6,6 +7,7 @@ export const minimalTransfersAfterLeaves = defineShardCtrlerTest({
   title: 'Minimal transfers after leaves (TestBasic)',
   property: minimalTransfer,
   minimum: { configs: 14 },
+  original: () => testBasicUpTo('lateLeaves'),
   async run({ cluster, admin }) {
     const gids = [1, 2, 3, 4, 5, 6, 7];
     for (const gid of gids) await admin.join({ [gid]: [`${gid}a`, `${gid}b`, `${gid}c`] });

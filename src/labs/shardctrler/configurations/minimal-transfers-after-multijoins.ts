@@ -1,4 +1,5 @@
 import { defineShardCtrlerTest } from '../define-shardctrler-test.ts';
+import { testMultiUpTo } from '../originals/test-multi.ts';
 import { minimalTransfer } from '../properties.ts';
 
 export const minimalTransfersAfterMultijoins = defineShardCtrlerTest({
@@ -6,6 +7,7 @@ export const minimalTransfersAfterMultijoins = defineShardCtrlerTest({
   title: 'Minimal transfers after multijoins (TestMulti)',
   property: minimalTransfer,
   minimum: { configs: 3 },
+  original: () => testMultiUpTo('lateJoin'),
   async run({ admin }) {
     await admin.join({ 11: ['11a', '11b'], 12: ['12a', '12b'] });
     // From 5 and 5 shards to 2 each for five groups: six move. Then to one each for three of them: three more.

@@ -1,4 +1,5 @@
 import { defineShardCtrlerTest } from '../define-shardctrler-test.ts';
+import { testMultiUpTo } from '../originals/test-multi.ts';
 import { minimalTransfer } from '../properties.ts';
 
 export const minimalTransfersAfterMultileaves = defineShardCtrlerTest({
@@ -6,6 +7,7 @@ export const minimalTransfersAfterMultileaves = defineShardCtrlerTest({
   title: 'Minimal transfers after multileaves (TestMulti)',
   property: minimalTransfer,
   minimum: { configs: 4 },
+  original: () => testMultiUpTo('lateLeave'),
   async run({ cluster, admin }) {
     const gids = cluster.random.shuffled([1, 2, 3, 4, 5, 6, 7, 8]);
     await admin.join(Object.fromEntries(gids.map((gid) => [gid, [`${gid}a`, `${gid}b`]])));

@@ -1,5 +1,6 @@
 import { SHARDS } from '../../../sdk/shardctrler.ts';
 import { defineShardCtrlerTest } from '../define-shardctrler-test.ts';
+import { testBasicUpTo } from '../originals/test-basic.ts';
 import { exactPlacement } from '../properties.ts';
 
 const FIRST = 503;
@@ -10,6 +11,7 @@ export const move = defineShardCtrlerTest({
   title: 'Move (TestBasic): a moved shard is assigned to the requested group',
   property: exactPlacement,
   minimum: { configs: 2 + SHARDS / 2 },
+  original: () => testBasicUpTo('moves'),
   async run({ admin }) {
     await admin.join({ [FIRST]: ['3a', '3b', '3c'] });
     await admin.join({ [SECOND]: ['4a', '4b', '4c'] });

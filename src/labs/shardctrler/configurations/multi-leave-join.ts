@@ -1,4 +1,5 @@
 import { defineShardCtrlerTest } from '../define-shardctrler-test.ts';
+import { testMultiUpTo } from '../originals/test-multi.ts';
 import { membership } from '../properties.ts';
 
 export const multiLeaveJoin = defineShardCtrlerTest({
@@ -6,6 +7,7 @@ export const multiLeaveJoin = defineShardCtrlerTest({
   title: 'Multi-group join/leave (TestMulti)',
   property: membership,
   minimum: { configs: 4 },
+  original: () => testMultiUpTo('leaveJoin'),
   async run({ admin }) {
     await admin.join({ 1: ['x', 'y', 'z'], 2: ['a', 'b', 'c'] });
     await admin.join({ 3: ['j', 'k', 'l'] });

@@ -1,6 +1,7 @@
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import { leaderElection } from '../../servers/properties.ts';
 import { defineShardCtrlerTest } from '../define-shardctrler-test.ts';
+import { testMultiUpTo } from '../originals/test-multi.ts';
 import { replicaAgreement } from '../properties.ts';
 
 const ELECTION_MS = 10_000;
@@ -11,6 +12,7 @@ export const sameConfigOnServers = defineShardCtrlerTest({
   property: replicaAgreement,
   faults: ['servers crashed so that each becomes leader in turn'],
   minimum: { configs: 7, faults: { crash: 6, restart: 6 } },
+  original: () => testMultiUpTo('sameConfig'),
   async run({ cluster, admin }) {
     // The gids are in no order, so that a replica that depends on the order of its own map shows.
     await admin.join({ 7: ['g'], 3: ['c'], 9: ['i'], 1: ['a'] });

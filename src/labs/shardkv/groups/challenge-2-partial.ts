@@ -14,7 +14,7 @@ export const challenge2Partial = defineShardKvTest({
   minimum: { operations: KEYS + 9, faults: { crash: 3 } },
   async run({ cluster }) {
     await cluster.join(100, 101, 102);
-    await cluster.migrate();
+    await cluster.migrate(1_000);
     const known = new KnownKeys(cluster, KEYS);
     await known.put(3);
     const arriving = known.in(await cluster.shardsOf(102));
@@ -22,7 +22,8 @@ export const challenge2Partial = defineShardKvTest({
     // Group 101 gets all shards. Those of group 102 arrive, and those of group 100 never do.
     cluster.group(100).crashAll();
     await cluster.leave(100, 102);
-    await cluster.migrate();
+    await cluster.migrate(1_000);
+    if (!cluster.isOld) return known.checkAndReplace(arriving, unaffectedShards);
     await known.checkAndAppend(arriving, unaffectedShards);
     await known.check(arriving, unaffectedShards);
   },

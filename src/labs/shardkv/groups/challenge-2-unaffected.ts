@@ -17,14 +17,21 @@ export const challenge2Unaffected = defineShardKvTest({
     const known = new KnownKeys(cluster, KEYS);
     await known.put(3);
     await cluster.join(101);
-    await cluster.migrate();
-    const owned = known.in(await cluster.shardsOf(101));
-    await known.checkAndAppend(owned);
+    if (cluster.isOld) await cluster.migrate();
+    const shards = await cluster.shardsOf(101);
+    const owned = known.in(shards);
+    if (cluster.isOld) await known.checkAndAppend(owned);
+    else {
+      await cluster.elapse(1_000);
+      // The course's test takes the numbers of the shards for keys, so these puts do not wait for all of the shards.
+      await known.put(3, [...shards].map(String));
+    }
 
     // Group 101 gets the other shards too, which can never arrive. Its own shards must not wait for them.
     cluster.group(100).crashAll();
     await cluster.leave(100);
-    await cluster.migrate();
+    await cluster.migrate(1_000);
+    if (!cluster.isOld) return known.checkAndReplace(owned, unaffectedShards);
     await known.checkAndAppend(owned, unaffectedShards);
     await known.check(owned, unaffectedShards);
   },

@@ -11,7 +11,7 @@ export const concurrent1 = defineShardKvTest({
   property: durableWrites,
   maxRaftState: 100,
   faults: ['all groups down at the same time'],
-  minimum: { operations: 200, faults: { crash: 9, restart: 9 } },
+  minimum: { operations: 3 * CLIENTS, faults: { crash: 9, restart: 9 } },
   async run({ cluster }) {
     await cluster.join(100);
     await new KnownKeys(cluster, CLIENTS).put(5);
@@ -23,11 +23,11 @@ export const concurrent1 = defineShardKvTest({
     await cluster.join(102);
     await cluster.elapse(500);
     await cluster.leave(100);
-    await cluster.elapse(500);
+    if (cluster.isOld) await cluster.elapse(500);
 
-    for (const group of cluster.groups.values()) {
+    for (const [gid, group] of cluster.groups) {
       group.crashAll();
-      await cluster.elapse(100);
+      if (gid !== 102 || cluster.isOld) await cluster.elapse(100);
     }
     await cluster.leave(102);
     await cluster.elapse(100);
@@ -39,7 +39,7 @@ export const concurrent1 = defineShardKvTest({
     await cluster.elapse(500);
     await cluster.join(101);
     await cluster.elapse(1_000);
-    await load.stop();
+    await load.stop(cluster.isOld ? 200 : 0);
     await cluster.readAll();
   },
 });

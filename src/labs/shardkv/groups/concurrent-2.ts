@@ -4,16 +4,15 @@ import { defineShardKvTest } from '../define-shardkv-test.ts';
 import { KnownKeys } from '../known-keys.ts';
 
 const CLIENTS = 10;
-/** All shards arrive in this time. Go waits for 3 s. */
-const STORM_MS = 1_500;
 
 export const concurrent2 = defineShardKvTest({
   name: 'shardkv/concurrent-2',
   title: 'more concurrent puts and configuration changes',
   property: durableWrites,
   faults: ['two groups down at the same time'],
-  minimum: { operations: 300, faults: { crash: 6, restart: 6 } },
+  minimum: { operations: 3 * CLIENTS, faults: { crash: 6, restart: 6 } },
   async run({ cluster }) {
+    const stormMs = cluster.isOld ? 1_500 : 3_000;
     await cluster.join(101);
     await cluster.join(100);
     await cluster.join(102);
@@ -22,15 +21,15 @@ export const concurrent2 = defineShardKvTest({
 
     await cluster.leave(100);
     await cluster.leave(102);
-    await cluster.elapse(STORM_MS);
+    await cluster.elapse(stormMs);
     await cluster.join(100);
     await cluster.join(102);
     await cluster.leave(101);
-    await cluster.elapse(STORM_MS);
+    await cluster.elapse(stormMs);
     await cluster.join(101);
     await cluster.leave(100);
     await cluster.leave(102);
-    await cluster.elapse(STORM_MS);
+    await cluster.elapse(stormMs);
 
     cluster.group(101).crashAll();
     cluster.group(102).crashAll();
@@ -38,7 +37,7 @@ export const concurrent2 = defineShardKvTest({
     cluster.group(101).restartAll();
     cluster.group(102).restartAll();
     await cluster.elapse(2_000);
-    await load.stop();
+    await load.stop(cluster.isOld ? 300 : 0);
     await cluster.readAll();
   },
 });

@@ -12,7 +12,7 @@ export const concurrent3 = defineShardKvTest({
   property: durableWrites,
   maxRaftState: 300,
   faults: ['all groups restarted again and again'],
-  minimum: { operations: 200, faults: { crash: 45, restart: 45 } },
+  minimum: { operations: 3 * CLIENTS, faults: { crash: 45, restart: 45 } },
   async run({ cluster }) {
     await cluster.join(100);
     await new KnownKeys(cluster, CLIENTS).put(1);
@@ -31,7 +31,7 @@ export const concurrent3 = defineShardKvTest({
       await cluster.elapse(cluster.random.int(0, 899));
     }
     await cluster.elapse(2_000);
-    await load.stop();
+    await load.stop(cluster.isOld ? 200 : 0);
     await cluster.readAll();
   },
 });

@@ -1,4 +1,5 @@
 import { durableWrites } from '../../key-value/properties.ts';
+import { expectSizes } from '../../key-value/sizes.ts';
 import { defineShardKvTest } from '../define-shardkv-test.ts';
 import { KnownKeys } from '../known-keys.ts';
 
@@ -21,7 +22,8 @@ export const joinLeave = defineShardKvTest({
     await cluster.leave(100);
     await known.checkAndAppend();
 
-    await cluster.migrate();
+    await cluster.migrate(1_000);
+    expectSizes(cluster);
     cluster.group(100).crashAll();
     await known.check();
   },

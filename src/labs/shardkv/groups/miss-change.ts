@@ -28,7 +28,7 @@ export const missChange = defineShardKvTest({
     await known.checkAndAppend();
     ofEachGroup((group) => group.restart(group.servers[0]!));
     await known.checkAndAppend();
-    await cluster.migrate();
+    await cluster.migrate(2_000);
 
     ofEachGroup((group) => group.crash(group.servers[1]!));
     await cluster.join(100);

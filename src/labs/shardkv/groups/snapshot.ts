@@ -25,8 +25,9 @@ export const snapshot = defineShardKvTest({
     await cluster.leave(101);
     await cluster.join(100);
     await known.checkAndAppend();
-    await cluster.migrate();
+    await cluster.migrate(1_000);
     await known.check();
+    if (!cluster.isOld) await cluster.elapse(1_000);
     expectSizes(cluster);
 
     for (const group of cluster.groups.values()) group.crashAll();

@@ -12,14 +12,14 @@ export const unreliable2 = defineShardKvTest({
   property: durableWrites,
   maxRaftState: 100,
   isUnreliable: true,
-  minimum: { operations: 100 },
+  minimum: { operations: 3 * CLIENTS },
   async run({ cluster }) {
     await cluster.join(100);
     await new KnownKeys(cluster, CLIENTS).put(5);
     const load = new ClientLoad(cluster, { clients: CLIENTS, pauseMs: 0 }, appendToOwnKey);
     await changeOnTheWay(cluster);
     cluster.faults.inject({ kind: 'network-mode', isReliable: true });
-    await load.stop();
+    await load.stop(cluster.isOld ? 100 : 0);
     await cluster.readAll();
   },
 });

@@ -13,7 +13,7 @@ export const unreliable3 = defineShardKvTest({
   property: linearizability,
   maxRaftState: 100,
   isUnreliable: true,
-  minimum: { operations: 100 },
+  minimum: { operations: 2 * CLIENTS },
   async run({ cluster }) {
     await cluster.join(100);
     await new KnownKeys(cluster, KEYS).put(5);
@@ -23,11 +23,12 @@ export const unreliable3 = defineShardKvTest({
       const text = `x ${client} ${n} y`;
       const draw = random.float();
       if (draw < 0.5) return clerk.append(key, text);
-      return draw < 0.6 ? clerk.put(key, text) : clerk.get(key);
+      return draw < (cluster.isOld ? 0.6 : 0.55) ? clerk.put(key, text) : clerk.get(key);
     });
     await changeOnTheWay(cluster);
     cluster.faults.inject({ kind: 'network-mode', isReliable: true });
-    await load.stop();
-    await cluster.readAll();
+    await load.stop(cluster.isOld ? 100 : 0);
+    // The course's test reads nothing more. The final phase does.
+    if (cluster.isOld) await cluster.readAll();
   },
 });

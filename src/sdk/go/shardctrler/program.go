@@ -1,6 +1,8 @@
 package shardctrler
 
 import (
+	"fmt"
+
 	"MODULE/labrpc"
 	labsnode "MODULE/labsnode"
 	"MODULE/raft"
@@ -27,7 +29,14 @@ func LabsStart(n *labsnode.Node, config labsnode.Config) labsnode.Program {
 	sc := StartServer(ends, o.Me, raft.LabsPersister(n, config.State, config.Snapshot))
 	labsnode.KillsAtEnd(sc)
 	rf, services := raft.LabsServices(sc)
-	return labsnode.Program{RPC: labrpc.Serve(services...), State: rf.GetState}
+	return labsnode.Program{
+		RPC:   labrpc.Serve(services...),
+		State: rf.GetState,
+		Call: func(method, _ string) string {
+			term, isLeader := rf.GetState()
+			return fmt.Sprintf(`{"term":%d,"isLeader":%t}`, term, isLeader)
+		},
+	}
 }
 
 func labsCall(clerk *Clerk, method string, args []interface{}) string {

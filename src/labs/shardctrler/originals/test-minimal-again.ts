@@ -1,0 +1,33 @@
+import { type Config, SHARDS } from '../../../sdk/shardctrler.ts';
+import { PropertyViolated } from '../../lab-test/failure.ts';
+import { movedShards } from '../config-rules.ts';
+import { minimalTransfer } from '../properties.ts';
+import type { Tester } from './tester.ts';
+
+/** The largest share of one of three groups. */
+const MOVES_MAX = Math.floor(SHARDS / 3) + 1;
+
+/** The course's `TestMinimalAgain`, of 2024. */
+export async function testMinimalAgain(tester: Tester): Promise<void> {
+  await tester.join({ 1: ['x', 'y', 'z'] });
+  await tester.join({ 2: ['a', 'b', 'c'] });
+  const first = await tester.query();
+  await tester.join({ 3: ['d', 'e', 'f'] });
+  const second = await tester.query();
+  expectOnlyMovesOf(3, first, second);
+  await tester.leave([1]);
+  expectOnlyMovesOf(1, second, await tester.query());
+}
+
+function expectOnlyMovesOf(gid: number, before: Config, after: Config): void {
+  const staysOrIsOwn = (owner: number, shard: number) =>
+    [owner, gid].includes(before.shards[shard] ?? 0) || owner === gid;
+  const moved = movedShards(before, after);
+  if (moved <= MOVES_MAX && after.shards.every(staysOrIsOwn)) return;
+  throw new PropertyViolated(minimalTransfer, {
+    message: `configuration ${after.num} moves more shards than it has to`,
+    expected: `at most ${MOVES_MAX} shards move, and each of them to or from group ${gid}`,
+    actual: `${moved} moved: the shards’ gids went from [${before.shards.join(' ')}] to [${after.shards.join(' ')}]`,
+    subject: after.num,
+  });
+}
