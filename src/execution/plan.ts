@@ -3,10 +3,10 @@ import { LabsError } from '../base/errors.ts';
 import { suggest } from '../base/suggest.ts';
 import type { Variation } from '../harness/variation.ts';
 import { type Course, type Part, testsOf } from '../labs/courses/course.ts';
-import { goNamesIn } from '../labs/courses/go-names-in.ts';
 import { COURSES } from '../labs/courses/registry.ts';
 import { isInSuite, type Suite } from '../labs/courses/suite.ts';
 import { type LabTest, partOf } from '../labs/lab-test/lab-test.ts';
+import { goNamesIn } from './go-names-in.ts';
 
 /** The usual number of seeds of a search that is asked for by name. */
 const NAMED_SEARCH_SEEDS = 100;

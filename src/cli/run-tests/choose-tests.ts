@@ -1,9 +1,9 @@
 import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
+import { goNamesIn } from '../../execution/go-names-in.ts';
 import { expandParts, partsCalled, testsCalled, testsOfPackage } from '../../execution/plan.ts';
 import type { Course } from '../../labs/courses/course.ts';
-import { goNamesIn } from '../../labs/courses/go-names-in.ts';
 import { type LabTest, partOf } from '../../labs/lab-test/lab-test.ts';
 import type { Submission } from '../../submission/submission.ts';
 import { conventionalModule } from '../../submission/typescript/locate.ts';

@@ -1,5 +1,5 @@
-import { goNames, type LabTest } from '../lab-test/lab-test.ts';
-import type { Course } from './course.ts';
+import type { Course } from '../labs/courses/course.ts';
+import { goNames, type LabTest } from '../labs/lab-test/lab-test.ts';
 
 /**
  * The names in Go's style by which people can choose a test. A name that the handout gives to another test is not among
