@@ -144,6 +144,10 @@ func work(mapf func(string, string) []KeyValue, reducef func(string, []string) s
     expect(hint).toContain('capitalize the field voteGranted of the struct RequestVoteReply');
   });
 
+  test('because a worker calls on a connection that it has closed fails, as with net/rpc', () => {
+    expect(failureOf('1/wc', 'mr/rpc.go', 'defer client.Close()', 'client.Close()').property).toBe('job completion');
+  });
+
   test('because net/rpc does not register the coordinator is told why', () => {
     const { actual, hint, code } = failureOf(
       '1/wc',
