@@ -8,7 +8,7 @@ import { hasGo } from '../../go/has-go.ts';
 import { inStyle } from '../../go/in-style.ts';
 
 async function runsIn(cwd: string, ...args: string[]) {
-  const { stdout, stderr } = await labs([...args, '--course', '2026', '--jobs', '1', '--reporter', 'json'], { cwd });
+  const { stdout, stderr } = await labs([...args, '--course', '2026', '--reporter', 'json'], { cwd });
   expect(stdout, stderr).not.toBe('');
   return JSON.parse(stdout).parts.flatMap(({ tests }) => tests);
 }
@@ -23,11 +23,16 @@ describe.skipIf(!hasGo())('solutions in other styles', () => {
   test.each(sampled(PARTS, (row) => ['3A event-loop', '3C event-loop', '3B heartbeats'].includes(row.join(' '))))(
     'a default run of %s finds nothing with the Raft %s',
     async (part, style) => {
-      const runs = await runsIn(inStyle(style), 'test', part);
+      const runs = await runsIn(inStyle(style), 'test', part, '--jobs', '1');
       expect(runs.length).toBeGreaterThan(0);
       expect(runs.filter(({ status, findings }) => status !== 'passed' || findings !== undefined)).toEqual([]);
     },
   );
+
+  test('a leader whose votes could not be read may have entries of its earlier term that it never sent', async () => {
+    const [run] = await runsIn(inStyle('event-loop'), 'replay', '3D/search@201015v4~holds.1');
+    expect([run.status, run.findings]).toEqual(['passed', undefined]);
+  });
 
   const BUGS = RAFT_STYLES.flatMap((style) =>
     STYLE_BUGS.flatMap((row) => (row[style] ? [[row.test, style, row.bug, row[style]]] : [])),
@@ -38,7 +43,7 @@ describe.skipIf(!hasGo())('solutions in other styles', () => {
     async (name, style, _bug, patches) => {
       const folder = inStyle(style);
       writePatched(folder, patches);
-      const runs = await runsIn(folder, 'test', name, '--seeds', '10', '--no-race', '--hints', 'off');
+      const runs = await runsIn(folder, 'test', name, '--seeds', '10', '--jobs', '1', '--no-race', '--hints', 'off');
       const plain = runs.filter(({ strategy }) => strategy === undefined).map(({ status }) => status);
       expect(plain).toHaveLength(10);
       expect(plain.filter((status) => ['failed', 'crashed'].includes(status)).length).toBeGreaterThanOrEqual(9);

@@ -50,7 +50,9 @@ export function checkLeader(group: GroupModel, step: Step, term: number, call?: 
   }
   if (known !== undefined || (!isElected && !isLeading && isReadable)) return;
   const claimed = candidacy && tipOf(candidacy.call);
-  const isFirst = [...group.leaderships.values()].every(({ sent }) => sent === 0);
+  // A server that has led before may have entries that it never sent.
+  const mayHaveOwn = ({ leader }: { leader: number }) => leader === step.node && !isBeforeEdition(4, group.variation);
+  const isFirst = [...group.leaderships.values()].every((each) => each.sent === 0 && !mayHaveOwn(each));
   const base = claimed !== undefined && !Number.isNaN(claimed.index + claimed.term) ? claimed : undefined;
   group.isBlind ||= base === undefined && !isFirst;
   group.leaderships.set(term, {
