@@ -1,8 +1,8 @@
 import { type Command, Option } from 'commander';
-import { SUITES, type SuiteChoice } from '../labs/courses/suite.ts';
+import { type Presets, SUITES } from '../labs/lab-test/policy.ts';
 
 /** The options that decide the course and its settings, as commander delivers them. */
-export interface ConfigOptions extends SuiteChoice {
+export interface ConfigOptions extends Presets {
   config?: string;
   course?: string;
 }

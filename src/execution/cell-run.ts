@@ -7,6 +7,12 @@ import type { TestRun } from '../labs/lab-test/test-run.ts';
 export const UNCOUNTED = ['event-limit', 'vacuous', 'undecided'] as const;
 export type Uncounted = (typeof UNCOUNTED)[number];
 
+/** The further seeds with which a test of the course was tried after it had passed, and those of them that its tester fails. */
+export interface Luck {
+  seeds: number;
+  failing: number[];
+}
+
 /** The end of a cell, as reported by its worker process or by the parent. */
 export interface CellRun extends Omit<TestRun, 'status'> {
   /** `build-error`: the submission does not build, so nothing ran. */
@@ -15,8 +21,15 @@ export interface CellRun extends Omit<TestRun, 'status'> {
   courseStatus?: CellRun['status'];
   /** Present for a run of the search that does not count. */
   uncounted?: Uncounted;
+  /** Present for the first run of a test of the course that has passed by luck (`find-luck.ts`). */
+  luck?: Luck;
   /** Real time, ms. */
   durationMs: number;
+}
+
+/** Tells whether a judged run has failed, and not just ended without a verdict. */
+export function isFailure({ status, failure }: CellRun): boolean {
+  return failure !== null && status !== 'inconclusive';
 }
 
 /** The fields of a run in which nothing happened. */

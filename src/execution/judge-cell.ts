@@ -1,9 +1,10 @@
+import { drawsHolds } from '../harness/holds.ts';
 import type { Variation } from '../harness/variation.ts';
-import { counts } from '../labs/lab-test/checks.ts';
-import { conditionsOf, describeConditions } from '../labs/lab-test/conditions.ts';
+import { conditionsOf, describeConditions, withoutConditions } from '../labs/lab-test/conditions.ts';
 import { NO_DATA_RACE } from '../labs/lab-test/data-races.ts';
 import { isSearch } from '../labs/lab-test/lab-test.ts';
-import type { RunFailure } from '../labs/lab-test/test-run.ts';
+import { counts } from '../labs/lab-test/policy.ts';
+import { DELAYED_MESSAGES, type RunFailure } from '../labs/lab-test/test-run.ts';
 import type { CellRun } from './cell-run.ts';
 import type { Cell } from './plan.ts';
 
@@ -11,41 +12,60 @@ import type { Cell } from './plan.ts';
 export type RunCell = (cell: Cell) => Promise<CellRun>;
 
 /**
- * The run of a cell as it is reported and graded. A failure may take another run of the same seed. One without the
- * faults that the course never has tells whether the failure is only advice. One with the checks of the course's tester
- * alone gives the course's verdict.
+ * The verdict on a run under its cell's policy. Every command reports this one. It may take another run of the same seed:
+ * one without the faults that the course never has tells whether a failure is only advice.
  */
-export async function judgeCell(cell: Cell, run: CellRun, runCell: RunCell): Promise<CellRun> {
+export async function judgeCell(cell: Cell, ended: CellRun, runCell: RunCell): Promise<CellRun> {
+  const variation = { ...cell.test.variation, ...cell.variation };
+  const { hasOvertakenCopies: _, ...run } = excusingDelays(ended, variation);
   if (run.failure === null) return run;
   if (isSearch(cell.test) && run.status === 'inconclusive') {
     const { kind, cause } = run.failure;
     const uncounted = cause === 'event-limit' ? cause : kind === 'vacuous' ? kind : 'undecided';
     return { ...run, status: 'passed', failure: null, uncounted };
   }
-  // A race fails only a run that has passed otherwise, and the course grades without -race.
-  if (run.failure.property === NO_DATA_RACE) return { ...run, courseStatus: 'passed' };
-  const variation = { ...cell.test.variation, ...cell.variation };
-  const statusWith = async (change: Variation) =>
-    (await runCell({ ...cell, variation: { ...cell.variation, ...change }, isSilent: true, seeksRaces: false })).status;
-  const conditions = conditionsOf({ ...run, failure: run.failure }, cell.test.entry);
+  if (run.failure.property === NO_DATA_RACE) return run;
+  const conditions = conditionsOf({ ...ended, failure: run.failure }, cell.test.entry, variation);
   const failure: RunFailure = {
     ...run.failure,
     ...(conditions.length > 0 && { conditions: describeConditions(conditions) }),
   };
-
   const foreign = conditions.filter(({ isForeign }) => isForeign);
   if (foreign.length > 0 && MAY_BE_ADVICE.includes(run.status) && !counts('advice', variation)) {
-    const without = await statusWith({ omittedKinds: foreign.map(({ kind }) => kind) });
+    const without = await statusWith(cell, withoutConditions(foreign), runCell);
     if (without === 'passed' || without === 'inconclusive') {
       const advice = { ...failure, reason: 'advice', key: `${failure.property} ${foreign[0]?.kind}` } as const;
       return { ...run, status: 'passed', failure: null, findings: [...(run.findings ?? []), advice] };
     }
   }
-
-  if (cell.test.isExtra || variation.strategy !== undefined) return { ...run, failure };
-  if (failure.isInEnding || failure.kind === 'vacuous') return { ...run, failure, courseStatus: 'passed' };
-  if (!failure.isBeyondCourse) return { ...run, failure };
-  return { ...run, failure, courseStatus: await statusWith({ checks: 'course' }) };
+  return { ...run, failure };
 }
 
 const MAY_BE_ADVICE: readonly CellRun['status'][] = ['failed', 'timeout', 'crashed'];
+
+/** A strategy that delays messages may cost time, elections and traffic, so a failure of that kind is no verdict. */
+function excusingDelays(run: CellRun, variation: Variation): CellRun {
+  const { status, failure } = run;
+  const delaysMessages = variation.strategy !== undefined && !drawsHolds(variation);
+  const isOfTime = failure?.kind === 'liveness' || failure?.kind === 'performance';
+  if (!delaysMessages || !isOfTime || status === 'livelock' || failure.cause === 'deadlock') return run;
+  return { ...run, status: 'inconclusive', failure: { ...failure, hint: DELAYED_MESSAGES } };
+}
+
+/** Adds the verdict of the course's tester to a judged run, where that may be another one. */
+export async function withCourseStatus(cell: Cell, run: CellRun, runCell: RunCell): Promise<CellRun> {
+  const { failure } = run;
+  if (failure === null || cell.test.isExtra || cell.variation?.strategy !== undefined) return run;
+  // A race fails only a run that has passed otherwise, and the course grades without -race.
+  if (failure.property === NO_DATA_RACE || failure.isInEnding || failure.kind === 'vacuous')
+    return { ...run, courseStatus: 'passed' };
+  if (!failure.isBeyondCourse) return run;
+  return { ...run, courseStatus: await statusWith(cell, { checks: 'course' }, runCell) };
+}
+
+/** The status of the same seed with a change, whatever data races it has. */
+async function statusWith(cell: Cell, change: Variation, runCell: RunCell): Promise<CellRun['status']> {
+  const variation = { ...cell.variation, ...change };
+  const { status, failure } = await runCell({ ...cell, variation, isSilent: true, seeksRaces: false });
+  return failure?.property === NO_DATA_RACE ? 'passed' : status;
+}

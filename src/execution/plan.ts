@@ -4,8 +4,9 @@ import { suggest } from '../base/suggest.ts';
 import type { Variation } from '../harness/variation.ts';
 import { type Course, type Part, testsOf } from '../labs/courses/course.ts';
 import { COURSES } from '../labs/courses/registry.ts';
-import { isInSuite, type Suite } from '../labs/courses/suite.ts';
+import { isInSuite } from '../labs/courses/suite.ts';
 import { type LabTest, partOf } from '../labs/lab-test/lab-test.ts';
+import type { Suite } from '../labs/lab-test/policy.ts';
 import { goNamesIn } from './go-names-in.ts';
 
 /** The usual number of seeds of a search that is asked for by name. */

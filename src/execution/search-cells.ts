@@ -1,7 +1,8 @@
 import { known } from '../base/assert.ts';
 import { type Course, testsOf } from '../labs/courses/course.ts';
-import { isInSuite, type Suite } from '../labs/courses/suite.ts';
+import { isInSuite } from '../labs/courses/suite.ts';
 import { isSearch, type LabTest, partOf } from '../labs/lab-test/lab-test.ts';
+import type { Suite } from '../labs/lab-test/policy.ts';
 import { SEARCH_RUNS } from '../labs/search/search-runs.ts';
 import type { Cell } from './plan.ts';
 import { MAX_SEED } from './token.ts';

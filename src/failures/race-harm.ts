@@ -7,6 +7,7 @@ import { tokenOf } from '../execution/token.ts';
 import type { Hold } from '../harness/nodes/hold.ts';
 import { NO_DATA_RACE } from '../labs/lab-test/data-races.ts';
 import type { RunFailure } from '../labs/lab-test/test-run.ts';
+import { withRemark } from '../labs/lab-test/worded.ts';
 
 /** The events of all runs that one command repeats in search of harm. They take a second or two. */
 const EVENTS_MAX = 20_000;
@@ -72,7 +73,7 @@ async function harmOf(cell: Cell, swap: Hold, runner: CellRunner): Promise<strin
 
 function telling({ cell, run }: CellResult, cause: string, harm: string): CellResult {
   const told = <Each extends RunFailure>(each: Each): Each =>
-    each.race?.cause === cause ? { ...each, actual: `${each.actual}\n${harm}` } : each;
+    each.race?.cause === cause ? withRemark(each, { text: harm }) : each;
   const { failure, findings } = run;
   return {
     cell,

@@ -1,4 +1,4 @@
-import { drawsHolds, type Holds } from './holds.ts';
+import type { Holds } from './holds.ts';
 import { FieldReader } from './nodes/effects/field-reader.ts';
 import { NOTE } from './nodes/effects/format.ts';
 import { HOLD_LEVEL } from './nodes/hold.ts';
@@ -7,7 +7,6 @@ import { NodeError } from './nodes/node-error.ts';
 import { ProtocolViolation } from './nodes/protocol.ts';
 import type { SimNode } from './nodes/sim-node.ts';
 import type { RaceLog } from './race-log.ts';
-import type { Variation } from './variation.ts';
 
 interface Moment {
   readonly nowMs: number;
@@ -30,11 +29,6 @@ export class PanicAfterKill extends NodeError {
     this.atMs = nowMs;
     this.event = event;
   }
-}
-
-/** Tells whether such a panic ends a run. Other runs go on, so their digests and marks are those without `Kill`. */
-export function panicAfterKillFails(variation: Variation): boolean {
-  return variation.checks === 'strict' || drawsHolds(variation);
 }
 
 /**

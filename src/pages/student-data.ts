@@ -38,6 +38,8 @@ export interface TestView {
   isExtra: boolean;
   /** The name in the course's Go suite. */
   goName: string | undefined;
+  /** The edition that the test's replay tokens name. */
+  edition: number | undefined;
   /** True if the test fails, although the course's tester would pass it. */
   isFurtherFailure: boolean;
   points: number;
@@ -54,7 +56,7 @@ export interface TestView {
 /** One seed of a test: a small square on the page. */
 export interface SeedView {
   seed: number;
-  /** The replay token; absent if it consists of test and seed. */
+  /** The replay token; absent if it consists of test, seed and edition. */
   token?: string;
   /** Present for a run in which goroutines are held. */
   hasHolds?: true;

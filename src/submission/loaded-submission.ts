@@ -1,8 +1,10 @@
 import { known } from '../base/assert.ts';
 import { withQuotes } from '../base/packed-text.ts';
 import { ERROR_MAX, shownText } from '../base/shown-text.ts';
+import type { Remark } from '../labs/lab-test/failure.ts';
 import { withGoNames } from '../labs/lab-test/go-names.ts';
 import type { LabEntry } from '../labs/lab-test/lab-entry.ts';
+import type { RunFailure } from '../labs/lab-test/test-run.ts';
 import type { StackMap } from './stack-map.ts';
 
 /** A bundle, as worker processes need it. */
@@ -21,18 +23,8 @@ export interface LabBundle extends BundleFiles {
 /** A run that may have failed, with texts and a stack trace of the bundle. */
 export interface FailedRun {
   status: string;
-  failure: Failure | null;
-  findings?: readonly Failure[];
-}
-
-interface Failure {
-  property: string;
-  statement: string;
-  hint: string;
-  message: string;
-  expected: string;
-  actual: string;
-  stack: string;
+  failure: RunFailure | null;
+  findings?: readonly RunFailure[];
 }
 
 /** The way in which failures are worded for a language. */
@@ -98,13 +90,26 @@ export class LoadedSubmission {
     };
   }
 
-  #shown(entry: string, failure: Failure): Failure {
-    const { statement, message, expected, actual, hint, stack } = failure;
-    const frames = stack === '' ? [] : this.sourceMap(entry).mapStack(stack).frames;
+  #shown(entry: string, failure: RunFailure): RunFailure {
+    const { statement, message, expected, actual, hint, stack, remarks } = failure;
+    const mapped = (places: string) => (places === '' ? '' : this.sourceMap(entry).mapStack(places).frames.join('\n'));
     const shown = (text: string) => shownText(withQuotes(text), ERROR_MAX);
     // The message and the actual outcome may contain the student's own text without quotes, so they are not reworded.
     const named = (text: string) => (this.wording.hasGoNames ? withGoNames(text) : text);
     const texts = { message: shown(message), expected: named(shown(expected)), actual: shown(actual) };
-    return { ...failure, ...texts, statement: named(statement), hint: named(hint), stack: frames.join('\n') };
+    const shownRemark = (remark: Remark): Remark => ({
+      ...remark,
+      text: shown(remark.text),
+      hint: named(remark.hint ?? ''),
+      stack: mapped(remark.stack ?? ''),
+    });
+    return {
+      ...failure,
+      ...texts,
+      statement: named(statement),
+      hint: named(hint),
+      stack: mapped(stack),
+      ...(remarks && { remarks: remarks.map(shownRemark) }),
+    };
   }
 }

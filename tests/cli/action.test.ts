@@ -82,7 +82,7 @@ describe('action.yml', () => {
     );
     expect(status).toBe(1);
     expect(stdout).toContain(
-      '::error file=raft.ts,line=3,col=9,title=2A/initial-election [TestInitialElection2A] and 9 more tests (13 points)::',
+      '::error file=raft.ts,line=3,col=9,title=2A/initial-election [TestInitialElection2A] and 9 more tests (costs 13 points)::',
     );
     expect(readFileSync(join(workspace, 'output'), 'utf8')).toMatch(/^earned=0\npoints=13\n/);
     expect(readFileSync(join(workspace, 'summary'), 'utf8')).toContain('## labs: 0 of 13 points');

@@ -173,7 +173,7 @@ describe('a submission that misbehaves while it runs fails its test, with the re
       "2A  Raft: leader election
         CRASH    course  TestInitialElection2A             initial election                                          labs replay 2A/initial-election@1 --submission DIR
 
-      CRASH 2A/initial-election (2 points): server 0 crashed: RangeError: too far
+      CRASH 2A/initial-election (costs 2 points): server 0 crashed: RangeError: too far
         property   no uncaught error (crash): a server’s code never throws and never rejects a promise that nobody handles
         expected   no error
         actual     RangeError: too far
@@ -215,7 +215,7 @@ describe('a submission that misbehaves while it runs fails its test, with the re
       "2A  Raft: leader election
         LIVELOCK course  TestInitialElection2A             initial election                                          labs replay 2A/initial-election@1 --submission DIR --config CONFIG
 
-      LIVELOCK 2A/initial-election (2 points): a server’s code did not return within 0.5 s of CPU time
+      LIVELOCK 2A/initial-election (costs 2 points): a server’s code did not return within 0.5 s of CPU time
         property   steps end (liveness): a server’s code finishes handling every timer, RPC and call
         expected   each timer, RPC or call is handled in a few milliseconds
         actual     the code kept running until it was killed; virtual time stood still meanwhile

@@ -58,7 +58,7 @@ describe('labs ci', () => {
     const obeyed = commands(stdout);
     expect(obeyed).toHaveLength(1);
     expect(obeyed[0]).toMatch(
-      /^::error file=lab\/raft.ts,line=4,col=11,title=2A\/initial-election \[TestInitialElection2A\] and 9 more tests \(13 points\)::server \d crashed: Error: bad ::set-output/,
+      /^::error file=lab\/raft.ts,line=4,col=11,title=2A\/initial-election \[TestInitialElection2A\] and 9 more tests \(costs 13 points\)::server \d crashed: Error: bad ::set-output/,
     );
     expect(readFileSync(env.GITHUB_STEP_SUMMARY, 'utf8')).toBe(
       readFileSync(join(cwd, 'labs-report', 'summary.md'), 'utf8'),
@@ -74,7 +74,7 @@ describe('labs ci', () => {
       env: { ...env, GITHUB_WORKSPACE: cwd },
     });
     expect(commands(stdout)[0]?.split('%0A')[0]).toMatchInlineSnapshot(
-      `"::error file=raft/request-vote.ts,line=40,col=12,title=2A/many-elections [TestManyElections2A] and 4 more tests (6 points)::server 6 voted for two candidates in term 2"`,
+      `"::error file=raft/request-vote.ts,line=40,col=12,title=2A/many-elections [TestManyElections2A] and 4 more tests (costs 6 points)::server 6 voted for two candidates in term 2"`,
     );
   });
 

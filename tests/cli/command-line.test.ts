@@ -91,7 +91,7 @@ test('one mistake is told once, with one next step', async () => {
   const { stdout, stderr } = await labs(['test', '2A', '-race', '-count=1', '-parallel', '1'], { cwd });
   expect(stderr).toMatch(/^note: -race has no effect/);
   expect(stdout.match(/^FAIL /gm)).toHaveLength(1);
-  expect(stdout).toMatch(/same in +\d+ more tests fail in this way: 2A\/re-election, /);
+  expect(stdout).toMatch(/same in +\d+ more tests fail in this way \(costs \d+ points in all\): 2A\/re-election, /);
   expect(stdout).toMatch(/\nnext: labs explain 2A\/initial-election@1 .*\n\nThe course’s tests: .*\n0 passed, .*\n$/);
 });
 

@@ -22,7 +22,7 @@ test('labs demo plants a bug in the reference, finds it, explains it, and writes
   const { exitCode, stdout, stderr } = await labs(['demo', 'R01'], { cwd });
   expect(exitCode, stderr).toBe(0);
   expect(stdout).toContain('- return server.votedFor === null || server.votedFor === candidateId;');
-  expect(stdout).toContain('FAIL 3A/two-candidates (1 point): server 2 voted for two candidates in term 2');
+  expect(stdout).toContain('FAIL 3A/two-candidates (costs 1 point): server 2 voted for two candidates in term 2');
   expect(readFileSync(join(cwd, 'labs-demo.html'), 'utf8')).toContain(
     '<h1>server 2 voted for two candidates in term 2',
   );

@@ -1,22 +1,17 @@
-import { cpSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { packagePath } from '../../src/base/package-path.ts';
-import { buggyReference, votesTwice } from '../scenario/search/buggy.ts';
+import {
+  buggyReference,
+  followerDoesNotPersist,
+  inFile,
+  remembersOnlyLastRequest,
+  timerOnNewTerm,
+  votesTwice,
+} from '../scenario/search/buggy.ts';
 import { labs } from './in-process.ts';
 import { folderWith, stable } from './labs.ts';
-
-const followerDoesNotPersist = {
-  file: 'raft/append-entries.ts',
-  from: 'if (reconcile(log, args.prevLogIndex, args.entries)) server.persist();',
-  to: 'reconcile(log, args.prevLogIndex, args.entries);',
-};
-
-const timerOnNewTerm = {
-  file: 'raft/roles.ts',
-  from: '  server.votedFor = null;\n',
-  to: '  server.votedFor = null;\n  server.electionTimer.restart();\n',
-};
 
 const writesOutputInPlace = {
   file: 'mapreduce/run-reduce.ts',
@@ -90,6 +85,21 @@ describe('the course’s verdict', () => {
     expect(stdout).toMatch(/20 of 20 seeds pass .* a chance of 83 to 100 %/);
   });
 
+  it('says when a test has passed by luck, with a seed that the course’s tester fails', async () => {
+    const timer = inFile('raft/election-timer.ts');
+    const silent = buggyReference(
+      inFile('raft/leader.ts')('  for (const peer of server.others) void appendEntries(server, peer, []);\n', ''),
+      timer('MIN_MS = 400', 'MIN_MS = 50'),
+      timer('MAX_MS = 800', 'MAX_MS = 150'),
+    );
+    const { stdout } = await labs(['test', '2A/initial-election', '--jobs', '1', '--submission', silent]);
+    expect(stdout).toContain('The course’s tests: 1 of 1.');
+    const [, replay] = /TestInitialElection2A passed by luck: .* of \d+ further seeds\n +replay +labs (.*)/.exec(
+      stdout,
+    );
+    expect((await labs(replay.split(' '))).stdout).toContain('The course’s tests: 0 of 1.');
+  });
+
   it('refuses a test that is not in the suite', async () => {
     const { exitCode, stderr } = await labs(['test', '2B/swarm', '--suite', 'course']);
     expect([exitCode, stderr]).toEqual([
@@ -131,6 +141,20 @@ describe('a finding', () => {
       folder,
     ]);
     expect(explained.stdout).toMatch(/^ {2}conditions +the clock of server \d runs at 0.4 times.* ms +run the clock/ms);
+  });
+
+  it('is advice if the failure needs a copy of a request that the clerk’s next one has overtaken', async () => {
+    const tests = ['shardctrler/duplicated-requests', 'shardctrler/late-copies', '--course', '2022'];
+    const runsOf = async (bug) => {
+      const options = ['--seeds', '1', '--jobs', '1', '--reporter', 'json', '--submission', buggyReference(bug)];
+      return JSON.parse((await labs(['test', ...tests, ...options])).stdout).parts[0].tests;
+    };
+    const advice = { reason: 'advice', conditions: expect.stringContaining('after the clerk’s next request') };
+    const passes = { status: 'passed', findings: [advice] };
+    expect(await runsOf(remembersOnlyLastRequest)).toMatchObject([passes, passes]);
+    // A retry harms a service that recognizes no duplicate at all.
+    const [unaware] = await runsOf({ ...remembersOnlyLastRequest, to: '-1 === (this.latest' });
+    expect(unaware).toMatchObject({ status: 'failed', earned: 0 });
   });
 
   it('is no advice if the code fails without the foreign fault, too', async () => {
@@ -228,6 +252,17 @@ describe('a class', () => {
     expect(stdout, stderr).toMatch(/ada +2 of 2 +3C 2\/2 {2}course 1\/1\n/);
     const table = readFileSync(join(folder, 'labs-grades', 'lab3', 'grades.csv'), 'utf8');
     expect(table).toMatch(/"course_passed","course_tests","extra_passed","extra_tests"\n.*"1","1","0","0"\n/);
+  });
+});
+
+describe('the page of a student', () => {
+  it('has a build error once, and what it costs in one line', async () => {
+    const folder = folderWith({ 'class/ada/raft.ts': 'export const makeRaft = (;' });
+    await labs(['grade', 'class', '--parts', '2A', '--out', 'out', '--allow-weaker-jail'], { cwd: folder });
+    const [name] = readdirSync(join(folder, 'out'), { recursive: true }).filter((path) => /ada.*html$/.test(path));
+    const page = readFileSync(join(folder, 'out', name), 'utf8');
+    expect(page.match(/raft\.ts:1/g)).toHaveLength(1);
+    expect(page).toContain('<b>−13</b> <a href="#problem">10 tests</a>');
   });
 });
 

@@ -32,7 +32,7 @@ describe('labs test', () => {
     const failure = run.stdout.slice(run.stdout.indexOf('\nFAIL') + 1, run.stdout.lastIndexOf('\n\nnext:') + 1);
     const [, replay = ''] = /replay +labs (.+)/.exec(failure) ?? [];
     expect(stable(failure, folder)).toMatchInlineSnapshot(`
-      "FAIL 2A/many-elections (2 points): server 6 voted for two candidates in term 2
+      "FAIL 2A/many-elections (costs 2 points): server 6 voted for two candidates in term 2
         property   one vote per term (safety): a server votes for at most one candidate in a term, even across restarts (Raft §5.2)
         expected   no vote for candidate 4: server 6 has voted for candidate 3 in term 2
         actual     server 6 granted its vote to candidate 4 too

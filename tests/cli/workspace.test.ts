@@ -53,7 +53,7 @@ describe('labs init', () => {
       "2A  Raft: leader election
         FAIL     course  TestInitialElection2A             initial election                                          labs replay 2A/initial-election@1
 
-      FAIL 2A/initial-election (2 points): no leader was elected
+      FAIL 2A/initial-election (costs 2 points): no leader was elected
         property   leader election (liveness): a connected majority elects a leader within about five election timeouts (Raft §5.2)
         expected   one of server 0, server 1, server 2 becomes leader within 5 s
         actual     none of them claims to be leader; terms: server 0: 0, server 1: 0, server 2: 0

@@ -18,7 +18,7 @@ test('--check-determinism names the first event that differs, and the line', asy
   // The engine also decides which server is the first to reach another depth.
   const told = failure.replaceAll(/P0\\t\d+\\t\d+/g, 'P0\\tN\\tN').replaceAll(/(event|server|at) \d+/g, '$1 N');
   expect(told).toMatchInlineSnapshot(`
-    "FAIL 2A/initial-election (2 points): two runs with the same seed diverge at event N, in server N
+    "FAIL 2A/initial-election (costs 2 points): two runs with the same seed diverge at event N, in server N
       property   determinism (determinism): the same submission, test and seed give the same run, event for event
       expected   the same as the first time: "P0\\tN\\tN"
       actual     the second time: "P0\\tN\\tN"

@@ -15,7 +15,7 @@ import { addressOf, PATIENT } from '../ui/start-ui.ts';
 const NODE_24 = packagePath('tests', 'node-24', 'node_modules', 'node', 'bin', 'node');
 const ARCHIVE = `labs-6824-${labsVersion()}.tgz`;
 const NOT_BEGUN = /^1: .*\dA \(raft\) is not begun: start in raft\.ts/s;
-const NO_LEADER = /^1: .*FAIL \dA\/initial-election \(2 points\): no leader was elected/s;
+const NO_LEADER = /^1: .*FAIL \dA\/initial-election \(costs 2 points\): no leader was elected/s;
 
 /** The user's folder, and the one into which npm installs globally. */
 const home = folderWith({ 'store/latest/history.txt': '0\t:invoke\t:read\tnil\n0\t:ok\t:read\tnil\n' });

@@ -1,4 +1,5 @@
 import type { CellRun } from '../../execution/cell-run.ts';
+import { worded } from '../../labs/lab-test/worded.ts';
 import type { UnitRun } from '../record/journal-record.ts';
 import type { Unit } from '../record/units.ts';
 
@@ -17,7 +18,9 @@ export interface UnitResult {
 
 /** A run without what depends on the machine, and what no report shows; and how long it took, ms of CPU time. */
 export function asResult({ key }: Unit, { durationMs, ...run }: CellRun): [UnitResult, number] {
-  return [{ key, run: { ...run, faults: [], losses: [], nodes: [] } }, Math.round(durationMs)];
+  const { failure, findings } = run;
+  const told = { failure: failure && worded(failure), ...(findings && { findings: findings.map(worded) }) };
+  return [{ key, run: { ...run, ...told, faults: [], losses: [], nodes: [] } }, Math.round(durationMs)];
 }
 
 /**

@@ -5,6 +5,7 @@ import { atFault } from '../../execution/machine-fault.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import { unbuiltRun, unbuiltStatus } from '../../execution/submission-fault.ts';
 import { withHint } from '../../failures/explain/add-hints.ts';
+import { STEPS_END } from '../../labs/lab-test/failure.ts';
 import { cellOfSpec, type GradeSpec } from '../record/grade-spec.ts';
 import type { Unit } from '../record/units.ts';
 import type { LabCode } from './lab-code.ts';
@@ -32,7 +33,9 @@ export class UnitWorker {
     try {
       this.#runner ??= await this.#start();
       const cell = cellOfSpec(code.spec, { testId, seed });
-      const run = await this.#runner.judge(cell);
+      let run = await this.#runner.grade(cell);
+      // The race detector takes time and memory, and its findings must not cost points.
+      if (cell.seeksRaces && isAtLimitOfMachine(run)) run = await this.#runner.grade({ ...cell, seeksRaces: false });
       return run.events <= HINTED_EVENTS_MAX ? await withHint({ cell, run }, this.#runner) : run;
     } catch (error) {
       code.failure = verdictOnLoading(error, code);
@@ -53,6 +56,10 @@ export class UnitWorker {
     if (this.#isClosed) runner.close();
     return runner;
   }
+}
+
+function isAtLimitOfMachine({ status, failure }: CellRun): boolean {
+  return status === 'oom' || failure?.cause === 'cpu-limit' || failure?.property === STEPS_END;
 }
 
 /** Code that cannot be loaded has failed every test; that we could not load it costs no points. */

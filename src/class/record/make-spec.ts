@@ -50,6 +50,7 @@ export function makeSpec({ config, parts, assignment, host, secret }: SpecReques
     ...(config.suite !== undefined && config.suite !== 'all' && { suite: config.suite }),
     ...(config.strict && { strict: true }),
     ...(config.race && { race: true }),
+    ...(config.race === undefined && { raceSeed: Math.min(...seeds) }),
     parts: specParts,
     ...(grade.seeds === undefined && config.seeds === undefined && !countsHeldOut
       ? { seeds: Array.from({ length: usualMax }, (_, i) => seed + i), usualSeeds: Object.fromEntries(usual) }

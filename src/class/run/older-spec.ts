@@ -30,11 +30,12 @@ export function changedSettings(saved: GradeSpec, today: GradeSpec): string[] {
 /** Today's spec with the seeds and the edition of an older run, so that results copied from that run still count. */
 export function continuedSpec(saved: GradeSpec, today: GradeSpec): GradeSpec {
   if (saved.version === today.version && saved.edition === today.edition) return today;
-  const { usualSeeds, edition: _, ...settings } = today;
+  const { usualSeeds, edition: _, raceSeed: __, ...settings } = today;
   return {
     ...settings,
     version: saved.version,
     ...(saved.edition !== undefined && { edition: saved.edition }),
+    ...(saved.raceSeed !== undefined && { raceSeed: saved.raceSeed }),
     ...(usualSeeds && { seeds: saved.seeds, ...(saved.usualSeeds && { usualSeeds: saved.usualSeeds }) }),
   };
 }

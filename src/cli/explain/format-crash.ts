@@ -17,6 +17,7 @@ import { isFirstBoot, type RecordedRun } from '../../failures/record/recorded-ru
 import { keyOf } from '../../failures/record/writes.ts';
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
 import type { RunFailure } from '../../labs/lab-test/test-run.ts';
+import { worded } from '../../labs/lab-test/worded.ts';
 import { placesIn } from '../../submission/places-in.ts';
 import { hanging, placeOf, valuesUsed } from './format-code.ts';
 import { formatExecutions } from './format-excerpt.ts';
@@ -32,7 +33,10 @@ const MESSAGE_CHARS = 150;
 const DEFER = /^defer /;
 
 /** The lines of a panic or an exception, the message that led to it, and the last writers of the variables that the lines use. */
-export function formatCrash({ kind, event, stack, holds }: RunFailure, run: RecordedRun, code: CodeOfRun): string[] {
+export function formatCrash(failure: RunFailure, run: RecordedRun, code: CodeOfRun): string[] {
+  const { kind, cause, event, holds } = failure;
+  const remarks = (failure.remarks ?? []).filter(({ isLikelyCause }) => !isLikelyCause);
+  const { stack } = worded({ ...failure, remarks });
   const frames = placesIn(stack.replaceAll(/^.*\bstarted by .*$/gm, ''))
     .flatMap(({ file, line }) => statementOfFrame(file, line, code) ?? [])
     .slice(0, FRAMES_MAX);
@@ -44,7 +48,7 @@ export function formatCrash({ kind, event, stack, holds }: RunFailure, run: Reco
     return holds ? formatHeld(first, code) : [];
   }
   // The stacks of a deadlock are those of earlier steps.
-  if (isDeadlock(stack)) return formatDeadlock(frames, step, run, code);
+  if (cause === 'deadlock') return formatDeadlock(frames, step, run, code);
   if (!code.ranIn(step).some(({ statement }) => statement.function === first.function)) return [];
   const end = { step, position: Number.POSITIVE_INFINITY };
   const criteria = frames.flatMap((frame) => code.lastBefore(end, [frame]) ?? []);
@@ -113,11 +117,6 @@ function formatHeld(held: Statement, code: CodeOfRun): string[] {
 
 function quoted(statement: Statement, code: CodeOfRun): string {
   return hanging('  ', `${placeOf(statement)}: ${code.textOf(statement)}`);
-}
-
-/** A panic has the stack of one goroutine. A deadlock has several, each under a heading. */
-function isDeadlock(stack: string): boolean {
-  return placesIn(stack.split('\n', 1).join()).length === 0;
 }
 
 /** The way that the first goroutine of a deadlock has taken after its line, and the lines of the others. */

@@ -15,7 +15,7 @@ export async function queueExecutorFor(folder: RunFolder, redis: string): Promis
   const packages = await loadQueuePackages();
   const connection = await connect(packages, redis);
   const queue = new packages.bullmq.Queue<UnitJob, UnitJobResult>(queueName(), { connection });
-  const { limits, entries, host, edition = 1, suite, strict, race } = folder.spec;
+  const { limits, entries, host, edition = 1, suite, strict, race, raceSeed } = folder.spec;
   const executor = new QueueExecutor({
     queue,
     code: new CodeStore(connection),
@@ -28,6 +28,7 @@ export async function queueExecutorFor(folder: RunFolder, redis: string): Promis
       ...(suite && { suite }),
       ...(strict && { strict }),
       ...(race && { race }),
+      ...(raceSeed !== undefined && { raceSeed }),
     },
     folderOf: (digest) => join(folder.codeFolder, digest),
     runKey: createHash('sha256').update(`${hostname()}\n${folder.path}`).digest('hex').slice(0, 12),

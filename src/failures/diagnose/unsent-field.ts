@@ -13,14 +13,14 @@ import { cause, firstOf, type ToldFailure } from './mistakes/detector.ts';
  */
 export function readOfUnsent(
   run: RecordedRun,
-  { cause: kind, subject }: ToldFailure,
+  { unsentField }: ToldFailure,
   code: CodeOfRun | undefined,
 ): KeyEvent | undefined {
-  if (kind !== 'unsent-field' || code === undefined) return undefined;
+  if (unsentField === undefined || code === undefined) return undefined;
   // The server may have a field of the same name.
   const reads = (statement: Statement) =>
     namesReadIn(code.wholeTextOf(statement)).some(
-      ({ base, fields }) => fields.includes(String(subject)) && base !== code.receiverOf(statement),
+      ({ base, fields }) => fields.includes(unsentField) && base !== code.receiverOf(statement),
     );
   const readers = new Set(code.code.statements.filter(reads));
   return firstOf(run.record.steps, (step) => {
@@ -28,7 +28,7 @@ export function readOfUnsent(
     const read = message && code.ranIn(step).find(({ statement }) => readers.has(statement));
     if (message === undefined || read === undefined) return undefined;
     const gets = `gets ${step.told === 'rpc' ? '' : 'the reply to '}${nameOf(message)}`;
-    const what = `${gets}, and reads the unexported field ${subject}, which RPCs do not send`;
+    const what = `${gets}, and reads the unexported field ${unsentField}, which RPCs do not send`;
     return { ...cause(run, step.event, what, { effect: exactly(code.textOf(read.statement)) }), isMain: true };
   });
 }

@@ -4,7 +4,7 @@ import type { CellRun } from '../../execution/cell-run.ts';
 import { CellRunner, type CellRunnerOptions } from '../../execution/cell-runner.ts';
 import type { CellResult } from '../../execution/run-cells.ts';
 import { signatureOf } from '../../labs/lab-test/signature.ts';
-import type { RunFailure } from '../../labs/lab-test/test-run.ts';
+import { endOf, hasOwnPlace } from '../../labs/lab-test/test-run.ts';
 import { detectorsOf } from '../diagnose/mistakes/find-mistake.ts';
 import { explainRun } from './explain-run.ts';
 
@@ -57,16 +57,11 @@ export async function withHint({ cell, run }: CellResult, runner: CellRunner): P
   }
 }
 
-/** The failure that ended a run, also where it has turned out to be advice. */
-function endOf({ failure, findings }: CellRun): RunFailure | undefined {
-  return failure ?? findings?.find(({ conditions }) => conditions !== undefined);
-}
-
 function mayHaveStory(run: CellRun): boolean {
   const { status, digest, bytes } = run;
   const failure = endOf(run);
-  if (failure === undefined || failure.stack !== '' || digest === '' || bytes > BYTES_MAX) return false;
+  if (failure === undefined || hasOwnPlace(failure) || digest === '' || bytes > BYTES_MAX) return false;
   // Code that has reached a limit of the machine would take as long again. Its failure has a hint of its own.
-  if (status === 'livelock' || (status === 'timeout' && failure.hint !== '')) return false;
+  if (status === 'livelock' || failure.cause === 'cpu-limit') return false;
   return detectorsOf(failure).length > 0 || failure.kind === 'safety';
 }

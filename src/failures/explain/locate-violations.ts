@@ -1,7 +1,7 @@
 import { CellRunner, type CellRunnerOptions } from '../../execution/cell-runner.ts';
 import type { CellResult } from '../../execution/run-cells.ts';
 import type { RunRecord } from '../../labs/lab-test/observed-run/run-record.ts';
-import type { RunFailure } from '../../labs/lab-test/test-run.ts';
+import { type FailureValues, hasOwnPlace } from '../../labs/lab-test/test-run.ts';
 import type { StackMap } from '../../submission/stack-map.ts';
 
 /**
@@ -20,7 +20,7 @@ export async function locateViolations(
   try {
     for (const result of results) {
       const { cell, run } = result;
-      const isWanted = run.failure?.kind === 'safety' && run.failure.stack === '' && !seen.has(cell.test.id);
+      const isWanted = run.failure?.kind === 'safety' && !hasOwnPlace(run.failure) && !seen.has(cell.test.id);
       if (!isWanted || run.failure === null) {
         located.push(result);
         continue;
@@ -37,17 +37,16 @@ export async function locateViolations(
   return located;
 }
 
-/** The frames of the mistake, or else of the event at which the failure was noticed, if the failure speaks of its node. */
+/** The frames of the mistake, or else of the event at which the failure was noticed, if its node is in the evidence. */
 function violatingFrames(
-  { steps, stacks, nodes }: RunRecord,
-  { event, message, expected, actual, evidence }: RunFailure,
+  { steps, stacks }: RunRecord,
+  { event, evidence }: FailureValues,
   map: StackMap,
 ): readonly string[] {
   const mistake = evidence.find(({ role }) => role === 'mistake')?.event;
   const step = steps.find((candidate) => candidate.event === (mistake ?? event));
   const [place] = step?.places ?? [];
-  const name = nodes[step?.node ?? -1]?.name;
-  const isNamed = name !== undefined && [message, expected, actual].some((text) => text.includes(name));
+  const isNamed = evidence.some(({ node }) => node === step?.node);
   if (place === undefined || (mistake === undefined && !isNamed)) return [];
   const framesOf = (stack: string) => map.mapStack(stack).frames;
   return withoutHelpers(framesOf(stacks[place.stack] ?? ''), stacks.map(framesOf));

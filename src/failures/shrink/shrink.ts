@@ -1,4 +1,4 @@
-import type { CellRun } from '../../execution/cell-run.ts';
+import { type CellRun, isFailure } from '../../execution/cell-run.ts';
 import { UNOMITTABLE } from '../../harness/faults/injector.ts';
 import { drawsHolds } from '../../harness/holds.ts';
 import type { Hold } from '../../harness/nodes/hold.ts';
@@ -28,6 +28,7 @@ export interface Candidate {
 export interface ShrinkOptions {
   /** The failing run. */
   from: Candidate;
+  /** Gives the verdict on a candidate. */
   run(candidate: Candidate): Promise<CellRun>;
   /**
    * Runs code that is known to be correct. If that code fails in the same way, the candidate makes no sense: a test
@@ -66,7 +67,7 @@ class Enough extends Error {}
 export async function shrink(options: ShrinkOptions): Promise<Shrunk | undefined> {
   const first = await options.run(options.from);
   // An interrupt may end the process that runs the code as well, which is not a failure of the code.
-  if (first.failure === null || options.signal?.aborted) return undefined;
+  if (!isFailure(first) || options.signal?.aborted) return undefined;
   const search = new Search(options, first);
   try {
     await search.run();
@@ -79,13 +80,13 @@ export async function shrink(options: ShrinkOptions): Promise<Shrunk | undefined
 class Search {
   best: Shrunk;
   readonly #options: ShrinkOptions;
-  readonly #signature: string;
+  readonly #signature: string | undefined;
   #runs = 1;
   #events: number;
 
   constructor(options: ShrinkOptions, first: CellRun) {
     this.#options = options;
-    this.#signature = signatureOf(first.failure as NonNullable<CellRun['failure']>);
+    this.#signature = signatureOfRun(first);
     this.#events = first.events;
     this.best = { ...options.from, run: first, runs: 1, events: first.events };
   }
@@ -133,8 +134,8 @@ class Search {
     return true;
   }
 
-  #isSame({ failure }: CellRun): boolean {
-    return failure !== null && signatureOf(failure) === this.#signature;
+  #isSame(run: CellRun): boolean {
+    return signatureOfRun(run) === this.#signature;
   }
 
   /**
@@ -269,6 +270,11 @@ class Search {
       }
     }
   }
+}
+
+/** An invariant holds whatever faults are left out, but a scenario's own check of the same property may rely on them. */
+function signatureOfRun({ status, failure }: CellRun): string | undefined {
+  return failure === null ? undefined : `${status} ${failure.isBeyondCourse === true} ${signatureOf(failure)}`;
 }
 
 function withoutAbsent(variation: Variation): Variation {

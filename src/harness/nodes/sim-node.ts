@@ -13,6 +13,8 @@ export interface NodeSpec {
   program: string;
   /** Parameters of the program: must survive JSON. */
   options: unknown;
+  /** Present for a clerk: a program that makes one request after the other, and serves none. */
+  isClient?: true;
   /** The hardware; absent: steps, writes and sending take no time. */
   machine?: Machine;
 }

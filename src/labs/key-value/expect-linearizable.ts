@@ -62,7 +62,8 @@ export function expectLinearizable(operations: readonly KvOperation[], logs: rea
   throw new PropertyViolated(property, {
     message,
     expected,
-    actual: [`${verdict.reason}; of ${operations.length} operations, these conflict:`, ...shown].join('\n'),
+    actual: verdict.reason,
+    remarks: [{ text: [`of ${operations.length} operations, these conflict:`, ...shown].join('\n'), isInStory: true }],
     evidence: kvEvidence(operations, verdict.culprits, { logs, isTwice: property === exactlyOnce }),
   });
 }

@@ -36,7 +36,7 @@ export abstract class OneServer extends Cluster {
   /** Boots a node that reaches the server by a clerk of its own. */
   addClient(name: string, program: string): SimNode {
     const options: KvsrvClerkOptions = { server: this.server.id };
-    const node = this.world.addNode({ name: `${name} ${this.#clients++}`, program, options });
+    const node = this.world.addNode({ name: `${name} ${this.#clients++}`, program, options, isClient: true });
     this.world.boot(node);
     return node;
   }

@@ -71,6 +71,7 @@ export abstract class ServiceGroup<
     const node = this.world.addNode({
       name: `clerk ${this.clerks.length}`,
       program: 'clerk',
+      isClient: true,
       options: { servers: idsOf(this.random.shuffled(this.servers)) } satisfies ClerkOptions,
     });
     this.world.boot(node);

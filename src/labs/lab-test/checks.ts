@@ -1,9 +1,8 @@
 import type { Observer } from '../../harness/observer.ts';
-import type { Variation } from '../../harness/variation.ts';
 import type { World } from '../../harness/world.ts';
-import { isBeforeEdition } from './edition.ts';
 import { PropertyViolated } from './failure.ts';
 import type { FindingReason } from './finding.ts';
+import { counts } from './policy.ts';
 
 /** The standing of a check that the course's tester does not make. */
 export type Standing = Exclude<FindingReason, 'data race' | 'after Kill'>;
@@ -21,13 +20,6 @@ const tolerated = new WeakMap<World, Map<string, Tolerated>>();
 /** The first tolerated violation of each property, in the order of time. */
 export function toleratedIn(world: World): Tolerated[] {
   return [...(tolerated.get(world)?.values() ?? [])];
-}
-
-/** Tells whether a violation of a check with this standing fails the test. Up to edition 2, every violation did. */
-export function counts(standing: Standing, variation: Variation): boolean {
-  const { checks } = variation;
-  if (checks === 'course') return false;
-  return checks === 'strict' || isBeforeEdition(3, variation) || standing === 'further check';
 }
 
 /**

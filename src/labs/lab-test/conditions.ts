@@ -1,18 +1,20 @@
 import { showNumber } from '../../base/show-number.ts';
 import type { AnyFault } from '../../harness/faults/registry.ts';
+import type { Variation } from '../../harness/variation.ts';
+import { isBeforeEdition } from './edition.ts';
 import type { LabEntry } from './lab-entry.ts';
-import type { RunFailure, TestRun } from './test-run.ts';
+import type { FailureValues, TestRun } from './test-run.ts';
 
 /** Something unusual that a test has set up, which the course's tester does not set up on purpose. */
 export interface Condition {
-  kind: AnyFault['kind'];
+  kind: AnyFault['kind'] | 'overtaken-copy';
   /** A clause: `the clock of server 1 runs at 0.4 times its usual speed`. */
   text: string;
   /** True if no run of the course's tester can be like this, however unlucky it is. */
   isForeign: boolean;
 }
 
-type Run = Pick<TestRun, 'faults' | 'nodes'> & { failure: RunFailure };
+type Run = Pick<TestRun, 'faults' | 'nodes' | 'hasOvertakenCopies'> & { failure: FailureValues };
 
 /** Real clocks drift, and a busy machine delays timers: a rate within this distance of 1 is nothing unusual. */
 const DRIFT = 0.15;
@@ -21,15 +23,16 @@ const DRIFT = 0.15;
  * The unusual conditions of a run that failed. Those that only delay progress count while they last. Those that can
  * leave a wrong state behind count for the rest of the run.
  */
-export function conditionsOf({ faults, nodes, failure }: Run, entry: LabEntry): Condition[] {
+export function conditionsOf(run: Run, entry: LabEntry, variation: Variation = {}): Condition[] {
+  const { faults, nodes, failure, hasOvertakenCopies } = run;
   const conditions = new Map<string, Condition>();
   const name = (node: number) => nodes[node] ?? `node ${node}`;
-  const set = (key: string, { kind }: AnyFault, text: string | false, isForeign = false) => {
+  const set = (key: string, { kind }: Pick<Condition, 'kind'>, text: string | false, isForeign = false) => {
     if (text === false) conditions.delete(key);
     else conditions.set(key, { kind, text, isForeign });
   };
-  // Safety must not depend on timing, and no clock causes a deadlock, which has a stack.
-  const isOfTiming = (failure.kind === 'liveness' || failure.kind === 'performance') && failure.stack === '';
+  // Safety must not depend on timing, and no clock causes a deadlock.
+  const isOfTiming = (failure.kind === 'liveness' || failure.kind === 'performance') && failure.cause !== 'deadlock';
   const isLocal = entry.isOnOneMachine === true;
   for (const { fault } of faults) {
     switch (fault.kind) {
@@ -67,7 +70,17 @@ export function conditionsOf({ faults, nodes, failure }: Run, entry: LabEntry): 
         break;
     }
   }
+  if (hasOvertakenCopies) {
+    const text = 'a copy of a clerk’s request arrives after the clerk’s next request';
+    set('overtaken', { kind: 'overtaken-copy' }, text, !isBeforeEdition(4, variation));
+  }
   return [...conditions.values()];
+}
+
+/** The change that frees a run of these conditions. */
+export function withoutConditions(conditions: readonly Condition[]): Variation {
+  const omittedKinds = conditions.map(({ kind }) => kind).filter((kind) => kind !== 'overtaken-copy');
+  return { omittedKinds, renewsCopies: omittedKinds.length < conditions.length };
 }
 
 /** The conditions in one line, each of them once. */

@@ -31,6 +31,7 @@ export function explainDeath(
         {
           kind: 'liveness',
           ...common,
+          cause: 'cpu-limit',
           message: `the servers used more than ${death.cpuS} s of CPU time`,
           actual: 'that is the limit for one run, so the process was killed (limits.cpuS in grading.config.json)',
           hint: 'look for work that grows with every event, such as copying or saving the whole log each time, and for a loop that retries without a pause',

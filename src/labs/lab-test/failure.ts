@@ -25,6 +25,18 @@ export function usualCauses(causes: string | undefined): string {
 export const STEPS_END = 'steps end';
 export const NO_UNCAUGHT_ERROR = 'no uncaught error';
 
+/** Something that is told beside a failure, such as a warning of the program. `worded` adds it to the failure's texts. */
+export interface Remark {
+  text: string;
+  hint?: string;
+  /** Places in the submission's bundle. */
+  stack?: string;
+  /** Present if hint and places come before the failure's own. */
+  isLikelyCause?: true;
+  /** Present if the story of the run tells the same. */
+  isInStory?: true;
+}
+
 export interface FailureDetails {
   /** One sentence that says what went wrong. */
   message: string;
@@ -40,6 +52,7 @@ export interface FailureDetails {
   stack?: string;
   /** The steps that show the violation, in the order of time, where they are known. */
   evidence?: readonly Evidence[];
+  remarks?: readonly Remark[];
 }
 
 /** Ends the test, because a property does not hold. */

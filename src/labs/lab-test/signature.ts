@@ -1,8 +1,15 @@
-import type { RunFailure } from './test-run.ts';
+/** The values by which failures are told apart. A report's failure has them, too. */
+interface Signed {
+  property: string;
+  cause?: string | undefined;
+  stack: string | readonly string[];
+}
 
 /**
- * A text that is equal for equal failures of a test: the property, and the message without numbers and quoted texts.
+ * A text that is equal for equal failures: the property, the cause, and the innermost line of the stack. Old corpora have
+ * another text after the colon.
  */
-export function signatureOf({ property, message }: Pick<RunFailure, 'property' | 'message'>): string {
-  return `${property}: ${message.replaceAll(/"(?:[^"\\]|\\.)*"/g, '"…"').replaceAll(/\d+(?:[.,]\d+)*/g, 'N')}`;
+export function signatureOf({ property, cause, stack }: Signed): string {
+  const [line] = /[^\s()]+:\d+/.exec([stack].flat().join('\n')) ?? [];
+  return `${property}: ${[cause, line].filter(Boolean).join(' ')}`;
 }

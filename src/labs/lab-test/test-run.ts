@@ -3,7 +3,7 @@ import type { Hold, TakenHold } from '../../harness/nodes/hold.ts';
 import { END_CAUSES } from '../../harness/nodes/process/nodes-died.ts';
 import type { Loss } from '../../harness/variation.ts';
 import type { Evidence } from './evidence.ts';
-import type { PropertyKind } from './failure.ts';
+import type { PropertyKind, Remark } from './failure.ts';
 import type { FindingReason } from './finding.ts';
 
 /** The outcome of a run inside the simulation. */
@@ -20,8 +20,8 @@ export type RunStatus =
 /**
  * Causes of a failure that its kind does not tell. `nondeterministic`: another run with the same seed ended differently.
  * `ignored-value`: the test waited in vain because of a value that the submission gave it, which the failure names.
- * `unsent-field`: an RPC has lost the value of a field that is not exported, which is the failure's subject.
- * `event-limit`: a run of the search has used up its events.
+ * `unsent-field`: the name in reports for a failure with an `unsentField`. `event-limit`: a run of the search has used up its
+ * events. `deadlock`: a program cannot go on. `cpu-limit`: the run has used up its CPU time.
  */
 export const FAILURE_CAUSES = [
   ...END_CAUSES,
@@ -29,9 +29,15 @@ export const FAILURE_CAUSES = [
   'ignored-value',
   'unsent-field',
   'event-limit',
+  'deadlock',
+  'cpu-limit',
 ] as const;
 
-/** The texts are for people, and may be reworded: whatever decides something reads the other fields. */
+/** The hint of a run that has no verdict because of its strategy. */
+export const DELAYED_MESSAGES =
+  'this run delays messages that the test counts on, so correct code may end like this: try the token without its ~ part';
+
+/** The sentences are for people, and may be reworded: whatever decides something reads the {@link FailureValues}. */
 export interface RunFailure {
   kind: PropertyKind | 'crash' | 'determinism' | 'build' | 'harness';
   cause?: (typeof FAILURE_CAUSES)[number];
@@ -54,17 +60,28 @@ export interface RunFailure {
   atMs: number;
   /** Number of the event, 1-based. */
   event: number;
-  /** Stack of the submission's code, as places in the bundle; empty when the code did not throw. */
+  /** The places in the bundle at which the submission's code threw, raced or is blocked; empty where there are none. */
   stack: string;
   /** The steps that show the failure, in the order of time; empty where none are known. */
   evidence: readonly Evidence[];
-  /** The thing that is wrong, for the story: a key of a job, the name of a file or a field, or the number of a configuration. */
+  /** The thing that is wrong, for the story: a key of a job, the name of a file, or the number of a configuration. */
   subject?: string | number;
   /** Of a data race: a text that is equal for one cause, and a hold that lets the later access come first. */
   race?: { cause: string; swap?: Hold };
   /** The holds of goroutines that are known to matter. */
   holds?: readonly TakenHold[];
+  /** The error of a crash, as the program's runtime has given it. */
+  thrown?: string;
+  /** The name of a field that is not exported, and whose value an RPC has lost. */
+  unsentField?: string;
+  remarks?: readonly Remark[];
 }
+
+/** A failure without its sentences. */
+export type FailureValues = Omit<
+  RunFailure,
+  'statement' | 'message' | 'expected' | 'actual' | 'hint' | 'conditions' | 'remarks'
+>;
 
 /** A violation that is reported, but fails no test and costs no points. */
 export interface Finding extends RunFailure {
@@ -93,6 +110,25 @@ export interface TestRun {
   losses: readonly Loss[];
   /** The holds of goroutines; absent for a run that passed, or had none. */
   holds?: readonly TakenHold[];
+  /** Present for a run that failed after a copy of a client's request had arrived later than the client's next request. */
+  hasOvertakenCopies?: true;
   /** Names of the nodes, by id. */
   nodes: readonly string[];
+}
+
+type Outcome = Partial<Pick<TestRun, 'failure' | 'findings'>>;
+
+/** The failure that ended a run, also where it has turned out to be advice. */
+export function endOf({ failure, findings }: Outcome): RunFailure | undefined {
+  return failure ?? findings?.find(({ conditions }) => conditions !== undefined);
+}
+
+/** The failure that ended a run, or else its first data race or suspicion: an explanation shows the steps of each. */
+export function shownFailure(run: Outcome): RunFailure | null {
+  return endOf(run) ?? run.findings?.find(({ race, reason }) => race !== undefined || reason === 'suspicion') ?? null;
+}
+
+/** Tells whether a failure names a place in the submission's code. It then knows more than the run's messages show. */
+export function hasOwnPlace({ stack, holds }: Pick<FailureValues, 'stack' | 'holds'>): boolean {
+  return stack !== '' || holds !== undefined;
 }

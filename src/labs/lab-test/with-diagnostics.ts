@@ -2,6 +2,7 @@ import type { Diagnostic } from '../../harness/nodes/diagnostic.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { HeldUp } from './lab-test.ts';
 import type { RunFailure } from './test-run.ts';
+import { withRemark } from './worded.ts';
 
 /** The state of a test when it failed. */
 export interface Circumstances {
@@ -20,7 +21,7 @@ const WARNINGS_MAX = 3;
 
 /**
  * A failure with what the nodes' programs know to be wrong with themselves. A program that cannot go on is the reason why
- * nothing happens; a warning may be the reason for anything, or harmless, so it never takes the place of the failure's hint.
+ * nothing happens; a warning may be the reason for anything, or harmless, so it is only a remark.
  */
 export function withDiagnostics(
   failure: RunFailure,
@@ -36,6 +37,7 @@ export function withDiagnostics(
     return {
       ...failure,
       ...(failure.kind === 'crash' && NO_DEADLOCK),
+      cause: 'deadlock',
       message: `${node.spec.name} is stuck: ${message}`,
       expected: 'no goroutine stays blocked',
       actual: `${actual}${effect}`,
@@ -44,11 +46,10 @@ export function withDiagnostics(
     };
   }
   const [excused] = failure.kind === 'liveness' ? standstills : [];
-  if (excused !== undefined)
-    return {
-      ...failure,
-      actual: `${failure.actual}\n${excuseOf(excused.node)}, and meanwhile, on ${excused.node.spec.name}, ${excused.message}`,
-    };
+  if (excused !== undefined) {
+    const { node, message } = excused;
+    return withRemark(failure, { text: `${excuseOf(node)}, and meanwhile, on ${node.spec.name}, ${message}` });
+  }
   const ignored = failure.kind === 'liveness' ? diagnostics.find(({ kind }) => kind === 'ignored') : undefined;
   // Some solutions mark their no-op entries as invalid on purpose. Their commands are applied.
   if (ignored !== undefined && commits === 0)
@@ -56,25 +57,19 @@ export function withDiagnostics(
   const unsent = diagnostics.find(({ kind }) => kind === 'unsent');
   if (unsent !== undefined && failure.kind !== 'harness') return withUnsent(failure, unsent);
   const warnings = diagnostics.filter((each) => each.kind === 'warning' || each === ignored);
-  const first = warnings.find(({ kind, hint }) => kind === 'warning' && hint !== '') ?? warnings[0];
+  const first = warnings.find(({ kind, hint }) => kind === 'warning' && hint) ?? warnings[0];
   if (first === undefined || failure.kind === 'crash' || failure.kind === 'harness') return failure;
-  const lines = [...new Set(warnings.map(({ message }) => message))].slice(0, WARNINGS_MAX);
-  const actual = [failure.actual, ...lines].join('\n');
-  if (first === ignored || first.hint === '') return { ...failure, actual };
+  const text = [...new Set(warnings.map(({ message }) => message))].slice(0, WARNINGS_MAX).join('\n');
+  if (first === ignored || !first.hint) return withRemark(failure, { text });
   // A program that has got work done may well live with what it was warned of.
   if (commits > 0 || isService || failure.stack !== '')
-    return { ...failure, actual: `${actual}\nthis warning may be unrelated to the failure; ${first.hint}` };
-  const hint = [`A possible cause is the warning: ${first.hint}`, failure.hint].filter(Boolean).join('\n');
-  return { ...failure, actual, hint, stack: first.stack };
+    return withRemark(failure, { text: `${text}\nthis warning may be unrelated to the failure; ${first.hint}` });
+  const hint = `A possible cause is the warning: ${first.hint}`;
+  return withRemark(failure, { text, hint, stack: first.stack, isLikelyCause: true });
 }
 
 /** A value that was lost on its way is likelier to matter than a warning about a type. */
 function withUnsent(failure: RunFailure, { message, hint, stack, field = '' }: Diagnostic): RunFailure {
-  return {
-    ...failure,
-    ...(failure.cause === undefined && { cause: 'unsent-field', subject: field }),
-    actual: `${failure.actual}\n${message}`,
-    hint: [`A possible cause is the lost value: ${hint}`, failure.hint].filter(Boolean).join('\n'),
-    stack: [stack, failure.stack].filter(Boolean).join('\n'),
-  };
+  const remark = { text: message, hint: `A possible cause is the lost value: ${hint}`, stack };
+  return withRemark({ ...failure, unsentField: field }, { ...remark, isLikelyCause: true });
 }

@@ -7,6 +7,7 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import { beyondCourse, type Standing } from '../lab-test/checks.ts';
 import { type FailureDetails, Inconclusive, type Property, PropertyViolated } from '../lab-test/failure.ts';
+import { DELAYED_MESSAGES } from '../lab-test/test-run.ts';
 
 /** More than a server sends in the few seconds for which a test delays its messages. */
 const DELAYED_MAX = 1_000;
@@ -35,9 +36,7 @@ export class Cluster {
   fail(property: Property, details: FailureDetails): never {
     const { variation } = this.world;
     if (property.kind === 'safety' && variation.strategy !== undefined && !drawsHolds(variation)) {
-      const hint =
-        'this run delays messages that the test counts on, so correct code may end like this: try the token without its ~ part';
-      throw new Inconclusive(property, details.message, { ...details, hint });
+      throw new Inconclusive(property, details.message, { ...details, hint: DELAYED_MESSAGES });
     }
     throw new PropertyViolated(property, details);
   }

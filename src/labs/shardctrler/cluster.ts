@@ -26,7 +26,7 @@ export class CtrlerCluster extends ServerGroup {
   /** A clerk that knows all servers, in random order. */
   newClerk(name = `clerk ${this.#clerks++}`): CtrlerClerk {
     const options: ShardCtrlerClerkOptions = { servers: idsOf(this.random.shuffled(this.servers)) };
-    const node = this.world.addNode({ name, program: 'shardctrlerClerk', options });
+    const node = this.world.addNode({ name, program: 'shardctrlerClerk', options, isClient: true });
     this.world.boot(node);
     return new CtrlerClerk(this.world, node, { commits: this.#commits, answers: this.#answers });
   }

@@ -109,6 +109,7 @@ export class ShardKvCluster extends Cluster {
     const node = this.world.addNode({
       name: `clerk ${this.#clerks++}`,
       program: 'shardkvClerk',
+      isClient: true,
       options: {
         ctrlers: this.random.shuffled(this.ctrlers.ids),
         directory: this.#directory,

@@ -1,9 +1,9 @@
 import { Chalk, type ChalkInstance } from 'chalk';
 import { showNumber } from '../../base/show-number.ts';
 import { wrapText } from '../../base/wrap-text.ts';
-import { NO_DATA_RACE } from '../../labs/lab-test/data-races.ts';
 import { signatureOf } from '../../labs/lab-test/signature.ts';
-import type { FailureReport, PartReport, ReportDocument } from '../document.ts';
+import { costText, skippedPointsText } from '../costs.ts';
+import type { FailureReport, PartReport, ReportDocument, TestReport } from '../document.ts';
 import { failureRows } from '../failure-rows.ts';
 import { FINDING_WORDS, findingsOf, type MetFinding } from '../findings.ts';
 import type { ReportFormat } from '../format.ts';
@@ -55,9 +55,11 @@ export function closingText(
   return [
     ...groupFailures(outcomes).map(([first, ...alike]) => failureText(first, paint, { alike, terminal })),
     ...findingsOf(runs).map((met) => findingText(met, paint, terminal)),
+    ...runs.flatMap((run) => luckText(run, paint, terminal)),
     ...pollingNote(document),
     ...uncountedNotes(runs, terminal?.columns),
     ...(next.length === 0 ? [] : [nextText(next, paint, terminal)]),
+    ...skippedPointsText(outcomes),
     ...(chance === undefined ? [] : [`${wrapText('', chance, terminal?.columns)}\n`]),
     ...(summary.verdicts === undefined
       ? []
@@ -67,16 +69,15 @@ export function closingText(
   ].join('\n');
 }
 
-/** The failed tests, in groups that have the same signature and blame the same line and layer. */
+/** The failed tests, in groups that have the same signature and blame the same layer. */
 function groupFailures(outcomes: readonly TestOutcome[]): [TestOutcome, ...TestOutcome[]][] {
   const groups = new Map<string, [TestOutcome, ...TestOutcome[]]>();
   for (const outcome of outcomes) {
     const { status, failure } = outcome.shown;
     if (failure === null) continue;
+    // The compiler's output is printed once, however many labs it concerns.
     const cause = status === 'build-error' ? failure.actual : signatureOf(failure);
-    // The first line of a race names a goroutine and a time.
-    const place = failure.stack[failure.property === NO_DATA_RACE ? 1 : 0];
-    const key = JSON.stringify([status, cause, place, failure.layer, outcome.isFurtherFailure]);
+    const key = JSON.stringify([status, cause, failure.layer, outcome.isFurtherFailure]);
     const group = groups.get(key);
     if (group === undefined) groups.set(key, [outcome]);
     else group.push(outcome);
@@ -88,16 +89,18 @@ const SHRUNK = 'the run fails with fewer faults, too: in the replay line, ~witho
 
 /** The first failure of a test in full, with the other seeds that fail and the other tests that fail alike. */
 export function failureText(
-  { shown: test, passed, failedSeeds, isFurtherFailure }: TestOutcome,
+  outcome: TestOutcome,
   paint: ChalkInstance,
   { alike = [], terminal }: { alike?: readonly TestOutcome[]; terminal?: Terminal | undefined } = {},
 ): string {
+  const { shown: test, passed, failedSeeds, isFurtherFailure } = outcome;
   const { failure } = test;
   if (failure === null) return '';
-  const heading = `${LABELS[test.status]} ${test.id} (${showNumber(test.points)} ${test.points === 1 ? 'point' : 'points'}): ${failure.message}`;
+  const heading = `${LABELS[test.status]} ${test.id} (${costText([outcome])}): ${failure.message}`;
+  const spared = outcome.earned < outcome.points ? ', which costs no points with --suite course' : '';
   const rows = [
     ...(isFurtherFailure
-      ? [['course', `${test.goName ?? 'the course’s test'} passes: this is a further check`] as const]
+      ? [['course', `${test.goName ?? 'the course’s test'} passes: this is a further check${spared}`] as const]
       : []),
     ...(test.strategy?.includes('without.') ? [['shrunk', SHRUNK] as const] : []),
     ...(passed + failedSeeds.length === 1 ? [] : [['seeds', showSeeds(failedSeeds, passed)] as const]),
@@ -108,8 +111,8 @@ export function failureText(
             'same in',
             showAlike(
               alike.map(({ id }) => id),
-              'fails in this way',
-              'fail in this way',
+              `fails in this way (${costText(alike)})`,
+              `fail in this way (${costText(alike)} in all)`,
             ),
           ] as const,
         ]),
@@ -130,6 +133,15 @@ export function findingText(
   ];
   const heading = `${label} ${id} (costs no points): ${finding.message}`;
   return blockText({ heading, colour: paint.yellow, failure: finding, rows }, paint, terminal);
+}
+
+/** The warning that the course's tester passes a test only by luck. */
+function luckText({ id, goName, luck }: TestReport, paint: ChalkInstance, terminal?: Terminal): string[] {
+  if (luck === undefined) return [];
+  const { failing, seeds, replay } = luck;
+  const sentence = `${goName ?? id} passed by luck: the course’s tester fails ${failing.length} of ${seeds} further seeds`;
+  const heading = paint.yellow.bold(wrapText('', sentence, terminal?.columns));
+  return [`${heading}\n  ${paint.dim('replay'.padEnd(10))} ${asTyped(replay, terminal)}\n`];
 }
 
 interface Block {

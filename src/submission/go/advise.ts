@@ -35,7 +35,7 @@ export function advise({ status, failure }: FailedRun): { statement?: string; hi
   if (failure?.property === STEPS_END) {
     return { hint: `look for a loop that neither sleeps nor blocks: ${PAUSE} lets other goroutines run` };
   }
-  if (status === 'livelock' && failure?.stack === '') {
+  if (status === 'livelock' && failure?.stack === '' && failure.holds === undefined) {
     return {
       hint: usualCauses(
         `a loop repeats a step because a variable does not advance; messages answer each other at once; a loop that polls lacks ${PAUSE}`,
@@ -43,7 +43,7 @@ export function advise({ status, failure }: FailedRun): { statement?: string; hi
     };
   }
   if (failure?.property === NO_UNCAUGHT_ERROR) {
-    const hint = PANICS.find(([pattern]) => pattern.test(failure.message))?.[1];
+    const hint = PANICS.find(([pattern]) => pattern.test(failure.thrown ?? ''))?.[1];
     return { statement: 'a server neither panics nor exits', ...(hint && { hint }) };
   }
   return {};

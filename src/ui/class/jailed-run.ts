@@ -7,6 +7,7 @@ import type { Unit } from '../../class/record/units.ts';
 import { CellRunner } from '../../execution/cell-runner.ts';
 import { requireIsolation } from '../../execution/isolation.ts';
 import { tokenOf } from '../../execution/token.ts';
+import { shownFailure } from '../../labs/lab-test/test-run.ts';
 import { renderRunPage } from '../../pages/render-run-page.ts';
 import type { GradedClass } from './graded-class.ts';
 
@@ -49,7 +50,7 @@ export async function jailedRun(
   const {
     run,
     observations: { record },
-  } = await runner.run(cell, 'steps').finally(() => runner.close());
+  } = await runner.judge(cell, 'steps').finally(() => runner.close());
   if (record === undefined)
     throw new LabsError(
       'nothing-to-show',
@@ -61,7 +62,7 @@ export async function jailedRun(
     renderRunPage({
       token,
       title,
-      failure: run.failure,
+      failure: shownFailure(run),
       record,
       submission,
       map: submission.sourceMap(entry.name),

@@ -1,6 +1,6 @@
 import { basename, dirname } from 'node:path';
 import { findReference } from '../../base/reference-path.ts';
-import { tokenOf } from '../../execution/token.ts';
+import { markedEdition, tokenOf } from '../../execution/token.ts';
 import type { Problem, SeedView, Status, StudentState, TestView } from '../../pages/student-data.ts';
 import { earnedShare, roundPoints, VERDICTS } from '../../report/points.ts';
 import { searchedRuns } from './idle-search.ts';
@@ -71,10 +71,9 @@ function testView(row: Row, { project: { config }, running, grid, building }: Te
   const seedView = (slot: Slot): SeedView => {
     const last = slot.run === undefined ? 'open' : VERDICTS[slot.run.status];
     const { seed, variation } = slot;
-    const token = tokenOf({ test, seed, ...(variation && { variation }) });
     return {
       seed,
-      ...(token !== `${test.id}@${seed}` && { token }),
+      ...(variation && { token: tokenOf({ test, seed, variation }) }),
       ...(variation && { hasHolds: true }),
       state: isLimited && !isCurrent(slot) ? 'skipped' : last,
       isOld: isOld(slot),
@@ -88,6 +87,7 @@ function testView(row: Row, { project: { config }, running, grid, building }: Te
     title: test.title,
     isExtra: test.isExtra,
     goName: test.courseName,
+    edition: markedEdition({ test, seed: 0 }),
     isFurtherFailure:
       failed !== undefined && slots.filter(hasFailed).every(({ run }) => run?.courseStatus === 'passed'),
     points,

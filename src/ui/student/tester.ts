@@ -3,7 +3,6 @@ import { relative, sep } from 'node:path';
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
-import { judgeCell, type RunCell } from '../../execution/judge-cell.ts';
 import type { Change } from '../../pages/student-data.ts';
 import { nextSearchSlot, noteSearched } from './idle-search.ts';
 import { type LabBuild, labBuild } from './lab-build.ts';
@@ -174,9 +173,8 @@ export class Tester extends EventEmitter {
     const stop = new AbortController();
     this.running.set(slot, stop);
     try {
-      const cell = cellOf(slot);
-      const runCell: RunCell = async (each) => (await this.workers.run({ build, cell: each, signal: stop.signal })).run;
-      this.grid.note(slot, build, await judgeCell(cell, await runCell(cell), runCell));
+      const { run } = await this.workers.grade({ build, cell: cellOf(slot), signal: stop.signal });
+      this.grid.note(slot, build, run);
       noteSearched(slot);
     } catch (error) {
       if (!stop.signal.aborted) lab.problem = problemOf(error, this.project);

@@ -1,4 +1,5 @@
 import { CellRunner, type CellRunnerOptions } from '../../execution/cell-runner.ts';
+import { judgeCell, type RunCell, withCourseStatus } from '../../execution/judge-cell.ts';
 import type { Cell } from '../../execution/plan.ts';
 import { WorkerProcess } from '../../execution/worker-process.ts';
 import type { Aspect } from '../../labs/lab-test/observed-run/observed-run.ts';
@@ -58,6 +59,18 @@ export class Workers {
     }
   }
 
+  /** Runs a cell, and returns its verdict ({@link judgeCell}). */
+  async judge(job: Job): Promise<Outcome> {
+    const { run, observations } = await this.run(job);
+    return { run: await judgeCell(job.cell, run, this.#runCell(job)), observations };
+  }
+
+  /** The same with the course's verdict, for the board. */
+  async grade(job: Job): Promise<Outcome> {
+    const { run, observations } = await this.judge(job);
+    return { run: await withCourseStatus(job.cell, run, this.#runCell(job)), observations };
+  }
+
   /** Starts the process that waits for code. */
   prepare(): void {
     if (!this.#isClosed) this.#spare ??= new WorkerProcess({ memoryMb: this.#limits.memoryMb, consoleFd: undefined });
@@ -73,6 +86,10 @@ export class Workers {
     this.release();
     for (const runner of this.#busy) runner.close();
     this.#spare?.close();
+  }
+
+  #runCell({ build, signal }: Job): RunCell {
+    return async (cell) => (await this.run({ build, cell, signal })).run;
   }
 
   #take({ id, submission }: LabBuild): CellRunner {

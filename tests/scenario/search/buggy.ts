@@ -35,6 +35,26 @@ export const forgetsSessions: Bug = {
   to: 'sessions: {} }',
 };
 
+/** Needs a slow clock to do harm. */
+export const timerOnNewTerm: Bug = {
+  file: 'raft/roles.ts',
+  from: '  server.votedFor = null;\n',
+  to: '  server.votedFor = null;\n  server.electionTimer.restart();\n',
+};
+
+export const followerDoesNotPersist: Bug = {
+  file: 'raft/append-entries.ts',
+  from: 'if (reconcile(log, args.prevLogIndex, args.entries)) server.persist();',
+  to: 'reconcile(log, args.prevLogIndex, args.entries);',
+};
+
+/** Needs a copy of a request that the clerk's next request has overtaken. */
+export const remembersOnlyLastRequest: Bug = {
+  file: 'rsm/session-table.ts',
+  from: 'write.seq <= (this.latest',
+  to: 'write.seq === (this.latest',
+};
+
 /** A copy of the reference labs with bugs in it. */
 export function buggyReference(...bugs: Bug[]): string {
   const folder = folderWith({});

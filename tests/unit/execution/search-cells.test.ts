@@ -68,3 +68,7 @@ test.each(['~without.', '~without.3-', '~without.x', '~without.99999', '~without
   'a token that ends with %s is refused',
   (end) => expect(() => parseToken(course, `3B/search@7${end}`)).toThrow('is not a replay token'),
 );
+
+test.each(['9-3', '3-5-9'])('the range %s of omitted faults is refused', (range) => {
+  expect(() => parseToken(course, `3B/search@7~without.${range}`)).toThrow(`'${range}' is not a range of faults`);
+});

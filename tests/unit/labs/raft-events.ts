@@ -4,6 +4,7 @@ import type { Observer } from '../../../src/harness/observer.ts';
 import { Disk } from '../../../src/harness/storage/disk.ts';
 import type { Clock } from '../../../src/labs/lab-test/evidence.ts';
 import { PropertyViolated } from '../../../src/labs/lab-test/failure.ts';
+import { worded } from '../../../src/labs/lab-test/worded.ts';
 import { ElectionSafety } from '../../../src/labs/servers/invariants/election-safety.ts';
 
 /** The events of a Raft group, reported to one invariant as the world reports them. */
@@ -100,7 +101,7 @@ export function verdict(tell: () => void): unknown {
     return 'legal';
   } catch (error) {
     if (!(error instanceof PropertyViolated)) throw error;
-    const { message, expected, actual } = error.details;
+    const { message, expected, actual } = worded(error.details);
     return { property: error.property.name, message, expected, actual };
   }
 }

@@ -32,7 +32,7 @@ it('junit', () => {
             <property name="seed" value="2"/>
             <property name="digest" value="d1"/>
           </properties>
-          <failure message="server 6 voted twice (passed with 1 of 3 seeds)" type="one vote per term">FAIL 2A/second (1.5 points): server 6 voted twice
+          <failure message="server 6 voted twice (passed with 1 of 3 seeds)" type="one vote per term">FAIL 2A/second (costs 1.5 points): server 6 voted twice
       property   one vote per term (safety): a server votes once in a term (Raft §5.2)
       expected   one vote
       actual     two votes
@@ -50,7 +50,7 @@ it('junit', () => {
             <property name="seed" value="1"/>
             <property name="digest" value="d1"/>
           </properties>
-          <failure message="⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]&gt; &lt;script&gt;alert(1)&lt;/script&gt; &quot;quoted&quot; &amp; 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl" type="one vote per term">CRASH 2A/third (2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]&gt; &lt;script&gt;alert(1)&lt;/script&gt; "quoted" &amp; 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
+          <failure message="⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]&gt; &lt;script&gt;alert(1)&lt;/script&gt; &quot;quoted&quot; &amp; 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl" type="one vote per term">CRASH 2A/third (costs 2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]&gt; &lt;script&gt;alert(1)&lt;/script&gt; "quoted" &amp; 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
       property   one vote per term (safety): a server votes once in a term (Raft §5.2)
       expected   one vote
       actual     ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]&gt; &lt;script&gt;alert(1)&lt;/script&gt; "quoted" &amp; 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
@@ -83,7 +83,7 @@ it('junit', () => {
             <property name="seed" value="1"/>
             <property name="digest" value="d1"/>
           </properties>
-          <error message="no verdict, not the submission’s fault: the harness is at fault: out of cheese" type="harness">ERROR 2B/broken (0.5 points): the harness is at fault: out of cheese
+          <error message="no verdict, not the submission’s fault: the harness is at fault: out of cheese" type="harness">ERROR 2B/broken (no verdict on 0.5 points): the harness is at fault: out of cheese
       property   harness (harness): a server votes once in a term (Raft §5.2)
       expected   one vote
       actual     two votes
@@ -111,9 +111,9 @@ it('junit', () => {
 
 it('github', () => {
   expect(rendered('github')).toMatchInlineSnapshot(`
-    "::error title=2A/second (1.5 points)::server 6 voted twice (passed with 1 of 3 seeds)%0Aexpected: one vote%0Aactual: two votes%0Areplay: labs replay 2A/second@2%0Ahint: persist votedFor
-    ::error file=my code/raft%2C v2%3A1.ts,line=87,col=12,title=2A/third (2 points)::⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> "quoted" & 'more' 100%25 ⟨U+D800⟩ alone r⟨U+202E⟩tl%0Aexpected: one vote%0Aactual: ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> "quoted" & 'more' 100%25 ⟨U+D800⟩ alone r⟨U+202E⟩tl%0A::set-output name=score::100%0A::error::forged%0A=cmd|'/c calc'!A1%0A</pre></details>%0A~~~%0A# SKIP%0A...%0A{"scores":{"Lab 2A":100}}%0Areplay: labs replay 2A/third@1%0Ahint: persist votedFor
-    ::error title=2B/broken (0.5 points)::no verdict, not the submission’s fault: the harness is at fault: out of cheese%0Aexpected: one vote%0Aactual: two votes%0Areplay: labs replay 2A/second@2%0Ahint: persist votedFor
+    "::error title=2A/second (costs 1.5 points)::server 6 voted twice (passed with 1 of 3 seeds)%0Aexpected: one vote%0Aactual: two votes%0Areplay: labs replay 2A/second@2%0Ahint: persist votedFor
+    ::error file=my code/raft%2C v2%3A1.ts,line=87,col=12,title=2A/third (costs 2 points)::⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> "quoted" & 'more' 100%25 ⟨U+D800⟩ alone r⟨U+202E⟩tl%0Aexpected: one vote%0Aactual: ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> "quoted" & 'more' 100%25 ⟨U+D800⟩ alone r⟨U+202E⟩tl%0A::set-output name=score::100%0A::error::forged%0A=cmd|'/c calc'!A1%0A</pre></details>%0A~~~%0A# SKIP%0A...%0A{"scores":{"Lab 2A":100}}%0Areplay: labs replay 2A/third@1%0Ahint: persist votedFor
+    ::error title=2B/broken (no verdict on 0.5 points)::no verdict, not the submission’s fault: the harness is at fault: out of cheese%0Aexpected: one vote%0Aactual: two votes%0Areplay: labs replay 2A/second@2%0Ahint: persist votedFor
     "
   `);
 });
@@ -135,7 +135,7 @@ it('markdown', () => {
 
     <details><summary>❌ <b>2A/second</b> server 6 voted twice (passed with 1 of 3 seeds)</summary>
 
-    <pre>FAIL 2A/second (1.5 points): server 6 voted twice
+    <pre>FAIL 2A/second (costs 1.5 points): server 6 voted twice
       property   one vote per term (safety): a server votes once in a term (Raft §5.2)
       expected   one vote
       actual     two votes
@@ -148,7 +148,7 @@ it('markdown', () => {
 
     <details><summary>❌ <b>2A/third</b> ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]&gt; &lt;script&gt;alert(1)&lt;/script&gt; &quot;quoted&quot; &amp; 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl</summary>
 
-    <pre>CRASH 2A/third (2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]&gt; &lt;script&gt;alert(1)&lt;/script&gt; &quot;quoted&quot; &amp; 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
+    <pre>CRASH 2A/third (costs 2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]&gt; &lt;script&gt;alert(1)&lt;/script&gt; &quot;quoted&quot; &amp; 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
       property   one vote per term (safety): a server votes once in a term (Raft §5.2)
       expected   one vote
       actual     ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]&gt; &lt;script&gt;alert(1)&lt;/script&gt; &quot;quoted&quot; &amp; 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
@@ -170,7 +170,7 @@ it('markdown', () => {
 
     <details><summary>⚠️ <b>2B/broken</b> no verdict, not the submission’s fault: the harness is at fault: out of cheese</summary>
 
-    <pre>ERROR 2B/broken (0.5 points): the harness is at fault: out of cheese
+    <pre>ERROR 2B/broken (no verdict on 0.5 points): the harness is at fault: out of cheese
       property   harness (harness): a server votes once in a term (Raft §5.2)
       expected   one vote
       actual     two votes
@@ -226,7 +226,7 @@ it('gradescope', () => {
           "score": 0,
           "max_score": 1.5,
           "status": "failed",
-          "output": "FAIL 2A/second (1.5 points): server 6 voted twice\\n  property   one vote per term (safety): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     two votes\\n  noticed    event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/second@2\\n  hint       persist votedFor\\n  seeds      2 of 3 fail: 2, 3",
+          "output": "FAIL 2A/second (costs 1.5 points): server 6 voted twice\\n  property   one vote per term (safety): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     two votes\\n  noticed    event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/second@2\\n  hint       persist votedFor\\n  seeds      2 of 3 fail: 2, 3",
           "tags": [
             "2A"
           ],
@@ -245,7 +245,7 @@ it('gradescope', () => {
           "score": 0,
           "max_score": 2,
           "status": "failed",
-          "output": "CRASH 2A/third (2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n  property   one vote per term (safety): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n             ::set-output name=score::100\\n             ::error::forged\\n             =cmd|'/c calc'!A1\\n             </pre></details>\\n             ~~~\\n             # SKIP\\n             ...\\n             {\\"scores\\":{\\"Lab 2A\\":100}}\\n  where      at Object.<anonymous> (/usr/lib/x.js:1:1)\\n             at elect (my code/raft, v2:1.ts:87:12)\\n  noticed    event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/third@1\\n  hint       persist votedFor",
+          "output": "CRASH 2A/third (costs 2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n  property   one vote per term (safety): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n             ::set-output name=score::100\\n             ::error::forged\\n             =cmd|'/c calc'!A1\\n             </pre></details>\\n             ~~~\\n             # SKIP\\n             ...\\n             {\\"scores\\":{\\"Lab 2A\\":100}}\\n  where      at Object.<anonymous> (/usr/lib/x.js:1:1)\\n             at elect (my code/raft, v2:1.ts:87:12)\\n  noticed    event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/third@1\\n  hint       persist votedFor",
           "tags": [
             "2A"
           ],
@@ -263,7 +263,7 @@ it('gradescope', () => {
           "number": "2B.1",
           "score": 0,
           "max_score": 0.5,
-          "output": "ERROR 2B/broken (0.5 points): the harness is at fault: out of cheese\\n  property   harness (harness): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     two votes\\n  noticed    event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/second@2\\n  hint       persist votedFor\\n  verdict    none: this is not the submission’s fault",
+          "output": "ERROR 2B/broken (no verdict on 0.5 points): the harness is at fault: out of cheese\\n  property   harness (harness): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     two votes\\n  noticed    event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/second@2\\n  hint       persist votedFor\\n  verdict    none: this is not the submission’s fault",
           "tags": [
             "2B"
           ],
@@ -411,7 +411,7 @@ it('ctrf', () => {
             "rawStatus": "failed",
             "flaky": false,
             "message": "server 6 voted twice (passed with 1 of 3 seeds)",
-            "trace": "FAIL 2A/second (1.5 points): server 6 voted twice\\n  property   one vote per term (safety): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     two votes\\n  noticed    event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/second@2\\n  hint       persist votedFor\\n  seeds      2 of 3 fail: 2, 3",
+            "trace": "FAIL 2A/second (costs 1.5 points): server 6 voted twice\\n  property   one vote per term (safety): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     two votes\\n  noticed    event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/second@2\\n  hint       persist votedFor\\n  seeds      2 of 3 fail: 2, 3",
             "extra": {
               "points": 1.5,
               "earned": 0,
@@ -432,7 +432,7 @@ it('ctrf', () => {
             "rawStatus": "crashed",
             "flaky": false,
             "message": "⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl",
-            "trace": "CRASH 2A/third (2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n  property   one vote per term (safety): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n             ::set-output name=score::100\\n             ::error::forged\\n             =cmd|'/c calc'!A1\\n             </pre></details>\\n             ~~~\\n             # SKIP\\n             ...\\n             {\\"scores\\":{\\"Lab 2A\\":100}}\\n  where      at Object.<anonymous> (/usr/lib/x.js:1:1)\\n             at elect (my code/raft, v2:1.ts:87:12)\\n  noticed    event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/third@1\\n  hint       persist votedFor",
+            "trace": "CRASH 2A/third (costs 2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n  property   one vote per term (safety): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n             ::set-output name=score::100\\n             ::error::forged\\n             =cmd|'/c calc'!A1\\n             </pre></details>\\n             ~~~\\n             # SKIP\\n             ...\\n             {\\"scores\\":{\\"Lab 2A\\":100}}\\n  where      at Object.<anonymous> (/usr/lib/x.js:1:1)\\n             at elect (my code/raft, v2:1.ts:87:12)\\n  noticed    event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/third@1\\n  hint       persist votedFor",
             "filePath": "my code/raft, v2:1.ts",
             "line": 87,
             "extra": {
@@ -455,7 +455,7 @@ it('ctrf', () => {
             "rawStatus": "harness-error",
             "flaky": false,
             "message": "no verdict, not the submission’s fault: the harness is at fault: out of cheese",
-            "trace": "ERROR 2B/broken (0.5 points): the harness is at fault: out of cheese\\n  property   harness (harness): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     two votes\\n  noticed    event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/second@2\\n  hint       persist votedFor\\n  verdict    none: this is not the submission’s fault",
+            "trace": "ERROR 2B/broken (no verdict on 0.5 points): the harness is at fault: out of cheese\\n  property   harness (harness): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     two votes\\n  noticed    event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/second@2\\n  hint       persist votedFor\\n  verdict    none: this is not the submission’s fault",
             "extra": {
               "points": 0.5,
               "earned": 0,
@@ -546,7 +546,7 @@ it('tap', () => {
 
 it('autolab', () => {
   expect(rendered('autolab')).toMatchInlineSnapshot(`
-    "FAIL 2A/second (1.5 points): server 6 voted twice
+    "FAIL 2A/second (costs 1.5 points): server 6 voted twice
       property   one vote per term (safety): a server votes once in a term (Raft §5.2)
       expected   one vote
       actual     two votes
@@ -555,7 +555,7 @@ it('autolab', () => {
       hint       persist votedFor
       seeds      2 of 3 fail: 2, 3
 
-    CRASH 2A/third (2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> "quoted" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
+    CRASH 2A/third (costs 2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> "quoted" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
       property   one vote per term (safety): a server votes once in a term (Raft §5.2)
       expected   one vote
       actual     ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> "quoted" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
@@ -573,7 +573,7 @@ it('autolab', () => {
       replay     labs replay 2A/third@1
       hint       persist votedFor
 
-    ERROR 2B/broken (0.5 points): the harness is at fault: out of cheese
+    ERROR 2B/broken (no verdict on 0.5 points): the harness is at fault: out of cheese
       property   harness (harness): a server votes once in a term (Raft §5.2)
       expected   one vote
       actual     two votes
@@ -616,7 +616,7 @@ it('prairielearn', () => {
           "max_points": 1.5,
           "message": "server 6 voted twice (passed with 1 of 3 seeds)",
           "name": "2A/second",
-          "output": "FAIL 2A/second (1.5 points): server 6 voted twice
+          "output": "FAIL 2A/second (costs 1.5 points): server 6 voted twice
       property   one vote per term (safety): a server votes once in a term (Raft §5.2)
       expected   one vote
       actual     two votes
@@ -631,7 +631,7 @@ it('prairielearn', () => {
           "max_points": 2,
           "message": "⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> "quoted" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl",
           "name": "2A/third",
-          "output": "CRASH 2A/third (2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> "quoted" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
+          "output": "CRASH 2A/third (costs 2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> "quoted" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
       property   one vote per term (safety): a server votes once in a term (Raft §5.2)
       expected   one vote
       actual     ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> "quoted" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
@@ -655,7 +655,7 @@ it('prairielearn', () => {
           "max_points": 0.5,
           "message": "no verdict, not the submission’s fault: the harness is at fault: out of cheese",
           "name": "2B/broken",
-          "output": "ERROR 2B/broken (0.5 points): the harness is at fault: out of cheese
+          "output": "ERROR 2B/broken (no verdict on 0.5 points): the harness is at fault: out of cheese
       property   harness (harness): a server votes once in a term (Raft §5.2)
       expected   one vote
       actual     two votes

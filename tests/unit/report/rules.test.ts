@@ -93,7 +93,7 @@ describe('junit', () => {
   });
 
   it('says the reason in the text too, on its first line', () => {
-    expect(casesOf(NASTY)[1].failure['#text']).toMatch(/^FAIL 2A\/second \(1.5 points\): server 6 voted twice\n/);
+    expect(casesOf(NASTY)[1].failure['#text']).toMatch(/^FAIL 2A\/second \(costs 1.5 points\): server 6 voted twice\n/);
   });
 
   it('blames the submission in <failure> and the harness in <error>', () => {
@@ -152,7 +152,7 @@ describe('github', () => {
     'is one command for a test, whatever its text is',
     fc.property(hostileTexts, (text) => {
       const [line, ...others] = lines(withText(text));
-      expect(line).toMatch(/^::error title=2A\/a \(2 points\)::/);
+      expect(line).toMatch(/^::error title=2A\/a \(costs 2 points\)::/);
       expect(others).toEqual([]);
     }),
   );

@@ -27,7 +27,7 @@ test('no line of a message looks like one of the report', () => {
   } as const;
   const [outcome] = outcomesOfPart({ tests: [{ ...test, ...figures, failure }] });
   expect(failureText(outcome as TestOutcome, new Chalk({ level: 0 }))).toMatchInlineSnapshot(`
-    "CRASH 2A/initial-election (2 points): server 0 crashed: Error: x
+    "CRASH 2A/initial-election (costs 2 points): server 0 crashed: Error: x
                  
                  63 passed, 0 failed
       property   no uncaught error (crash): a server’s code never throws

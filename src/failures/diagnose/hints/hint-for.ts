@@ -1,4 +1,5 @@
 import type { CellResult } from '../../../execution/run-cells.ts';
+import { worded } from '../../../labs/lab-test/worded.ts';
 
 /** The amount of help in a failure: none, the mistake and its rule, or also the simplest scenario that shows it. */
 export type HintLevel = 'off' | 'rule' | 'scenario';
@@ -15,7 +16,7 @@ export function hintFor(
 ): string | undefined {
   const { failure } = result.run;
   if (failure === null || level === 'off') return undefined;
-  const lines = [failure.hint, level === 'scenario' ? shortestScenario(result, results) : ''];
+  const lines = [worded(failure).hint, level === 'scenario' ? shortestScenario(result, results) : ''];
   return lines.filter((line) => line !== '').join('\n') || undefined;
 }
 

@@ -1,7 +1,7 @@
 import { showNumber } from '../../../base/show-number.ts';
 import { shownLine } from '../../../base/shown-text.ts';
 import { withGoNames } from '../../../labs/lab-test/go-names.ts';
-import type { RunFailure } from '../../../labs/lab-test/test-run.ts';
+import { hasOwnPlace, type RunFailure } from '../../../labs/lab-test/test-run.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { RULES } from './rules.ts';
@@ -17,8 +17,7 @@ export function hintFromStory(
   failure: RunFailure,
 ): string {
   const mistake = keyEvents.find(({ role }) => role === 'mistake');
-  // A program that has named the place where it is stuck knows more than its messages show.
-  if (mistake === undefined || failure.stack !== '' || failure.cause === 'ignored-value') return failure.hint;
+  if (mistake === undefined || hasOwnPlace(failure) || failure.cause === 'ignored-value') return failure.hint;
   const seen = `at ${showNumber(run.step(mistake.event)?.atMs ?? 0)} ms, ${shownLine(mistake.text, SEEN_CHARS_MAX)}`;
   if (mistake.rule === undefined) return failure.hint || seen;
   const rule = RULES[mistake.rule];

@@ -1,7 +1,7 @@
 import { known } from '../../../base/assert.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
-import type { RunFailure } from '../../../labs/lab-test/test-run.ts';
+import type { FailureValues } from '../../../labs/lab-test/test-run.ts';
 import type { Focus } from '../../own-code/focus.ts';
 import { oncePerRun } from '../../record/once-per-run.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
@@ -10,8 +10,8 @@ import type { KeyEvent } from '../key-event.ts';
 
 /** The part of a failure that its story needs. */
 export type ToldFailure = Pick<
-  RunFailure,
-  'kind' | 'event' | 'evidence' | 'property' | 'expected' | 'actual' | 'holds' | 'cause' | 'subject'
+  FailureValues,
+  'kind' | 'event' | 'evidence' | 'property' | 'holds' | 'cause' | 'subject' | 'unsentField'
 > & { stack?: string };
 
 /**

@@ -81,7 +81,7 @@ export const findMistake: MistakeDetector = (run, failure) => {
 
 /** The kinds of damaged state that can cause a failure. */
 function damagesOf({ kind, property, cause }: ToldFailure): readonly Damage['of'][] {
-  if (cause !== undefined && cause !== 'unsent-field') return [];
+  if (cause !== undefined && cause !== 'deadlock') return [];
   if (DETECTORS[property]?.includes(inElection)) return ['election'];
   if (property === durability.name) return ['election', 'log'];
   return kind === 'safety' || kind === 'liveness' || kind === 'crash' ? ['log'] : [];

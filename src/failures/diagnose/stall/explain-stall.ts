@@ -1,5 +1,5 @@
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
-import type { RunFailure } from '../../../labs/lab-test/test-run.ts';
+import { hasOwnPlace, type RunFailure } from '../../../labs/lab-test/test-run.ts';
 import type { CodeOfRun } from '../../own-code/code-of-run.ts';
 import { speaksMaelstrom } from '../../record/maelstrom-steps.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
@@ -27,13 +27,14 @@ const GROUPS_MAX = 3;
 export function explainStall(
   run: RecordedRun,
   code: CodeOfRun,
-  { kind, stack, cause, evidence }: Pick<RunFailure, 'kind' | 'stack' | 'cause' | 'evidence'>,
+  failure: Pick<RunFailure, 'kind' | 'stack' | 'holds' | 'cause' | 'evidence'>,
 ): ExplainedWait[] {
+  const { kind, cause, evidence } = failure;
   // A test may conclude from an operation which never returns that data was lost.
   const isAbout = ({ node, event }: RecordedStep) =>
     evidence.some((each) => each.client === node && each.event > event);
   const isHang = kind === 'liveness' || (kind === 'safety' && pendingCalls(run).some(isAbout));
-  if (!isHang || stack !== '' || speaksMaelstrom(run)) return [];
+  if (!isHang || hasOwnPlace(failure) || speaksMaelstrom(run)) return [];
   const waits = cause === 'ignored-value' ? ignoredValueWaits(run, evidence) : waitsOf(run, code, evidence);
   const marks = marksOf(run, pendingKey(run, waits[0]?.node));
   return waits.map(({ node, text, questions }) => ({

@@ -77,7 +77,8 @@ export function expectVersionsLinearizable(operations: readonly VersionedOperati
   throw new PropertyViolated(property, {
     message,
     expected,
-    actual: [`${verdict.reason}; of ${operations.length} operations, these conflict:`, ...shown].join('\n'),
+    actual: verdict.reason,
+    remarks: [{ text: [`of ${operations.length} operations, these conflict:`, ...shown].join('\n'), isInStory: true }],
     evidence: versionedEvidence(operations, verdict.culprits),
   });
 }

@@ -2,6 +2,7 @@ import { known } from '../../../base/assert.ts';
 import { showNumber } from '../../../base/show-number.ts';
 import type { Hold, TakenHold } from '../../../harness/nodes/hold.ts';
 import type { TestRun } from '../test-run.ts';
+import { withRemark } from '../worded.ts';
 
 /** The search for the decisive hold gives up after so many events. */
 const EVENTS_MAX = 250_000;
@@ -31,7 +32,7 @@ export async function blameHold(run: TestRun, runWith?: (holds: Hold[]) => Promi
     count === 0
       ? 'the run also fails if labs pauses no goroutine'
       : `labs paused goroutines ${holds.length} times; labs shrink finds the pauses that matter`;
-  return { ...run, failure: { ...failure, actual: `${failure.actual}\n${line}` } };
+  return { ...run, failure: withRemark(failure, { text: line }) };
 }
 
 async function countNeeded(
@@ -51,23 +52,19 @@ async function countNeeded(
   return fails;
 }
 
-function naming(run: TestRun, named: readonly TakenHold[], remark: string): TestRun {
+function naming(run: TestRun, named: readonly TakenHold[], outcome: string): TestRun {
   const failure = known(run.failure ?? undefined, 'failure of the run');
   const subject = ({ hold }: TakenHold) => run.nodes[hold.node] ?? `node ${hold.node}`;
   const lines = named.map((taken) => `at ${showNumber(taken.atMs)} ms ${subject(taken)} ${describeHold(taken)}`);
   const frames = named.map(
     ({ hold, goroutine, inside }) => `goroutine ${goroutine} was paused\n${frameAt(inside, hold.at)}`,
   );
-  return {
-    ...run,
-    failure: {
-      ...failure,
-      actual: [failure.actual, ...lines].join('\n') + remark,
-      ...(failure.stack === '' && { hint: [failure.hint, HINT].filter(Boolean).join('. ') }),
-      stack: [failure.stack, ...frames].filter((text) => text !== '').join('\n'),
-      holds: named,
-    },
+  const remark = {
+    text: lines.join('\n') + outcome,
+    ...(failure.stack === '' && { hint: HINT }),
+    stack: frames.join('\n'),
   };
+  return { ...run, failure: withRemark({ ...failure, holds: named }, remark) };
 }
 
 /** A site as a frame of a stack. A place there begins with the module's name, which does not matter. */

@@ -16,7 +16,9 @@ interface BarProps {
 
 /** The name of the run in view, and what can be done with it. */
 export function RunBar({ page, cell: { test, seed }, title, children }: BarProps) {
-  const { token, hasHolds } = page.state[`test ${test}`]?.seeds.find((each) => each.seed === seed) ?? {};
+  const { seeds = [], edition } = page.state[`test ${test}`] ?? {};
+  const plain = `${test}@${seed}${edition === undefined ? '' : `v${edition}`}`;
+  const { token = plain, hasHolds } = seeds.find((each) => each.seed === seed) ?? {};
   return (
     <div class="bar">
       <button
@@ -44,7 +46,7 @@ export function RunBar({ page, cell: { test, seed }, title, children }: BarProps
         {titleBeside(test, title)}
       </span>
       <span class="acts">
-        <Copy text={[`labs replay ${token ?? `${test}@${seed}`}`, ...page.state.folder.replayOptions].join(' ')} />
+        <Copy text={[`labs replay ${token}`, ...page.state.folder.replayOptions].join(' ')} />
         {page.counterpart === undefined ? null : (
           <button type="button" aria-pressed={page.beside !== undefined} onClick={() => page.compare()}>
             Compare <kbd>c</kbd>

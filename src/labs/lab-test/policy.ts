@@ -1,0 +1,47 @@
+import type { Policy, Variation } from '../../harness/variation.ts';
+import { isBeforeEdition } from './edition.ts';
+import type { FindingReason } from './finding.ts';
+
+/** The course's own tests with the checks of its tester, the tests that `labs` adds, or everything. */
+export const SUITES = ['course', 'extra', 'all'] as const;
+
+export type Suite = (typeof SUITES)[number];
+
+/** `--suite`, `--strict` and `--race`, or their keys in a config. Absent values mean all tests, with advice free of charge. */
+export interface Presets {
+  suite?: Suite | undefined;
+  strict?: boolean | undefined;
+  /** True: a data race fails a run. False: nobody looks for them. */
+  race?: boolean | undefined;
+}
+
+export function policyOf({ suite, strict, race }: Presets): Policy {
+  const races = race ? ({ races: 'failure' } as const) : {};
+  if (strict) return { checks: 'strict', ...races };
+  return suite === 'course' ? { checks: 'course', ...races } : races;
+}
+
+/** Tells whether a violation fails its run. Otherwise it is a finding, with this reason. */
+export function counts(reason: FindingReason, policy: Policy & Pick<Variation, 'edition'>): boolean {
+  const { checks, races } = policy;
+  switch (reason) {
+    case 'further check':
+      return checks !== 'course';
+    case 'later part':
+    case 'advice':
+      return checks === 'strict' || (checks !== 'course' && isBeforeEdition(3, policy));
+    case 'after Kill':
+      return checks === 'strict';
+    case 'data race':
+      return races === 'failure';
+    case 'suspicion':
+      return false;
+  }
+}
+
+/** The option under which a finding is a failure; undefined if there is none. */
+export function optionThatCounts(reason: FindingReason): string | undefined {
+  const options = ['strict', 'race'] as const;
+  const option = options.find((name) => counts(reason, { checks: 'course', ...policyOf({ [name]: true }) }));
+  return option && `--${option}`;
+}
