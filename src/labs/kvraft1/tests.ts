@@ -1,35 +1,35 @@
 import type { LabTest } from '../lab-test/lab-test.ts';
-import { genericTest } from './generic-test.ts';
+import { genericPort } from './ports/generic.ts';
 import { crashAfterReply } from './service/crash-after-reply.ts';
 import { nobodyAnswers } from './service/nobody-answers.ts';
-import { onePartition } from './service/one-partition.ts';
+import { onePartitionPort } from './ports/one-partition.ts';
 import { retryAtNewLeader } from './service/retry-at-new-leader.ts';
 import { staleRead } from './service/stale-read.ts';
-import { snapshotRpc } from './snapshots/snapshot-rpc.ts';
-import { snapshotSize } from './snapshots/snapshot-size.ts';
-import { speedTest } from './speed-test.ts';
+import { snapshotRpcPort } from './ports/snapshot-rpc.ts';
+import { snapshotSizePort } from './ports/snapshot-size.ts';
+import { speedPort } from './ports/speed.ts';
 import { swarmTest } from './swarm-test.ts';
 
 /** The tests of the key/value service with versions, in the order in which they run. */
 export const KVRAFT1_TESTS: readonly LabTest[] = [
-  genericTest({ name: 'kvraft1/service/basic', clients: 1, servers: 5 }),
-  speedTest({ name: 'kvraft1/service/speed' }),
-  genericTest({ name: 'kvraft1/service/concurrent', clients: 5, servers: 5 }),
-  genericTest({ name: 'kvraft1/service/unreliable', clients: 5, servers: 5, isUnreliable: true }),
-  onePartition,
-  genericTest({ name: 'kvraft1/service/many-partitions-one-client', clients: 1, servers: 5, partitions: true }),
-  genericTest({ name: 'kvraft1/service/many-partitions-many-clients', clients: 5, servers: 5, partitions: true }),
-  genericTest({ name: 'kvraft1/service/persist-one-client', clients: 1, servers: 5, crashes: true }),
-  genericTest({ name: 'kvraft1/service/persist-concurrent', clients: 5, servers: 5, crashes: true }),
-  genericTest({
+  genericPort({ name: 'kvraft1/service/basic', clients: 1, servers: 5 }),
+  speedPort({ name: 'kvraft1/service/speed' }),
+  genericPort({ name: 'kvraft1/service/concurrent', clients: 5, servers: 5 }),
+  genericPort({ name: 'kvraft1/service/unreliable', clients: 5, servers: 5, isUnreliable: true }),
+  onePartitionPort,
+  genericPort({ name: 'kvraft1/service/many-partitions-one-client', clients: 1, servers: 5, partitions: true }),
+  genericPort({ name: 'kvraft1/service/many-partitions-many-clients', clients: 5, servers: 5, partitions: true }),
+  genericPort({ name: 'kvraft1/service/persist-one-client', clients: 1, servers: 5, crashes: true }),
+  genericPort({ name: 'kvraft1/service/persist-concurrent', clients: 5, servers: 5, crashes: true }),
+  genericPort({
     name: 'kvraft1/service/persist-concurrent-unreliable',
     clients: 5,
     servers: 5,
     isUnreliable: true,
     crashes: true,
   }),
-  genericTest({ name: 'kvraft1/service/persist-partition', clients: 5, servers: 5, crashes: true, partitions: true }),
-  genericTest({
+  genericPort({ name: 'kvraft1/service/persist-partition', clients: 5, servers: 5, crashes: true, partitions: true }),
+  genericPort({
     name: 'kvraft1/service/persist-partition-unreliable',
     clients: 5,
     servers: 5,
@@ -37,7 +37,7 @@ export const KVRAFT1_TESTS: readonly LabTest[] = [
     crashes: true,
     partitions: true,
   }),
-  genericTest({
+  genericPort({
     name: 'kvraft1/service/persist-partition-unreliable-linearizable',
     clients: 15,
     servers: 7,
@@ -53,17 +53,17 @@ export const KVRAFT1_TESTS: readonly LabTest[] = [
   nobodyAnswers,
   swarmTest({ name: 'kvraft1/service/swarm' }),
 
-  snapshotRpc,
-  snapshotSize,
-  speedTest({ name: 'kvraft1/snapshots/speed', maxRaftState: 1_000 }),
-  genericTest({
+  snapshotRpcPort,
+  snapshotSizePort,
+  speedPort({ name: 'kvraft1/snapshots/speed', maxRaftState: 1_000 }),
+  genericPort({
     name: 'kvraft1/snapshots/snapshot-recover',
     clients: 1,
     servers: 5,
     crashes: true,
     maxRaftState: 1_000,
   }),
-  genericTest({
+  genericPort({
     name: 'kvraft1/snapshots/snapshot-recover-many-clients',
     clients: 20,
     servers: 5,
@@ -71,14 +71,14 @@ export const KVRAFT1_TESTS: readonly LabTest[] = [
     maxRaftState: 1_000,
     burst: { operations: 20, everyMs: 500 },
   }),
-  genericTest({
+  genericPort({
     name: 'kvraft1/snapshots/snapshot-unreliable',
     clients: 5,
     servers: 5,
     isUnreliable: true,
     maxRaftState: 1_000,
   }),
-  genericTest({
+  genericPort({
     name: 'kvraft1/snapshots/snapshot-unreliable-recover',
     clients: 5,
     servers: 5,
@@ -86,7 +86,7 @@ export const KVRAFT1_TESTS: readonly LabTest[] = [
     crashes: true,
     maxRaftState: 1_000,
   }),
-  genericTest({
+  genericPort({
     name: 'kvraft1/snapshots/snapshot-unreliable-recover-concurrent-partition',
     clients: 5,
     servers: 5,
@@ -95,7 +95,7 @@ export const KVRAFT1_TESTS: readonly LabTest[] = [
     partitions: true,
     maxRaftState: 1_000,
   }),
-  genericTest({
+  genericPort({
     name: 'kvraft1/snapshots/snapshot-unreliable-recover-concurrent-partition-linearizable',
     clients: 15,
     servers: 7,

@@ -4,30 +4,30 @@ import { manyClientsReliable } from './lock/many-clients-reliable.ts';
 import { manyClientsUnreliable } from './lock/many-clients-unreliable.ts';
 import { oneClientReliable } from './lock/one-client-reliable.ts';
 import { oneClientUnreliable } from './lock/one-client-unreliable.ts';
-import { reliableBasic } from './lock/reliable-basic.ts';
-import { reliableNested } from './lock/reliable-nested.ts';
+import { reliableBasicPort } from './ports/reliable-basic.ts';
+import { reliableNestedPort } from './ports/reliable-nested.ts';
 import { lateCopies } from './server/late-copies.ts';
 import { lostReplies } from './server/lost-replies.ts';
-import { memPutManyClientsReliable } from './server/mem-put-many-clients-reliable.ts';
+import { memPutManyClientsReliablePort } from './ports/mem-put-many-clients-reliable.ts';
 import { oddTexts } from './server/odd-texts.ts';
-import { putConcurrentReliable } from './server/put-concurrent-reliable.ts';
-import { reliablePut } from './server/reliable-put.ts';
+import { putConcurrentReliablePort } from './ports/put-concurrent-reliable.ts';
+import { reliablePutPort } from './ports/reliable-put.ts';
 import { swarm } from './server/swarm.ts';
-import { unreliableNet } from './server/unreliable-net.ts';
+import { unreliableNetPort } from './ports/unreliable-net.ts';
 
 /** The tests of the key/value server and its lock, in the order in which they run. */
 export const KVSRV_TESTS: readonly LabTest[] = [
-  reliablePut,
-  putConcurrentReliable,
-  memPutManyClientsReliable,
-  unreliableNet,
+  reliablePutPort,
+  putConcurrentReliablePort,
+  memPutManyClientsReliablePort,
+  unreliableNetPort,
   lostReplies,
   lateCopies,
   oddTexts,
   swarm,
 
-  reliableBasic,
-  reliableNested,
+  reliableBasicPort,
+  reliableNestedPort,
   oneClientReliable,
   manyClientsReliable,
   oneClientUnreliable,

@@ -21,6 +21,8 @@ export interface Shardkv1TestDefinition extends TestDefinition {
   };
   /** Group 1 runs and has all shards; the controller has stored the first configuration. */
   run(context: { cluster: Shardkv1Cluster; controller: Controller }): Promise<void>;
+  /** Finishes a change that the scenario may have left unfinished, before the final phase reads all keys. */
+  settle?(cluster: Shardkv1Cluster, ending: Ending): Promise<void>;
   /** Goes on when the scenario is over, and its faults are repaired. */
   end?(cluster: Shardkv1Cluster, ending: Ending): Promise<void>;
 }
@@ -43,6 +45,7 @@ export function defineShardkv1Test(definition: Shardkv1TestDefinition): LabTest 
           ]);
         },
         async end(ending) {
+          if (definition.settle !== undefined) await definition.settle(cluster, ending);
           await readWithoutMinorities(cluster, [...cluster.groups.values()], ending);
           if (definition.end === undefined) return;
           await definition.end(cluster, ending);

@@ -10,7 +10,7 @@ const SILENCE_MS = 2_000;
 const WAITING = 3;
 
 /**
- * Lets one group fall out for a while (Go: `checkShutdownSharding`).
+ * Lets one group fall out for a while.
  *
  * @throws PropertyViolated unless the others serve their shards meanwhile, and nobody serves those of this group.
  */

@@ -1,3 +1,4 @@
+import type { Ending } from '../../lab-test/ending.ts';
 import type { LabTest } from '../../lab-test/lab-test.ts';
 import { type FaultCounts, faultMinimums, requireMinimum } from '../../lab-test/require-minimum.ts';
 import { describeTest, type TestDefinition } from '../../lab-test/test-definition.ts';
@@ -12,6 +13,8 @@ export interface LockTestDefinition extends TestDefinition {
     faults?: FaultCounts;
   };
   run(context: { cluster: LockCluster }): Promise<void>;
+  /** Goes on when the scenario is over, and all locks are released. */
+  end?(cluster: LockCluster, ending: Ending): Promise<void>;
 }
 
 /** Defines a test of the lock. Whatever the test does, no two clients may hold a lock. */
@@ -30,6 +33,7 @@ export function defineLockTest(definition: LockTestDefinition): LabTest {
             ...faultMinimums(cluster.faults, minimum.faults),
           ]);
         },
+        end: async (ending) => definition.end?.(cluster, ending),
         stats: () => ({ peers: 1, commits: cluster.uses.completed, faults: cluster.faults.schedule }),
       };
     },

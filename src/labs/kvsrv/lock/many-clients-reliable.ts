@@ -1,6 +1,6 @@
-import { roundsTest } from './rounds.ts';
+import { lockClientsPort } from '../ports/lock-clients.ts';
 
-export const manyClientsReliable = roundsTest({
+export const manyClientsReliable = lockClientsPort({
   name: 'kvsrv/many-clients-reliable',
   title: 'lock: 10 clients',
   clients: 10,

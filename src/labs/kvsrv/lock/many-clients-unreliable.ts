@@ -1,6 +1,6 @@
-import { roundsTest } from './rounds.ts';
+import { lockClientsPort } from '../ports/lock-clients.ts';
 
-export const manyClientsUnreliable = roundsTest({
+export const manyClientsUnreliable = lockClientsPort({
   name: 'kvsrv/many-clients-unreliable',
   title: 'lock: 10 clients, unreliable net',
   clients: 10,

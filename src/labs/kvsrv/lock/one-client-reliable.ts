@@ -1,6 +1,6 @@
-import { roundsTest } from './rounds.ts';
+import { lockClientsPort } from '../ports/lock-clients.ts';
 
-export const oneClientReliable = roundsTest({
+export const oneClientReliable = lockClientsPort({
   name: 'kvsrv/one-client-reliable',
   title: 'lock: 1 client',
   clients: 1,

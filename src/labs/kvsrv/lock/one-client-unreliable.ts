@@ -1,6 +1,6 @@
-import { roundsTest } from './rounds.ts';
+import { lockClientsPort } from '../ports/lock-clients.ts';
 
-export const oneClientUnreliable = roundsTest({
+export const oneClientUnreliable = lockClientsPort({
   name: 'kvsrv/one-client-unreliable',
   title: 'lock: 1 client, unreliable net',
   clients: 1,

@@ -1,3 +1,4 @@
+import type { LockCluster } from './lock-cluster.ts';
 import { mutualExclusion } from '../properties.ts';
 import { defineLockTest } from './define-lock-test.ts';
 
@@ -6,11 +7,14 @@ export const reliableBasic = defineLockTest({
   title: 'lock: a single Acquire and Release',
   property: mutualExclusion,
   minimum: { uses: 4 },
-  async run({ cluster }) {
-    // A second client sees whether the lock has been released.
-    for (const client of [cluster.newClient(), cluster.newClient()]) {
-      await cluster.soon(client.acquire('l'));
-      await cluster.soon(client.release('l'));
-    }
-  },
+  run: ({ cluster }) => takeInTurn(cluster),
 });
+
+/** Two clients take a lock, one after the other. */
+export async function takeInTurn(cluster: LockCluster): Promise<void> {
+  // A second client sees whether the lock has been released.
+  for (const client of [cluster.newClient(), cluster.newClient()]) {
+    await cluster.soon(client.acquire('l'));
+    await cluster.soon(client.release('l'));
+  }
+}

@@ -1,3 +1,4 @@
+import type { LockCluster } from './lock-cluster.ts';
 import { background } from '../../lab-test/background.ts';
 import { locksAreFree } from '../properties.ts';
 import { defineLockTest } from './define-lock-test.ts';
@@ -10,22 +11,25 @@ export const reliableNested = defineLockTest({
   property: locksAreFree,
   hint: 'locks with different names use the same key',
   minimum: { uses: 10 },
-  async run({ cluster }) {
-    const [client, other] = [cluster.newClient(), cluster.newClient()];
-    // Nested, and then crossed.
-    for (const order of [
-      ['inner', 'outer'],
-      ['outer', 'inner'],
-    ]) {
-      await cluster.soon(client.acquire('outer'));
-      await cluster.soon(client.acquire('inner'));
-      const waiting = background(other.acquire('inner'));
-      for (const lock of order) {
-        await cluster.elapse(WAIT_MS);
-        await cluster.soon(client.release(lock));
-      }
-      await cluster.soon(waiting);
-      await cluster.soon(other.release('inner'));
-    }
-  },
+  run: ({ cluster }) => waitForNested(cluster),
 });
+
+/** A client waits for one of two locks that another one holds. */
+export async function waitForNested(cluster: LockCluster): Promise<void> {
+  const [client, other] = [cluster.newClient(), cluster.newClient()];
+  // Nested, and then crossed.
+  for (const order of [
+    ['inner', 'outer'],
+    ['outer', 'inner'],
+  ]) {
+    await cluster.soon(client.acquire('outer'));
+    await cluster.soon(client.acquire('inner'));
+    const waiting = background(other.acquire('inner'));
+    for (const lock of order) {
+      await cluster.elapse(WAIT_MS);
+      await cluster.soon(client.release(lock));
+    }
+    await cluster.soon(waiting);
+    await cluster.soon(other.release('inner'));
+  }
+}

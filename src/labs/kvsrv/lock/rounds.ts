@@ -6,8 +6,15 @@ import type { LockClient, LockCluster } from './lock-cluster.ts';
 const WORK_MS = 2_000;
 const HELD_MS = 10;
 
-/** Clients take one lock in turn for two seconds (Go: `runClients`). */
-export function roundsTest(options: { name: string; title: string; clients: number; isUnreliable?: boolean }): LabTest {
+export interface RoundsOptions {
+  name: string;
+  title: string;
+  clients: number;
+  isUnreliable?: boolean;
+}
+
+/** Clients take one lock in turn for two seconds. */
+export function roundsTest(options: RoundsOptions): LabTest {
   const { clients } = options;
   return defineLockTest({
     ...options,

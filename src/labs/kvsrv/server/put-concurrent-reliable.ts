@@ -1,6 +1,6 @@
 import { oneWriterPerVersion } from '../../key-value/versioned/properties.ts';
-import { noAnswers, putNext } from '../../key-value/versioned/put-next.ts';
-import { usualCauses } from '../../lab-test/failure.ts';
+import { type AnswerCounts, noAnswers, putNext } from '../../key-value/versioned/put-next.ts';
+import { type FailureDetails, usualCauses } from '../../lab-test/failure.ts';
 import { defineKvsrvTest } from '../define-kvsrv-test.ts';
 
 const CLIENTS = 10;
@@ -24,14 +24,7 @@ export const putConcurrentReliable = defineKvsrvTest({
     await cluster.soon(Promise.all(clients));
     const { version } = await cluster.soon(cluster.newClerk().get('k'));
     // Nothing was lost, so every client knows what became of each of its puts.
-    if (counts.ErrMaybe > 0) {
-      cluster.fail(oneWriterPerVersion, {
-        message: 'a put returned ErrMaybe on a network that loses nothing',
-        expected: 'OK or ErrVersion, since no request had to be sent again',
-        actual: `ErrMaybe ${counts.ErrMaybe} times`,
-        hint: usualCauses('the clerk turns ErrVersion into ErrMaybe although it has sent this put only once'),
-      });
-    }
+    if (counts.ErrMaybe > 0) cluster.fail(oneWriterPerVersion, needlessMaybes(counts));
     if (version === counts.OK) return;
     cluster.fail(oneWriterPerVersion, {
       message: 'a key’s version differs from the number of puts to it that succeeded',
@@ -40,3 +33,12 @@ export const putConcurrentReliable = defineKvsrvTest({
     });
   },
 });
+
+export function needlessMaybes(counts: AnswerCounts): FailureDetails {
+  return {
+        message: 'a put returned ErrMaybe on a network that loses nothing',
+        expected: 'OK or ErrVersion, since no request had to be sent again',
+        actual: `ErrMaybe ${counts.ErrMaybe} times`,
+        hint: usualCauses('the clerk turns ErrVersion into ErrMaybe although it has sent this put only once'),
+      };
+}

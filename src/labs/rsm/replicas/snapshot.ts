@@ -1,8 +1,9 @@
+import type { RsmCluster } from '../cluster.ts';
 import { logIsTrimmed } from '../../key-value/properties.ts';
 import { defineRsmTest } from '../define-rsm-test.ts';
 
 const SUMS = 100;
-const MAX_RAFT_STATE = 1_000;
+export const MAX_RAFT_STATE = 1_000;
 
 export const snapshot = defineRsmTest({
   name: 'kvraft1/snapshots/snapshot',
@@ -14,6 +15,16 @@ export const snapshot = defineRsmTest({
   async run({ cluster }) {
     for (let sum = 0; sum < SUMS; sum++) await cluster.submit();
     await cluster.expectCount(SUMS);
+    expectTrimmed(cluster);
+    cluster.crashAll();
+    cluster.restartAll();
+    await cluster.submit();
+    await cluster.expectCount(SUMS + 1);
+  },
+});
+
+/** @throws PropertyViolated when a server has more than twice as much Raft state as it should. */
+export function expectTrimmed(cluster: RsmCluster): void {
     for (const { disk, spec } of cluster.servers) {
       if (disk.stateSizeBytes <= 2 * MAX_RAFT_STATE) continue;
       cluster.fail(logIsTrimmed, {
@@ -22,9 +33,4 @@ export const snapshot = defineRsmTest({
         actual: `${disk.stateSizeBytes} bytes`,
       });
     }
-    cluster.crashAll();
-    cluster.restartAll();
-    await cluster.submit();
-    await cluster.expectCount(SUMS + 1);
-  },
-});
+}

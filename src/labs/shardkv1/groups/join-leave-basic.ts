@@ -1,3 +1,5 @@
+import type { Ending } from '../../lab-test/ending.ts';
+import type { Shardkv1Cluster } from '../cluster.ts';
 import { key2shard } from '../../../sdk/shardkv1.ts';
 import { durableWrites } from '../../key-value/properties.ts';
 import { defineShardkv1Test } from '../define-shardkv1-test.ts';
@@ -22,7 +24,11 @@ export const joinLeaveBasic = defineShardkv1Test({
     await cluster.expectConfig(controller, await cluster.changed(controller.join(1)));
     await cluster.expectAll(values);
   },
-  async end(cluster, ending) {
+  end: leaveUnderClerk,
+});
+
+/** A final phase for groups 1 and 2. */
+export async function leaveUnderClerk(cluster: Shardkv1Cluster, ending: Ending): Promise<void> {
     ending.stage('the group that served a clerk’s last request leaves and shuts down');
     const key = `k${cluster.random.int(0, KEYS - 1)}`;
     const clerk = cluster.newClerk();
@@ -34,5 +40,4 @@ export const joinLeaveBasic = defineShardkv1Test({
     await cluster.changed(controller.leave(gid));
     cluster.group(gid).crashAll();
     await cluster.soon(clerk.get(key));
-  },
-});
+}

@@ -1,13 +1,13 @@
 import { known } from '../../../base/assert.ts';
-import { SHARDS } from '../../../sdk/shardkv1.ts';
+import { SHARDS, type ShardConfig } from '../../../sdk/shardkv1.ts';
 import { background } from '../../lab-test/background.ts';
 import { unaffectedShards } from '../../shardkv/properties.ts';
-import { type KnownValues, keysOf } from '../cluster.ts';
+import { type KnownValues, keysOf, type Shardkv1Cluster } from '../cluster.ts';
 import { nextConfig } from '../configs.ts';
+import type { Controller } from '../controller.ts';
 import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 
 const KEYS = 5 * SHARDS;
-const CALM_MS = 1_000;
 const CHANGES_MS = 4_000;
 /** Changes are work for the groups too: half as many gets as without them are enough. */
 const LEAST_SHARE = 0.5;
@@ -22,12 +22,28 @@ export const progressJoin = defineShardkv1Test({
     const values: KnownValues = await cluster.putAll(KEYS);
     cluster.start(2, 3);
     const config = await cluster.changed(controller.join(2));
+    await expectUndelayedGets(cluster, { controller, values, config, gid: 3, changesMs: CHANGES_MS });
+  },
+});
 
-    // Group 3 joins and leaves without a pause. What it never gets stays where it is.
-    const names = cluster.group(3).servers.map(({ spec }) => spec.name);
-    const withThird = nextConfig(config, { ...config.groups, 3: names });
-    const unmoved = [1, 2].flatMap((gid) =>
-      keysOf(values, withThird, gid).filter((key) => keysOf(values, config, gid).includes(key)),
+interface Changes {
+  controller: Controller;
+  values: KnownValues;
+  /** The current configuration, and a running group that is not in it. */
+  config: ShardConfig;
+  gid: number;
+  changesMs: number;
+}
+
+/** @throws PropertyViolated when gets of shards that stay are much slower while the configuration changes. */
+export async function expectUndelayedGets(cluster: Shardkv1Cluster, changes: Changes): Promise<void> {
+  const { controller, values, config, gid, changesMs } = changes;
+  const calmMs = changesMs / 4;
+    // The group joins and leaves without a pause. What it never gets stays where it is.
+    const names = cluster.namesOf(gid);
+    const joined = nextConfig(config, { ...config.groups, [gid]: names });
+    const unmoved = Object.keys(config.groups).map(Number).flatMap((owner) =>
+      keysOf(values, joined, owner).filter((key) => keysOf(values, config, owner).includes(key)),
     );
     const clerk = cluster.newClerk();
     const getUntil = async (endMs: number) => {
@@ -36,24 +52,23 @@ export const progressJoin = defineShardkv1Test({
         await cluster.soon(clerk.get(known(unmoved[gets % unmoved.length], 'key that stays where it is')));
       return gets;
     };
-    const calmGets = await getUntil(cluster.world.nowMs + CALM_MS);
+    const calmGets = await getUntil(cluster.world.nowMs + calmMs);
 
-    const endMs = cluster.world.nowMs + CHANGES_MS;
+    const endMs = cluster.world.nowMs + changesMs;
     const change = async () => {
       while (cluster.world.nowMs < endMs) {
-        await controller.assign(withThird);
+        await controller.assign(joined);
         await controller.assign(config);
       }
     };
     const changing = background(change());
     const gets = await getUntil(endMs);
     await cluster.changed(changing);
-    const least = Math.floor((calmGets * CHANGES_MS * LEAST_SHARE) / CALM_MS);
+    const least = Math.floor((calmGets * changesMs * LEAST_SHARE) / calmMs);
     if (gets >= least) return;
     cluster.fail(unaffectedShards, {
       message: 'gets for unaffected shards wait for shards that are migrating',
-      expected: `at least ${least} gets in ${CHANGES_MS / 1_000} s, half as many as while the configuration did not change`,
+      expected: `at least ${least} gets in ${changesMs / 1_000} s, half as many as while the configuration did not change`,
       actual: `${gets} gets`,
     });
-  },
-});
+}

@@ -30,7 +30,7 @@ export const joinLeave = defineShardkv1Test({
 });
 
 /** Begins a change that needs a group which is down. It must end when the group is back, and not before. */
-async function changeWhileDown<T>(
+export async function changeWhileDown<T>(
   cluster: Shardkv1Cluster,
   { gid, change }: { gid: number; change: () => Promise<T> },
 ): Promise<T> {

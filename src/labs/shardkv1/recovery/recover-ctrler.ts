@@ -19,7 +19,7 @@ export const recoverCtrler = defineShardkv1Test({
     cluster.start(2);
     let current = controller;
     for (let turn = 0; turn < TURNS; turn++) {
-      current = (await loseController(cluster, current, turn)).next;
+      current = (await loseController(cluster, current, { turn })).next;
       await cluster.expectAll(values);
     }
   },

@@ -1,0 +1,96 @@
+import { ELECTION_MS } from '../../key-value/service-group.ts';
+import { expectSizes } from '../../key-value/sizes.ts';
+import { expectPorcupine } from '../../key-value/versioned/expect-porcupine.ts';
+import { noAnswers } from '../../key-value/versioned/put-next.ts';
+import { expectPutsCounted, RacingClients } from '../../key-value/versioned/racing-clients.ts';
+import { definePort } from '../../lab-test/define-port.ts';
+import type { Ending } from '../../lab-test/ending.ts';
+import type { LabTest } from '../../lab-test/lab-test.ts';
+import { within } from '../../lab-test/within.ts';
+import type { Kvraft1Cluster } from '../cluster.ts';
+import { defineKvraft1Test } from '../define-kvraft1-test.ts';
+import { disturbUnderLoad, type GenericTestOptions, genericTest } from '../generic-test.ts';
+
+const ROUNDS = 3;
+const WORK_MS = 1_000;
+/** A single client that never pauses makes about 80. */
+const PUTS_PER_SECOND = 60;
+const FINAL_ROUNDS = 2;
+
+/** Clients write for a second, and then the servers are partitioned or crash, three times (Go: `GenericTest`). */
+export function genericPort(options: GenericTestOptions): LabTest {
+  const { clients, servers, maxRaftState, isUnreliable = false, crashes = false, partitions = false } = options;
+  return definePort(defineKvraft1Test, genericTest(options), {
+    servers,
+    isUnreliable,
+    ...(maxRaftState === undefined ? {} : { maxRaftState }),
+    faults: [
+      ...(crashes ? ['all servers crashed after each round'] : []),
+      ...(partitions ? ['a new random partition about every second, until the clients have finished'] : []),
+    ],
+    minimum: { operations: 2 * ROUNDS * clients },
+    run: ({ cluster }) => run(cluster, options),
+    ...((crashes || partitions) && { end: (cluster, ending) => end(cluster, ending, options) }),
+  });
+}
+
+async function run(cluster: Kvraft1Cluster, options: GenericTestOptions): Promise<void> {
+  const { clients, isUnreliable = false, crashes = false, partitions = false } = options;
+  const keys = Array.from({ length: options.keys ?? 1 }, (_, key) => `k${key}`);
+  const reader = cluster.newClerk();
+  const counts = noAnswers();
+  const isExact = !isUnreliable && !crashes && !partitions;
+  for (let round = 0; round < ROUNDS; round++) {
+    const { done } = new RacingClients(cluster, {
+      clients,
+      keys,
+      counts,
+      forMs: WORK_MS,
+      putsPerSecond: PUTS_PER_SECOND,
+    });
+    const counted = done.then(async () => {
+      if (keys.length === 1) await expectPutsCounted(cluster, reader, { key: 'k0', counts, isExact });
+    });
+    await (partitions ? partitionUntil(cluster, counted) : counted);
+    expectPorcupine(cluster.history.operations());
+    if (partitions) {
+      cluster.heal();
+      await cluster.elapse(ELECTION_MS);
+    }
+    if (crashes) {
+      cluster.crashAll();
+      await cluster.elapse(ELECTION_MS);
+      cluster.restartAll();
+    }
+    expectSizes(cluster);
+  }
+}
+
+/** Partitions the servers anew about every second, from the end of the clients' time on (Go: `Partitioner`). */
+async function partitionUntil(cluster: Kvraft1Cluster, work: Promise<void>): Promise<void> {
+  const { world, random, servers } = cluster;
+  let isOver = false;
+  const finished = work.then(() => {
+    isOver = true;
+  });
+  const elapse = async (ms: number) => {
+    const endMs = world.nowMs + ms;
+    await within(world, ms, finished);
+    await cluster.elapse(Math.max(0, endMs - world.nowMs));
+  };
+  await elapse(WORK_MS);
+  do {
+    const some = servers.filter(() => random.chance(0.5));
+    cluster.partition(...[some, cluster.others(...some)].filter(({ length }) => length > 0));
+    await elapse(ELECTION_MS + random.int(0, 199));
+  } while (!isOver);
+}
+
+function end(cluster: Kvraft1Cluster, ending: Ending, options: GenericTestOptions): Promise<void> {
+  const faults = [...(options.crashes ? ['crash'] : []), ...(options.partitions ? ['are partitioned'] : [])];
+  ending.stage(`the servers ${faults.join(' and ')} while operations are in progress`);
+  if (options.isUnreliable) {
+    cluster.faults.inject({ kind: 'network-mode', isReliable: false, isReorderingReplies: false });
+  }
+  return disturbUnderLoad(cluster, options, (round) => round < FINAL_ROUNDS);
+}
