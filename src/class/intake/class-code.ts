@@ -15,6 +15,12 @@ export function withSlowness(entries: readonly ClassEntry[], codeFolder: string)
 /** The course whose hand-out at least half of the submissions use. A few students cannot decide it for the others. */
 export function courseOfClass(entries: readonly ClassEntry[], codeFolder: string): string | undefined {
   const courses = entries.flatMap((entry) => lookAtCode(entry, codeFolder, (code) => [code.courseId]) ?? []);
+  // The two years have the same labs.
+  const asOne = courses.map((id) => (id === '2025' ? '2026' : id));
+  return commonOf(courses) ?? commonOf(asOne);
+}
+
+function commonOf(courses: readonly (string | undefined)[]): string | undefined {
   const common = [...new Set(courses)].filter(
     (id) => id !== undefined && 2 * courses.filter((each) => each === id).length >= courses.length,
   );

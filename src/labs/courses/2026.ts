@@ -1,7 +1,6 @@
 import { defineCourse } from './course.ts';
 
-/** The labs of 2025 and 2026. */
-export const course2026 = defineCourse('2026', '6.5840 (2026)', {
+export const PARTS_SINCE_2025 = {
   '1': 'mapreduce',
   '2': 'kvsrv',
   '3A': 'raft/election',
@@ -14,4 +13,6 @@ export const course2026 = defineCourse('2026', '6.5840 (2026)', {
   '5A': 'shardkv1/groups',
   '5B': 'shardkv1/recovery',
   '5C': 'shardkv1/concurrent',
-});
+};
+
+export const course2026 = defineCourse('2026', '6.5840 (2026)', PARTS_SINCE_2025);

@@ -4,6 +4,7 @@ import { course2020 } from './2020.ts';
 import { course2021 } from './2021.ts';
 import { course2022 } from './2022.ts';
 import { course2024 } from './2024.ts';
+import { course2025 } from './2025.ts';
 import { course2026 } from './2026.ts';
 import type { Course } from './course.ts';
 import { gossipGlomers } from './gossip-glomers.ts';
@@ -14,6 +15,7 @@ export const COURSES: readonly Course[] = [
   course2021,
   course2022,
   course2024,
+  course2025,
   course2026,
   gossipGlomers,
   maelstrom,
@@ -23,10 +25,7 @@ export const COURSES: readonly Course[] = [
 export const UNNAMED_COURSE = '2022';
 
 /** A year without a course of its own → the course that has its labs. */
-const SAME_LABS = new Map([
-  ['2023', '2022'],
-  ['2025', '2026'],
-]);
+const SAME_LABS = new Map([['2023', '2022']]);
 
 /** Everything that `--course` and the config accept, with the years in order. */
 export const COURSE_IDS: readonly string[] = [...COURSES.map(({ id }) => id), ...SAME_LABS.keys()].sort();

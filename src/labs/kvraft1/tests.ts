@@ -1,13 +1,13 @@
 import type { LabTest } from '../lab-test/lab-test.ts';
 import { genericPort } from './ports/generic.ts';
-import { crashAfterReply } from './service/crash-after-reply.ts';
-import { nobodyAnswers } from './service/nobody-answers.ts';
 import { onePartitionPort } from './ports/one-partition.ts';
-import { retryAtNewLeader } from './service/retry-at-new-leader.ts';
-import { staleRead } from './service/stale-read.ts';
 import { snapshotRpcPort } from './ports/snapshot-rpc.ts';
 import { snapshotSizePort } from './ports/snapshot-size.ts';
 import { speedPort } from './ports/speed.ts';
+import { crashAfterReply } from './service/crash-after-reply.ts';
+import { nobodyAnswers } from './service/nobody-answers.ts';
+import { retryAtNewLeader } from './service/retry-at-new-leader.ts';
+import { staleRead } from './service/stale-read.ts';
 import { swarmTest } from './swarm-test.ts';
 
 /** The tests of the key/value service with versions, in the order in which they run. */

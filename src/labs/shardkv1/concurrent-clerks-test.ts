@@ -23,12 +23,17 @@ export function concurrentClerksTest(options: ConcurrentClerksOptions): LabTest 
     property: linearizability,
     groups: 9,
     minimum: { operations: 10 * options.clients },
-    run: ({ cluster, controller }) => workOnAllShards(cluster, options.clients, () => joinAndLeave(cluster, controller)),
+    run: ({ cluster, controller }) =>
+      workOnAllShards(cluster, options.clients, () => joinAndLeave(cluster, controller)),
   });
 }
 
 /** Lets clients work on keys of all shards while something happens. */
-export async function workOnAllShards(cluster: Shardkv1Cluster, clients: number, happen: () => Promise<void>): Promise<void> {
+export async function workOnAllShards(
+  cluster: Shardkv1Cluster,
+  clients: number,
+  happen: () => Promise<void>,
+): Promise<void> {
   let isOver = false;
   const clerks = Array.from({ length: cluster.world.variation.clients ?? clients }, () => cluster.newClerk());
   const work = background(workUntil(cluster, clerks, { keys: KEYS, isOver: () => isOver, pauseMs: [0, 200] }));

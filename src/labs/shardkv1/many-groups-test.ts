@@ -9,7 +9,11 @@ const KEYS = 60;
 const BETWEEN_MS = 200;
 
 /** Groups that do not run yet join, one after the other, and leave again. */
-export async function joinAndLeave(cluster: Shardkv1Cluster, controller: Controller, gids: readonly number[] = Array.from({ length: JOINING }, (_, i) => 2 + i)): Promise<void> {
+export async function joinAndLeave(
+  cluster: Shardkv1Cluster,
+  controller: Controller,
+  gids: readonly number[] = Array.from({ length: JOINING }, (_, i) => 2 + i),
+): Promise<void> {
   for (const gid of gids) {
     cluster.start(gid);
     await cluster.expectConfig(controller, await cluster.changed(controller.join(gid)));

@@ -53,21 +53,21 @@ interface Losses {
 /** @throws PropertyViolated when a controller that comes back changes the configuration or a value. */
 export async function loseControllers(cluster: Shardkv1Cluster, losses: Losses): Promise<void> {
   const { controller, values, gid, turns, hasClerks } = losses;
-      cluster.start(gid);
-      let isOver = false;
-      const clerks = Array.from({ length: hasClerks ? CLIENTS : 0 }, () => cluster.newClerk());
-      const keys = Array.from({ length: 24 }, (_, i) => `shared ${i}`);
-      const work = background(workUntil(cluster, clerks, { keys, isOver: () => isOver, pauseMs: [0, 200] }));
-      let current = controller;
-      for (let turn = 0; turn < turns; turn++) {
-        const { next, comeBack } = await loseController(cluster, current, { turn, gid });
-        const config = await cluster.changed(next.query());
-        comeBack();
-        await cluster.elapse(LATE_STEPS_MS);
-        await cluster.expectConfig(next, config);
-        await cluster.expectAll(values);
-        current = next;
-      }
-      isOver = true;
-      await cluster.soon(work);
+  cluster.start(gid);
+  let isOver = false;
+  const clerks = Array.from({ length: hasClerks ? CLIENTS : 0 }, () => cluster.newClerk());
+  const keys = Array.from({ length: 24 }, (_, i) => `shared ${i}`);
+  const work = background(workUntil(cluster, clerks, { keys, isOver: () => isOver, pauseMs: [0, 200] }));
+  let current = controller;
+  for (let turn = 0; turn < turns; turn++) {
+    const { next, comeBack } = await loseController(cluster, current, { turn, gid });
+    const config = await cluster.changed(next.query());
+    comeBack();
+    await cluster.elapse(LATE_STEPS_MS);
+    await cluster.expectConfig(next, config);
+    await cluster.expectAll(values);
+    current = next;
+  }
+  isOver = true;
+  await cluster.soon(work);
 }

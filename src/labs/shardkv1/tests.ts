@@ -1,21 +1,21 @@
 import type { LabTest } from '../lab-test/lab-test.ts';
-import { partitionControllerJoinPort } from './ports/partition-controller-join.ts';
 import { swarm } from './concurrent/swarm.ts';
+import { lateSteps } from './groups/late-steps.ts';
 import { concurrentClerksPort } from './ports/concurrent-clerks.ts';
 import { concurrentControllersPort } from './ports/concurrent-controllers.ts';
 import { deleteBasicPort } from './ports/delete-basic.ts';
 import { initQueryPort } from './ports/init-query.ts';
 import { joinBasicPort } from './ports/join-basic.ts';
+import { joinLeavePort } from './ports/join-leave.ts';
 import { joinLeaveBasicPort } from './ports/join-leave-basic.ts';
-import { lateSteps } from './groups/late-steps.ts';
+import { manyJoinLeavePort } from './ports/many-join-leave.ts';
+import { partitionControllerJoinPort } from './ports/partition-controller-join.ts';
+import { partitionRecoveryPort } from './ports/partition-recovery.ts';
 import { progressJoinPort } from './ports/progress-join.ts';
 import { progressShutdownPort } from './ports/progress-shutdown.ts';
+import { recoverCtrlerPort } from './ports/recover-ctrler.ts';
 import { shutdownPort } from './ports/shutdown.ts';
 import { staticOneShardGroupPort } from './ports/static-one-shard-group.ts';
-import { manyJoinLeavePort } from './ports/many-join-leave.ts';
-import { partitionRecoveryPort } from './ports/partition-recovery.ts';
-import { joinLeavePort } from './ports/join-leave.ts';
-import { recoverCtrlerPort } from './ports/recover-ctrler.ts';
 
 /** The tests of shard groups, in the order in which they run. */
 export const SHARDKV1_TESTS: readonly LabTest[] = [

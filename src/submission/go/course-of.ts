@@ -6,7 +6,11 @@ import { containsLab, type HandOut } from './hand-out.ts';
 
 /** The year of the course that a hand-out belongs to: Raft is Lab 2 until 2023, and what follows it is new since 2025. */
 export function courseOf({ root, raft, controller }: HandOut): string {
-  if (raft === 'raft1') return '2026';
+  if (raft === 'raft1') {
+    // Since 2026 the tester runs servers as daemons. Without its files, the latest year is assumed.
+    const has = (file: string) => existsSync(join(root, 'tester1', file));
+    return has('group.go') && !has('daemonsrv.go') ? '2025' : '2026';
+  }
   if (controller === 'shardmaster') return '2020';
   const tests = join(root, 'raft', 'test_test.go');
   const isLab3 = existsSync(tests)

@@ -1,10 +1,9 @@
-import { definePort } from '../../lab-test/define-port.ts';
-import { defineKvraft1Test } from '../define-kvraft1-test.ts';
 import { freshReads, noMinorityProgress } from '../../key-value/properties.ts';
 import { ELECTION_MS } from '../../key-value/service-group.ts';
 import { background } from '../../lab-test/background.ts';
-import { asFurtherCheck } from '../../lab-test/define-port.ts';
+import { asFurtherCheck, definePort } from '../../lab-test/define-port.ts';
 import { within } from '../../lab-test/within.ts';
+import { defineKvraft1Test } from '../define-kvraft1-test.ts';
 import { onePartition } from '../service/one-partition.ts';
 import { expectEntry, putAtLeastOnce } from './put-at-least-once.ts';
 

@@ -1,9 +1,9 @@
-import { definePort } from '../../lab-test/define-port.ts';
-import { defineKvraft1Test } from '../define-kvraft1-test.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import { ELECTION_MS } from '../../key-value/service-group.ts';
 import { expectSizes } from '../../key-value/sizes.ts';
 import type { VersionedClerk } from '../../key-value/versioned/versioned-clerk.ts';
+import { definePort } from '../../lab-test/define-port.ts';
+import { defineKvraft1Test } from '../define-kvraft1-test.ts';
 import { catchUpOnLongValues, snapshotRpc } from '../snapshots/snapshot-rpc.ts';
 import { expectEntry, putAtLeastOnce } from './put-at-least-once.ts';
 

@@ -1,6 +1,6 @@
+import { expectSizes, expectSmallSnapshots } from '../../key-value/sizes.ts';
 import { definePort } from '../../lab-test/define-port.ts';
 import { defineKvraft1Test } from '../define-kvraft1-test.ts';
-import { expectSizes, expectSmallSnapshots } from '../../key-value/sizes.ts';
 import { snapshotSize } from '../snapshots/snapshot-size.ts';
 import { type Entry, expectEntry, putAtLeastOnce } from './put-at-least-once.ts';
 

@@ -1,10 +1,9 @@
-import { definePort } from '../../lab-test/define-port.ts';
-import { defineKvraft1Test } from '../define-kvraft1-test.ts';
 import { expectPrompt } from '../../key-value/expect-prompt.ts';
 import { promptReplication, wholeValues } from '../../key-value/properties.ts';
 import { expectAnswer } from '../../key-value/versioned/expect-answer.ts';
-import { asFurtherCheck } from '../../lab-test/define-port.ts';
+import { asFurtherCheck, definePort } from '../../lab-test/define-port.ts';
 import type { LabTest } from '../../lab-test/lab-test.ts';
+import { defineKvraft1Test } from '../define-kvraft1-test.ts';
 import { speedTest } from '../speed-test.ts';
 
 const PUTS = 1_000;
@@ -26,7 +25,7 @@ export function speedPort(options: { name: string; maxRaftState?: number }): Lab
       for (let version = 0; version < PUTS; version++) {
         const calledMs = world.nowMs;
         await expectAnswer(cluster.soon(clerk.put('k', String(version), version)), 'OK', 'nobody else writes');
-        if (world.nowMs - calledMs < SLOWEST_MS || world.variation.hasTestsOf2025) continue;
+        if (world.nowMs - calledMs < SLOWEST_MS || world.variation.year === 2025) continue;
         cluster.fail(promptReplication, {
           message: 'a put takes too long',
           expected: `less than ${SLOWEST_MS} ms for every put`,

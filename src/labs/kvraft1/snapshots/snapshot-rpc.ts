@@ -1,8 +1,8 @@
-import type { Kvraft1Cluster } from '../cluster.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import { catchUpBySnapshot } from '../../key-value/properties.ts';
 import { expectSizes } from '../../key-value/sizes.ts';
 import { expectFound } from '../../key-value/versioned/expect-answer.ts';
+import type { Kvraft1Cluster } from '../cluster.ts';
 import { defineKvraft1Test } from '../define-kvraft1-test.ts';
 
 const PUTS = 50;

@@ -1,6 +1,6 @@
-import type { LockCluster } from './lock-cluster.ts';
 import { mutualExclusion } from '../properties.ts';
 import { defineLockTest } from './define-lock-test.ts';
+import type { LockCluster } from './lock-cluster.ts';
 
 export const reliableBasic = defineLockTest({
   name: 'kvsrv/reliable-basic',

@@ -1,7 +1,7 @@
-import type { LockCluster } from './lock-cluster.ts';
 import { background } from '../../lab-test/background.ts';
 import { locksAreFree } from '../properties.ts';
 import { defineLockTest } from './define-lock-test.ts';
+import type { LockCluster } from './lock-cluster.ts';
 
 const WAIT_MS = 500;
 

@@ -1,8 +1,8 @@
+import { rightErrors } from '../../key-value/versioned/properties.ts';
+import type { VersionedClerk } from '../../key-value/versioned/versioned-clerk.ts';
+import { background } from '../../lab-test/background.ts';
 import { asFurtherCheck, definePort } from '../../lab-test/define-port.ts';
 import type { LabTest } from '../../lab-test/lab-test.ts';
-import type { VersionedClerk } from '../../key-value/versioned/versioned-clerk.ts';
-import { rightErrors } from '../../key-value/versioned/properties.ts';
-import { background } from '../../lab-test/background.ts';
 import { within } from '../../lab-test/within.ts';
 import { defineLockTest } from '../lock/define-lock-test.ts';
 import type { LockCluster } from '../lock/lock-cluster.ts';
@@ -38,7 +38,7 @@ export function lockClientsPort(options: RoundsOptions): LabTest {
 async function work(cluster: LockCluster, me: number, endMs: number): Promise<void> {
   const { world } = cluster;
   const [client, clerk] = [cluster.newClient(), cluster.newClerk()];
-  if (!world.variation.hasTestsOf2025) {
+  if (world.variation.year !== 2025) {
     for (const lock of ['l', 'm']) await client.acquire(lock);
     for (const lock of ['l', 'm']) await client.release(lock);
   }

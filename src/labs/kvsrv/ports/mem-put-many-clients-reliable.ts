@@ -15,7 +15,7 @@ export const memPutManyClientsReliablePort = definePort(defineKvsrvTest, memPutM
     const { world } = cluster;
     await expectAnswer(cluster.soon(cluster.newClerk().put('k', '', 1)), 'ErrNoKey', 'there is no such key');
     const kept = await keptForCrowd(cluster, (puts) => cluster.soon(puts, PUTS_MS));
-    expectFewKept(cluster, kept, world.variation.hasTestsOf2025 ? ENTRIES_PER_CLERK_IN_2025 : undefined);
+    expectFewKept(cluster, kept, world.variation.year === 2025 ? ENTRIES_PER_CLERK_IN_2025 : undefined);
     beyondCourse(world, 'further check', () => expectFewKept(cluster, kept));
   },
 });

@@ -36,9 +36,9 @@ export const putConcurrentReliable = defineKvsrvTest({
 
 export function needlessMaybes(counts: AnswerCounts): FailureDetails {
   return {
-        message: 'a put returned ErrMaybe on a network that loses nothing',
-        expected: 'OK or ErrVersion, since no request had to be sent again',
-        actual: `ErrMaybe ${counts.ErrMaybe} times`,
-        hint: usualCauses('the clerk turns ErrVersion into ErrMaybe although it has sent this put only once'),
-      };
+    message: 'a put returned ErrMaybe on a network that loses nothing',
+    expected: 'OK or ErrVersion, since no request had to be sent again',
+    actual: `ErrMaybe ${counts.ErrMaybe} times`,
+    hint: usualCauses('the clerk turns ErrVersion into ErrMaybe although it has sent this put only once'),
+  };
 }

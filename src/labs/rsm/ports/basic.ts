@@ -1,7 +1,7 @@
 import { definePort } from '../../lab-test/define-port.ts';
 import { defineRsmTest } from '../define-rsm-test.ts';
-import { Submitter } from './submitter.ts';
 import { basic } from '../replicas/basic.ts';
+import { Submitter } from './submitter.ts';
 
 const SUMS = 10;
 

@@ -1,8 +1,8 @@
+import { beyondCourse } from '../../lab-test/checks.ts';
 import { definePort } from '../../lab-test/define-port.ts';
 import { defineRsmTest } from '../define-rsm-test.ts';
-import { Submitter } from './submitter.ts';
-import { beyondCourse } from '../../lab-test/checks.ts';
 import { leaderFailure } from '../replicas/leader-failure.ts';
+import { Submitter } from './submitter.ts';
 
 export const leaderFailurePort = definePort(defineRsmTest, leaderFailure, {
   minimum: { sums: 2, faults: { isolate: 1, reconnect: 1 } },
@@ -10,7 +10,7 @@ export const leaderFailurePort = definePort(defineRsmTest, leaderFailure, {
     const { world, servers } = cluster;
     const submitter = new Submitter(cluster);
     const increment = async () => {
-      if (world.variation.hasTestsOf2025) return submitter.increment();
+      if (world.variation.year === 2025) return submitter.increment();
       const sum = await submitter.trySubmit('inc');
       // The test of 2026 takes a request that all servers refuse for the sum 0.
       if (sum === undefined) beyondCourse(world, 'further check', () => submitter.failRefused());

@@ -1,13 +1,13 @@
-import { definePort } from '../../lab-test/define-port.ts';
-import { defineRsmTest } from '../define-rsm-test.ts';
-import { Submitter } from './submitter.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import { background } from '../../lab-test/background.ts';
+import { definePort } from '../../lab-test/define-port.ts';
 import type { Property } from '../../lab-test/failure.ts';
 import { within } from '../../lab-test/within.ts';
 import type { RsmCluster } from '../cluster.ts';
+import { defineRsmTest } from '../define-rsm-test.ts';
 import { ownResult, submissionsReturn } from '../properties.ts';
 import { leaderPartition } from '../replicas/leader-partition.ts';
+import { Submitter } from './submitter.ts';
 
 const SUBMISSIONS = 100;
 const SUBMITTING_MS = 10;

@@ -1,8 +1,8 @@
 import { definePort } from '../../lab-test/define-port.ts';
-import { defineRsmTest } from '../define-rsm-test.ts';
-import { Submitter } from './submitter.ts';
 import type { RsmCluster } from '../cluster.ts';
+import { defineRsmTest } from '../define-rsm-test.ts';
 import { restartReplay } from '../replicas/restart-replay.ts';
+import { Submitter } from './submitter.ts';
 
 export const SUMS = 100;
 const PAUSE_MS = 1_000;

@@ -1,9 +1,9 @@
-import { definePort } from '../../lab-test/define-port.ts';
-import { defineRsmTest } from '../define-rsm-test.ts';
-import { Submitter } from './submitter.ts';
 import { background } from '../../lab-test/background.ts';
+import { definePort } from '../../lab-test/define-port.ts';
 import type { RsmCluster } from '../cluster.ts';
+import { defineRsmTest } from '../define-rsm-test.ts';
 import { crashUnderLoad, shutdown } from '../replicas/shutdown.ts';
+import { Submitter } from './submitter.ts';
 
 const SUBMISSIONS = 100;
 const SUBMITTING_MS = 20;

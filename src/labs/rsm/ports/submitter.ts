@@ -1,14 +1,13 @@
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { CounterRequest } from '../../../sdk/programs/rsm.ts';
-import { within } from '../../lab-test/within.ts';
+import { PropertyViolated } from '../../lab-test/failure.ts';
+import { awaitAnswer } from '../../servers/await-answer.ts';
 import type { RsmCluster } from '../cluster.ts';
 import { ownResult, replicasAgree, submissionsReturn } from '../properties.ts';
 
 /** No further server is asked after this time. */
 const GIVE_UP_MS = 10_000;
 const RETRY_MS = 50;
-/** The course waits for a single call until the test's time is over. */
-const BLOCKED_MS = 30_000;
 const POLLS = 30;
 
 /** Submits requests and compares counters as the course's tester does (Go: `kvraft1/rsm/test.go`). */
@@ -95,16 +94,12 @@ export class Submitter {
     const call = cluster.submitAt(server, request, (result) => {
       sum = result;
     });
-    const outcome = await within(
-      cluster.world,
-      BLOCKED_MS,
-      call.then((isDone) => isDone === true),
-    );
-    if (outcome !== undefined) return outcome ? sum : undefined;
-    return cluster.fail(submissionsReturn, {
-      message: 'no server completed a submitted request',
-      expected: `submit() returns within ${BLOCKED_MS / 1000} s at a server that is connected`,
-      actual: `it is still blocked at ${server.spec.name}`,
-    });
+    const late = (limit: string) =>
+      new PropertyViolated(submissionsReturn, {
+        message: 'no server completed a submitted request',
+        expected: `submit() returns within ${limit} at a server that is connected`,
+        actual: `it is still blocked at ${server.spec.name}`,
+      });
+    return (await awaitAnswer(cluster.world, call, late)) ? sum : undefined;
   }
 }

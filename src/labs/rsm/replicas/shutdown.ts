@@ -1,5 +1,5 @@
-import type { RsmCluster } from '../cluster.ts';
 import { durableWrites } from '../../key-value/properties.ts';
+import type { RsmCluster } from '../cluster.ts';
 import { defineRsmTest } from '../define-rsm-test.ts';
 
 const SUBMISSIONS = 100;

@@ -1,5 +1,5 @@
-import type { RsmCluster } from '../cluster.ts';
 import { logIsTrimmed } from '../../key-value/properties.ts';
+import type { RsmCluster } from '../cluster.ts';
 import { defineRsmTest } from '../define-rsm-test.ts';
 
 const SUMS = 100;
@@ -25,12 +25,12 @@ export const snapshot = defineRsmTest({
 
 /** @throws PropertyViolated when a server has more than twice as much Raft state as it should. */
 export function expectTrimmed(cluster: RsmCluster): void {
-    for (const { disk, spec } of cluster.servers) {
-      if (disk.stateSizeBytes <= 2 * MAX_RAFT_STATE) continue;
-      cluster.fail(logIsTrimmed, {
-        message: `the persisted Raft state of ${spec.name} is too large`,
-        expected: `at most ${2 * MAX_RAFT_STATE} bytes of Raft state: maxRaftState is ${MAX_RAFT_STATE}`,
-        actual: `${disk.stateSizeBytes} bytes`,
-      });
-    }
+  for (const { disk, spec } of cluster.servers) {
+    if (disk.stateSizeBytes <= 2 * MAX_RAFT_STATE) continue;
+    cluster.fail(logIsTrimmed, {
+      message: `the persisted Raft state of ${spec.name} is too large`,
+      expected: `at most ${2 * MAX_RAFT_STATE} bytes of Raft state: maxRaftState is ${MAX_RAFT_STATE}`,
+      actual: `${disk.stateSizeBytes} bytes`,
+    });
+  }
 }

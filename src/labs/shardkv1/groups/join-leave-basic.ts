@@ -1,7 +1,7 @@
-import type { Ending } from '../../lab-test/ending.ts';
-import type { Shardkv1Cluster } from '../cluster.ts';
 import { key2shard } from '../../../sdk/shardkv1.ts';
 import { durableWrites } from '../../key-value/properties.ts';
+import type { Ending } from '../../lab-test/ending.ts';
+import type { Shardkv1Cluster } from '../cluster.ts';
 import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 
 const KEYS = 60;
@@ -29,15 +29,15 @@ export const joinLeaveBasic = defineShardkv1Test({
 
 /** A final phase for groups 1 and 2. */
 export async function leaveUnderClerk(cluster: Shardkv1Cluster, ending: Ending): Promise<void> {
-    ending.stage('the group that served a clerk’s last request leaves and shuts down');
-    const key = `k${cluster.random.int(0, KEYS - 1)}`;
-    const clerk = cluster.newClerk();
-    await cluster.soon(clerk.get(key));
-    const controller = cluster.newController();
-    await cluster.changed(controller.initController());
-    const { shards } = await cluster.changed(controller.query());
-    const gid = shards[key2shard(key)] === 1 ? 1 : 2;
-    await cluster.changed(controller.leave(gid));
-    cluster.group(gid).crashAll();
-    await cluster.soon(clerk.get(key));
+  ending.stage('the group that served a clerk’s last request leaves and shuts down');
+  const key = `k${cluster.random.int(0, KEYS - 1)}`;
+  const clerk = cluster.newClerk();
+  await cluster.soon(clerk.get(key));
+  const controller = cluster.newController();
+  await cluster.changed(controller.initController());
+  const { shards } = await cluster.changed(controller.query());
+  const gid = shards[key2shard(key)] === 1 ? 1 : 2;
+  await cluster.changed(controller.leave(gid));
+  cluster.group(gid).crashAll();
+  await cluster.soon(clerk.get(key));
 }

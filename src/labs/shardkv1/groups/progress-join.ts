@@ -39,36 +39,36 @@ interface Changes {
 export async function expectUndelayedGets(cluster: Shardkv1Cluster, changes: Changes): Promise<void> {
   const { controller, values, config, gid, changesMs } = changes;
   const calmMs = changesMs / 4;
-    // The group joins and leaves without a pause. What it never gets stays where it is.
-    const names = cluster.namesOf(gid);
-    const joined = nextConfig(config, { ...config.groups, [gid]: names });
-    const unmoved = Object.keys(config.groups).map(Number).flatMap((owner) =>
-      keysOf(values, joined, owner).filter((key) => keysOf(values, config, owner).includes(key)),
-    );
-    const clerk = cluster.newClerk();
-    const getUntil = async (endMs: number) => {
-      let gets = 0;
-      for (; cluster.world.nowMs < endMs; gets++)
-        await cluster.soon(clerk.get(known(unmoved[gets % unmoved.length], 'key that stays where it is')));
-      return gets;
-    };
-    const calmGets = await getUntil(cluster.world.nowMs + calmMs);
+  // The group joins and leaves without a pause. What it never gets stays where it is.
+  const names = cluster.namesOf(gid);
+  const joined = nextConfig(config, { ...config.groups, [gid]: names });
+  const unmoved = Object.keys(config.groups)
+    .map(Number)
+    .flatMap((owner) => keysOf(values, joined, owner).filter((key) => keysOf(values, config, owner).includes(key)));
+  const clerk = cluster.newClerk();
+  const getUntil = async (endMs: number) => {
+    let gets = 0;
+    for (; cluster.world.nowMs < endMs; gets++)
+      await cluster.soon(clerk.get(known(unmoved[gets % unmoved.length], 'key that stays where it is')));
+    return gets;
+  };
+  const calmGets = await getUntil(cluster.world.nowMs + calmMs);
 
-    const endMs = cluster.world.nowMs + changesMs;
-    const change = async () => {
-      while (cluster.world.nowMs < endMs) {
-        await controller.assign(joined);
-        await controller.assign(config);
-      }
-    };
-    const changing = background(change());
-    const gets = await getUntil(endMs);
-    await cluster.changed(changing);
-    const least = Math.floor((calmGets * changesMs * LEAST_SHARE) / calmMs);
-    if (gets >= least) return;
-    cluster.fail(unaffectedShards, {
-      message: 'gets for unaffected shards wait for shards that are migrating',
-      expected: `at least ${least} gets in ${changesMs / 1_000} s, half as many as while the configuration did not change`,
-      actual: `${gets} gets`,
-    });
+  const endMs = cluster.world.nowMs + changesMs;
+  const change = async () => {
+    while (cluster.world.nowMs < endMs) {
+      await controller.assign(joined);
+      await controller.assign(config);
+    }
+  };
+  const changing = background(change());
+  const gets = await getUntil(endMs);
+  await cluster.changed(changing);
+  const least = Math.floor((calmGets * changesMs * LEAST_SHARE) / calmMs);
+  if (gets >= least) return;
+  cluster.fail(unaffectedShards, {
+    message: 'gets for unaffected shards wait for shards that are migrating',
+    expected: `at least ${least} gets in ${changesMs / 1_000} s, half as many as while the configuration did not change`,
+    actual: `${gets} gets`,
+  });
 }

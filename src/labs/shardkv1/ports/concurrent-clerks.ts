@@ -1,11 +1,11 @@
-import { definePort } from '../../lab-test/define-port.ts';
-import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import { key2shard } from '../../../sdk/shardkv1.ts';
+import { definePort } from '../../lab-test/define-port.ts';
 import type { Ending } from '../../lab-test/ending.ts';
 import type { LabTest } from '../../lab-test/lab-test.ts';
 import type { Shardkv1Cluster } from '../cluster.ts';
 import { type ConcurrentClerksOptions, concurrentClerksTest, workOnAllShards } from '../concurrent-clerks-test.ts';
 import { firstConfig, nextConfig } from '../configs.ts';
+import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import { joinAndLeave } from '../many-groups-test.ts';
 import { KEY, raceOnOneKey } from './one-key-clients.ts';
 import { ShardTester } from './shard-tester.ts';

@@ -1,9 +1,9 @@
 import { definePort } from '../../lab-test/define-port.ts';
-import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import type { Ending } from '../../lab-test/ending.ts';
 import type { LabTest } from '../../lab-test/lab-test.ts';
 import type { Shardkv1Cluster } from '../cluster.ts';
 import { CONTROLLERS, changeConcurrently, concurrentControllersTest } from '../concurrent-controllers-test.ts';
+import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import { leaveOnlyFirstGroup } from './partition-controller.ts';
 import { isMember, KEYS, ShardTester, spreadValues } from './shard-tester.ts';
 

@@ -1,6 +1,6 @@
 import { definePort } from '../../lab-test/define-port.ts';
-import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import { shardDeletion } from '../../shardkv/properties.ts';
+import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import { deleteBasic } from '../groups/delete-basic.ts';
 import { KEYS, ShardTester } from './shard-tester.ts';
 

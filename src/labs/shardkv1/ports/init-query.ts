@@ -1,9 +1,9 @@
 import { definePort } from '../../lab-test/define-port.ts';
-import { defineShardkv1Test } from '../define-shardkv1-test.ts';
+import type { Shardkv1Cluster } from '../cluster.ts';
 import { FIRST_GID } from '../configs.ts';
 import type { Controller } from '../controller.ts';
+import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import { initQuery } from '../groups/init-query.ts';
-import type { Shardkv1Cluster } from '../cluster.ts';
 import { configChanges } from '../properties.ts';
 
 export const initQueryPort = definePort(defineShardkv1Test, initQuery, {

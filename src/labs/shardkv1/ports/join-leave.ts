@@ -1,8 +1,8 @@
-import { definePort } from '../../lab-test/define-port.ts';
-import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import { background } from '../../lab-test/background.ts';
+import { definePort } from '../../lab-test/define-port.ts';
 import { usualCauses } from '../../lab-test/failure.ts';
 import { within } from '../../lab-test/within.ts';
+import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import { atEveryStep } from '../every-step.ts';
 import { changesEnd, changeWaitsForGroups } from '../properties.ts';
 import { changeWhileDown, joinLeave } from '../recovery/join-leave.ts';
@@ -21,10 +21,17 @@ export const joinLeavePort = definePort(defineShardkv1Test, joinLeave, {
     const tester = await ShardTester.withValues(cluster);
     const expectPrompt = async (change: Promise<void>, gid: number) => {
       cluster.group(gid).restartAll();
-      if (await within(cluster.world, LIMIT_MS, change.then(() => true))) return;
+      if (
+        await within(
+          cluster.world,
+          LIMIT_MS,
+          change.then(() => true),
+        )
+      )
+        return;
       cluster.fail(changesEnd, {
         message: 'a configuration change took too long',
- actual: 'the controller is still working on it',
+        actual: 'the controller is still working on it',
         expected: `it finishes within ${LIMIT_MS / 1000} s after group ${gid} has restarted, with its election and a pause of 0.2 s`,
         hint: usualCauses(SLOW_CAUSES),
       });
@@ -37,7 +44,13 @@ export const joinLeavePort = definePort(defineShardkv1Test, joinLeave, {
 
     cluster.group(2).crashAll();
     const leaving = background(tester.leave(controller, 1, unlimited));
-    if (await within(cluster.world, LIMIT_MS, leaving.then(() => true))) {
+    if (
+      await within(
+        cluster.world,
+        LIMIT_MS,
+        leaving.then(() => true),
+      )
+    ) {
       cluster.fail(changeWaitsForGroups, {
         message: 'a configuration change finished while group 2, which had to receive shards, was down',
         expected: 'the controller waits for the group',
@@ -51,7 +64,10 @@ export const joinLeavePort = definePort(defineShardkv1Test, joinLeave, {
     ending.stage('a group joins while the one that must give up shards is down');
     const gid = cluster.addGroup(-1);
     const controller = cluster.newController();
-    await cluster.expectConfig(controller, await changeWhileDown(cluster, { gid: 2, change: () => controller.join(gid) }));
+    await cluster.expectConfig(
+      controller,
+      await changeWhileDown(cluster, { gid: 2, change: () => controller.join(gid) }),
+    );
     await atEveryStep(groupsRestart)(cluster, ending);
   },
 });

@@ -1,6 +1,6 @@
 import { definePort } from '../../lab-test/define-port.ts';
-import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import type { LabTest } from '../../lab-test/lab-test.ts';
+import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import { manyJoinLeaveTest } from '../many-groups-test.ts';
 import { KEYS, ShardTester } from './shard-tester.ts';
 

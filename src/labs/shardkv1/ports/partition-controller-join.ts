@@ -1,8 +1,7 @@
-import { definePort } from '../../lab-test/define-port.ts';
-import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import { background } from '../../lab-test/background.ts';
-import { asFurtherCheck } from '../../lab-test/define-port.ts';
+import { asFurtherCheck, definePort } from '../../lab-test/define-port.ts';
 import { partitionControllerJoin } from '../concurrent/partition-controller-join.ts';
+import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import { atEveryStep } from '../every-step.ts';
 import { changesEnd } from '../properties.ts';
 import { controllerComesBack } from '../step-faults.ts';

@@ -1,8 +1,8 @@
 import { definePort } from '../../lab-test/define-port.ts';
-import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import type { Ending } from '../../lab-test/ending.ts';
 import type { LabTest } from '../../lab-test/lab-test.ts';
 import type { Shardkv1Cluster } from '../cluster.ts';
+import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import { loseControllers, type PartitionRecoveryOptions, partitionRecoveryTest } from '../partition-recovery-test.ts';
 import { raceOnOneKey } from './one-key-clients.ts';
 import { GROUPS_PER_TURN, leaveOnlyFirstGroup, partitionController } from './partition-controller.ts';

@@ -1,10 +1,10 @@
-import { definePort } from '../../lab-test/define-port.ts';
-import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import { key2shard, type ShardConfig } from '../../../sdk/shardkv1.ts';
+import { definePort } from '../../lab-test/define-port.ts';
 import { within } from '../../lab-test/within.ts';
 import { unaffectedShards } from '../../shardkv/properties.ts';
 import type { KnownValues } from '../cluster.ts';
 import { nextConfig } from '../configs.ts';
+import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import { expectUndelayedGets, progressJoin } from '../groups/progress-join.ts';
 import { KEYS, ShardTester, spreadValues } from './shard-tester.ts';
 

@@ -1,8 +1,8 @@
-import { definePort } from '../../lab-test/define-port.ts';
-import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import { key2shard } from '../../../sdk/shardkv1.ts';
+import { definePort } from '../../lab-test/define-port.ts';
 import { within } from '../../lab-test/within.ts';
 import { unaffectedShards } from '../../shardkv/properties.ts';
+import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import { progressShutdown } from '../groups/progress-shutdown.ts';
 import { KEYS, ShardTester } from './shard-tester.ts';
 

@@ -1,6 +1,6 @@
 import { definePort } from '../../lab-test/define-port.ts';
-import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import { FIRST_GID } from '../configs.ts';
+import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import { staticOneShardGroup } from '../groups/static-one-shard-group.ts';
 import { KEYS, ShardTester } from './shard-tester.ts';
 
