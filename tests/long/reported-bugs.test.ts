@@ -12,7 +12,7 @@ const CAUGHT_BY: Record<string, string> = {
   'sessions-not-in-snapshot': 'kvraft/snapshots/retry-after-restore',
   'restart-skips-snapshot': 'kvraft/snapshots/snapshot-recover',
   'wrong-leader-means-not-done': 'kvraft1/service/many-partitions-one-client',
-  'new-leader-reads-too-early': 'kvraft1/service/one-partition',
+  'new-leader-reads-too-early': 'kvraft1/service/persist-concurrent',
   'versions-not-in-snapshot': 'kvraft1/snapshots/snapshot-recover',
   'lock-taken-unnoticed': 'kvsrv/one-client-unreliable',
   'retried-put-reports-failure': 'kvsrv/unreliable-net',
@@ -62,7 +62,7 @@ const CAUGHT_BY: Record<string, string> = {
   'restarted-group-commits-nothing': 'shardkv/restart-after-handover',
   'late-install-revives-shard': 'shardkv1/concurrent/partition-controller-join',
   'clerk-keeps-dead-group': 'shardkv1/groups/join-leave-basic',
-  'running-write-passes-freeze': 'shardkv1/groups/one-concurrent-clerk-unreliable',
+  'running-write-passes-freeze': 'shardkv1/groups/many-concurrent-clerk-reliable',
   'move-given-up-while-source-down': 'shardkv1/recovery/join-leave',
   'late-install-overwrites': 'shardkv1/recovery/recover-ctrler',
 };

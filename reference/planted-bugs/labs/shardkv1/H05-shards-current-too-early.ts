@@ -7,7 +7,7 @@ export const H05: LabBug = {
   bug: 'A controller makes the new configuration current before its shards have moved.',
   rule: 'a configuration is current when its shards are in place (sharding lab)',
   scenario: 'shardkv1/recovery/recover-ctrler',
-  expected: ['progress'],
+  expected: ['progress', 'no stale reads'],
   patches: [
     {
       file: 'shardkv1/controller.ts',

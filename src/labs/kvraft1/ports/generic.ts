@@ -15,7 +15,6 @@ const ROUNDS = 3;
 const WORK_MS = 1_000;
 /** A single client that never pauses makes about 80. */
 const PUTS_PER_SECOND = 60;
-const FINAL_ROUNDS = 2;
 
 /** Clients write for a second, and then the servers are partitioned or crash, three times (Go: `GenericTest`). */
 export function genericPort(options: GenericTestOptions): LabTest {
@@ -30,7 +29,8 @@ export function genericPort(options: GenericTestOptions): LabTest {
     ],
     minimum: { operations: 2 * ROUNDS * clients },
     run: ({ cluster }) => run(cluster, options),
-    ...((crashes || partitions) && { end: (cluster, ending) => end(cluster, ending, options) }),
+    // Otherwise our own scenario has nothing that the original's lacks.
+    ...((crashes || partitions || (clients > 1 && !isUnreliable)) && { end: (cluster, ending) => end(cluster, ending, options) }),
   });
 }
 
@@ -88,9 +88,10 @@ async function partitionUntil(cluster: Kvraft1Cluster, work: Promise<void>): Pro
 
 function end(cluster: Kvraft1Cluster, ending: Ending, options: GenericTestOptions): Promise<void> {
   const faults = [...(options.crashes ? ['crash'] : []), ...(options.partitions ? ['are partitioned'] : [])];
-  ending.stage(`the servers ${faults.join(' and ')} while operations are in progress`);
+  const disturbed = faults.length === 0 ? '' : `, and the servers ${faults.join(' and ')} meanwhile`;
+  ending.stage(`clients put and get in bursts${disturbed}`);
   if (options.isUnreliable) {
     cluster.faults.inject({ kind: 'network-mode', isReliable: false, isReorderingReplies: false });
   }
-  return disturbUnderLoad(cluster, options, (round) => round < FINAL_ROUNDS);
+  return disturbUnderLoad(cluster, options, (round) => round < (options.crashes ? ROUNDS - 1 : ROUNDS));
 }

@@ -8,6 +8,7 @@ import type { Controller } from '../controller.ts';
 import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 
 const KEYS = 5 * SHARDS;
+const CALM_MS = 1_000;
 const CHANGES_MS = 4_000;
 /** Changes are work for the groups too: half as many gets as without them are enough. */
 const LEAST_SHARE = 0.5;
@@ -22,7 +23,7 @@ export const progressJoin = defineShardkv1Test({
     const values: KnownValues = await cluster.putAll(KEYS);
     cluster.start(2, 3);
     const config = await cluster.changed(controller.join(2));
-    await expectUndelayedGets(cluster, { controller, values, config, gid: 3, changesMs: CHANGES_MS });
+    await expectUndelayedGets(cluster, { controller, values, config, gid: 3 });
   },
 });
 
@@ -32,13 +33,11 @@ interface Changes {
   /** The current configuration, and a running group that is not in it. */
   config: ShardConfig;
   gid: number;
-  changesMs: number;
 }
 
 /** @throws PropertyViolated when gets of shards that stay are much slower while the configuration changes. */
 export async function expectUndelayedGets(cluster: Shardkv1Cluster, changes: Changes): Promise<void> {
-  const { controller, values, config, gid, changesMs } = changes;
-  const calmMs = changesMs / 4;
+  const { controller, values, config, gid } = changes;
   // The group joins and leaves without a pause. What it never gets stays where it is.
   const names = cluster.namesOf(gid);
   const joined = nextConfig(config, { ...config.groups, [gid]: names });
@@ -52,9 +51,9 @@ export async function expectUndelayedGets(cluster: Shardkv1Cluster, changes: Cha
       await cluster.soon(clerk.get(known(unmoved[gets % unmoved.length], 'key that stays where it is')));
     return gets;
   };
-  const calmGets = await getUntil(cluster.world.nowMs + calmMs);
+  const calmGets = await getUntil(cluster.world.nowMs + CALM_MS);
 
-  const endMs = cluster.world.nowMs + changesMs;
+  const endMs = cluster.world.nowMs + CHANGES_MS;
   const change = async () => {
     while (cluster.world.nowMs < endMs) {
       await controller.assign(joined);
@@ -64,11 +63,11 @@ export async function expectUndelayedGets(cluster: Shardkv1Cluster, changes: Cha
   const changing = background(change());
   const gets = await getUntil(endMs);
   await cluster.changed(changing);
-  const least = Math.floor((calmGets * changesMs * LEAST_SHARE) / calmMs);
+  const least = Math.floor((calmGets * CHANGES_MS * LEAST_SHARE) / CALM_MS);
   if (gets >= least) return;
   cluster.fail(unaffectedShards, {
     message: 'gets for unaffected shards wait for shards that are migrating',
-    expected: `at least ${least} gets in ${changesMs / 1_000} s, half as many as while the configuration did not change`,
+    expected: `at least ${least} gets in ${CHANGES_MS / 1_000} s, half as many as while the configuration did not change`,
     actual: `${gets} gets`,
   });
 }

@@ -3,7 +3,8 @@ import { asFurtherCheck, definePort } from '../../lab-test/define-port.ts';
 import { partitionControllerJoin } from '../concurrent/partition-controller-join.ts';
 import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import { atEveryStep } from '../every-step.ts';
-import { changesEnd } from '../properties.ts';
+import { usualCauses } from '../../lab-test/failure.ts';
+import { changesEnd, configChanges } from '../properties.ts';
 import { controllerComesBack } from '../step-faults.ts';
 import { isMember, KEYS, ShardTester } from './shard-tester.ts';
 
@@ -28,10 +29,11 @@ export const partitionControllerJoinPort = definePort(defineShardkv1Test, partit
     await tester.wait(successor.initController());
     const config = await tester.wait(successor.query());
     if (!isMember(config, 2)) {
-      cluster.fail(changesEnd, {
+      cluster.fail(configChanges, {
         message: 'a new controller did not finish the change of a controller that was cut off',
         expected: 'after initController(), a configuration in which group 2 has joined',
         actual: `configuration ${config.num}, with the groups ${Object.keys(config.groups).join(', ')}`,
+ hint: usualCauses(changesEnd.hint),
       });
     }
     reconnect();

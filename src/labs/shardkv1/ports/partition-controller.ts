@@ -3,7 +3,8 @@ import type { Ending } from '../../lab-test/ending.ts';
 import type { Shardkv1Cluster } from '../cluster.ts';
 import { FIRST_GID } from '../configs.ts';
 import type { Controller } from '../controller.ts';
-import { changesEnd } from '../properties.ts';
+import { usualCauses } from '../../lab-test/failure.ts';
+import { changesEnd, configChanges } from '../properties.ts';
 import { isMember, type ShardTester, unlimited } from './shard-tester.ts';
 
 const PAUSE_MS = 1_000;
@@ -82,10 +83,11 @@ async function replace(
   const config = await tester.wait(successor.query());
   const { gid, isJoining } = change;
   if (config.num <= num || isMember(config, gid) !== isJoining) {
-    cluster.fail(changesEnd, {
+    cluster.fail(configChanges, {
       message: 'a new controller did not finish the change of a controller that was cut off',
       expected: `after initController(), a configuration above ${num} in which group ${gid} has ${isJoining ? 'joined' : 'left'}`,
       actual: `configuration ${config.num}, with the groups ${Object.keys(config.groups).join(', ')}`,
+ hint: usualCauses(changesEnd.hint),
     });
   }
   if (isJoining) await tester.tryLeave(successor, gid);

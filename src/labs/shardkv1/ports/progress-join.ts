@@ -13,7 +13,6 @@ const GETS_MS = 4_000;
 const GETS_MIN = 100;
 /** A join and a leave take at least 0.4 s, and go on while the gets do. */
 const ROUNDS_MAX = (2 * GETS_MS) / 400 + 1;
-const FINAL_CHANGES_MS = 2_000;
 
 export const progressJoinPort = definePort(defineShardkv1Test, progressJoin, {
   groups: 1 + JOINING + ROUNDS_MAX,
@@ -37,12 +36,13 @@ export const progressJoinPort = definePort(defineShardkv1Test, progressJoin, {
     await Promise.all([change(), read()]);
   },
   async end(cluster, ending) {
-    ending.stage('a group joins and leaves without a pause, and gets must be half as fast as before');
+    ending.stage('two groups remain, a third one joins and leaves without a pause, and gets must be half as fast as before');
     const gid = cluster.addGroup(-1);
     const controller = cluster.newController();
-    const config = await cluster.changed(controller.query());
-    const changes = { controller, values: spreadValues(), config, gid, changesMs: FINAL_CHANGES_MS };
-    await expectUndelayedGets(cluster, changes);
+    const leaving = [...cluster.groups.keys()].slice(2, -1);
+    const config = await cluster.changed(controller.leave(...leaving));
+    for (const each of leaving) cluster.exit(each);
+    await expectUndelayedGets(cluster, { controller, values: spreadValues(), config, gid });
   },
 });
 
