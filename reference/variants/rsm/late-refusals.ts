@@ -19,6 +19,10 @@ export const lateRefusals: Variant = {
       find: '    async submit(request) {\n',
       replace: '    async submit(request) {\n      const wasLeader = (await replica.raft.getState()).isLeader;\n',
     },
-    { file: 'rsm.ts', find: '  const ids = new OperationIds();', replace: '  const ids = new OperationIds();\n  let isDeposed = false;' },
+    {
+      file: 'rsm.ts',
+      find: '  const ids = new OperationIds();',
+      replace: '  const ids = new OperationIds();\n  let isDeposed = false;',
+    },
   ],
 };

@@ -30,7 +30,9 @@ export function genericPort(options: GenericTestOptions): LabTest {
     minimum: { operations: 2 * ROUNDS * clients },
     run: ({ cluster }) => run(cluster, options),
     // Otherwise our own scenario has nothing that the original's lacks.
-    ...((crashes || partitions || (clients > 1 && !isUnreliable)) && { end: (cluster, ending) => end(cluster, ending, options) }),
+    ...((crashes || partitions || (clients > 1 && !isUnreliable)) && {
+      end: (cluster, ending) => end(cluster, ending, options),
+    }),
   });
 }
 

@@ -1,9 +1,9 @@
 import { background } from '../../lab-test/background.ts';
 import { asFurtherCheck, definePort } from '../../lab-test/define-port.ts';
+import { usualCauses } from '../../lab-test/failure.ts';
 import { partitionControllerJoin } from '../concurrent/partition-controller-join.ts';
 import { defineShardkv1Test } from '../define-shardkv1-test.ts';
 import { atEveryStep } from '../every-step.ts';
-import { usualCauses } from '../../lab-test/failure.ts';
 import { changesEnd, configChanges } from '../properties.ts';
 import { controllerComesBack } from '../step-faults.ts';
 import { isMember, KEYS, ShardTester } from './shard-tester.ts';
@@ -33,7 +33,7 @@ export const partitionControllerJoinPort = definePort(defineShardkv1Test, partit
         message: 'a new controller did not finish the change of a controller that was cut off',
         expected: 'after initController(), a configuration in which group 2 has joined',
         actual: `configuration ${config.num}, with the groups ${Object.keys(config.groups).join(', ')}`,
- hint: usualCauses(changesEnd.hint),
+        hint: usualCauses(changesEnd.hint),
       });
     }
     reconnect();

@@ -1,9 +1,9 @@
 import { background } from '../../lab-test/background.ts';
 import type { Ending } from '../../lab-test/ending.ts';
+import { usualCauses } from '../../lab-test/failure.ts';
 import type { Shardkv1Cluster } from '../cluster.ts';
 import { FIRST_GID } from '../configs.ts';
 import type { Controller } from '../controller.ts';
-import { usualCauses } from '../../lab-test/failure.ts';
 import { changesEnd, configChanges } from '../properties.ts';
 import { isMember, type ShardTester, unlimited } from './shard-tester.ts';
 
@@ -87,7 +87,7 @@ async function replace(
       message: 'a new controller did not finish the change of a controller that was cut off',
       expected: `after initController(), a configuration above ${num} in which group ${gid} has ${isJoining ? 'joined' : 'left'}`,
       actual: `configuration ${config.num}, with the groups ${Object.keys(config.groups).join(', ')}`,
- hint: usualCauses(changesEnd.hint),
+      hint: usualCauses(changesEnd.hint),
     });
   }
   if (isJoining) await tester.tryLeave(successor, gid);

@@ -36,7 +36,9 @@ export const progressJoinPort = definePort(defineShardkv1Test, progressJoin, {
     await Promise.all([change(), read()]);
   },
   async end(cluster, ending) {
-    ending.stage('two groups remain, a third one joins and leaves without a pause, and gets must be half as fast as before');
+    ending.stage(
+      'two groups remain, a third one joins and leaves without a pause, and gets must be half as fast as before',
+    );
     const gid = cluster.addGroup(-1);
     const controller = cluster.newController();
     const leaving = [...cluster.groups.keys()].slice(2, -1);
