@@ -105,13 +105,88 @@ test.each(sampled(PORTS_UNTIL_2024, everyNth(6)))(
 );
 
 test('every test with a later edition has its released digest here', () => {
-  const listed = [...CHANGED, ...PORTS_UNTIL_2024].map(([name]) => name);
+  const listed = [...CHANGED, ...PORTS_UNTIL_2024, ...PORTS_SINCE_2025].map(([name]) => name);
   expect(
     TESTS.filter(({ edition }) => edition > 3)
       .map(({ name }) => name)
       .sort(),
   ).toEqual(listed.sort());
 });
+
+/** The same for the ports of the labs since 2025. */
+const PORTS_SINCE_2025 = [
+  ['kvsrv/reliable-put', 'fa5863478be8'],
+  ['kvsrv/put-concurrent-reliable', '1b0e3f2b6572'],
+  ['kvsrv/mem-put-many-clients-reliable', '158bb8cd9d15'],
+  ['kvsrv/unreliable-net', '7418a6df3e1f'],
+  ['kvsrv/reliable-basic', '8b5e76a167bb'],
+  ['kvsrv/reliable-nested', '6ce2138b4e14'],
+  ['kvsrv/one-client-reliable', '349e3ab088f1'],
+  ['kvsrv/many-clients-reliable', 'b21b30e7d359'],
+  ['kvsrv/one-client-unreliable', '8e3e64562dc5'],
+  ['kvsrv/many-clients-unreliable', 'abfe3522d724'],
+  ['rsm/basic', 'b4cd421762a6'],
+  ['rsm/concurrent', '9dfc68399e7a'],
+  ['rsm/leader-failure', '25786bc5c073'],
+  ['rsm/leader-partition', '66abc7cfdd4c'],
+  ['rsm/restart-replay', 'f397a504e54f'],
+  ['rsm/shutdown', '71ae1402895f'],
+  ['rsm/restart-submit', '28c6058027fd'],
+  ['kvraft1/snapshots/snapshot', '0cb716146ce1'],
+  ['kvraft1/service/basic', '1a3320781516'],
+  ['kvraft1/service/speed', 'f104c7739f99'],
+  ['kvraft1/service/concurrent', '85f9609c08e5'],
+  ['kvraft1/service/unreliable', '5cf2f0fa4782'],
+  ['kvraft1/service/one-partition', 'a75de3539ac4'],
+  ['kvraft1/service/many-partitions-one-client', '734b3529f341'],
+  ['kvraft1/service/many-partitions-many-clients', 'e4c9510db42c'],
+  ['kvraft1/service/persist-one-client', '1d1b27c72aa4'],
+  ['kvraft1/service/persist-concurrent', '8215bf9a2be9'],
+  ['kvraft1/service/persist-concurrent-unreliable', '19bd6e5a66eb'],
+  ['kvraft1/service/persist-partition', 'dca065508055'],
+  ['kvraft1/service/persist-partition-unreliable', 'e0c2fc077a60'],
+  ['kvraft1/service/persist-partition-unreliable-linearizable', '22c1818ed0e1'],
+  ['kvraft1/snapshots/snapshot-rpc', '19c523322d3c'],
+  ['kvraft1/snapshots/snapshot-size', '00a72016d121'],
+  ['kvraft1/snapshots/speed', '707da51ce75b'],
+  ['kvraft1/snapshots/snapshot-recover', '613b97903eea'],
+  ['kvraft1/snapshots/snapshot-recover-many-clients', 'a7d414aa12e0'],
+  ['kvraft1/snapshots/snapshot-unreliable', 'd5ff705fde49'],
+  ['kvraft1/snapshots/snapshot-unreliable-recover', '12c6c6f53a57'],
+  ['kvraft1/snapshots/snapshot-unreliable-recover-concurrent-partition', 'a841e56b8f4d'],
+  ['kvraft1/snapshots/snapshot-unreliable-recover-concurrent-partition-linearizable', 'e55fbac35fb2'],
+  ['shardkv1/groups/init-query', '7e6737f0f206'],
+  ['shardkv1/groups/static-one-shard-group', '4fbeadcfdd12'],
+  ['shardkv1/groups/join-basic', 'd7fdec2c6f79'],
+  ['shardkv1/groups/delete-basic', 'cb547313544a'],
+  ['shardkv1/groups/join-leave-basic', '38eabad67d89'],
+  ['shardkv1/groups/many-join-leave-reliable', '82846716e6c2'],
+  ['shardkv1/groups/many-join-leave-unreliable', 'a2356b9140ef'],
+  ['shardkv1/groups/shutdown', '08d05968a4d4'],
+  ['shardkv1/groups/progress-shutdown', 'a5a04d559d61'],
+  ['shardkv1/groups/progress-join', '2d103113f38e'],
+  ['shardkv1/groups/one-concurrent-clerk-reliable', 'f36f6dabb306'],
+  ['shardkv1/groups/one-concurrent-clerk-unreliable', '926076a8ca25'],
+  ['shardkv1/groups/many-concurrent-clerk-reliable', '1dea948801c4'],
+  ['shardkv1/groups/many-concurrent-clerk-unreliable', 'bb9a0fbc7e39'],
+  ['shardkv1/recovery/join-leave', '235cc1eb4a70'],
+  ['shardkv1/recovery/recover-ctrler', 'f677f25e5485'],
+  ['shardkv1/concurrent/concurrent-reliable', 'd82b04765da2'],
+  ['shardkv1/concurrent/acquire-lock-concurrent-unreliable', 'a0e6d4e9b73f'],
+  ['shardkv1/concurrent/partition-controller-join', '51e6b2a58f43'],
+  ['shardkv1/concurrent/partition-recovery-reliable-no-clerk', '078c7a3de7a2'],
+  ['shardkv1/concurrent/partition-recovery-unreliable-no-clerk', 'e534abc4cc7f'],
+  ['shardkv1/concurrent/partition-recovery-reliable-clerks', 'b17024d90b88'],
+  ['shardkv1/concurrent/partition-recovery-unreliable-clerks', '2d2ca21841ba'],
+];
+
+test.each(sampled(PORTS_SINCE_2025, everyNth(8)))(
+  'a token of %s without an edition keeps its scenario',
+  async (name, digest) => {
+    const cell = parseToken(course, `${name}@1`);
+    expect((await runReference(cell.test, [], cell.variation, 1, released)).digest.slice(0, 12)).toBe(digest);
+  },
+);
 
 test('a change of shared code does not reach a test that does not name its edition', async () => {
   const { edition: _, ...unmarked } = definedTest(CHANGED[0][0]);

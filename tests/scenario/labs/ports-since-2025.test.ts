@@ -52,7 +52,10 @@ describe('a port fails what its original fails', () => {
     [
       '4A/leader-partition',
       'a deposed leader that takes 1.5 s to refuse',
-      rsm('      return result === undefined ?', `if (result === undefined) ${sleep(1_500)} return result === undefined ?`),
+      rsm(
+        '      return result === undefined ?',
+        `if (result === undefined) ${sleep(1_500)} return result === undefined ?`,
+      ),
       'requests at a deposed leader are still blocked',
     ],
     [
@@ -68,14 +71,27 @@ describe('a port fails what its original fails', () => {
 
 describe('what the original does not check is a further check', () => {
   test.each([
-    ['2/reliable-basic', 'a lock that is never released', [inFile('lock/lock.ts')('if (value !== me) return;', 'return;')]],
-    ['2/reliable-put', 'an empty value that is dropped', [inFile('kvsrv/clerk.ts')('{ key, value, version }', "{ key, value: value || '?', version }")]],
+    [
+      '2/reliable-basic',
+      'a lock that is never released',
+      [inFile('lock/lock.ts')('if (value !== me) return;', 'return;')],
+    ],
+    [
+      '2/reliable-put',
+      'an empty value that is dropped',
+      [inFile('kvsrv/clerk.ts')('{ key, value, version }', "{ key, value: value || '?', version }")],
+    ],
     ['4C/speed', 'a log that is never trimmed', [server('    ...env,', '    ...env,\n    maxRaftState: -1,')]],
     ['5A/progress-join', 'a group that serves nothing while a shard moves', H10.patches],
     [
       '5C/concurrent-reliable',
       'controllers that change nothing once there are several',
-      [controller('    async initController() {', '    async initController() {\n      this.changeConfigTo = async () => {};')],
+      [
+        controller(
+          '    async initController() {',
+          '    async initController() {\n      this.changeConfigTo = async () => {};',
+        ),
+      ],
     ],
   ])('%s: %s', async (id, _, patches) => {
     expect((await asCourse(id, patches)).status).toBe('passed');
@@ -99,7 +115,10 @@ describe('what the original does not check is a further check', () => {
 });
 
 test('a leader that steps down without a majority is told that the course’s test fails it', async () => {
-  const { status, findings } = await runReference(findTest(findCourse('2026'), '4A/leader-partition'), checkQuorum.patches);
+  const { status, findings } = await runReference(
+    findTest(findCourse('2026'), '4A/leader-partition'),
+    checkQuorum.patches,
+  );
   expect([status, findings?.map(({ reason, property }) => [reason, property])]).toEqual([
     'passed',
     [['advice', 'a leader keeps waiting']],
@@ -108,8 +127,16 @@ test('a leader that steps down without a majority is told that the course’s te
 
 describe('the years differ', () => {
   test.each([
-    ['4B/speed', 'one put that takes 0.5 s', server(EXECUTE, `if ((request as Put).version === 5) ${sleep(495)} ${EXECUTE}`)],
-    ['2/one-client-reliable', 'locks that share one key', inFile('lock/lock.ts')('{ clerk, name }: LockEnv): Lock {', "{ clerk }: LockEnv): Lock {\n  const name = 'l';")],
+    [
+      '4B/speed',
+      'one put that takes 0.5 s',
+      server(EXECUTE, `if ((request as Put).version === 5) ${sleep(495)} ${EXECUTE}`),
+    ],
+    [
+      '2/one-client-reliable',
+      'locks that share one key',
+      inFile('lock/lock.ts')('{ clerk, name }: LockEnv): Lock {', "{ clerk }: LockEnv): Lock {\n  const name = 'l';"),
+    ],
   ])('%s: %s passes only in 2025', async (id, _, patch) => {
     const statusIn = async (year: string) => (await asCourse(id, [patch], year)).status;
     expect([await statusIn('2025'), await statusIn('2026')]).toEqual(['passed', 'failed']);
