@@ -126,19 +126,18 @@ test('a leader that steps down without a majority is told that the course’s te
 });
 
 describe('the years differ', () => {
+  const slowPut = server(EXECUTE, `if (request.version === 5) ${sleep(500)} ${EXECUTE}`);
+  const patient = inFile('rsm/server-group.ts')('const PATIENCE_MS = 500;', 'const PATIENCE_MS = 1_500;');
+  const oneKey = inFile('lock/lock.ts')(
+    '{ clerk, name }: LockEnv): Lock {',
+    "{ clerk }: LockEnv): Lock {\n  const name = 'l';",
+  );
+
   test.each([
-    [
-      '4B/speed',
-      'one put that takes 0.5 s',
-      server(EXECUTE, `if ((request as Put).version === 5) ${sleep(495)} ${EXECUTE}`),
-    ],
-    [
-      '2/one-client-reliable',
-      'locks that share one key',
-      inFile('lock/lock.ts')('{ clerk, name }: LockEnv): Lock {', "{ clerk }: LockEnv): Lock {\n  const name = 'l';"),
-    ],
-  ])('%s: %s passes only in 2025', async (id, _, patch) => {
-    const statusIn = async (year: string) => (await asCourse(id, [patch], year)).status;
+    ['4B/speed', 'one put that takes 0.5 s', [slowPut, patient]],
+    ['2/one-client-reliable', 'locks that share one key', [oneKey]],
+  ])('%s: %s passes only in 2025', async (id, _, patches) => {
+    const statusIn = async (year: string) => (await asCourse(id, patches, year)).status;
     expect([await statusIn('2025'), await statusIn('2026')]).toEqual(['passed', 'failed']);
   });
 });

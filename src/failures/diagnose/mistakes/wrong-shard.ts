@@ -13,6 +13,7 @@ type Answered = Request & { replied: number };
 
 /** So many written values are looked for in the handovers. */
 const SAMPLES_MAX = 20;
+const KEY_SAMPLES_MAX = 100;
 const SERVED = /^(OK|ErrNoKey|ErrVersion)$/;
 /** Is the value of a put written alike in JSON and in gob, and too long to be found by chance? */
 const isPlain = ({ written }: Request) => typeof written === 'string' && /^[\w .-]{4,200}$/.test(written);
@@ -122,6 +123,8 @@ export const lostOnTheWay: StepCheck = (trail) => {
   const has = (move: Request) => shows(move, current);
   // In another encoding, such as base64, no handover shows any value.
   const samples = [...requestsOf(run).filter(isPlain).slice(0, SAMPLES_MAX), ...current.slice(0, 1)];
+  // A key that many clients write soon has none of the run's first values.
+  samples.push(...done.writes.filter(isPlain).slice(-KEY_SAMPLES_MAX));
   const isReadable = current.every(isPlain) && requestsOf(run).some((move) => move.shard >= 0 && shows(move, samples));
   const moves = isReadable && current.length > 0 ? done.moves.filter(({ replied }) => replied >= since) : [];
   const installOf = ({ num }: Request) => done.moves.find((move) => isInstall(move) && move.num === num);
