@@ -7,6 +7,7 @@ import { formatStory } from '../../../src/cli/explain/format-story.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
 import { type Explanation, explainRun } from '../../../src/failures/explain/explain-run.ts';
 import { hostFor } from '../../../src/harness/nodes/host-for.ts';
+import type { Variation } from '../../../src/harness/variation.ts';
 import { observedRun } from '../../../src/labs/lab-test/observed-run/observed-run.ts';
 import type { RunFailure } from '../../../src/labs/lab-test/test-run.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
@@ -19,20 +20,30 @@ export async function explained(
   name: string,
   bugs: readonly Bug[],
   seed = 1,
+  variation: Variation = {},
 ): Promise<Explanation & { failure: RunFailure | null }> {
   const { entry } = definedTest(name);
   const config = { ...loadConfig(packagePath()), entries: {} };
   const submission = await findSubmission(buggyReference(...bugs), config).load([entry], { isInstrumented: true });
   const bundle = readBundle(known(submission.bundleFiles[entry.name], 'bundle'));
-  const { run, observations } = await observedRun(definedTest(name), 'steps', () => ({ seed, host: hostFor(bundle) }));
+  const { run, observations } = await observedRun(definedTest(name), 'steps', () => ({
+    seed,
+    variation,
+    host: hostFor(bundle),
+  }));
   const { failure } = submission.explainFailure(entry.name, run);
   const sources = { submission, map: submission.sourceMap(entry.name) };
   return { ...known(explainRun(known(observations.record, 'record'), failure, sources), 'explanation'), failure };
 }
 
 /** The lines that `labs explain` prints below the failure, without their indentation. */
-export async function screenOf(name: string, bugs: readonly Bug[], seed = 1): Promise<string> {
-  const { story, code, failure } = await explained(name, bugs, seed);
+export async function screenOf(
+  name: string,
+  bugs: readonly Bug[],
+  seed = 1,
+  variation: Variation = {},
+): Promise<string> {
+  const { story, code, failure } = await explained(name, bugs, seed, variation);
   const crash = formatCrash(known(failure, `failure of ${name}`), story.run, known(code, 'code'));
   return stripVTControlCharacters([...crash, ...formatStory(story, code)].join('\n')).replaceAll(/ +/g, ' ');
 }

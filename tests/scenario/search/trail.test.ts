@@ -133,10 +133,12 @@ describe('the story of a sharded service follows the shard', () => {
         return { ...((await handler('freeze')(args)) as object), entries };
       },`,
     );
-    const screen = await screenOf('shardkv1/groups/many-concurrent-clerk-reliable', [copies]);
-    expect(screen).toMatch(
-      /✗ .* answers FreezeShard\(shard \d+, num \d+\) without "clerk \d+ \d+", the value of "k\d+"/,
-    );
+    const name = 'shardkv1/groups/many-concurrent-clerk-reliable';
+    const mistake = /✗ .* answers FreezeShard\(shard \d+, num \d+\) without "clerk \d+ \d+", the value of "k\d+"/;
+    // In the port all clients write one key. In our own scenario they write many.
+    expect(await screenOf(name, [copies])).toMatch(mistake);
+    const screen = await screenOf(name, [copies], 1, { edition: 3 });
+    expect(screen).toMatch(mistake);
     expect(screen).toContain('const entries = JSON.parse(table.encode())[args.shard].entries;');
   });
 

@@ -15,12 +15,12 @@ function tokensOf(seeds: number): string[] {
 
 test('runs with holds follow the other runs of their test, with the next seeds', () => {
   expect(tokensOf(2)).toEqual([
-    '4A/basic@7',
-    '4A/basic@8',
-    '4A/basic@9~holds.1',
-    '4A/basic@10~holds.1',
-    '4A/leader-failure@7',
-    '4A/leader-failure@8',
+    '4A/basic@7v4',
+    '4A/basic@8v4',
+    '4A/basic@9v4~holds.1',
+    '4A/basic@10v4~holds.1',
+    '4A/leader-failure@7v4',
+    '4A/leader-failure@8v4',
   ]);
 });
 
