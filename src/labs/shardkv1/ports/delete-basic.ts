@@ -5,7 +5,11 @@ import { deleteBasic } from '../groups/delete-basic.ts';
 import { KEYS, ShardTester } from './shard-tester.ts';
 
 const VALUE_BYTES = 1_000;
-const READS = 5;
+/**
+ * The reads must fill each group's log until its next snapshot. The original has five, but our `labgob` gives registered
+ * types shorter names, so the entry of a get has about two thirds of its size there.
+ */
+const READS = 10;
 const SLACK_BYTES = 10_000;
 
 export const deleteBasicPort = definePort(defineShardkv1Test, deleteBasic, {
