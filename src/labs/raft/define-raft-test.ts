@@ -85,7 +85,7 @@ export function defineRaftTest(definition: RaftTestDefinition): LabTest {
         lag: () => (cluster.running.length === 0 ? undefined : lagOf(cluster)),
         // The other servers wait for the entries of one that is held up.
         heldUp: () =>
-          cluster.service.held.flatMap(({ spec }) =>
+          [...cluster.service.held, ...(cluster.slowService?.held ?? [])].flatMap(({ spec }) =>
             cluster.servers.map((node) => ({ node, text: `the test has stopped the service of ${spec.name}` })),
           ),
         stats: () => ({

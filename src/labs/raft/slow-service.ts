@@ -29,6 +29,11 @@ export class SlowService implements Observer {
     else waiting.push(take);
   }
 
+  /** The servers whose services are held. */
+  get held(): SimNode[] {
+    return [...this.#held.keys()];
+  }
+
   /** Lets a server's service stay busy with its next message. @returns what ends it. */
   hold(node: SimNode): () => void {
     const waiting: (() => void)[] = [];
