@@ -54,7 +54,7 @@ export function defineShardkv1Test(definition: Shardkv1TestDefinition): LabTest 
         judge: () => cluster.expectLinearizable(),
         lag: () => lagOfGroups([...cluster.groups.values()]),
         stats: () => ({
-          peers: cluster.servers.length,
+          peers: cluster.peers,
           commits: cluster.history.completed,
           faults: cluster.faults.schedule,
         }),
