@@ -6,8 +6,8 @@ import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { hasGo } from '../../go/has-go.ts';
 
-/** Each Go server has memory from its start, and the largest tests have 27 beside their clients. */
-test.skipIf(!hasGo())('a jail has room for the servers of the largest test', () => {
+/** Each Go server has memory from its start, and this test has 27 beside its clients. */
+test.skipIf(!hasGo())('a jail has room for the servers of nine groups', () => {
   const root = join(mkdtempSync(join(tmpdir(), 'labs-go-')), '6.5840');
   execFileSync(process.execPath, [packagePath('scripts', 'go-since-2025.mjs'), root]);
   const command = [packagePath('bin', 'labs.js'), 'test', '5A/many-join-leave-reliable', '--seeds', '1', '--no-race'];
