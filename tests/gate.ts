@@ -11,6 +11,7 @@ export const SLOW_FILES = [
   'tests/long/class-of-40.test.ts',
   'tests/long/compare.test.ts',
   'tests/long/go/as-at-home.test.ts',
+  'tests/long/go/drawn-commands.test.ts',
   'tests/long/go/originals.test.ts',
   'tests/long/go/public-habits.test.ts',
   'tests/long/go/randomness.test.ts',

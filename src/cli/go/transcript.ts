@@ -1,12 +1,16 @@
+import type { LabsError } from '../../base/errors.ts';
+
 /** The forms of output that `go test` has. */
 export type Style = 'plain' | 'verbose' | 'json';
 
 /** Lines of Go's package testing: a test begins or goes on; its result; the first line of a log entry, and a further one. */
 const TURN = /^=== (RUN|PAUSE|CONT|NAME) +(\S*)/;
+const ATTRIBUTE = /^=== ATTR +(\S+) (\S+) ?(.*)/;
 const RESULT = /^( *)--- (PASS|FAIL|SKIP): (\S+) \(([\d.]+)s\)$/;
 /** A result follows at once on printed text that has no end of line. */
 const BEFORE_RESULT = /(?<=\S)(?=--- (?:PASS|FAIL|SKIP): \S+ \([\d.]+s\)$)/;
-const LOG = /^ {4}\S+\.go:\d+: /;
+const LOG = /(?<=^ {4})\S+\.go(?=:\d+: )/;
+const INDENT = 4;
 const LOG_GOES_ON = /^ {8}/;
 /** The summary of one binary. A package has one summary for all its tests. */
 const SUMMARY = /^(PASS|FAIL|testing: warning: no tests to run)$/;
@@ -14,6 +18,19 @@ const SUMMARY = /^(PASS|FAIL|testing: warning: no tests to run)$/;
 /** A line of `go test -json`. It has no time of day, as those of Go's cached results. */
 export function jsonLine(Package: string, Action: string, fields: object = {}): string {
   return `${JSON.stringify({ Action, Package, ...fields })}\n`;
+}
+
+/** The name of the build of a package's tests in the events of `go test -json`. */
+export function buildOf(importPath: string): string {
+  return `${importPath} [${importPath}.test]`;
+}
+
+/** The events of a build that has failed (`go help buildjson`). */
+export function buildEvents(importPath: string, { message, hint }: LabsError): string {
+  const ImportPath = buildOf(importPath);
+  const lines = [`# ${ImportPath}`, ...message.split('\n'), ...(hint === undefined ? [] : [`hint: ${hint}`])];
+  const events = lines.map((line) => ({ ImportPath, Action: 'build-output', Output: `${line}\n` }));
+  return [...events, { ImportPath, Action: 'build-fail' }].map((event) => `${JSON.stringify(event)}\n`).join('');
 }
 
 /**
@@ -24,16 +41,25 @@ export class Transcript {
   readonly #style: Style;
   readonly #importPath: string;
   readonly #name: string;
+  readonly #realPath: (file: string) => string | undefined;
   /** The test or subtest whose turn it is. */
   #test: string;
   #unended = '';
   /** By test. Without `-v`, Go shows a log only below a failure. */
   readonly #logs = new Map<string, string[]>();
   #isInLog = false;
+  #isFinished = false;
   /** The lines from the test's result on. A data race may still change the result. */
   readonly #held: string[] = [];
+  /** In JSON, the events of the results whose subtests may still follow, the outermost one first. */
+  readonly #results: string[] = [];
 
-  constructor(style: Style, importPath: string, test: string) {
+  /**
+   * @param test empty for a binary that runs no test.
+   * @param realPath gives the path to show for a file in a log, if that is another one.
+   */
+  constructor(style: Style, importPath: string, test: string, realPath: (file: string) => string | undefined) {
+    this.#realPath = realPath;
     this.#style = style;
     this.#importPath = importPath;
     this.#name = test;
@@ -58,34 +84,54 @@ export class Transcript {
    */
   finish(before: readonly string[], isFailure: boolean, nowMs: number): string {
     const text = this.#unended === '' ? '' : this.add('\n');
+    this.#isFinished = true;
     const [result, ...after] = this.#held;
     const failure = result?.replace(/PASS|SKIP/, 'FAIL') ?? `--- FAIL: ${this.#name} (${(nowMs / 1_000).toFixed(2)}s)`;
-    return text + this.convert([...before, ...(isFailure ? [failure, ...after] : this.#held)]);
+    const lines = [...before, ...(isFailure && this.#name !== '' ? [failure, ...after] : this.#held)];
+    return text + lines.map((line) => this.#convert(line)).join('') + this.#endResults(1);
   }
 
-  /** The text for lines that are not the binary's. */
-  convert(lines: readonly string[]): string {
-    return lines.map((line) => this.#convert(line)).join('');
+  /** The last text, with lines that are not the binary's. In JSON, nothing of a test follows its result. */
+  close(lines: readonly string[]): string {
+    this.#test = this.#name;
+    return lines.map((line) => this.#convert(line)).join('') + this.#endResults(0);
   }
 
-  #convert(line: string): string {
+  /** Results follow that of the test. An earlier line with such a text is the code's own output. */
+  #resultIn(line: string): RegExpExecArray | null {
+    return this.#isFinished ? RESULT.exec(line) : null;
+  }
+
+  #endResults(depth: number): string {
+    return this.#results.splice(depth).reverse().join('');
+  }
+
+  #convert(printed: string): string {
+    const line = printed.replace(LOG, (file) => this.#realPath(file) ?? file);
     if (SUMMARY.test(line)) return '';
     const [turn, step = '', next] = TURN.exec(line) ?? [];
-    const [result, indent = '', verdict = '', ended = '', seconds] = RESULT.exec(line) ?? [];
-    this.#test = next || ended || this.#test;
+    const [result, indent = '', verdict = '', ended = '', seconds] = this.#resultIn(line) ?? [];
+    const [attribute, owner, Key, Value] = ATTRIBUTE.exec(line) ?? [];
+    this.#test = next || ended || owner || this.#test;
     if (this.#style === 'verbose') return `${line}\n`;
     if (this.#style === 'json') {
       const event = (action: string, fields = {}) =>
-        jsonLine(this.#importPath, action.toLowerCase(), { Test: this.#test, ...fields });
-      const output = event('output', { Output: `${line}\n` });
-      if (turn !== undefined) return step === 'NAME' ? '' : event(step) + output;
-      return result === undefined ? output : output + event(verdict, { Elapsed: Number(seconds) });
+        jsonLine(this.#importPath, action.toLowerCase(), { ...(this.#test !== '' && { Test: this.#test }), ...fields });
+      const output = event('output', { Output: `${line.slice(indent.length)}\n` });
+      if (attribute !== undefined) return event('attr', { Key, Value }) + output;
+      if (step === 'NAME') return '';
+      if (turn !== undefined) return step === 'PAUSE' ? output + event(step) : event(step) + output;
+      if (result === undefined) return output;
+      // With `-v`, the result of a test comes before those of its subtests. In JSON it follows them.
+      const earlier = this.#endResults(indent.length / INDENT);
+      this.#results.push(output + event(verdict, { Elapsed: Number(seconds) }));
+      return earlier;
     }
     this.#isInLog = LOG.test(line) || (this.#isInLog && result === undefined && LOG_GOES_ON.test(line));
     const log = this.#logs.get(this.#test) ?? [];
     this.#logs.set(this.#test, log);
     if (this.#isInLog) log.push(line);
     if (verdict === 'FAIL') return [line, ...log.map((entry) => indent + entry), ''].join('\n');
-    return turn !== undefined || result !== undefined || this.#isInLog ? '' : `${line}\n`;
+    return turn !== undefined || result !== undefined || attribute !== undefined || this.#isInLog ? '' : `${line}\n`;
   }
 }

@@ -12,7 +12,8 @@ const ROUNDS = process.env.LABS_FILE_ROUNDS ?? '100';
 /** Root has every permission, and the user of the simulated machine has not. */
 const USER = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : {};
 
-const resultsIn = (output: string) => output.split('\n').filter((line) => !/^(ok|PASS)\b/.test(line) && line !== '');
+const resultsIn = (output: string) =>
+  output.split('\n').filter((line) => !/^(ok|PASS|labs)\b/.test(line) && line !== '');
 
 test.skipIf(!hasGo() || process.platform !== 'linux')(
   'drawn calls of package os give the results of Linux',

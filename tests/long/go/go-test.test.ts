@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
@@ -62,6 +63,42 @@ describe.skipIf(!hasGo())('labs go test', () => {
     expect(exitCode).toBe(1);
   });
 
+  test('LABS_SEED=random draws a seed, which the output names and the replay line repeats', async () => {
+    const call = () =>
+      labs(['go', 'test', '-run', 'SameFail'], { cwd: join(SRC, 'plain'), env: { LABS_SEED: 'random' } });
+    const seeds = [await call(), await call()].map(
+      ({ stdout }) => /-seed (\d+)\nlabs: seed \1, drawn at random\n/.exec(stdout)?.[1],
+    );
+    expect(new Set([...seeds, undefined]).size).toBe(3);
+  });
+
+  test('-json has the events of a failure in Go’s order, and -fullpath real paths', async () => {
+    const args = ['-json', '-fullpath', '-run', 'SameFail'];
+    const real = spawnSync('go', ['test', '-vet=off', ...args], {
+      cwd: join(SRC, 'plain'),
+      env: findToolchain().environment,
+    });
+    const ofTest = (json: string, name: string) =>
+      json
+        .split('\n')
+        .flatMap((line) => (line === '' ? [] : [JSON.parse(line)]))
+        .filter(({ Test }) => Test === name)
+        .map(({ Action, Output = '' }) => `${Action} ${withoutTimes(Output)}`);
+    const { stdout } = await goTest('plain', args.join(' '));
+    for (const name of ['TestSameFail', 'TestSameFail/good', 'TestSameFail/bad'])
+      expect(ofTest(stdout, name).filter((event) => !event.includes('labs: '))).toEqual(ofTest(`${real.stdout}`, name));
+    expect(ofTest(stdout, 'TestSameFail').at(-1)).toBe('fail ');
+  });
+
+  test('a changed file that a test embeds is compiled again', async () => {
+    const source =
+      'package a\nimport (_ "embed"; "testing")\n//go:embed a.txt\nvar s string\nfunc TestA(t *testing.T) { if s != "" { t.Fail() } }';
+    const cwd = folderWith({ 'go.mod': 'module a\n\ngo 1.19\n', 'a_test.go': source, 'a.txt': '' });
+    expect((await labs(['go', 'test'], { cwd })).exitCode).toBe(0);
+    writeFileSync(join(cwd, 'a.txt'), 'changed');
+    expect((await labs(['go', 'test'], { cwd })).exitCode).toBe(1);
+  });
+
   test('servers are processes with variables of their own, and talk through sockets', async () => {
     const { stdout } = await goTest('counter', '-v -run Processes|Sockets');
     expect(withoutTimes(stdout)).toMatchInlineSnapshot(`
@@ -77,6 +114,7 @@ describe.skipIf(!hasGo())('labs go test', () => {
           counter_test.go:58: deadline: true
           counter_test.go:64: [0 10 255] EOF
       --- PASS: TestSockets (Ns)
+      labs: seed 1, as in every call; for other runs use -count 100, -seed random or LABS_SEED=random
       PASS
       ok  	school/counter	Ns
       "
@@ -84,7 +122,7 @@ describe.skipIf(!hasGo())('labs go test', () => {
   });
 
   test('a test that hangs shows where it waits, and which process holds a lock', async () => {
-    const { stdout } = await goTest('counter', '-run Hang -timeout 1h');
+    const { stdout } = await goTest('counter', '-run Hang -timeout 1h -seed 1');
     expect(withoutTimes(stdout).replaceAll(/goroutine \d+/g, 'goroutine N')).toMatchInlineSnapshot(`
       "panic: test timed out after 1h
       goroutine N [select]:
@@ -109,7 +147,7 @@ describe.skipIf(!hasGo())('labs go test', () => {
   });
 
   test('-race reports the race of a server’s process, and none in the tests that have none', async () => {
-    const { stdout, exitCode } = await goTest('counter', '-race -run Race|Processes|Sockets');
+    const { stdout, exitCode } = await goTest('counter', '-race -run Race|Processes|Sockets -seed 1');
     expect(withoutTimes(stdout).replaceAll(/(oroutine) \d+/g, '$1 N')).toMatchInlineSnapshot(`
       "==================
       WARNING: DATA RACE in the process counterd /tmp/one
@@ -146,6 +184,8 @@ describe.skipIf(!hasGo())('labs go test', () => {
     ['.', '-v', /no Go files in .*\nhint: +these have tests: \.\/counter \.\/plain\n/],
     ['.', 'TestFlaky', /import path of a package, but got 'TestFlaky'/],
     ['plain', '-timeout 5', /-timeout expects a duration such as 90s or 10m, but got '5'/],
+    ['plain', '-test.benchmem', /does not have the flag -benchmem/],
+    ['plain', '-seed x', /-seed expects a whole number or random, but got 'x'/],
     ['plain', '-cover', /does not have the flag -cover/],
     ['plain', '-nmae Ada', /do not start:\nflag provided but not defined: -nmae\nhint/],
     ['plain', '-run (', /invalid regexp/],

@@ -13,11 +13,33 @@ var systems = [][2]string{{"linux", "amd64"}, {"darwin", "arm64"}, {"windows", "
 
 var webAssembly = [2]string{"js", "wasm"}
 
-func isFor(system [2]string, path string) bool {
+func isFor(system [2]string, path string, tags ...string) bool {
 	context := build.Default
+	context.BuildTags = tags
 	context.GOOS, context.GOARCH, context.CgoEnabled = system[0], system[1], false
 	matches, err := context.MatchFile(filepath.Split(path))
 	return matches || err != nil
+}
+
+// isWanted tells whether a file of the module is compiled, whatever Go would choose for WebAssembly.
+func (p *preparation) isWanted(path string) bool {
+	if strings.HasSuffix(path, "_test.go") {
+		for _, name := range p.TestFiles {
+			if filepath.Join(p.Parts[0], name) == path {
+				return true
+			}
+		}
+		return false
+	}
+	system, tags := webAssembly, p.Tags
+	if p.TakesSystemFiles {
+		system = p.of(filepath.Dir(path)).system
+	}
+	if p.IsRace {
+		// The compiler does not get this tag: Go's library would call its own detector.
+		tags = append([]string{"race"}, tags...)
+	}
+	return isFor(system, filepath.Join(p.Root, path), tags...)
 }
 
 // systemOf finds the system for which a package has files that Go leaves out for WebAssembly.
@@ -42,5 +64,9 @@ var constraint = regexp.MustCompile(`(?m)^//(go:build| ?\+build) .*`)
 
 // forAllSystems returns a path and a text with which Go compiles a file for every system.
 func forAllSystems(path string, source []byte) (string, []byte) {
-	return strings.TrimSuffix(path, ".go") + "_labs.go", constraint.ReplaceAll(source, nil)
+	suffix := ".go"
+	if strings.HasSuffix(path, "_test.go") {
+		suffix = "_test.go"
+	}
+	return strings.TrimSuffix(path, suffix) + "_labs" + suffix, constraint.ReplaceAll(source, nil)
 }

@@ -4,6 +4,7 @@ import { LabsError } from '../../../base/errors.ts';
 import { folderWith, localModules, moduleName } from '../../glomers/go-module.ts';
 import type { HandOut } from '../hand-out.ts';
 import { goFiles } from '../overlay.ts';
+import { goList, type ListedPackage } from './go-list.ts';
 import { packageWord } from './package-word.ts';
 
 /** A folder of Go files, in a module or in a tree from before modules. */
@@ -14,7 +15,16 @@ export interface GoPackage {
   root: string;
   /** As `go test` prints it: `6.5840/raft1`. */
   importPath: string;
-  hasTests: boolean;
+  /** The names of the test files that `go test` compiles on this machine, in its order. */
+  testFiles: readonly string[];
+  /** Present if Go cannot make a package of the folder. */
+  error?: string;
+}
+
+/** The flags that decide which files a build has. */
+export interface Constraints {
+  tags: readonly string[];
+  isRace: boolean;
 }
 
 /** Packages with tests that an error names. */
@@ -23,22 +33,44 @@ const SUGGESTED_MAX = 8;
 const DEPTH_MAX = 4;
 
 /**
- * The packages that the arguments of `go test` mean: folders, import paths, and either with `/...`.
+ * The packages that the arguments of `go test` mean: folders and import paths, in which `...` stands for any text.
  *
  * @throws LabsError for an argument that names no Go files.
  */
-export function findPackages(patterns: readonly string[], cwd: string = process.cwd()): GoPackage[] {
-  const folders = patterns.flatMap((pattern) => {
-    const top = folderCalled(pattern.replace(/(^|[\\/])\.\.\.$/, ''), cwd);
-    const found = (pattern.endsWith('...') ? [...foldersBelow(top)] : [top]).filter((each) => goFiles(each).length > 0);
-    if (found.length > 0) return found;
+export function findPackages(patterns: readonly string[], constraints: Constraints): GoPackage[] {
+  const found = patterns.flatMap((pattern) => {
+    const [, name = pattern, wildcard] = /^((?:.*?[\\/])??)([^\\/]*\.\.\..*)$/.exec(pattern) ?? [];
+    const top = folderCalled(name, process.cwd());
+    const roots = wildcard === undefined ? [rootOf(top)].filter(() => goFiles(top).length > 0) : rootsBelow(top);
+    const packages = roots.flatMap((root) => {
+      const way = relative(root, top).replaceAll(sep, '/');
+      const own = way.startsWith('..') ? './...' : `./${posix.join(way, wildcard?.replaceAll(sep, '/') ?? '')}`;
+      return goList(root, ['-find', tagsFlag(constraints), own]).map((listed) => packageOf(root, listed));
+    });
+    if (packages.length > 0) return packages;
     throw new LabsError('no-go-files', `there are no Go files in ${top}`, { hint: suggestPackages(top) });
   });
-  return [...new Set(folders)].map((folder) => {
-    const root = rootOf(folder);
-    const way = relative(root, folder).replaceAll(sep, '/');
-    return { folder, root, importPath: posix.join(moduleName(root) ?? '', way), hasTests: hasTests(folder) };
-  });
+  return [...new Map(found.map((each) => [each.folder, each])).values()];
+}
+
+export function tagsFlag({ tags, isRace }: Constraints): string {
+  return `-tags=${[...tags, ...(isRace ? ['race'] : [])]}`;
+}
+
+export function packageOf(root: string, listed: ListedPackage): GoPackage {
+  const { Dir: folder = root, TestGoFiles = [], XTestGoFiles = [], Error: failure } = listed;
+  const importPath = posix.join(moduleName(root) ?? '', relative(root, folder).replaceAll(sep, '/'));
+  const error = failure && { error: [failure.Pos, failure.Err].filter(Boolean).join(': ') };
+  return { folder, root, importPath, testFiles: [...TestGoFiles, ...XTestGoFiles], ...error };
+}
+
+/** The modules in which a wildcard looks. From within one it reaches only the others of a workspace, and from outside all. */
+function rootsBelow(top: string): string[] {
+  const own = folderWith('go.mod', top, undefined);
+  if (own !== undefined && folderWith('go.work', top, undefined) === undefined) return [own];
+  const roots = new Set([...foldersBelow(top)].filter((folder) => goFiles(folder).length > 0).map(rootOf));
+  const used = own === undefined ? roots : new Set([own, ...Object.values(localModules(own, undefined))]);
+  return [...roots].filter((root) => used.has(root));
 }
 
 function folderCalled(name: string, cwd: string): string {
@@ -49,7 +81,7 @@ function folderCalled(name: string, cwd: string): string {
     resolve(root, `${name}/`.startsWith(module) ? name.slice(module.length) : name),
   ];
   const folder = candidates.find((path) => statSync(path, { throwIfNoEntry: false })?.isDirectory());
-  if (folder !== undefined) return realpathSync(folder);
+  if (folder !== undefined) return realpathSync.native(folder);
   throw new LabsError('no-go-package', `expected the folder or import path of a package, but got '${name}'`, {
     hint: `${suggestPackages(cwd)}; choose tests with -run`,
   });
@@ -105,9 +137,22 @@ function rootOf(folder: string): string {
  * A package's tests or a program, in the form in which the compiler takes hand-outs.
  *
  * @param main a folder, or the one file of a program.
+ * @param testFiles undefined for a program.
  */
-export function asHandOut(root: string, main: string, goTest: 'tests' | 'program'): HandOut {
+export function asHandOut(
+  root: string,
+  main: string,
+  { tags, isRace }: Constraints,
+  testFiles?: readonly string[],
+): HandOut {
+  const goTest = testFiles === undefined ? ('program' as const) : ('tests' as const);
   const modules = existsSync(join(root, 'go.mod')) ? localModules(root, undefined) : {};
-  const standalone = { main: relative(root, main) || '.', otherMains: [], localModules: modules, goTest };
+  const standalone = {
+    main: relative(root, main) || '.',
+    otherMains: [],
+    localModules: modules,
+    goTest,
+    files: { tags, isRace, testFiles },
+  };
   return { root, moduleFolder: root, raft: 'raft', controller: 'shardctrler', standalone };
 }
