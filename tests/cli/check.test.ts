@@ -205,3 +205,40 @@ describe('bad histories get a clear error and exit 2', () => {
     expect(stderr).toContain('line 1: expected a JSON object');
   });
 });
+
+describe('numbers in JSON are exact', () => {
+  const LONG = '187450000000000000';
+  const line = (client: string, call: string, returned: string, op: string, value: string) =>
+    `{"client":${client},"call":${call},"return":${returned},"op":"${op}","key":"x","value":${value}}\n`;
+  const twoWrites = (first: string, second: string, read: string) =>
+    line('1', '0', '1', 'write', first) + line('1', '2', '3', 'write', second) + line('2', '4', '5', 'read', read);
+
+  it.each([
+    ['a stale read of 19 digits', twoWrites(`${LONG}1`, `${LONG}2`, `${LONG}1`), 1],
+    ['a negative one', twoWrites(`-${LONG}1`, `-${LONG}2`, `-${LONG}1`), 1],
+    ['one number in two spellings', twoWrites('1', `${LONG}2`, '1.874500000000000002e18'), 0],
+    [
+      'a read that begins one nanosecond after a write',
+      line('1', `${LONG}0`, `${LONG}1`, 'write', '1') + line('2', `${LONG}2`, `${LONG}3`, 'read', 'null'),
+      1,
+    ],
+    ['the largest int64 as a return', line('1', '0', '9223372036854775807', 'write', '1'), 0],
+  ])('%s', async (_, history, exitCode) => {
+    expect((await check(history)).exitCode).toBe(exitCode);
+  });
+
+  it.each([
+    [twoWrites('1', '1e999', '1'), /line 2.*in place of 1e999/s],
+    [
+      line('1', '0', `${LONG}1`, 'write', '1') + line('2', `${LONG}2`, `${LONG}3`, 'read', 'null'),
+      /line 2.*a time within/s,
+    ],
+  ])('or refused with their line', async (history, message) => {
+    expect(await check(history)).toMatchObject({ exitCode: 2, stderr: expect.stringMatching(message) });
+  });
+
+  it('and a history of Jepsen is recognized whatever member comes first', async () => {
+    const event = (type: string) => `{"node":{"client":"}"},"value":1,"f":"write","process":0,"type":"${type}"}\n`;
+    expect((await check(event('invoke') + event('ok'), '--model', 'register')).exitCode).toBe(0);
+  });
+});

@@ -1,5 +1,6 @@
 import type { Access, Operation, Value } from '../history.ts';
-import { type JsonObject, parseInterval, refuseUnknown, Unexpected } from './json-lines.ts';
+import { Unexpected } from './exact-json.ts';
+import { type JsonObject, parseInterval, refuseUnknown } from './json-lines.ts';
 
 const MEMBERS = [
   'client',

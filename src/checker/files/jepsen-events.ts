@@ -1,6 +1,7 @@
 import { LineReader, ParseError } from 'porcupine-ts';
 import type { ClientId } from '../history.ts';
 import { nameOf, parseEdn } from './edn.ts';
+import { parseExactJson, Unexpected } from './exact-json.ts';
 import { OuterMaps } from './outer-maps.ts';
 
 /** One entry of a history of Jepsen. */
@@ -31,8 +32,23 @@ const MAPS = /^(?:[\s,[(]|#_|(?:;|\/\/|#[ \t])[^\n]*\n)*(?:#[a-z][\w./$-]*\s*)?[
 export function looksLikeJepsen(start: string): boolean {
   const opening = MAPS.exec(start)?.[0];
   if (opening === undefined) return COLUMNS.test(start);
-  const first = start.slice(opening.length).split('}', 1)[0] ?? '';
-  return /^\s*:/.test(first) || (/"(type|process)"\s*:/.test(first) && !/"(client|call|input|output)"\s*:/.test(first));
+  const first = start.slice(opening.length);
+  if (/^\s*:/.test(first)) return true;
+  const names = memberNames(first);
+  const has = (...wanted: string[]) => wanted.some((name) => names.includes(name));
+  return has('type', 'process') && !has('client', 'call', 'input', 'output');
+}
+
+/** The names of the members of an object in JSON, without those of the objects in it. @param text follows its opening brace. */
+function memberNames(text: string): string[] {
+  const names: string[] = [];
+  let depth = 1;
+  for (const [token, string, colon] of text.matchAll(/"([^"\\]*(?:\\.[^"\\]*)*)"(\s*:)?|[{}]/g)) {
+    if (string === undefined) depth += token === '{' ? 1 : -1;
+    else if (depth === 1 && colon !== undefined) names.push(string);
+    if (depth === 0) break;
+  }
+  return names;
 }
 
 /** Takes a text in pieces. Both methods throw a ParseError with the line and what was expected there. */
@@ -82,18 +98,10 @@ function eventsOfColumns(start: string, onEvent: (event: JepsenEvent) => void): 
 
 function parse(text: string, line: number): unknown {
   try {
-    return /^[{]\s*"[^"]*"\s*:/.test(text) ? JSON.parse(withExactNumbers(text)) : parseEdn(text);
-  } catch {
-    throw new ParseError(line, EVENT, text);
+    return /^[{]\s*"[^"]*"\s*:/.test(text) ? parseExactJson(text) : parseEdn(text);
+  } catch (error) {
+    throw new ParseError(line, error instanceof Unexpected ? error.message : EVENT, text);
   }
-}
-
-/** Puts integers into quotes if a JavaScript number would round them, and so make different values equal. */
-function withExactNumbers(json: string): string {
-  if (!/\d{16}/.test(json)) return json;
-  return json.replaceAll(/"[^"\\]*(?:\\.[^"\\]*)*"|(?<![\w.-])(-?\d+)(?![\w.])/g, (token, digits?: string) =>
-    digits === undefined || Number.isSafeInteger(Number(digits)) ? token : `"${digits}"`,
-  );
 }
 
 function asEvent(map: unknown, line: number, text: string): JepsenEvent {

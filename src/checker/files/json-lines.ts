@@ -1,4 +1,6 @@
 import { LineReader, ParseError } from 'porcupine-ts';
+import { parseExactJson, Unexpected } from './exact-json.ts';
+import { TimeLine } from './time-line.ts';
 
 /** One operation of a file, and the line that tells it (from 1). */
 export interface Lined<Operation> {
@@ -16,10 +18,11 @@ export class JsonLinesParser<Operation> {
   readonly #operations: Lined<Operation>[] = [];
 
   constructor(parse: (line: JsonObject) => Operation) {
+    const parseLine = lineParser(parse);
     this.#reader = new LineReader((text, line) => {
       const start = text.slice(0, START_LENGTH).trimStart();
       if (start === '' ? text.trim() === '' : start.startsWith('#')) return;
-      this.#operations.push({ line, operation: parseLine(text, line, parse) });
+      this.#operations.push({ line, operation: parseLine(text, line) });
     });
   }
 
@@ -34,32 +37,28 @@ export class JsonLinesParser<Operation> {
   }
 }
 
-/** A member of an object that is not what it should be; the message says what was expected. */
-export class Unexpected extends Error {
-  override readonly name = 'Unexpected';
-}
-
 export type JsonObject = Readonly<Record<string, unknown>>;
 
 const START_LENGTH = 100;
 
-/** Makes an operation of the text of one object. @throws ParseError */
-export function parseLine<Operation>(text: string, line: number, parse: (line: JsonObject) => Operation): Operation {
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    throw new ParseError(line, 'a JSON object', text);
-  }
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) {
-    throw new ParseError(line, 'a JSON object', text);
-  }
-  try {
-    return parse(value as JsonObject);
-  } catch (error) {
-    if (error instanceof Unexpected) throw new ParseError(line, error.message, text);
-    throw error;
-  }
+/** Returns the function that makes an operation of the text of each object in one file. That function throws ParseError. */
+export function lineParser<Operation>(
+  parse: (line: JsonObject) => Operation,
+): (text: string, line: number) => Operation {
+  const times = new TimeLine();
+  return (text, line) => {
+    try {
+      const value = parseExactJson(text);
+      if (typeof value !== 'object' || value === null || Array.isArray(value)) throw new Unexpected('a JSON object');
+      const members = value as Record<string, unknown>;
+      for (const name of ['call', 'return']) if (name in members) members[name] = times.numberOf(members[name]);
+      return parse(members);
+    } catch (error) {
+      if (error instanceof SyntaxError) throw new ParseError(line, 'a JSON object', text);
+      if (error instanceof Unexpected) throw new ParseError(line, error.message, text);
+      throw error;
+    }
+  };
 }
 
 export interface Interval {

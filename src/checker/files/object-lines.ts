@@ -1,6 +1,7 @@
 import type { Operation } from 'porcupine-ts';
 import type { SharedObject } from '../objects.ts';
-import { type JsonObject, parseInterval, refuseUnknown, Unexpected } from './json-lines.ts';
+import { Unexpected } from './exact-json.ts';
+import { type JsonObject, parseInterval, refuseUnknown } from './json-lines.ts';
 
 const MEMBERS = ['client', 'call', 'return', 'input', 'output'];
 

@@ -8,7 +8,7 @@ import { showNumber } from '../../base/show-number.ts';
 import { suggest } from '../../base/suggest.ts';
 import { type JepsenHistory, JepsenParser } from '../../checker/files/jepsen.ts';
 import { looksLikeJepsen } from '../../checker/files/jepsen-events.ts';
-import { JsonLinesParser, type JsonObject, type Lined, parseLine } from '../../checker/files/json-lines.ts';
+import { JsonLinesParser, type JsonObject, type Lined, lineParser } from '../../checker/files/json-lines.ts';
 import { OuterMaps } from '../../checker/files/outer-maps.ts';
 
 const CHUNK_BYTES = 2 ** 20;
@@ -141,8 +141,9 @@ export async function readJsonLines<Operation>(
 ): Promise<Lined<Operation>[]> {
   if (!file.start.trimStart().startsWith('[')) return await drain(file, new JsonLinesParser(parse));
   const operations: Lined<Operation>[] = [];
+  const parseLine = lineParser(parse);
   const maps = new OuterMaps('a JSON object', (text, line) => {
-    operations.push({ line, operation: parseLine(text, line, parse) });
+    operations.push({ line, operation: parseLine(text, line) });
   });
   const end = (): Lined<Operation>[] => {
     maps.end();
