@@ -23,6 +23,7 @@ describe.skipIf(!hasGo())('labs go test', () => {
     ['plain', '-run SameFail/good -v'],
     ['plain', '-run Same -failfast'],
     ['plain', '-run Nothing'],
+    ['machine', '-v'],
     ['.', './plain ./main -run SamePass'],
     ['.', 'school/plain -run SameFail'],
     ['.', './plain -list Same'],
@@ -181,7 +182,7 @@ describe.skipIf(!hasGo())('labs go test', () => {
   });
 
   test.each([
-    ['.', '-v', /no Go files in .*\nhint: +these have tests: \.\/counter \.\/plain\n/],
+    ['.', '-v', /no Go files in .*\nhint: +these have tests: \.\/counter \.\/machine \.\/plain\n/],
     ['.', 'TestFlaky', /import path of a package, but got 'TestFlaky'/],
     ['plain', '-timeout 5', /-timeout expects a duration such as 90s or 10m, but got '5'/],
     ['plain', '-test.benchmem', /does not have the flag -benchmem/],

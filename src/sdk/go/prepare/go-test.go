@@ -11,7 +11,7 @@ import (
 func (e *editor) forGoTest(file *ast.File, module string) {
 	ast.Inspect(file, func(node ast.Node) bool {
 		if loop, ok := node.(*ast.ForStmt); ok && (loop.Post == nil || loop.Cond == nil) {
-			e.call(loop.Body, "Tick")
+			e.call(loop.Body, "Poll")
 		}
 		if start, ok := node.(*ast.GoStmt); ok {
 			if literal, ok := start.Call.Fun.(*ast.FuncLit); ok {

@@ -68,27 +68,68 @@ func (s socket) failure(operation string, err error) error {
 	return &net.OpError{Op: operation, Net: s.address.Network(), Addr: s.address, Err: err}
 }
 
-type listener struct{ socket }
+type listener struct {
+	socket
+	// Guards the fields below.
+	mu       sync.Mutex
+	deadline time.Time
+	isClosed bool
+}
 
-func listen(network, address string) (net.Listener, error) {
+func listen(network, address string) (net.LabsListener, error) {
 	s, err := open("listen", network, address, syscall.EADDRINUSE)
 	if err != nil {
 		return nil, err
 	}
-	return listener{s}, nil
-}
-
-func (l listener) Addr() net.Addr { return l.address }
-
-func (l listener) Accept() (net.Conn, error) {
-	s, ok := socketOf(node.Ask("accept", l.handle, ""))
-	if !ok {
-		return nil, l.failure("accept", net.ErrClosed)
+	if host, _, _ := net.SplitHostPort(address); network != "unix" && (host == "" || net.ParseIP(host).IsUnspecified()) {
+		s.address.(*net.TCPAddr).IP = net.IPv6unspecified
 	}
-	return newConnection(s), nil
+	return &listener{socket: s}, nil
 }
 
-func (l listener) Close() error {
+func (l *listener) Addr() net.Addr { return l.address }
+
+func (l *listener) Accept() (net.LabsConn, error) {
+	for {
+		if l.isLate() {
+			return nil, l.failure("accept", os.ErrDeadlineExceeded)
+		}
+		s, ok := socketOf(node.Ask("accept", l.handle, ""))
+		if !ok {
+			return nil, l.failure("accept", net.ErrClosed)
+		}
+		// An answer without a handle is an interruption.
+		if s.handle != 0 {
+			return newConnection(s), nil
+		}
+	}
+}
+
+func (l *listener) isLate() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return !l.isClosed && hasPassed(l.deadline)
+}
+
+func hasPassed(deadline time.Time) bool { return !deadline.IsZero() && !time.Now().Before(deadline) }
+
+func (l *listener) SetDeadline(deadline time.Time) error {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.deadline = deadline
+	if !deadline.IsZero() {
+		time.AfterFunc(time.Until(deadline), func() { node.Tell("interrupt", l.handle, nil) })
+	}
+	return nil
+}
+
+func (l *listener) Close() error {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.isClosed {
+		return l.failure("close", net.ErrClosed)
+	}
+	l.isClosed = true
 	node.Tell("close", l.handle, nil)
 	return nil
 }
@@ -105,11 +146,13 @@ type connection struct {
 	wake              chan struct{}
 	deadline          time.Time
 	isClosed, isAtEnd bool
+	// One direction has ended, and the other one goes on.
+	readsNoMore, writesNoMore bool
 }
 
 func newConnection(s socket) *connection { return &connection{socket: s, wake: make(chan struct{}, 1)} }
 
-func dial(network, address string) (net.Conn, error) {
+func dial(network, address string) (net.LabsConn, error) {
 	s, err := open("dial", network, address, syscall.ECONNREFUSED)
 	if err != nil {
 		return nil, err
@@ -137,9 +180,9 @@ func (c *connection) Read(b []byte) (int, error) {
 			count := copy(b, c.unread)
 			c.unread = c.unread[count:]
 			return count, nil
-		case c.isAtEnd:
+		case c.isAtEnd || c.readsNoMore:
 			return 0, io.EOF
-		case !c.deadline.IsZero() && !time.Now().Before(c.deadline):
+		case hasPassed(c.deadline):
 			return 0, c.failure("read", os.ErrDeadlineExceeded)
 		}
 		c.await()
@@ -158,6 +201,7 @@ func (c *connection) await() {
 		c.mu.Lock()
 		data, ok := result.Data()
 		c.unread, c.isAtEnd, c.more = c.unread+data, !ok, nil
+		c.readsNoMore = c.readsNoMore || ok && data == ""
 		// Another reader may wait for the same result.
 		c.wakeReader()
 	case <-c.wake:
@@ -179,7 +223,7 @@ func (c *connection) Write(b []byte) (int, error) {
 	if c.isClosed {
 		return 0, c.failure("write", net.ErrClosed)
 	}
-	if c.isAtEnd {
+	if c.isAtEnd || c.writesNoMore {
 		return 0, c.failure("write", syscall.EPIPE)
 	}
 	synchronize()
@@ -195,6 +239,22 @@ func (c *connection) Close() error {
 	}
 	c.isClosed = true
 	node.Tell("close", c.handle, nil)
+	return nil
+}
+
+func (c *connection) CloseRead() error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.readsNoMore = true
+	c.wakeReader()
+	return nil
+}
+
+func (c *connection) CloseWrite() error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.writesNoMore = true
+	node.Tell("shutdown", c.handle, nil)
 	return nil
 }
 

@@ -5,6 +5,7 @@ package node
 import (
 	"encoding/gob"
 	"os"
+	"runtime"
 	"strings"
 	"syscall"
 	"time"
@@ -81,6 +82,8 @@ var (
 	delayed int64
 	// Bytes that have been encoded, and have not taken time yet.
 	unpaidBytes int
+	// Turns that loops have taken in bubbles.
+	bubbleTurns int
 )
 
 const (
@@ -97,6 +100,9 @@ const (
 // each message, so a client that never pauses gets a bounded number of replies in a virtual second. A goroutine holds
 // no lock there, and keeps no other one waiting.
 func Begin() {
+	if isInBubble() {
+		return
+	}
 	if now := box.now / periodMs; now != period {
 		period, begun = now, 0
 	}
@@ -119,9 +125,18 @@ func Begin() {
 	delayed--
 }
 
+// Poll is put into every loop that may spin. In a bubble it only lets the other goroutines run.
+func Poll() {
+	if !isInBubble() {
+		Tick()
+	} else if bubbleTurns++; bubbleTurns%turnsMax == 0 {
+		runtime.Gosched()
+	}
+}
+
 // encoded lets long messages take time. A server that saves its whole log at each entry gets slower, as on a real machine.
 func encoded(bytes int) {
-	if bytes < bytesPerMs/4 {
+	if bytes < bytesPerMs/4 || isInBubble() {
 		return
 	}
 	unpaidBytes += bytes

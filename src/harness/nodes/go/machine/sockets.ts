@@ -12,6 +12,8 @@ interface Socket {
   arrived: string[];
   waiting: Answer[];
   isAtEnd: boolean;
+  /** True if the other end sends no more, but still reads. */
+  isShut?: true;
   /** The other end of a connection. */
   peer?: Socket;
 }
@@ -51,12 +53,26 @@ export class Sockets {
     else if (socket.arrived.length > 0)
       answer(socket.peer ? socket.arrived.splice(0).join('') : socket.arrived.shift());
     else if (socket.isAtEnd) answer(undefined);
+    else if (socket.isShut) answer('');
     else socket.waiting.push(answer);
   }
 
   write(handle: number, bytes: string): void {
     const peer = this.#byHandle.get(handle)?.peer;
-    if (peer !== undefined && !peer.isAtEnd) arrive(peer, bytes);
+    if (peer !== undefined && !peer.isAtEnd && bytes !== '') arrive(peer, bytes);
+  }
+
+  /** Ends one direction of a connection. The other end then reads no bytes, instead of waiting for some. */
+  shutdown(handle: number): void {
+    const peer = this.#byHandle.get(handle)?.peer;
+    if (peer === undefined) return;
+    peer.isShut = true;
+    for (const answer of peer.waiting.splice(0)) answer('');
+  }
+
+  /** Answers those who wait for a listener's next connection with none. */
+  interrupt(handle: number): void {
+    for (const answer of this.#byHandle.get(handle)?.waiting.splice(0) ?? []) answer('');
   }
 
   close(handle: number): void {

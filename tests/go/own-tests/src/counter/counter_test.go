@@ -47,7 +47,7 @@ func TestProcesses(t *testing.T) {
 }
 
 func TestSockets(t *testing.T) {
-	listener, _ := net.Listen("tcp", ":0")
+	listener, _ := net.Listen("tcp", "127.0.0.1:0")
 	_, err := net.Listen("tcp", listener.Addr().String())
 	t.Log(err)
 	near, _ := net.Dial("tcp", listener.Addr().String())

@@ -16,6 +16,9 @@ var (
 // CalledBack is put into every function that is the value of a field, such as the Step of a model for Porcupine. The loops
 // of other modules have no Tick, so without it their own time limits would never be reached.
 func CalledBack() {
+	if isInBubble() {
+		return
+	}
 	if callbacksAtMs != box.now {
 		callbacks, callbacksAtMs = 0, box.now
 	}

@@ -1,0 +1,6 @@
+//go:build !go1.25
+
+package node
+
+// Older versions of Go have no testing/synctest.
+func isInBubble() bool { return false }

@@ -1,0 +1,97 @@
+import type { GoLibrary } from '../patches/go-library.ts';
+
+/** The types of connections and listeners, by their files. */
+const KINDS = [
+  ['net/tcpsock.go', 'TCP'],
+  ['net/unixsock.go', 'Unix'],
+] as const;
+
+/**
+ * Connections go to src/sdk/go/sockets: Go's own in WebAssembly stay within one process. They keep Go's types, such as
+ * `*net.TCPConn`, whose methods pass every call on.
+ */
+export function sockets(library: GoLibrary): void {
+  const descriptor = ['net/fd_fake.go', 'net/fd_js.go'].find((file) => /^type netFD struct/m.test(library.read(file)));
+  const fields = '$& labsConn LabsConn; labsListener LabsListener;';
+  library.replace(descriptor ?? 'net/net_fake.go', /^type netFD struct \{/m, 'type netFD', fields);
+  library.append('net/dial.go', GLUE);
+  openHere(library);
+  passOn(library, 'net/net.go', 'conn', 'labsConn', 'Read Write Close SetDeadline SetReadDeadline SetWriteDeadline');
+  accept(library, 'net/net.go', 'conn', 'SetReadBuffer SetWriteBuffer');
+  accept(library, 'net/tcpsock.go', 'TCPConn', 'SetLinger SetKeepAlive SetKeepAlivePeriod SetNoDelay');
+  if (library.read('net/tcpsock_unix.go').includes('SetKeepAliveConfig('))
+    accept(library, 'net/tcpsock_unix.go', 'TCPConn', 'SetKeepAliveConfig');
+  for (const [file, kind] of KINDS) {
+    passOn(library, file, `${kind}Conn`, 'labsConn', 'CloseRead CloseWrite');
+    passOn(library, file, `${kind}Listener`, 'labsListener', 'Close SetDeadline');
+    const accepted = (l: string) => `labsTypedConn(${l}.fd.labsListener.Accept())`;
+    const when = (l: string, body: string) => `if ${l}.ok() && ${l}.fd.labsListener != nil { ${body} }`;
+    library.prepend(file, `${kind}Listener.Accept`, ({ receiver: l }) => when(l, `return ${accepted(l)}`));
+    library.prepend(file, `${kind}Listener.Accept${kind}`, ({ receiver: l }) =>
+      when(l, `c, err := ${accepted(l)}; typed, _ := c.(*${kind}Conn); return typed, err`),
+    );
+  }
+}
+
+function openHere(library: GoLibrary): void {
+  for (const [method, open] of [
+    ['Dialer.DialContext', 'labsTypedConn(LabsDial'],
+    ['ListenConfig.Listen', 'labsTypedListener(LabsListen'],
+  ] as const)
+    library.prepend(
+      'net/dial.go',
+      method,
+      ({ parameters }) => `if LabsDial != nil { return ${open}(${parameters.slice(1)})) }`,
+    );
+  for (const [file, kind] of KINDS) {
+    const typed = (call: string, type: string, [network, ...addresses]: readonly string[]) => {
+      const address = addresses.at(-1);
+      const isStream = `${network} != "unixgram" && ${network} != "unixpacket"`;
+      return `if LabsDial != nil && ${isStream} {
+	text := ":0"; if ${address} != nil { text = ${address}.String() }
+	opened, err := ${call}(${network}, text); typed, _ := opened.(*${kind}${type}); return typed, err
+}`;
+    };
+    library.prepend(file, `Dial${kind}`, ({ parameters }) => typed('Dial', 'Conn', parameters));
+    library.prepend(file, `Listen${kind}`, ({ parameters }) => typed('Listen', 'Listener', parameters));
+  }
+}
+
+function passOn(library: GoLibrary, file: string, type: string, field: string, methods: string): void {
+  for (const method of methods.split(' ')) {
+    library.prepend(file, `${type}.${method}`, ({ receiver, parameters }) => {
+      const ours = `${receiver}.fd.${field}`;
+      return `if ${receiver}.ok() && ${ours} != nil { return ${ours}.${method}(${parameters}) }`;
+    });
+  }
+}
+
+/** The options of a connection succeed, and change nothing. */
+function accept(library: GoLibrary, file: string, type: string, methods: string): void {
+  for (const method of methods.split(' '))
+    library.prepend(
+      file,
+      `${type}.${method}`,
+      ({ receiver: c }) => `if ${c}.ok() && ${c}.fd.labsConn != nil { return nil }`,
+    );
+}
+
+const GLUE = `type LabsConn interface { Conn; CloseRead() error; CloseWrite() error }
+type LabsListener interface { Accept() (LabsConn, error); Close() error; Addr() Addr; SetDeadline(time.Time) error }
+
+var LabsDial func(network, address string) (LabsConn, error)
+var LabsListen func(network, address string) (LabsListener, error)
+
+func labsTypedConn(c LabsConn, err error) (Conn, error) {
+	if err != nil { return nil, err }
+	fd := &netFD{labsConn: c, net: c.LocalAddr().Network(), laddr: c.LocalAddr(), raddr: c.RemoteAddr()}
+	if fd.net == "unix" { return &UnixConn{conn{fd}}, nil }
+	return &TCPConn{conn{fd}}, nil
+}
+
+func labsTypedListener(l LabsListener, err error) (Listener, error) {
+	if err != nil { return nil, err }
+	fd := &netFD{labsListener: l, net: l.Addr().Network(), laddr: l.Addr()}
+	if fd.net == "unix" { return &UnixListener{fd: fd}, nil }
+	return &TCPListener{fd: fd}, nil
+}`;

@@ -1,0 +1,30 @@
+//go:build go1.25
+
+//go:debug asynctimerchan=0
+package machine
+
+import (
+	"encoding/gob"
+	"io"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+)
+
+func TestWorkInABubbleTakesNoTime(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		start := time.Now()
+		var begun atomic.Int32
+		for i := 0; i < 100; i++ {
+			go func() { begun.Add(1) }()
+		}
+		synctest.Wait()
+		t.Log(begun.Load())
+		go func() { begun.Store(0) }()
+		for begun.Load() != 0 {
+		}
+		gob.NewEncoder(io.Discard).Encode(make([]byte, 1<<20))
+		t.Log(time.Since(start))
+	})
+}

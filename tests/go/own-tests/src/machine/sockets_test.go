@@ -1,0 +1,49 @@
+// Package machine has tests whose output is the same on a real machine.
+package machine
+
+import (
+	"errors"
+	"io"
+	"net"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+)
+
+func TestTCP(t *testing.T) {
+	listener, _ := net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)})
+	listener.SetDeadline(time.Now().Add(10 * time.Millisecond))
+	_, err := listener.Accept()
+	t.Log(errors.Is(err, os.ErrDeadlineExceeded), listener.SetDeadline(time.Time{}))
+	dialed, _ := net.Dial("tcp", listener.Addr().String())
+	near := dialed.(*net.TCPConn)
+	far, _ := listener.AcceptTCP()
+	t.Log(near.SetNoDelay(true), near.SetKeepAlive(true), far.SetReadBuffer(1<<16))
+	go func() {
+		io.Copy(far, far)
+		far.Close()
+	}()
+	near.Write([]byte("echo"))
+	near.CloseWrite()
+	echo, err := io.ReadAll(near)
+	t.Log(string(echo), err, listener.Close(), errors.Is(listener.Close(), net.ErrClosed))
+}
+
+func TestAnyAddress(t *testing.T) {
+	listener, _ := net.Listen("tcp", "0.0.0.0:0")
+	defer listener.Close()
+	t.Log(listener.(*net.TCPListener).Addr().(*net.TCPAddr).IP.IsUnspecified())
+}
+
+func TestUnix(t *testing.T) {
+	address := &net.UnixAddr{Net: "unix", Name: filepath.Join(t.TempDir(), "s")}
+	listener, _ := net.Listen("unix", address.Name)
+	defer listener.Close()
+	near, _ := net.DialUnix("unix", nil, address)
+	far, _ := listener.(*net.UnixListener).AcceptUnix()
+	near.CloseWrite()
+	_, err := far.Read(make([]byte, 1))
+	count, _ := far.Write([]byte("still open"))
+	t.Log(err, count)
+}
