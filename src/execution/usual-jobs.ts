@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
+import { availableParallelism, totalmem } from 'node:os';
 
 /** The limits of a machine or container; Infinity where there is none. */
 export interface Room {
@@ -12,6 +12,8 @@ export interface Room {
 /** A job is a worker, its watchdog and a jailed child, or a compiler. */
 const JOB_BYTES = 500_000_000;
 const JOB_THREADS = 60;
+/** The share of a machine's memory that is there for jobs. A laptop has an editor and a browser open, too. */
+const OWN_SHARE = 0.5;
 
 /** The number of jobs that fit. Gradescope's default container has half a core and 768 MB, Autolab's 100 processes. */
 export function usualJobs({ cores, memoryBytes, threads }: Room = roomHere()): number {
@@ -27,7 +29,7 @@ function roomHere(): Room {
   const processes = /^Max processes +(\d+)/m.exec(textOf('/proc/self/limits'))?.[1];
   return {
     cores: Math.min(availableParallelism(), limit(Number(quota) / Number(period))),
-    memoryBytes: limit(process.constrainedMemory()),
+    memoryBytes: Math.min(limit(process.constrainedMemory()), totalmem() * OWN_SHARE),
     threads: Math.min(limit(Number(processes)), limit(Number(cgroup('pids.max')))),
   };
 }

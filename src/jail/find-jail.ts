@@ -88,6 +88,7 @@ function withoutBubblewrap(reason: string): MissingPart {
     reason,
     consequence: 'code that escapes its context is contained only by Node’s permission flags',
     remedy: bubblewrapRemedy({
+      system: process.platform,
       isInstalled: reason !== NOT_INSTALLED,
       version: spawnSync('bwrap', ['--version'], { encoding: 'utf8', timeout: TRIAL_MS }).stdout ?? '',
       isRestricted: isRestrictedByAppArmor(),
@@ -97,6 +98,8 @@ function withoutBubblewrap(reason: string): MissingPart {
 
 /** The facts about a machine on which bubblewrap does not work. */
 interface Machine {
+  /** Absent: Linux. */
+  system?: NodeJS.Platform;
   isInstalled: boolean;
   /** The output of `bwrap --version`. */
   version: string;
@@ -104,7 +107,8 @@ interface Machine {
   isRestricted: boolean;
 }
 
-export function bubblewrapRemedy({ isInstalled, version, isRestricted }: Machine): string {
+export function bubblewrapRemedy({ system = 'linux', isInstalled, version, isRestricted }: Machine): string {
+  if (system !== 'linux') return linuxFor(system);
   const allow = `AppArmor forbids bubblewrap its namespaces: run \`sudo sysctl -w kernel.${APPARMOR_SETTING}=0\`, or give bwrap a profile (docs/teaching/sandbox.md)`;
   if (!isInstalled) {
     const install = 'install bubblewrap (Debian, Ubuntu: apt-get install bubblewrap; Fedora: dnf install bubblewrap)';
@@ -114,6 +118,13 @@ export function bubblewrapRemedy({ isInstalled, version, isRestricted }: Machine
   if (/ 0\.[0-4]\./.test(version)) return `install bubblewrap 0.5 or newer: this is ${version.trim()}`;
   if (isRestricted) return allow;
   return 'run on Linux where unprivileged user namespaces are allowed; in a container, allow them (docs/teaching/sandbox.md)';
+}
+
+/** Both parts of the sandbox exist only on Linux. */
+function linuxFor(system: NodeJS.Platform): string {
+  const way =
+    system === 'win32' ? 'WSL 2' : 'a virtual machine or a container, such as those of Docker Desktop or Lima';
+  return `grade on Linux, for example in ${way}`;
 }
 
 function isRestrictedByAppArmor(): boolean {
@@ -129,6 +140,9 @@ function withoutLimits(reason: string): MissingPart {
     part: 'prlimit',
     reason,
     consequence: 'only Node’s own heap limit and the watchdog bound what a submission uses',
-    remedy: 'install util-linux (it is part of every ordinary Linux)',
+    remedy:
+      process.platform === 'linux'
+        ? 'install util-linux (it is part of every ordinary Linux)'
+        : linuxFor(process.platform),
   };
 }

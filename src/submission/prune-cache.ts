@@ -1,23 +1,54 @@
-import { readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 const DAY_MS = 86_400_000;
 /** A bundle that nobody has used for so long is of code that has changed since. */
 const UNUSED_MS = 30 * DAY_MS;
 const MARK = 'pruned';
+/** Compiled submissions beyond this size are removed. One in Go has about 5 MB. */
+export const BUILDS_BYTES_MAX = 500_000_000;
+/** The files of builds, which are made again if they are missing. A command may still read one that it has used lately. */
+const BUILD = /\.(wasm|js|map)$/;
+const IN_USE_MS = 3_600_000;
 
 /**
- * Removes what nobody has used for a month. Looks once a day at the most, as the time of a mark in the folder says.
+ * Removes the builds that were used least recently until the others fit, and what nobody has used for a month. For the
+ * latter it looks once a day at the most, as the time of a mark in the folder says.
  *
  * @param nowMs real time.
  */
-export function pruneCache(folder: string, nowMs: number): void {
+export function pruneCache(folder: string, nowMs: number, bytesMax: number = BUILDS_BYTES_MAX): void {
+  removeExcess(folder, nowMs, bytesMax);
   const mark = join(folder, MARK);
   if (nowMs - usedAtMs(mark) < DAY_MS) return;
   writeFileSync(mark, '');
   for (const name of readdirSync(folder)) {
     const path = join(folder, name);
     if (nowMs - usedAtMs(path) > UNUSED_MS) rmSync(path, { recursive: true, force: true });
+  }
+}
+
+function removeExcess(folder: string, nowMs: number, bytesMax: number): void {
+  const builds = readdirSync(folder)
+    .filter((name) => BUILD.test(name))
+    .flatMap((name) => {
+      const stats = statSync(join(folder, name), { throwIfNoEntry: false });
+      return stats === undefined ? [] : { name, bytes: stats.size, usedMs: stats.mtimeMs };
+    });
+  let keptBytes = 0;
+  for (const { name, bytes, usedMs } of builds.sort((a, b) => b.usedMs - a.usedMs)) {
+    keptBytes += bytes;
+    if (keptBytes > bytesMax && nowMs - usedMs > IN_USE_MS) rmSync(join(folder, name), { force: true });
+  }
+}
+
+/** Tells {@link pruneCache} that files or folders are still needed. */
+export function markUsed(...paths: string[]): void {
+  const now = new Date();
+  try {
+    for (const path of paths) utimesSync(path, now, now);
+  } catch {
+    // Somebody else's cache: its owner prunes it.
   }
 }
 

@@ -107,7 +107,7 @@ function jail(): Check {
   const { missing } = findJail();
   if (missing.length === 0)
     return { name: 'jail', state: 'good', detail: 'complete: bubblewrap, prlimit, Node’s permission flags' };
-  const remedies = missing.map(({ remedy }) => `to do: ${remedy}`).join('; ');
+  const remedies = [...new Set(missing.map(({ remedy }) => `to do: ${remedy}`))].join('; ');
   return {
     name: 'jail',
     state: 'poor',

@@ -7,7 +7,7 @@ const COMMAND_GROUPS: Groups = {
   'Start here:': ['test', 'explain', 'ui', 'init', 'demo', 'doctor'],
   'More testing and debugging:': ['list', 'replay', 'shrink', 'fuzz', 'go', 'maelstrom', 'ci', 'completion'],
   'Grading a class:': ['grade', 'regrade', 'verify', 'diff', 'report', 'export', 'term', 'merge-reports', 'worker'],
-  'Lectures and tools:': ['lecture', 'compare', 'check', 'selfcheck'],
+  'Lectures and tools:': ['lecture', 'compare', 'check', 'selfcheck', 'cache'],
 };
 
 const CODE_AND_COURSE = ['config', 'course', 'submission', 'with'];

@@ -15,7 +15,7 @@ export async function referenceRunner(
 ): Promise<CellRunner | undefined> {
   const folder = findReference('labs');
   if (folder === undefined) return undefined;
-  if (realpathSync(own.folder) === realpathSync(folder)) return undefined;
+  if (realpathSync.native(own.folder) === realpathSync.native(folder)) return undefined;
   const entries = [...new Set(cells.map(({ test }) => test.entry))];
   const submission = await findSubmission(folder).load(entries);
   return new CellRunner({ submission, limits: config.limits, consoleFd: undefined });

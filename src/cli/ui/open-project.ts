@@ -62,5 +62,5 @@ function folderOf({ submission: { folder, courseId } }: Workspace): string {
     throw new LabsError('no-submission', `there is no folder ${shownPath(folder)}`, {
       hint: 'name the folder with your code: --submission DIR',
     });
-  return realpathSync((courseId === undefined ? undefined : findHandOut(folder)?.moduleFolder) ?? folder);
+  return realpathSync.native((courseId === undefined ? undefined : findHandOut(folder)?.moduleFolder) ?? folder);
 }

@@ -18,7 +18,7 @@ export class SourceFiles {
 
   /** @param built path → text of a file when it was built. Other files are read now. */
   constructor(folder: string, built?: ReadonlyMap<string, string>) {
-    this.#folder = realpathSync(folder);
+    this.#folder = realpathSync.native(folder);
     this.#built = built;
   }
 
@@ -35,7 +35,7 @@ export class SourceFiles {
 
   #read(file: string): SourceFile | undefined {
     try {
-      const path = realpathSync(file);
+      const path = realpathSync.native(file);
       const name = relative(this.#folder, path);
       if (name.startsWith('..') || !statSync(path).isFile() || statSync(path).size > SOURCE_BYTES_MAX) return undefined;
       return { name, text: this.#built?.get(file) ?? readFileSync(path, 'utf8') };

@@ -40,7 +40,7 @@ export function localModules(root: string, top: string | undefined): Record<stri
   ];
   return Object.fromEntries(
     named.flatMap(({ name, path }) => {
-      const folder = existsSync(path) ? realpathSync(path) : root;
+      const folder = existsSync(path) ? realpathSync.native(path) : root;
       if (folder === root || (top !== undefined && relative(top, folder).startsWith('..'))) return [];
       const module = name ?? moduleName(folder);
       return module === undefined ? [] : [[module, folder]];

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { LabsError } from '../../base/errors.ts';
 import { writableFolder } from '../cache.ts';
+import { markUsed } from '../prune-cache.ts';
 import { minorVersion } from './go-versions.ts';
 import type { HandOut } from './hand-out.ts';
 import { type Toolchain, withoutAddresses } from './toolchain.ts';
@@ -47,6 +48,7 @@ export function isCommonModule(path: string): boolean {
 export function commonModulesFolder(): string {
   const folder = join(writableFolder(), 'go-modules');
   mkdirSync(folder, { recursive: true });
+  markUsed(folder);
   return folder;
 }
 

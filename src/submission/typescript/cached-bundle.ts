@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
-import { readFileSync, statSync, utimesSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeWhole } from '../../base/write-whole.ts';
 import type { Jail } from '../../jail/jail.ts';
 import { OWN, writableFolder } from '../cache.ts';
-import { pruneCache } from '../prune-cache.ts';
+import { markUsed, pruneCache } from '../prune-cache.ts';
 import { type BuildRequest, buildSubmission } from './build.ts';
 import { buildInJail } from './build-in-jail.ts';
 import { type BuiltBundle, bundlerFingerprint } from './bundle.ts';
@@ -71,19 +71,10 @@ function describe(folder: string, manifest: Manifest): CachedBundle {
 function readManifest(folder: string, path: string): Manifest | undefined {
   try {
     const manifest = JSON.parse(readFileSync(path, 'utf8')) as Manifest;
-    return readable(join(folder, `${manifest.content}.js.map`)) ? manifest : undefined;
+    const codePath = join(folder, `${manifest.content}.js`);
+    return existsSync(codePath) && readable(`${codePath}.map`) ? manifest : undefined;
   } catch {
     return undefined;
-  }
-}
-
-/** Tells {@link pruneCache}. */
-function markUsed(...paths: string[]): void {
-  const now = new Date();
-  try {
-    for (const path of paths) utimesSync(path, now, now);
-  } catch {
-    // Somebody else's cache: its owner prunes it.
   }
 }
 

@@ -15,3 +15,8 @@ test.each([
 ])('the advice on bubblewrap fits %s', (_, isInstalled, version, isRestricted, advice) => {
   expect(bubblewrapRemedy({ isInstalled, version, isRestricted })).toMatch(advice);
 });
+
+test('a Mac is not told to install what exists only on Linux', () => {
+  const machine = { system: 'darwin', isInstalled: true, version: '', isRestricted: false } as const;
+  expect(bubblewrapRemedy(machine)).toMatch(/^grade on Linux, for example in a virtual machine/);
+});

@@ -7,9 +7,9 @@ import { pruneCache } from '../../../src/submission/prune-cache.ts';
 const DAY_MS = 86_400_000;
 const NOW_MS = Date.now();
 
-function fileOf(folder: string, name: string, usedDaysAgo: number): string {
+function fileOf(folder: string, name: string, usedDaysAgo: number, content = ''): string {
   const path = join(folder, name);
-  writeFileSync(path, '');
+  writeFileSync(path, content);
   const usedAt = new Date(NOW_MS - usedDaysAgo * DAY_MS);
   utimesSync(path, usedAt, usedAt);
   return path;
@@ -21,6 +21,15 @@ test('what nobody has used for a month goes, the rest stays', () => {
   fileOf(folder, 'used.js', 29);
   pruneCache(folder, NOW_MS);
   expect(readdirSync(folder)).toEqual(['pruned', 'used.js']);
+});
+
+test('builds beyond the limit go, the oldest first, unless a command may still read them', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'labs-test-'));
+  for (const daysAgo of [0, 0.01, 1, 2]) fileOf(folder, `${daysAgo}.wasm`, daysAgo, '12345');
+  pruneCache(folder, NOW_MS, 15);
+  expect(readdirSync(folder)).toEqual(['0.01.wasm', '0.wasm', '1.wasm', 'pruned']);
+  pruneCache(folder, NOW_MS, 5);
+  expect(readdirSync(folder)).toEqual(['0.01.wasm', '0.wasm', 'pruned']);
 });
 
 test('the folder is looked through once a day', () => {

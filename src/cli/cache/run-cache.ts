@@ -1,0 +1,34 @@
+import { lstatSync, readdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { LabsError } from '../../base/errors.ts';
+import { showNumber } from '../../base/show-number.ts';
+import { openCache } from '../../submission/cache.ts';
+import { BUILDS_BYTES_MAX } from '../../submission/prune-cache.ts';
+
+/** `labs cache`. Returns the text to print. @throws LabsError when the folder cannot be written. */
+export function runCache({ clear }: { clear?: boolean }): string {
+  try {
+    const folder = openCache();
+    const size = megabytes(bytesAt(folder));
+    if (!clear)
+      return `${folder}: ${size}\nCompiled submissions are kept up to ${megabytes(BUILDS_BYTES_MAX)}. \`labs cache --clear\` removes everything.\n`;
+    for (const name of readdirSync(folder)) rmSync(join(folder, name), { recursive: true, force: true });
+    return `removed ${size} from ${folder}\nGo has a cache of its own, which \`go clean -cache\` clears.\n`;
+  } catch (cause) {
+    if ((cause as NodeJS.ErrnoException).syscall === undefined) throw cause;
+    throw new LabsError('unusable-cache', `cannot use the cache: ${(cause as Error).message}`, {
+      hint: 'set XDG_CACHE_HOME to a folder that you can write',
+      cause,
+    });
+  }
+}
+
+function bytesAt(path: string): number {
+  const stats = lstatSync(path, { throwIfNoEntry: false });
+  if (!stats?.isDirectory()) return stats?.size ?? 0;
+  return readdirSync(path).reduce((sum, name) => sum + bytesAt(join(path, name)), 0);
+}
+
+function megabytes(bytes: number): string {
+  return `${showNumber(Math.ceil(bytes / 1e6))} MB`;
+}
