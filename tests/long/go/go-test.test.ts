@@ -100,6 +100,20 @@ describe.skipIf(!hasGo())('labs go test', () => {
     expect((await labs(['go', 'test'], { cwd })).exitCode).toBe(1);
   });
 
+  test.skipIf(process.platform !== 'linux')(
+    'of the tests for one system, only those that need its calls are left out',
+    async () => {
+      const cwd = folderWith({
+        'go.mod': 'module a\n\ngo 1.19\n',
+        'a_linux_test.go': 'package a\nimport "testing"\nfunc TestA(t *testing.T) { t.Error("red") }',
+        'b_linux_test.go': 'package a\nimport "syscall"\nvar _ = syscall.Flock',
+      });
+      const { stdout, exitCode } = await labs(['go', 'test'], { cwd });
+      expect(stdout).toMatch(/ a_linux_test\.go:3: red\n.*\nlabs: b_linux_test\.go is left out/);
+      expect(exitCode).toBe(1);
+    },
+  );
+
   test('servers are processes with variables of their own, and talk through sockets', async () => {
     const { stdout } = await goTest('counter', '-v -run Processes|Sockets');
     expect(withoutTimes(stdout)).toMatchInlineSnapshot(`
