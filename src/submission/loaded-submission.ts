@@ -18,6 +18,12 @@ export interface LabBundle extends BundleFiles {
   inputs: readonly string[];
   /** Reads what leads from its stacks to the submission's files. */
   readMap(): StackMap;
+  /**
+   * The failure with the declaration in the student's code that has caused it; undefined if none is known.
+   *
+   * @param hasOwnFrames true if the failure's stack has a place in that code.
+   */
+  blameDeclaration?(failure: RunFailure, hasOwnFrames: boolean): RunFailure | undefined;
 }
 
 /** A run that may have failed, with texts and a stack trace of the bundle. */
@@ -85,9 +91,16 @@ export class LoadedSubmission {
     const { failure, findings } = run;
     return {
       ...run,
-      ...(failure && { failure: { ...this.#shown(entry, failure), ...this.wording.advise(run) } }),
+      ...(failure && { failure: this.#explained(entry, run, failure) }),
       ...(findings && { findings: findings.map((finding) => this.#shown(entry, finding)) }),
     };
+  }
+
+  #explained(entry: string, run: FailedRun, failure: RunFailure): RunFailure {
+    const shown = this.#shown(entry, failure);
+    const blamed = this.#bundles.get(entry)?.blameDeclaration?.(failure, shown.stack !== '');
+    const advice = this.wording.advise({ ...run, failure: blamed ?? failure });
+    return { ...(blamed === undefined ? shown : this.#shown(entry, blamed)), ...advice };
   }
 
   #shown(entry: string, failure: RunFailure): RunFailure {

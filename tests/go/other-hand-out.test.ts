@@ -52,8 +52,9 @@ describe.skipIf(!hasGo())('labs test points to labs go test', () => {
     });
     expect(await stderrOf(src, '3A/re-election')).toMatchInlineSnapshot(`
       "error: the package 'raft1' differs from MIT’s handouts of 2020 to 2026:
-        expected  func Make(peers []*labrpc.ClientEnd, me int, persister *tester.Persister, applyCh chan raftapi.ApplyMsg)
+        expected  func Make(peers []*labrpc.ClientEnd, me int, persister *tester.Persister, applyCh chan raftapi.ApplyMsg) raftapi.Raft
         found     func Make(name string, peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg) *Raft
+        at        raft1/raft.go:59
       hint:  if your handout is newer than labs, or from another course, run its own tests: \`labs go test ./raft1\`. If you have changed a name, a parameter or a result yourself, change it back"
     `);
     expect(await stderrOf(src, '4A')).toContain("the package 'raft1' differs from MIT’s handouts");

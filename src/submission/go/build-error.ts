@@ -4,8 +4,9 @@ import { LabsError } from '../../base/errors.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { unfinishedBuild } from '../unfinished-build.ts';
 import { howToGetGo, minorVersion, unsupportedGo } from './go-versions.ts';
-import { otherSignature } from './other-signature.ts';
 import { ownName } from './overlay.ts';
+import { otherSignature } from './signatures/other-signature.ts';
+import type { CalledPackage } from './signatures/tester-calls.ts';
 import type { Toolchain } from './toolchain.ts';
 
 /** Of many errors the first ones are shown. */
@@ -47,8 +48,7 @@ export interface FailedBuild {
   /** The folder of the packages, and what their import paths begin with. */
   root: string;
   module: string;
-  /** The folders of the lab's package and of Raft's, if the lab uses that. */
-  packages: readonly [string, ...string[]];
+  packages: readonly CalledPackage[];
   toolchain: Pick<Toolchain, 'root' | 'version'>;
   /** The version of Go that `go.mod` asks for. */
   wantedGo: string;
@@ -61,14 +61,18 @@ export interface FailedBuild {
   output: string;
 }
 
+/** The path of a module or a package that the build needs, and that this machine lacks. */
+export function missingModule({ output, outside }: FailedBuild): string | undefined {
+  return (
+    /^go: (?:\S+ requires\s+)*(\S+)@\S+: (?:module lookup disabled|reading file:)/m.exec(output)?.[1] ??
+    outside.find((path) => output.includes(path) && /GOPROXY|reading file:|no required module|cannot find/.test(output))
+  );
+}
+
 /** The error of a build, with the student's files and lines, and what to do about it. */
 export function explainBuildError(build: FailedBuild): LabsError {
-  const { output, outside, root, module } = build;
-  const missing =
-    /^go: (?:\S+ requires\s+)*(\S+)@\S+: (?:module lookup disabled|reading file:)/m.exec(output)?.[1] ??
-    outside.find(
-      (path) => output.includes(path) && /GOPROXY|reading file:|no required module|cannot find/.test(output),
-    );
+  const { output, root, module } = build;
+  const missing = missingModule(build);
   if (missing !== undefined) {
     const names = missing.split('/');
     const own = names.map((_, i) => names.slice(i + 1).join('/')).find((path) => existsSync(join(root, path)));
@@ -105,7 +109,7 @@ export function explainBuildError(build: FailedBuild): LabsError {
   const isOurs = (line: string) => /(^|[/\\])labs_\w+\.go:\d|\blabs(Observe|Saved)/.test(line);
   if (lines.some(isOurs) && !lines.some((line) => /\.go:\d/.test(line) && !isOurs(line))) {
     const texts = new Set(lines.map((line) => line.replace(/^\S*\.go:\d+:\d+: /, '')));
-    return otherSignature(build.packages, [...texts].slice(0, LINES_MAX));
+    return otherSignature(build.packages[0]?.folder ?? root, build.packages, [...texts].slice(0, LINES_MAX));
   }
   const [, dependency] = /^\S*[\\/]mod[\\/](\S+@v[^\\/]+)\S*\.go:\d/m.exec(lines[0] ?? '') ?? [];
   if (dependency !== undefined) {

@@ -9,6 +9,11 @@ const PLACE = /^(.*\()([^()\s]+\.go):(\d+)(\).*)$/;
 const DECLARATION = /^(?:field (\w+) of|type) (\w+)$/;
 const CALL = /^call of ([\w.]+)$/;
 
+/** The name of the RPC that a stack stands for, if the server had no such method. */
+export function calledRpc(stack: string): string | undefined {
+  return CALL.exec(stack)?.[1];
+}
+
 /** Finds the student's files in what a Go program's stack names: import paths. */
 export class GoStackMap implements StackMap {
   readonly #root: string;
@@ -29,7 +34,7 @@ export class GoStackMap implements StackMap {
     const places: SourcePlace[] = [];
     const frames = stack.split('\n').flatMap((line, index) => {
       if (line.startsWith('goroutine ')) return [shownText(line)];
-      const named = index === 0 ? this.#search(line) : undefined;
+      const named = index <= 1 ? this.#search(line) : undefined;
       if (named !== undefined) {
         places.push(named);
         return [shownText(`at the ${line} (${showPlace(named, this.#showFrom)})`)];

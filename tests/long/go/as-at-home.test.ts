@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
@@ -40,6 +40,13 @@ describe.skipIf(!hasGo())('code that works with go test works here', () => {
     const { src, env } = await handOutWith('github.com/google/uuid');
     expect(() => resultIn(src, TEST, { ...env, GOPROXY: 'off' })).toThrow('cannot be downloaded');
     expect(resultIn(src, IN_JAIL, env).status).toBe('passed');
+  });
+
+  test('a module that only tests import is not needed', async () => {
+    const { src, env } = await handOutWith('github.com/google/uuid');
+    appendFileSync(join(src, 'go.mod'), 'require example.org/assert v1.0.0\n');
+    writeFileSync(join(src, 'raft', 'ids_test.go'), 'package raft\n\nimport _ "example.org/assert"\n');
+    expect(resultIn(src, TEST, env).status).toBe('passed');
   });
 
   test('any other module is handed in by the command that the error names', async () => {

@@ -1,0 +1,67 @@
+import {
+  type Declaration,
+  type Declarations,
+  isWholeNumber,
+  readDeclarations,
+  type Signature,
+} from './declarations.ts';
+import type { CalledPackage } from './tester-calls.ts';
+
+/** A function that is not declared as the tester expects it. Most differences do no harm: `src/sdk/go` adapts to them. */
+export interface Difference {
+  folder: string;
+  expected: Signature;
+  /** Undefined: the package has no such function. */
+  found: Declaration | undefined;
+  /**
+   * `results`: the tester cannot use them. `parameters`: one has another type, and gets a zero value if the code compiles.
+   * `other`: any further difference, which matters only if an error names the function.
+   */
+  part: 'results' | 'parameters' | 'other';
+}
+
+/** The differences between a submission's packages and the hand-outs. */
+export function differencesIn(packages: readonly CalledPackage[]): Difference[] {
+  return packages.flatMap(({ folder, expected: signatures }) => {
+    const declarations = readDeclarations(folder);
+    const { functions, structs } = declarations;
+    return signatures.flatMap((expected): Difference[] => {
+      const { name, receiver } = expected;
+      const namesakes = functions.filter((each) => each.name === name && (each.receiver === '') === (receiver === ''));
+      const found = namesakes.find((each) => each.receiver === receiver);
+      // The type may have another name, or get the method from a field.
+      if (found === undefined && (namesakes.length > 0 || (receiver !== '' && !structs.has(receiver)))) return [];
+      const part = found === undefined ? 'other' : differingPart(expected, found, declarations);
+      return part === undefined ? [] : [{ folder, expected, found, part }];
+    });
+  });
+}
+
+/** Tells whether the words of the compiler or of the runtime name the function. */
+export function isNamedIn(errors: string, { expected }: Difference): boolean {
+  return new RegExp(`\\b(Labs|labsObserve)?${expected.name}\\b`).test(errors);
+}
+
+function differingPart(
+  expected: Signature,
+  found: Signature,
+  { structs }: Declarations,
+): Difference['part'] | undefined {
+  const [wanted, given = ''] = [expected.results[0], found.results[0]];
+  const isConstructor = expected.receiver === '';
+  const hasSameResults = `${expected.results}` === `${found.results}`;
+  // The type that a constructor makes may have any name.
+  const isOtherKind = given === '' || given.startsWith('[]') !== wanted?.startsWith('[]') || structs.has(given);
+  if (wanted !== undefined && (isConstructor ? isOtherKind : !hasSameResults)) return 'results';
+  if (!isWithin(expected.parameters, found.parameters) && !isWithin(found.parameters, expected.parameters))
+    return 'parameters';
+  const hasSameCount = wanted === undefined || expected.results.length === found.results.length;
+  return `${expected.parameters}` === `${found.parameters}` && hasSameCount ? undefined : 'other';
+}
+
+/** Tells whether a list of types is another one, with some left out. */
+function isWithin(shorter: readonly string[], longer: readonly string[]): boolean {
+  const fits = (a: string, b: string) =>
+    a === b || a === 'any' || b === 'any' || (isWholeNumber(a) && isWholeNumber(b));
+  return longer.reduce((count, type) => count + Number(fits(type, shorter[count] ?? '')), 0) >= shorter.length;
+}

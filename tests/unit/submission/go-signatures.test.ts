@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest';
+import { known } from '../../../src/base/assert.ts';
+import { findHandOut } from '../../../src/submission/go/hand-out.ts';
+import { findSuspects } from '../../../src/submission/go/signatures/blame-signature.ts';
+import { readSignature } from '../../../src/submission/go/signatures/declarations.ts';
+import { calledPackages } from '../../../src/submission/go/signatures/tester-calls.ts';
+import { folderWith } from '../../cli/labs.ts';
+import { changedReference } from '../../go/changed-reference.ts';
+
+function suspectsIn(root: string, lab: string) {
+  const packages = calledPackages(known(findHandOut(root), 'hand-out'), lab);
+  return findSuspects({ root, packages, usesNetRpc: lab === 'mapreduce' });
+}
+
+test.each([
+  ['func F(a, b int, c ...string) {', '', 'int int ...string', ''],
+  [
+    'func (*T) F(chan int, map[int][]string) (n int, err error) { return }',
+    'T',
+    'chanint map[int][]string',
+    'int error',
+  ],
+  [
+    'func (t T) F(\n\tx interface{},\n\tf func(key string, n int) []p.V,\n) *p.T {',
+    'T',
+    'any func(string,int)([]V)',
+    '*T',
+  ],
+  ['func(t*T)F(x*int)struct{}{', 'T', '*int', 'struct{}'],
+])('%j is read', (source, receiver, parameters, results) => {
+  const signature = readSignature(source);
+  expect([signature?.receiver, signature?.parameters.join(' '), signature?.results.join(' ')]).toEqual([
+    receiver,
+    parameters,
+    results,
+  ]);
+});
+
+test.each([
+  ['until 2024', ['mapreduce', 'raft', 'kvraft', 'shardctrler', 'shardkv']],
+  ['since 2025', ['raft', 'kvsrv', 'lock', 'rsm', 'kvraft1', 'shardkv1']],
+] as const)('the reference %s has every function that the tester calls, and none is suspect', (layout, labs) => {
+  const root = changedReference({}, layout);
+  for (const lab of labs) {
+    const { differences, handlers } = suspectsIn(root, lab);
+    const serious = differences.filter(({ part, found }) => part !== 'other' || found === undefined);
+    expect([...serious.map(({ expected }) => expected.name), ...handlers], lab).toEqual(
+      lab === 'mapreduce' ? ['MakeMaster'] : [],
+    );
+  }
+});
+
+test.each([
+  ['func (c *Coordinator) Done() (bool, error) {}', 'Done results'],
+  ['func (c *Coordinator) Done(verbose bool) bool {}', 'Done other'],
+  ['func MakeCoordinator(files []string, n int) {}', 'MakeCoordinator results'],
+  ['func MakeCoordinator(files []string, n int) Coordinator {}', 'MakeCoordinator results'],
+  ['func MakeCoordinator(files []string, n Count, more bool) *Boss {}\ntype Count uint', 'MakeCoordinator other'],
+  ['func Worker(m func(string) []KeyValue, r func(string, []string) string) {}', 'Worker parameters'],
+  ['func Worker(m Mapper, r func(k string, v []string) string) {}\ntype Mapper func(a, b string) []KeyValue', ''],
+  ['/*\nfunc Worker(n int) {}\n*/\nvar text = `\nfunc Worker(n int) {}`', ''],
+])('%j differs in: %s', (source, expected) => {
+  const root = folderWith({ 'go.mod': 'module m', 'mr/mr.go': `package mr\ntype Coordinator struct{}\n${source}` });
+  const declared = suspectsIn(root, 'mapreduce').differences.filter(({ found }) => found !== undefined);
+  expect(declared.map(({ found, part }) => `${found?.name} ${part}`).join()).toBe(expected);
+});
