@@ -10,6 +10,7 @@ export const SLOW_FILES = [
   'tests/long/class-of-150.test.ts',
   'tests/long/class-of-40.test.ts',
   'tests/long/compare.test.ts',
+  'tests/long/cpu-limit.test.ts',
   'tests/long/go/as-at-home.test.ts',
   'tests/long/go/drawn-commands.test.ts',
   'tests/long/go/originals.test.ts',

@@ -1,6 +1,6 @@
 /**
- * The watchdog of a worker process: a thread that ends code which never returns. The thread asks the inspector for the
- * place in the code, reports it, and kills the process. If nodes run in jailed children, the thread kills only the
+ * The watchdog of a worker process: a thread that ends code which never returns. The thread samples the main thread through
+ * the inspector, reports where it is, and kills the process. If nodes run in jailed children, the thread kills only the
  * child for which the main thread waits, and the main thread continues.
  *
  * The same thread ends a run that goes on for too long: its steps return, but each takes longer than the one before.
@@ -11,11 +11,10 @@
  * ended, but later. Waiting for a processor that others use does not count, nor does a pause of the whole command.
  */
 import { writeSync } from 'node:fs';
-import { type Debugger, Session } from 'node:inspector';
+import { Session } from 'node:inspector/promises';
 import { workerData } from 'node:worker_threads';
-import { BUNDLE_NAME } from '../submission/typescript/bundle-source-map.ts';
 import { cpuTimeMs, queuedTimeMs } from './cpu-time.ts';
-import { PROGRESS, REAL_TIME_FACTOR, WATCHDOG_FD, type WatchdogReport } from './messages.ts';
+import { PROGRESS, type Profile, REAL_TIME_FACTOR, SAMPLER, WATCHDOG_FD, type WatchdogReport } from './messages.ts';
 
 const { progress, stepCpuMs, cpuS, isIsolated, parentPid } = workerData as {
   progress: Int32Array;
@@ -26,13 +25,13 @@ const { progress, stepCpuMs, cpuS, isIsolated, parentPid } = workerData as {
 };
 
 const CHECK_MS = stepCpuMs / 10;
-/** Time for the main thread to report its place in the code. Inside one long built-in function the thread cannot. */
-const PAUSE_MS = 1_000;
+/** Time for the main thread to answer one question. Inside one long built-in function the thread cannot. */
+const ANSWER_MS = 2_000;
+/** Sampling ends after so many samples in the submission's code, or after so many in all. */
+const [OWN_SAMPLES, SAMPLES_MAX] = [200, 3_000];
+const SAMPLING_MS_MAX = 3_000;
 
 const ORPHAN_CHECK_MS = 1_000;
-
-/** Number of steps in which to reach the submission's own code. */
-const MAX_STEPS = 200;
 
 /** The time since which the same code has been running. */
 interface Standstill {
@@ -55,7 +54,7 @@ const timer = setInterval(() => {
   const now = look();
   if (!isIsolated && now !== undefined && isOutOfCpuTime(now)) {
     clearInterval(timer);
-    locate({ kind: 'out-of-cpu-time', cpuS });
+    void end({ kind: 'out-of-cpu-time', cpuS });
     return;
   }
   if (now === undefined || since?.events !== now.events || since.childPid !== now.childPid) {
@@ -67,7 +66,7 @@ const timer = setInterval(() => {
   since = undefined;
   if (now.childPid === 0) {
     clearInterval(timer);
-    locate({ kind: 'stuck', stepCpuMs });
+    void end({ kind: 'stuck', stepCpuMs });
     return;
   }
   Atomics.store(progress, PROGRESS.endedChildPid, now.childPid);
@@ -103,30 +102,34 @@ function ownCpuTimeMs(): number {
   return (user + system) / 1_000;
 }
 
-function locate(death: WatchdogReport['death']): void {
-  const end = (stack: string) => {
-    const isInEnding = Atomics.load(progress, PROGRESS.isInEnding) === 1;
-    writeSync(WATCHDOG_FD, JSON.stringify({ stack, death, isInEnding } satisfies WatchdogReport));
-    process.kill(process.pid, 'SIGKILL');
-  };
-  setTimeout(() => end(''), PAUSE_MS);
+/** Reports a limit, and kills the process. Sampling begins only now, so it changes no run that ends by itself. */
+async function end(death: WatchdogReport['death']): Promise<void> {
+  Atomics.store(progress, PROGRESS.isOver, 1);
+  const isInEnding = Atomics.load(progress, PROGRESS.isInEnding) === 1;
+  const report = (profile: Profile) =>
+    writeSync(WATCHDOG_FD, `${JSON.stringify({ ...profile, death, isInEnding } satisfies WatchdogReport)}\n`);
+  const kill = () => process.kill(process.pid, 'SIGKILL');
+  // The verdict stands, whatever becomes of the sampling.
+  report({ samples: [] });
+  const patience = setTimeout(kill, ANSWER_MS);
   const session = new Session();
   session.connectToMainThread();
-  const urls = new Map<string, string>();
-  session.on('Debugger.scriptParsed', ({ params }) => urls.set(params.scriptId, params.url));
-  let steps = 0;
-  session.on('Debugger.paused', ({ params }) => {
-    const lines = params.callFrames.map((frame) => frameLine(frame, urls.get(frame.location.scriptId) ?? ''));
-    // Between two microtasks, none of the submission's functions is on the stack. So the search steps on until one is.
-    if (lines.some((line) => line.includes(BUNDLE_NAME)) || ++steps === MAX_STEPS) end(lines.join('\n'));
-    else session.post('Debugger.stepInto');
-  });
-  session.post('Debugger.enable');
-  session.post('Debugger.pause');
-}
-
-/** A stack frame in V8's own form. The frame's own `url` is empty for scripts of a vm context. */
-function frameLine({ functionName, location }: Debugger.CallFrame, url: string): string {
-  const place = `${url}:${location.lineNumber + 1}:${(location.columnNumber ?? 0) + 1}`;
-  return functionName === '' ? `    at ${place}` : `    at ${functionName} (${place})`;
+  // The inspector interrupts the main thread wherever it is, also in WebAssembly.
+  const ask = async (method: string): Promise<unknown> => {
+    const expression = `globalThis.${SAMPLER}?.${method}()`;
+    const { result } = await session.post('Runtime.evaluate', { expression, returnByValue: true });
+    patience.refresh();
+    return result.value;
+  };
+  try {
+    const untilMs = performance.now() + SAMPLING_MS_MAX;
+    for (let [all, own] = [0, 0]; all < SAMPLES_MAX && own < OWN_SAMPLES && performance.now() < untilMs; all++) {
+      const isOwn = await ask('sample');
+      if (isOwn === undefined) return;
+      own += Number(isOwn);
+    }
+    report(((await ask('profile')) as Profile | undefined) ?? { samples: [] });
+  } finally {
+    kill();
+  }
 }

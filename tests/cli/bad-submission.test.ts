@@ -219,6 +219,7 @@ describe('a submission that misbehaves while it runs fails its test, with the re
         property   steps end (liveness): a server’s code finishes handling every timer, RPC and call
         expected   each timer, RPC or call is handled in a few milliseconds
         actual     the code kept running until it was killed; virtual time stood still meanwhile
+                   the step of server 0 began at 5 ms, with a timer
         where      at DIR/raft.ts:4:5
         replay     labs replay 2A/initial-election@1 --submission DIR --config CONFIG
         hint       look for a loop that never awaits, or awaits something already settled: wait with setTimeout or a promise that an event resolves

@@ -1,4 +1,5 @@
 import type { Death } from '../../harness/nodes/process/nodes-died.ts';
+import { type Busy, describeBusy } from './describe-busy.ts';
 import { STEPS_END } from './failure.ts';
 import type { LabTest } from './lab-test.ts';
 import type { RunFailure, RunStatus } from './test-run.ts';
@@ -8,6 +9,7 @@ export function explainDeath(
   death: Death,
   { property }: Pick<LabTest, 'property'>,
   where: Pick<RunFailure, 'atMs' | 'event' | 'stack' | 'evidence'>,
+  busy: Busy = {},
 ): [RunStatus, RunFailure] {
   const common = { property: property.name, statement: property.statement, expected: 'the test runs to completion' };
   switch (death.kind) {
@@ -22,6 +24,7 @@ export function explainDeath(
           expected: 'each timer, RPC or call is handled in a few milliseconds',
           actual: 'the code kept running until it was killed; virtual time stood still meanwhile',
           hint: 'look for a loop that never awaits, or awaits something already settled: wait with setTimeout or a promise that an event resolves',
+          remarks: describeBusy(busy, true),
           ...where,
         },
       ];
@@ -31,7 +34,10 @@ export function explainDeath(
         {
           kind: 'liveness',
           ...common,
+          property: 'runs end',
+          statement: 'a run stays within its limit of CPU time',
           cause: 'cpu-limit',
+          remarks: describeBusy(busy, false),
           message: `the servers used more than ${death.cpuS} s of CPU time`,
           actual: 'that is the limit for one run, so the process was killed (limits.cpuS in grading.config.json)',
           hint: 'look for work that grows with every event, such as copying or saving the whole log each time, and for a loop that retries without a pause',

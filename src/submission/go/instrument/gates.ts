@@ -1,9 +1,9 @@
 import { CODE, type Code, firstPcOf } from '../../../harness/nodes/go/hooks/code-map.ts';
-import { type Hook, slotOf, switchOf } from '../../../harness/nodes/go/hooks/hooks.ts';
+import { GOROUTINE_GLOBAL, type Hook, slotOf, switchOf } from '../../../harness/nodes/go/hooks/hooks.ts';
 import { CALLED, CALLED_BITS, SIGNAL } from '../../../harness/nodes/go/races/signals.ts';
 import type { Writer } from '../../../harness/nodes/go/wasm-format.ts';
 import { OP } from '../rewrite/wasm-instructions.ts';
-import { GOROUTINE_GLOBAL, STACK_GLOBAL } from './memory-uses.ts';
+import { STACK_GLOBAL } from './memory-uses.ts';
 
 const [NO_RESULT, LOAD_32, LOAD_16, NOT_EQUAL, AND, OR] = [0x40, 0x28, 0x2f, 0x47, 0x71, 0x72];
 /** Offsets from the stack pointer at a call of `labsRace`: of the signal, and of the function in the caller's address. */

@@ -1,3 +1,4 @@
+import { GOROUTINE_GLOBAL } from '../../../harness/nodes/go/hooks/hooks.ts';
 import { numberAt, OP } from '../rewrite/wasm-instructions.ts';
 import { type FunctionCode, next } from './function-code.ts';
 
@@ -42,8 +43,8 @@ const TAKES_ONE: ReadonlySet<number> = new Set([
   OP.return,
 ]);
 
-/** Go keeps the stack pointer in these variables, and the running goroutine in that one. */
-export const [STACK_LOCAL, STACK_GLOBAL, GOROUTINE_GLOBAL] = [1, 0, 2];
+/** Go keeps the stack pointer in these variables. */
+export const [STACK_LOCAL, STACK_GLOBAL] = [1, 0];
 
 /** Finds the loads and stores of a function that may be of shared memory. */
 export function memoryUses({ body, start, callees }: FunctionCode): MemoryUse[] {

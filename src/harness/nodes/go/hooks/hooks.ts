@@ -16,6 +16,9 @@ export type Hook = (typeof HOOKS)[number];
  */
 export type HookListener = (value: number, g: number, sp: number, operand: number) => void;
 
+/** The global variable of the module in which Go keeps the running goroutine. */
+export const GOROUTINE_GLOBAL = 2;
+
 /** The type of a {@link HookListener} in a module: four numbers of 32 bits, and no result. */
 export const LISTENER_TYPE = [0x60, 4, 0x7f, 0x7f, 0x7f, 0x7f, 0];
 
