@@ -39,7 +39,9 @@ export function differencesIn(packages: readonly CalledPackage[]): Difference[] 
 
 /** Tells whether the words of the compiler or of the runtime name the function. */
 export function isNamedIn(errors: string, { expected }: Difference): boolean {
-  return new RegExp(`\\b(Labs|labsObserve)?${expected.name}\\b`).test(errors);
+  // Raft's `Make` and `Snapshot` begin with calls of ours.
+  const named = errors.replaceAll(/\blabsObserve\b/g, 'Make').replaceAll('labsObserveSnapshot', 'Snapshot');
+  return new RegExp(`\\b(Labs)?${expected.name}\\b`).test(named);
 }
 
 function differingPart(
