@@ -54,6 +54,12 @@ export class ProcessFiles implements Caller {
     return copy;
   }
 
+  /** Sets the time of day for the next system call. */
+  atTime(nowMs: number): this {
+    this.nowMs = nowMs;
+    return this;
+  }
+
   get memoryBytes(): number {
     return this.system.inodes.memoryBytes + (this.#open.size + this.#closed.length) * DESCRIPTOR_BYTES;
   }
