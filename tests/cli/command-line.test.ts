@@ -5,6 +5,8 @@ import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../src/base/package-path.ts';
 import { openWorkspace } from '../../src/cli/code-options.ts';
 import { completions } from '../../src/cli/completion/completions.ts';
+import { withRawArguments } from '../../src/cli/go/go-command.ts';
+import { readFlags } from '../../src/cli/go/go-test-flags.ts';
 import { EXAMPLES, FIRST_STEPS } from '../../src/cli/help/examples.ts';
 import { makeProgram } from '../../src/cli/main.ts';
 import { fromGoTest } from '../../src/cli/run-tests/go-flags.ts';
@@ -102,7 +104,8 @@ test('the examples of --help are valid command lines', () => {
   };
   for (const [line] of [...FIRST_STEPS, ...EXAMPLES]) {
     const words = (/labs ([^)|]*)/.exec(line)?.[1] ?? '').trim().split(' ');
-    const args = words[0] === 'test' ? fromGoTest(words) : words;
+    const args = words[0] === 'test' ? fromGoTest(words) : words[0] === 'go' ? withRawArguments(words) : words;
+    if (words[0] === 'go') expect(() => readFlags(words.slice(2), {}), line).not.toThrow();
     expect(() => disarm(makeProgram()).parse(args, { from: 'user' }), line).not.toThrow();
   }
 });
