@@ -44,7 +44,7 @@ describe.skipIf(!hasGo())('a submission in Go that cannot be built', () => {
       hint:  correct go.mod, or install the version of Go that wrote it
       ",
         "a missing function": "error: the package 'raft' differs from MIT’s handouts of 2020 to 2026:
-        expected  func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg)
+        expected  func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg) *Raft
         found     no function Make
       hint:  if your handout is newer than labs, or from another course, run its own tests: \`labs go test ./raft\`. If you have changed a name, a parameter or a result yourself, change it back
       ",
@@ -63,9 +63,9 @@ describe.skipIf(!hasGo())('a submission in Go that cannot be built', () => {
       hint:  write \`module 6.824\` into go.mod, or 'my-labs/labgob' into the imports
       ",
         "another signature": "error: the package 'raft' differs from MIT’s handouts of 2020 to 2026:
-        cannot use rf (variable of type *raft.Raft) as raftServer value in return statement: *raft.Raft does not implement raftServer (wrong type for method GetState)
-        		have GetState() (int, error)
-        		want GetState() (int, bool)
+        expected  func (rf *Raft) GetState() (int, bool)
+        found     func (rf *Raft) GetState() (term int, err error)
+        at        raft/raft.go:174
       hint:  if your handout is newer than labs, or from another course, run its own tests: \`labs go test ./raft\`. If you have changed a name, a parameter or a result yourself, change it back
       ",
       }
