@@ -6,6 +6,9 @@ import type { RecordedRun } from '../../record/recorded-run.ts';
 import { deposalAfter, describeDeposal, describeSeries, reactionTo, receiverOf, seriesOf } from './exchange.ts';
 import { eventBeforeEnd, lastFault, PATIENCE_MS, type Question, timeOf, type Wait } from './wait.ts';
 
+/** The course allows a second after a partition has healed, and the old leader hears of the new term with a heartbeat. */
+const DEPOSED_MS = 750;
+
 /** RPCs are looked at for so long before the end: a failed one can take seconds, and a task is reassigned after ten. */
 const WINDOW_MS = 15_000;
 /** Fewer refusals belong to every change of leader or configuration. */
@@ -77,7 +80,7 @@ function serverCallWait(
   if (method !== 'submit') {
     return { node, text, questions, mistake: { event, ...(method === 'snapshot' && { rule: 'unlock-to-apply' }) } };
   }
-  const isOverdue = (deposalAfter(run, step) ?? Number.POSITIVE_INFINITY) <= eventBeforeEnd(run, 2 * PATIENCE_MS);
+  const isOverdue = (deposalAfter(run, step) ?? Number.POSITIVE_INFINITY) <= eventBeforeEnd(run, DEPOSED_MS);
   if (!isOverdue) return { node, text: `has been in ${call} since ${timeOf(run, event)}`, questions };
   return {
     node,
