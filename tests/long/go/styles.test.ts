@@ -29,8 +29,11 @@ describe.skipIf(!hasGo())('solutions in other styles', () => {
     },
   );
 
-  test('a leader whose votes could not be read may have entries of its earlier term that it never sent', async () => {
-    const [run] = await runsIn(inStyle('event-loop'), 'replay', '3D/search@201015v4~holds.1');
+  test.each([
+    ['a leader has entries of its earlier term that it never sent', '3D/search@201015v4~holds.1'],
+    ['a step saves one snapshot, and is handed the next', '4C/search@901026v4~holds.1'],
+  ])('no rule is broken if %s', async (_, token) => {
+    const [run] = await runsIn(inStyle('event-loop'), 'replay', token);
     expect([run.status, run.findings]).toEqual(['passed', undefined]);
   });
 

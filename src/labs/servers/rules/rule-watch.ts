@@ -113,6 +113,7 @@ export class RuleWatch implements Observer {
     if (snapshot === undefined || snapshot === (this.#snapshots[node.id] ?? '')) return;
     this.#snapshots[node.id] = snapshot;
     step.snapshot = snapshot;
+    step.isTakenUnsaved = false;
   }
 
   onApply(node: SimNode, index: number, command: string): void {
@@ -122,7 +123,7 @@ export class RuleWatch implements Observer {
   }
 
   onObserve(node: SimNode, topic: string, value: string): void {
-    if (topic === 'snapshot') this.#stepOf(node).taken = value;
+    if (topic === 'snapshot') Object.assign(this.#stepOf(node), { taken: value, isTakenUnsaved: true });
   }
 
   onApplySnapshot(node: SimNode, index: number): void {

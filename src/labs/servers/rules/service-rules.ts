@@ -1,3 +1,4 @@
+import { isBeforeEdition } from '../../lab-test/edition.ts';
 import type { GroupModel } from './group-model.ts';
 import { marksIn } from './marks.ts';
 import { numberAt, parseMessage } from './parse-message.ts';
@@ -12,7 +13,8 @@ export function checkService(group: GroupModel, step: Step): void {
     group.appliedMarks[index] = marks[0];
     for (const mark of marks) group.lastIndexOfMark.set(mark, index);
   }
-  if (step.taken !== undefined && step.snapshot !== undefined && !group.callsOthers)
+  const isEarlier = step.isTakenUnsaved === true && !isBeforeEdition(4, group.variation);
+  if (step.taken !== undefined && step.snapshot !== undefined && !isEarlier && !group.callsOthers)
     checkSnapshot(group, step, numberAt(parseMessage(step.taken), 'index'), step.snapshot);
   for (const message of step.replies) if (!group.servers.has(message.from)) checkReply(group, step, message);
 }

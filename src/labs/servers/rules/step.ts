@@ -43,6 +43,8 @@ export interface Step {
   snapshot: string | undefined;
   /** JSON with the index of a snapshot that a student's service has handed to Raft. */
   taken: string | undefined;
+  /** True if no snapshot was saved after that one had been handed over, so that `snapshot` is an earlier one. */
+  isTakenUnsaved?: boolean;
   /** True if the server's variables show that its log has become shorter. */
   shortensLog: boolean;
 }
