@@ -1,4 +1,4 @@
-import { drawsHolds } from '../harness/holds.ts';
+import { delaysMessages } from '../harness/holds.ts';
 import type { Variation } from '../harness/variation.ts';
 import { conditionsOf, describeConditions, withoutConditions } from '../labs/lab-test/conditions.ts';
 import { NO_DATA_RACE } from '../labs/lab-test/data-races.ts';
@@ -46,9 +46,8 @@ const MAY_BE_ADVICE: readonly CellRun['status'][] = ['failed', 'timeout', 'crash
 /** A strategy that delays messages may cost time, elections and traffic, so a failure of that kind is no verdict. */
 function excusingDelays(run: CellRun, variation: Variation): CellRun {
   const { status, failure } = run;
-  const delaysMessages = variation.strategy !== undefined && !drawsHolds(variation);
   const isOfTime = failure?.kind === 'liveness' || failure?.kind === 'performance';
-  if (!delaysMessages || !isOfTime || status === 'livelock' || failure.cause === 'deadlock') return run;
+  if (!delaysMessages(variation) || !isOfTime || status === 'livelock' || failure.cause === 'deadlock') return run;
   return { ...run, status: 'inconclusive', failure: { ...failure, hint: DELAYED_MESSAGES } };
 }
 

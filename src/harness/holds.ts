@@ -14,6 +14,11 @@ export function drawsHolds({ strategy }: Variation): boolean {
   return strategy?.name === 'holds';
 }
 
+/** Tells whether a run has a strategy that may delay messages beyond what its test counts on. */
+export function delaysMessages(variation: Variation): boolean {
+  return variation.strategy !== undefined && !drawsHolds(variation);
+}
+
 /** The holds of a world. */
 export class Holds {
   /** In the order of time. */

@@ -1,6 +1,6 @@
 import { type CellRun, isFailure } from '../../execution/cell-run.ts';
 import { UNOMITTABLE } from '../../harness/faults/injector.ts';
-import { drawsHolds } from '../../harness/holds.ts';
+import { delaysMessages } from '../../harness/holds.ts';
 import type { Hold } from '../../harness/nodes/hold.ts';
 import { lossId, QUANTITIES, type Variation } from '../../harness/variation.ts';
 import { signatureOf } from '../../labs/lab-test/signature.ts';
@@ -192,8 +192,7 @@ class Search {
   /** Takes away random influences that the failure does not need. */
   async #calm(): Promise<void> {
     const { variation, run } = this.best;
-    if (variation.strategy !== undefined && !drawsHolds(variation))
-      await this.#accepts({ strategy: undefined as never });
+    if (delaysMessages(variation)) await this.#accepts({ strategy: undefined as never });
     if (run.losses.length > 0) await this.#accepts({ keptLosses: [] });
     if (!variation.isPunctual) await this.#accepts({ isPunctual: true });
   }

@@ -1,7 +1,7 @@
 import type { RandomStream } from '../../base/random.ts';
 import { FaultInjector } from '../../harness/faults/injector.ts';
 import type { LinkQuality } from '../../harness/faults/link-quality.ts';
-import { drawsHolds } from '../../harness/holds.ts';
+import { delaysMessages } from '../../harness/holds.ts';
 import type { Direction } from '../../harness/network/interceptor.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
@@ -35,7 +35,7 @@ export class Cluster {
    */
   fail(property: Property, details: FailureDetails): never {
     const { variation } = this.world;
-    if (property.kind === 'safety' && variation.strategy !== undefined && !drawsHolds(variation)) {
+    if (property.kind === 'safety' && delaysMessages(variation)) {
       throw new Inconclusive(property, details.message, { ...details, hint: DELAYED_MESSAGES });
     }
     throw new PropertyViolated(property, details);
