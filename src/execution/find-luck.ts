@@ -4,7 +4,7 @@ import { CellRunner, type CellRunnerOptions } from './cell-runner.ts';
 import type { Cell } from './plan.ts';
 import type { CellResult } from './run-cells.ts';
 
-/** Further seeds of one test. They reveal a failure that the course's tester has in one run of 20 nine times in ten. */
+/** Further seeds of one test. If the course's tester fails 5 % of the runs, one of these fails with a chance of 92 %. */
 const SEEDS = 50;
 /** The events of all further runs of one command. They take a second or two. */
 const EVENTS_MAX = 30_000;

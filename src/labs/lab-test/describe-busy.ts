@@ -1,3 +1,4 @@
+import { showNumber } from '../../base/show-number.ts';
 import type { Activity, LastReply, WaitingCall } from '../../harness/activity.ts';
 import { EVENT } from '../../harness/nodes/protocol.ts';
 import type { Remark } from './failure.ts';
@@ -52,9 +53,7 @@ function describeTraffic({ atMs, rpcs, commonest }: Activity): string[] {
   if (commonest === undefined) return [`${reached}, without an RPC`];
   const { method, reply } = commonest;
   const last = reply === undefined ? '' : `; the last reply to one, by ${reply.server}: ${reply.value}`;
-  return [
-    `${reached}, with ${rpcs.toLocaleString('en-US')} RPCs, ${percent(commonest.rpcs / rpcs)} of them ${method}${last}`,
-  ];
+  return [`${reached}, with ${showNumber(rpcs)} RPCs, ${percent(commonest.rpcs / rpcs)} of them ${method}${last}`];
 }
 
 function describeWaiting({ node, method, args, sinceMs, reply }: WaitingCall): string {
@@ -66,7 +65,7 @@ function lastReply({ server, method, value }: LastReply): string {
 }
 
 function time(ms: number): string {
-  return `${Math.round(ms).toLocaleString('en-US')} ms`;
+  return `${showNumber(ms, 0)} ms`;
 }
 
 function percent(share: number): string {
