@@ -8,4 +8,5 @@ export const KVRAFT_ENTRY: LabEntry = {
     clerk: { module: 'clerk', factory: 'clerkProgram' },
   },
   observesRaft: true,
+  edition: 4,
 };

@@ -8,4 +8,5 @@ export const KVRAFT1_ENTRY: LabEntry = {
     clerk: { module: 'kvraft1-clerk', factory: 'kvraft1ClerkProgram' },
   },
   observesRaft: true,
+  edition: 4,
 };

@@ -10,6 +10,8 @@ export interface LabEntry {
    * Is it a service above the submission's own Raft? Then the harness sees what Raft hands to it (`observe-raft.ts`).
    */
   observesRaft?: boolean;
+  /** The edition in which the nodes of all its tests last changed, beside their scenarios. Absent: only single tests have. */
+  edition?: number;
   /** True if the course runs the lab's processes on one machine, where no message is lost or slow. */
   isOnOneMachine?: boolean;
   /** Labs that this one builds on, and whose modules run in the same world: the controller, for the sharded service. */

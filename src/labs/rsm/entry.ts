@@ -5,4 +5,5 @@ export const RSM_ENTRY: LabEntry = {
   exports: ['makeRSM'],
   programs: { rsm: { module: 'rsm', factory: 'rsmProgram' } },
   observesRaft: true,
+  edition: 4,
 };

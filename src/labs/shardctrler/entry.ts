@@ -8,4 +8,5 @@ export const SHARDCTRLER_ENTRY: LabEntry = {
     shardctrlerClerk: { module: 'shardctrler-clerk', factory: 'shardCtrlerClerkProgram' },
   },
   observesRaft: true,
+  edition: 4,
 };

@@ -10,5 +10,6 @@ export const SHARDKV1_ENTRY: LabEntry = {
     shardClerk: { module: 'shardkv1-clients', factory: 'shardClerkProgram' },
   },
   observesRaft: true,
+  edition: 4,
   companions: [KVSRV_ENTRY],
 };

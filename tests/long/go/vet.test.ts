@@ -97,7 +97,7 @@ describe.skipIf(!hasGo())('go vet', () => {
 
   test('has seen every file of src/sdk/go in one of these programs', () => {
     const files = readdirSync(GO_SOURCES, { recursive: true, encoding: 'utf8' }).filter(
-      (path) => path.endsWith('.go') && !path.startsWith('prepare/'),
+      (path) => path.endsWith('.go') && !/^(prepare|library)\//.test(path),
     );
     expect(files.filter((path) => !vetted.has(keyOf(join(GO_SOURCES, path))))).toEqual([]);
   });

@@ -188,6 +188,14 @@ test.each(sampled(PORTS_SINCE_2025, everyNth(8)))(
   },
 );
 
+test('a test of a lab whose nodes have changed has a new token, and its old scenario', async () => {
+  const [old, today] = ['4B/stale-read@1', '4B/stale-read@1v4'].map((token) => parseToken(course, token));
+  expect([old, today].map(tokenOf)).toEqual(['4B/stale-read@1', '4B/stale-read@1v4']);
+  expect((await runReference(today.test, [], today.variation, 1)).digest).toBe(
+    (await runReference(old.test, [], old.variation, 1)).digest,
+  );
+});
+
 test('a change of shared code does not reach a test that does not name its edition', async () => {
   const { edition: _, ...unmarked } = definedTest(CHANGED[0][0]);
   expect((await runReference(unmarked, [], {}, 1, released)).digest.slice(0, 12)).toBe(CHANGED[0][1]);

@@ -9,6 +9,9 @@ export const NODE_BYTES = 64 * MB;
  */
 export const GO_NODES_BYTES = 64 * NODE_BYTES;
 
+/** Memory of the instances that a process keeps for later nodes. Most runs need less. */
+export const SPARE_BYTES = 256 * MB;
+
 /**
  * The sizes through which the memory of an instance grows. They are few, because growing makes a new buffer each time,
  * which V8 counts as that much garbage.

@@ -54,6 +54,11 @@ export class GoLibrary {
     this.#edited.set(join(this.#folder, file), this.read(file).replace(pattern, replacement));
   }
 
+  /** Adds a file to a package. */
+  add(file: string, text: string): void {
+    this.#edited.set(join(this.#folder, file), text);
+  }
+
   append(file: string, declarations: string): void {
     this.find(file, /^package /m, 'package clause');
     this.#edited.set(join(this.#folder, file), `${this.read(file)}\n${declarations}\n`);

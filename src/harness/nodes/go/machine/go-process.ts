@@ -10,7 +10,10 @@ import { JS_GLOBAL } from '../js-global.ts';
 import { type JsTable, JsValues, table } from '../js-values.ts';
 import type { ProgramImage } from '../program-image.ts';
 
-/** Testers make garbage with every message. Stacks begin with the size that `src/sdk/go/system` sets, and never shrink. */
+/** Testers make garbage with every message. */
+const GARBAGE_BYTES = 12 << 20;
+
+/** Stacks begin with the size that `src/sdk/go/system` sets, and never shrink. `GOGC` is for a Go without the patch `collector`. */
 const SETTINGS = { GOGC: '300', GODEBUG: 'adaptivestackstart=0,gcshrinkstackoff=1' } as const;
 
 /** The exit code of a Go program that has crashed. */
@@ -74,6 +77,7 @@ export class GoProcess extends GoProgram {
     const values = new JsValues(table({ ...JS_GLOBAL, process }));
     super(executable.pool, { ...executable.first, values }, seed, new ProcessClock(skewNs));
     this.command = command;
+    this.collectQuietly(GARBAGE_BYTES);
     this.ownFiles = new ProcessFiles(files);
     // The folder may have been removed since the command was given.
     const cwd = files.folderAt(folder);

@@ -50,7 +50,12 @@ export const SIGNAL = {
   timer: 33,
   /** The collector frees the unmarked objects of a span. goroutine: its marks, size: of an object, caller: their number. */
   sweep: 34,
+  /** Reads by reflection that gob has left out. address and size: a list of pairs of 32 bits, each an address and a size. */
+  readAll: 50,
 } as const;
+
+/** Added to a size in the list of `readAll`: the address counts from the slice that the signal has as its goroutine. */
+export const IN_SLICE = 2 ** 31;
 
 /** Addresses in the unused first 4 KiB of the memory, at which Go's runtime notes the memory that is its own. */
 export const BOUNDS = { constantsEnd: 128, barrierSwitch: 136, barrierStart: 144, barrierEnd: 152 } as const;

@@ -1,0 +1,68 @@
+import { LIBRARY_SWITCH } from '../../../harness/nodes/go/library-switches.ts';
+import { IN_SLICE, SIGNAL } from '../../../harness/nodes/go/races/signals.ts';
+import type { GoLibrary } from './go-library.ts';
+import { libraryFile } from './library-file.ts';
+
+const [ENCODE, ENCODER] = ['encoding/gob/encode.go', 'encoding/gob/encoder.go'];
+
+/** With its switch on, gob remembers what it has made of types, and of the elements of slices. The bytes stay the same. */
+export function gobMemo(library: GoLibrary): void {
+  root(library);
+  types(library);
+  slices(library);
+}
+
+/** A variable of gob's own would change the pacing of released runs. This field serves only cgo, which WebAssembly lacks. */
+function root(library: GoLibrary): void {
+  library.find('runtime/runtime2.go', /^\tcgoCallers +\*cgoCallers\b/m, 'field cgoCallers');
+  library.prepend('runtime/mgc.go', 'GC', () => 'm0.cgoCallers = nil');
+  library.append(
+    'runtime/mgc.go',
+    'func LabsRoot() *unsafe.Pointer { return (*unsafe.Pointer)(unsafe.Pointer(&m0.cgoCallers)) }',
+  );
+}
+
+function types(library: GoLibrary): void {
+  library.add(
+    'encoding/gob/labs_types.go',
+    libraryFile('gob-types.go', { labsRemembersGobAt: LIBRARY_SWITCH.remembersGob }),
+  );
+  library.prepend(
+    'encoding/gob/type.go',
+    'validUserType',
+    ({ parameters: [type] }) =>
+      `if labsIsOn() { if known := labsUserType(${type}); known != nil { return known, nil } }`,
+  );
+  const name = /\b(\w+), (\w+) := concreteTypeToName\.Load\(ut\.base\)/;
+  library.replace(
+    ENCODE,
+    name,
+    'name of a type',
+    'var $1 interface{}; var $2 bool; if labsIsOn() { $1, $2 = labsName(ut) } else { $1, $2 = concreteTypeToName.Load(ut.base) }',
+  );
+  library.replace(
+    ENCODER,
+    /\benc\.encode\(state\.b, reflect\.ValueOf\(info\.wire\), wireTypeUserInfo\)/,
+    'definition of a type',
+    'if labsIsOn() { enc.labsDefine(state.b, info) } else { $& }',
+  );
+}
+
+function slices(library: GoLibrary): void {
+  const constants = {
+    labsIsAsideAt: LIBRARY_SWITCH.isAside,
+    labsMute: SIGNAL.mute,
+    labsUnmute: SIGNAL.unmute,
+    labsReadAll: SIGNAL.readAll,
+    labsInSlice: IN_SLICE,
+  };
+  library.add('encoding/gob/labs_slices.go', libraryFile('gob-slices.go', constants));
+  library.replace(
+    ENCODE,
+    /\bstate\.enc\.encodeArray\((state\.b, slice, \*elemOp, elemIndir), slice\.Len\(\), helper\)/,
+    'call of encodeArray',
+    // The closure's type has its variables in the order of their first use.
+    'if !labsIsOn() { $& } else { state.enc.labsEncodeSlice($1, helper) }',
+  );
+  library.replace(ENCODE, /\bfor mi\.Next\(\) \{/, 'loop over a map', 'for enc.labsNext(mi) {');
+}
