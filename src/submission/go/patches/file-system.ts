@@ -21,13 +21,14 @@ export function fileSystem(library: GoLibrary): void {
   keepStateInHost(library);
   library.replace(FILE, /\bopenmode&O_SYNC != 0/, 'refusal of O_SYNC', 'false');
   library.prepend(FILE, 'checkPath', ({ parameters: [path] }) => `if ${path} == "" { return ENOENT }`);
-  // The original overwrites the rest of the reader's buffer with zeros.
-  library.replace(
-    FILE,
-    /\bjs\.CopyBytesToGo\((\w+), buf\)/g,
-    'copy of what was read',
-    'js.CopyBytesToGo($1[:n.Int()], buf)',
-  );
+  // Up to Go 1.26, the original overwrites the rest of the reader's buffer with zeros.
+  if (!/\bjs\.CopyBytesToGo\(\w+\[:\w+\], buf\)/.test(library.read(FILE)))
+    library.replace(
+      FILE,
+      /\bjs\.CopyBytesToGo\((\w+), buf\)/g,
+      'copy of what was read',
+      'js.CopyBytesToGo($1[:n.Int()], buf)',
+    );
   library.append(FILE, 'func LabsErrorTexts() []string { return errorstr[:] }');
 }
 
