@@ -46,6 +46,17 @@ function collectAtOnce(library: GoLibrary): void {
     'gcStart',
     ({ parameters: [trigger] }) => `if labsIsQuiet() && !labsIsCollecting { labsKeepingDraws(${trigger}); return }`,
   );
+  // Older versions take it for an error that everything is swept when marking ends.
+  const barrier = /\bif !(\w+)\.valid \{\n\s+throw\("failed to set sweep barrier"\)/;
+  if (barrier.test(library.read(file))) {
+    library.replace(
+      file,
+      barrier,
+      'sweep barrier',
+      'if !$1.valid && !labsIsQuiet() {\nthrow("failed to set sweep barrier")',
+    );
+    library.replace(file, /\bsweep\.active\.end\((\w+)\)/, 'end of the sweep barrier', 'if $1.valid { $& }');
+  }
   // The generators behind `select` differ in number between versions. Up to Go 1.21 there is only the runtime's own.
   const fields = [...library.read('runtime/runtime2.go').matchAll(/^\t(cheaprand\w*) +uint/gm)].map(([, name]) => name);
   const each = (statement: (field?: string) => string) => fields.map(statement).join('');
