@@ -131,7 +131,7 @@ it.skipIf(!HAS_JAIL || !hasGo())('code that keeps the compiler busy for ever doe
     handOut,
     entry: 'raft',
     toolchain,
-    preparationTool: preparationTool(toolchain),
+    preparationTool: await preparationTool(toolchain, false),
     isRewritten: true,
     commonModules: commonModulesFolder(),
   };

@@ -31,7 +31,7 @@ export async function compileInJail(
   limits: ProgramLimits = LIMITS,
 ): Promise<Buffer> {
   const { toolchain, handOut, preparationTool, commonModules } = request;
-  const packages = standardPackages(toolchain, usesFiles(handOut, request.entry));
+  const packages = await standardPackages(toolchain, usesFiles(handOut, request.entry));
   // Debian keeps the sources elsewhere, behind links.
   const sources = dirname(realpathSync(join(toolchain.root, 'src')));
   const readable = [

@@ -57,7 +57,7 @@ async function build(toolchain: Toolchain, { usesFiles, jail, onWait }: ProbeOpt
   const root = realpathSync(mkdtempSync(join(tmpdir(), 'labs-probe-')));
   try {
     // As a student's module, it gets the defaults of this version.
-    runGo(toolchain, ['mod', 'init', 'probe'], { cwd: root });
+    await runGo(toolchain, ['mod', 'init', 'probe'], { cwd: root });
     const handOut = { root, moduleFolder: root, raft: 'raft', controller: 'shardctrler' } as const;
     return await buildModule({ handOut, entry: usesFiles ? 'probe-files' : 'probe', toolchain }, jail, onWait);
   } catch (error) {

@@ -1,4 +1,5 @@
-import { execFileSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
 import { exhaustedMachine } from './build-error.ts';
 import { unsupportedGo } from './go-versions.ts';
 import { FEW_THREADS, type Toolchain } from './toolchain.ts';
@@ -10,14 +11,14 @@ const LINES_MAX = 6;
  *
  * @throws LabsError that blames the toolchain or the machine, and no submission.
  */
-export function runGo(
+export async function runGo(
   toolchain: Toolchain,
   args: readonly string[],
   { cwd, env = {} }: { cwd: string; env?: Readonly<Record<string, string>> },
-): void {
+): Promise<void> {
   try {
     const environment = { ...toolchain.environment, ...FEW_THREADS, ...env };
-    execFileSync('go', args, { cwd, env: environment, stdio: 'pipe', encoding: 'utf8' });
+    await promisify(execFile)('go', args, { cwd, env: environment, encoding: 'utf8' });
   } catch (error) {
     const { stderr, message } = error as Error & { stderr?: string };
     const lines = (stderr || message).trim().split('\n').slice(0, LINES_MAX);

@@ -4,7 +4,8 @@ import { basename, dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { findHandOut } from '../../../src/submission/go/hand-out.ts';
-import { GO_SOURCES, makeOverlay } from '../../../src/submission/go/overlay.ts';
+import { GO_SOURCES, libraryOverlay, makeOverlay } from '../../../src/submission/go/overlay.ts';
+import { patchedLibrary } from '../../../src/submission/go/patches/patched-library.ts';
 import { preparationTool } from '../../../src/submission/go/preparation-tool.ts';
 import { findToolchain } from '../../../src/submission/go/toolchain.ts';
 import { folderWith } from '../../cli/labs.ts';
@@ -50,9 +51,15 @@ describe.skipIf(!hasGo())('go vet', () => {
     ['the reference since 2025', since2025],
     ['the styles heartbeats and services', () => join(inStyle('heartbeats'), 'src')],
     ['the style event-loop', () => join(inStyle('event-loop'), 'src')],
-    ['the tool that prepares submissions', () => join(GO_SOURCES, 'prepare')],
   ])('finds nothing in %s', (_, folderOf) => {
     expect(go(folderOf(), ['vet', './...'])).toEqual({ status: 0, output: '' });
+  });
+
+  test('finds nothing in the tool that prepares submissions', () => {
+    const env = { GOOS: 'js', GOARCH: 'wasm' };
+    const overlay = libraryOverlay(folderWith({}), patchedLibrary(findToolchain(), true));
+    const args = ['vet', '-trimpath', '-overlay', overlay, '.'];
+    expect(go(join(GO_SOURCES, 'prepare'), args, env)).toEqual({ status: 0, output: '' });
   });
 
   const vetted = new Set<string>();
@@ -65,13 +72,13 @@ describe.skipIf(!hasGo())('go vet', () => {
     ['probe-files', until2024],
     ['echo', standalone],
     ['go-test', standalone],
-  ])('finds nothing in the program of %s (%$)', (entry, write) => {
+  ])('finds nothing in the program of %s (%$)', async (entry, write) => {
     const root = write();
     const program = { main: 'echo', otherMains: [], localModules: {}, ...(entry === 'go-test' && { goTest: 'tests' }) };
     const handOut = findHandOut(root) ?? { root, moduleFolder: root, standalone: program };
     const [toolchain, workFolder] = [findToolchain(), folderWith({})];
     const request = { handOut, entry, toolchain, workFolder, module: '6.824', extras: [] };
-    const { replace } = makeOverlay({ ...request, preparationTool: preparationTool(toolchain) });
+    const { replace } = makeOverlay({ ...request, preparationTool: await preparationTool(toolchain, true) });
 
     const packages = new Set<string>();
     for (const [path, source] of Object.entries(replace).filter(([path]) => path.startsWith(handOut.root))) {

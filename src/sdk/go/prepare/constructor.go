@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"go/ast"
 	"go/printer"
-	"path/filepath"
 	"regexp"
 	"strings"
 )
@@ -41,7 +40,7 @@ func (p *preparation) findConstructor(folder string) {
 		return
 	}
 	pattern := regexp.MustCompile(`(?m)^func ([A-Z]\w*)\([^)]*` + handOut.takes)
-	for _, match := range pattern.FindAllSubmatch(p.of(folder).text, -1) {
+	for _, match := range pattern.FindAllSubmatch(piecesWith(p.of(folder).text, ')', "Persister"), -1) {
 		if name := string(match[1]); p.constructors[folder] == "" || name == handOut.name {
 			p.constructors[folder] = name
 		}
@@ -83,16 +82,16 @@ func (p *preparation) adapt(e *editor, folder string, file *ast.File, name strin
 			continue
 		}
 		own := "Labs" + handOut.name
-		p.answer.Constructors[file.Name.Name+"."+handOut.name] = file.Name.Name + "." + own
+		answer("constructors", file.Name.Name+"."+handOut.name, file.Name.Name+"."+own)
 		// Our files in the same package call it by its name alone.
-		p.answer.Constructors[filepath.ToSlash(folder)+":= "+handOut.name] = ":= " + own
+		answer("constructors", folder+":= "+handOut.name, ":= "+own)
 		e.insert(function.End(), fmt.Sprintf("; func %s(%s) %s { return %s(%s) }", own, strings.Join(parameters, ", "),
 			e.text(function.Type.Results.List[0].Type), name, strings.Join(arguments, ", ")))
 	}
 }
 
 // The number of shards that the tests have, by the folder of the package that says it. The course does not put this file back.
-var shards = map[string]string{"shardctrler": "10", "shardmaster": "10", filepath.Join("shardkv1", "shardcfg"): "12"}
+var shards = map[string]string{"shardctrler": "10", "shardmaster": "10", "shardkv1/shardcfg": "12"}
 
 // fixShards gives NShards the hand-out's value: solutions work with any number, and the tests with this one.
 func (e *editor) fixShards(file *ast.File, number string) {

@@ -16,7 +16,7 @@ const (
 // registerCounters tells our package node of the file's variables from which the package takes ids (node/apart.go).
 func (e *editor) registerCounters(file *ast.File, packageText []byte) {
 	has := func(pattern string, name *ast.Ident) bool {
-		return regexp.MustCompile(strings.ReplaceAll(pattern, "NAME", name.Name)).Match(packageText)
+		return regexp.MustCompile(strings.ReplaceAll(pattern, "NAME", name.Name)).Match(piecesWith(packageText, '{', name.Name))
 	}
 	for _, decl := range file.Decls {
 		variables, ok := decl.(*ast.GenDecl)

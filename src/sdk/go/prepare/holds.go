@@ -24,7 +24,7 @@ func (e *editor) addSites(file *ast.File, path string, packageText []byte) {
 		return
 	}
 	started := map[string]bool{}
-	for _, match := range goStatement.FindAllSubmatch(packageText, -1) {
+	for _, match := range goStatement.FindAllSubmatch(piecesWith(packageText, '{', "go "), -1) {
 		started[string(match[1])] = true
 	}
 	bodies := map[*ast.BlockStmt]bool{}
@@ -59,7 +59,7 @@ func (e *editor) addSitesTo(statements []ast.Stmt, path string, startsGoroutine 
 			isExposed = isExposed && len(statement.Results) > 0
 		}
 		if isExposed || synchronizes(statement) {
-			site := fmt.Sprintf("%s:%d", filepath.ToSlash(path), e.files.Position(statement.Pos()).Line)
+			site := fmt.Sprintf("%s:%d", path, e.files.Position(statement.Pos()).Line)
 			e.insert(statement.Pos(), fmt.Sprintf("labsnode.At(%q); ", site))
 			e.callsNode = true
 		}

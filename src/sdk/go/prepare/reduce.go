@@ -6,8 +6,6 @@ import (
 	"go/parser"
 	"go/printer"
 	"go/token"
-	"os"
-	"path/filepath"
 	"regexp"
 )
 
@@ -15,15 +13,11 @@ var builtIn = regexp.MustCompile(`^(u?int\d*|float\d+|string|bool|byte|any|iota|
 
 // reduce keeps the plain types and constants of a file of the tester, such as Inc in kvraft1/rsm. Students use them,
 // and the rest of the file needs the course's own packages.
-func (p *preparation) reduce(path string) error {
-	full := filepath.Join(p.Root, path)
-	if info, err := os.Lstat(full); err != nil || !info.Mode().IsRegular() {
-		return nil
-	}
+func (p *preparation) reduce(path string) {
 	files := token.NewFileSet()
-	file, err := parser.ParseFile(files, full, nil, 0)
+	file, err := parser.ParseFile(files, path, readFile(path), 0)
 	if err != nil {
-		return nil
+		return
 	}
 	text := bytes.NewBufferString("package " + file.Name.Name + "\n")
 	for _, decl := range file.Decls {
@@ -32,7 +26,7 @@ func (p *preparation) reduce(path string) error {
 			text.WriteByte('\n')
 		}
 	}
-	return p.substitute(path, full, text.Bytes())
+	answer("copies", path, path, text.String())
 }
 
 // isPlain tells whether a declaration needs no other one.

@@ -1,7 +1,9 @@
 package main
 
 import (
+	"bytes"
 	"go/build"
+	"io"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -17,6 +19,7 @@ func isFor(system [2]string, path string, tags ...string) bool {
 	context := build.Default
 	context.BuildTags = tags
 	context.GOOS, context.GOARCH, context.CgoEnabled = system[0], system[1], false
+	context.OpenFile = func(path string) (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(readFile(path))), nil }
 	matches, err := context.MatchFile(filepath.Split(path))
 	return matches || err != nil
 }
@@ -39,7 +42,7 @@ func (p *preparation) isWanted(path string) bool {
 		// The compiler does not get this tag: Go's library would call its own detector.
 		tags = append([]string{"race"}, tags...)
 	}
-	return isFor(system, filepath.Join(p.Root, path), tags...)
+	return isFor(system, path, tags...)
 }
 
 // systemOf finds the system for which a package has files that Go leaves out for WebAssembly.

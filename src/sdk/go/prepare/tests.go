@@ -23,26 +23,16 @@ type TestsRequest struct {
 	Run, Skip, List, Shuffle string
 }
 
-// Test is a function that go test runs.
-type Test struct {
-	Name string
-	// The pattern that selects this function alone, and those of its subtests that Run selects.
-	Run string
-}
-
-// TestsAnswer has the tests in the order in which go test runs them.
-type TestsAnswer struct {
-	Tests []Test
-	// A sentence about a pattern that is no regular expression.
-	Invalid string
-}
-
-func selectTests(request TestsRequest) TestsAnswer {
-	answer := TestsAnswer{Tests: []Test{}}
+// selectTests answers with these tables:
+//
+//	tests    in the order of go test: the name of a function, and the pattern that selects it alone, with those of its
+//	         subtests that Run selects
+//	invalid  a sentence about a pattern that is no regular expression
+func selectTests(request TestsRequest) {
 	read := func(flag string, alternatives [][]string) []alternative {
 		compiled, err := compileAll(alternatives)
 		if err != nil {
-			answer.Invalid = fmt.Sprintf("invalid regexp for -%s: %v", flag, err)
+			answer("invalid", fmt.Sprintf("invalid regexp for -%s: %v", flag, err))
 		}
 		return compiled
 	}
@@ -63,10 +53,9 @@ func selectTests(request TestsRequest) TestsAnswer {
 			}
 		}
 		if len(patterns) > 0 {
-			answer.Tests = append(answer.Tests, Test{name, strings.Join(patterns, "|")})
+			answer("tests", name, strings.Join(patterns, "|"))
 		}
 	}
-	return answer
 }
 
 // An alternative of a pattern has an expression for the function, and one for each level of subtests.
@@ -142,7 +131,7 @@ func splitPattern(pattern string) [][]string {
 func functionsOf(request TestsRequest) []string {
 	byPrefix := map[string][]string{}
 	for _, path := range request.Files {
-		file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.ParseComments)
+		file, err := parser.ParseFile(token.NewFileSet(), path, readFile(path), parser.ParseComments)
 		if err != nil {
 			continue
 		}

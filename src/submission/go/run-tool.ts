@@ -1,0 +1,113 @@
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { withoutOptimising } from '../../base/engine-options.ts';
+import { nodeFiles } from '../../harness/nodes/go/files/node-files.ts';
+import { GoClock } from '../../harness/nodes/go/go-clock.ts';
+import { GoInstance } from '../../harness/nodes/go/go-instance.ts';
+import { GoTimers } from '../../harness/nodes/go/go-timers.ts';
+import { JS_GLOBAL } from '../../harness/nodes/go/js-global.ts';
+import { type JsTable, type JsValue, JsValues, table } from '../../harness/nodes/go/js-values.ts';
+import { compileModule, type WasmModule } from '../../harness/nodes/go/web-assembly.ts';
+import { unfinishedBuild } from '../unfinished-build.ts';
+import { BREAKS_COMPILERS } from './build-error.ts';
+import { unsupportedGo } from './go-versions.ts';
+import type { Toolchain } from './toolchain.ts';
+
+/** The fields that `src/sdk/go/prepare` reads. */
+export type ToolRequest = Readonly<Record<string, string | boolean | readonly string[] | undefined>>;
+
+/** Returns the rows of a table of the tool's answer. The text of a file need not be valid UTF-8, so cells are bytes. */
+export type ToolAnswer = (table: string) => Buffer[][];
+
+/** The tool ends before a garbage collection pays, unless the module is huge. */
+const SETTINGS = { GOGC: '800' } as const;
+const LINES_MAX = 6;
+
+/** V8 keeps what it has compiled of the module. The path names the content. */
+let latest: { path: string; module: WasmModule } | undefined;
+
+/**
+ * Runs the preparation tool in this process.
+ *
+ * @param root the folder to which the paths in request and answer are relative.
+ * @throws LabsError for code that is nested too deeply, and for a toolchain that compiles the tool wrongly.
+ */
+export function runTool(path: string, toolchain: Toolchain, root: string, request: ToolRequest): ToolAnswer {
+  const rows: Buffer[][] = [];
+  const host = table({
+    ...fileCalls(root, toolchain),
+    request: request as JsTable,
+    answer: (...row) => void rows.push(row.map(bytesOf)),
+  });
+  const { exitCode, output } = withoutOptimising(() => {
+    if (latest?.path !== path) latest = { path, module: compileModule(readFileSync(path)) };
+    return runProgram(latest.module, table({ ...JS_GLOBAL, host }));
+  });
+  if (exitCode !== 0) {
+    const lines = output.trim().split('\n').slice(0, LINES_MAX);
+    throw unsupportedGo(toolchain, ['the tool that prepares the files fails:', ...lines].join('\n'));
+  }
+  return (name) => rows.flatMap(([first, ...row]) => (String(first) === name ? [row] : []));
+}
+
+/** A string of Go arrives with one character for each byte. */
+function bytesOf(value: JsValue): Buffer {
+  return Buffer.from(String(value), 'latin1');
+}
+
+/** `src/sdk/go/prepare/host.go` */
+function fileCalls(root: string, toolchain: Toolchain): JsTable {
+  const full = (path: JsValue) => resolve(root, String(bytesOf(path)));
+  return {
+    fullPath: full,
+    readFile: (path) => readFileSync(full(path)),
+    readFolder: (path) =>
+      readdirSync(full(path), { withFileTypes: true })
+        .sort((a, b) => Buffer.compare(Buffer.from(a.name), Buffer.from(b.name)))
+        .map((entry) => `/${entry.isDirectory() ? 'd' : entry.isFile() ? 'f' : '-'}${entry.name}`)
+        .join(''),
+    isFolder: (path) => isFolder(join(root, String(bytesOf(path)))),
+    isStandardPackage: (name) => isFolder(join(toolchain.root, 'src', String(bytesOf(name)))),
+  };
+}
+
+/** A student may import any text as a path. */
+function isFolder(path: string): boolean {
+  try {
+    return statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
+  } catch {
+    return false;
+  }
+}
+
+function runProgram(module: WasmModule, global: JsTable): { exitCode: number | undefined; output: string } {
+  const end = { exitCode: undefined as number | undefined, output: '' };
+  const [instance, clock] = [new GoInstance(module), new GoClock(0)];
+  const print = (text: string) => {
+    end.output += text;
+  };
+  instance.owner = {
+    clock,
+    timers: new GoTimers(clock),
+    values: new JsValues(global),
+    files: nodeFiles(0),
+    fillRandom: (bytes) => bytes.fill(1),
+    onExit: (code) => {
+      end.exitCode = code;
+    },
+    onRuntimeOutput: print,
+    onConsole: (at, length) => print(instance.bytes.toString('utf8', at, at + length)),
+    onMailbox: () => {},
+    onMissingImport: (name) => print(`it uses ${name}, which does not exist here\n`),
+  };
+  try {
+    instance.exports.run(...instance.writeArguments(SETTINGS, []));
+  } catch (error) {
+    // A file that cannot be read is no fault of the tool.
+    if (!(error instanceof Error) || 'syscall' in error) throw error;
+    if (!(error instanceof RangeError)) return { exitCode: undefined, output: `${error.message}\n${end.output}` };
+    const message = `ended with the error '${error.message}'`;
+    throw unfinishedBuild('compiler', { fault: 'limit', message }, BREAKS_COMPILERS);
+  }
+  return end;
+}
