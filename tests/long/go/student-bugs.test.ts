@@ -150,7 +150,7 @@ async function firstFailure(
   );
   const { entry } = first.test;
   const cells = [first, ...planned.filter((cell) => cell !== first && cell.test.entry === entry)];
-  const submission = await workspace.submission.load([entry], { isInstrumented: isRace, isBrief: true });
+  const submission = await workspace.submission.load([entry], { isInstrumented: isRace });
   const runner = new CellRunner({ submission, limits: workspace.config.limits, consoleFd: undefined });
   try {
     for (const cell of cells) {

@@ -6,8 +6,11 @@ export const SECTION = {
   type: 1,
   import: 2,
   function: 3,
+  table: 4,
+  memory: 5,
   global: 6,
   export: 7,
+  element: 9,
   code: 10,
   data: 11,
 } as const;
@@ -89,7 +92,12 @@ export class Reader {
 
 export class Writer {
   at = 0;
-  #buffer = new Uint8Array(1 << 16);
+  #buffer: Uint8Array;
+
+  /** @param capacity the bytes for which there is room at first. */
+  constructor(capacity = 1 << 16) {
+    this.#buffer = new Uint8Array(capacity);
+  }
 
   get bytes(): Uint8Array {
     return this.#buffer.subarray(0, this.at);

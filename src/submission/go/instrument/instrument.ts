@@ -30,7 +30,7 @@ export function instrument(
   const { callees, imported, types } = readFunctions(file);
   return mapSections(file, (id, content, addBefore) => {
     if (id === SECTION.custom) return undefined;
-    const [reader, out] = [new Reader(content, 0), new Writer()];
+    const [reader, out] = [new Reader(content, 0), new Writer(2 * content.length)];
     const count = reader.number();
     const append = (added: number) => {
       out.number(count + added);

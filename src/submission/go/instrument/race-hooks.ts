@@ -1,6 +1,5 @@
 import { WAYS, type Way } from '../../../harness/nodes/data-race.ts';
 import { CALLED, CALLED_BITS } from '../../../harness/nodes/go/races/signals.ts';
-import { encoded } from '../../../harness/nodes/go/wasm-format.ts';
 import { numberAt, OP } from '../rewrite/wasm-instructions.ts';
 import type { FunctionCode, HookPlan, Insertion } from './function-code.ts';
 import { memoryUses } from './memory-uses.ts';
@@ -74,26 +73,20 @@ export function wayOf({ name }: Pick<FunctionCode, 'name'>): number {
 /**
  * The numbers of all unwatched functions that {@link callHooks} has a hook for, and of some others. A search for the bytes
  * of a call finds them without reading their instructions.
- *
- * @param bodies parts of one buffer, in its order.
  */
 export function hookedCallers(bodies: readonly Uint8Array[], callees: readonly Callee[]): Set<number> {
-  const callers = new Set<number>();
-  const [first, last] = [bodies[0], bodies.at(-1)];
-  if (first === undefined || last === undefined) return callers;
-  const bytes = Buffer.from(first.buffer, 0, last.byteOffset + last.length);
   const patterns = RULES.filter(([, , counts]) => counts !== isWatched).map(([{ source }]) => source);
   const hooked = new RegExp(patterns.join('|'));
-  for (const [index, { name }] of callees.entries()) {
-    if (!hooked.test(name)) continue;
-    const call = Buffer.concat([Buffer.of(OP.call), encoded(index)]);
-    let number = 0;
-    for (let at = bytes.indexOf(call, first.byteOffset); at >= 0; at = bytes.indexOf(call, at + 1)) {
-      while ((bodies[number + 1]?.byteOffset ?? Infinity) <= at) number++;
-      callers.add(number);
-    }
+  const isHooked = Uint8Array.from(callees, ({ name }) => Number(hooked.test(name)));
+  return new Set(bodies.flatMap((body, number) => (mayCall(body, isHooked) ? [number] : [])));
+}
+
+function mayCall(body: Uint8Array, isHooked: Uint8Array): boolean {
+  for (let at = body.indexOf(OP.call); at >= 0; at = body.indexOf(OP.call, at + 1)) {
+    // The last byte of a function is below 0x80, so the number ends in it.
+    if (isHooked[numberAt(body, at + 1)] === 1) return true;
   }
-  return callers;
+  return false;
 }
 
 const rules = new WeakMap<Callee, readonly Rule[]>();

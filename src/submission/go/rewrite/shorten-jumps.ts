@@ -22,7 +22,7 @@ export function shortenJumps(file: Uint8Array): Buffer {
     if (id === SECTION.import) imported = reader.number();
     if (id !== SECTION.code) return content;
     const count = reader.number();
-    const [code, hints] = [new Writer(), new Writer()];
+    const [code, hints] = [new Writer(2 * content.length), new Writer()];
     hints.sized(() => hints.copy(HINTS_NAME));
     for (const section of [code, hints]) section.number(count);
     for (let i = 0; i < count; i++) {

@@ -1,5 +1,3 @@
-import { Reader } from '../../../harness/nodes/go/wasm-format.ts';
-
 export const OP = {
   unreachable: 0x00,
   nop: 0x01,
@@ -112,5 +110,11 @@ export function has(body: Uint8Array, at: number, bytes: readonly number[]): boo
 }
 
 export function numberAt(body: Uint8Array, at: number): number {
-  return body[at]! < 0x80 ? body[at]! : new Reader(body, at).number();
+  let value = 0;
+  for (let next = at, factor = 1; next < body.length; factor *= 0x80) {
+    const byte = body[next++]!;
+    value += (byte & 0x7f) * factor;
+    if (byte < 0x80) break;
+  }
+  return value;
 }

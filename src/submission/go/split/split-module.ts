@@ -1,0 +1,227 @@
+import { known } from '../../../base/assert.ts';
+import { firstPcOf } from '../../../harness/nodes/go/hooks/code-map.ts';
+import { TABLE_EXPORT } from '../../../harness/nodes/go/hooks/hooks.ts';
+import { mapSections, Reader, SECTION, Writer } from '../../../harness/nodes/go/wasm-format.ts';
+import { LIBRARY } from '../../../harness/nodes/go/web-assembly.ts';
+import { nameInModule } from '../instrument/listing.ts';
+import type { ModuleFunctions } from '../instrument/module-functions.ts';
+import { OP } from '../rewrite/wasm-instructions.ts';
+import { AddressTable } from './address-table.ts';
+import { writeLibraryFunction } from './library-code.ts';
+
+/** Our packages in the student's module that import none of the student's. */
+const OURS = ['labsnode', 'labscanary', 'labsfiles', 'labsnet', 'labrpc', 'labgob'];
+
+/** The place of Go's first function in the table. The others follow in their order. */
+const FIRST_SLOT = firstPcOf(0) / 2 ** 16;
+/** The size of the table is a multiple of this, so that few edits change it. */
+const SLOTS_STEP = 1_024;
+
+const KIND = { function: 0, table: 1, memory: 2, global: 3 } as const;
+const FUNCTION_REFERENCE = 0x70;
+/** A gate of an instrumented module has no name, and these parameters. */
+const GATE_PARAMETERS = 2;
+
+export interface Rewrites {
+  library(module: Uint8Array): Uint8Array;
+  rest(module: Uint8Array): Uint8Array;
+}
+
+/**
+ * Splits a module of Go in two, which together compute what it did. The library has the functions before the first one of
+ * the student, and the memory, the table and the global variables. Most edits leave it byte for byte the same, so it is
+ * rewritten once, and a worker keeps V8's optimised code for it. The rest has the data, and carries the library in a
+ * custom section. Calls between the two go through the table.
+ *
+ * @param functions of the module as it was linked.
+ * @param prefix the beginning of the student's import paths.
+ */
+export function splitModule(file: Uint8Array, functions: ModuleFunctions, prefix: string, rewrites: Rewrites): Buffer {
+  const halves = new Halves(file, functions, libraryFunctions(functions, prefix));
+  const library = rewrites.library(halves.library());
+  return halves.join(library, rewrites.rest(halves.rest()));
+}
+
+/** The linker orders functions by their packages, and these by their imports. Every file of the student imports `labsnode`. */
+function libraryFunctions({ callees, imported }: ModuleFunctions, prefix: string): number {
+  const [own, ours] = [nameInModule(`${prefix}/`), OURS.map((name) => nameInModule(`${prefix}/${name}.`))];
+  const isOurs = (name: string) => ours.some((each) => name.startsWith(each));
+  // A module may be called `sync`, and then seems to have the functions of `sync/atomic`.
+  const first = callees.findIndex(({ name }) => isOurs(name));
+  const isOwn = (name: string) => name.startsWith('main.') || (name.startsWith(own) && !isOurs(name));
+  const end = callees.findIndex(({ name }, number) => number > first && isOwn(name));
+  return (end < 0 ? callees.length : end) - imported;
+}
+
+class Halves {
+  readonly #file: Uint8Array;
+  readonly #functions: ModuleFunctions;
+  /** Number of the library's functions. Numbers of functions are without the imports here. */
+  readonly #count: number;
+  readonly #table: AddressTable;
+  readonly #sections = new Map<number, Uint8Array>();
+  readonly #types: number[];
+  readonly #bodies: Uint8Array[];
+  /** Type and mutability of each global variable. */
+  readonly #globals: Uint8Array[];
+
+  constructor(file: Uint8Array, functions: ModuleFunctions, count: number) {
+    this.#file = file;
+    this.#functions = functions;
+    this.#count = count;
+    this.#table = new AddressTable(count);
+    mapSections(file, (id, content) => void this.#sections.set(id, content));
+    this.#types = this.#list(SECTION.function, (reader) => reader.number());
+    this.#bodies = this.#list(SECTION.code, (reader) => reader.take(reader.number()));
+    // Each begins as the constant 0.
+    this.#globals = this.#list(SECTION.global, (reader) => reader.take(5).subarray(0, 2));
+  }
+
+  /** Behind its own functions, the library has a jump for each function outside that it calls. */
+  library(): Buffer {
+    const { imported } = this.#functions;
+    const [count, table] = [this.#count, this.#table];
+    const outside = new Map<number, number>();
+    const calleeOf = (callee: number) => {
+      if (callee < imported + count) return callee;
+      if (!outside.has(callee - imported)) outside.set(callee - imported, imported + count + outside.size);
+      return known(outside.get(callee - imported), 'jump out of the library');
+    };
+    const code = new Writer(this.#file.length);
+    for (const body of this.#bodies.slice(0, count))
+      code.sized(() => writeLibraryFunction(body, table, calleeOf, code));
+    for (const number of outside.keys()) this.#jump(code, number, (slot) => table.write(code, OP.i32Const, slot));
+    const types = [...this.#types.slice(0, count), ...[...outside.keys()].map((number) => this.#types[number]!)];
+    const slots = Math.ceil((FIRST_SLOT + this.#bodies.length) / SLOTS_STEP) * SLOTS_STEP;
+    return this.#with({
+      [SECTION.custom]: undefined,
+      [SECTION.function]: (out) => [types.length, ...types].forEach((number) => void out.number(number)),
+      [SECTION.table]: (out) => [1, FUNCTION_REFERENCE, 0, slots].forEach((number) => void out.number(number)),
+      [SECTION.export]: (out) => this.#exports(out),
+      [SECTION.element]: (out) => this.#elements(out, 0, count),
+      [SECTION.code]: (out) => {
+        out.number(types.length);
+        out.copy(code.bytes);
+      },
+      [SECTION.data]: undefined,
+    });
+  }
+
+  /** All functions keep their numbers. In the place of each one of the library, the rest has a jump. Follows {@link library}. */
+  rest(): Buffer {
+    return this.#with({
+      [SECTION.table]: undefined,
+      [SECTION.memory]: undefined,
+      [SECTION.global]: undefined,
+      [SECTION.export]: undefined,
+      [SECTION.element]: (out) => this.#elements(out, this.#count, this.#bodies.length),
+      [SECTION.code]: (out) => {
+        out.number(this.#bodies.length);
+        for (const [number, body] of this.#bodies.entries()) {
+          if (number >= this.#count) out.sized(() => out.copy(body));
+          else this.#jump(out, number, (slot) => writeConstant(out, slot));
+        }
+      },
+      [SECTION.data]: (out, content) => {
+        const { at, bytes } = this.#table.memory;
+        extend(out, content, 1);
+        writeOffset(out, at);
+        out.sized(() => out.copy(bytes));
+      },
+    });
+  }
+
+  /** The rest gets its other imports only now: the rewrite takes every import for a function. */
+  join(library: Uint8Array, rest: Uint8Array): Buffer {
+    const imports: [string, ...number[]][] = [
+      [TABLE_EXPORT, KIND.table, FUNCTION_REFERENCE, 0, 0],
+      ['mem', KIND.memory, 0, 0],
+      ...this.#globals.map((type, index): [string, ...number[]] => [`global${index}`, KIND.global, ...type]),
+    ];
+    return mapSections(rest, (id, content, addBefore) => {
+      if (id !== SECTION.import) return content;
+      const [carried, out] = [new Writer(), new Writer()];
+      carried.text(LIBRARY);
+      addBefore(SECTION.custom, Buffer.concat([carried.bytes, library]));
+      extend(out, content, imports.length);
+      for (const [name, ...description] of imports) {
+        out.text(LIBRARY);
+        out.text(name);
+        out.copy(Uint8Array.from(description));
+      }
+      return out.bytes;
+    });
+  }
+
+  /** The module with other sections. Those that are undefined are left out. */
+  #with(changes: Readonly<Record<number, ((out: Writer, content: Uint8Array) => void) | undefined>>): Buffer {
+    return mapSections(this.#file, (id, content) => {
+      if (!(id in changes)) return content;
+      const [write, out] = [changes[id], new Writer()];
+      write?.(out, content);
+      return write && out.bytes;
+    });
+  }
+
+  #list<Item>(id: number, read: (reader: Reader) => Item): Item[] {
+    const reader = new Reader(known(this.#sections.get(id), 'section of a Go module'), 0);
+    return Array.from({ length: reader.number() }, () => read(reader));
+  }
+
+  /** The host calls no function that a student exports. */
+  #exports(out: Writer): void {
+    const end = this.#functions.imported + this.#count;
+    const exported = this.#list(SECTION.export, (reader) => [reader.text(), reader.byte(), reader.number()] as const);
+    const all = [
+      ...exported.filter(([, kind, index]) => kind === KIND.memory || (kind === KIND.function && index < end)),
+      [TABLE_EXPORT, KIND.table, 0] as const,
+      ...this.#globals.map((_, index) => [`global${index}`, KIND.global, index] as const),
+    ];
+    out.number(all.length);
+    for (const [name, kind, index] of all) {
+      out.text(name);
+      out.instruction(kind, index);
+    }
+  }
+
+  #elements(out: Writer, from: number, to: number): void {
+    out.number(1);
+    writeOffset(out, FIRST_SLOT + from);
+    out.number(to - from);
+    for (let number = from; number < to; number++) out.number(this.#functions.imported + number);
+  }
+
+  /** Writes a function that hands its arguments to one in the other half. */
+  #jump(out: Writer, number: number, pushSlot: (slot: number) => void): void {
+    const { callees, imported } = this.#functions;
+    out.sized(() => {
+      // No local variables.
+      out.byte(0);
+      const parameters = callees[imported + number]?.parameters ?? GATE_PARAMETERS;
+      for (let index = 0; index < parameters; index++) out.instruction(OP.localGet, index);
+      pushSlot(FIRST_SLOT + number);
+      out.instruction(OP.callIndirect, this.#types[number]!);
+      out.byte(0);
+      out.byte(OP.end);
+    });
+  }
+}
+
+/** Copies a section that is a list, to which so many items will be added. */
+function extend(out: Writer, content: Uint8Array, added: number): void {
+  const reader = new Reader(content, 0);
+  out.number(reader.number() + added);
+  out.copy(content, reader.at);
+}
+
+function writeConstant(out: Writer, value: number): void {
+  out.byte(OP.i32Const);
+  out.number(value, true);
+}
+
+/** Writes the head of a segment of the first table or memory. */
+function writeOffset(out: Writer, offset: number): void {
+  out.byte(0);
+  writeConstant(out, offset);
+  out.byte(OP.end);
+}
