@@ -2,6 +2,7 @@ import { CODE, type Code, firstPcOf, type Site } from '../../../harness/nodes/go
 import type { Hook } from '../../../harness/nodes/go/hooks/hooks.ts';
 import { Reader } from '../../../harness/nodes/go/wasm-format.ts';
 import { CALL } from '../rewrite/go-function.ts';
+import { skim } from '../rewrite/skim.ts';
 import { has, numberAt, OP, skip } from '../rewrite/wasm-instructions.ts';
 import { type ListedInstruction, type Listing, nameInModule } from './listing.ts';
 import type { Callee } from './module-functions.ts';
@@ -71,7 +72,7 @@ export class FunctionCode {
     this.callees = callees;
     this.start = reader.at;
     this.#module = module;
-    const candidates = listing.get(this.name) ?? [];
+    const candidates = listing(this.name);
     this.listed = candidates.length === 0 ? UNLISTED : this.#align(candidates);
     for (const instruction of this.listed.values()) this.#lasts[instruction.pc] = instruction;
     this.isCanary = candidates.length > 0 && this.name.startsWith(nameInModule(`${module}/labscanary.`));
@@ -85,7 +86,8 @@ export class FunctionCode {
   get calls(): number[] {
     const { body } = this;
     const calls: number[] = [];
-    for (let at = this.start; at < body.length; at = next(body, at)) if (body[at] === OP.call) calls.push(at);
+    for (let at = skim(body, this.start); at < body.length; at = skim(body, next(body, at)))
+      if (body[at] === OP.call) calls.push(at);
     return calls;
   }
 

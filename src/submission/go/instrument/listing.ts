@@ -13,15 +13,19 @@ export interface ListedInstruction {
   operand: string;
 }
 
-/** Name of a function in the module → its instructions. Closures and generic functions may share a name. */
-export type Listing = ReadonlyMap<string, readonly (readonly ListedInstruction[])[]>;
+/**
+ * Reads the instructions of the functions with a name in the module. Closures and generic functions may share a name. Many
+ * functions are never asked for, because the linker has dropped them.
+ */
+export type Listing = (name: string) => readonly (readonly ListedInstruction[])[];
 
 /** Our packages in the student's module. The canary is listed, since it stands in for a student's code. */
 const UNLISTED = ['labsnode', 'labsmain', 'labsfiles', 'labsnet', 'labssockets', 'labsexec', 'labrpc', 'labgob'];
 
-/** The head of a function, or an instruction that is neither a remark nor the use of a variable of WebAssembly. Some have no line. */
-const LINE =
-  /^(?:(\S.*) STEXT |\t0x\w+ (\d+) \((.*?)(?::(\d+))?\)\t(?!(?:Get|Set|Tee|NOP|TEXT|FUNCDATA|PCDATA)\b)(\S+)\t?(.*))/gm;
+/** Follows the name of a function. */
+const HEAD = ' STEXT ';
+/** An instruction that is neither a remark nor the use of a variable of WebAssembly. Some have no line. */
+const INSTRUCTION = /\n\t0x\w+ (\d+) \((.*?)(?::(\d+))?\)\t(?!(?:Get|Set|Tee|NOP|TEXT|FUNCDATA|PCDATA)\b)(\S+)\t?(.*)/g;
 
 /** The flags with which the compiler lists the student's packages. Every build has them: they are a part of the program. */
 export function listingFlags(module: string): string[] {
@@ -34,21 +38,36 @@ export function listingFlags(module: string): string[] {
  *
  * @param module the name of the student's module.
  */
-export function readListing(output: string, module: string): Listing {
-  const functions = new Map<string, ListedInstruction[][]>();
-  const paths = new Map<string, string>();
-  let instructions: ListedInstruction[] = [];
-  for (const [, name, pc, path = '', line = 0, op = '', operand = ''] of output.matchAll(LINE)) {
-    if (name !== undefined) {
-      instructions = [];
-      functions.set(nameInModule(name), [...(functions.get(nameInModule(name)) ?? []), instructions]);
-      continue;
-    }
-    const file = paths.get(path) ?? importPathOf(path, module);
-    paths.set(path, file);
-    instructions.push({ pc: Number(pc), file, line: Number(line), op, operand });
+export function readListing(output: Buffer, module: string): Listing {
+  const texts = new Map<string, Buffer[]>();
+  let end = output.length;
+  for (const { name, start } of headsIn(output).reverse()) {
+    texts.set(name, [output.subarray(start, end), ...(texts.get(name) ?? [])]);
+    end = start;
   }
-  return functions;
+  const paths = new Map<string, string>();
+  const instructionsIn = (text: Buffer) => {
+    const instructions: ListedInstruction[] = [];
+    for (const match of text.toString().matchAll(INSTRUCTION)) {
+      const path = match[2]!;
+      if (!paths.has(path)) paths.set(path, importPathOf(path, module));
+      const [pc, line] = [Number(match[1]), Number(match[3] ?? 0)];
+      instructions.push({ pc, file: paths.get(path)!, line, op: match[4]!, operand: match[5]! });
+    }
+    return instructions;
+  };
+  return (name) => texts.get(name)?.map(instructionsIn) ?? [];
+}
+
+function headsIn(output: Buffer): { name: string; start: number }[] {
+  const heads = [];
+  for (let at = output.indexOf(HEAD); at >= 0; at = output.indexOf(HEAD, at + 1)) {
+    const start = output.lastIndexOf('\n', at) + 1;
+    const name = output.toString('utf8', start, at);
+    // A student's text may be in an operand or in the listing of data.
+    if (/^\S/.test(name)) heads.push({ name: nameInModule(name), start });
+  }
+  return heads;
 }
 
 /** The output of a build that has failed, without the listing of the packages that compile. */

@@ -46,8 +46,16 @@ const TAKES_ONE: ReadonlySet<number> = new Set([
 /** Go keeps the stack pointer in these variables. */
 export const [STACK_LOCAL, STACK_GLOBAL] = [1, 0];
 
-/** Finds the loads and stores of a function that may be of shared memory. */
-export function memoryUses({ body, start, callees }: FunctionCode): MemoryUse[] {
+const found = new WeakMap<FunctionCode, readonly MemoryUse[]>();
+
+/** Finds the loads and stores of a function that may be of shared memory. Three plans ask for them. */
+export function memoryUses(code: FunctionCode): readonly MemoryUse[] {
+  const uses = found.get(code) ?? findUses(code);
+  found.set(code, uses);
+  return uses;
+}
+
+function findUses({ body, start, callees }: FunctionCode): MemoryUse[] {
   const uses: MemoryUse[] = [];
   const stack: Value[] = [];
   let [at, end] = [start, start];

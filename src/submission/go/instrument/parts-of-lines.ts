@@ -18,10 +18,10 @@ export interface PartOfLine {
 }
 
 /** An instruction outside of any `if`. @see GoFunction for the pieces of a function */
-interface Outer extends ListedInstruction {
+interface Outer extends Pick<ListedInstruction, 'pc' | 'op' | 'operand'> {
   at: number;
   /** Of an `if` that jumps: the address of the target. */
-  target?: number;
+  target: number | undefined;
 }
 
 const FAILED_CHECK = /^runtime\.(go)?[pP]anic(Index|Slice|Bounds|Extend|divide|shift|dottype|makeslice)/;
@@ -43,12 +43,13 @@ export function partsOfLines(code: FunctionCode): PartOfLine[] {
     const isCheck = branch !== undefined && (failing.has(branch.target ?? -1) || otherWayFails);
     const call = pieces[number - 1]?.findLast(({ op }) => op !== 'BrIf');
     const caller = call?.op.startsWith('Call') ? code.siteAt(call.at).place : undefined;
+    const isPanic = fails(piece);
     let part: PartOfLine | undefined;
     for (const instruction of piece) {
       const { at, op } = instruction;
       const { place } = code.siteAt(at);
       if (part?.place !== place)
-        parts.push((part = { place, at, acts: instruction === piece[0] && place === caller, fails: fails(piece) }));
+        parts.push((part = { place, at, acts: instruction === piece[0] && place === caller, fails: isPanic }));
       if (instruction === branch && !isCheck) part.branch = at;
       part.acts ||= part.branch !== undefined || stores.has(at) || (ACTS.test(op) && !(isCheck && op === 'Br'));
     }
@@ -69,7 +70,8 @@ function piecesOf({ body, listed }: FunctionCode): Outer[][] {
     else if (depth === 0) {
       const [constant, jump] = [instructions[position + 1], instructions[position + 2]];
       const jumps = op === OP.if && constant?.[1].op === 'I32Const' && jump?.[1].op === 'Br';
-      pieces.at(-1)?.push({ ...instruction, at, ...(jumps && { target: numberAt(body, constant[0] + 1) }) });
+      const target = jumps ? numberAt(body, constant[0] + 1) : undefined;
+      pieces.at(-1)?.push({ pc: instruction.pc, op: instruction.op, operand: instruction.operand, at, target });
     }
     if (op === OP.if) depth++;
   }

@@ -43,7 +43,7 @@ function byOpcode(ranges: readonly (readonly [from: number, to: number, count: n
 }
 
 /** Count of the numbers that follow an opcode. */
-const OPERANDS = byOpcode([
+export const OPERANDS = byOpcode([
   [0x00, 0x01, 0],
   [0x02, 0x04, 1],
   [0x05, 0x05, 0],
