@@ -50,9 +50,10 @@ export function readListing(output: Buffer, module: string): Listing {
     const instructions: ListedInstruction[] = [];
     for (const match of text.toString().matchAll(INSTRUCTION)) {
       const path = match[2]!;
-      if (!paths.has(path)) paths.set(path, importPathOf(path, module));
+      let file = paths.get(path);
+      if (file === undefined) paths.set(path, (file = importPathOf(path, module)));
       const [pc, line] = [Number(match[1]), Number(match[3] ?? 0)];
-      instructions.push({ pc, file: paths.get(path)!, line, op: match[4]!, operand: match[5]! });
+      instructions.push({ pc, file, line, op: match[4]!, operand: match[5]! });
     }
     return instructions;
   };
