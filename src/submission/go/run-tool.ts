@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { HarnessBug } from '../../base/assert.ts';
 import { withoutOptimising } from '../../base/engine-options.ts';
 import { nodeFiles } from '../../harness/nodes/go/files/node-files.ts';
 import { GoClock } from '../../harness/nodes/go/go-clock.ts';
@@ -10,7 +11,7 @@ import { type JsTable, type JsValue, JsValues, table } from '../../harness/nodes
 import { compileModule, type WasmModule } from '../../harness/nodes/go/web-assembly.ts';
 import { unfinishedBuild } from '../unfinished-build.ts';
 import { BREAKS_COMPILERS } from './build-error.ts';
-import { unsupportedGo } from './go-versions.ts';
+import { isTested, unsupportedGo } from './go-versions.ts';
 import type { Toolchain } from './toolchain.ts';
 
 /** The fields that `src/sdk/go/prepare` reads. */
@@ -30,7 +31,7 @@ let latest: { path: string; module: WasmModule } | undefined;
  * Runs the preparation tool in this process.
  *
  * @param root the folder to which the paths in request and answer are relative.
- * @throws LabsError for code that is nested too deeply, and for a toolchain that compiles the tool wrongly.
+ * @throws LabsError for code that is nested too deeply, and for an untested Go that compiles the tool wrongly.
  */
 export function runTool(path: string, toolchain: Toolchain, root: string, request: ToolRequest): ToolAnswer {
   const rows: Buffer[][] = [];
@@ -43,11 +44,16 @@ export function runTool(path: string, toolchain: Toolchain, root: string, reques
     if (latest?.path !== path) latest = { path, module: compileModule(readFileSync(path)) };
     return runProgram(latest.module, table({ ...JS_GLOBAL, host }));
   });
-  if (exitCode !== 0) {
-    const lines = output.trim().split('\n').slice(0, LINES_MAX);
-    throw unsupportedGo(toolchain, ['the tool that prepares the files fails:', ...lines].join('\n'));
-  }
+  if (exitCode !== 0) throw toolFailure(output, toolchain);
   return (name) => rows.flatMap(([first, ...row]) => (String(first) === name ? [row] : []));
+}
+
+function toolFailure(output: string, toolchain: Toolchain): Error {
+  const limit = /Maximum call stack size exceeded|stack overflow|out of memory/.exec(output)?.[0];
+  if (limit !== undefined)
+    return unfinishedBuild('compiler', { fault: 'limit', message: `ended with the error '${limit}'` }, BREAKS_COMPILERS);
+  const reason = ['the tool that prepares the files fails:', ...output.trim().split('\n').slice(0, LINES_MAX)].join('\n');
+  return isTested(toolchain.version) ? new HarnessBug(reason) : unsupportedGo(toolchain, reason);
 }
 
 /** A string of Go arrives with one character for each byte. */
@@ -105,9 +111,7 @@ function runProgram(module: WasmModule, global: JsTable): { exitCode: number | u
   } catch (error) {
     // A file that cannot be read is no fault of the tool.
     if (!(error instanceof Error) || 'syscall' in error) throw error;
-    if (!(error instanceof RangeError)) return { exitCode: undefined, output: `${error.message}\n${end.output}` };
-    const message = `ended with the error '${error.message}'`;
-    throw unfinishedBuild('compiler', { fault: 'limit', message }, BREAKS_COMPILERS);
+    return { exitCode: undefined, output: `${error.message}\n${end.output}` };
   }
   return end;
 }

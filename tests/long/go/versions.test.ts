@@ -235,7 +235,7 @@ it.skipIf(!hasGo())(
     };
     expect(await digests('off')).toEqual(await digests('on'));
     const cache = join(XDG_CACHE_HOME, 'labs');
-    const modules = readdirSync(cache).filter((name) => name.endsWith('.wasm'));
+    const modules = readdirSync(cache).filter((name) => /^go-[0-9a-f]+-.*\.wasm$/.test(name));
     expect(new Set(modules.map((name) => readFileSync(join(cache, name)).length)).size).toBe(2);
   },
 );
