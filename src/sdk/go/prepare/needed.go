@@ -19,6 +19,10 @@ func (p *preparation) prepareNeeded() {
 	needed := append([]string{}, p.Imported...)
 	for _, part := range p.Parts {
 		needed = append(needed, part)
+		// A program of `labs go test` may be a single file.
+		if isSource(part) {
+			needed = append(needed, filepath.Dir(part))
+		}
 		for _, name := range names {
 			if strings.HasPrefix(name, part+"/") {
 				needed = append(needed, name)
