@@ -13,8 +13,8 @@ const TRIALS_MIN = 5;
 export function wilsonInterval(successes: number, trials: number): { low: number; high: number } | undefined {
   if (trials < TRIALS_MIN) return undefined;
   const share = successes / trials;
-  const scale = 1 + Z ** 2 / trials;
-  const centre = (share + Z ** 2 / (2 * trials)) / scale;
-  const half = (Z * Math.sqrt((share * (1 - share)) / trials + Z ** 2 / (4 * trials ** 2))) / scale;
+  const scale = 1 + (Z * Z) / trials;
+  const centre = (share + (Z * Z) / (2 * trials)) / scale;
+  const half = (Z * Math.sqrt((share * (1 - share)) / trials + (Z * Z) / (4 * trials * trials))) / scale;
   return { low: Math.max(0, centre - half), high: Math.min(1, centre + half) };
 }

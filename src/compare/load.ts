@@ -1,3 +1,4 @@
+import { log } from '../base/portable-math.ts';
 import type { RandomStream } from '../base/random.ts';
 import type { World } from '../harness/world.ts';
 import { latenciesOf, type Measured } from './measurements.ts';
@@ -119,5 +120,5 @@ class Client {
 
 /** Time in ms until the next arrival, when arrivals are independent of each other (a Poisson process). */
 function pauseBefore(random: RandomStream, ratePerS: number): number {
-  return (-Math.log(1 - random.float()) / ratePerS) * 1_000;
+  return (-log(1 - random.float()) / ratePerS) * 1_000;
 }

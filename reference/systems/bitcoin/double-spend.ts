@@ -43,5 +43,5 @@ export function confirmationsFor(q: number, risk: number, success = nakamotoSucc
 
 /** The probability that an attacker who is this many blocks behind ever catches up (the gambler's ruin). */
 function catchUp(q: number, behind: number): number {
-  return behind <= 0 || q >= 0.5 ? 1 : (q / (1 - q)) ** behind;
+  return behind <= 0 || q >= 0.5 ? 1 : Math.exp(behind * Math.log(q / (1 - q)));
 }

@@ -25,7 +25,7 @@ export interface ChainRules extends BlockRules {
 
 /** The miner's reward without fees. It shrinks, so that the number of coins is limited. */
 export function rewardAt(height: number, { reward, halvingBlocks }: ChainRules): number {
-  return Math.floor(reward / 2 ** Math.floor(height / halvingBlocks));
+  return Number(BigInt(reward) >> BigInt(Math.floor(height / halvingBlocks)));
 }
 
 /** The error for a transaction or a block that breaks a rule. */

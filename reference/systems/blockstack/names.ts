@@ -17,7 +17,7 @@ interface Preorder {
 
 /** Fee for a name, which is burnt. Short names are scarce, and cost more. */
 export function priceOf(name: string): number {
-  return 10 ** Math.max(1, 6 - name.length);
+  return Number(10n ** BigInt(Math.max(1, 6 - name.length)));
 }
 
 /**

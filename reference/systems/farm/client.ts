@@ -26,7 +26,7 @@ class FarmClient implements BaselineClient<'read' | 'write' | 'add'> {
       const transaction = this.#coordinator.begin();
       const accesses = await execute(transaction, request);
       if (await transaction.commit()) return { status: 'done', accesses, repeats: attempt };
-      const longestMs = Math.min(BACK_OFF_MS * 2 ** attempt, LONGEST_BACK_OFF_MS);
+      const longestMs = Math.min(BACK_OFF_MS * Number(2n ** BigInt(attempt)), LONGEST_BACK_OFF_MS);
       await new Promise((resolve) => setTimeout(resolve, Math.random() * longestMs));
     }
     return { status: 'aborted', reason: `other transactions were faster, ${ATTEMPTS} times` };

@@ -21,7 +21,7 @@ export function forceWrites(dependencies: DependencyGraph, maxMemoryBytes: numbe
   const { graph, observed, rules } = dependencies;
   const columns = rules.snapshot ? 2 * observed.history.length : observed.history.length;
   const registers = dependencies.registers();
-  const pairs = registers.reduce((sum, { versions }) => sum + versions.length ** 2, 0);
+  const pairs = registers.reduce((sum, { versions }) => sum + versions.length * versions.length, 0);
   for (let looked = pairs; looked <= PAIRS_MAX; looked += pairs) {
     const found = components(graph);
     if (found.sizeOf.some((size) => size > 1)) return;

@@ -1,3 +1,4 @@
+import { exp, log } from '../../base/portable-math.ts';
 import type { RandomStream } from '../../base/random.ts';
 
 /** YCSB's constant (`ZIPFIAN_CONSTANT`). */
@@ -6,9 +7,9 @@ const THETA = 0.99;
 const ITEMS = 10_000_000_000;
 /** Σ 1/n^θ over that many items (`ZETAN` of YCSB's `ScrambledZipfianGenerator`). */
 const ZETA_ITEMS = 26.46902820178302;
-const ZETA_2 = 1 + 0.5 ** THETA;
+const ZETA_2 = 1 + power(0.5, THETA);
 const ALPHA = 1 / (1 - THETA);
-const ETA = (1 - (2 / ITEMS) ** (1 - THETA)) / (1 - ZETA_2 / ZETA_ITEMS);
+const ETA = (1 - power(2 / ITEMS, 1 - THETA)) / (1 - ZETA_2 / ZETA_ITEMS);
 
 const FNV_OFFSET = 0xcbf29ce484222325n;
 const FNV_PRIME = 1_099_511_628_211n;
@@ -28,7 +29,11 @@ function zipf(random: RandomStream): number {
   const uz = u * ZETA_ITEMS;
   if (uz < 1) return 0;
   if (uz < ZETA_2) return 1;
-  return Math.floor(ITEMS * (ETA * u - ETA + 1) ** ALPHA);
+  return Math.floor(ITEMS * power(ETA * u - ETA + 1, ALPHA));
+}
+
+function power(base: number, exponent: number): number {
+  return exp(exponent * log(base));
 }
 
 /**

@@ -25,7 +25,7 @@ export class Coverage {
   add(cell: Cell, situations: Situations): void {
     const before = this.#seen.size;
     for (const [name, count] of Object.entries(situations)) {
-      if (count > 0) this.#seen.add(`${cell.test.id} ${name} ${Math.floor(Math.log2(count))}`);
+      if (count > 0) this.#seen.add(`${cell.test.id} ${name} ${31 - Math.clz32(count)}`);
     }
     if (this.#seen.size === before) return;
     this.#worthwhile.push(cell);

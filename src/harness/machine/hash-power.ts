@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { log } from '../../base/portable-math.ts';
 import type { RandomStream } from '../../base/random.ts';
 import type { SimNode } from '../nodes/sim-node.ts';
 import type { Observer } from '../observer.ts';
@@ -85,7 +86,7 @@ export class HashPower implements Observer {
 
 /** A draw from the exponential distribution: the time until something happens that may happen at any moment. */
 export function exponential(random: RandomStream, mean: number): number {
-  return -Math.log(1 - random.float()) * mean;
+  return -log(1 - random.float()) * mean;
 }
 
 /** The average number of hashes until one is no higher than the target. */

@@ -1,4 +1,5 @@
 import { inAscii } from '../../base/in-ascii.ts';
+import { log } from '../../base/portable-math.ts';
 import type { RandomStream } from '../../base/random.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { ONE_WAY } from '../../harness/network/rpc.ts';
@@ -170,7 +171,7 @@ export class Router {
     const { latencyMs, latencyDist } = this.#settings;
     if (latencyMs > 0 && latencyDist !== 'constant') {
       const draw = this.#random.float();
-      return this.pipeMs() + latencyMs * (latencyDist === 'uniform' ? 2 * draw : -Math.log(1 - draw));
+      return this.pipeMs() + latencyMs * (latencyDist === 'uniform' ? 2 * draw : -log(1 - draw));
     }
     // With a constant latency, messages keep their order, as in Maelstrom.
     // Maelstrom rounds its waits down, so that six hops of 100 ms stay below a target of 600 ms.

@@ -1,3 +1,5 @@
+import { exp, log } from '../../../base/portable-math.ts';
+
 /**
  * The language's globals that a node keeps. This is an allow-list, because nobody knows yet what future versions of
  * Node add.
@@ -58,6 +60,7 @@ export function levelLanguage(global: typeof globalThis): void {
   for (const [object, ...members] of YOUNGER) {
     for (const member of members) Reflect.deleteProperty(object, member);
   }
+  Object.assign(global.Math, { exp: (x: number) => exp(+x), log: (x: number) => log(+x) });
   pinLocale(global);
 }
 

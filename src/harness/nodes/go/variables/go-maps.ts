@@ -1,3 +1,4 @@
+import { powerOfTwo } from '../../../../base/portable-math.ts';
 import { READ_MAX } from '../../variables/value.ts';
 import { type GoMemory, type GoType, type GoTypes, KIND } from './go-types.ts';
 
@@ -63,7 +64,7 @@ export function bucketsOf(
   };
   const [first, second] = [types.word(map + 16), types.word(map + 24)];
   if (overflow !== undefined) {
-    const count = 2 ** ((types.word(map + 8) >>> 8) & 255);
+    const count = powerOfTwo((types.word(map + 8) >>> 8) & 255);
     const growsToSameSize = (types.word(map + 8) & 8) !== 0;
     add(first, count);
     // A map that grows has a part of its keys in the old buckets.
