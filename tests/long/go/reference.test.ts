@@ -102,6 +102,9 @@ describe.skipIf(!hasGo())('the Go reference', () => {
         .replace(/Query\(\) (\S+) \{\s+cfg, _ := (.*)\s+return cfg/, 'Query() ($1, rpc.Tversion) {\nreturn $2')
         .replace('if sck.Query().', 'if cfg, _ := sck.Query(); cfg.'),
     );
+    // A shard group may use Lab 4's package, whose server names a constant of the tester's file.
+    const imports = 'package shardgrp\n\nimport "6.824/kvraft1"\n\nconst _ = kvraft.Gid\n';
+    writeFileSync(join(root, 'src', 'shardkv1', 'shardgrp', 'lab4.go'), imports);
     expect(run5A()).toBe('passed');
     // The optional last part of Lab 5, switched off: the servers of Lab 4 would never answer.
     const kvraft = join(root, 'src', 'kvraft1', 'server.go');
