@@ -22,10 +22,22 @@ export interface Insertion {
 export type HookPlan = (code: FunctionCode, addSite: (site: Site) => number) => Insertion[];
 
 /** Functions of the library whose loads and stores are their caller's. */
-const LIBRARY =
-  /^(math_rand\.__rngSource_|math_rand_v2\.__PCG_|container_|sort\.|slices\.|maps\.|bytes\.__Buffer_|strings\.__Builder_|internal_reflectlite\.Swapper|encoding_gob\.enc\w+Slice$)/;
+const LIBRARY = new RegExp(
+  [
+    /^(container_|hash_|sort\.|slices\.|maps\.|internal_reflectlite\.Swapper|encoding_gob\.enc\w+Slice$)/,
+    /^(math_rand\.__rngSource_|math_rand_v2\.__(PCG|ChaCha8)_|bytes\.__Buffer_|strings\.__Builder_)/,
+    // The compiler's function for `==` on a struct or an array.
+    /^type[_.]\.eq\./,
+    // The exported methods of objects with a state and no lock. The functions below them may write to buffers from a pool.
+    /^(bufio|compress_\w+|crypto_\w*(md5|sha\d+)|encoding_(csv|xml)|math_big|text_tabwriter)\.__\w+_\.[A-Z]/,
+    /^((bytes|strings)\.__Reader_|encoding_json\.__(De|En)coder_)\.[A-Z]/,
+  ]
+    .map(({ source }) => source)
+    .join('|'),
+);
 /** Of these only what the runtime does for them counts, such as reading a map. The rest of `reflect` has locks that nobody hears of. */
-const REFLECTION = /^reflect\.(Value\.(?!call)|__MapIter_|copyVal|packEface|valueInterface|map|Copy$|Append)/;
+const REFLECTION =
+  /^reflect\.(Value\.(?!call)|__MapIter_|copyVal|packEface|valueInterface|map|typedslicecopy|Copy$|Append)/;
 
 const LOWER_START = Buffer.of(OP.localGet, 1, OP.i32Const);
 const LOWER_END = [OP.i32Sub, OP.localTee, 1, OP.globalSet, 0];

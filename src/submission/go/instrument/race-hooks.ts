@@ -15,28 +15,37 @@ const SYNC_MAP = '^(?:sync\\.__(?:Map|entry)_|internal_sync\\.__(?:HashTrieMap|e
 const [IN_SYNC_MAP, RANGING] = [new RegExp(SYNC_MAP), new RegExp(`${SYNC_MAP}(Range|iter|load$)`)];
 /** Their pools and caches are in nearly every step, and hold nothing that is watched. They would order everything. */
 const BUSY = /^(reflect|fmt|log|encoding_gob)\.|_(labgob|labrpc)\./;
+/** A pool of these would order all users of the package. What is watched in its objects is forgotten when they go back. */
+const RECYCLING = /^encoding_json\./;
 
 type Rule = readonly [callee: RegExp, called: number, counts: (caller: FunctionCode) => boolean];
 
-/** labrpc and gob write to buffers all the time. Whoever shares one changes its length, so the stores are enough. */
+/** labrpc and gob write to buffers all the time. Whoever shares one changes its length, so those stores are enough. */
 const BUFFERS = /^(bytes\.__Buffer_|strings\.__Builder_)/;
 
 const isWatched = (caller: FunctionCode) => caller.isWatched && !BUFFERS.test(caller.name);
 const orders = ({ name }: FunctionCode) => !PRIMITIVES.test(name) && !IN_SYNC_MAP.test(name) && !BUSY.test(name);
+const recycles = ({ name }: FunctionCode) => RECYCLING.test(name);
 
 const RULES: readonly Rule[] = [
   [/\.labsRace$/, CALLED.signal, () => true],
   [/^runtime\.memmove$/, CALLED.memmove, isWatched],
-  [/^runtime\.memclr(NoHeap|Has)Pointers$/, CALLED.memclr, isWatched],
+  [/^runtime\.memclr(NoHeap|Has)Pointers$/, CALLED.fill, isWatched],
   [/^runtime\.typedmemmove$/, CALLED.typedMove, isWatched],
   [/^runtime\.typedmemclr$/, CALLED.typedClear, isWatched],
+  [/^runtime\.memequal$/, CALLED.memequal, isWatched],
+  [/^runtime\.(chansend1|selectnbsend)$/, CALLED.send, isWatched],
+  // The buffer of a system call.
+  [/^syscall_js\.copyBytesToGo$/, CALLED.fill, () => true],
+  [/^syscall_js\.copyBytesToJS$/, CALLED.output, () => true],
   [/^sync_atomic\.(__Value_\.)?Load/, CALLED.atomicLoad, orders],
   [/^sync_atomic\.Load/, CALLED.mapLoad, ({ name }) => RANGING.test(name)],
   [new RegExp(`${SYNC_MAP}Load$`), CALLED.mapLoad, orders],
   [new RegExp(`${SYNC_MAP}(Load[A-Z]|Store|Swap|Compare|Delete|Clear)`), CALLED.mapChange, orders],
   [/^sync_atomic\.(__Value_\.)?Store/, CALLED.atomicStore, orders],
   [/^sync_atomic\.(__Value_\.)?(Add|And|Or|Swap|CompareAndSwap)/, CALLED.atomicChange, orders],
-  [/^sync\.__Pool_\.Get$/, CALLED.poolGet, orders],
+  [/^sync\.__Pool_\.Get$/, CALLED.poolGet, (caller) => orders(caller) && !recycles(caller)],
+  [/^sync\.__Pool_\.Put$/, CALLED.recycle, recycles],
   [/^sync\.__Pool_\.Put$/, CALLED.poolPut, orders],
 ];
 
@@ -46,8 +55,8 @@ export const accessHooks: HookPlan = (code, addSite) => {
   return memoryUses(code).flatMap(({ at, addressAt, offset, size, isWrite }): Insertion[] => {
     const site = code.siteAt(at);
     if (site.place === '' && !code.standsIn && HIDDEN.test(code.listed.get(at)?.file ?? '')) return [];
-    // gob writes into buffers from a pool.
-    if (isWrite ? code.name.startsWith('encoding_gob') : BUFFERS.test(code.name)) return [];
+    // gob and json write into buffers from a pool.
+    if (BUFFERS.test(code.name) ? !isWrite || size < 8 : isWrite && code.name.startsWith('encoding_gob')) return [];
     const operand = addSite({ ...site, access: { offset, size, isWrite } });
     return [{ at: addressAt, hook: 'access', operand, hasValue: true }];
   });
@@ -91,7 +100,7 @@ function mayCall(body: Uint8Array, isHooked: Uint8Array): boolean {
 
 const rules = new WeakMap<Callee, readonly Rule[]>();
 
-/** Signals, atomic operations, pools, and copies that the runtime makes. */
+/** Signals, atomic operations, pools, and the copies and comparisons that the runtime makes. */
 export const callHooks: HookPlan = (code) => {
   const insertions: Insertion[] = [];
   for (const at of code.calls) {

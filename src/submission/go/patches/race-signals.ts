@@ -9,7 +9,9 @@ const IS_ON = at('bool', switchOf('call'));
 
 /** Files whose calls of Go's own detector are switched on, as far as a version has them. The scheduler's are not. */
 const SWITCHED_ON = [
-  ...['chan', 'select', 'slice', 'string', 'iface', 'mbarrier', 'time'].map((name) => `runtime/${name}`),
+  ...'chan select slice string iface mbarrier time synctest mfinal mcleanup'
+    .split(' ')
+    .map((name) => `runtime/${name}`),
   ...['', '_swiss', '_noswiss'].flatMap((kind) => [
     `reflect/map${kind}`,
     ...['', '_fast32', '_fast64', '_faststr'].flatMap((keys) => [
@@ -75,6 +77,10 @@ function runtimeBodies(size: string): Record<string, string> {
     racereleaseacquireg: signal('releaseAcquire', 'addr', '0', '0', GP),
     racereleasemerge: signal('releaseMerge', 'addr'),
     racereleasemergeg: signal('releaseMerge', 'addr', '0', '0', GP),
+    racegoend: signal('end'),
+    racefingo: signal('finalize'),
+    racectxstart: signal('enterContext'),
+    racectxend: signal('leaveContext'),
   };
 }
 
@@ -99,7 +105,8 @@ function goroutines(library: GoLibrary): void {
   const file = 'runtime/proc.go';
   const start = 'if labsIsOn() || newg.goid == 1 { labsStart(newg, callergp, callerpc) }; $&';
   library.replace(file, /^\tif raceenabled \{\n\t\tnewg\.racectx = /m, 'start of a goroutine', start);
-  library.prepend(file, 'goexit1', () => `if labsIsOn() { ${signal('end')} }`);
+  // Go's own block lets the end of a goroutine happen before a `synctest.Wait`.
+  library.replace(file, /^(func goexit1\(\) \{\n\tif) raceenabled/m, 'end of a goroutine', '$1 labsIsOn()');
   library.append(
     file,
     `//go:nosplit

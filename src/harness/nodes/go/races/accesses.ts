@@ -3,6 +3,7 @@ import { CODE } from '../hooks/code-map.ts';
 import type { Goroutine } from './goroutines.ts';
 import {
   ATOMIC,
+  BLOCK_BYTES,
   BYTES,
   CALLER,
   FLAGS,
@@ -10,6 +11,9 @@ import {
   LOCKED_AT,
   NEXT,
   PLACE,
+  rangeEnd,
+  rangeFlags,
+  rangeStart,
   Shadow,
   SLOT,
   STEP,
@@ -18,10 +22,10 @@ import {
 } from './shadow.ts';
 import { Stacks } from './stacks.ts';
 
-/** Records that a word keeps. The oldest read gives way: many goroutines read what nobody ever writes. */
+/** Records that a word or a block keeps. The oldest read gives way: many goroutines read what nobody ever writes. */
 const RECORDS_MAX = 6;
-/** Of a long copy, so many bytes at each end count: a server copies all of its state whenever it saves it. */
-const RANGE_END_BYTES = 128;
+/** A longer access is remembered by blocks: a server copies all of its state whenever it saves it. */
+const SHORT_BYTES_MAX = 256;
 /** Different races that a program tells of. */
 const RACES_MAX = 100;
 const CALLERS_MAX = 5;
@@ -72,6 +76,10 @@ export const SITE_FIELDS = 5;
 /** The programs of an instance use one shadow in turn. New arrays at each boot would cost page faults and collections. */
 const shadows = new WeakMap<Memory, Shadow>();
 
+function leavesTrace({ isSampler, lockedAt }: Goroutine, kind: number): boolean {
+  return !isSampler || (lockedAt === 0 && (kind & WRITES) === 0);
+}
+
 /**
  * Compares each access with the latest ones to the same bytes, and remembers it.
  *
@@ -117,14 +125,74 @@ export class Accesses {
 
   /** @param kind {@link WRITES} and {@link ATOMIC}, as far as they apply. */
   check(goroutine: Goroutine, start: number, size: number, kind: number): void {
+    const { shadow } = this;
     const end = start + size;
+    const isLong = size > SHORT_BYTES_MAX;
+    if (isLong || shadow.firstOfBlock(start) !== 0 || (size > 8 && shadow.firstOfBlock(end - 1) !== 0)) {
+      for (let at = start, next = 0; at < end; at = next) {
+        next = Math.min(end, at - (at % BLOCK_BYTES) + BLOCK_BYTES);
+        this.#compareWithBlock(goroutine, at, next, kind);
+        if (isLong && shadow.hasPage(at)) this.#compareWithWords(goroutine, at, next, kind);
+        if (isLong && leavesTrace(goroutine, kind)) this.#noteInBlock(goroutine, at, kind | rangeFlags(at, next));
+      }
+      if (isLong) return;
+    }
     for (let at = start; at < end; ) {
       const first = at & 7;
       const count = Math.min(8 - first, end - at);
       this.#checkWord(goroutine, at, kind | (((1 << count) - 1) << first));
       at += count;
-      if (at - start >= RANGE_END_BYTES && end - at > RANGE_END_BYTES) at = end - RANGE_END_BYTES;
     }
+  }
+
+  /** Looks for races of some bytes of one block with long accesses. */
+  #compareWithBlock(goroutine: Goroutine, start: number, end: number, kind: number): void {
+    const { records } = this.shadow;
+    const base = start - (start % BLOCK_BYTES);
+    for (let record = this.shadow.firstOfBlock(start); record !== 0; record = records[record + NEXT]!) {
+      const old = records[record + FLAGS]!;
+      if (((old | kind) & WRITES) === 0 || this.#happensBefore(record, goroutine)) continue;
+      const common = Math.max(start, base + rangeStart(old));
+      if (common < Math.min(end, base + rangeEnd(old))) this.#tell(goroutine, common, kind, record);
+    }
+  }
+
+  /** The same with short accesses. */
+  #compareWithWords(goroutine: Goroutine, start: number, end: number, kind: number): void {
+    const first = this.shadow.wordAt(start);
+    const { heads, records } = this.shadow;
+    for (let word = first, at = start - (start & 7); at < end; word++, at += 8) {
+      for (let record = heads[word]!; record !== 0; record = records[record + NEXT]!) {
+        const old = records[record + FLAGS]!;
+        if (((old | kind) & WRITES) === 0 || this.#happensBefore(record, goroutine)) continue;
+        const common = old & (BYTES << Math.max(0, start - at)) & (BYTES >> Math.max(0, at + 8 - end));
+        if (common !== 0) this.#tell(goroutine, at + 31 - Math.clz32(common), kind, record);
+      }
+    }
+  }
+
+  /** A long access takes the place of one that it covers and follows, or else of the oldest read. */
+  #noteInBlock(goroutine: Goroutine, address: number, flags: number): void {
+    const { shadow } = this;
+    const block = shadow.blockAt(address);
+    const { records } = shadow;
+    let [count, oldest] = [0, 0];
+    for (let record = shadow.heads[block]!; record !== 0; record = records[record + NEXT]!, count++) {
+      const old = records[record + FLAGS]!;
+      const covers = rangeStart(flags) <= rangeStart(old) && rangeEnd(flags) >= rangeEnd(old);
+      if (covers && (old & ~flags & WRITES) === 0 && this.#happensBefore(record, goroutine)) {
+        this.#note(record, goroutine, flags);
+        return;
+      }
+      if ((old & WRITES) === 0 || oldest === 0) oldest = record;
+    }
+    this.#note(count >= RECORDS_MAX ? oldest : shadow.add(block), goroutine, flags);
+  }
+
+  #happensBefore(record: number, { clock }: Goroutine): boolean {
+    const { records } = this.shadow;
+    const slot = records[record + SLOT]!;
+    return slot < clock.length && records[record + TIME]! <= clock[slot]!;
   }
 
   #checkWord(goroutine: Goroutine, address: number, flags: number): void {
@@ -132,8 +200,8 @@ export class Accesses {
     const word = shadow.wordAt(address);
     const { clock, slot } = goroutine;
     const now = clock[slot]!;
-    const leavesTrace = !goroutine.isSampler || (goroutine.lockedAt === 0 && (flags & WRITES) === 0);
-    let { records } = shadow;
+    const isNoted = leavesTrace(goroutine, flags);
+    const { records } = shadow;
     let count = 0;
     let oldest = 0;
     let replaced = 0;
@@ -148,7 +216,7 @@ export class Accesses {
         if (oldSlot >= clock.length || time > clock[oldSlot]!) {
           if (((old | flags) & WRITES) !== 0 && (old & flags & ATOMIC) === 0)
             this.#tell(goroutine, address + 31 - Math.clz32(old & flags & BYTES), flags, record);
-        } else if (leavesTrace && (old & ~flags & (BYTES | WRITES)) === 0 && (flags & ~old & ATOMIC) === 0) {
+        } else if (isNoted && (old & ~flags & (BYTES | WRITES)) === 0 && (flags & ~old & ATOMIC) === 0) {
           // Whatever races with that access from now on races with this one.
           if (replaced !== 0) {
             shadow.remove(word, before, record);
@@ -161,14 +229,18 @@ export class Accesses {
       count++;
       before = record;
     }
-    if (!leavesTrace) return;
+    if (!isNoted) return;
     let record = replaced;
     if (record === 0) record = count >= RECORDS_MAX && oldest !== 0 ? oldest : shadow.add(word);
+    this.#note(record, goroutine, flags);
+  }
+
+  #note(record: number, goroutine: Goroutine, flags: number): void {
     if (this.#caller < 0) this.#findPlace();
-    records = shadow.records;
+    const { records } = this.shadow;
     records[record + FLAGS] = flags;
-    records[record + SLOT] = slot;
-    records[record + TIME] = now;
+    records[record + SLOT] = goroutine.slot;
+    records[record + TIME] = goroutine.clock[goroutine.slot]!;
     records[record + PLACE] = this.#place;
     records[record + CALLER] = this.#caller;
     records[record + GOROUTINE] = goroutine.number;

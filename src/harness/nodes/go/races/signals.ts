@@ -3,17 +3,24 @@ export const CALLED = {
   /** The empty function `labsRace(signal, goroutine, address, size, caller)`. */
   signal: 0,
   memmove: 1,
-  memclr: 2,
+  /** It writes as many bytes at its first argument as the second says. */
+  fill: 2,
   typedMove: 3,
   typedClear: 4,
-  atomicLoad: 5,
-  atomicStore: 6,
-  atomicChange: 7,
-  poolGet: 8,
-  poolPut: 9,
+  memequal: 5,
+  /** It reads as many bytes at its second argument as the third says. */
+  output: 6,
+  send: 7,
+  /** `Put` of a pool that orders nothing. */
+  recycle: 8,
+  atomicLoad: 9,
+  atomicStore: 10,
+  atomicChange: 11,
+  poolGet: 12,
+  poolPut: 13,
   /** Of a `sync.Map`. */
-  mapLoad: 10,
-  mapChange: 11,
+  mapLoad: 14,
+  mapChange: 15,
 } as const;
 
 /** An atomic operation has its number of bytes above so many bits of its {@link CALLED}. */
@@ -50,6 +57,11 @@ export const SIGNAL = {
   timer: 33,
   /** The collector frees the unmarked objects of a span. goroutine: its marks, size: of an object, caller: their number. */
   sweep: 34,
+  /** Finalizers or cleanups are about to run. They come after all that any goroutine has done. */
+  finalize: 35,
+  /** Until `leaveContext` the goroutine counts as a new one: cleanups may run at the same time. */
+  enterContext: 36,
+  leaveContext: 37,
   /** Reads by reflection that gob has left out. address and size: a list of pairs of 32 bits, each an address and a size. */
   readAll: 50,
 } as const;
