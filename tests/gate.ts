@@ -12,9 +12,10 @@ export const SLOW_FILES = [
   'tests/long/compare.test.ts',
   'tests/long/cpu-limit.test.ts',
   'tests/long/go/as-at-home.test.ts',
-  'tests/long/go/drawn-commands.test.ts',
+
   'tests/long/go/originals.test.ts',
   'tests/long/go/public-habits.test.ts',
+  'tests/long/go/race-suite.test.ts',
   'tests/long/go/randomness.test.ts',
   'tests/long/go/shorten-jumps.test.ts',
   'tests/long/go/standstill.test.ts',

@@ -1,4 +1,5 @@
 import type { LabsError } from '../../base/errors.ts';
+import type { BinaryEnd } from '../../execution/go-test/binary-runner.ts';
 
 /** The forms of output that `go test` has. */
 export type Style = 'plain' | 'verbose' | 'json';
@@ -7,8 +8,8 @@ export type Style = 'plain' | 'verbose' | 'json';
 const TURN = /^=== (RUN|PAUSE|CONT|NAME) +(\S*)/;
 const ATTRIBUTE = /^=== ATTR +(\S+) (\S+) ?(.*)/;
 const RESULT = /^( *)--- (PASS|FAIL|SKIP): (\S+) \(([\d.]+)s\)$/;
-/** A result follows at once on printed text that has no end of line. */
-const BEFORE_RESULT = /(?<=\S)(?=--- (?:PASS|FAIL|SKIP): \S+ \([\d.]+s\)$)/;
+/** Such a line follows at once on printed text that has no end of line. */
+const BEFORE_OWN_LINE = /(?<=\S *)(?=(?:--- (?:PASS|FAIL|SKIP): \S+ \([\d.]+s\)|=== (?:RUN|PAUSE|CONT|NAME) +\S+)$)/;
 const LOG = /(?<=^ {4})\S+\.go(?=:\d+: )/;
 const INDENT = 4;
 const LOG_GOES_ON = /^ {8}/;
@@ -42,8 +43,8 @@ export class Transcript {
   readonly #importPath: string;
   readonly #name: string;
   readonly #realPath: (file: string) => string | undefined;
-  /** The test or subtest whose turn it is. */
-  #test: string;
+  /** The test or subtest whose turn it is. Empty while `init` and `TestMain` run. */
+  #test = '';
   #unended = '';
   /** By test. Without `-v`, Go shows a log only below a failure. */
   readonly #logs = new Map<string, string[]>();
@@ -63,7 +64,10 @@ export class Transcript {
     this.#style = style;
     this.#importPath = importPath;
     this.#name = test;
-    this.#test = test;
+  }
+
+  get hasBegun(): boolean {
+    return this.#test !== '';
   }
 
   /** @returns the text to print for more output. */
@@ -71,8 +75,11 @@ export class Transcript {
     const lines = (this.#unended + output).split('\n');
     this.#unended = lines.pop() ?? '';
     let text = '';
-    for (const line of lines.flatMap((each) => each.split(BEFORE_RESULT))) {
-      if (this.#held.length > 0 || RESULT.exec(line)?.[3] === this.#name) this.#held.push(line);
+    for (const line of lines.flatMap((each) => (LOG.test(each) ? each : each.split(BEFORE_OWN_LINE)))) {
+      const isResult = RESULT.exec(line)?.[3] === this.#name;
+      // Of two such lines, the test has printed the first one itself.
+      if (isResult) for (const earlier of this.#held.splice(0)) text += this.#convert(earlier);
+      if (isResult || this.#held.length > 0) this.#held.push(line);
       else text += this.#convert(line);
     }
     return text;
@@ -82,24 +89,32 @@ export class Transcript {
    * @param before lines to put before the result.
    * @returns the rest of the text, when the binary has ended.
    */
-  finish(before: readonly string[], isFailure: boolean, nowMs: number): string {
+  finish(before: readonly string[], { end, races, nowMs }: BinaryEnd): string {
     const text = this.#unended === '' ? '' : this.add('\n');
     this.#isFinished = true;
     const [result, ...after] = this.#held;
     const failure = result?.replace(/PASS|SKIP/, 'FAIL') ?? `--- FAIL: ${this.#name} (${(nowMs / 1_000).toFixed(2)}s)`;
-    const lines = [...before, ...(isFailure && this.#name !== '' ? [failure, ...after] : this.#held)];
+    // If `TestMain` fails after a test that has passed, only the package fails.
+    const hasFailed = this.hasBegun && (races.length > 0 || (result === undefined && end !== 0));
+    const lines = [...before, ...(hasFailed ? [failure, ...after] : this.#held)];
     return text + lines.map((line) => this.#convert(line)).join('') + this.#endResults(1);
   }
 
   /** The last text, with lines that are not the binary's. In JSON, nothing of a test follows its result. */
   close(lines: readonly string[]): string {
-    this.#test = this.#name;
+    if (this.hasBegun) this.#test = this.#name;
     return lines.map((line) => this.#convert(line)).join('') + this.#endResults(0);
   }
 
   /** Results follow that of the test. An earlier line with such a text is the code's own output. */
   #resultIn(line: string): RegExpExecArray | null {
     return this.#isFinished ? RESULT.exec(line) : null;
+  }
+
+  /** A line about another test is the code's own output, too. */
+  #turnIn(line: string): RegExpExecArray | null {
+    const turn = TURN.exec(line);
+    return ['', this.#name].includes(turn?.[2]?.split('/')[0] ?? '') ? turn : null;
   }
 
   #endResults(depth: number): string {
@@ -109,7 +124,7 @@ export class Transcript {
   #convert(printed: string): string {
     const line = printed.replace(LOG, (file) => this.#realPath(file) ?? file);
     if (SUMMARY.test(line)) return '';
-    const [turn, step = '', next] = TURN.exec(line) ?? [];
+    const [turn, step = '', next] = this.#turnIn(line) ?? [];
     const [result, indent = '', verdict = '', ended = '', seconds] = this.#resultIn(line) ?? [];
     const [attribute, owner, Key, Value] = ATTRIBUTE.exec(line) ?? [];
     this.#test = next || ended || owner || this.#test;

@@ -91,6 +91,23 @@ describe.skipIf(!hasGo())('labs go test', () => {
     expect(ofTest(stdout, 'TestSameFail').at(-1)).toBe('fail ');
   });
 
+  test('a failure of TestMain is the package’s, whether it comes before the tests or after them', async () => {
+    const source = `package a
+import ("flag"; "os"; "testing")
+var early = flag.Bool("early", false, "")
+func TestMain(m *testing.M) { if flag.Parse(); !*early { print("set up: "); m.Run() }; os.Exit(3) }
+func TestA(t *testing.T) { println("=== RUN   TestGhost\\n--- FAIL: TestA (0.00s)") }
+func TestB(t *testing.T) {}`;
+    const cwd = folderWith({ 'go.mod': 'module a\n\ngo 1.19\n', 'a_test.go': source });
+    const eventsOf = async (...args: string[]) =>
+      (await labs(['go', 'test', '-jobs', '1', '-json', ...args], { cwd })).stdout
+        .split('\n')
+        .flatMap((line) => (line === '' ? [] : [JSON.parse(line)]))
+        .flatMap(({ Action, Test = '' }) => (Action === 'output' ? [] : `${Action} ${Test}`));
+    expect(await eventsOf('-early')).toEqual(['start ', 'fail ']);
+    expect(await eventsOf()).toEqual(['start ', 'run TestA', 'pass TestA', 'run TestB', 'pass TestB', 'fail ']);
+  });
+
   test('a changed file that a test embeds is compiled again', async () => {
     const source =
       'package a\nimport (_ "embed"; "testing")\n//go:embed a.txt\nvar s string\nfunc TestA(t *testing.T) { if s != "" { t.Fail() } }';
@@ -125,7 +142,7 @@ describe.skipIf(!hasGo())('labs go test', () => {
           counter_test.go:46: fork/exec /bin/sort: labs go test starts only Go programs whose source is in this module, beside their path
       --- PASS: TestProcesses (Ns)
       === RUN   TestSockets
-          counter_test.go:52: listen tcp 127.0.0.1:32768: address already in use
+          counter_test.go:52: listen tcp 127.0.0.1:32768: bind: address already in use
           counter_test.go:58: deadline: true
           counter_test.go:64: [0 10 255] EOF
       --- PASS: TestSockets (Ns)

@@ -22,9 +22,6 @@ func nameOf(network, address string) (string, error) {
 	if network == "unix" {
 		return "unix " + address, nil
 	}
-	if !strings.HasPrefix(network, "tcp") {
-		return "", net.UnknownNetworkError(network)
-	}
 	_, port, err := net.SplitHostPort(address)
 	return "tcp " + port, err
 }
@@ -40,29 +37,57 @@ func addressOf(name string) net.Addr {
 
 // socket is what listeners and connections share.
 type socket struct {
-	handle  int
-	address net.Addr
+	handle int
+	// The address of the listener, and for a connection that of the end which has dialed.
+	address, client net.Addr
 }
 
-// socketOf reads the machine's answer: a handle and a name.
+// socketOf reads the machine's answer: a handle, the port of the client, and a name.
 func socketOf(results <-chan node.Result) (socket, bool) {
 	answer, ok := (<-results).Data()
-	number, name, _ := strings.Cut(answer, " ")
+	number, rest, _ := strings.Cut(answer, " ")
+	port, name, _ := strings.Cut(rest, " ")
 	handle, _ := strconv.Atoi(number)
-	return socket{handle, addressOf(name)}, ok
+	client := "tcp " + port
+	if strings.HasPrefix(name, "unix ") {
+		client = "unix @"
+	}
+	return socket{handle, addressOf(name), addressOf(client)}, ok
 }
 
-func open(operation, network, address string, refusal syscall.Errno) (socket, error) {
+// open listens or dials. The file of a Unix socket is an empty one: useFile makes it, or looks for it.
+func open(operation, call, network, address string, refusal syscall.Errno, useFile func(string) error) (socket, error) {
 	name, err := nameOf(network, address)
 	if err != nil {
 		return socket{}, &net.OpError{Op: operation, Net: network, Err: err}
 	}
-	s, ok := socketOf(node.Ask(operation, 0, name))
-	if !ok {
-		return s, socket{address: addressOf(name)}.failure(operation, refusal)
+	if hasFile(network, address) {
+		err = useFile(address)
 	}
-	return s, nil
+	if err == nil {
+		if s, ok := socketOf(node.Ask(operation, 0, name)); ok {
+			return s, nil
+		}
+	}
+	if err == nil || err == syscall.EEXIST {
+		err = refusal
+	}
+	return socket{}, socket{address: addressOf(name)}.failure(operation, os.NewSyscallError(call, err))
 }
+
+func hasFile(network, address string) bool {
+	return network == "unix" && address != "" && address[0] != '@' && address[0] != 0
+}
+
+func makeFile(path string) error {
+	fd, err := syscall.Open(path, syscall.O_WRONLY|syscall.O_CREAT|syscall.O_EXCL, 0o755)
+	if err != nil {
+		return err
+	}
+	return syscall.Close(fd)
+}
+
+func findFile(path string) error { return syscall.Stat(path, new(syscall.Stat_t)) }
 
 func (s socket) failure(operation string, err error) error {
 	return &net.OpError{Op: operation, Net: s.address.Network(), Addr: s.address, Err: err}
@@ -77,7 +102,7 @@ type listener struct {
 }
 
 func listen(network, address string) (net.LabsListener, error) {
-	s, err := open("listen", network, address, syscall.EADDRINUSE)
+	s, err := open("listen", "bind", network, address, syscall.EADDRINUSE, makeFile)
 	if err != nil {
 		return nil, err
 	}
@@ -100,7 +125,7 @@ func (l *listener) Accept() (net.LabsConn, error) {
 		}
 		// An answer without a handle is an interruption.
 		if s.handle != 0 {
-			return newConnection(s), nil
+			return &connection{socket: s, local: s.address, remote: s.client, wake: node.NewSignal()}, nil
 		}
 	}
 }
@@ -130,12 +155,16 @@ func (l *listener) Close() error {
 		return l.failure("close", net.ErrClosed)
 	}
 	l.isClosed = true
+	if path := l.address.String(); hasFile(l.address.Network(), path) {
+		syscall.Unlink(path)
+	}
 	node.Tell("close", l.handle, nil)
 	return nil
 }
 
 type connection struct {
 	socket
+	local, remote net.Addr
 	// Guards the fields below. A reader does not hold it while it waits.
 	mu sync.Mutex
 	// Bytes that have arrived, and have not been read.
@@ -143,21 +172,19 @@ type connection struct {
 	// The system call for more of them. It outlasts a Read whose deadline has passed.
 	more <-chan node.Result
 	// Makes a reader look at the deadline again.
-	wake              chan struct{}
-	deadline          time.Time
-	isClosed, isAtEnd bool
+	wake                    chan struct{}
+	deadline, writeDeadline time.Time
+	isClosed, isAtEnd       bool
 	// One direction has ended, and the other one goes on.
 	readsNoMore, writesNoMore bool
 }
 
-func newConnection(s socket) *connection { return &connection{socket: s, wake: make(chan struct{}, 1)} }
-
 func dial(network, address string) (net.LabsConn, error) {
-	s, err := open("dial", network, address, syscall.ECONNREFUSED)
+	s, err := open("dial", "connect", network, address, syscall.ECONNREFUSED, findFile)
 	if err != nil {
 		return nil, err
 	}
-	return newConnection(s), nil
+	return &connection{socket: s, local: s.client, remote: s.address, wake: node.NewSignal()}, nil
 }
 
 // For the race detector, every write to a socket happens before every later read, as in Go's package syscall.
@@ -178,6 +205,7 @@ func (c *connection) Read(b []byte) (int, error) {
 		case c.unread != "":
 			synchronize()
 			count := copy(b, c.unread)
+			node.Writes(b[:count])
 			c.unread = c.unread[count:]
 			return count, nil
 		case c.isAtEnd || c.readsNoMore:
@@ -223,9 +251,13 @@ func (c *connection) Write(b []byte) (int, error) {
 	if c.isClosed {
 		return 0, c.failure("write", net.ErrClosed)
 	}
-	if c.isAtEnd || c.writesNoMore {
-		return 0, c.failure("write", syscall.EPIPE)
+	if hasPassed(c.writeDeadline) {
+		return 0, c.failure("write", os.ErrDeadlineExceeded)
 	}
+	if c.isAtEnd || c.writesNoMore {
+		return 0, c.failure("write", os.NewSyscallError("write", syscall.EPIPE))
+	}
+	node.Reads(b)
 	synchronize()
 	node.Tell("write", c.handle, b)
 	return len(b), nil
@@ -268,7 +300,17 @@ func (c *connection) SetReadDeadline(deadline time.Time) error {
 	return nil
 }
 
-func (c *connection) SetDeadline(deadline time.Time) error { return c.SetReadDeadline(deadline) }
-func (c *connection) SetWriteDeadline(time.Time) error     { return nil }
-func (c *connection) LocalAddr() net.Addr                  { return c.address }
-func (c *connection) RemoteAddr() net.Addr                 { return c.address }
+func (c *connection) SetWriteDeadline(deadline time.Time) error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.writeDeadline = deadline
+	return nil
+}
+
+func (c *connection) SetDeadline(deadline time.Time) error {
+	c.SetWriteDeadline(deadline)
+	return c.SetReadDeadline(deadline)
+}
+
+func (c *connection) LocalAddr() net.Addr  { return c.local }
+func (c *connection) RemoteAddr() net.Addr { return c.remote }

@@ -8,3 +8,7 @@ import _ "unsafe" // go:linkname needs it.
 //
 //go:linkname isInBubble internal/synctest.IsInBubble
 func isInBubble() bool
+
+//go:linkname outsideBubble runtime.labsOutsideBubble
+//go:noescape
+func outsideBubble(f func())

@@ -4,3 +4,5 @@ package node
 
 // Older versions of Go have no testing/synctest.
 func isInBubble() bool { return false }
+
+func outsideBubble(f func()) { f() }

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"syscall"
 	"time"
-	_ "unsafe" // go:linkname needs it.
+	"unsafe"
 )
 
 // Result is what the machine answers to a system call: data, or the reason why it has failed.
@@ -20,10 +20,26 @@ func (r outcome) Data() (string, bool) { return r.value, r.ok }
 
 // Ask makes a system call, and returns the channel on which its result arrives.
 func Ask(operation string, handle int, data string) <-chan Result {
-	id, results := ask()
+	var id int
+	var results chan Result
+	outsideBubble(func() { id, results = ask() })
 	systemCall(id, operation, handle, len(data)).text(data, '\n')
 	return results
 }
+
+// NewSignal returns a channel with room for one signal. Like those of Ask it belongs to no bubble of testing/synctest:
+// a goroutine that waits for the machine is not durably blocked.
+func NewSignal() (signal chan struct{}) {
+	outsideBubble(func() { signal = make(chan struct{}, 1) })
+	return signal
+}
+
+// The numbers of src/harness/nodes/go/races/signals.ts.
+const reads, writes = 20, 21
+
+// Reads and Writes tell the race detector what a system call does with its buffer.
+func Reads(b []byte)  { labsRace(reads, 0, *(*uintptr)(unsafe.Pointer(&b)), uintptr(len(b)), 0) }
+func Writes(b []byte) { labsRace(writes, 0, *(*uintptr)(unsafe.Pointer(&b)), uintptr(len(b)), 0) }
 
 // Tell makes a system call without a result.
 func Tell(operation string, handle int, data []byte) {
@@ -94,6 +110,8 @@ const (
 	// A real machine encodes a log about five times as fast, and about half as fast with the race detector.
 	bytesPerMs  = 16 << 10
 	encodeMsMax = 20
+	// A test may start more goroutines at once than a server of a lab does. Their stacks then take 400 MB.
+	testGoroutinesMax = 50000
 )
 
 // Begin is put at the beginning of every function literal that is started as a goroutine. A network in Go starts one for
@@ -127,11 +145,21 @@ func Begin() {
 
 // Poll is put into every loop that may spin. In a bubble it only lets the other goroutines run.
 func Poll() {
-	if !isInBubble() {
+	if isInBubble() {
+		if bubbleTurns++; bubbleTurns%turnsMax == 0 {
+			runtime.Gosched()
+		}
+	} else if turns%64 == 63 && isBurst() {
+		letTimePass()
+	} else {
 		Tick()
-	} else if bubbleTurns++; bubbleTurns%turnsMax == 0 {
-		runtime.Gosched()
 	}
+}
+
+// isBurst tells whether Tick would end the program for goroutines that a test may well start.
+func isBurst() bool {
+	count := runtime.NumGoroutine()
+	return count > goroutinesMax && count <= testGoroutinesMax && count-goroutines > startsMax
 }
 
 // encoded lets long messages take time. A server that saves its whole log at each entry gets slower, as on a real machine.

@@ -35,9 +35,15 @@ const DEPTH_MAX = 4;
 /**
  * The packages that the arguments of `go test` mean: folders and import paths, in which `...` stands for any text.
  *
- * @throws LabsError for an argument that names no Go files.
+ * @param onUnmatched hears of a wildcard that matches nothing, if it is not the only argument.
+ * @throws LabsError for any other argument that names no Go files.
  */
-export function findPackages(patterns: readonly string[], constraints: Constraints): GoPackage[] {
+export function findPackages(
+  patterns: readonly string[],
+  constraints: Constraints,
+  onUnmatched: (pattern: string) => void,
+): GoPackage[] {
+  let unmatched = 0;
   const found = patterns.flatMap((pattern) => {
     const [, name = pattern, wildcard] = /^((?:.*?[\\/])??)([^\\/]*\.\.\..*)$/.exec(pattern) ?? [];
     const top = folderCalled(name, process.cwd());
@@ -48,7 +54,12 @@ export function findPackages(patterns: readonly string[], constraints: Constrain
       return goList(root, ['-find', tagsFlag(constraints), own]).map((listed) => packageOf(root, listed));
     });
     if (packages.length > 0) return packages;
-    throw new LabsError('no-go-files', `there are no Go files in ${top}`, { hint: suggestPackages(top) });
+    if (wildcard !== undefined && ++unmatched < patterns.length) {
+      onUnmatched(pattern);
+      return [];
+    }
+    const where = wildcard === undefined || wildcard === '...' ? top : join(top, wildcard);
+    throw new LabsError('no-go-files', `there are no Go files in ${where}`, { hint: suggestPackages(top) });
   });
   return [...new Map(found.map((each) => [each.folder, each])).values()];
 }

@@ -7,7 +7,7 @@ const KINDS = [
 ] as const;
 
 /**
- * Connections go to src/sdk/go/sockets: Go's own in WebAssembly stay within one process. They keep Go's types, such as
+ * Stream connections go to src/sdk/go/sockets: Go's own in WebAssembly stay within one process. They keep Go's types, such as
  * `*net.TCPConn`, whose methods pass every call on.
  */
 export function sockets(library: GoLibrary): void {
@@ -34,20 +34,22 @@ export function sockets(library: GoLibrary): void {
 }
 
 function openHere(library: GoLibrary): void {
-  for (const [method, open] of [
-    ['Dialer.DialContext', 'labsTypedConn(LabsDial'],
-    ['ListenConfig.Listen', 'labsTypedListener(LabsListen'],
+  for (const [method, operation, open] of [
+    ['Dialer.DialContext', 'dial', 'labsTypedConn(LabsDial'],
+    ['ListenConfig.Listen', 'listen', 'labsTypedListener(LabsListen'],
   ] as const)
     library.prepend(
       'net/dial.go',
       method,
-      ({ parameters }) => `if LabsDial != nil { return ${open}(${parameters.slice(1)})) }`,
+      ({ parameters: [context, network, address] }) => `if labsIsOurs(${network}) {
+	if err := ${context}.Err(); err != nil { return nil, &OpError{Op: "${operation}", Net: ${network}, Err: mapErr(err)} }
+	return ${open}(${network}, ${address}))
+}`,
     );
   for (const [file, kind] of KINDS) {
     const typed = (call: string, type: string, [network, ...addresses]: readonly string[]) => {
       const address = addresses.at(-1);
-      const isStream = `${network} != "unixgram" && ${network} != "unixpacket"`;
-      return `if LabsDial != nil && ${isStream} {
+      return `if labsIsOurs(${network}) {
 	text := ":0"; if ${address} != nil { text = ${address}.String() }
 	opened, err := ${call}(${network}, text); typed, _ := opened.(*${kind}${type}); return typed, err
 }`;
@@ -81,6 +83,10 @@ type LabsListener interface { Accept() (LabsConn, error); Close() error; Addr() 
 
 var LabsDial func(network, address string) (LabsConn, error)
 var LabsListen func(network, address string) (LabsListener, error)
+
+func labsIsOurs(network string) bool {
+	return LabsDial != nil && (network == "unix" || network == "tcp" || network == "tcp4" || network == "tcp6")
+}
 
 func labsTypedConn(c LabsConn, err error) (Conn, error) {
 	if err != nil { return nil, err }

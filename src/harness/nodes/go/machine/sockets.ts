@@ -3,6 +3,8 @@ export type Answer = (data: string | undefined) => void;
 
 /** The first port that the machine chooses for a listener that asks for port 0. */
 const FIRST_FREE_PORT = 32_768;
+/** The ports of the ends that dial. They are only shown, and repeat after the last one. */
+const CLIENT_PORTS = { first: 49_152, count: 16_384 } as const;
 
 /** A listener, or one end of a connection. */
 interface Socket {
@@ -25,21 +27,22 @@ export class Sockets {
   #nextHandle = 1;
   #nextPort = FIRST_FREE_PORT;
 
-  /** @returns handle and name; undefined when the name is taken. */
+  /** @returns handle, 0 and name; undefined when the name is taken. */
   listen(owner: object, wanted: string): string | undefined {
     const name = /^tcp 0?$/.test(wanted) ? `tcp ${this.#nextPort++}` : wanted;
     if (this.#listeners.has(name)) return undefined;
-    const [listener, text] = this.#open(owner, name);
+    const [listener, text] = this.#open(owner, name, 0);
     this.#listeners.set(name, listener);
     return text;
   }
 
-  /** @returns handle and name; undefined when nobody listens. */
+  /** @returns handle, the client's port, and name; undefined when nobody listens. */
   dial(owner: object, name: string): string | undefined {
     const listener = this.#listeners.get(name);
     if (listener === undefined) return undefined;
-    const [near, nearText] = this.#open(owner, name);
-    const [far, farText] = this.#open(listener.owner, name);
+    const port = CLIENT_PORTS.first + (this.#nextHandle % CLIENT_PORTS.count);
+    const [near, nearText] = this.#open(owner, name, port);
+    const [far, farText] = this.#open(listener.owner, name, port);
     near.peer = far;
     far.peer = near;
     arrive(listener, farText);
@@ -93,11 +96,11 @@ export class Sockets {
     for (const [handle, socket] of this.#byHandle) if (socket.owner === owner) this.close(handle);
   }
 
-  #open(owner: object, name: string): [Socket, string] {
+  #open(owner: object, name: string, clientPort: number): [Socket, string] {
     const socket: Socket = { owner, name, arrived: [], waiting: [], isAtEnd: false };
     const handle = this.#nextHandle++;
     this.#byHandle.set(handle, socket);
-    return [socket, `${handle} ${name}`];
+    return [socket, `${handle} ${clientPort} ${name}`];
   }
 }
 

@@ -30,6 +30,29 @@ func TestTCP(t *testing.T) {
 	t.Log(string(echo), err, listener.Close(), errors.Is(listener.Close(), net.ErrClosed))
 }
 
+func TestAddressesAndErrors(t *testing.T) {
+	address, _ := net.ResolveTCPAddr("tcp4", "localhost:0")
+	listener, _ := net.ListenTCP("tcp", address)
+	near, _ := net.Dial("tcp", listener.Addr().String())
+	far, _ := listener.Accept()
+	local := near.LocalAddr().String()
+	t.Log(address, local == far.RemoteAddr().String(), local == far.LocalAddr().String())
+	near.SetWriteDeadline(time.Now())
+	_, err := near.Write([]byte("late"))
+	t.Log(errors.Is(err, os.ErrDeadlineExceeded), listener.Close())
+	_, err = net.Dial("tcp", listener.Addr().String())
+	t.Log(errors.Unwrap(err))
+}
+
+func TestFileOfASocket(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "s")
+	listener, _ := net.Listen("unix", path)
+	_, err := os.Stat(path)
+	t.Log(err, listener.Close())
+	_, err = net.Dial("unix", path)
+	t.Log(errors.Unwrap(err))
+}
+
 func TestAnyAddress(t *testing.T) {
 	listener, _ := net.Listen("tcp", "0.0.0.0:0")
 	defer listener.Close()

@@ -14,6 +14,8 @@ func main() {
 		fmt.Println("usage: counterd SOCKET")
 		os.Exit(3)
 	}
+	// A server that was killed has left its file behind.
+	os.Remove(os.Args[1])
 	listener, err := net.Listen("unix", os.Args[1])
 	if err != nil {
 		log.Fatal(err)
