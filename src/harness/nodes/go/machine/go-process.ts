@@ -77,7 +77,7 @@ export class GoProcess extends GoProgram {
     const values = new JsValues(table({ ...JS_GLOBAL, process }));
     super(executable.pool, { ...executable.first, values }, seed, new ProcessClock(skewNs));
     this.command = command;
-    this.collectQuietly(GARBAGE_BYTES);
+    this.instance.collectQuietly(GARBAGE_BYTES);
     this.ownFiles = new ProcessFiles(files);
     // The folder may have been removed since the command was given.
     const cwd = files.folderAt(folder);
