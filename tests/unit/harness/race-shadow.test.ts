@@ -1,5 +1,7 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { FLAGS, Shadow, WRITES } from '../../../src/harness/nodes/go/races/shadow.ts';
+import { checkProperty } from '../../property.ts';
 
 const MANY = 5_000;
 
@@ -38,3 +40,22 @@ test('the next program of an instance inherits neither accesses nor clocks', () 
   expect(shadow.heads.subarray(0, Math.max(...words)).some((record) => record !== 0)).toBe(false);
   expect(addresses.filter((address) => shadow.clockAt(address) !== undefined)).toEqual([]);
 });
+
+const WORD = fc.integer({ min: 1, max: 3_000 });
+
+checkProperty(
+  'a freed object loses the records of its words, and no others',
+  fc.property(fc.array(fc.tuple(fc.array(WORD, { maxLength: 99, size: 'max' }), WORD, WORD)), (rounds) => {
+    const [shadow, kept] = [new Shadow(), new Set<number>()];
+    for (const [words, first, count] of rounds) {
+      for (const word of words) shadow.setClock(8 * word, [word]);
+      for (const word of words) kept.add(word);
+      shadow.clear(8 * first, 8 * count);
+      for (const word of kept) {
+        if (word >= first && word < first + count) kept.delete(word);
+        expect(shadow.clockAt(8 * word) !== undefined).toBe(kept.has(word));
+      }
+    }
+  }),
+  30,
+);
