@@ -13,6 +13,9 @@ export function setup(): void {
   mkdirSync(packages, { recursive: true });
   process.env.GOCACHE ??= join(userCache, 'go-build');
   process.env.TMPDIR = folder;
+  // A test that repeats a command means a second run, and leaves no process behind.
+  process.env.LABS_NO_CACHE = '1';
+  process.env.LABS_NO_BACKGROUND = '1';
   process.env.XDG_CACHE_HOME = join(folder, 'cache');
   mkdirSync(join(folder, 'cache', 'labs'), { recursive: true });
   symlinkSync(packages, join(folder, 'cache', 'labs', 'go-packages'));

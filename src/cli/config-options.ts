@@ -23,6 +23,7 @@ export function addSuiteOptions(command: Command): Command {
       ).choices(SUITES),
     )
     .option('--strict', 'treat advice and notes as failures')
+    .option('--no-strict', 'do not, even if the config says so')
     .option('--race', 'like go test -race: a data race in Go fails a test')
     .option('--no-race', 'turn off the race detector');
 }

@@ -1,5 +1,5 @@
 import { groupsOf } from '../base/group-by.ts';
-import type { CellRun, Luck } from './cell-run.ts';
+import { type CellRun, isFailure, type Luck } from './cell-run.ts';
 import { CellRunner, type CellRunnerOptions } from './cell-runner.ts';
 import type { Cell } from './plan.ts';
 import type { CellResult } from './run-cells.ts';
@@ -32,7 +32,7 @@ export async function findLuck(results: readonly CellResult[], options: CellRunn
         const { run } = await runner.judge(cell);
         // A run that has ended its process counts no events, and took long.
         eventsLeft -= run.events || eventsLeft;
-        if (run.failure !== null && run.failure.race === undefined && FAILS.includes(run.status))
+        if (isFailure(run) && run.status !== 'harness-error' && run.failure?.race === undefined)
           failing.push(cell.seed);
       }
       if (failing.length > 0) lucky.set(first, { seeds, failing });
@@ -45,8 +45,6 @@ export async function findLuck(results: readonly CellResult[], options: CellRunn
     return luck === undefined ? result : { ...result, run: { ...result.run, luck } };
   });
 }
-
-const FAILS: readonly CellRun['status'][] = ['failed', 'timeout', 'livelock', 'crashed'];
 
 function failsFurtherCheck({ failure, findings = [] }: CellRun): boolean {
   return (failure !== null && failure.race === undefined) || findings.some(({ reason }) => reason === 'further check');

@@ -71,12 +71,13 @@ async function harmOf(cell: Cell, swap: Hold, runner: CellRunner): Promise<strin
   return `with the accesses in the other order (${pause}), ${tokenOf(cell)} fails: ${failure.message}`;
 }
 
-function telling({ cell, run }: CellResult, cause: string, harm: string): CellResult {
+function telling(result: CellResult, cause: string, harm: string): CellResult {
   const told = <Each extends RunFailure>(each: Each): Each =>
     each.race?.cause === cause ? withRemark(each, { text: harm }) : each;
+  const { run } = result;
   const { failure, findings } = run;
   return {
-    cell,
+    ...result,
     run: { ...run, failure: failure && told(failure), ...(findings && { findings: findings.map(told) }) },
   };
 }

@@ -103,26 +103,35 @@ export class LoadedSubmission {
     return { ...(blamed === undefined ? shown : this.#shown(entry, blamed)), ...advice };
   }
 
+  /** A remark as it may be shown. */
+  shownRemark(entry: string, remark: Remark): Remark {
+    const { text, hint = '', stack = '' } = remark;
+    return { ...remark, text: shown(text), hint: this.#named(hint), stack: this.#mapped(entry, stack) };
+  }
+
   #shown(entry: string, failure: RunFailure): RunFailure {
     const { statement, message, expected, actual, hint, stack, remarks } = failure;
-    const mapped = (places: string) => (places === '' ? '' : this.sourceMap(entry).mapStack(places).frames.join('\n'));
-    const shown = (text: string) => shownText(withQuotes(text), ERROR_MAX);
     // The message and the actual outcome may contain the student's own text without quotes, so they are not reworded.
-    const named = (text: string) => (this.wording.hasGoNames ? withGoNames(text) : text);
-    const texts = { message: shown(message), expected: named(shown(expected)), actual: shown(actual) };
-    const shownRemark = (remark: Remark): Remark => ({
-      ...remark,
-      text: shown(remark.text),
-      hint: named(remark.hint ?? ''),
-      stack: mapped(remark.stack ?? ''),
-    });
+    const texts = { message: shown(message), expected: this.#named(shown(expected)), actual: shown(actual) };
     return {
       ...failure,
       ...texts,
-      statement: named(statement),
-      hint: named(hint),
-      stack: mapped(stack),
-      ...(remarks && { remarks: remarks.map(shownRemark) }),
+      statement: this.#named(statement),
+      hint: this.#named(hint),
+      stack: this.#mapped(entry, stack),
+      ...(remarks && { remarks: remarks.map((remark) => this.shownRemark(entry, remark)) }),
     };
   }
+
+  #mapped(entry: string, places: string): string {
+    return places === '' ? '' : this.sourceMap(entry).mapStack(places).frames.join('\n');
+  }
+
+  #named(text: string): string {
+    return this.wording.hasGoNames ? withGoNames(text) : text;
+  }
+}
+
+function shown(text: string): string {
+  return shownText(withQuotes(text), ERROR_MAX);
 }

@@ -42,6 +42,16 @@ function removeExcess(folder: string, nowMs: number, bytesMax: number): void {
   }
 }
 
+/** Of the files whose names begin alike, keeps so many: those that were used last. */
+export function removeOlder(folder: string, prefix: string, kept: number): void {
+  const files = readdirSync(folder)
+    .filter((name) => name.startsWith(prefix))
+    .map((name) => join(folder, name))
+    .map((path) => ({ path, usedMs: statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0 }))
+    .sort((a, b) => b.usedMs - a.usedMs);
+  for (const { path } of files.slice(kept)) rmSync(path, { force: true });
+}
+
 /** Tells {@link pruneCache} that files or folders are still needed. */
 export function markUsed(...paths: string[]): void {
   const now = new Date();

@@ -98,6 +98,8 @@ describe('the course’s verdict', () => {
       stdout,
     );
     expect((await labs(replay.split(' '))).stdout).toContain('The course’s tests: 0 of 1.');
+    const strict = await labs(['test', '2A/initial-election', '--jobs', '1', '--submission', silent, '--strict']);
+    expect(strict.stdout).toMatch(/passed by luck: .*\n +replay .* --suite course --no-strict --submission \S+\n/);
   });
 
   it('refuses a test that is not in the suite', async () => {

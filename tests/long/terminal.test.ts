@@ -15,7 +15,13 @@ const stub = () =>
 function inTerminal(command: string, { columns = 80, cwd = packagePath(), env = {} } = {}) {
   const child = spawn('script', ['-qec', `stty cols ${columns} rows 50; exec ${command}`, '/dev/null'], {
     cwd,
-    env: { PATH: `${folderWithLabs()}:${process.env.PATH}`, HOME: folderWith({}), TERM: 'xterm', ...env },
+    env: {
+      PATH: `${folderWithLabs()}:${process.env.PATH}`,
+      HOME: folderWith({}),
+      TERM: 'xterm',
+      LABS_NO_BACKGROUND: '1',
+      ...env,
+    },
   });
   onTestFinished(() => void child.kill());
   let output = '';
@@ -43,6 +49,11 @@ function inTerminal(command: string, { columns = 80, cwd = packagePath(), env = 
 }
 
 describe.skipIf(process.platform !== 'linux' || pathOf('script') === '')('in a terminal', () => {
+  test('the first failure is shown before its test has a row', async () => {
+    const lines = await inTerminal('labs test 3A --seeds 2 --jobs 1', { cwd: stub() }).screen();
+    expect(lines[0]).toMatch(/^first failure: 3A\/initial-election@1: \w/);
+  });
+
   test.each([60, 80])('a failure fits into %i columns', async (columns) => {
     const lines = await inTerminal('labs test 3A --seeds 1 --jobs 1', { columns, cwd: stub() }).screen();
     expect(lines).toContain('  replay     labs replay 3A/initial-election@1');

@@ -33,9 +33,10 @@ export class UnitWorker {
     try {
       this.#runner ??= await this.#start();
       const cell = cellOfSpec(code.spec, { testId, seed });
-      let run = await this.#runner.grade(cell);
+      let { run } = await this.#runner.grade(cell);
       // The race detector takes time and memory, and its findings must not cost points.
-      if (cell.seeksRaces && isAtLimitOfMachine(run)) run = await this.#runner.grade({ ...cell, seeksRaces: false });
+      if (cell.seeksRaces && isAtLimitOfMachine(run))
+        ({ run } = await this.#runner.grade({ ...cell, seeksRaces: false }));
       return run.events <= HINTED_EVENTS_MAX ? await withHint({ cell, run }, this.#runner) : run;
     } catch (error) {
       code.failure = verdictOnLoading(error, code);

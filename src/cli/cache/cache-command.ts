@@ -4,7 +4,7 @@ import { Command } from 'commander';
 export function cacheCommand(): Command {
   return new Command('cache')
     .description('show the folder and the size of the cache, or clear it')
-    .option('--clear', 'remove everything in it; do not use this while another command of labs runs')
+    .option('--clear', 'empty it, and end the background process; do not use this while labs runs')
     .action(async (options: { clear?: boolean }) => {
       const { runCache } = await import('./run-cache.ts');
       process.stdout.write(runCache(options));

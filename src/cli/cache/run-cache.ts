@@ -2,6 +2,7 @@ import { lstatSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { showNumber } from '../../base/show-number.ts';
+import { endBackgroundProcesses } from '../../execution/background/socket-path.ts';
 import { openCache } from '../../submission/cache.ts';
 import { BUILDS_BYTES_MAX } from '../../submission/prune-cache.ts';
 
@@ -12,6 +13,7 @@ export function runCache({ clear }: { clear?: boolean }): string {
     const size = megabytes(bytesAt(folder));
     if (!clear)
       return `${folder}: ${size}\nCompiled submissions are kept up to ${megabytes(BUILDS_BYTES_MAX)}. \`labs cache --clear\` removes everything.\n`;
+    endBackgroundProcesses();
     for (const name of readdirSync(folder)) rmSync(join(folder, name), { recursive: true, force: true });
     return `removed ${size} from ${folder}\nGo has a cache of its own, which \`go clean -cache\` clears.\n`;
   } catch (cause) {

@@ -88,7 +88,10 @@ async function grade(
 ): Promise<ReportDocument> {
   const { suite, strict, race } = workspace.config;
   // The readers of the reports have the submission, but not this machine's folders and files.
-  const replay = replayOptions({ with: options.with ?? [], suite, strict, race }, workspace.submission);
+  const replay = replayOptions(
+    { with: options.with ?? [], suite, strict: strict || undefined, race },
+    workspace.submission,
+  );
   const context = { ...runContext(options, workspace), replayOptions: replay };
   const isolation = await jailOrNone(options, workspace.config);
   const progress = await createProgress({ cells, context, isText });

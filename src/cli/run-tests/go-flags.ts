@@ -10,10 +10,14 @@ const OPTIONS: ReadonlyMap<string, string> = new Map([
   ['timeout', '--timeout'],
 ]);
 
+/** With this flag, `go test` takes no result from its cache. */
+const COUNT = /^--?count(=|$)/;
+
 /** Rewrites the arguments of `labs test` that come from `go test`, or from the course's `make RUN="-run 3A" raft1`. */
 export function fromGoTest(words: readonly string[]): string[] {
   return words
     .flatMap((word) => (word.startsWith('RUN=') ? wordsOf(word.slice('RUN='.length)) : [word]))
+    .flatMap((word) => (COUNT.test(word) ? ['--no-cache', word] : [word]))
     .filter((word) => word !== './...')
     .map((word) => word.replace(/^--?(\w+)(?==|$)/, (flag, name) => OPTIONS.get(name) ?? flag));
 }

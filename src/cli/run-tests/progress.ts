@@ -16,6 +16,8 @@ import { windowColumns } from '../window-columns.ts';
 export interface Progress {
   /** @param planned the cell of the plan, if the result is that of a smaller run. */
   onResult(this: void, result: CellResult, planned?: Cell): void;
+  /** Shows the first failure at once on a terminal, whatever its place in the plan. */
+  onFailure(this: void, result: CellResult): void;
   finish(document: ReportDocument, next?: readonly NextStep[], notes?: readonly string[]): void;
   /** Removes the spinner, which would keep the process alive after an error. */
   stop(): void;
@@ -49,6 +51,7 @@ export async function createProgress({
   /** The results of the test whose turn it is, until its line is printed. */
   let untold: CellResult[] = [];
   let done = 0;
+  let hasFailure = false;
   let part = '';
   const terminal = terminalFor(cells);
   const spinner = (await terminalSpinner())?.start(`0 of ${cells.length} runs`);
@@ -96,6 +99,13 @@ export async function createProgress({
       waiting.set(planned, result);
       printReady();
       if (spinner !== undefined) spinner.text = `${done} of ${cells.length} runs`;
+    },
+    onFailure({ cell, run: { failure } }) {
+      if (hasFailure || failure === null || spinner === undefined || !isText || cells.length === 1) return;
+      hasFailure = true;
+      spinner.clear();
+      const sentence = `${tokenOf(cell)}: ${failure.message}`;
+      console.error(chalk.red(wrapText('first failure: ', sentence, windowColumns(process.stderr), 2)));
     },
     stop: () => spinner?.stop(),
     finish(document, next = [], notes = []) {

@@ -13,6 +13,9 @@ export interface TestOptions extends CodeOptions, ReportOptions {
   seeds?: string;
   jobs?: string;
   bail?: boolean;
+  /** True unless `--no-cache` and `--no-background` are given; only `labs test` has them. */
+  cache?: boolean;
+  background?: boolean;
   watch?: boolean;
   checkDeterminism?: boolean;
   /** Folder for the pages of runs that failed. */

@@ -27,7 +27,7 @@ export async function writeRunPages(
   const paths: string[] = [];
   try {
     for (const { cell } of first) {
-      const { run, observations } = await runner.run(cell, 'steps');
+      const { run, observations } = await runner.judge(cell, 'steps');
       const { failure } = run;
       const { record } = observations;
       if (failure === null || record === undefined) continue;

@@ -1,5 +1,5 @@
 import { known } from '../../base/assert.ts';
-import { describeHold } from '../../labs/lab-test/observed-run/blame-hold.ts';
+import { describeHold } from '../../execution/blame-hold.ts';
 import type { CodeOfRun } from '../own-code/code-of-run.ts';
 import { describeStep } from '../record/describe-step.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';

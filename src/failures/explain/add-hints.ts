@@ -32,7 +32,7 @@ export async function addHints(results: readonly CellResult[], options: CellRunn
     for (const result of new Set([...kinds, ...firsts])) {
       if (result.run.events > eventsLeft) continue;
       eventsLeft -= result.run.events;
-      hinted.set(result, { cell: result.cell, run: await withHint(result, runner) });
+      hinted.set(result, { ...result, run: await withHint(result, runner) });
     }
   } finally {
     runner.close();

@@ -53,9 +53,8 @@ export class Tester extends EventEmitter {
     const isEdited = ({ entry }: Lab) => file.split(sep).some((name) => name.startsWith(entry.name));
     grid.labs = [...grid.labs.filter(isEdited), ...grid.labs.filter((lab) => !isEdited(lab))];
     for (const lab of grid.labs) lab.isStale = true;
-    // The compiler gets the processor and the memory.
+    // The compiler gets the processor.
     for (const run of this.running.values()) run.abort();
-    this.workers.release();
     this.update();
   }
 
@@ -132,7 +131,6 @@ export class Tester extends EventEmitter {
     const { change } = this;
     this.building = lab;
     lab.isStale = false;
-    this.workers.prepare();
     try {
       lab.start = this.project.whereToStart?.(lab.entry);
       if (lab.start !== undefined) throw new LabsError('no-entry', lab.start);

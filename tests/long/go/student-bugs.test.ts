@@ -154,7 +154,7 @@ async function firstFailure(
   const runner = new CellRunner({ submission, limits: workspace.config.limits, consoleFd: undefined });
   try {
     for (const cell of cells) {
-      const run = await runner.grade({ ...cell, seeksRaces: isRace });
+      const { run } = await runner.grade({ ...cell, seeksRaces: isRace });
       const found = run.failure ?? run.findings?.find(({ race }) => race !== undefined);
       if (found !== undefined) return found;
     }

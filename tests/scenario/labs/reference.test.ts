@@ -40,7 +40,7 @@ test.each(REGISTERED.map(({ name }) => name))('the reference passes %s', async (
   const { course, labTest } = known(inCourse.get(name), `course with the test ${name}`);
   const cell = { test: labTest, seed: SEED };
   // A run of the search may have nothing at stake, which a report counts as no failure.
-  const run = isSearch(labTest) ? await runner.grade(cell) : (await runner.run(cell)).run;
+  const { run } = await (isSearch(labTest) ? runner.grade(cell) : runner.run(cell));
   if (run.status !== 'passed') {
     const options = { course: course.id };
     const document = makeDocument([{ cell, run }], runContext(options, openWorkspace(options)));

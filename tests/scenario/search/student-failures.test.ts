@@ -115,7 +115,7 @@ test('a follower that always truncates hears of it in 3B, also if entries travel
   const runner = new CellRunner({ submission, limits: workspace.config.limits, consoleFd: undefined });
   let note: string | undefined;
   try {
-    for (const cell of cells) note ??= (await runner.grade(cell)).findings?.[0]?.actual;
+    for (const cell of cells) note ??= (await runner.grade(cell)).run.findings?.[0]?.actual;
   } finally {
     runner.close();
   }

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { WorkerProcess } from '../../../src/execution/worker-process.ts';
-import { definedTest } from '../../../src/labs/registry.ts';
 
 const INIT = {
   type: 'init',
@@ -8,18 +7,16 @@ const INIT = {
   stepCpuMs: 1000,
   cpuS: 10,
   isVerbose: false,
-  parentPid: process.pid,
   isolation: undefined,
 } as const;
 
 test('work for a process that has just died ends with its death', async () => {
   const worker = new WorkerProcess({ memoryMb: 64, consoleFd: undefined });
-  expect(await worker.load(INIT)).toEqual({ loadErrors: [] });
+  expect(await worker.exchange(INIT)).toEqual({ message: { type: 'ready', loadErrors: [] } });
   worker.close();
   // The worker dies while this process is blocked, and so cannot notice.
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 200);
-  const cell = { test: definedTest('raft/election/initial-election'), seed: 1 };
-  expect(await worker.run(cell, undefined)).toEqual({
+  expect(await worker.exchange({ type: 'run', testId: 'raft/election/initial-election', seed: 1 })).toEqual({
     death: { report: undefined, isOutOfMemory: false, description: 'the worker process ended with signal SIGKILL' },
   });
 });

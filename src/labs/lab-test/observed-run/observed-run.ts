@@ -1,9 +1,6 @@
-import type { Hold } from '../../../harness/nodes/hold.ts';
-import type { Variation } from '../../../harness/variation.ts';
 import type { LabTest } from '../lab-test.ts';
 import { type RunOptions, runTest } from '../run-test.ts';
 import type { TestRun } from '../test-run.ts';
-import { blameHold } from './blame-hold.ts';
 import { CodeRecorder } from './code-recorder.ts';
 import { runTwice } from './determinism.ts';
 import type { RecordedCode, RunRecord } from './run-record.ts';
@@ -35,24 +32,6 @@ export interface ObservedRun {
  * @param options makes the options of a run, with a host of its own, which is closed when the run is over.
  */
 export async function observedRun(
-  test: LabTest,
-  aspect: Aspect | undefined,
-  options: () => RunOptions,
-): Promise<ObservedRun> {
-  let variation: Variation = {};
-  const { run, observations } = await runWithAspect(test, aspect, () => {
-    const made = options();
-    variation = made.variation ?? {};
-    return made;
-  });
-  // Searches run many failing cells, and show none of them as it is.
-  const isSearch = aspect === 'situations' || variation.calm !== undefined || variation.holds !== undefined;
-  const runWith = (holds: Hold[]) =>
-    runOnce(test, { ...options(), variation: { ...variation, holds }, onLog: () => {} });
-  return { run: await blameHold(run, isSearch ? undefined : runWith), observations };
-}
-
-async function runWithAspect(
   test: LabTest,
   aspect: Aspect | undefined,
   options: () => RunOptions,

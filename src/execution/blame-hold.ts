@@ -1,25 +1,34 @@
-import { known } from '../../../base/assert.ts';
-import { showNumber } from '../../../base/show-number.ts';
-import type { Hold, TakenHold } from '../../../harness/nodes/hold.ts';
-import type { TestRun } from '../test-run.ts';
-import { withRemark } from '../worded.ts';
+import { showNumber } from '../base/show-number.ts';
+import type { Hold, TakenHold } from '../harness/nodes/hold.ts';
+import type { Remark } from '../labs/lab-test/failure.ts';
+import type { RunFailure, TestRun } from '../labs/lab-test/test-run.ts';
 
-/** The search for the decisive hold gives up after so many events. */
-const EVENTS_MAX = 250_000;
+/** The work of all replays that look for the decisive hold of one failure (`work.ts`). They take a few seconds. */
+const WORK_MAX = 60_000;
 /** If goroutines are held at so few statements, a failure names the last hold at each of them. */
 const NAMED_MAX = 3;
 
+/** Runs the same test with these holds only. `fails` is undefined if the run has ended without a verdict. */
+export type Replay = (holds: Hold[], workMax: number) => Promise<{ fails: boolean | undefined; work: number }>;
+
+/** The holds that are known to matter for a failure, and the remark about them. */
+export interface Blame {
+  holds?: readonly TakenHold[];
+  remark: Remark;
+}
+
+type HeldRun = Required<Pick<TestRun, 'holds' | 'nodes'>> & { failure: RunFailure };
+
 /**
- * Adds to a failure which goroutine was held where. Of many holds it names the one that makes the difference: the run
+ * Tells which goroutine was held where. Of many holds it names the one that makes the difference: the run
  * fails if it is the last one, and passes if the one before it is. A binary search finds it, since a run with the first
  * holds only is the same run up to the next one.
  *
- * @param runWith runs the same test with these holds only; absent: nothing is run again.
+ * @param replay absent: nothing is run again.
  */
-export async function blameHold(run: TestRun, runWith?: (holds: Hold[]) => Promise<TestRun>): Promise<TestRun> {
-  const { holds = [], failure } = run;
-  if (holds.length === 0 || failure === null) return run;
-  const count = runWith && (await countNeeded(holds, runWith));
+export async function blameHold(run: HeldRun, replay?: Replay): Promise<Blame> {
+  const { holds } = run;
+  const count = replay && (await countNeeded(holds, replay));
   if (count)
     return naming(
       run,
@@ -28,33 +37,32 @@ export async function blameHold(run: TestRun, runWith?: (holds: Hold[]) => Promi
     );
   const lastAtSites = [...new Map(holds.map((taken) => [taken.hold.at, taken])).values()];
   if (count === undefined && lastAtSites.length <= NAMED_MAX) return naming(run, lastAtSites, '');
-  const line =
+  const text =
     count === 0
       ? 'the run also fails if labs pauses no goroutine'
       : `labs paused goroutines ${holds.length} times; labs shrink finds the pauses that matter`;
-  return { ...run, failure: withRemark(failure, { text: line }) };
+  return { remark: { text } };
 }
 
-async function countNeeded(
-  holds: readonly TakenHold[],
-  runWith: (holds: Hold[]) => Promise<TestRun>,
-): Promise<number | undefined> {
-  let [passes, fails, events] = [-1, holds.length, 0];
-  while (fails - passes > 1) {
-    if (events > EVENTS_MAX) return undefined;
+async function countNeeded(holds: readonly TakenHold[], replay: Replay): Promise<number | undefined> {
+  let [passing, failing, workLeft] = [-1, holds.length, WORK_MAX];
+  while (failing - passing > 1) {
     // Code that fails anyway is the commonest case.
-    const count = passes < 0 ? 0 : (passes + fails) >> 1;
-    const run = await runWith(holds.slice(0, count).map(({ hold }) => hold));
-    events += run.events;
-    if (run.failure === null) passes = count;
-    else fails = count;
+    const count = passing < 0 ? 0 : (passing + failing) >> 1;
+    const { fails, work } = await replay(
+      holds.slice(0, count).map(({ hold }) => hold),
+      workLeft,
+    );
+    if (fails === undefined) return undefined;
+    workLeft -= work;
+    if (fails) failing = count;
+    else passing = count;
   }
-  return fails;
+  return failing;
 }
 
-function naming(run: TestRun, named: readonly TakenHold[], outcome: string): TestRun {
-  const failure = known(run.failure ?? undefined, 'failure of the run');
-  const subject = ({ hold }: TakenHold) => run.nodes[hold.node] ?? `node ${hold.node}`;
+function naming({ nodes, failure }: HeldRun, named: readonly TakenHold[], outcome: string): Blame {
+  const subject = ({ hold }: TakenHold) => nodes[hold.node] ?? `node ${hold.node}`;
   const lines = named.map((taken) => `at ${showNumber(taken.atMs)} ms ${subject(taken)} ${describeHold(taken)}`);
   const frames = named.map(
     ({ hold, goroutine, inside }) => `goroutine ${goroutine} was paused\n${frameAt(inside, hold.at)}`,
@@ -64,7 +72,7 @@ function naming(run: TestRun, named: readonly TakenHold[], outcome: string): Tes
     ...(failure.stack === '' && { hint: HINT }),
     stack: frames.join('\n'),
   };
-  return { ...run, failure: withRemark({ ...failure, holds: named }, remark) };
+  return { holds: named, remark };
 }
 
 /** A site as a frame of a stack. A place there begins with the module's name, which does not matter. */

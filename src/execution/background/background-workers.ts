@@ -1,0 +1,102 @@
+import { spawn } from 'node:child_process';
+import { rmSync } from 'node:fs';
+import { connect, type Socket } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { childEnvironment } from '../../base/child-environment.ts';
+import { packagePath } from '../../base/package-path.ts';
+import type { WorkerRequest, WorkerSource } from '../idle-workers.ts';
+import type { Exchange, Worker } from '../worker-process.ts';
+import { HEARTBEAT_MS, onLines, sendLine } from './protocol.ts';
+
+/** The background process hangs if so many heartbeats in a row are missing. A clock would go on after Ctrl-Z. */
+const MISSED_MAX = 6;
+/** A new background process is tried so often, with these pauses. */
+const [TRIES, PAUSE_MS] = [300, 10];
+
+const GONE = {
+  death: { report: undefined, isOutOfMemory: false, description: 'the background process does not answer' },
+} as const;
+
+/** The workers of the background process, which is started if there is none. If it fails, its workers seem to die. */
+export class BackgroundWorkers implements WorkerSource {
+  readonly #path: string;
+  readonly #fallback: WorkerSource;
+  #started: Promise<void> | undefined;
+  #hasFailed = false;
+
+  /** @param fallback lends all workers after a failure. */
+  constructor(socketPath: string, fallback: WorkerSource) {
+    this.#path = socketPath;
+    this.#fallback = fallback;
+  }
+
+  take(request: WorkerRequest): Worker {
+    if (this.#hasFailed) return this.#fallback.take(request);
+    const borrowed = this.#connect().then((socket) => socket && this.#borrow(socket, request));
+    return {
+      exchange: async <Answer>(message: object) => (await borrowed)?.exchange<Answer>(message) ?? GONE,
+      close: () => void borrowed.then((worker) => worker?.close()),
+    };
+  }
+
+  async #connect(): Promise<Socket | undefined> {
+    const socket = await tryConnecting(this.#path);
+    if (socket !== undefined) return socket;
+    await (this.#started ??= start(this.#path));
+    const second = await tryConnecting(this.#path);
+    this.#hasFailed ||= second === undefined;
+    return second;
+  }
+
+  #borrow(socket: Socket, request: WorkerRequest): Worker {
+    let answer: (value: object) => void = () => {};
+    let missed = 0;
+    const watch = setInterval(() => {
+      if (++missed <= MISSED_MAX) return;
+      this.#hasFailed = true;
+      // The next command starts another one, instead of waiting again.
+      rmSync(this.#path, { force: true });
+      socket.destroy();
+    }, HEARTBEAT_MS);
+    onLines(socket, (value) => answer(value));
+    socket.on('data', () => {
+      missed = 0;
+    });
+    socket.on('close', () => {
+      clearInterval(watch);
+      answer(GONE);
+    });
+    sendLine(socket, request);
+    return {
+      exchange: <Answer>(message: object) =>
+        new Promise<Exchange<Answer>>((resolve) => {
+          if (socket.destroyed) return resolve(GONE);
+          answer = (value) => resolve(value as Exchange<Answer>);
+          sendLine(socket, message);
+        }),
+      close: () => socket.destroy(),
+    };
+  }
+}
+
+/** Starts a background process, and waits until it listens or has had its time. */
+async function start(path: string): Promise<void> {
+  const script = packagePath('dist', 'program', 'execution', 'background', 'background-main.cjs');
+  const child = spawn(process.execPath, [script, path], {
+    cwd: '/',
+    env: childEnvironment(),
+    detached: true,
+    stdio: 'ignore',
+  });
+  child.on('error', () => {}).unref();
+  for (let tries = 0; tries < TRIES && child.pid !== undefined && child.exitCode === null; tries++) {
+    await sleep(PAUSE_MS);
+    if ((await tryConnecting(path))?.destroy() !== undefined) return;
+  }
+}
+
+function tryConnecting(path: string): Promise<Socket | undefined> {
+  return new Promise((resolve) => {
+    const socket = connect(path, () => resolve(socket)).once('error', () => resolve(undefined));
+  });
+}

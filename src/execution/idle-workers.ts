@@ -1,0 +1,105 @@
+import { type Exchange, type Worker, WorkerProcess } from './worker-process.ts';
+
+/** The worker that somebody needs. */
+export interface WorkerRequest {
+  memoryMb: number;
+  /** As in `WorkerOptions`. */
+  script?: string;
+  /** Names everything else that cannot change in a running worker. */
+  key: string;
+  /** Names the code to run. A worker that has it loaded is preferred. */
+  code: string;
+}
+
+/** Lends workers for trusted code. A worker that is closed goes back. */
+export interface WorkerSource {
+  take(request: WorkerRequest): Worker;
+}
+
+/** Time for a run that nobody waits for to end. Its worker is killed then, and its optimised code is lost. */
+const GRACE_MS = 300;
+/** Time without work after which a worker ends, and gives its memory back. */
+export const REST_MS = 10 * 60_000;
+
+const GIVEN_BACK = {
+  death: { report: undefined, isOutOfMemory: false, description: 'the worker process was given back' },
+} as const;
+
+interface Idle {
+  process: WorkerProcess;
+  request: WorkerRequest;
+  rest: NodeJS.Timeout;
+}
+
+/** Keeps worker processes between their uses. A new one spends half of a short part compiling the harness and Go's library. */
+export class IdleWorkers implements WorkerSource {
+  readonly #idleMax: number;
+  readonly #all = new Set<WorkerProcess>();
+  /** The one that was used last is last. */
+  #idle: Idle[] = [];
+  #isClosed = false;
+
+  /** @param idleMax number of idle workers of each script above which the oldest one ends. */
+  constructor(idleMax: number) {
+    this.#idleMax = idleMax;
+  }
+
+  take(request: WorkerRequest): Worker {
+    const process = this.#takeIdle(request) ?? new WorkerProcess({ ...request, consoleFd: undefined });
+    this.#all.add(process);
+    if (this.#isClosed) process.close();
+    let last: Promise<unknown> = Promise.resolve();
+    let isLent = true;
+    return {
+      exchange: <Answer>(message: object): Promise<Exchange<Answer>> => {
+        if (!isLent) return Promise.resolve(GIVEN_BACK);
+        const answer = process.exchange<Answer>(message);
+        last = answer;
+        return answer;
+      },
+      close: () => {
+        if (!isLent) return;
+        isLent = false;
+        const impatience = setTimeout(() => process.close(), GRACE_MS);
+        void last.then(() => {
+          clearTimeout(impatience);
+          this.#keep(process, request);
+        });
+      },
+    };
+  }
+
+  /** Ends all workers, also those that are lent. */
+  close(): void {
+    this.#isClosed = true;
+    for (const process of this.#all) this.#end(process);
+  }
+
+  #takeIdle({ memoryMb, script, key, code }: WorkerRequest): WorkerProcess | undefined {
+    const fitting = this.#idle.filter(
+      ({ request, process }) =>
+        process.isAlive && request.memoryMb === memoryMb && request.script === script && request.key === key,
+    );
+    const { process } = fitting.findLast(({ request }) => request.code === code) ?? fitting.at(-1) ?? {};
+    if (process !== undefined) this.#wake(process);
+    return process;
+  }
+
+  #keep(process: WorkerProcess, request: WorkerRequest): void {
+    this.#idle.push({ process, request, rest: setTimeout(() => this.#end(process), REST_MS).unref() });
+    if (this.#isClosed || !process.isAlive) this.#end(process);
+    const alike = this.#idle.filter((each) => each.request.script === request.script);
+    for (const surplus of alike.slice(0, -this.#idleMax)) this.#end(surplus.process);
+  }
+
+  #wake(process: WorkerProcess): void {
+    clearTimeout(this.#idle.find((each) => each.process === process)?.rest);
+    this.#idle = this.#idle.filter((each) => each.process !== process);
+  }
+
+  #end(process: WorkerProcess): void {
+    this.#wake(process);
+    this.#all.delete(process);
+    process.close();
+  }
+}

@@ -1,0 +1,90 @@
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import * as z from 'zod';
+import { writeWhole } from '../base/write-whole.ts';
+import { isSearch, partOf } from '../labs/lab-test/lab-test.ts';
+import { OWN, writableFolder } from '../submission/cache.ts';
+import { isFailure } from './cell-run.ts';
+import type { Cell } from './plan.ts';
+import { roundsOf } from './run-budget.ts';
+import type { CellResult } from './run-cells.ts';
+import { tokenOf } from './token.ts';
+
+const historySchema = z.record(
+  z.string(),
+  z.object({
+    /** Of the last run that passed (`work.ts`). */
+    work: z.number().optional(),
+    /** The commands in which the test has failed. Each counts less than the next one. */
+    failures: z.number(),
+    /** The token of its first failure in the last command. */
+    failed: z.string().optional(),
+  }),
+);
+
+/** The weight of a failure after one more command. */
+const FADING = 0.9;
+/** Booting the servers of a run takes about as long as so many events. */
+const BOOT_WORK = 300;
+
+/** The recent results of the tests in one folder. They decide the order of runs, and never a result. */
+export class RunHistory {
+  readonly #path: string | undefined;
+  readonly #tests: Map<string, z.infer<typeof historySchema>[string]>;
+
+  /** @param folder undefined for a history that is empty, and is not stored. */
+  constructor(folder: string | undefined) {
+    const name = folder && `history-${createHash('sha256').update(folder).digest('hex').slice(0, 32)}`;
+    this.#path = name && join(writableFolder(), name);
+    this.#tests = new Map(Object.entries(this.#path === undefined ? {} : readHistory(this.#path)));
+  }
+
+  /**
+   * The cells with the likeliest failure first. The runs that failed last time come before all parts. Within a part, each test
+   * has its turn before any has a second one, short ones that often fail first, and the search comes last.
+   */
+  ordered(cells: readonly Cell[]): Cell[] {
+    const rounds = roundsOf(cells);
+    const parts = [...new Set(cells.map(({ test }) => partOf(test.id)))];
+    const ranked = cells.map((cell) => {
+      const { work = 0, failures = 0, failed } = this.#tests.get(cell.test.id) ?? {};
+      const turn = [parts.indexOf(partOf(cell.test.id)), Number(isSearch(cell.test)), rounds.get(cell) ?? 0];
+      const hasFailed = failed !== undefined && failed === tokenOf(cell);
+      return { cell, rank: [...(hasFailed ? [-1, 0, 0] : turn), (work + BOOT_WORK) / (1 + failures)] };
+    });
+    const compare = (a: number[], b: number[]) => a.reduce((found, each, at) => found || each - (b[at] ?? 0), 0);
+    return ranked.sort((a, b) => compare(a.rank, b.rank)).map(({ cell }) => cell);
+  }
+
+  /** Stores the results of a plan, which are in its order. */
+  note(cells: readonly Cell[], results: readonly CellResult[]): void {
+    if (this.#path === undefined) return;
+    const before = new Map(this.#tests);
+    const failing = new Set<string>();
+    for (const [place, cell] of cells.entries()) {
+      const { id } = cell.test;
+      const { run, work } = results[place] ?? {};
+      if (run === undefined || run.status === 'skipped' || failing.has(id)) continue;
+      const { failures = 0, work: earlier } = before.get(id) ?? {};
+      const isFirst = cells[place - 1]?.test !== cell.test;
+      if (isFailure(run)) {
+        failing.add(id);
+        this.#tests.set(id, { work: earlier ?? work, failures: failures * FADING + 1, failed: tokenOf(cell) });
+      } else if (isFirst) this.#tests.set(id, { work, failures: failures * FADING });
+    }
+    try {
+      writeWhole(this.#path, JSON.stringify(Object.fromEntries(this.#tests)), OWN);
+    } catch {
+      // The next command has the order of the plan.
+    }
+  }
+}
+
+function readHistory(path: string): z.infer<typeof historySchema> {
+  try {
+    return historySchema.parse(JSON.parse(readFileSync(path, 'utf8')));
+  } catch {
+    return {};
+  }
+}

@@ -1,0 +1,41 @@
+import type { World } from '../harness/world.ts';
+import { tooLong } from '../labs/lab-test/require-minimum.ts';
+
+/** Saving so many bytes takes about as long as an event. */
+const BYTES_PER_EVENT = 4_096;
+
+/** A run whose process has died has counted nothing. It has taken longer than any budget allows. */
+export const WORK_OF_DEATH = 1e9;
+
+/**
+ * Counts the work of a run: its events, and its saved bytes in the same unit. Budgets are in work, because it is roughly
+ * proportional to CPU time, and the same on every machine.
+ */
+export class WorkMeter {
+  readonly #workMax: number;
+  #world: World | undefined;
+  #savedBytes = 0;
+
+  constructor(workMax = Number.POSITIVE_INFINITY) {
+    this.#workMax = workMax;
+  }
+
+  get work(): number {
+    return (this.#world?.event ?? 0) + Math.floor(this.#savedBytes / BYTES_PER_EVENT);
+  }
+
+  follow(world: World): void {
+    this.#world = world;
+    this.#savedBytes = 0;
+    world.observers.add({
+      onPersist: (_node, state, snapshot) => {
+        this.#savedBytes += state.length + (snapshot?.length ?? 0);
+      },
+    });
+  }
+
+  /** @throws Inconclusive when the run has done too much. */
+  check(): void {
+    if (this.work > this.#workMax) throw tooLong(this.#workMax);
+  }
+}
