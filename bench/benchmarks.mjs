@@ -17,7 +17,7 @@ export const BENCHMARKS = [
   'go',
   'go-build',
   'races',
-  'default-run',
+  'edit-loop',
   'go-test',
   'ports',
   'glomers',

@@ -16,6 +16,24 @@ export function processSession(leader) {
   return pids().filter((pid) => statOf(pid)?.[3] === leader);
 }
 
+/** The process ids whose command line has this argument. */
+export function processesWith(argument) {
+  return pids().filter((pid) => textOf(`/proc/${pid}/cmdline`).split('\0').includes(argument));
+}
+
+/** The most memory that a process has had so far. */
+export function peakBytes(pid) {
+  return 1024 * Number(/^VmHWM:\s+(\d+)/m.exec(textOf(`/proc/${pid}/status`))?.[1] ?? 0);
+}
+
+function textOf(path) {
+  try {
+    return readFileSync(path, 'utf8');
+  } catch {
+    return '';
+  }
+}
+
 function pids() {
   try {
     return readdirSync('/proc')
@@ -46,6 +64,11 @@ function statOf(pid) {
 /** CPU time of a process and of its children that have ended. Linux counts it in hundredths of a second. */
 export function usedCpuSeconds(pid) {
   return (statOf(pid)?.slice(11, 15) ?? []).reduce((sum, ticks) => sum + ticks, 0) / 100;
+}
+
+/** The same without its children. */
+export function ownCpuSeconds(pid) {
+  return (statOf(pid)?.slice(11, 13) ?? []).reduce((sum, ticks) => sum + ticks, 0) / 100;
 }
 
 /** Memory of a process. Memory that several processes share (the program itself) is divided among them. */

@@ -29,7 +29,10 @@ const RESULTS: Record<string, [result: RegExp, canRun?: boolean]> = {
   go: [/^# go\n1 tests: Go \d/, hasGo()],
   'go-build': [/after an edit: [\d.]+ s/, hasGo() && process.platform === 'linux'],
   races: [/^# races\n\w+: .*\n1 tests: [\d.]+ s without, [\d.]+ s with/, hasGo()],
-  'default-run': [/^2A\/initial-election: [\d.]+ s/m, hasGo() && process.platform === 'linux'],
+  'edit-loop': [
+    /after an edit: [\d.]+ s\n.*peak of a worker: [1-9]\d* MB\n.*no edit: [\d.]+ s/,
+    hasGo() && process.platform === 'linux',
+  ],
   'go-test': [/ratio [\d.]+; 2 of 2 verdicts agree/, hasGo()],
   ports: [/^all: 1 of 1 agree \(1 both pass/m, hasGo()],
   glomers: [/labs test [\d.]+ s, fly.io's command [\d.]+ s$/m],
