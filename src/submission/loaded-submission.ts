@@ -45,6 +45,7 @@ const TYPESCRIPT: Wording = { hasGoNames: false, advise: () => ({}) };
 
 /** A submission, bundled for the labs that are going to run. */
 export class LoadedSubmission {
+  /** The folder with all of its source files, also if the command was given one package of several. */
   readonly folder: string;
   readonly entries: readonly LabEntry[];
   readonly wording: Wording;

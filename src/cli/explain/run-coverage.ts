@@ -74,7 +74,7 @@ export async function runCoverage(part: string, options: ExplainOptions): Promis
         reached.set(test.entry.name, { ...coverage, reached: [...new Set([...before, ...coverage.reached])] });
     })
     .finally(() => spinner?.stop());
-  const sources = new SourceFiles(submission.folder);
+  const sources = new SourceFiles(workspace.submission.folder);
   const files = coverageOf(
     [...reached].map(([entry, code]) => findOwnCode(code, submission.sourceMap(entry), sources)),
   );

@@ -11,6 +11,8 @@ export function notRunNotes(results: readonly CellResult[]): string[] {
   const which = cached === ran.length ? 'this code has been tested before' : `${cached} of ${ran.length} runs`;
   return [
     ...(cached === 0 ? [] : [`(cached: ${which}; --no-cache runs it again)`]),
-    ...(leftOut.length === 0 ? [] : [`(the budget has left out ${leftOut.length} of ${results.length} runs${graded}; --seeds lifts it)`]),
+    ...(leftOut.length === 0
+      ? []
+      : [`(the budget has left out ${leftOut.length} of ${results.length} runs${graded}; --seeds lifts it)`]),
   ];
 }

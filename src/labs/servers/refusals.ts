@@ -1,6 +1,7 @@
 import type { Rpc } from '../../harness/network/rpc.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Clock } from '../lab-test/evidence.ts';
+import { refusedRequest } from './refused-request.ts';
 
 /** The requests that one server has refused since it last got on. */
 export interface Refusals {
@@ -16,9 +17,6 @@ export interface Refusals {
   /** The last question, and its refusals: a leader that does not go back asks the same again and again. */
   same: { question: string; count: number; firstIn: number; askedAgainIn: number };
 }
-
-/** Longer replies carry data, and refuse nothing. */
-const REFUSAL_CHARS_MAX = 200;
 
 /**
  * The requests that the servers of a group refuse: votes since there was a leader, entries since the server last applied
@@ -56,10 +54,9 @@ export class RefusalLog {
   }
 
   onReply({ from, to, method, args }: Rpc, value: string): void {
-    if (value.length > REFUSAL_CHARS_MAX || !value.includes('false')) return;
-    const name = method.slice(method.lastIndexOf('.') + 1);
-    const log = name === 'AppendEntries' ? this.#entries : name === 'RequestVote' ? this.#votes : undefined;
-    if (log === undefined) return;
+    const name = refusedRequest(method, value);
+    if (name === undefined) return;
+    const log = name === 'AppendEntries' ? this.#entries : this.#votes;
     const { event, nowMs } = this.#clock;
     const question = `${from.id} ${/"prevLogIndex":\s*(\d+)/i.exec(args)?.[1] ?? event}`;
     const known = log.get(to);

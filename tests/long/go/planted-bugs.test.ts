@@ -41,4 +41,17 @@ describe.skipIf(!hasGo())('a bug planted in the Go reference is found, and calle
     const story = runWith([countsOldTerms], 'explain', '2C/figure-8-commit@1');
     expect(story).toMatch(/^✗ .*applies index 2, an entry from term 1, as leader of term 3/m);
   });
+
+  test('labs explain quotes the same statements from every folder of the handout', () => {
+    const never = {
+      file: 'src/raft/replication.go',
+      find: 'term(n) == rf.currentTerm',
+      replace: 'term(n) > rf.currentTerm',
+    };
+    const quotes = ['src', 'src/raft', 'src/kvraft'].map((place) =>
+      runWith([never], 'explain', '2B/basic-agree@1', '--submission', place).match(/\d+: .* → (yes|no)$|^ +with .*/gm),
+    );
+    expect(quotes[0].join()).toContain('term(n) > rf.currentTerm');
+    expect(quotes.slice(1)).toEqual([quotes[0], quotes[0]]);
+  });
 });

@@ -1,6 +1,7 @@
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
+import { refusedRequest } from '../../servers/refused-request.ts';
 
 /** Rare situations, which bugs hide behind. */
 const SITUATIONS = [
@@ -46,8 +47,8 @@ export class SituationCounter implements Observer {
   }
 
   onReply({ method }: Rpc, value: string): void {
-    if (method === 'AppendEntries' && value.includes('"success":false')) this.counts['conflicting logs']++;
-    else if (method === 'RequestVote' && value.includes('"voteGranted":false')) this.counts['refused votes']++;
+    const refused = refusedRequest(method, value);
+    if (refused !== undefined) this.counts[refused === 'AppendEntries' ? 'conflicting logs' : 'refused votes']++;
     else if (value.includes('rongLeader') || value.includes('rongGroup')) this.counts['wrong leader replies']++;
   }
 
