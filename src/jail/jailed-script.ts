@@ -27,7 +27,11 @@ const LIMITS: ProgramLimits = { dataMb: 1_024, cpuS: 4, fileBytes: 100_000_000, 
 /** Long enough for the CPU time above where twenty programs share a core. */
 const REAL_MS = 90_000;
 
-type Answer = { result: unknown } | { refusal: { code: string; message: string; hint?: string } } | { error: string };
+/** The outcome of a script's work, as it crosses to another process. */
+export type Answer =
+  | { result: unknown }
+  | { refusal: { code: string; message: string; hint?: string } }
+  | { error: string };
 
 /**
  * Has a script work on a request, in the jail. Somebody may have taken the script over, so its answer is checked.
@@ -57,14 +61,17 @@ export async function askScript<Result>(
     outputBytes: script.answerBytes,
   } as const;
   const answer = parseAnswer((await runProgram(jail, program, JSON.stringify(request))).toString('utf8'));
-  if ('error' in answer) throw new Error(answer.error);
-  if ('refusal' in answer) {
-    const { code, message, hint } = answer.refusal;
-    throw new LabsError(code, message, hint === undefined ? {} : { hint });
-  }
-  const { data, success } = schema.safeParse(answer.result);
+  const { data, success } = schema.safeParse(resultOf(answer));
   if (!success) throw malformed();
   return data;
+}
+
+/** @throws the error that the script has met. */
+export function resultOf(answer: Answer): unknown {
+  if ('error' in answer) throw new Error(answer.error);
+  if (!('refusal' in answer)) return answer.result;
+  const { code, message, hint } = answer.refusal;
+  throw new LabsError(code, message, hint === undefined ? {} : { hint });
 }
 
 function parseAnswer(text: string): Answer {
@@ -82,9 +89,13 @@ function malformed(): ProgramFailed {
 /** The other end: answers the request on standard input, on standard output. */
 export async function answerRequest(answer: (request: never) => Promise<unknown>): Promise<void> {
   const request = JSON.parse(readFileSync(STDIN, 'utf8')) as never;
-  const text = JSON.stringify(await answer(request).then((result) => ({ result }), refusalOf));
+  const text = JSON.stringify(await answerOf(answer(request)));
   // An answer of megabytes has to wait for its reader. Whatever still runs here then is of no use to anybody.
   process.stdout.write(text, () => process.exit());
+}
+
+export function answerOf(work: Promise<unknown>): Promise<Answer> {
+  return work.then((result) => ({ result }), refusalOf);
 }
 
 function refusalOf(error: unknown): Answer {

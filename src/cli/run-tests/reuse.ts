@@ -1,7 +1,9 @@
 import { profiling } from '../../base/engine-options.ts';
 import { BackgroundWorkers } from '../../execution/background/background-workers.ts';
 import { socketPath } from '../../execution/background/socket-path.ts';
+import { compileInWorker } from '../../execution/compile-in-worker.ts';
 import { IdleWorkers, type WorkerSource } from '../../execution/idle-workers.ts';
+import type { LoadOptions } from '../../submission/submission.ts';
 import { parseJobs } from '../parse-count.ts';
 import { planReports } from '../reports.ts';
 import type { TestOptions } from './test-options.ts';
@@ -10,6 +12,7 @@ import type { TestOptions } from './test-options.ts';
 export interface Reuse {
   workers: WorkerSource;
   usesCache: boolean;
+  compile?: LoadOptions['compile'];
 }
 
 /** The other formats are for graders and for CI. */
@@ -29,8 +32,10 @@ export async function withReuse<Result>(
   const own = new IdleWorkers(parseJobs(options.jobs));
   const path = isPlain && options.background ? socketPath() : undefined;
   try {
-    const workers = path === undefined ? own : new BackgroundWorkers(path, own);
-    return await task({ workers, usesCache: isPlain && options.cache === true });
+    const usesCache = isPlain && options.cache === true;
+    if (path === undefined) return await task({ workers: own, usesCache });
+    const workers = new BackgroundWorkers(path, own);
+    return await task({ workers, usesCache, compile: (request) => compileInWorker(workers, request) });
   } finally {
     own.close();
   }

@@ -1,0 +1,16 @@
+/** A worker that compiles trusted Go code. It outlives a build, so the code that instruments and rewrites a module is warm. */
+import { answerOf } from '../jail/jailed-script.ts';
+import { compileGo } from '../submission/go/compile.ts';
+import type { CompileMessage } from './compile-in-worker.ts';
+
+process.on('message', async ({ request, folder }: CompileMessage) => {
+  const compile = async () => {
+    // Messages name files as seen from there.
+    process.chdir(folder);
+    return (await compileGo(request)).toString('base64');
+  };
+  const answer = await answerOf(compile());
+  process.chdir('/');
+  process.send?.(answer);
+});
+process.on('disconnect', () => process.exit(0));
