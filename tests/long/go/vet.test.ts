@@ -58,7 +58,7 @@ describe.skipIf(!hasGo())('go vet', () => {
   test('finds nothing in the tool that prepares submissions', () => {
     const env = { GOOS: 'js', GOARCH: 'wasm' };
     const overlay = libraryOverlay(folderWith({}), patchedLibrary(findToolchain(), true));
-    const args = ['vet', '-trimpath', '-overlay', overlay, '.'];
+    const args = ['vet', '-trimpath', '-overlay', overlay, './...'];
     expect(go(join(GO_SOURCES, 'prepare'), args, env)).toEqual({ status: 0, output: '' });
   });
 
