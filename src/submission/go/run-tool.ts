@@ -28,7 +28,7 @@ const LINES_MAX = 6;
 let latest: { path: string; module: WasmModule } | undefined;
 
 /**
- * Runs the preparation tool in this process.
+ * Runs a program of the preparation tool in this process.
  *
  * @param root the folder to which the paths in request and answer are relative.
  * @throws LabsError for code that is nested too deeply, and for an untested Go that compiles the tool wrongly.
@@ -51,8 +51,14 @@ export function runTool(path: string, toolchain: Toolchain, root: string, reques
 function toolFailure(output: string, toolchain: Toolchain): Error {
   const limit = /Maximum call stack size exceeded|stack overflow|out of memory/.exec(output)?.[0];
   if (limit !== undefined)
-    return unfinishedBuild('compiler', { fault: 'limit', message: `ended with the error '${limit}'` }, BREAKS_COMPILERS);
-  const reason = ['the tool that prepares the files fails:', ...output.trim().split('\n').slice(0, LINES_MAX)].join('\n');
+    return unfinishedBuild(
+      'compiler',
+      { fault: 'limit', message: `ended with the error '${limit}'` },
+      BREAKS_COMPILERS,
+    );
+  const reason = ['the tool that prepares the files fails:', ...output.trim().split('\n').slice(0, LINES_MAX)].join(
+    '\n',
+  );
   return isTested(toolchain.version) ? new HarnessBug(reason) : unsupportedGo(toolchain, reason);
 }
 
@@ -61,7 +67,7 @@ function bytesOf(value: JsValue): Buffer {
   return Buffer.from(String(value), 'latin1');
 }
 
-/** `src/sdk/go/prepare/host.go` */
+/** `src/sdk/go/prepare/host` */
 function fileCalls(root: string, toolchain: Toolchain): JsTable {
   const full = (path: JsValue) => resolve(root, String(bytesOf(path)));
   return {

@@ -1,12 +1,12 @@
 package main
 
 import (
-	"bytes"
 	"fmt"
 	"go/ast"
-	"go/printer"
 	"regexp"
 	"strings"
+
+	"prepare/host"
 )
 
 // A constructor makes a server of a lab.
@@ -82,9 +82,9 @@ func (p *preparation) adapt(e *editor, folder string, file *ast.File, name strin
 			continue
 		}
 		own := "Labs" + handOut.name
-		answer("constructors", file.Name.Name+"."+handOut.name, file.Name.Name+"."+own)
+		host.Answer("constructors", file.Name.Name+"."+handOut.name, file.Name.Name+"."+own)
 		// Our files in the same package call it by its name alone.
-		answer("constructors", folder+":= "+handOut.name, ":= "+own)
+		host.Answer("constructors", folder+":= "+handOut.name, ":= "+own)
 		e.insert(function.End(), fmt.Sprintf("; func %s(%s) %s { return %s(%s) }", own, strings.Join(parameters, ", "),
 			e.text(function.Type.Results.List[0].Type), name, strings.Join(arguments, ", ")))
 	}
@@ -103,11 +103,4 @@ func (e *editor) fixShards(file *ast.File, number string) {
 		}
 		return true
 	})
-}
-
-// text is a piece of the file's code, on one line.
-func (e *editor) text(node ast.Node) string {
-	var text bytes.Buffer
-	printer.Fprint(&text, e.files, node)
-	return strings.ReplaceAll(text.String(), "\n", " ")
 }

@@ -3,6 +3,8 @@ package main
 import (
 	"path/filepath"
 	"strings"
+
+	"prepare/host"
 )
 
 // Folders whose packages are the course's, or programs of their own.
@@ -14,7 +16,7 @@ var notPrepared = map[string]bool{
 // prepareNeeded prepares the packages that the lab's program may import. If that leads to a package whose imports are
 // unknown, any package may be needed.
 func (p *preparation) prepareNeeded() {
-	folders := map[string][]entry{}
+	folders := map[string][]host.Entry{}
 	names := p.findFolders("", folders)
 	needed := append([]string{}, p.Imported...)
 	for _, part := range p.Parts {
@@ -41,7 +43,7 @@ func (p *preparation) prepareNeeded() {
 				if own := strings.TrimPrefix(imported, p.Module+"/"); own != imported {
 					needed = append(needed, own)
 				} else {
-					isKnown = isKnown && isStandardPackage(imported)
+					isKnown = isKnown && host.IsStandardPackage(imported)
 				}
 			}
 		}
@@ -54,12 +56,12 @@ func (p *preparation) prepareNeeded() {
 }
 
 // findFolders returns the folders that can be prepared, from one of the module downwards, and notes their entries.
-func (p *preparation) findFolders(name string, folders map[string][]entry) []string {
+func (p *preparation) findFolders(name string, folders map[string][]host.Entry) []string {
 	names := []string{name}
-	folders[name] = readFolder(name)
+	folders[name] = host.ReadFolder(name)
 	for _, file := range folders[name] {
-		isSkipped := notPrepared[file.name] && (p.GoTest == "" || file.name == "vendor" || file.name == "testdata")
-		if path := filepath.Join(name, file.name); file.isFolder && !isHidden(file.name) && !isSkipped && !p.isLeftOut[path] {
+		isSkipped := notPrepared[file.Name] && (p.GoTest == "" || file.Name == "vendor" || file.Name == "testdata")
+		if path := filepath.Join(name, file.Name); file.IsFolder && !isHidden(file.Name) && !isSkipped && !p.isLeftOut[path] {
 			names = append(names, p.findFolders(path, folders)...)
 		}
 	}
@@ -68,11 +70,11 @@ func (p *preparation) findFolders(name string, folders map[string][]entry) []str
 
 // hasSources tells whether the compiler may read a file of the submission in a folder.
 func (p *preparation) hasSources(folder string) bool {
-	if !isFolder(folder) {
+	if !host.IsFolder(folder) {
 		return false
 	}
-	for _, file := range readFolder(folder) {
-		if path := filepath.Join(folder, file.name); strings.HasSuffix(path, ".go") && !p.isLeftOut[path] {
+	for _, file := range host.ReadFolder(folder) {
+		if path := filepath.Join(folder, file.Name); strings.HasSuffix(path, ".go") && !p.isLeftOut[path] {
 			return true
 		}
 	}

@@ -1,12 +1,12 @@
 package main
 
 import (
-	"bytes"
 	"go/ast"
 	"go/parser"
-	"go/printer"
 	"go/token"
 	"regexp"
+
+	"prepare/host"
 )
 
 var builtIn = regexp.MustCompile(`^(u?int\d*|float\d+|string|bool|byte|any|iota|true|false)$`)
@@ -14,19 +14,18 @@ var builtIn = regexp.MustCompile(`^(u?int\d*|float\d+|string|bool|byte|any|iota|
 // reduce keeps the plain types and constants of a file of the tester, such as Inc in kvraft1/rsm. Students use them,
 // and the rest of the file needs the course's own packages.
 func (p *preparation) reduce(path string) {
-	files := token.NewFileSet()
-	file, err := parser.ParseFile(files, path, readFile(path), 0)
+	files, source := token.NewFileSet(), host.ReadFile(path)
+	file, err := parser.ParseFile(files, path, source, 0)
 	if err != nil {
 		return
 	}
-	text := bytes.NewBufferString("package " + file.Name.Name + "\n")
+	text := "package " + file.Name.Name + "\n"
 	for _, decl := range file.Decls {
 		if group, ok := decl.(*ast.GenDecl); ok && (group.Tok == token.TYPE || group.Tok == token.CONST) && isPlain(group) {
-			printer.Fprint(text, files, group)
-			text.WriteByte('\n')
+			text += codeOf(group, files, source) + "\n"
 		}
 	}
-	answer("copies", path, path, text.String())
+	host.Answer("copies", path, path, text)
 }
 
 // isPlain tells whether a declaration needs no other one.

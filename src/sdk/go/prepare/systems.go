@@ -1,9 +1,6 @@
 package main
 
 import (
-	"bytes"
-	"go/build"
-	"io"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -14,15 +11,6 @@ import (
 var systems = [][2]string{{"linux", "amd64"}, {"darwin", "arm64"}, {"windows", "amd64"}}
 
 var webAssembly = [2]string{"js", "wasm"}
-
-func isFor(system [2]string, path string, tags ...string) bool {
-	context := build.Default
-	context.BuildTags = tags
-	context.GOOS, context.GOARCH, context.CgoEnabled = system[0], system[1], false
-	context.OpenFile = func(path string) (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(readFile(path))), nil }
-	matches, err := context.MatchFile(filepath.Split(path))
-	return matches || err != nil
-}
 
 // isWanted tells whether a file of the module is compiled, whatever Go would choose for WebAssembly.
 func (p *preparation) isWanted(path string) bool {
@@ -63,7 +51,7 @@ func systemOf(paths []string) [2]string {
 	return webAssembly
 }
 
-var constraint = regexp.MustCompile(`(?m)^//(go:build| ?\+build) .*`)
+var constraintLine = regexp.MustCompile(`(?m)^//(go:build| ?\+build) .*`)
 
 // forAllSystems returns a path and a text with which Go compiles a file for every system.
 func forAllSystems(path string, source []byte) (string, []byte) {
@@ -71,5 +59,5 @@ func forAllSystems(path string, source []byte) (string, []byte) {
 	if strings.HasSuffix(path, "_test.go") {
 		suffix = "_test.go"
 	}
-	return strings.TrimSuffix(path, suffix) + "_labs" + suffix, constraint.ReplaceAll(source, nil)
+	return strings.TrimSuffix(path, suffix) + "_labs" + suffix, constraintLine.ReplaceAll(source, nil)
 }

@@ -1,3 +1,8 @@
+// Selects the tests of a package, as the flags of go test do. The tables of the answer:
+//
+//	tests    in the order of go test: the name of a function, and the pattern that selects it alone, with those of its
+//	         subtests that Run selects
+//	invalid  a sentence about a pattern that is no regular expression
 package main
 
 import (
@@ -13,6 +18,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"prepare/host"
 )
 
 // TestsRequest asks which tests the flags of go test select.
@@ -23,16 +30,12 @@ type TestsRequest struct {
 	Run, Skip, List, Shuffle string
 }
 
-// selectTests answers with these tables:
-//
-//	tests    in the order of go test: the name of a function, and the pattern that selects it alone, with those of its
-//	         subtests that Run selects
-//	invalid  a sentence about a pattern that is no regular expression
-func selectTests(request TestsRequest) {
+func main() {
+	request := TestsRequest{host.List("Files"), host.Text("Run"), host.Text("Skip"), host.Text("List"), host.Text("Shuffle")}
 	read := func(flag string, alternatives [][]string) []alternative {
 		compiled, err := compileAll(alternatives)
 		if err != nil {
-			answer("invalid", fmt.Sprintf("invalid regexp for -%s: %v", flag, err))
+			host.Answer("invalid", fmt.Sprintf("invalid regexp for -%s: %v", flag, err))
 		}
 		return compiled
 	}
@@ -53,7 +56,7 @@ func selectTests(request TestsRequest) {
 			}
 		}
 		if len(patterns) > 0 {
-			answer("tests", name, strings.Join(patterns, "|"))
+			host.Answer("tests", name, strings.Join(patterns, "|"))
 		}
 	}
 }
@@ -131,7 +134,7 @@ func splitPattern(pattern string) [][]string {
 func functionsOf(request TestsRequest) []string {
 	byPrefix := map[string][]string{}
 	for _, path := range request.Files {
-		file, err := parser.ParseFile(token.NewFileSet(), path, readFile(path), parser.ParseComments)
+		file, err := parser.ParseFile(token.NewFileSet(), path, host.ReadFile(path), parser.ParseComments)
 		if err != nil {
 			continue
 		}
@@ -177,7 +180,8 @@ func takesT(function *ast.FuncDecl) bool {
 	ast.Inspect(function.Type.Params, func(node ast.Node) bool {
 		if star, ok := node.(*ast.StarExpr); ok {
 			selector, isSelector := star.X.(*ast.SelectorExpr)
-			found = isSelector && selector.Sel.Name == "T" || isPackage(star.X, "T")
+			name, isName := star.X.(*ast.Ident)
+			found = isSelector && selector.Sel.Name == "T" || isName && name.Obj == nil && name.Name == "T"
 		}
 		return true
 	})
