@@ -68,13 +68,7 @@ export function readModuleFile(
   const lowered = loweredFiles([...files, join(moduleFolder, 'vendor', 'modules.txt')], toolchain, workFolder);
   let content: GoModJson;
   try {
-    const text = execFileSync('go', ['mod', 'edit', '-json', lowered[path] ?? path], {
-      encoding: 'utf8',
-      env: toolchain.environment,
-      cwd: '/',
-      stdio: 'pipe',
-    });
-    content = JSON.parse(text) as GoModJson;
+    content = parsed(lowered[path] ?? path, toolchain);
   } catch (cause) {
     const { stderr = '' } = cause as { stderr?: string };
     const reason = String(stderr).replace(/^go: errors parsing .*\n/, '');
@@ -103,6 +97,19 @@ export function readModuleFile(
     lowered,
     requires: [...(content.Require ?? []), ...local].map(({ Path, Version }) => ({ path: Path, version: Version })),
   };
+}
+
+/** The latest answer of Go: few edits change `go.mod`. */
+let latest: { key: string; content: GoModJson } | undefined;
+
+function parsed(path: string, { identity, environment }: Toolchain): GoModJson {
+  const key = `${identity}\0${readFileSync(path, 'latin1')}`;
+  if (latest?.key === key) return latest.content;
+  const options = { encoding: 'utf8', env: environment, cwd: '/', stdio: 'pipe' } as const;
+  const content = JSON.parse(execFileSync('go', ['mod', 'edit', '-json', path], options)) as GoModJson;
+  // The file may have been saved meanwhile.
+  if (key === `${identity}\0${readFileSync(path, 'latin1')}`) latest = { key, content };
+  return content;
 }
 
 /**
