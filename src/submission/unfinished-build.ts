@@ -8,6 +8,10 @@ const CODES: Readonly<Record<ProgramFault, string>> = {
   limit: 'build-limit',
 };
 
+/** Advice on code that uses up a compiler's memory or time. */
+export const BREAKS_COMPILERS =
+  'look for code that nobody writes by hand: huge arrays or constants, types within types, thousands of nested brackets';
+
 const NO_ROOM = 'this machine is short of processes, memory, disk space or time: make room, or use fewer --jobs';
 
 /**

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { shownPath } from '../../base/shown-path.ts';
-import { unfinishedBuild } from '../unfinished-build.ts';
+import { BREAKS_COMPILERS, unfinishedBuild } from '../unfinished-build.ts';
 import { howToGetGo, minorVersion, unsupportedGo } from './go-versions.ts';
 import { ownName } from './overlay.ts';
 import { otherSignature } from './signatures/other-signature.ts';
@@ -11,10 +11,6 @@ import type { Toolchain } from './toolchain.ts';
 
 /** Of many errors the first ones are shown. */
 const LINES_MAX = 12;
-
-/** Advice on code that uses up a compiler's memory or time. */
-export const BREAKS_COMPILERS =
-  'look for code that nobody writes by hand: huge arrays or constants, types within types, thousands of nested brackets';
 
 /** Advice on errors that the same code may not have with `go build`. */
 const HINTS: readonly (readonly [RegExp, string])[] = [

@@ -9,8 +9,7 @@ import { GoTimers } from '../../harness/nodes/go/go-timers.ts';
 import { JS_GLOBAL } from '../../harness/nodes/go/js-global.ts';
 import { type JsTable, type JsValue, JsValues, table } from '../../harness/nodes/go/js-values.ts';
 import { compileModule, type WasmModule } from '../../harness/nodes/go/web-assembly.ts';
-import { unfinishedBuild } from '../unfinished-build.ts';
-import { BREAKS_COMPILERS } from './build-error.ts';
+import { BREAKS_COMPILERS, unfinishedBuild } from '../unfinished-build.ts';
 import { isTested, unsupportedGo } from './go-versions.ts';
 import type { Toolchain } from './toolchain.ts';
 
