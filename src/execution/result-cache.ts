@@ -6,7 +6,6 @@ import { buildId } from '../base/build-id.ts';
 import { OWN, writableFolder } from '../submission/cache.ts';
 import type { LoadedSubmission } from '../submission/loaded-submission.ts';
 import { markUsed, removeOlder } from '../submission/prune-cache.ts';
-import type { CellRunnerOptions } from './cell-runner.ts';
 import type { ResultMessage, RunMessage } from './messages.ts';
 
 /** Each change of the code begins another file, and so many are kept. */
@@ -30,7 +29,7 @@ interface ResultFile {
 export class ResultCache {
   readonly #files: ReadonlyMap<string, ResultFile>;
 
-  constructor({ bundleFiles }: LoadedSubmission, limits: CellRunnerOptions['limits']) {
+  constructor({ bundleFiles }: LoadedSubmission, limits: Readonly<Record<string, number>>) {
     const open = (codePath: string) =>
       readResults(
         join(writableFolder(), `${PREFIX}${hashOf(buildId(), JSON.stringify(limits), readFileSync(codePath))}`),

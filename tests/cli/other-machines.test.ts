@@ -12,6 +12,8 @@ const { jail } = findJail();
 function labsAlone(folder: string, ...args: string[]): string {
   const readable = [...jail.libraries, process.execPath, packagePath()];
   const sandbox = [
+    // The sandbox would last as long as the background process.
+    '--die-with-parent',
     ...['--unshare-pid', '--unshare-net', '--dev', '/dev', '--clearenv', '--setenv', 'TMPDIR', folder],
     ...readable.flatMap((path) => ['--ro-bind', path, path]),
     ...['--bind', folder, folder, '--chdir', folder],

@@ -1,7 +1,7 @@
 import type { Rpc } from '../../harness/network/rpc.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Clock } from '../lab-test/evidence.ts';
-import { refusedRequest } from './refused-request.ts';
+import { refusedRequest } from '../lab-test/observed-run/refused-request.ts';
 
 /** The requests that one server has refused since it last got on. */
 export interface Refusals {

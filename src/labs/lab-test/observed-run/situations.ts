@@ -1,7 +1,7 @@
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
-import { refusedRequest } from '../../servers/refused-request.ts';
+import { refusedRequest } from './refused-request.ts';
 
 /** Rare situations, which bugs hide behind. */
 const SITUATIONS = [
