@@ -12,7 +12,7 @@ const { jail } = findJail();
 function labsAlone(folder: string, ...args: string[]): string {
   const readable = [...jail.libraries, process.execPath, packagePath()];
   const sandbox = [
-    // The sandbox would last as long as the background process.
+    // A process that is left behind must not keep the sandbox open.
     '--die-with-parent',
     ...['--unshare-pid', '--unshare-net', '--dev', '/dev', '--clearenv', '--setenv', 'TMPDIR', folder],
     ...readable.flatMap((path) => ['--ro-bind', path, path]),
