@@ -6,6 +6,7 @@ import { type Command, Option } from 'commander';
  */
 export const REPORTERS = [
   'text',
+  'list',
   'json',
   'junit',
   'github',
@@ -24,7 +25,9 @@ export const REPORTERS = [
 /** Adds the options for the format and the destination of reports. */
 export function addReportOptions(command: Command): Command {
   return command
-    .addOption(new Option('--reporter <name>', `output format: ${REPORTERS.join(', ')}`).default('text'))
+    .addOption(
+      new Option('--reporter <name>', `output format: ${REPORTERS.join(', ')}`).default('text').env('LABS_REPORTER'),
+    )
     .option('--output <file>', 'also write the output to a file')
     .option('--report <name=file>', 'write another file in this format (repeatable)', collect)
     .option('--metadata <file>', 'Gradescope’s submission_metadata.json, for reports that show lateness');

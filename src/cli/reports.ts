@@ -21,6 +21,14 @@ export interface ReportOptions {
   metadata?: string;
 }
 
+/** The reporters for people. */
+export type Style = 'text' | 'list';
+
+/** Undefined for a reporter for programs. */
+export function styleOf(reporter: string): Style | undefined {
+  return reporter === 'text' || reporter === 'list' ? reporter : undefined;
+}
+
 /** The reports of a run, checked before anything runs. */
 export interface PlannedReports {
   reporter: ReportFormat;
@@ -87,7 +95,7 @@ export function reportFacts(startedAtMs: number, course: string, { metadata }: P
 
 /** Prints the report of a format for programs. The text for people has already been printed during the run. */
 export function printReport(document: ReportDocument, { reporter }: PlannedReports, facts: ReportFacts): void {
-  if (reporter.name !== 'text') process.stdout.write(renderReport(reporter, document, facts));
+  if (styleOf(reporter.name) === undefined) process.stdout.write(renderReport(reporter, document, facts));
 }
 
 /** Writes the requested report files. @throws LabsError for a file that cannot be written. */

@@ -16,12 +16,13 @@ export type FailureRowName =
 /** The rows below a failure's message. Rows without known content are absent. */
 export function failureRows(failure: FailureReport): (readonly [FailureRowName, string])[] {
   const { property, kind, statement, expected, actual, conditions, stack, event, atMs, replay, layer, hint } = failure;
+  const lines = failure.rootCause?.lines.map(({ file, line, text }) => `${file}:${line}: ${text}`) ?? [];
   const rows: (readonly [FailureRowName, string | undefined])[] = [
     ['property', `${property} (${kind}): ${statement}`],
     ['expected', expected],
     ['actual', actual],
     ['conditions', conditions],
-    ['where', stack.length > 0 ? stack.join('\n') : undefined],
+    ['where', (stack.length > 0 ? stack : lines).join('\n') || undefined],
     ['noticed', event > 0 ? `event ${showNumber(event)}, at ${showNumber(atMs)} ms of virtual time` : undefined],
     ['replay', replay === '' ? undefined : replay],
     ['layer', layer],

@@ -1,7 +1,10 @@
 import { Chalk } from 'chalk';
 import { shownLine } from '../base/shown-text.ts';
+import { placesIn } from '../submission/places-in.ts';
+import type { SourcePlace } from '../submission/stack-map.ts';
+import type { FailureReport } from './document.ts';
 import type { MetFinding } from './findings.ts';
-import { failureText, findingText } from './formats/text.ts';
+import { failureText, findingText } from './formats/list.ts';
 import type { TestOutcome } from './test-outcome.ts';
 
 const PLAIN = new Chalk({ level: 0 });
@@ -38,23 +41,14 @@ export function kindOf({ shown: { suite, goName }, isFurtherFailure }: TestOutco
   return ` [${isFurtherFailure ? 'further check' : (goName ?? suite)}]`;
 }
 
-/** The innermost place in the submission's files that a failure came from; undefined when none is known. */
-export function placeOf({ shown }: TestOutcome): Place | undefined {
-  return placeIn(shown.failure?.stack ?? []);
+/** The place in the submission's files that a test's failure came from; undefined when none is known. */
+export function placeOf({ shown: { failure } }: TestOutcome): SourcePlace | undefined {
+  return failure === null ? undefined : placeIn(failure);
 }
 
-interface Place {
-  file: string;
-  line: number;
-  column?: number;
-}
-
-export function placeIn(stack: readonly string[]): Place | undefined {
-  for (const frame of stack) {
-    const [, file, line, column] = /^(?:at|started by) (?:.*? \()?([^()\n]+?):(\d+)(?::(\d+))?\)?$/.exec(frame) ?? [];
-    // A path is absolute when the file lies outside the working directory. Such a file is not part of the repository.
-    if (file === undefined || file.startsWith('/')) continue;
-    return { file, line: Number(line), ...(column === undefined ? {} : { column: Number(column) }) };
-  }
-  return undefined;
+export function placeIn({ rootCause, stack }: FailureReport): SourcePlace | undefined {
+  const frames = stack.filter((frame) => /^(at|started by) /.test(frame)).join('\n');
+  // A path is absolute when the file lies outside the working directory. Such a file is not part of the repository.
+  const place = [...placesIn(frames), ...(rootCause?.lines ?? [])].find(({ file }) => !file.startsWith('/'));
+  return place && { file: place.file, line: place.line, ...(place.column && { column: place.column }) };
 }

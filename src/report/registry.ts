@@ -13,6 +13,7 @@ import { githubClassroom } from './formats/github-classroom.ts';
 import { gradescope } from './formats/gradescope.ts';
 import { json } from './formats/json.ts';
 import { junit } from './formats/junit.ts';
+import { list } from './formats/list.ts';
 import { markdown } from './formats/markdown.ts';
 import { prairielearn } from './formats/prairielearn.ts';
 import { tap } from './formats/tap.ts';
@@ -22,6 +23,7 @@ import { MAX_TEXT_CHARS, presentable } from './presentable.ts';
 /** All formats, one per line. */
 export const REPORT_FORMATS: readonly ReportFormat[] = [
   text,
+  list,
   json,
   junit,
   github,

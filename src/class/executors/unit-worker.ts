@@ -4,7 +4,7 @@ import { CellRunner } from '../../execution/cell-runner.ts';
 import { atFault } from '../../execution/machine-fault.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import { unbuiltRun, unbuiltStatus } from '../../execution/submission-fault.ts';
-import { withHint } from '../../failures/explain/add-hints.ts';
+import { withHint } from '../../failures/explain/add-causes.ts';
 import { STEPS_END } from '../../labs/lab-test/failure.ts';
 import { cellOfSpec, type GradeSpec } from '../record/grade-spec.ts';
 import type { Unit } from '../record/units.ts';

@@ -7,12 +7,11 @@ import { describeMissing, findIsolation } from '../../execution/isolation.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import type { Cell } from '../../execution/plan.ts';
 import type { CellResult } from '../../execution/run-cells.ts';
-import { locateViolations } from '../../failures/explain/locate-violations.ts';
 import { isSearch } from '../../labs/lab-test/lab-test.ts';
 import { makeDocument, type ReportDocument, statusesOf } from '../../report/document.ts';
 import { distrustWorkingDirectory } from '../../submission/go/toolchain.ts';
 import { loadCode, openWorkspace, replayOptions, type Workspace } from '../code-options.ts';
-import { checkFiles, planReports, printReport, reportFacts, writeReports } from '../reports.ts';
+import { checkFiles, planReports, printReport, reportFacts, styleOf, writeReports } from '../reports.ts';
 import { requiredParts } from '../required-parts.ts';
 import { isExpected } from '../run-tests/choose-tests.ts';
 import { type Execution, executeCells, isolationOf, layersOf } from '../run-tests/execute-cells.ts';
@@ -57,7 +56,7 @@ export async function runCi(parts: readonly string[], options: CiOptions): Promi
   makeFolder(options.reports, 'name another one with --reports DIR');
   checkFiles(reports);
   const startedAtMs = Date.now();
-  const isText = reports.reporter.name === 'text';
+  const isText = styleOf(reports.reporter.name) !== undefined;
   const home = process.cwd();
   // Reports name files as seen from the working directory, and the place of a copy means nothing to their readers.
   if (copy !== undefined) process.chdir(copy);
@@ -94,7 +93,8 @@ async function grade(
   );
   const context = { ...runContext(options, workspace), replayOptions: replay };
   const isolation = await jailOrNone(options, workspace.config);
-  const progress = await createProgress({ cells, context, isText });
+  // Some systems end a job whose log is silent for long.
+  const progress = await createProgress({ cells, context, style: isText ? 'list' : undefined });
   const { onResult } = progress;
   const results: CellResult[] = [];
   // Each lab is loaded separately, so that one lab that does not build leaves the others intact.
@@ -117,11 +117,8 @@ async function gradeLab(
   execution: Omit<Execution, 'submission'>,
 ): Promise<CellResult[]> {
   try {
-    const submission = await loadCode(cells, options, workspace, execution.isolation?.jail);
-    const results = await executeCells(cells, options, workspace, { ...execution, submission });
-    const { isolation } = execution;
-    const { limits } = workspace.config;
-    return await locateViolations(results, { submission, limits, consoleFd: undefined, isolation });
+    const submission = await loadCode(cells, { ...options, looks: true }, workspace, execution.isolation?.jail);
+    return await executeCells(cells, options, workspace, { ...execution, submission });
   } catch (error) {
     const results = unbuiltResults(cells, error, workspace.submission);
     for (const result of results) execution.onResult(result);

@@ -7,8 +7,8 @@ export function explainCommand(): Command {
   const command = new Command('explain')
     .description('show the events, lines and variables behind a failure')
     .argument(
-      '<token>',
-      'test and seed, from a failure’s replay line; a file from labs shrink; or a part, for --coverage',
+      '[run]',
+      'number of an error or warning of the last labs test (default: 1), name of a test, replay token, or file from labs shrink; or a part, for --coverage',
     )
     .option('--html <file>', 'also write the whole run as a web page')
     .option('--at <event>', 'show an event’s statements and variables; `end`: the last variables of each server')
@@ -18,11 +18,10 @@ export function explainCommand(): Command {
     .option('--lcov <file>', 'like --coverage, and write the result in the format of lcov')
     .option('--coverprofile <file>', 'like --coverage, and write a profile for `go tool cover`')
     .option('--jobs <n>', 'number of tests that run at the same time for --coverage (default: one per core)');
-  return addCodeOptions(command).action(async (token: string, options: ExplainOptions) => {
+  return addCodeOptions(command).action(async (token: string | undefined, options: ExplainOptions) => {
     const isCoverage = options.coverage || options.lcov !== undefined || options.coverprofile !== undefined;
-    const run = isCoverage
-      ? (await import('./run-coverage.ts')).runCoverage
-      : (await import('./run-explain.ts')).runExplain;
-    process.exitCode = await run(token, options);
+    if (!isCoverage) process.exitCode = await (await import('./run-explain.ts')).runExplain(token, options);
+    else if (token === undefined) command.error('error: --coverage needs a part, such as 3B');
+    else process.exitCode = await (await import('./run-coverage.ts')).runCoverage(token, options);
   });
 }

@@ -2,10 +2,9 @@ import chalk from 'chalk';
 import { showNumber } from '../../base/show-number.ts';
 import type { KeyEvent } from '../../failures/diagnose/key-event.ts';
 import { changesOnTrail } from '../../failures/diagnose/trail/focus.ts';
-import { interestOn } from '../../failures/diagnose/trail/interest.ts';
+import { CHANGES_MAX, interestIn } from '../../failures/explain/interest-in.ts';
 import type { Story } from '../../failures/explain/story.ts';
 import type { CodeOfRun, Execution } from '../../failures/own-code/code-of-run.ts';
-import { criteriaIn } from '../../failures/own-code/decision.ts';
 import { excerptOf, inReadingOrder } from '../../failures/own-code/excerpt.ts';
 import { namesReadIn } from '../../failures/own-code/syntax.ts';
 import { type Difference, describeDifference } from '../../failures/own-code/variable-history.ts';
@@ -14,7 +13,6 @@ import type { RecordedRun } from '../../failures/record/recorded-run.ts';
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
 import { hanging, placeOf, valuesUsed, wordsOf } from './format-code.ts';
 
-const CHANGES_MAX = 2;
 /** The values are those of so many statements, the most telling ones. */
 const READ_STATEMENTS_MAX = 6;
 /** Room for the values that stand under the statements. */
@@ -33,14 +31,10 @@ interface Place {
 /** The student's code below a step: the statements that have made the wrong thing, their changes, and the values that they used. */
 export function formatExcerpt(story: Story, code: CodeOfRun, whole: RecordedStep, place: Place): string[] {
   const { keyEvent, indent, most } = place;
-  const { trail, foci } = story.followed ?? {};
+  const { trail } = story.followed ?? {};
   const onTrail = trail ? changesOnTrail(trail, code, whole) : [];
   if (most === 0) return formatChanges(code, onTrail, indent);
-  const step = trail ? code.partFor(whole, keyEvent?.index) : whole;
-  const steps = (step === whole && foci?.find(({ event }) => event === step.event)?.steps) || [step];
-  const interest = trail
-    ? interestOn(trail, code, { step, steps }, keyEvent ?? {}, onTrail.slice(0, CHANGES_MAX))
-    : { criteria: criteriaIn(code, step, keyEvent) };
+  const { step, interest } = interestIn(story, code, whole, keyEvent);
   const excerpt = excerptOf(code, interest, most);
   const isNamed = ({ site }: Difference) => interest.criteria.some((each) => each.statement === code.statementAt(site));
   const changes = (

@@ -5,9 +5,12 @@ import type { TestOptions } from '../run-tests/test-options.ts';
 /** `labs replay TOKEN|FILE` */
 export function replayCommand(): Command {
   const command = new Command('replay')
-    .description('repeat a run exactly, from its replay token')
-    .argument('<token>', 'test and seed, from a failure’s replay line (3B/backup@17); or a file from labs shrink');
-  return addRunOptions(command).action(async (token: string, options: TestOptions) => {
+    .description('repeat a run exactly')
+    .argument(
+      '[run]',
+      'number of an error or warning of the last labs test (default: 1), name of a test, replay token, or file from labs shrink',
+    );
+  return addRunOptions(command).action(async (token: string | undefined, options: TestOptions) => {
     const { replay } = await import('../run-tests/run-tests.ts');
     process.exitCode = await replay(token, options);
   });

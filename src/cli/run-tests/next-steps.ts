@@ -1,6 +1,7 @@
 import { type Course, testsOf } from '../../labs/courses/course.ts';
+import { causesOf } from '../../report/causes.ts';
+import type { NextStep } from '../../report/closing-lines.ts';
 import type { ReportDocument } from '../../report/document.ts';
-import type { NextStep } from '../../report/formats/text.ts';
 import { outcomesOf, type TestOutcome } from '../../report/test-outcome.ts';
 
 /**
@@ -32,4 +33,12 @@ function afterFailure({ shown: { failure, events } }: TestOutcome): NextStep[] {
   if (failure === null || events === 0) return [];
   const command = failure.replay.replace('labs replay', 'labs explain');
   return [{ command, purpose: 'shows what led to the failure' }];
+}
+
+/** The one command after a report of causes, which has been stored as the last one. */
+export function nextStep(document: ReportDocument, course: Course, options: readonly string[]): NextStep[] {
+  const [first] = causesOf(document);
+  if (first === undefined) return nextSteps(document, course, options).slice(-1);
+  const command = ['labs explain', ...options].join(' ');
+  return first.run.events === 0 ? [] : [{ command, purpose: `shows what led to this ${first.severity}` }];
 }

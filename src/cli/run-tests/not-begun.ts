@@ -2,9 +2,10 @@ import { shownPath } from '../../base/shown-path.ts';
 import { type Cell, namesOneTest } from '../../execution/plan.ts';
 import type { LabEntry } from '../../labs/lab-test/lab-entry.ts';
 import { partOf } from '../../labs/lab-test/lab-test.ts';
-import type { NextStep } from '../../report/formats/text.ts';
+import type { NextStep } from '../../report/closing-lines.ts';
 import type { Submission } from '../../submission/submission.ts';
 import { replayOptions, type Workspace } from '../code-options.ts';
+import { styleOf } from '../reports.ts';
 import type { TestOptions } from './test-options.ts';
 
 /** The place to start, in words, for a lab whose code is still the stub; undefined for any other. */
@@ -40,7 +41,7 @@ export function notBegun(
   const isNamed = names.some((name) => namesOneTest(config.course, name));
   if (
     isNamed ||
-    reporter !== 'text' ||
+    styleOf(reporter) === undefined ||
     (run ?? test ?? verbose ?? inspect ?? html ?? report ?? options.with) !== undefined
   )
     return ALL_BEGUN;

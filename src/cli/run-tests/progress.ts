@@ -4,21 +4,29 @@ import type { Cell } from '../../execution/plan.ts';
 import type { CellResult } from '../../execution/run-cells.ts';
 import { SearchEnds } from '../../execution/search-cells.ts';
 import { tokenOf } from '../../execution/token.ts';
+import type { NextStep } from '../../report/closing-lines.ts';
 import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
-import { closingText, type NextStep, partHeading } from '../../report/formats/text.ts';
+import { closingText, partHeading } from '../../report/formats/list.ts';
+import { reportText } from '../../report/formats/text.ts';
 import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
 import { type Terminal, testLine } from '../../report/test-line.ts';
 import { outcomesOfPart } from '../../report/test-outcome.ts';
 import { labsCommand } from '../labs-command.ts';
+import type { Style } from '../reports.ts';
 import { terminalSpinner } from '../spinner.ts';
 import { windowColumns } from '../window-columns.ts';
 
 export interface Progress {
   /** @param planned the cell of the plan, if the result is that of a smaller run. */
   onResult(this: void, result: CellResult, planned?: Cell): void;
-  /** Shows the first failure at once on a terminal, whatever its place in the plan. */
+  /** Shows the first failure at once, whatever its place in the plan. */
   onFailure(this: void, result: CellResult): void;
-  finish(document: ReportDocument, next?: readonly NextStep[], notes?: readonly string[]): void;
+  finish(
+    document: ReportDocument,
+    next?: readonly NextStep[],
+    notes?: readonly string[],
+    changes?: readonly string[],
+  ): void;
   /** Removes the spinner, which would keep the process alive after an error. */
   stop(): void;
 }
@@ -26,8 +34,8 @@ export interface Progress {
 export interface ProgressOptions {
   cells: readonly Cell[];
   context: RunContext;
-  /** Print lines for people. Otherwise only the spinner appears, on standard error. */
-  isText: boolean;
+  /** Undefined: only the spinner appears, on standard error. */
+  style: Style | undefined;
   /** Unix time at which the work began, with the build; absent: now. */
   startedAtMs?: number;
   /** A line above the first result. */
@@ -35,13 +43,13 @@ export interface ProgressOptions {
 }
 
 /**
- * Shows results in the order of the plan. A line is held back until all lines before it have been printed. On a
+ * Shows a command's results. The list has them in the order of the plan: a line is held back until all lines before it have been printed. On a
  * terminal, a spinner shows the progress.
  */
 export async function createProgress({
   cells,
   context,
-  isText,
+  style,
   title,
   startedAtMs = Date.now(),
 }: ProgressOptions): Promise<Progress> {
@@ -88,7 +96,7 @@ export async function createProgress({
   }
 
   function write(line: string): void {
-    if (!isText) return;
+    if (style === undefined) return;
     spinner?.clear();
     process.stdout.write(`${line}\n`);
   }
@@ -97,21 +105,28 @@ export async function createProgress({
     onResult(result, planned = result.cell) {
       done++;
       waiting.set(planned, result);
-      printReady();
+      if (style === 'list') printReady();
       if (spinner !== undefined) spinner.text = `${done} of ${cells.length} runs`;
     },
     onFailure({ cell, run: { failure } }) {
-      if (hasFailure || failure === null || spinner === undefined || !isText || cells.length === 1) return;
+      // A list in a pipe tells each failure in its turn.
+      const isWanted = style === 'text' || (style === 'list' && spinner !== undefined);
+      if (hasFailure || failure === null || !isWanted || cells.length === 1) return;
       hasFailure = true;
-      spinner.clear();
+      spinner?.clear();
       const sentence = `${tokenOf(cell)}: ${failure.message}`;
       console.error(chalk.red(wrapText('first failure: ', sentence, windowColumns(process.stderr), 2)));
     },
     stop: () => spinner?.stop(),
-    finish(document, next = [], notes = []) {
+    finish(document, next = [], notes = [], changes = []) {
       spinner?.stop();
       const seconds = ((Date.now() - startedAtMs) / 1000).toFixed(1);
-      const closing = closingText(presentable(document, MAX_TEXT_CHARS), chalk, { terminal, next });
+      const shown = presentable(document, MAX_TEXT_CHARS);
+      if (style === 'text') {
+        if (title !== undefined) write(`${chalk.dim(wrapText('', title, terminal?.columns))}\n`);
+        return write(`${reportText(shown, chalk, { terminal, notes, changes, next })}   ${chalk.dim(`${seconds} s`)}`);
+      }
+      const closing = closingText(shown, chalk, { terminal, next });
       for (const note of notes) write(`\n${chalk.yellow(wrapText('', note, terminal?.columns))}`);
       write(`\n${closing.trimEnd()}   ${chalk.dim(`${seconds} s`)}`);
     },

@@ -17,7 +17,7 @@ export interface Reuse {
 }
 
 /** The other formats are for graders and for CI. */
-const OWN_FORMATS = ['text', 'json'];
+const OWN_FORMATS = ['text', 'list', 'json'];
 
 /** Runs a task with workers that last as long as it does, or with those of the background process. */
 export async function withReuse<Result>(

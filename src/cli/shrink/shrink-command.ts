@@ -7,11 +7,14 @@ import type { ShrinkCommandOptions } from './run-shrink.ts';
 export function shrinkCommand(): Command {
   const command = new Command('shrink')
     .description('find a smaller run with the same failure')
-    .argument('<token>', 'test and seed, from a failure’s replay line; or the file of a run')
+    .argument(
+      '[run]',
+      'number of an error or warning of the last labs test (default: 1), name of a test, replay token, or file from labs shrink',
+    )
     .option('--runs <n>', 'maximum number of runs to try', String(SHRINK_LIMITS.maxRuns))
     .option('--events <n>', 'maximum number of events in total', String(SHRINK_LIMITS.maxEvents))
     .option('--output <file>', 'file for the smaller run (default: named after test and seed)');
-  return addCodeOptions(command).action(async (token: string, options: ShrinkCommandOptions) => {
+  return addCodeOptions(command).action(async (token: string | undefined, options: ShrinkCommandOptions) => {
     const { runShrink } = await import('./run-shrink.ts');
     process.exitCode = await runShrink(token, options);
   });

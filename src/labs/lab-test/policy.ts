@@ -40,8 +40,7 @@ export function counts(reason: FindingReason, policy: Policy & Pick<Variation, '
 }
 
 /** The option under which a finding is a failure; undefined if there is none. */
-export function optionThatCounts(reason: FindingReason): string | undefined {
+export function presetThatCounts(reason: FindingReason): 'strict' | 'race' | undefined {
   const options = ['strict', 'race'] as const;
-  const option = options.find((name) => counts(reason, { checks: 'course', ...policyOf({ [name]: true }) }));
-  return option && `--${option}`;
+  return options.find((name) => counts(reason, { checks: 'course', ...policyOf({ [name]: true }) }));
 }

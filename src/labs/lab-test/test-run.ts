@@ -5,6 +5,7 @@ import type { Loss } from '../../harness/variation.ts';
 import type { Evidence } from './evidence.ts';
 import type { PropertyKind, Remark } from './failure.ts';
 import type { FindingReason } from './finding.ts';
+import type { RootCause } from './root-cause.ts';
 
 /** The outcome of a run inside the simulation. */
 export type RunStatus =
@@ -66,8 +67,8 @@ export interface RunFailure {
   evidence: readonly Evidence[];
   /** The thing that is wrong, for the story: a key of a job, the name of a file, or the number of a configuration. */
   subject?: string | number;
-  /** Of a data race: a text that is equal for one cause, and a hold that lets the later access come first. */
-  race?: { cause: string; swap?: Hold };
+  /** Of a data race: a text that is equal for one cause, the variable without its indices, and a hold that lets the later access come first. */
+  race?: { cause: string; object?: string; swap?: Hold };
   /** The holds of goroutines that are known to matter. */
   holds?: readonly TakenHold[];
   /** The error of a crash, as the program's runtime has given it. */
@@ -75,12 +76,14 @@ export interface RunFailure {
   /** The name of a field that is not exported, and whose value an RPC has lost. */
   unsentField?: string;
   remarks?: readonly Remark[];
+  /** Present if a command has looked for it. */
+  rootCause?: RootCause;
 }
 
 /** A failure without its sentences. */
 export type FailureValues = Omit<
   RunFailure,
-  'statement' | 'message' | 'expected' | 'actual' | 'hint' | 'conditions' | 'remarks'
+  'statement' | 'message' | 'expected' | 'actual' | 'hint' | 'conditions' | 'remarks' | 'rootCause'
 >;
 
 /** A violation that is reported, but fails no test and costs no points. */

@@ -1,198 +1,78 @@
 import { Chalk, type ChalkInstance } from 'chalk';
 import { showNumber } from '../../base/show-number.ts';
 import { wrapText } from '../../base/wrap-text.ts';
-import { signatureOf } from '../../labs/lab-test/signature.ts';
-import { costText, skippedPointsText } from '../costs.ts';
-import type { FailureReport, PartReport, ReportDocument, TestReport } from '../document.ts';
-import { failureRows } from '../failure-rows.ts';
-import { FINDING_WORDS, findingsOf, type MetFinding } from '../findings.ts';
+import { causeHeading, causeText, testsText } from '../cause-text.ts';
+import { type Cause, causesOf } from '../causes.ts';
+import { luckText, type NextStep, nextLines, tallyLine } from '../closing-lines.ts';
+import { skippedPointsText } from '../costs.ts';
+import type { ReportDocument } from '../document.ts';
 import type { ReportFormat } from '../format.ts';
+import { partSummary } from '../part-summary.ts';
 import { pollingNote } from '../polling-note.ts';
-import { LABELS, type Terminal, testLine } from '../test-line.ts';
-import { countVerdicts, outcomesOf, outcomesOfPart, type TestOutcome } from '../test-outcome.ts';
-import { uncountedNotes } from '../uncounted-notes.ts';
-import { chanceText, verdictsText } from '../verdicts.ts';
+import type { Terminal } from '../test-line.ts';
+import { outcomesOf } from '../test-outcome.ts';
+import { chanceText } from '../verdicts.ts';
 
-/** The report for people, without colour: one line per test, followed by the failures in full. */
+/** The report for people: the parts, a line for each cause, and the one to fix first in full. */
 export const text: ReportFormat = {
   name: 'text',
-  render(document) {
-    const paint = new Chalk({ level: 0 });
-    return [...document.parts.map((part) => partText(part, paint)), closingText(document, paint)].join('\n');
-  },
+  render: (document) => `${reportText(document, new Chalk({ level: 0 }))}\n`,
 };
 
-function partText(part: PartReport, paint: ChalkInstance): string {
-  return [partHeading(part, paint), ...outcomesOfPart(part).map((test) => testLine(test, paint)), ''].join('\n');
+/** The things that only the command knows which has made a report. */
+export interface Surroundings {
+  terminal?: Terminal | undefined;
+  /** Sentences about the command. */
+  notes?: readonly string[];
+  /** Lines about the changes since the last command. */
+  changes?: readonly string[];
+  next?: readonly NextStep[];
 }
 
-export function partHeading({ id, title }: Pick<PartReport, 'id' | 'title'>, paint: ChalkInstance): string {
-  return paint.bold(`${id}  ${title}`);
-}
+/** So many warnings fit a screen, beside the one in full. */
+const WARNINGS_MAX = 4;
 
-/** A command that the report recommends. */
-export interface NextStep {
-  command: string;
-  purpose: string;
-}
-
-/** Width of a row's name with the spaces around it. */
-const ROW_INDENT = 13;
-
-/** Each kind of failure and finding in full, the next steps, and the sums. Scripts read the sums from the last line. */
-export function closingText(
-  document: ReportDocument,
-  paint: ChalkInstance,
-  { terminal, next = [] }: { terminal?: Terminal | undefined; next?: readonly NextStep[] } = {},
-): string {
-  const { summary } = document;
-  const outcomes = outcomesOf(document);
-  const { passed, skipped, failed, undecided } = countVerdicts(outcomes);
+/** A terminal scrolls, so the most important things come last. */
+export function reportText(document: ReportDocument, paint: ChalkInstance, surroundings: Surroundings = {}): string {
+  const { terminal, notes = [], changes = [], next = [] } = surroundings;
+  const wrapped = (words: string) => wrapText('', words, terminal?.columns);
   const runs = document.parts.flatMap(({ tests }) => tests);
+  const causes = causesOf(document);
+  const printed = causes[0]?.failure.rootCause?.printed;
   const chance = chanceText(runs);
-  const notPassed = failed + undecided;
-  const sums = `${passed} passed, ${notPassed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
   return [
-    ...groupFailures(outcomes).map(([first, ...alike]) => failureText(first, paint, { alike, terminal })),
-    ...findingsOf(runs).map((met) => findingText(met, paint, terminal)),
-    ...runs.flatMap((run) => luckText(run, paint, terminal)),
-    ...pollingNote(document),
-    ...uncountedNotes(runs, terminal?.columns),
-    ...(next.length === 0 ? [] : [nextText(next, paint, terminal)]),
-    ...skippedPointsText(outcomes),
-    ...(chance === undefined ? [] : [`${wrapText('', chance, terminal?.columns)}\n`]),
-    ...(summary.verdicts === undefined
-      ? []
-      : [paint.bold(wrapText('', verdictsText(summary.verdicts), terminal?.columns))]),
-    `${(notPassed > 0 ? paint.red : paint.green)(sums)}   ${showNumber(summary.earned)} of ${showNumber(summary.points)} points`,
-    '',
-  ].join('\n');
+    document.parts.map((part) => partSummary(part, paint, terminal?.columns)),
+    [...notes, ...(chance === undefined ? [] : [chance])].map(wrapped),
+    pollingNote(document).map((line) => line.trimEnd()),
+    runs.flatMap((run) => luckText(run, paint, terminal)),
+    laterCauses(causes, paint, terminal !== undefined),
+    causes.slice(0, 1).map((cause) => causeText(cause, paint, terminal?.columns)),
+    [
+      ...changes.map(wrapped),
+      ...(printed === undefined ? [] : [wrapped(printedText(printed))]),
+      ...skippedPointsText(outcomesOf(document)),
+      ...nextLines(next, paint, terminal),
+      tallyLine(document, paint),
+    ],
+  ]
+    .filter(({ length }) => length > 0)
+    .map((lines) => lines.join('\n'))
+    .join('\n\n');
 }
 
-/** The failed tests, in groups that have the same signature and blame the same layer. */
-function groupFailures(outcomes: readonly TestOutcome[]): [TestOutcome, ...TestOutcome[]][] {
-  const groups = new Map<string, [TestOutcome, ...TestOutcome[]]>();
-  for (const outcome of outcomes) {
-    const { status, failure } = outcome.shown;
-    if (failure === null) continue;
-    // The compiler's output is printed once, however many labs it concerns.
-    const cause = status === 'build-error' ? failure.actual : signatureOf(failure);
-    const key = JSON.stringify([status, cause, failure.layer, outcome.isFurtherFailure]);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [outcome]);
-    else group.push(outcome);
-  }
-  return [...groups.values()];
-}
-
-const SHRUNK = 'the run fails with fewer faults, too: in the replay line, ~without lists the faults that are left out';
-
-/** The first failure of a test in full, with the other seeds that fail and the other tests that fail alike. */
-export function failureText(
-  outcome: TestOutcome,
-  paint: ChalkInstance,
-  { alike = [], terminal }: { alike?: readonly TestOutcome[]; terminal?: Terminal | undefined } = {},
-): string {
-  const { shown: test, passed, failedSeeds, isFurtherFailure } = outcome;
-  const { failure } = test;
-  if (failure === null) return '';
-  const heading = `${LABELS[test.status]} ${test.id} (${costText([outcome])}): ${failure.message}`;
-  const spared = outcome.earned < outcome.points ? ', which costs no points with --suite course' : '';
-  const rows = [
-    ...(isFurtherFailure
-      ? [['course', `${test.goName ?? 'the course’s test'} passes: this is a further check${spared}`] as const]
-      : []),
-    ...(test.strategy?.includes('without.') ? [['shrunk', SHRUNK] as const] : []),
-    ...(passed + failedSeeds.length === 1 ? [] : [['seeds', showSeeds(failedSeeds, passed)] as const]),
-    ...(alike.length === 0
-      ? []
-      : [
-          [
-            'same in',
-            showAlike(
-              alike.map(({ id }) => id),
-              `fails in this way (${costText(alike)})`,
-              `fail in this way (${costText(alike)} in all)`,
-            ),
-          ] as const,
-        ]),
-  ];
-  return blockText({ heading, colour: paint.red, failure, rows }, paint, terminal);
-}
-
-/** A finding in full, with the other tests that have met it. */
-export function findingText(
-  { finding, tests: [id, ...others] }: MetFinding,
-  paint: ChalkInstance,
-  terminal?: Terminal,
-): string {
-  const { label, excuse } = FINDING_WORDS[finding.reason];
-  const rows = [
-    ['ungraded', excuse] as const,
-    ...(others.length === 0 ? [] : [['same in', showAlike(others, 'shows this', 'show this')] as const]),
-  ];
-  const heading = `${label} ${id} (costs no points): ${finding.message}`;
-  return blockText({ heading, colour: paint.yellow, failure: finding, rows }, paint, terminal);
-}
-
-/** The warning that the course's tester passes a test only by luck. */
-function luckText({ id, goName, luck }: TestReport, paint: ChalkInstance, terminal?: Terminal): string[] {
-  if (luck === undefined) return [];
-  const { failing, seeds, replay } = luck;
-  const sentence = `${goName ?? id} passed by luck: the course’s tester fails ${failing.length} of ${seeds} further seeds`;
-  const heading = paint.yellow.bold(wrapText('', sentence, terminal?.columns));
-  return [`${heading}\n  ${paint.dim('replay'.padEnd(10))} ${asTyped(replay, terminal)}\n`];
-}
-
-interface Block {
-  heading: string;
-  colour: ChalkInstance;
-  failure: FailureReport;
-  /** Rows below those of the failure. */
-  rows: readonly (readonly [name: string, value: string])[];
-}
-
-function blockText({ heading, colour, failure, rows }: Block, paint: ChalkInstance, terminal?: Terminal): string {
-  // Nobody needs to be told that code should not crash.
-  const isObvious = (name: string) =>
-    terminal !== undefined && failure.kind === 'crash' && (name === 'property' || name === 'expected');
-  const body = [...failureRows(failure).filter(([name]) => !isObvious(name)), ...rows].map(([name, value]) => {
-    const head = `  ${paint.dim(name.padEnd(10))} `;
-    // A command with a line end in it could not be pasted.
-    if (name === 'replay') return head + asTyped(value, terminal);
-    return wrapText(head, value, terminal?.columns, ROW_INDENT);
+/** A line for each cause but the first, the least urgent at the top. @param isScreen false for an editor or a file, which have room. */
+function laterCauses(causes: readonly Cause[], paint: ChalkInstance, isScreen: boolean): string[] {
+  const errors = causes.filter(({ severity }) => severity === 'error').length;
+  const shown = isScreen ? causes.slice(0, errors + WARNINGS_MAX) : causes;
+  const lines = shown.slice(1).map((cause, place) => {
+    const fails = cause.severity === 'error' ? `fails ${testsText(cause.outcomes.length)}; ` : '';
+    return `${causeHeading(cause, paint)} ${paint.dim(`(${fails}labs explain ${place + 2})`)}`;
   });
-  const title = wrapText(heading.slice(0, ROW_INDENT), heading.slice(ROW_INDENT), terminal?.columns);
-  return [colour.bold(title), ...body, ''].join('\n');
+  const left = causes.length - shown.length;
+  const more = `and ${left} more ${left === 1 ? 'warning' : 'warnings'}; --reporter list shows all`;
+  return [...lines, ...(left === 0 ? [] : [paint.dim(more)])].reverse();
 }
 
-function nextText(steps: readonly NextStep[], paint: ChalkInstance, terminal: Terminal | undefined): string {
-  const lines = steps.map(({ command, purpose }, at) => {
-    const typed = `${at === 0 ? 'next:' : 'or:  '} ${asTyped(command, terminal)}`;
-    const fits = terminal === undefined || typed.length + purpose.length + 5 <= terminal.columns;
-    const comment = fits ? `   # ${purpose}` : `\n${wrapText('      ', purpose, terminal.columns)}`;
-    return `${paint.bold(typed)}${paint.dim(comment)}\n`;
-  });
-  return lines.join('');
-}
-
-/** A command as it is typed in this terminal. The version of Go matters only on another machine. */
-function asTyped(command: string, terminal: Terminal | undefined): string {
-  if (terminal === undefined) return command;
-  return command.replace(/^labs/, () => terminal.labs).replace(/ --go \S+(?=( --\w+)*$)/, '');
-}
-
-const ALIKE_SHOWN_MAX = 3;
-
-function showAlike(ids: readonly string[], does: string, toDo: string): string {
-  const shown = ids.slice(0, ALIKE_SHOWN_MAX);
-  const count = ids.length === 1 ? `1 more test ${does}` : `${ids.length} more tests ${toDo}`;
-  return `${count}: ${shown.join(', ')}${ids.length > shown.length ? ', …' : ''}`;
-}
-
-const SEEDS_SHOWN_MAX = 10;
-
-function showSeeds(failed: readonly number[], passed: number): string {
-  const more = failed.length > SEEDS_SHOWN_MAX ? ` and ${failed.length - SEEDS_SHOWN_MAX} more` : '';
-  return `${failed.length} of ${passed + failed.length} fail: ${failed.slice(0, SEEDS_SHOWN_MAX).join(', ')}${more}`;
+function printedText(count: number): string {
+  return `Your code printed ${showNumber(count)} ${count === 1 ? 'line' : 'lines'} in that run; labs replay -v shows its output.`;
 }

@@ -9,7 +9,7 @@ import { COURSES } from '../../../src/labs/courses/registry.ts';
 import { isSearch } from '../../../src/labs/lab-test/lab-test.ts';
 import { FUZZ_TESTS, TESTS } from '../../../src/labs/registry.ts';
 import { makeDocument } from '../../../src/report/document.ts';
-import { closingText } from '../../../src/report/formats/text.ts';
+import { closingText } from '../../../src/report/formats/list.ts';
 import { SELFCHECK_COURSES } from '../../selfcheck-courses.ts';
 import { storedDigests } from '../../stored-digests.ts';
 

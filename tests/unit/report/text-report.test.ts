@@ -1,6 +1,6 @@
 import { Chalk } from 'chalk';
 import { expect, test } from 'vitest';
-import { failureText } from '../../../src/report/formats/text.ts';
+import { failureText } from '../../../src/report/formats/list.ts';
 import { outcomesOfPart, type TestOutcome } from '../../../src/report/test-outcome.ts';
 
 test('no line of a message looks like one of the report', () => {

@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import { EMPTY_RUN } from '../../../src/execution/cell-run.ts';
 import { judgeCell } from '../../../src/execution/judge-cell.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
-import { text } from '../../../src/report/formats/text.ts';
+import { list } from '../../../src/report/formats/list.ts';
 import { runReference } from '../../scenario/services/run-scenario.ts';
 import { documentOf, part, run } from './nasty-document.ts';
 
 function notesOn(...reasons: (string | undefined)[]): string[] {
   const runs = reasons.map((uncounted, seed) => run({ id: '2B/search', seed, ...(uncounted && { uncounted }) }));
-  return text.render(documentOf([part('2B', runs)])).match(/^note: .*/gm) ?? [];
+  return list.render(documentOf([part('2B', runs)])).match(/^note: .*/gm) ?? [];
 }
 
 test('the report counts the runs of a search that neither passed nor failed, by their reasons', () => {

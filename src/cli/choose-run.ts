@@ -1,0 +1,67 @@
+import { statSync } from 'node:fs';
+import { LabsError } from '../base/errors.ts';
+import { findTest, namesOneTest } from '../execution/plan.ts';
+import { tokenOf } from '../execution/token.ts';
+import { type Presets, presetThatCounts } from '../labs/lab-test/policy.ts';
+import { type CodeOptions, openWorkspace, type Workspace } from './code-options.ts';
+import { type LastRun, readLastRun } from './last-run.ts';
+
+/** The run that the argument of `labs explain`, `replay` or `shrink` stands for. */
+export interface ChosenRun<Options> {
+  tokenOrFile: string;
+  /** The given options, with those of the command that has reported the run. */
+  options: Options;
+  workspace: Workspace;
+  /** Of a warning: the key of its finding. */
+  finding?: string | undefined;
+}
+
+/**
+ * @param word a token, a file, the number of a cause in the last report, or the name of a test; absent: the first cause.
+ * @param needsFailure true to make a failure of a warning, where an option can.
+ * @throws LabsError if the last report has no such cause.
+ */
+export function chooseRun<Options extends CodeOptions>(
+  word: string | undefined,
+  options: Options,
+  needsFailure = false,
+): ChosenRun<Options> {
+  const workspace = openWorkspace(options);
+  const { config, submission } = workspace;
+  if (
+    word !== undefined &&
+    (word.includes('@') || word.endsWith('.json') || statSync(word, { throwIfNoEntry: false })?.isFile())
+  )
+    return { tokenOrFile: word, options, workspace };
+  const last = readLastRun(submission.folder);
+  const asReported = (token: string, counted: Presets = {}) => {
+    const merged = { ...last?.options, ...counted, ...options };
+    const isSame = Object.keys(merged).length === Object.keys(options).length;
+    return { tokenOrFile: token, options: merged, workspace: isSame ? workspace : openWorkspace(merged) };
+  };
+  if (word === undefined || /^\d+$/.test(word)) {
+    const { token, finding, reason } = causeOf(last, word);
+    const preset = reason && needsFailure ? presetThatCounts(reason) : undefined;
+    return { ...asReported(token, preset && { [preset]: true }), finding };
+  }
+  if (!namesOneTest(config.course, word)) return { tokenOrFile: word, options, workspace };
+  const test = findTest(config.course, word);
+  const failed = last?.tests[test.id];
+  return failed ? asReported(failed.token) : { tokenOrFile: tokenOf({ test, seed: config.seed }), options, workspace };
+}
+
+function causeOf(last: LastRun | undefined, number = '1'): LastRun['causes'][number] {
+  const cause = last?.causes[Number(number) - 1];
+  if (cause !== undefined) return cause;
+  const other = 'name a test, such as TestBackup3B, or a replay token, such as 3B/backup@17';
+  if (last === undefined)
+    throw new LabsError('bad-token', 'no `labs test` has run for this folder yet', {
+      hint: `run it first; or ${other}`,
+    });
+  const { length } = last.causes;
+  if (length === 0)
+    throw new LabsError('bad-token', 'the last `labs test` had no error and no warning', { hint: other });
+  throw new LabsError('bad-token', `the last \`labs test\` has no error or warning with the number ${number}`, {
+    hint: length === 1 ? 'it has only number 1' : `expected a number from 1 to ${length}`,
+  });
+}

@@ -1,0 +1,84 @@
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import * as z from 'zod';
+import { writeWhole } from '../base/write-whole.ts';
+import { joinToken } from '../execution/token.ts';
+import { FINDING_REASONS } from '../labs/lab-test/finding.ts';
+import { SUITES } from '../labs/lab-test/policy.ts';
+import { causesOf } from '../report/causes.ts';
+import type { ReportDocument } from '../report/document.ts';
+import { outcomesOf } from '../report/test-outcome.ts';
+import { OWN, writableFolder } from '../submission/cache.ts';
+import type { CodeOptions } from './code-options.ts';
+
+const lastRunSchema = z.object({
+  /** Those of the command that decide a verdict. */
+  options: z.object({
+    course: z.string().exactOptional(),
+    suite: z.enum(SUITES).exactOptional(),
+    strict: z.boolean().exactOptional(),
+    race: z.boolean().exactOptional(),
+    with: z.array(z.string()).exactOptional(),
+  }),
+  /** In the order of their numbers. A warning has the key of its finding, and its reason. */
+  causes: z.array(
+    z.object({ token: z.string(), finding: z.string().optional(), reason: z.enum(FINDING_REASONS).optional() }),
+  ),
+  /** Test id → its first failing run, or null if it has passed. Earlier commands with the same options count, too. */
+  tests: z.record(z.string(), z.object({ token: z.string(), seed: z.number() }).nullable()),
+});
+
+/** The outcome of the last `labs test` for a folder. It is kept in the cache, never in the folder. */
+export type LastRun = z.infer<typeof lastRunSchema>;
+
+/** The names of the tests whose verdict differs from their last one. */
+export interface Changes {
+  fixed: string[];
+  broken: string[];
+}
+
+export function readLastRun(folder: string): LastRun | undefined {
+  try {
+    return lastRunSchema.parse(JSON.parse(readFileSync(pathFor(folder), 'utf8')));
+  } catch {
+    return undefined;
+  }
+}
+
+/** Stores a report as the last one of a folder, and returns how it differs from the one before. */
+export function noteLastRun(folder: string, document: ReportDocument, given: CodeOptions): Changes {
+  const options = lastRunSchema.shape.options.parse(JSON.parse(JSON.stringify(given)));
+  const last = readLastRun(folder);
+  const tests = new Map(
+    Object.entries(JSON.stringify(last?.options) === JSON.stringify(options) ? (last?.tests ?? {}) : {}),
+  );
+  const runs = document.parts.flatMap((part) => part.tests);
+  const changes: Changes = { fixed: [], broken: [] };
+  for (const { id, verdict, shown } of outcomesOf(document)) {
+    const before = tests.get(id);
+    if (verdict === 'failed') {
+      if (before === null) changes.broken.push(shown.goName ?? id);
+      tests.set(id, { token: joinToken(shown), seed: shown.seed });
+    } else if (verdict === 'passed') {
+      // A test is not fixed by leaving out the run that failed.
+      if (before && !runs.some((run) => run.id === id && run.seed === before.seed)) continue;
+      if (before) changes.fixed.push(shown.goName ?? id);
+      tests.set(id, null);
+    }
+  }
+  const causes = causesOf(document).map(({ run, severity, failure }) => ({
+    token: joinToken(run),
+    ...(severity === 'warning' && { finding: failure.key, reason: failure.reason }),
+  }));
+  try {
+    writeWhole(pathFor(folder), JSON.stringify({ options, causes, tests: Object.fromEntries(tests) }), OWN);
+  } catch {
+    // A full disk costs no verdict. Tokens work without this file.
+  }
+  return changes;
+}
+
+function pathFor(folder: string): string {
+  return join(writableFolder(), `last-run-${createHash('sha256').update(folder).digest('hex').slice(0, 32)}`);
+}

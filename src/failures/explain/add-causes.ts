@@ -1,0 +1,111 @@
+import { groupsOf } from '../../base/group-by.ts';
+import type { CellRun } from '../../execution/cell-run.ts';
+import { CellRunner, type CellRunnerOptions } from '../../execution/cell-runner.ts';
+import type { CellResult } from '../../execution/run-cells.ts';
+import { signatureOf } from '../../labs/lab-test/signature.ts';
+import { endOf, hasOwnPlace, type RunFailure } from '../../labs/lab-test/test-run.ts';
+import { detectorsOf } from '../diagnose/mistakes/find-mistake.ts';
+import { SourceFiles } from '../own-code/source-files.ts';
+import { type Explanation, explainRun, READING_MS_MAX, readWithin, type Sources } from './explain-run.ts';
+import { rootCauseOf } from './root-cause-of.ts';
+
+/** The events of all runs that one command repeats for their causes. They take a few seconds. */
+const EVENTS_MAX = 100_000;
+/** Statements and variables make a run several times slower, so only so many of these events have them. */
+const STEPS_MAX = 30_000;
+/** A run whose messages are larger together is not recorded. */
+const BYTES_MAX = 100_000_000;
+
+/** A failure or a finding, with its run. */
+interface Failed extends CellResult {
+  failure: RunFailure;
+}
+
+/**
+ * Gives failures and findings their root causes, and the hints that follow from their stories. For these, the first failing run
+ * of each test is repeated. If that would take long, each kind of failure has its turn before any has a second one.
+ */
+export async function addCauses(results: readonly CellResult[], options: CellRunnerOptions): Promise<CellResult[]> {
+  const { submission } = options;
+  const files = new SourceFiles(submission.folder);
+  const explained = new Map<RunFailure, RunFailure>();
+  const runner = new CellRunner(options);
+  let events = 0;
+  try {
+    for (const failed of worthRepeating(results)) {
+      const { cell, run, failure } = failed;
+      if (events + run.events > EVENTS_MAX) continue;
+      const hasSteps = events === 0 || events + run.events <= STEPS_MAX;
+      events += run.events;
+      const sources = hasSteps ? { submission, map: submission.sourceMap(cell.test.entry.name) } : undefined;
+      const explanation = await explanationOf(failed, runner, sources);
+      const rootCause = explanation && readWithin(() => rootCauseOf(failure, files, explanation), READING_MS_MAX);
+      const hint = failure === endOf(run) ? explanation?.hint : undefined;
+      if (rootCause !== undefined) explained.set(failure, { ...failure, hint: hint ?? failure.hint, rootCause });
+    }
+  } finally {
+    runner.close();
+  }
+  return results.map(({ run, ...result }) => ({
+    ...result,
+    run: mapFailures(run, (each) => explained.get(each) ?? { ...each, rootCause: rootCauseOf(each, files) }),
+  }));
+}
+
+/** Repeats a run that failed, and takes its hint from its story. Nothing else changes, however the repetition ends. */
+export async function withHint({ cell, run }: CellResult, runner: CellRunner): Promise<CellRun> {
+  const failure = endOf(run);
+  if (failure === undefined || hasOwnPlace(failure) || !mayHaveStory({ cell, run, failure })) return run;
+  // A submission can send anything. Its grade stands without a hint.
+  const { hint } = (await explanationOf({ cell, run, failure }, runner).catch(() => undefined)) ?? failure;
+  return mapFailures(run, (each) => (each === failure ? { ...each, hint } : each));
+}
+
+/** In the order of their turns: failures before findings, and new kinds before known ones. */
+function worthRepeating(results: readonly CellResult[]): Failed[] {
+  const firstsBy = (all: readonly Failed[], keyOf: (failed: Failed) => string) =>
+    groupsOf(all, keyOf).map(([first]) => first);
+  // A failure that the course's tester sees, too, is the one that a report shows of its test.
+  const failures = results
+    .flatMap((result) => (result.run.failure === null ? [] : { ...result, failure: result.run.failure }))
+    .sort((a, b) => Number(isOfCourse(b)) - Number(isOfCourse(a)))
+    .filter(mayHaveStory);
+  const firsts = firstsBy(failures, ({ cell }) => cell.test.id);
+  const kinds = firstsBy(firsts, ({ failure }) => signatureOf(failure));
+  const findings = results.flatMap((result) => (result.run.findings ?? []).map((failure) => ({ ...result, failure })));
+  const shown = groupsOf(findings, ({ failure }) => failure.key).map(([first]) => first);
+  const needStory = [...firsts, ...shown.filter(mayHaveStory)].filter(({ failure }) => !hasOwnPlace(failure));
+  // A failure with a place of its own is repeated only for what it has printed.
+  return [...new Set([...kinds.slice(0, 1), ...kinds.filter((each) => needStory.includes(each)), ...needStory])];
+}
+
+function isOfCourse({ cell, run }: CellResult): boolean {
+  return !cell.test.isExtra && cell.variation?.strategy === undefined && run.courseStatus !== 'passed';
+}
+
+async function explanationOf(
+  { cell, run, failure }: Failed,
+  runner: CellRunner,
+  sources?: Sources,
+): Promise<Explanation | undefined> {
+  const { run: again, observations } = await runner.run(cell, sources === undefined ? 'events' : 'steps');
+  if (observations.record === undefined || again.digest !== run.digest) return undefined;
+  return explainRun(observations.record, failure, sources, READING_MS_MAX);
+}
+
+function mayHaveStory({ cell, run: { status, digest, bytes }, failure }: Failed): boolean {
+  // The tests of standalone programs follow the messages themselves.
+  if (cell.test.entry.standalone || digest === '' || bytes > BYTES_MAX) return false;
+  // Code that has reached a limit of the machine would take as long again. Its failure has a hint of its own.
+  if (status === 'livelock' || failure.cause === 'cpu-limit') return false;
+  return detectorsOf(failure).length > 0 || ['safety', 'liveness', 'crash'].includes(failure.kind);
+}
+
+function mapFailures(run: CellRun, change: (failure: RunFailure) => RunFailure): CellRun {
+  const { failure, findings } = run;
+  return {
+    ...run,
+    failure: failure && change(failure),
+    ...(findings && { findings: findings.map((finding) => ({ ...finding, ...change(finding) })) }),
+  };
+}

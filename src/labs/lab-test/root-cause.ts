@@ -1,0 +1,22 @@
+/** A line of the submission. */
+export interface QuotedLine {
+  /** Relative to the working directory, or absolute if it lies outside. */
+  file: string;
+  line: number;
+  column: number;
+  text: string;
+  /** Its outcome in the run, such as `yes` or `blocked since 3,210 ms`. */
+  note?: string;
+}
+
+/** The mistake behind a failure, as far as a repetition of its run shows it. */
+export interface RootCause {
+  /** Two failures have one cause if they share a key. Empty if nothing is known. */
+  keys: string[];
+  /** The wrong step in words, and the rule that it breaks; absent if no rule is known. */
+  mistake?: { step: string; rule: string };
+  /** The lines that have led to it, the likeliest first. */
+  lines: QuotedLine[];
+  /** Number of the lines that the submission has printed in the run; absent if there are none. */
+  printed?: number;
+}

@@ -1,0 +1,102 @@
+import { known } from '../base/assert.ts';
+import { signatureOf } from '../labs/lab-test/signature.ts';
+import type { FailureReport, FindingReport, ReportDocument, TestReport } from './document.ts';
+import { findingsOf } from './findings.ts';
+import { outcomesOf, type TestOutcome } from './test-outcome.ts';
+import { passesCourse } from './verdicts.ts';
+
+/** One mistake, with all that it has led to. */
+export type Cause = {
+  /** The run that stands for the others. */
+  run: TestReport;
+} & (
+  | { severity: 'error'; failure: FailureReport; outcomes: TestOutcome[] }
+  /** `tests` are the ids of the tests that have met it. */
+  | { severity: 'warning'; failure: FindingReport; tests: string[] }
+);
+
+/**
+ * The causes of a document's failures and findings, beginning with the one to fix first: the course's tests come before further
+ * checks, an earlier part before a later one, and errors before warnings.
+ */
+export function causesOf(document: ReportDocument): Cause[] {
+  const parts = document.parts.map(({ id }) => id);
+  const rankOf = ({ verdict, shown, part }: TestOutcome) => [
+    Number(verdict === 'undecided'),
+    Number(shown.suite !== undefined && passesCourse(shown)),
+    parts.indexOf(part),
+  ];
+  const failed = outcomesOf(document)
+    .flatMap((outcome) => (outcome.shown.failure === null ? [] : { outcome, failure: outcome.shown.failure }))
+    .sort((a, b) => compare(rankOf(a.outcome), rankOf(b.outcome)));
+  const errors = grouped(failed).map((group): Cause => {
+    const { outcome, failure } = clearestOf(group);
+    const others = group.map((each) => each.outcome).filter((each) => each !== outcome);
+    return { severity: 'error', run: outcome.shown, failure, outcomes: [outcome, ...others] };
+  });
+  const runs = document.parts.flatMap(({ tests }) => tests);
+  const taken = new Set(failed.flatMap(({ failure }) => keysOf(failure)));
+  const warnings = grouped(findingsOf(runs).map(({ finding, tests }) => ({ failure: finding, tests })))
+    .filter((group) => !group.some(({ failure }) => keysOf(failure).some((key) => taken.has(key))))
+    .map((group): Cause => {
+      const { failure } = clearestOf(group);
+      const run = known(
+        runs.find(({ findings }) => findings?.includes(failure)),
+        'run of a finding',
+      );
+      return { severity: 'warning', run, failure, tests: [...new Set(group.flatMap(({ tests }) => tests))] };
+    });
+  return [...errors, ...warnings];
+}
+
+/** The sentence of a cause: the wrong step if it is known, else what has come of it. */
+export function sentenceOf({ failure }: Cause): string {
+  return failure.rootCause?.mistake ?? failure.message;
+}
+
+interface Member {
+  failure: FailureReport & { key?: string };
+}
+
+/**
+ * Joins what shares a key, also through others, and keeps the order. A failure of which nothing is known joins the first one
+ * with its signature.
+ */
+function grouped<Each extends Member>(all: readonly Each[]): Each[][] {
+  const keys = all.map(({ failure }) => {
+    if (keysOf(failure).length > 0) return keysOf(failure);
+    const alike = all.filter((other) => likenessOf(other.failure) === likenessOf(failure));
+    return [likenessOf(failure), ...alike.flatMap((other) => keysOf(other.failure)).slice(0, 1)];
+  });
+  const groupOf = all.map((_, place) => place);
+  for (const [place, own] of keys.entries()) {
+    const joined = new Set(
+      groupOf.filter((_, other) => other <= place && keys[other]?.some((key) => own.includes(key))),
+    );
+    const first = Math.min(...joined);
+    for (const [other, group] of groupOf.entries()) if (joined.has(group)) groupOf[other] = first;
+  }
+  return [...new Set(groupOf)].map((group) => all.filter((_, place) => groupOf[place] === group));
+}
+
+function keysOf({ rootCause, key }: Member['failure']): string[] {
+  return [...(rootCause?.keys ?? []), ...(key === undefined ? [] : [key])];
+}
+
+/** The compiler's output is one cause, however many labs it concerns. */
+function likenessOf(failure: FailureReport): string {
+  return JSON.stringify([failure.kind === 'build' ? failure.actual : signatureOf(failure), failure.layer]);
+}
+
+/** The first of those of which most is known. */
+function clearestOf<Each extends Member>(group: readonly Each[]): Each {
+  const rankOf = ({ failure: { rootCause } }: Member) => [
+    Number(!rootCause?.lines.length),
+    Number(!rootCause?.mistake),
+  ];
+  return known(group.toSorted((a, b) => compare(rankOf(a), rankOf(b)))[0], 'member of a group');
+}
+
+function compare(a: readonly number[], b: readonly number[]): number {
+  return a.reduce((found, each, at) => found || each - (b[at] ?? 0), 0);
+}

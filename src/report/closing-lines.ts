@@ -1,0 +1,45 @@
+import type { ChalkInstance } from 'chalk';
+import { showNumber } from '../base/show-number.ts';
+import { wrapText } from '../base/wrap-text.ts';
+import type { ReportDocument, TestReport } from './document.ts';
+import type { Terminal } from './test-line.ts';
+import { countVerdicts, outcomesOf } from './test-outcome.ts';
+
+/** A command that the report recommends. */
+export interface NextStep {
+  command: string;
+  purpose: string;
+}
+
+/** The last line of a report for people. Scripts read it, so its form never changes. */
+export function tallyLine(document: ReportDocument, paint: ChalkInstance): string {
+  const { passed, skipped, failed, undecided } = countVerdicts(outcomesOf(document));
+  const { earned, points } = document.summary;
+  const notPassed = failed + undecided;
+  const sums = `${passed} passed, ${notPassed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
+  return `${(notPassed > 0 ? paint.red : paint.green)(sums)}   ${showNumber(earned)} of ${showNumber(points)} points`;
+}
+
+export function nextLines(steps: readonly NextStep[], paint: ChalkInstance, terminal: Terminal | undefined): string[] {
+  return steps.map(({ command, purpose }, at) => {
+    const typed = `${at === 0 ? 'next:' : 'or:  '} ${asTyped(command, terminal)}`;
+    const fits = terminal === undefined || typed.length + purpose.length + 5 <= terminal.columns;
+    const comment = fits ? `   # ${purpose}` : `\n${wrapText('      ', purpose, terminal.columns)}`;
+    return `${paint.bold(typed)}${paint.dim(comment)}`;
+  });
+}
+
+/** The warning that the course's tester passes a test only by luck. */
+export function luckText({ id, goName, luck }: TestReport, paint: ChalkInstance, terminal?: Terminal): string[] {
+  if (luck === undefined) return [];
+  const { failing, seeds, replay } = luck;
+  const sentence = `${goName ?? id} passed by luck: the course’s tester fails ${failing.length} of ${seeds} further seeds`;
+  const heading = paint.yellow.bold(wrapText('', sentence, terminal?.columns));
+  return [`${heading}\n  ${paint.dim('replay'.padEnd(10))} ${asTyped(replay, terminal)}`];
+}
+
+/** A command as it is typed in this terminal. The version of Go matters only on another machine. */
+export function asTyped(command: string, terminal: Terminal | undefined): string {
+  if (terminal === undefined) return command;
+  return command.replace(/^labs/, () => terminal.labs).replace(/ --go \S+(?=( --\w+)*$)/, '');
+}

@@ -1,0 +1,164 @@
+import { Chalk, type ChalkInstance } from 'chalk';
+import { wrapText } from '../../base/wrap-text.ts';
+import { signatureOf } from '../../labs/lab-test/signature.ts';
+import { asTyped, luckText, type NextStep, nextLines, tallyLine } from '../closing-lines.ts';
+import { costText, skippedPointsText } from '../costs.ts';
+import type { FailureReport, PartReport, ReportDocument } from '../document.ts';
+import { failureRows } from '../failure-rows.ts';
+import { FINDING_WORDS, findingsOf, type MetFinding } from '../findings.ts';
+import type { ReportFormat } from '../format.ts';
+import { pollingNote } from '../polling-note.ts';
+import { LABELS, type Terminal, testLine } from '../test-line.ts';
+import { outcomesOf, outcomesOfPart, type TestOutcome } from '../test-outcome.ts';
+import { uncountedNotes } from '../uncounted-notes.ts';
+import { chanceText, verdictsText } from '../verdicts.ts';
+
+/** One line per test, followed by the failures in full. */
+export const list: ReportFormat = {
+  name: 'list',
+  render(document) {
+    const paint = new Chalk({ level: 0 });
+    return [...document.parts.map((part) => partText(part, paint)), closingText(document, paint)].join('\n');
+  },
+};
+
+function partText(part: PartReport, paint: ChalkInstance): string {
+  return [partHeading(part, paint), ...outcomesOfPart(part).map((test) => testLine(test, paint)), ''].join('\n');
+}
+
+export function partHeading({ id, title }: Pick<PartReport, 'id' | 'title'>, paint: ChalkInstance): string {
+  return paint.bold(`${id}  ${title}`);
+}
+
+/** Width of a row's name with the spaces around it. */
+const ROW_INDENT = 13;
+
+/** Each kind of failure and finding in full, the next steps, and the sums. Scripts read the sums from the last line. */
+export function closingText(
+  document: ReportDocument,
+  paint: ChalkInstance,
+  { terminal, next = [] }: { terminal?: Terminal | undefined; next?: readonly NextStep[] } = {},
+): string {
+  const { summary } = document;
+  const outcomes = outcomesOf(document);
+  const runs = document.parts.flatMap(({ tests }) => tests);
+  const chance = chanceText(runs);
+  return [
+    ...groupFailures(outcomes).map(([first, ...alike]) => failureText(first, paint, { alike, terminal })),
+    ...findingsOf(runs).map((met) => findingText(met, paint, terminal)),
+    ...runs.flatMap((run) => luckText(run, paint, terminal)).map((warning) => `${warning}\n`),
+    ...pollingNote(document),
+    ...uncountedNotes(runs, terminal?.columns),
+    ...(next.length === 0 ? [] : [`${nextLines(next, paint, terminal).join('\n')}\n`]),
+    ...skippedPointsText(outcomes),
+    ...(chance === undefined ? [] : [`${wrapText('', chance, terminal?.columns)}\n`]),
+    ...(summary.verdicts === undefined
+      ? []
+      : [paint.bold(wrapText('', verdictsText(summary.verdicts), terminal?.columns))]),
+    tallyLine(document, paint),
+    '',
+  ].join('\n');
+}
+
+/** The failed tests, in groups that have the same signature and blame the same layer. */
+function groupFailures(outcomes: readonly TestOutcome[]): [TestOutcome, ...TestOutcome[]][] {
+  const groups = new Map<string, [TestOutcome, ...TestOutcome[]]>();
+  for (const outcome of outcomes) {
+    const { status, failure } = outcome.shown;
+    if (failure === null) continue;
+    // The compiler's output is printed once, however many labs it concerns.
+    const cause = status === 'build-error' ? failure.actual : signatureOf(failure);
+    const key = JSON.stringify([status, cause, failure.layer, outcome.isFurtherFailure]);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [outcome]);
+    else group.push(outcome);
+  }
+  return [...groups.values()];
+}
+
+const SHRUNK = 'the run fails with fewer faults, too: in the replay line, ~without lists the faults that are left out';
+
+/** The first failure of a test in full, with the other seeds that fail and the other tests that fail alike. */
+export function failureText(
+  outcome: TestOutcome,
+  paint: ChalkInstance,
+  { alike = [], terminal }: { alike?: readonly TestOutcome[]; terminal?: Terminal | undefined } = {},
+): string {
+  const { shown: test, passed, failedSeeds, isFurtherFailure } = outcome;
+  const { failure } = test;
+  if (failure === null) return '';
+  const heading = `${LABELS[test.status]} ${test.id} (${costText([outcome])}): ${failure.message}`;
+  const spared = outcome.earned < outcome.points ? ', which costs no points with --suite course' : '';
+  const rows = [
+    ...(isFurtherFailure
+      ? [['course', `${test.goName ?? 'the course’s test'} passes: this is a further check${spared}`] as const]
+      : []),
+    ...(test.strategy?.includes('without.') ? [['shrunk', SHRUNK] as const] : []),
+    ...(passed + failedSeeds.length === 1 ? [] : [['seeds', showSeeds(failedSeeds, passed)] as const]),
+    ...(alike.length === 0
+      ? []
+      : [
+          [
+            'same in',
+            showAlike(
+              alike.map(({ id }) => id),
+              `fails in this way (${costText(alike)})`,
+              `fail in this way (${costText(alike)} in all)`,
+            ),
+          ] as const,
+        ]),
+  ];
+  return blockText({ heading, colour: paint.red, failure, rows }, paint, terminal);
+}
+
+/** A finding in full, with the other tests that have met it. */
+export function findingText(
+  { finding, tests: [id, ...others] }: MetFinding,
+  paint: ChalkInstance,
+  terminal?: Terminal,
+): string {
+  const { label, excuse } = FINDING_WORDS[finding.reason];
+  const rows = [
+    ['ungraded', excuse] as const,
+    ...(others.length === 0 ? [] : [['same in', showAlike(others, 'shows this', 'show this')] as const]),
+  ];
+  const heading = `${label} ${id} (costs no points): ${finding.message}`;
+  return blockText({ heading, colour: paint.yellow, failure: finding, rows }, paint, terminal);
+}
+
+interface Block {
+  heading: string;
+  colour: ChalkInstance;
+  failure: FailureReport;
+  /** Rows below those of the failure. */
+  rows: readonly (readonly [name: string, value: string])[];
+}
+
+function blockText({ heading, colour, failure, rows }: Block, paint: ChalkInstance, terminal?: Terminal): string {
+  // Nobody needs to be told that code should not crash.
+  const isObvious = (name: string) =>
+    terminal !== undefined && failure.kind === 'crash' && (name === 'property' || name === 'expected');
+  const body = [...failureRows(failure).filter(([name]) => !isObvious(name)), ...rows].map(([name, value]) => {
+    const head = `  ${paint.dim(name.padEnd(10))} `;
+    // A command with a line end in it could not be pasted.
+    if (name === 'replay') return head + asTyped(value, terminal);
+    return wrapText(head, value, terminal?.columns, ROW_INDENT);
+  });
+  const title = wrapText(heading.slice(0, ROW_INDENT), heading.slice(ROW_INDENT), terminal?.columns);
+  return [colour.bold(title), ...body, ''].join('\n');
+}
+
+const ALIKE_SHOWN_MAX = 3;
+
+function showAlike(ids: readonly string[], does: string, toDo: string): string {
+  const shown = ids.slice(0, ALIKE_SHOWN_MAX);
+  const count = ids.length === 1 ? `1 more test ${does}` : `${ids.length} more tests ${toDo}`;
+  return `${count}: ${shown.join(', ')}${ids.length > shown.length ? ', …' : ''}`;
+}
+
+const SEEDS_SHOWN_MAX = 10;
+
+function showSeeds(failed: readonly number[], passed: number): string {
+  const more = failed.length > SEEDS_SHOWN_MAX ? ` and ${failed.length - SEEDS_SHOWN_MAX} more` : '';
+  return `${failed.length} of ${passed + failed.length} fail: ${failed.slice(0, SEEDS_SHOWN_MAX).join(', ')}${more}`;
+}
