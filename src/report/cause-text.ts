@@ -71,7 +71,7 @@ function failsText(outcomes: readonly TestOutcome[]): string {
   const more = outcomes.length > 1 ? ` and ${testsText(outcomes.length - 1, 'more ')}` : '';
   const isSpared =
     shown.suite !== undefined && outcomes.every((each) => each.isFurtherFailure || each.shown.suite === 'extra');
-  const spared = isSpared ? '; the course’s own tester would not notice' : '';
+  const spared = isSpared ? '; the course’s tester has no such check' : '';
   return `${shown.goName ?? id}${some}${more}; ${costText(outcomes)}${spared}`;
 }
 

@@ -7,8 +7,11 @@ const UNUSED_MS = 30 * DAY_MS;
 const MARK = 'pruned';
 /** Compiled submissions beyond this size are removed. One in Go has about 5 MB. */
 export const BUILDS_BYTES_MAX = 500_000_000;
-/** The files of builds, which are made again if they are missing. A command may still read one that it has used lately. */
-const BUILD = /\.(wasm|js|map)$/;
+/**
+ * The files of builds, and the modules that all builds share. They are made again if they are missing. A command may still read
+ * one that it has used lately.
+ */
+const BUILD = /\.(wasm|js|map|shared)$/;
 const IN_USE_MS = 3_600_000;
 
 /**

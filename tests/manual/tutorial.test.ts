@@ -1,11 +1,14 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { EXIT } from '../../src/base/exit-code.ts';
 import { packagePath } from '../../src/base/package-path.ts';
 import { labsCommand } from '../../src/cli/labs-command.ts';
 import { labs } from '../cli/in-process.ts';
 import { folderWith } from '../cli/labs.ts';
+import { changedReference } from '../go/changed-reference.ts';
+import { hasGo } from '../go/has-go.ts';
+import { buggyReference, commitsOldTerms } from '../scenario/search/buggy.ts';
 
 /**
  * The output as every reader sees it: without the real time, and without the line `●`, which needs the reference solutions
@@ -60,6 +63,8 @@ async function follow(terminal: Terminal, language: string, block: string): Prom
 }
 
 test('the commands of the tutorial print what it shows; `npm run manual` updates it', async () => {
+  vi.stubEnv('LABS_REPORTER', undefined);
+  onTestFinished(() => void vi.unstubAllEnvs());
   const path = packagePath('docs', 'tutorial.md');
   const terminal = new Terminal();
   let page = '';
@@ -68,26 +73,43 @@ test('the commands of the tutorial print what it shows; `npm run manual` updates
     page += language === undefined ? piece : `\`\`\`${language}\n${await follow(terminal, language, block)}\`\`\``;
   }
   // An update must not turn the tutorial into one whose bug is never found, or never fixed.
-  expect(page).toMatch(/^FAIL .*^✗ .*^```diff.*100 of 100 seeds/ms);
+  expect(page).toMatch(/: error: .*^✗ .*^```diff.*--seeds 100\n.*^1 passed, 0 failed/ms);
   expect(page).not.toMatch(/^error: /m);
   await expect(page).toMatchFileSnapshot(path);
 });
 
-test('the READMEs and the guide quote a real failure; `npm run manual` updates them', async () => {
-  const cwd = folderWith({});
-  const { stdout } = await labs(['demo', 'R21', '--no-open'], { cwd });
-  const paragraphs = asQuoted(stdout, cwd)
-    .replaceAll(/ --(submission|course) \S+/g, '')
-    .split('\n\n');
-  const quotes: Record<string, string | undefined> = {
-    failure: paragraphs.find((text) => text.startsWith('FAIL ')),
-    explanation: paragraphs.find((text) => /^✗ .*^→ /ms.test(text)),
-  };
-  expect(Object.values(quotes)).not.toContain(undefined);
+/** Puts outputs into the blocks that a page has for them. */
+async function expectQuotes(page: string, quotes: Record<string, string | undefined>) {
   const QUOTE = /(<!-- npm run manual: (\w+) -->\n```text\n).*?(?=\n```)/gs;
-  for (const path of ['README.md', 'README.zh.md', 'docs/guide/debugging.md'].map((page) => packagePath(page))) {
-    const page = readFileSync(path, 'utf8');
-    expect(page.match(QUOTE), path).toHaveLength(2);
-    await expect(page.replaceAll(QUOTE, (_, head, name) => head + quotes[name])).toMatchFileSnapshot(path);
-  }
+  const text = readFileSync(packagePath(page), 'utf8');
+  expect(Object.values(quotes)).not.toContain(undefined);
+  expect(text.match(QUOTE), page).toHaveLength(Object.keys(quotes).length);
+  await expect(text.replaceAll(QUOTE, (_, head, name) => head + quotes[name])).toMatchFileSnapshot(packagePath(page));
+}
+
+test('the guide quotes a real failure; `npm run manual` updates it', async () => {
+  const cwd = buggyReference(commitsOldTerms);
+  const paragraphOf = async (command: string, pattern: RegExp) => {
+    const { stdout } = await labs([command, '3C/figure-8-commit@1', '--course', '2026'], { cwd });
+    const paragraphs = asQuoted(stdout, cwd).replaceAll(' --course 2026', '').split('\n\n');
+    return paragraphs.find((text) => pattern.test(text));
+  };
+  await expectQuotes('docs/guide/debugging.md', {
+    failure: await paragraphOf('replay', /^FAIL /),
+    explanation: await paragraphOf('explain', /^✗ .*^→ /ms),
+  });
 });
+
+test.skipIf(!hasGo())(
+  'the READMEs quote a real report, with the faulty line; `npm run manual` updates them',
+  async () => {
+    const faulty = 'if n > rf.commitIndex {';
+    const cwd = changedReference({
+      'raft/replication.go': ['if n > rf.commitIndex && rf.log.term(n) == rf.currentTerm {', faulty],
+    });
+    const { stdout } = await labs(['test', '2C/figure-8-commit', '--seeds', '1', '--reporter', 'text'], { cwd });
+    const report = asQuoted(stdout, cwd).split('\n\n').slice(-2).join('\n\n').trimEnd();
+    expect(report).toContain(`│ ${faulty}`);
+    for (const page of ['README.md', 'README.zh.md']) await expectQuotes(page, { report });
+  },
+);

@@ -7,8 +7,11 @@ export function initCommand(): Command {
     .argument('<dir>', 'folder to create; it must be empty or not exist')
     .option('--course <year>', 'year of the labs, such as 2026 (default: 2022)')
     .option('--go', 'write Go instead of TypeScript, in the layout of the course’s handout')
-    .action(async (folder: string, { go, course }: { go?: boolean; course?: string }) => {
-      const { runInit } = await import('./run-init.ts');
-      process.stdout.write(runInit(folder, { isGo: go === true, course }));
+    .option('--vscode', 'write only a task for VS Code, into a folder that has your code')
+    .action(async (folder: string, { go, course, vscode }: { go?: boolean; course?: string; vscode?: boolean }) => {
+      const text = vscode
+        ? (await import('./write-vscode-task.ts')).writeVscodeTask(folder)
+        : (await import('./run-init.ts')).runInit(folder, { isGo: go === true, course });
+      process.stdout.write(text);
     });
 }

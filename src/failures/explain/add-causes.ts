@@ -40,7 +40,7 @@ export async function addCauses(results: readonly CellResult[], options: CellRun
       const sources = hasSteps ? { submission, map: submission.sourceMap(cell.test.entry.name) } : undefined;
       const explanation = await explanationOf(failed, runner, sources);
       const rootCause = explanation && readWithin(() => rootCauseOf(failure, files, explanation), READING_MS_MAX);
-      const hint = failure === endOf(run) ? explanation?.hint : undefined;
+      const hint = takesHint(failed) ? explanation?.hint : undefined;
       if (rootCause !== undefined) explained.set(failure, { ...failure, hint: hint ?? failure.hint, rootCause });
     }
   } finally {
@@ -55,7 +55,7 @@ export async function addCauses(results: readonly CellResult[], options: CellRun
 /** Repeats a run that failed, and takes its hint from its story. Nothing else changes, however the repetition ends. */
 export async function withHint({ cell, run }: CellResult, runner: CellRunner): Promise<CellRun> {
   const failure = endOf(run);
-  if (failure === undefined || hasOwnPlace(failure) || !mayHaveStory({ cell, run, failure })) return run;
+  if (failure === undefined || !takesHint({ cell, run, failure }) || !mayHaveStory({ cell, run, failure })) return run;
   // A submission can send anything. Its grade stands without a hint.
   const { hint } = (await explanationOf({ cell, run, failure }, runner).catch(() => undefined)) ?? failure;
   return mapFailures(run, (each) => (each === failure ? { ...each, hint } : each));
@@ -79,6 +79,11 @@ function worthRepeating(results: readonly CellResult[]): Failed[] {
   return [...new Set([...kinds.slice(0, 1), ...kinds.filter((each) => needStory.includes(each)), ...needStory])];
 }
 
+/** The tests of standalone programs follow the messages themselves, and have better hints than a story. */
+function takesHint({ cell, run, failure }: Failed): boolean {
+  return failure === endOf(run) && !hasOwnPlace(failure) && !cell.test.entry.standalone;
+}
+
 function isOfCourse({ cell, run }: CellResult): boolean {
   return !cell.test.isExtra && cell.variation?.strategy === undefined && run.courseStatus !== 'passed';
 }
@@ -93,9 +98,8 @@ async function explanationOf(
   return explainRun(observations.record, failure, sources, READING_MS_MAX);
 }
 
-function mayHaveStory({ cell, run: { status, digest, bytes }, failure }: Failed): boolean {
-  // The tests of standalone programs follow the messages themselves.
-  if (cell.test.entry.standalone || digest === '' || bytes > BYTES_MAX) return false;
+function mayHaveStory({ run: { status, digest, bytes }, failure }: Failed): boolean {
+  if (digest === '' || bytes > BYTES_MAX) return false;
   // Code that has reached a limit of the machine would take as long again. Its failure has a hint of its own.
   if (status === 'livelock' || failure.cause === 'cpu-limit') return false;
   return detectorsOf(failure).length > 0 || ['safety', 'liveness', 'crash'].includes(failure.kind);
