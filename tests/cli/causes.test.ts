@@ -86,7 +86,7 @@ test('the report says that the code has printed, and obeys no control character 
   const members = `console.log('hello'); setTimeout(() => { throw new Error('\u001b[2J'); }, 1); return ${IDLE_RAFT};`;
   const { text } = await report(folderWith({ 'raft.ts': raftModule(members) }), '2A/initial-election');
   expect(text).toMatch(/^raft\.ts:3:\d+: error: /m);
-  expect(text).toContain('Your code printed 3 lines in that run');
+  expect(text).toContain('That run has printed something');
   expect(text).not.toContain('\u001b');
 });
 

@@ -30,7 +30,7 @@ test.skipIf(!jail.hasBubblewrap)('from init to explain, nothing needs another pr
   const folder = folderWith({});
   expect(labsAlone(folder, 'init', '.')).toContain('labs.js test 2A');
   const token = '2A/initial-election@1';
-  expect(labsAlone(folder, 'test', '2A/initial-election')).toContain(`labs replay ${token}`);
+  expect(labsAlone(folder, 'test', '2A/initial-election', '--reporter', 'list')).toContain(`labs replay ${token}`);
   expect(labsAlone(folder, 'explain', token)).toContain('no leader was elected');
   const raft = join(folder, 'raft.ts');
   const endless = 'setTimeout(() => { for (;;); }, 1);';

@@ -17,6 +17,7 @@ function inTerminal(command: string, { columns = 80, cwd = packagePath(), env = 
     cwd,
     env: {
       PATH: `${folderWithLabs()}:${process.env.PATH}`,
+      LABS_REPORTER: process.env.LABS_REPORTER,
       HOME: folderWith({}),
       TERM: 'xterm',
       LABS_NO_BACKGROUND: '1',

@@ -7,7 +7,7 @@ export function explainCommand(): Command {
   const command = new Command('explain')
     .description('show the events, lines and variables behind a failure')
     .argument(
-      '[run]',
+      '[token]',
       'number of an error or warning of the last labs test (default: 1), name of a test, replay token, or file from labs shrink; or a part, for --coverage',
     )
     .option('--html <file>', 'also write the whole run as a web page')

@@ -7,7 +7,7 @@ export function replayCommand(): Command {
   const command = new Command('replay')
     .description('repeat a run exactly')
     .argument(
-      '[run]',
+      '[token]',
       'number of an error or warning of the last labs test (default: 1), name of a test, replay token, or file from labs shrink',
     );
   return addRunOptions(command).action(async (token: string | undefined, options: TestOptions) => {

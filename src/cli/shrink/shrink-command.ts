@@ -8,7 +8,7 @@ export function shrinkCommand(): Command {
   const command = new Command('shrink')
     .description('find a smaller run with the same failure')
     .argument(
-      '[run]',
+      '[token]',
       'number of an error or warning of the last labs test (default: 1), name of a test, replay token, or file from labs shrink',
     )
     .option('--runs <n>', 'maximum number of runs to try', String(SHRINK_LIMITS.maxRuns))

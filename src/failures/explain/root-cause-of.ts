@@ -33,12 +33,12 @@ export function rootCauseOf(failure: RunFailure, files: SourceFiles, explanation
     .slice(0, LINES_MAX);
   const broken = own.length === 0 && explanation !== undefined ? brokenRule(explanation.story, failure) : undefined;
   const { steps = [] } = explanation?.story.run.record ?? {};
-  const printed = steps.reduce((sum, { prints = [] }) => sum + prints.length, 0);
+  const hasOutput = steps.some(({ prints }) => prints !== undefined);
   return {
     keys: keysOf(failure, broken?.name, lines[0]),
     ...(broken && { mistake: { step: broken.step, rule: broken.rule } }),
     lines,
-    ...(printed > 0 && { printed }),
+    ...(hasOutput && { hasOutput }),
   };
 }
 

@@ -17,6 +17,6 @@ export interface RootCause {
   mistake?: { step: string; rule: string };
   /** The lines that have led to it, the likeliest first. */
   lines: QuotedLine[];
-  /** Number of the lines that the submission has printed in the run; absent if there are none. */
-  printed?: number;
+  /** Present if something was printed in the run. */
+  hasOutput?: true;
 }

@@ -1,5 +1,4 @@
 import { Chalk, type ChalkInstance } from 'chalk';
-import { showNumber } from '../../base/show-number.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import { causeHeading, causeText, testsText } from '../cause-text.ts';
 import { type Cause, causesOf } from '../causes.ts';
@@ -38,7 +37,7 @@ export function reportText(document: ReportDocument, paint: ChalkInstance, surro
   const wrapped = (words: string) => wrapText('', words, terminal?.columns);
   const runs = document.parts.flatMap(({ tests }) => tests);
   const causes = causesOf(document);
-  const printed = causes[0]?.failure.rootCause?.printed;
+  const hasOutput = causes[0]?.failure.rootCause?.hasOutput;
   const chance = chanceText(runs);
   return [
     document.parts.map((part) => partSummary(part, paint, terminal?.columns)),
@@ -49,7 +48,7 @@ export function reportText(document: ReportDocument, paint: ChalkInstance, surro
     causes.slice(0, 1).map((cause) => causeText(cause, paint, terminal?.columns)),
     [
       ...changes.map(wrapped),
-      ...(printed === undefined ? [] : [wrapped(printedText(printed))]),
+      ...(hasOutput ? [wrapped('That run has printed something; labs replay -v shows it.')] : []),
       ...skippedPointsText(outcomesOf(document)),
       ...nextLines(next, paint, terminal),
       tallyLine(document, paint),
@@ -71,8 +70,4 @@ function laterCauses(causes: readonly Cause[], paint: ChalkInstance, isScreen: b
   const left = causes.length - shown.length;
   const more = `and ${left} more ${left === 1 ? 'warning' : 'warnings'}; --reporter list shows all`;
   return [...lines, ...(left === 0 ? [] : [paint.dim(more)])].reverse();
-}
-
-function printedText(count: number): string {
-  return `Your code printed ${showNumber(count)} ${count === 1 ? 'line' : 'lines'} in that run; labs replay -v shows its output.`;
 }
