@@ -63,10 +63,11 @@ interface Member {
  * with its signature.
  */
 function grouped<Each extends Member>(all: readonly Each[]): Each[][] {
-  const keys = all.map(({ failure }) => {
-    if (keysOf(failure).length > 0) return keysOf(failure);
-    const alike = all.filter((other) => likenessOf(other.failure) === likenessOf(failure));
-    return [likenessOf(failure), ...alike.flatMap((other) => keysOf(other.failure)).slice(0, 1)];
+  const told = all.map(({ failure }) => ({ own: keysOf(failure), likeness: likenessOf(failure) }));
+  const keys = told.map(({ own, likeness }) => {
+    if (own.length > 0) return own;
+    const alike = told.find((other) => other.likeness === likeness && other.own.length > 0);
+    return [likeness, ...(alike?.own.slice(0, 1) ?? [])];
   });
   const groupOf = all.map((_, place) => place);
   for (const [place, own] of keys.entries()) {

@@ -10,6 +10,7 @@ interface Signed {
  * another text after the colon.
  */
 export function signatureOf({ property, cause, stack }: Signed): string {
-  const [line] = /[^\s()]+:\d+/.exec([stack].flat().join('\n')) ?? [];
+  // Without the lookbehind, a long word would take quadratic time.
+  const [line] = /(?<![^\s()])[^\s()]+:\d+/.exec([stack].flat().join('\n')) ?? [];
   return `${property}: ${[cause, line].filter(Boolean).join(' ')}`;
 }

@@ -139,7 +139,7 @@ export function manyFailures(count: number, text: string): ReportDocument {
       title: `test ${i}`,
       points: 1,
       status: 'failed',
-      failure: failure({ message: text, expected: text, actual: text, hint: text, stack: [text] }),
+      failure: failure({ property: `p${i}`, message: text, expected: text, actual: text, hint: text, stack: [text] }),
     }),
   );
   return documentOf([part('2B', tests)]);
