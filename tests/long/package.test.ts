@@ -126,7 +126,7 @@ describe('the package, installed as the README says', () => {
   it('has what is nobody’s homework: lectures, a demonstration, the checker', () => {
     expect(succeed(documented('labs lecture'))).toContain('the head says old, then the tail says old');
     expect(succeed('labs lecture 7/figure-8')).toContain('S1 executes that of term 2');
-    expect(succeed(documented('labs demo'))).toMatch(/^FAIL .*^✗ [^\n]*lin-kv\.js:\d+/ms);
+    expect(succeed(documented('labs demo'))).toMatch(/^\S*lin-kv\.js:\d+:\d+: error: .*^✗ [^\n]*lin-kv\.js:\d+/ms);
     expect(readFileSync(join(home, 'labs-demo.html'), 'utf8')).toContain('are not linearizable');
     expect(succeed(documented('labs check'))).toMatch(/^ok /);
   });
