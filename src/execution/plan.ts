@@ -22,6 +22,10 @@ export interface Cell {
   file?: string;
   /** True for a run whose printed lines nobody reads. */
   isSilent?: boolean;
+  /** Present for a place in a part's search. The search chooses the run, and the seed of its first place is its own. */
+  steered?: { holds: boolean };
+  /** True for a run whose failure is not shown as it is, so that its holds are not analysed. */
+  isTrial?: boolean;
   /** True for a run whose data races are findings. */
   seeksRaces?: boolean;
 }

@@ -2,14 +2,17 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
+import { LabsError } from '../base/errors.ts';
+import { groupsOf } from '../base/group-by.ts';
 import { writeWhole } from '../base/write-whole.ts';
+import type { Course } from '../labs/courses/course.ts';
 import { isSearch, partOf } from '../labs/lab-test/lab-test.ts';
 import { OWN, writableFolder } from '../submission/cache.ts';
 import { isFailure } from './cell-run.ts';
 import type { Cell } from './plan.ts';
 import { roundsOf } from './run-budget.ts';
 import type { CellResult } from './run-cells.ts';
-import { tokenOf } from './token.ts';
+import { parseToken, tokenOf } from './token.ts';
 
 const historySchema = z.record(
   z.string(),
@@ -20,15 +23,19 @@ const historySchema = z.record(
     failures: z.number(),
     /** The token of its first failure in the last command. */
     failed: z.string().optional(),
+    /** Of a search: the tokens of its finds that still failed when they were last run. */
+    found: z.array(z.string()).optional(),
   }),
 );
 
+/** So many finds of a search are kept. They take the places of other runs. */
+const FOUND_MAX = 3;
 /** The weight of a failure after one more command. */
 const FADING = 0.9;
 /** Booting the servers of a run takes about as long as so many events. */
 const BOOT_WORK = 300;
 
-/** The recent results of the tests in one folder. They decide the order of runs, and never a result. */
+/** The recent results of the tests in one folder. They decide the order of runs, and which finds are tried again. */
 export class RunHistory {
   readonly #path: string | undefined;
   readonly #tests: Map<string, z.infer<typeof historySchema>[string]>;
@@ -50,22 +57,46 @@ export class RunHistory {
     const ranked = cells.map((cell) => {
       const { work = 0, failures = 0, failed } = this.#tests.get(cell.test.id) ?? {};
       const turn = [parts.indexOf(partOf(cell.test.id)), Number(isSearch(cell.test)), rounds.get(cell) ?? 0];
-      const hasFailed = failed !== undefined && failed === tokenOf(cell);
+      const hasFailed = !isSearch(cell.test) && failed === tokenOf(cell);
       return { cell, rank: [...(hasFailed ? [-1, 0, 0] : turn), (work + BOOT_WORK) / (1 + failures)] };
     });
     const compare = (a: number[], b: number[]) => a.reduce((found, each, at) => found || each - (b[at] ?? 0), 0);
     return ranked.sort((a, b) => compare(a.rank, b.rank)).map(({ cell }) => cell);
   }
 
+  /** Place in a search → the earlier find that is run there. These are the last places, so the other runs stay the same. */
+  remembered(cells: readonly Cell[], course: Course): Map<Cell, Cell> {
+    const searches = groupsOf(
+      cells.filter(({ steered }) => steered !== undefined),
+      ({ test }) => test.id,
+    );
+    return new Map(
+      searches.flatMap(([{ test }, ...places]) => {
+        const finds = (this.#tests.get(test.id)?.found ?? []).flatMap((token) => readToken(course, token) ?? []);
+        return finds.flatMap((find, at): [Cell, Cell][] => {
+          const place = places.at(-1 - at);
+          return place === undefined || find.test.id !== test.id ? [] : [[place, { ...find, test }]];
+        });
+      }),
+    );
+  }
+
+  /** Stores a failing run of a search, for the next `labs test`. */
+  remember(cell: Cell): void {
+    const { id } = cell.test;
+    const entry = this.#tests.get(id) ?? { failures: 0 };
+    this.#tests.set(id, { ...entry, found: [...new Set([tokenOf(cell), ...(entry.found ?? [])])].slice(0, FOUND_MAX) });
+    this.#store();
+  }
+
   /** Stores the results of a plan, which are in its order. */
   note(cells: readonly Cell[], results: readonly CellResult[]): void {
-    if (this.#path === undefined) return;
     const before = new Map(this.#tests);
     const failing = new Set<string>();
     for (const [place, cell] of cells.entries()) {
       const { id } = cell.test;
       const { run, work } = results[place] ?? {};
-      if (run === undefined || run.status === 'skipped' || failing.has(id)) continue;
+      if (run === undefined || run.status === 'skipped' || failing.has(id) || isSearch(cell.test)) continue;
       const { failures = 0, work: earlier } = before.get(id) ?? {};
       const isFirst = cells[place - 1]?.test !== cell.test;
       if (isFailure(run)) {
@@ -73,11 +104,35 @@ export class RunHistory {
         this.#tests.set(id, { work: earlier ?? work, failures: failures * FADING + 1, failed: tokenOf(cell) });
       } else if (isFirst) this.#tests.set(id, { work, failures: failures * FADING });
     }
+    const searched = results.filter(({ cell, run }) => isSearch(cell.test) && run.status !== 'skipped');
+    for (const own of groupsOf(searched, ({ cell }) => cell.test.id)) {
+      const { id } = own[0].cell.test;
+      const tokensOf = (some: readonly CellResult[]) => some.map(({ cell }) => tokenOf(cell));
+      const passed = tokensOf(own.filter(({ run }) => !isFailure(run)));
+      const kept = (before.get(id)?.found ?? []).filter((token) => !passed.includes(token));
+      const found = [...new Set([...tokensOf(own.filter(({ isFind }) => isFind)), ...kept])].slice(0, FOUND_MAX);
+      this.#tests.set(id, { failures: 0, found });
+    }
+    this.#store();
+  }
+
+  #store(): void {
+    if (this.#path === undefined) return;
     try {
       writeWhole(this.#path, JSON.stringify(Object.fromEntries(this.#tests)), OWN);
     } catch {
       // The next command has the order of the plan.
     }
+  }
+}
+
+/** Undefined for a token of another course, or of a later version of labs. */
+function readToken(course: Course, token: string): Cell | undefined {
+  try {
+    return parseToken(course, token);
+  } catch (error) {
+    if (error instanceof LabsError) return undefined;
+    throw error;
   }
 }
 

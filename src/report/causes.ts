@@ -26,15 +26,20 @@ export function causesOf(document: ReportDocument): Cause[] {
     Number(shown.suite !== undefined && passesCourse(shown)),
     parts.indexOf(part),
   ];
+  const runs = document.parts.flatMap(({ tests }) => tests);
+  // Each failure of a search has a cause of its own, as far as the search can tell.
+  const runsOf = ({ id, shown }: TestOutcome) =>
+    id.endsWith('/search') ? runs.filter((run) => run.id === id) : [shown];
   const failed = outcomesOf(document)
-    .flatMap((outcome) => (outcome.shown.failure === null ? [] : { outcome, failure: outcome.shown.failure }))
+    .flatMap((outcome) =>
+      runsOf(outcome).flatMap((run) => (run.failure === null ? [] : { outcome, run, failure: run.failure })),
+    )
     .sort((a, b) => compare(rankOf(a.outcome), rankOf(b.outcome)));
   const errors = grouped(failed).map((group): Cause => {
-    const { outcome, failure } = clearestOf(group);
+    const { outcome, run, failure } = clearestOf(group);
     const others = group.map((each) => each.outcome).filter((each) => each !== outcome);
-    return { severity: 'error', run: outcome.shown, failure, outcomes: [outcome, ...others] };
+    return { severity: 'error', run, failure, outcomes: [outcome, ...new Set(others)] };
   });
-  const runs = document.parts.flatMap(({ tests }) => tests);
   const taken = new Set(failed.flatMap(({ failure }) => keysOf(failure)));
   const warnings = grouped(findingsOf(runs).map(({ finding, tests }) => ({ failure: finding, tests })))
     .filter((group) => !group.some(({ failure }) => keysOf(failure).some((key) => taken.has(key))))

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import { buggyReference, votesTwice } from '../scenario/search/buggy.ts';
+import { STEP_RULES } from '../../src/labs/servers/rules/statements.ts';
+import { IS_GATE } from '../gate.ts';
+import { buggyReference, commitsOldTerms, votesTwice } from '../scenario/search/buggy.ts';
 import { labs } from './in-process.ts';
 
 const alwaysTruncates = {
@@ -25,21 +27,32 @@ test('a part that passes ends with a search, which is a further check without po
   expect(exitCode).toBe(0);
 });
 
-test('a part that has failed is not searched', async () => {
-  const args = ['test', '3A', '--seeds', '2', '--jobs', '2', '--hints', 'off'];
-  const { runs, summary } = await runsOf(buggyReference(votesTwice), ...args);
-  expect(runs.filter(({ id }) => id === '3A/search')).toEqual([]);
-  expect(summary).toMatchObject({ skipped: 0, failed: expect.toSatisfy((count) => count > 0) });
+test('a part in which no test passes is not searched, nor one that has failed with --bail', async () => {
+  const neverLeads = { file: 'raft/request-vote.ts', from: votesTwice.from, to: 'return false;' };
+  for (const [bug, ...more] of [[neverLeads], [votesTwice, '--bail']]) {
+    const args = ['test', '3A', '--seeds', '2', '--jobs', '2', '--hints', 'off', ...more];
+    const { runs, exitCode } = await runsOf(buggyReference(bug), ...args);
+    expect(runs.filter(({ id }) => id === '3A/search')).toEqual([]);
+    expect(exitCode).toBe(1);
+  }
 });
 
-test('the search stops at its first find, whose replay line omits faults and fails alike', async () => {
-  const folder = buggyReference(alwaysTruncates);
-  const { runs, exitCode } = await runsOf(folder, 'test', '3B/search', '--seeds', '200', '--jobs', '2');
-  const find = runs.at(-1);
-  expect(runs.filter(({ failure }) => failure !== null)).toEqual([find]);
-  expect(exitCode).toBe(1);
-  const token = find.failure.replay.split(' ')[2];
-  expect(token).toMatch(/^3B\/search@\d+v4~without\./);
-  const { runs: again } = await runsOf(folder, 'replay', token);
+test('a search goes on after failures, and reports each cause once, with a replay line, whatever the number of jobs', async () => {
+  const folder = buggyReference(alwaysTruncates, commitsOldTerms);
+  const search = async (jobs: string) => {
+    const { runs, exitCode } = await runsOf(folder, 'test', '3B', '--jobs', jobs, '--no-cache');
+    expect(exitCode).toBe(1);
+    expect(runs.some(({ id, failure }) => id !== '3B/search' && failure !== null)).toBe(true);
+    return runs.filter(({ id }) => id === '3B/search');
+  };
+  const runs = await search('2');
+  const finds = runs.filter(({ failure }) => failure !== null);
+  expect(finds.map(({ failure }) => failure.rootCause.rule).sort()).toEqual([
+    STEP_RULES['own-term'],
+    STEP_RULES['truncate-on-conflict'],
+  ]);
+  if (!IS_GATE) expect((await search('1')).map(({ digest }) => digest)).toEqual(runs.map(({ digest }) => digest));
+  const find = finds.find(({ strategy }) => strategy?.startsWith('without.'));
+  const { runs: again } = await runsOf(folder, 'replay', find.failure.replay.split(' ')[2]);
   expect(again).toMatchObject([{ digest: find.digest, failure: { message: find.failure.message } }]);
 });

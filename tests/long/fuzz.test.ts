@@ -41,7 +41,7 @@ test('the reference fails in nothing, however its messages are disturbed', async
   const cwd = folderWith({});
   const args = ['fuzz', '2', '3', '--events', '50000', '--submission', packagePath('reference', 'labs')];
   const { exitCode, stdout } = await labs(args, { cwd });
-  expect(stdout).toMatch(/^\d+ runs, .*: 0 distinct failures, in 0 runs\n$/);
+  expect(stdout).toMatch(/^((\S+ has never seen| {2}- ).*\n)*\d+ runs, .*: 0 distinct failures, in 0 runs\n$/);
   expect(exitCode).toBe(0);
 });
 

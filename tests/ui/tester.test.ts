@@ -124,12 +124,14 @@ describe('while nothing is due', () => {
     expect(state['test 2A/search'].seeds).toHaveLength(1);
   });
 
-  test('a change begins the count anew, and a find ends the search', async () => {
+  test('a change begins the count anew, and a find gets a square', async () => {
     writeFileSync(file, readFileSync(file, 'utf8').replace(votesTwice.from, votesTwice.to));
     tester.onSave(file, Date.now());
     await until(({ status }) => status.searched === 0);
     const { status } = await until((state) => state.status.next !== undefined);
     expect(status.next.test).toBe('2A/search');
-    expect(tester.running.size).toBe(0);
+    // The search goes on, and further failures of a known cause get no square.
+    const later = await until((state) => state.status.searched >= 8);
+    expect(later['test 2A/search'].seeds.length).toBeLessThan(4);
   });
 });

@@ -2,8 +2,8 @@ import chalk from 'chalk';
 import { wrapText } from '../../base/wrap-text.ts';
 import type { Cell } from '../../execution/plan.ts';
 import type { CellResult } from '../../execution/run-cells.ts';
-import { SearchEnds } from '../../execution/search-cells.ts';
 import { tokenOf } from '../../execution/token.ts';
+import { isSearch } from '../../labs/lab-test/lab-test.ts';
 import type { NextStep } from '../../report/closing-lines.ts';
 import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
 import { closingText, partHeading } from '../../report/formats/list.ts';
@@ -54,7 +54,6 @@ export async function createProgress({
   startedAtMs = Date.now(),
 }: ProgressOptions): Promise<Progress> {
   const waiting = new Map<Cell, CellResult>();
-  const searchEnds = new SearchEnds();
   let printed = 0;
   /** The results of the test whose turn it is, until its line is printed. */
   let untold: CellResult[] = [];
@@ -70,17 +69,12 @@ export async function createProgress({
       const result = cell && waiting.get(cell);
       if (cell === undefined || result === undefined) return;
       waiting.delete(cell);
-      if (result.run.failure !== null) searchEnds.onFailure(cell, printed);
-      if (searchEnds.isNeedless(cell, printed)) {
-        printed++;
-        continue;
-      }
       const isFirst = cells[printed - 1]?.test !== result.cell.test;
       const isLast = cells[++printed]?.test !== result.cell.test;
       if (isFirst || untold.length > 0) untold.push(result);
       // A failure is told at once, unless another seed may still change the course's verdict.
       const { status, courseStatus = status } = result.run;
-      if (untold.length === 0 || !(isLast || courseStatus !== 'passed')) continue;
+      if (untold.length === 0 || !(isLast || (courseStatus !== 'passed' && !isSearch(cell.test)))) continue;
       tell(untold);
       untold = [];
     }

@@ -1,6 +1,6 @@
 import { withHoldCells } from '../../execution/hold-cells.ts';
 import type { Cell } from '../../execution/plan.ts';
-import { searchCell, withSearchCells } from '../../execution/search-cells.ts';
+import { searchCell, withSearchCells } from '../../execution/search/search-cells.ts';
 import { isSearch, partOf } from '../../labs/lab-test/lab-test.ts';
 import type { Workspace } from '../code-options.ts';
 import type { TestOptions } from './test-options.ts';

@@ -70,7 +70,7 @@ function worthRepeating(results: readonly CellResult[]): Failed[] {
     .flatMap((result) => (result.run.failure === null ? [] : { ...result, failure: result.run.failure }))
     .sort((a, b) => Number(isOfCourse(b)) - Number(isOfCourse(a)))
     .filter(mayHaveStory);
-  const firsts = firstsBy(failures, ({ cell }) => cell.test.id);
+  const firsts = firstsBy(failures, ({ cell }) => `${cell.test.id} ${cell.test.isSearch ? cell.seed : ''}`);
   const kinds = firstsBy(firsts, ({ failure }) => signatureOf(failure));
   const findings = results.flatMap((result) => (result.run.findings ?? []).map((failure) => ({ ...result, failure })));
   const shown = groupsOf(findings, ({ failure }) => failure.key).map(([first]) => first);

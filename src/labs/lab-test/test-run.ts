@@ -2,6 +2,8 @@ import type { InjectedFault } from '../../harness/faults/injector.ts';
 import type { Hold, TakenHold } from '../../harness/nodes/hold.ts';
 import { END_CAUSES } from '../../harness/nodes/process/nodes-died.ts';
 import type { Loss } from '../../harness/variation.ts';
+import type { Premise } from '../servers/rules/premises.ts';
+import type { StepRuleName } from '../servers/rules/statements.ts';
 import type { Evidence } from './evidence.ts';
 import type { PropertyKind, Remark } from './failure.ts';
 import type { FindingReason } from './finding.ts';
@@ -93,12 +95,22 @@ export interface Finding extends RunFailure {
   key: string;
 }
 
+/** The state of Raft's rules in a run of the search, however it has ended. */
+export interface RuleReport {
+  /** The premises that have held. */
+  premises: readonly Premise[];
+  /** The first sure suspicion, and the number of schedules that have tried to turn it into harm. */
+  broken?: { rule: StepRuleName; isOfEntries: boolean; attempts: number };
+}
+
 /** The result of one run of a test. The same submission, test, seed and variation always give an equal result. */
 export interface TestRun {
   status: RunStatus;
   failure: RunFailure | null;
   /** Absent if there are none. */
   findings?: readonly Finding[];
+  /** Present for a run of the search. */
+  rules?: RuleReport;
   virtualMs: number;
   events: number;
   rpcs: number;

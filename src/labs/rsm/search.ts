@@ -8,7 +8,7 @@ import { asSearch, searchOf } from '../search/as-search.ts';
 import { Draws } from '../search/draws.ts';
 import { Nemesis } from '../search/nemesis.ts';
 import { Calls } from '../search/services/calls.ts';
-import { playRounds, type ReplicatedLoad } from '../search/services/rounds.ts';
+import { playRounds, type ReplicatedLoad, SERVICE_PREMISES } from '../search/services/rounds.ts';
 import type { Trigger } from '../search/triggers.ts';
 import { lagOf } from '../servers/lag.ts';
 import { RsmCluster } from './cluster.ts';
@@ -137,7 +137,7 @@ export const rsmSearch: LabTest = asSearch(
       const servers = draws.servers();
       const cluster = new RsmCluster(world, { servers, maxRaftState: -1 });
       const load = new Submitter(cluster, draws);
-      const nemesis = new Nemesis(cluster, { groups: () => [cluster], crashes: true });
+      const nemesis = new Nemesis(cluster, { groups: () => [cluster], crashes: true, premises: SERVICE_PREMISES });
       return {
         async run() {
           await load.calls.during(playRounds(cluster, nemesis, { load, draws }));
@@ -149,5 +149,5 @@ export const rsmSearch: LabTest = asSearch(
       };
     },
   },
-  { events: 40_000 },
+  { events: 40_000, premises: SERVICE_PREMISES },
 );

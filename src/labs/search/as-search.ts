@@ -1,9 +1,12 @@
 import type { LabTest } from '../lab-test/lab-test.ts';
+import type { Premise } from '../servers/rules/premises.ts';
 import { RuleWatch } from '../servers/rules/rule-watch.ts';
 
-export interface SearchSize {
+export interface SearchOptions {
   /** A run that needs more events is judged as far as it has got, and does not count. */
   events: number;
+  /** The premises that its nemesis aims at. */
+  premises?: readonly Premise[];
 }
 
 /** The part of a test's definition that is the same for the generic scenarios of all parts. */
@@ -19,10 +22,11 @@ export function searchOf(part: string): { name: string; title: string; isExtra: 
 }
 
 /** Makes a test the generic scenario of its part. It has no final phase, and is worth no points. */
-export function asSearch(test: LabTest, { events }: SearchSize): LabTest {
+export function asSearch(test: LabTest, { events, premises = [] }: SearchOptions): LabTest {
   return {
     ...test,
     isSearch: true,
+    premises,
     edition: 4,
     watch: (world) => new RuleWatch(world),
     limits: { virtualMs: 600_000, ...test.limits, events },

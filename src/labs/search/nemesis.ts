@@ -1,10 +1,13 @@
 import type { RandomStream } from '../../base/random.ts';
 import { drawsHolds } from '../../harness/holds.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { isBeforeEdition } from '../lab-test/edition.ts';
 import { type Cluster, idsOf } from '../servers/cluster.ts';
 import { repair } from '../servers/repair.ts';
+import type { Premise } from '../servers/rules/premises.ts';
 import { ruleWatchOf } from '../servers/rules/rule-watch.ts';
 import type { ServerGroup } from '../servers/server-group.ts';
+import { Counterexamples } from './counterexamples/counterexamples.ts';
 import { Draws } from './draws.ts';
 import { type FailOverOptions, failOver } from './fail-over.ts';
 import { RiggedElections } from './rigged-elections.ts';
@@ -42,6 +45,8 @@ export interface NemesisOptions {
   sparingShare?: number;
   /** The share of the rounds in which servers get earlier requests once more. Absent: none. */
   staleShare?: number;
+  /** The premises at which rounds may be aimed. Absent: none. */
+  premises?: readonly Premise[];
   /** The lab's own faults, which are drawn and aimed like the others. */
   ownFaults?: Readonly<Record<string, Strike>>;
 }
@@ -51,6 +56,8 @@ export interface Round {
   events: number;
   /** Gives the system work. It is called around each fault, so that requests are in flight when the fault begins. */
   work?(trigger: Trigger | undefined): void;
+  /** Gives a leader so many commands. Absent: `work` has to do. */
+  write?(leader: SimNode, commands: number): void;
   /** True ends the round early. */
   isOver?(): boolean;
 }
@@ -84,6 +91,7 @@ export class Nemesis {
   #isDisturbing = false;
   readonly #stale: StaleRequests | undefined;
   #sendsStale = false;
+  readonly #counterexamples: Counterexamples | undefined;
 
   constructor(cluster: Cluster, options: NemesisOptions) {
     this.#cluster = cluster;
@@ -93,6 +101,11 @@ export class Nemesis {
     this.triggers = new Triggers(cluster.world);
     this.#stale = options.staleShare === undefined ? undefined : new StaleRequests(cluster, this.triggers);
     cluster.faults.mayOmit = (isRepair) => this.#isDisturbing && !isRepair;
+    const { groups, premises = [], crashes = false, skewsClocks = false } = options;
+    this.#counterexamples =
+      groups === undefined || isBeforeEdition(4, cluster.world.variation)
+        ? undefined
+        : new Counterexamples(cluster.world, { groups, premises, crashes, skewsClocks });
     // Correct code raises the unsure ones again and again, so they take their turn like other triggers.
     ruleWatchOf(cluster.world)?.listeners.push(({ node, isSure }) =>
       this.triggers.fire({ kind: 'suspicion', node: cluster.world.node(node) }, isSure),
@@ -109,18 +122,37 @@ export class Nemesis {
     return nodes.reduce((sum, { incarnation }) => sum + BOOT_EVENTS * Math.max(0, incarnation - 1), counted);
   }
 
-  /** Draws a mix of faults, and injects them. Those that last at the end go on until {@link heal}. */
+  /** True if a premise or a broken rule is waiting for its round. */
+  get hasAim(): boolean {
+    return this.#counterexamples?.hasAim ?? false;
+  }
+
+  /**
+   * Plays a round of faults: the schedule of an aim, or a random mix. A broken rule ends the mix, and is followed up. The faults
+   * that last at the end go on until {@link heal}.
+   */
   async disturb(round: Round): Promise<void> {
+    const counterexamples = this.#counterexamples;
+    const { work, write = work && ((node: SimNode) => work({ kind: 'elected', node })) } = round;
+    this.#isDisturbing = true;
+    if (counterexamples === undefined || !(await counterexamples.playRound(write))) await this.#mix(round);
+    if (counterexamples?.isViolated) {
+      // The harm is easiest to bring about at once, before later messages have repaired the state.
+      this.#endFaults();
+      await counterexamples.finish(write);
+    }
+    this.#isDisturbing = false;
+  }
+
+  async #mix(round: Round): Promise<void> {
     const limit = this.spent + round.events;
-    const isOver = () => this.spent >= limit || (round.isOver?.() ?? false);
+    const isOver = () => this.spent >= limit || this.#counterexamples?.isViolated || (round.isOver?.() ?? false);
     const { disturbsNetwork = true, riggedShare = 0.2, sparingShare = 0.2 } = this.#options;
     const isRigged = disturbsNetwork && this.#groups.length > 0 && this.#random.chance(riggedShare);
     this.#sparesLeaders = !isRigged && this.#groups.length > 0 && this.#random.chance(sparingShare);
     this.#sendsStale = this.#stale !== undefined && this.#random.chance(this.#options.staleShare ?? 0);
-    this.#isDisturbing = true;
     if (disturbsNetwork) this.#drawNetwork(isRigged);
     await (isRigged ? this.#rigElections(round, isOver) : this.#strike(round, isOver));
-    this.#isDisturbing = false;
   }
 
   /** Deposes a group's leader while its entries are in flight. */
@@ -137,11 +169,15 @@ export class Nemesis {
     const armedMs = faults.schedule.findLast(({ fault }) => fault.kind === 'crash-point')?.atMs;
     const pendingMs = armedMs === undefined ? 0 : armedMs + CRASH_POINT_MS - world.nowMs;
     if (pendingMs > 0) await cluster.elapse(pendingMs);
-    for (const end of this.#active.splice(0).reverse()) end();
-    repair(cluster, this.#groups);
+    this.#endFaults();
     const slow = world.nodes.filter((from) => world.nodes.some((to) => world.network.link(from.id, to.id).latencyMs));
     if (slow.length > 0) cluster.changeLinks({ latencyMs: undefined }, slow, world.nodes);
     if (faults.count('intercept') > 0) faults.inject({ kind: 'release' });
+  }
+
+  #endFaults(): void {
+    for (const end of this.#active.splice(0).reverse()) end();
+    repair(this.#cluster, this.#groups);
   }
 
   get #groups(): readonly ServerGroup[] {

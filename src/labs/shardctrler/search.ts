@@ -7,7 +7,7 @@ import { asSearch, searchOf } from '../search/as-search.ts';
 import { Draws } from '../search/draws.ts';
 import { Nemesis } from '../search/nemesis.ts';
 import { ClientPool, type Workload } from '../search/services/client-pool.ts';
-import { playRounds, type ReplicatedLoad } from '../search/services/rounds.ts';
+import { playRounds, type ReplicatedLoad, SERVICE_PREMISES } from '../search/services/rounds.ts';
 import type { Trigger } from '../search/triggers.ts';
 import { lagOf } from '../servers/lag.ts';
 import { type Change, ChangeLog } from './change-log.ts';
@@ -151,7 +151,12 @@ export const shardctrlerSearch: LabTest = asSearch(
       const servers = draws.servers();
       const cluster = new CtrlerCluster(world, servers);
       const load = new Administrators(cluster, draws);
-      const nemesis = new Nemesis(cluster, { groups: () => [cluster], clients: () => load.pool.nodes, crashes: true });
+      const nemesis = new Nemesis(cluster, {
+        groups: () => [cluster],
+        clients: () => load.pool.nodes,
+        crashes: true,
+        premises: SERVICE_PREMISES,
+      });
       return {
         async run() {
           await load.pool.calls.during(playRounds(cluster, nemesis, { load, draws }));
@@ -162,5 +167,5 @@ export const shardctrlerSearch: LabTest = asSearch(
       };
     },
   },
-  { events: 40_000 },
+  { events: 40_000, premises: SERVICE_PREMISES },
 );

@@ -1,35 +1,49 @@
-import { searchCell } from '../../execution/search-cells.ts';
+import { known } from '../../base/assert.ts';
+import { RunHistory } from '../../execution/run-history.ts';
+import { KnownCauses } from '../../execution/search/known-causes.ts';
+import { Search } from '../../execution/search/search.ts';
 import { isSearch } from '../../labs/lab-test/lab-test.ts';
-import { hasFailed, isCurrent, type ResultGrid, type Row, type Slot } from './result-grid.ts';
+import { cellOf, hasFailed, hasReachedLimit, isCurrent, type ResultGrid, type Row, type Slot } from './result-grid.ts';
 
 /** The page stays open all day, so the search of a part rests after so many runs of the same code. */
 const RUNS_MAX = 1_000;
 
-/** The next run of the search: in the part that has had the fewest, among those without a failure. It has no square yet. */
+/** The next run of the search: in the part that has had the fewest, unless all its tests fail. It has no square yet. */
 export function nextSearchSlot(grid: ResultGrid, isGo: boolean): Slot | undefined {
   const rows = grid.activeRows();
-  const failing = new Set(rows.filter(({ slots }) => slots.some(hasFailed)).map(({ part }) => part));
+  const works = (part: string) => {
+    const slots = rows.flatMap((row) => (row.part === part && !isSearch(row.test) ? row.slots : []));
+    return slots.length === 0 || !slots.every(hasFailed);
+  };
   const [row] = rows
-    .filter(
-      ({ test, part, lab, slots }) => isSearch(test) && !failing.has(part) && !lab.isStale && slots.every(isCurrent),
-    )
-    .filter((each) => searchOf(each).begun < RUNS_MAX)
-    .sort((a, b) => searchOf(a).begun - searchOf(b).begun);
+    .filter(({ test, part, lab, slots }) => isSearch(test) && works(part) && !lab.isStale && slots.every(isCurrent))
+    .filter((each) => !hasReachedLimit(each) && searchOf(each, isGo).begun < RUNS_MAX)
+    .sort((a, b) => searchOf(a, isGo).begun - searchOf(b, isGo).begun);
   if (row === undefined) return undefined;
-  const seed = (row.slots[0]?.seed ?? 0) + ++searchOf(row).begun;
+  const search = searchOf(row, isGo);
+  // One run goes on at a time. The last one has no result if it was stopped, or had a square already.
+  if (search.noted < search.begun) search.runs.note(search.noted++, undefined);
+  const { seed, variation } = known(search.runs.cellAt(search.begun++), 'run of a search without open results');
   if (row.slots.some((slot) => slot.seed === seed)) return nextSearchSlot(grid, isGo);
-  const { variation } = searchCell(row.test, seed, isGo);
   const seeksRaces = variation !== undefined && row.slots[0]?.seeksRaces === true;
   return { row, seed, isExtra: true, ...(variation && { variation, seeksRaces }) };
 }
 
-/** Counts a run of {@link nextSearchSlot}. It gets a square if it has failed, or has a finding that is new in its row. */
-export function noteSearched(slot: Slot): void {
+/** Counts a run of {@link nextSearchSlot}. It gets a square if it fails for a new cause, or has a finding that is new in its row. */
+export function noteSearched(slot: Slot, grid: ResultGrid, folder: string): void {
   const { row, run } = slot;
-  if (run === undefined || !isCurrent(slot) || row.slots.includes(slot)) return;
-  if (run.uncounted === undefined) searchOf(row).counted++;
-  const known = new Set(row.slots.flatMap((each) => each.run?.findings?.map(({ key }) => key) ?? []));
-  if (hasFailed(slot) || run.findings?.some(({ key }) => !known.has(key))) row.slots.push(slot);
+  const { search } = row;
+  if (run === undefined || search === undefined || !isCurrent(slot) || row.slots.includes(slot)) return;
+  if (search.noted < search.begun) search.runs.note(search.noted++, run);
+  if (run.uncounted === undefined) search.counted++;
+  const causes = new KnownCauses();
+  for (const other of grid.rows.flatMap(({ part, slots }) => (part === row.part ? slots.filter(isCurrent) : []))) {
+    if (other.run !== undefined) causes.add(cellOf(other), other.run);
+  }
+  const isFind = causes.add(cellOf(slot), run);
+  if (isFind) new RunHistory(folder).remember(cellOf(slot));
+  const keys = new Set(row.slots.flatMap((each) => each.run?.findings?.map(({ key }) => key) ?? []));
+  if (isFind || run.findings?.some(({ key }) => !keys.has(key))) row.slots.push(slot);
 }
 
 /** The number of runs without a square in which the search has tried today's code. */
@@ -37,8 +51,11 @@ export function searchedRuns(row: Row): number {
   return row.search !== undefined && row.search.code === row.lab.build?.code ? row.search.counted : 0;
 }
 
-function searchOf(row: Row): NonNullable<Row['search']> {
+function searchOf(row: Row, holds: boolean): NonNullable<Row['search']> {
   const code = row.lab.build?.code ?? '';
-  if (row.search?.code !== code) row.search = { code, begun: 0, counted: 0 };
+  if (row.search?.code !== code) {
+    const runs = new Search({ scenarios: [row.test], seed: (row.slots[0]?.seed ?? 0) + 1, holds });
+    row.search = { code, runs, begun: 0, noted: 0, counted: 0 };
+  }
   return row.search;
 }

@@ -2,6 +2,7 @@ import { known } from '../../base/assert.ts';
 import type { CellRun } from '../../execution/cell-run.ts';
 import type { Cell } from '../../execution/plan.ts';
 import { LIMITS } from '../../execution/run-cells.ts';
+import type { Search } from '../../execution/search/search.ts';
 import type { Variation } from '../../harness/variation.ts';
 import type { LabEntry } from '../../labs/lab-test/lab-entry.ts';
 import { isSearch, type LabTest, partOf } from '../../labs/lab-test/lab-test.ts';
@@ -34,7 +35,7 @@ export interface Row {
   lab: Lab;
   slots: Slot[];
   /** Of a search: the runs beyond its slots, and the code that they have tried. Only a find gets a slot. */
-  search?: { code: string; begun: number; counted: number };
+  search?: { code: string; runs: Search; begun: number; noted: number; counted: number };
 }
 
 export interface Slot {

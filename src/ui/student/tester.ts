@@ -173,7 +173,7 @@ export class Tester extends EventEmitter {
     try {
       const { run } = await this.workers.grade({ build, cell: cellOf(slot), signal: stop.signal });
       this.grid.note(slot, build, run);
-      noteSearched(slot);
+      noteSearched(slot, this.grid, this.project.folder);
     } catch (error) {
       if (!stop.signal.aborted) lab.problem = problemOf(error, this.project);
     }

@@ -71,7 +71,7 @@ describe.skipIf(!hasGo())('holds of goroutines', () => {
       const limits = { memoryMb: 1_024, stepCpuMs: 60_000, cpuS: 600 };
       const runner = new CellRunner({ submission, limits, consoleFd: undefined });
       try {
-        const { run: drawn } = await runner.run(cell, 'situations');
+        const { run: drawn } = await runner.run(cell);
         const list = drawn.holds?.map(({ hold }) => hold) ?? [];
         const listed = await runner.run({ ...cell, variation: { ...cell.variation, holds: list } }, 'events');
         expect([drawn.digest, listed.run.digest]).toEqual([failed.digest, failed.digest]);

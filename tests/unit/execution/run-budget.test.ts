@@ -4,7 +4,7 @@ import { EMPTY_RUN } from '../../../src/execution/cell-run.ts';
 import { planCells } from '../../../src/execution/plan.ts';
 import { RunBudget } from '../../../src/execution/run-budget.ts';
 import { RunHistory } from '../../../src/execution/run-history.ts';
-import { withSearchCells } from '../../../src/execution/search-cells.ts';
+import { withSearchCells } from '../../../src/execution/search/search-cells.ts';
 import { tokenOf } from '../../../src/execution/token.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 import { isSearch } from '../../../src/labs/lab-test/lab-test.ts';
@@ -54,7 +54,7 @@ checkProperty(
 test('the last failure runs first, then short tests that often fail, then further seeds, then the search', () => {
   const folder = folderWith({});
   const [long, short, often] = firsts;
-  const rare = cells.findLast(({ test }) => isSearch(test));
+  const rare = cells.findLast(({ test }) => test === long.test);
   const note = (failing) => {
     const resultOf = (cell) => ({
       cell,

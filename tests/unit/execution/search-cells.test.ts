@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { planCells } from '../../../src/execution/plan.ts';
-import { withSearchCells } from '../../../src/execution/search-cells.ts';
+import { searchCell, withSearchCells } from '../../../src/execution/search/search-cells.ts';
 import { MAX_SEED, parseToken, tokenOf } from '../../../src/execution/token.ts';
 import { COURSES, findCourse } from '../../../src/labs/courses/registry.ts';
 import { isSearch, partOf } from '../../../src/labs/lab-test/lab-test.ts';
@@ -36,8 +36,9 @@ test('the search has valid tokens with the largest seed', () => {
   for (const token of searched(['3B'], { seed: MAX_SEED - 1 })) expect(tokenOf(parseToken(course, token))).toBe(token);
 });
 
-test('in Go, every third run holds goroutines', () => {
-  expect(searched(['3B'], { isGo: true }).slice(0, 3)).toEqual([
+test('in Go, every third seed holds goroutines', () => {
+  const { test: search, steered } = planned(['3B'], { isGo: true }).at(-1);
+  expect([1000, 1001, 1002].map((seed) => tokenOf(searchCell(search, seed, steered.holds)))).toEqual([
     '3B/search@1000v4',
     '3B/search@1001v4',
     '3B/search@1002v4~holds.1',

@@ -5,20 +5,18 @@ import { CodeRecorder } from './code-recorder.ts';
 import { runTwice } from './determinism.ts';
 import type { RecordedCode, RunRecord } from './run-record.ts';
 import { RunRecorder } from './run-recorder.ts';
-import { SituationCounter, type Situations } from './situations.ts';
 
 /**
- * A question about a run besides its verdict: is it the same when it runs again, which events led to its end, how often
- * did something rare happen? `events` is a `record` without printed lines and places in the code, and `steps` is one
+ * A question about a run besides its verdict: is it the same when it runs again, and which events led to its end?
+ * `events` is a `record` without printed lines and places in the code, and `steps` is one
  * with the student's statements and variables instead of places. `coverage` asks only for the statements that the run reaches.
  */
-export type Aspect = 'determinism' | 'record' | 'events' | 'steps' | 'coverage' | 'situations';
+export type Aspect = 'determinism' | 'record' | 'events' | 'steps' | 'coverage';
 
 /** The answers. Those that nobody asked for are absent. */
 export interface Observations {
   record?: RunRecord;
   coverage?: RecordedCode | undefined;
-  situations?: Situations;
 }
 
 export interface ObservedRun {
@@ -61,14 +59,6 @@ export async function observedRun(
         onTrace: ({ event, notes }) => recorder.add(event, notes),
       });
       return { run, observations: { coverage: recorder.code } };
-    }
-    case 'situations': {
-      const counter = new SituationCounter();
-      const run = await runOnce(test, {
-        ...options(),
-        onWorld: (world) => world.observers.add(counter),
-      });
-      return { run, observations: { situations: counter.counts } };
     }
   }
 }

@@ -1,6 +1,7 @@
 import type { Cluster } from '../../servers/cluster.ts';
 import { serversKeepUp } from '../../servers/properties.ts';
 import type { ServerGroup } from '../../servers/server-group.ts';
+import { premisesFor } from '../counterexamples/schedules.ts';
 import type { Draws } from '../draws.ts';
 import { expectLeaderStays } from '../expect-leader-stays.ts';
 import type { Nemesis } from '../nemesis.ts';
@@ -27,6 +28,9 @@ export interface ReplicatedLoad extends Load {
   /** Checks the servers when all of them have applied the whole log. */
   inspect?(): Promise<unknown>;
 }
+
+/** The premises at which the searches of replicated services aim. Those of Raft itself have searches of their own. */
+export const SERVICE_PREMISES = premisesFor('clients');
 
 /** Some clerks of the tests wait 30 s for a call, and most of that must be left when the faults are over. */
 const ROUND_MS = 6_000;
@@ -58,7 +62,8 @@ export async function playRounds(
   const repeats = (share: number) => random.chance(share) && nemesis.spent < RUN_EVENTS;
   if (random.chance(0.7)) await group.watch.until(() => group.leader !== undefined, 2_000);
   do {
-    if (random.chance(0.5)) await disturb(group, nemesis, { load, events: random.pick([150, 300, 700]) });
+    if (nemesis.hasAim || random.chance(0.5))
+      await disturb(group, nemesis, { load, events: random.pick([150, 300, 700]) });
     else {
       await nemesis.failOver(group, (trigger) => load.work(trigger));
       if (repeats(0.5)) await nemesis.failOver(group, (trigger) => load.work(trigger));
@@ -79,7 +84,7 @@ export async function playRounds(
     await load.expectReturned();
     await load.verify();
     group.restart(...group.others(...group.running));
-  } while (repeats(0.55));
+  } while (nemesis.hasAim || repeats(0.55));
   await expectKeptUp(group, () => load.commit());
   if (random.chance(0.3)) await expectLeaderStays(group, () => group.elapse(QUIET_MS));
   await load.inspect?.();

@@ -15,7 +15,7 @@ import { expectLeaderStays } from '../expect-leader-stays.ts';
 import { Nemesis } from '../nemesis.ts';
 import type { Trigger } from '../triggers.ts';
 import { ClientPool } from './client-pool.ts';
-import { expectKeptUp, playRounds, type ReplicatedLoad } from './rounds.ts';
+import { expectKeptUp, playRounds, type ReplicatedLoad, SERVICE_PREMISES } from './rounds.ts';
 import { Texts } from './texts.ts';
 import { UnansweredRequests } from './unanswered-requests.ts';
 import type { StoreWorkload } from './workloads.ts';
@@ -136,7 +136,13 @@ export function serviceSearch<Clerk extends Reader>(
     const load = new ServiceLoad(group, lab, draws);
     const { duplicates } = lab;
     const clients = () => load.pool.nodes;
-    const nemesis = new Nemesis(group, { groups: () => [group], clients, crashes: true, duplicates });
+    const nemesis = new Nemesis(group, {
+      groups: () => [group],
+      clients,
+      crashes: true,
+      duplicates,
+      premises: SERVICE_PREMISES,
+    });
     const play = async () => {
       if (random.chance(0.2)) await load.workAlone(draws.quantity('operations', [5, 80]));
       await playRounds(group, nemesis, { load, draws });
@@ -150,5 +156,5 @@ export function serviceSearch<Clerk extends Reader>(
     };
   };
   const test = describeTest({ ...searchOf(part), property: linearizability });
-  return asSearch({ ...test, entry: lab.entry, prepare }, { events: 40_000 });
+  return asSearch({ ...test, entry: lab.entry, prepare }, { events: 40_000, premises: SERVICE_PREMISES });
 }

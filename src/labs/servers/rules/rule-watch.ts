@@ -3,9 +3,10 @@ import { EVENT, type NodeEvent } from '../../../harness/nodes/protocol.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import type { World } from '../../../harness/world.ts';
-import type { Finding } from '../../lab-test/test-run.ts';
+import type { Finding, RuleReport } from '../../lab-test/test-run.ts';
 import { checkStep } from './check-step.ts';
 import { GroupModel } from './group-model.ts';
+import { type Premise, premisesOf } from './premises.ts';
 import { followsPaper, STEP_RULES } from './statements.ts';
 import { STEERING_RULES } from './steering.ts';
 import { groupByNames, type Message, type Step } from './step.ts';
@@ -22,6 +23,7 @@ interface Group {
   /** Undefined once the vocabulary is final. */
   steps: Step[] | undefined;
   changes: number;
+  premises: Set<Premise>;
 }
 
 const watches = new WeakMap<World, RuleWatch>();
@@ -35,6 +37,8 @@ export function ruleWatchOf(world: World): RuleWatch | undefined {
 export class RuleWatch implements Observer {
   /** Called with each suspicion of a steering rule, at the end of the step that raises it. */
   readonly listeners: ((suspicion: Suspicion) => void)[] = [];
+  /** The number of schedules that a listener has played against the first sure suspicion. */
+  attempts = 0;
   readonly #world: World;
   readonly #groups = new Map<number, Group>();
   readonly #messages = new WeakMap<Rpc, Message>();
@@ -58,6 +62,16 @@ export class RuleWatch implements Observer {
 
   get suspicions(): Suspicion[] {
     return this.models.flatMap(({ suspicions }) => suspicions);
+  }
+
+  get report(): RuleReport {
+    const premises = [...new Set([...this.#groups.values()].flatMap((group) => [...group.premises]))];
+    const first = this.suspicions.find(({ isSure }) => isSure);
+    if (first === undefined) return { premises };
+    return {
+      premises,
+      broken: { rule: first.rule, isOfEntries: first.indices !== undefined, attempts: this.attempts },
+    };
   }
 
   /** The note about the first sure suspicion of the run. Later ones may be its consequences. */
@@ -135,7 +149,8 @@ export class RuleWatch implements Observer {
     if (this.#groups.has(node.id)) return;
     const servers = groupByNames(node.id, (id) => this.#world.nodes[id]?.spec.name);
     const vocabulary = new Vocabulary(servers);
-    const group = { servers, vocabulary, model: this.#newModel(servers, vocabulary), steps: [], changes: 0 };
+    const model = this.#newModel(servers, vocabulary);
+    const group: Group = { servers, vocabulary, model, steps: [], changes: 0, premises: new Set() };
     for (const server of servers) this.#groups.set(server, group);
   }
 
@@ -157,12 +172,13 @@ export class RuleWatch implements Observer {
     if (group.steps !== undefined && group.vocabulary.learn(step)) {
       group.changes++;
       group.model = this.#newModel(group.servers, group.vocabulary);
-      for (const earlier of group.steps) checkStep(group.model, earlier);
+      group.premises.clear();
+      for (const earlier of group.steps) follow(group, earlier);
     }
     if ((group.steps?.push(step) ?? 0) > LEARNING.steps || group.changes > LEARNING.changes) group.steps = undefined;
     const { suspicions } = group.model;
     const known = suspicions.length;
-    checkStep(group.model, step);
+    follow(group, step);
     if (suspicions.length === known) return;
     for (const suspicion of suspicions.slice(known).filter(({ rule }) => STEERING_RULES.has(rule))) {
       for (const listener of this.listeners) listener(suspicion);
@@ -208,4 +224,9 @@ export class RuleWatch implements Observer {
     }
     return message;
   }
+}
+
+function follow({ model, premises }: Group, step: Step): void {
+  for (const premise of premisesOf(model, step)) premises.add(premise);
+  checkStep(model, step);
 }

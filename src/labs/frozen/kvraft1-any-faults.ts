@@ -1,4 +1,4 @@
-import { swarmTest } from './swarm-test.ts';
+import { swarmTest } from '../kvraft1/swarm-test.ts';
 
 export const KVRAFT1_FUZZ_TESTS = [
   swarmTest({ name: 'kvraft1/service/any-faults', operations: 1 }),

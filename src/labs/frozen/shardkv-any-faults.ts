@@ -1,9 +1,9 @@
 import { linearizability } from '../key-value/properties.ts';
 import { background } from '../lab-test/background.ts';
-import { ClientLoad } from './client-load.ts';
-import { GIDS, type ShardKvCluster } from './cluster.ts';
-import { defineShardKvTest } from './define-shardkv-test.ts';
-import { swarmsOf } from './swarms.ts';
+import { ClientLoad } from '../shardkv/client-load.ts';
+import { GIDS, type ShardKvCluster } from '../shardkv/cluster.ts';
+import { defineShardKvTest } from '../shardkv/define-shardkv-test.ts';
+import { swarmsOf } from '../shardkv/swarms.ts';
 
 const CLIENTS = 5;
 const STEPS = 10;

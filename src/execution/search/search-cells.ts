@@ -1,11 +1,11 @@
-import { known } from '../base/assert.ts';
-import { type Course, testsOf } from '../labs/courses/course.ts';
-import { isInSuite } from '../labs/courses/suite.ts';
-import { isSearch, type LabTest, partOf } from '../labs/lab-test/lab-test.ts';
-import type { Suite } from '../labs/lab-test/policy.ts';
-import { SEARCH_RUNS } from '../labs/search/search-runs.ts';
-import type { Cell } from './plan.ts';
-import { MAX_SEED } from './token.ts';
+import { known } from '../../base/assert.ts';
+import { type Course, testsOf } from '../../labs/courses/course.ts';
+import { isInSuite } from '../../labs/courses/suite.ts';
+import { isSearch, type LabTest, partOf } from '../../labs/lab-test/lab-test.ts';
+import type { Suite } from '../../labs/lab-test/policy.ts';
+import { SEARCH_RUNS } from '../../labs/search/search-runs.ts';
+import type { Cell } from '../plan.ts';
+import { MAX_SEED } from '../token.ts';
 
 /** In Go, one of so many seeds holds goroutines. */
 const HOLDS_EVERY = 3;
@@ -20,7 +20,7 @@ export function searchCell(test: LabTest, seed: number, isGo: boolean): Cell {
 }
 
 /**
- * Ends each part whose tests are all in a plan with its search. The number of runs grows with the seeds of the tests, and
+ * Ends each part whose tests are all in a plan with the places of its search. Their number grows with the seeds of the tests, and
  * each run has a limit of events. So the search takes a steady share of the time, and its result repeats.
  */
 export function withSearchCells(
@@ -40,24 +40,6 @@ export function withSearchCells(
     const own = cells.filter((each) => each.test === cell.test && each.variation === undefined);
     const length = own.length * known(SEARCH_RUNS[partOf(test.name)], `size of ${test.name}`)[isGo ? 1 : 0];
     const first = ((own[0]?.seed ?? 0) % Math.floor(MAX_SEED / SEEDS_APART / 2)) * SEEDS_APART;
-    return [cell, ...Array.from({ length }, (_, i) => searchCell(test, first + i, isGo))];
+    return [cell, ...Array.from({ length }, (_, i) => ({ test, seed: first + i, steered: { holds: isGo } }))];
   });
-}
-
-/**
- * Tells which runs of a search are needless: those that follow a failure in their part. A student has something to fix
- * then, and runs that fail take long.
- */
-export class SearchEnds {
-  /** Part → the place in the plan of its first failure. */
-  readonly #failedAt = new Map<string, number>();
-
-  onFailure({ test }: Cell, place: number): void {
-    const part = partOf(test.id);
-    this.#failedAt.set(part, Math.min(place, this.#failedAt.get(part) ?? place));
-  }
-
-  isNeedless({ test }: Cell, place: number): boolean {
-    return isSearch(test) && (this.#failedAt.get(partOf(test.id)) ?? place) < place;
-  }
 }

@@ -1,6 +1,6 @@
+import { defineMapReduceTest } from '../mapreduce/define-mapreduce-test.ts';
+import { reExecution } from '../mapreduce/properties.ts';
 import { Swarm } from '../servers/swarm.ts';
-import { defineMapReduceTest } from './define-mapreduce-test.ts';
-import { reExecution } from './properties.ts';
 
 const STEPS = 15;
 /** Share of the steps that kill a worker. */

@@ -1,7 +1,7 @@
 import { Swarm } from '../servers/swarm.ts';
-import { changeConcurrently } from './change-concurrently.ts';
-import { defineShardCtrlerTest } from './define-shardctrler-test.ts';
-import { exactlyOnce } from './properties.ts';
+import { changeConcurrently } from '../shardctrler/change-concurrently.ts';
+import { defineShardCtrlerTest } from '../shardctrler/define-shardctrler-test.ts';
+import { exactlyOnce } from '../shardctrler/properties.ts';
 
 const STEPS = 20;
 

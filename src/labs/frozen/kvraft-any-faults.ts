@@ -1,8 +1,8 @@
 import { linearizability } from '../key-value/properties.ts';
+import type { KvCluster } from '../kvraft/cluster.ts';
+import { defineKvTest } from '../kvraft/define-kv-test.ts';
 import { background } from '../lab-test/background.ts';
 import { Swarm } from '../servers/swarm.ts';
-import type { KvCluster } from './cluster.ts';
-import { defineKvTest } from './define-kv-test.ts';
 
 const CLIENTS = 4;
 const KEYS = ['a', 'b'];

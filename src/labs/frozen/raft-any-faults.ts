@@ -1,6 +1,6 @@
+import { defineRaftTest } from '../raft/define-raft-test.ts';
 import { stateMachineSafety } from '../servers/properties.ts';
 import { Swarm } from '../servers/swarm.ts';
-import { defineRaftTest } from './define-raft-test.ts';
 
 const STEPS = 25;
 const SETTLE_MS = 2_000;

@@ -1,0 +1,59 @@
+import type { LabTest } from '../../labs/lab-test/lab-test.ts';
+import type { RuleReport } from '../../labs/lab-test/test-run.ts';
+import { aimOf } from '../../labs/search/counterexamples/aim-of.ts';
+import { premisesAgainst } from '../../labs/search/counterexamples/schedules.ts';
+import type { Premise } from '../../labs/servers/rules/premises.ts';
+import type { StepRuleName } from '../../labs/servers/rules/statements.ts';
+
+/** So many runs are aimed at a broken rule before the search goes on as usual. */
+const PURSUITS_MAX = 12;
+/** A premise that has held is aimed at once the others have had so many more turns. Some never hold for some code. */
+const HEAD_START = 3;
+
+/** What the runs of one part's search have shown so far, and the seed that follows from it. */
+export class Leads {
+  readonly #premises: readonly Premise[];
+  readonly #held = new Set<Premise>();
+  readonly #turns = new Map<Premise, number>();
+  /** The broken rules. `left` is the number of runs that are still to be aimed at one; 0 once it has done harm. */
+  readonly #broken = new Map<StepRuleName, { premises: Premise[]; left: number }>();
+  /** Aim → the next seed that may have it. */
+  readonly #seeds = new Map<Premise | undefined, number>();
+  readonly #firstSeed: number;
+
+  constructor(test: LabTest, firstSeed: number) {
+    this.#premises = test.premises ?? [];
+    this.#firstSeed = firstSeed;
+  }
+
+  /** The premises of the part that have held in some run, and the others. */
+  get premises(): { held: Premise[]; unreached: Premise[] } {
+    const having = (hasHeld: boolean) => this.#premises.filter((premise) => this.#held.has(premise) === hasHeld);
+    return { held: having(true), unreached: having(false) };
+  }
+
+  learn({ premises, broken }: RuleReport, hasFailed: boolean): void {
+    for (const premise of premises) this.#held.add(premise);
+    if (broken === undefined) return;
+    const against = premisesAgainst(broken.rule, broken.isOfEntries).filter((each) => this.#premises.includes(each));
+    const left = hasFailed ? 0 : (this.#broken.get(broken.rule)?.left ?? PURSUITS_MAX);
+    this.#broken.set(broken.rule, { premises: against, left });
+  }
+
+  /**
+   * The least unused seed with the most urgent aim: a rule that has been broken without harm, or else a premise.
+   *
+   * @param isGuided false for a run with random faults alone, unless a rule has been broken.
+   */
+  nextSeed(isGuided: boolean): number {
+    const open = [...this.#broken.values()].find(({ premises, left }) => left > 0 && premises.length > 0);
+    if (open !== undefined) open.left--;
+    const rankOf = (premise: Premise) => (this.#turns.get(premise) ?? 0) + (this.#held.has(premise) ? HEAD_START : 0);
+    const [aim] = (open?.premises ?? (isGuided ? this.#premises : [])).toSorted((a, b) => rankOf(a) - rankOf(b));
+    if (aim !== undefined) this.#turns.set(aim, (this.#turns.get(aim) ?? 0) + 1);
+    let seed = this.#seeds.get(aim) ?? this.#firstSeed;
+    while (aimOf(seed, this.#premises) !== aim) seed++;
+    this.#seeds.set(aim, seed + 1);
+    return seed;
+  }
+}

@@ -1,0 +1,184 @@
+import type { Premise } from '../../servers/rules/premises.ts';
+import type { StepRuleName } from '../../servers/rules/statements.ts';
+import type { Move, Role } from './two-quorums.ts';
+
+/** The counterexample that the proof of some rules guards against. A change of this table needs a new edition. */
+export interface Schedule {
+  /** The rules whose violation it turns into harm. */
+  rules: readonly StepRuleName[];
+  /** The place of the server that breaks the rule. */
+  suspect: Role;
+  /** The feature that the code must have. Absent: elections are enough. */
+  needs?: 'commands' | 'crashes' | 'snapshots' | 'clients';
+  /** Present if it is about votes, and not about entries. */
+  isOfVotes?: true;
+  /** The least size of the group, if three servers are too few. */
+  servers?: number;
+  /** Leads from a healthy group, whose leader is on the left, to the premise. */
+  setUp: readonly Move[];
+  /** Leads from the violation to its harm. */
+  finish: readonly Move[];
+}
+
+/** The pivot is decisive in the next quorum, whose leader overwrites what the left has committed. */
+const OVERRULE: readonly Move[] = ['elect right quorum', 'write right quorum'];
+/** The left has entries that nobody else gets, and the right commits others at their indices. */
+const DIVERGE: readonly Move[] = ['flood left side', ...OVERRULE];
+/** The pivot falls behind the leader's snapshot. */
+const LAG: readonly Move[] = ['flood left sides', 'flood left sides'];
+/** All servers are in one term, in which neither side leads. */
+const LEVEL: readonly Move[] = ['elect pivot all', 'wait pivot all'];
+
+export const SCHEDULES: Readonly<Record<Premise, Schedule>> = {
+  'second-candidate': {
+    rules: ['one-vote', 'count-voters', 'grant-vote', 'term-grows'],
+    suspect: 'pivot',
+    isOfVotes: true,
+    setUp: LEVEL,
+    finish: ['elect left quorum', 'elect right quorum'],
+  },
+  'vote-after-restart': {
+    rules: ['persist'],
+    suspect: 'pivot',
+    needs: 'crashes',
+    isOfVotes: true,
+    setUp: [...LEVEL, 'elect left quorum', 'restart pivot'],
+    finish: ['elect right quorum'],
+  },
+  'late-vote': {
+    rules: ['late-reply', 'count-voters'],
+    suspect: 'left',
+    isOfVotes: true,
+    setUp: [...LEVEL, 'delay replies', 'campaign left quorum', ...OVERRULE, 'campaign left side', 'deliver'],
+    finish: ['write left quorum'],
+  },
+  'refused-by-voter': {
+    rules: ['count-voters'],
+    suspect: 'left',
+    needs: 'commands',
+    isOfVotes: true,
+    servers: 5,
+    setUp: [...LEVEL, 'campaign left pivot', 'elect right rest', 'write right quorum', 'elect left quorum'],
+    finish: ['write left quorum'],
+  },
+  'stale-candidate': {
+    rules: ['up-to-date', 'true-vote-request', 'snapshot-term', 'true-append-request'],
+    suspect: 'pivot',
+    needs: 'commands',
+    setUp: ['write left quorum'],
+    finish: OVERRULE,
+  },
+  'longer-candidate': {
+    rules: ['up-to-date', 'true-vote-request'],
+    suspect: 'pivot',
+    needs: 'commands',
+    setUp: ['elect right all', 'flood right side', 'elect left quorum', 'write left quorum'],
+    finish: OVERRULE,
+  },
+  'stale-leader': {
+    rules: ['refuse-old-term', 'step-down', 'term-grows', 'only-leader-sends'],
+    suspect: 'pivot',
+    needs: 'commands',
+    setUp: OVERRULE,
+    finish: ['write left quorum', 'write right quorum'],
+  },
+  'overtaken-append': {
+    rules: ['truncate-on-conflict'],
+    suspect: 'pivot',
+    needs: 'commands',
+    setUp: ['delay requests', 'write left quorum', 'write left quorum', 'deliver'],
+    finish: OVERRULE,
+  },
+  'overtaken-snapshot': {
+    rules: ['keep-after-snapshot', 'snapshot-in-turn'],
+    suspect: 'pivot',
+    needs: 'snapshots',
+    setUp: [...LAG, 'delay requests', 'wait left quorum', 'write left quorum', 'write left quorum', 'deliver'],
+    finish: OVERRULE,
+  },
+  conflict: {
+    rules: ['match-previous', 'truncate-all', 'follower-commit', 'discard-for-snapshot', 'true-append-request'],
+    suspect: 'left',
+    needs: 'commands',
+    setUp: [...DIVERGE, 'elect pivot all'],
+    finish: ['wait pivot all', 'write pivot all', 'elect left all', 'write left all'],
+  },
+  'minority-entry': {
+    rules: ['count-replicas', 'more-than-half'],
+    suspect: 'left',
+    needs: 'commands',
+    setUp: ['write left side'],
+    finish: OVERRULE,
+  },
+  // Figure 8 of the Raft paper.
+  'old-entry': {
+    rules: ['own-term', 'more-than-half'],
+    suspect: 'left',
+    needs: 'commands',
+    setUp: ['write left side', 'elect right quorum', 'write right side', 'elect left quorum', 'wait left quorum'],
+    finish: OVERRULE,
+  },
+  'late-acknowledgment': {
+    rules: ['late-reply', 'count-replicas'],
+    suspect: 'left',
+    needs: 'commands',
+    servers: 5,
+    setUp: [
+      'delay replies',
+      'flood left pivot',
+      'elect right rest',
+      'write right all',
+      'elect left quorum',
+      'write left side',
+      'deliver',
+    ],
+    finish: OVERRULE,
+  },
+  'follower-restart': {
+    rules: ['persist'],
+    suspect: 'pivot',
+    needs: 'crashes',
+    setUp: ['write left quorum'],
+    finish: ['restart pivot', ...OVERRULE],
+  },
+  'leader-restart': {
+    rules: ['persist'],
+    suspect: 'pivot',
+    needs: 'crashes',
+    setUp: ['elect pivot all', 'write pivot quorum'],
+    finish: ['restart pivot', ...OVERRULE],
+  },
+  'snapshot-restart': {
+    rules: ['snapshot-at-start', 'snapshot-of-index', 'snapshot-term', 'persist'],
+    suspect: 'pivot',
+    needs: 'snapshots',
+    setUp: [...LAG, 'flood left side', 'wait left quorum'],
+    finish: ['restart pivot', ...OVERRULE],
+  },
+  're-election': {
+    rules: [],
+    suspect: 'left',
+    needs: 'clients',
+    setUp: ['flood left side', 'elect right quorum', 'write right all', 'elect left quorum'],
+    finish: ['write left quorum'],
+  },
+  'deposed-leader-asked': {
+    rules: ['read-through-log'],
+    suspect: 'left',
+    needs: 'clients',
+    setUp: OVERRULE,
+    finish: ['write left side', 'write right quorum'],
+  },
+};
+
+/** The premises of the schedules that need one of these features; undefined stands for elections. */
+export function premisesFor(...features: readonly Schedule['needs'][]): Premise[] {
+  return (Object.keys(SCHEDULES) as Premise[]).filter((premise) => features.includes(SCHEDULES[premise].needs));
+}
+
+/** The premises whose schedules can turn a violation into harm. Some rules are about votes as well as entries. */
+export function premisesAgainst(rule: StepRuleName, isOfEntries: boolean): Premise[] {
+  const ofRule = (Object.keys(SCHEDULES) as Premise[]).filter((premise) => SCHEDULES[premise].rules.includes(rule));
+  const fitting = ofRule.filter((premise) => (SCHEDULES[premise].isOfVotes === true) !== isOfEntries);
+  return fitting.length > 0 ? fitting : ofRule;
+}

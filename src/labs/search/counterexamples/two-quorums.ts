@@ -1,0 +1,146 @@
+import { known } from '../../../base/assert.ts';
+import type { RandomStream } from '../../../base/random.ts';
+import type { SimNode } from '../../../harness/nodes/sim-node.ts';
+import { idsOf } from '../../servers/cluster.ts';
+import type { ServerGroup } from '../../servers/server-group.ts';
+import { SLOW } from '../rigged-elections.ts';
+
+/** Raft's proofs rest on the servers that two quorums share: the pivot. It makes a bare majority with either side. */
+export type Role = 'left' | 'pivot' | 'right';
+/** The servers of each role. The first one acts for the others. */
+export type Cast = Readonly<Record<Role, readonly SimNode[]>>;
+
+/**
+ * The servers that the acting one reaches. `quorum`: its side and the pivot, or for the pivot the left. `sides`: all but the
+ * pivot. `rest`: these without the first server of the other side.
+ */
+type Reach = 'all' | 'quorum' | 'side' | 'pivot' | 'sides' | 'rest';
+/** `campaign` is one election, won or lost. `flood` writes several entries. `wait` lets a leader replicate what it has. */
+type Verb = 'elect' | 'campaign' | 'write' | 'flood' | 'wait';
+/** The delayed messages are those of the next RPCs from the left to the pivot. */
+export type Move = `${Verb} ${Role} ${Reach}` | 'restart pivot' | 'delay requests' | 'delay replies' | 'deliver';
+
+export interface MoveOptions {
+  random: RandomStream;
+  skewsClocks: boolean;
+  /** Gives a leader so many commands, as far as the lab's workload can. Absent if there are no commands. */
+  write: ((leader: SimNode, commands: number) => void) | undefined;
+}
+
+/** Clients wait 30 s for a call, and most of that must be left when the faults are over. */
+const SCHEDULE_MS = 7_000;
+/** A deposed leader steps down, loses an election to a later term, and wins the next one. */
+const ELECTION_MS = 2_200;
+/** A leader that sends entries only with its heartbeats finds a follower's log and fills it. */
+const REPLICATION_MS = 350;
+const ROUND_TRIP_MS = 12;
+const FLOOD = [3, 8] as const;
+
+/** Divides a group of at least three. @param others the other servers: those for the left first, those for the pivot last. */
+export function castOf(suspect: SimNode, role: Role, others: readonly SimNode[]): Cast {
+  const rest = [...others];
+  const sideSize = Math.floor(others.length / 2);
+  const take = (own: Role, size: number) =>
+    own === role ? [suspect, ...rest.splice(0, size - 1)] : rest.splice(0, size);
+  const [left, right] = [take('left', sideSize), take('right', sideSize)];
+  return { left, right, pivot: take('pivot', others.length + 1 - 2 * sideSize) };
+}
+
+/** Plays moves on a group. A move that does not succeed in time is given up, and nothing is judged. Its faults stay. */
+export class TwoQuorums {
+  readonly #group: ServerGroup;
+  readonly #cast: Cast;
+  readonly #options: MoveOptions;
+  /** The links as the last move has set them. */
+  #links = '';
+
+  constructor(group: ServerGroup, cast: Cast, options: MoveOptions) {
+    this.#group = group;
+    this.#cast = cast;
+    this.#options = options;
+  }
+
+  async play(moves: readonly Move[]): Promise<void> {
+    const { world } = this.#group;
+    const endMs = world.nowMs + SCHEDULE_MS;
+    for (const move of moves) if (world.nowMs < endMs) await this.#move(move);
+  }
+
+  async #move(move: Move): Promise<void> {
+    const group = this.#group;
+    const { left, pivot } = this.#cast;
+    switch (move) {
+      case 'restart pivot':
+        return group.restart(...pivot);
+      case 'delay requests':
+      case 'delay replies': {
+        const direction = move === 'delay requests' ? 'request' : 'reply';
+        const ends = { callers: idsOf(left.slice(0, 1)), callees: idsOf(pivot) };
+        return group.faults.inject({ kind: 'intercept', action: 'delay', direction, ...ends, count: pivot.length });
+      }
+      case 'deliver':
+        // The leader must not repair what the late messages do.
+        this.#open(this.#first('left'), left, false);
+        await group.elapse(ROUND_TRIP_MS);
+        group.deliverDelayed();
+        return group.elapse(ROUND_TRIP_MS);
+      default:
+        return this.#act(...(move.split(' ') as [Verb, Role, Reach]));
+    }
+  }
+
+  async #act(verb: Verb, role: Role, reach: Reach): Promise<void> {
+    const group = this.#group;
+    const { watch, log } = group;
+    const { random, write } = this.#options;
+    const actor = this.#first(role);
+    const reached = this.#reached(role, reach);
+    const latestOf = (servers: readonly SimNode[]) => Math.max(...servers.map((server) => watch.termOf(server)));
+    this.#open(actor, reached, verb === 'elect' || verb === 'campaign');
+    if (verb === 'elect') {
+      await watch.until(() => watch.leads(actor) && watch.termOf(actor) >= latestOf(reached), ELECTION_MS);
+    } else if (verb === 'campaign') {
+      const term = Math.max(watch.termOf(actor) + 1, watch.termOf(group.leader));
+      await watch.until(() => watch.termOf(actor) >= term, ELECTION_MS);
+      await group.elapse(ROUND_TRIP_MS);
+    } else if (watch.leads(actor) && (verb === 'wait' || write !== undefined)) {
+      const commands = { wait: 0, write: 1, flood: random.int(...FLOOD) }[verb];
+      const index = log.lastIndex + Math.max(1, commands);
+      if (commands > 0) write?.(actor, commands);
+      await watch.until(() => log.lastIndex >= index, REPLICATION_MS);
+    }
+  }
+
+  #first(role: Role): SimNode {
+    return known(this.#cast[role][0], `server for the role ${role}`);
+  }
+
+  #reached(role: Role, reach: Reach): readonly SimNode[] {
+    const { left, pivot, right } = this.#cast;
+    const [own, other] = role === 'right' ? [right, left] : [left, right];
+    return {
+      all: this.#group.servers,
+      quorum: [...own, ...pivot],
+      side: own,
+      pivot,
+      sides: [...own, ...other],
+      rest: [...own, ...other.slice(1)],
+    }[reach];
+  }
+
+  /** Connects a server to some others, and disconnects the rest. @param isAlone true if only that one may send requests. */
+  #open(actor: SimNode, reached: readonly SimNode[], isAlone: boolean): void {
+    const group = this.#group;
+    const others = reached.filter((server) => server !== actor);
+    const links = JSON.stringify([actor.id, idsOf(others)]);
+    // The followers of a leader send nothing, so they may stay mute.
+    if (links === this.#links && !isAlone) return;
+    this.#links = links;
+    group.partition([actor, ...others]);
+    if (isAlone) group.mute(...others);
+    for (const server of this.#options.skewsClocks ? group.servers : []) {
+      const rate = server === actor ? 1 : SLOW;
+      if ((server.clock?.rate ?? 1) !== rate) group.setClock(server, rate);
+    }
+  }
+}

@@ -1,0 +1,89 @@
+import { expect, test } from 'vitest';
+import { EMPTY_RUN } from '../../../src/execution/cell-run.ts';
+import { planCells } from '../../../src/execution/plan.ts';
+import { RunHistory } from '../../../src/execution/run-history.ts';
+import { KnownCauses } from '../../../src/execution/search/known-causes.ts';
+import { Search } from '../../../src/execution/search/search.ts';
+import { withSearchCells } from '../../../src/execution/search/search-cells.ts';
+import { withEffort } from '../../../src/execution/search/with-effort.ts';
+import { parseToken, tokenOf } from '../../../src/execution/token.ts';
+import { findCourse } from '../../../src/labs/courses/registry.ts';
+import { aimOf } from '../../../src/labs/search/counterexamples/aim-of.ts';
+import { premisesAgainst } from '../../../src/labs/search/counterexamples/schedules.ts';
+import { STEP_RULES } from '../../../src/labs/servers/rules/statements.ts';
+import { folderWith } from '../../cli/labs.ts';
+
+const course = findCourse('2026');
+const { test: scenario } = parseToken(course, '3B/search@1v4');
+const passed = (rules) => ({ ...EMPTY_RUN, status: 'passed', failure: null, rules });
+const broken = (rule, attempts = 1) => ({ premises: [], broken: { rule, isOfEntries: true, attempts } });
+const failed = (property, rules) => ({ ...passed(rules), status: 'failed', failure: { property, stack: '' } });
+
+/** The aims of a search whose runs all end alike. */
+function aimsOf(run, length: number) {
+  const search = new Search({ scenarios: [scenario], seed: 1000, holds: false });
+  const seeds = Array.from({ length }, (_, place) => {
+    const { seed } = search.cellAt(place);
+    search.note(place, run);
+    return seed;
+  });
+  expect(new Set(seeds).size).toBe(length);
+  return { aims: seeds.map((seed) => aimOf(seed, scenario.premises)), search };
+}
+
+test('every rule has a schedule that turns its violation into harm', () => {
+  expect(Object.keys(STEP_RULES).filter((rule) => premisesAgainst(rule, true).length === 0)).toEqual([]);
+});
+
+test('a search prefers the premise that has not held, and tells that it never has', () => {
+  const { aims, search } = aimsOf(passed({ premises: scenario.premises.filter((each) => each !== 'old-entry') }), 12);
+  expect(aims.slice(4).filter(Boolean).slice(0, 3)).toEqual(['old-entry', 'old-entry', 'old-entry']);
+  expect(search.premises).toMatchObject([{ unreached: ['old-entry'] }]);
+});
+
+test('a rule that was broken without harm gets twelve runs, and one that has done harm gets none', () => {
+  const { aims } = aimsOf(passed(broken('truncate-on-conflict')), 17);
+  expect(aims.slice(4)).toEqual([...Array(12).fill('overtaken-append'), undefined]);
+  expect(aimsOf(failed('safety', broken('truncate-on-conflict')), 12).aims).toEqual(aimsOf(passed(), 12).aims);
+});
+
+test('a search waits for results, but not for those of its last few runs', () => {
+  const search = new Search({ scenarios: [scenario], seed: 1, holds: false });
+  expect([3, 4].map((place) => search.cellAt(place) !== undefined)).toEqual([true, false]);
+  search.note(0, undefined);
+  expect(search.cellAt(4)).toBeDefined();
+});
+
+test('the broken rule tells causes apart, and the property only where there is none', () => {
+  const causes = new KnownCauses();
+  const runs = [
+    failed('a'),
+    failed('a'),
+    failed('a', broken('own-term')),
+    failed('b', broken('own-term')),
+    failed('c'),
+  ];
+  expect(runs.map((run) => causes.add({ test: scenario, seed: 1 }, run))).toEqual([true, false, true, false, true]);
+});
+
+test('a note says how hard all runs have tried', () => {
+  const noted = (attempts) => ({
+    run: { ...passed(broken('own-term', attempts)), findings: [{ reason: 'suspicion' }] },
+  });
+  expect(withEffort([noted(3), noted(2)])[0].run.findings[0].remarks).toEqual([
+    { text: 'labs aimed 5 schedules of faults at this mistake, in 2 runs, without harm' },
+  ]);
+});
+
+test('a find is remembered for its folder, until it passes', () => {
+  const folder = folderWith({});
+  const tests = planCells({ course, parts: ['3B'], pattern: undefined, seed: 1, seeds: 1 });
+  const cells = withSearchCells(tests, course, undefined, false);
+  const find = parseToken(course, '3B/search@77v4~without.2-5');
+  const remembered = (where: string) => [...new RunHistory(where).remembered(cells, course).values()].map(tokenOf);
+  new RunHistory(folder).note([find], [{ cell: find, run: failed('a'), isFind: true }]);
+  expect(remembered(folder)).toEqual([tokenOf(find)]);
+  expect(remembered(folderWith({}))).toEqual([]);
+  new RunHistory(folder).note([find], [{ cell: find, run: passed() }]);
+  expect(remembered(folder)).toEqual([]);
+});
