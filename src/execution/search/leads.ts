@@ -2,8 +2,6 @@ import type { LabTest } from '../../labs/lab-test/lab-test.ts';
 import type { RuleReport } from '../../labs/lab-test/test-run.ts';
 import { aimOf } from '../../labs/search/counterexamples/aim-of.ts';
 import { premisesAgainst } from '../../labs/search/counterexamples/schedules.ts';
-import type { Premise } from '../../labs/servers/rules/premises.ts';
-import type { StepRuleName } from '../../labs/servers/rules/statements.ts';
 
 /** So many runs are aimed at a broken rule before the search goes on as usual. */
 const PURSUITS_MAX = 12;
@@ -12,13 +10,13 @@ const HEAD_START = 3;
 
 /** What the runs of one part's search have shown so far, and the seed that follows from it. */
 export class Leads {
-  readonly #premises: readonly Premise[];
-  readonly #held = new Set<Premise>();
-  readonly #turns = new Map<Premise, number>();
+  readonly #premises: readonly string[];
+  readonly #held = new Set<string>();
+  readonly #turns = new Map<string, number>();
   /** The broken rules. `left` is the number of runs that are still to be aimed at one; 0 once it has done harm. */
-  readonly #broken = new Map<StepRuleName, { premises: Premise[]; left: number }>();
+  readonly #broken = new Map<string, { premises: string[]; left: number }>();
   /** Aim → the next seed that may have it. */
-  readonly #seeds = new Map<Premise | undefined, number>();
+  readonly #seeds = new Map<string | undefined, number>();
   readonly #firstSeed: number;
 
   constructor(test: LabTest, firstSeed: number) {
@@ -27,7 +25,7 @@ export class Leads {
   }
 
   /** The premises of the part that have held in some run, and the others. */
-  get premises(): { held: Premise[]; unreached: Premise[] } {
+  get premises(): { held: string[]; unreached: string[] } {
     const having = (hasHeld: boolean) => this.#premises.filter((premise) => this.#held.has(premise) === hasHeld);
     return { held: having(true), unreached: having(false) };
   }
@@ -48,7 +46,7 @@ export class Leads {
   nextSeed(isGuided: boolean): number {
     const open = [...this.#broken.values()].find(({ premises, left }) => left > 0 && premises.length > 0);
     if (open !== undefined) open.left--;
-    const rankOf = (premise: Premise) => (this.#turns.get(premise) ?? 0) + (this.#held.has(premise) ? HEAD_START : 0);
+    const rankOf = (premise: string) => (this.#turns.get(premise) ?? 0) + (this.#held.has(premise) ? HEAD_START : 0);
     const [aim] = (open?.premises ?? (isGuided ? this.#premises : [])).toSorted((a, b) => rankOf(a) - rankOf(b));
     if (aim !== undefined) this.#turns.set(aim, (this.#turns.get(aim) ?? 0) + 1);
     let seed = this.#seeds.get(aim) ?? this.#firstSeed;

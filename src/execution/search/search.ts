@@ -3,7 +3,6 @@ import { RandomStream } from '../../base/random.ts';
 import type { StrategyName } from '../../harness/strategies/registry.ts';
 import { HOLD_RUNS } from '../../labs/hold-runs.ts';
 import type { LabTest } from '../../labs/lab-test/lab-test.ts';
-import type { Premise } from '../../labs/servers/rules/premises.ts';
 import { type CellRun, isFailure } from '../cell-run.ts';
 import type { Cell } from '../plan.ts';
 import { Leads } from './leads.ts';
@@ -77,7 +76,7 @@ export class Search {
   }
 
   /** The premises of each scenario that have held in the runs that it has learned from, and the others. */
-  get premises(): { test: LabTest; held: Premise[]; unreached: Premise[] }[] {
+  get premises(): { test: LabTest; held: string[]; unreached: string[] }[] {
     return [...this.#leads].map(([test, { premises }]) => ({ test, ...premises }));
   }
 

@@ -2,8 +2,6 @@ import type { InjectedFault } from '../../harness/faults/injector.ts';
 import type { Hold, TakenHold } from '../../harness/nodes/hold.ts';
 import { END_CAUSES } from '../../harness/nodes/process/nodes-died.ts';
 import type { Loss } from '../../harness/variation.ts';
-import type { Premise } from '../servers/rules/premises.ts';
-import type { StepRuleName } from '../servers/rules/statements.ts';
 import type { Evidence } from './evidence.ts';
 import type { PropertyKind, Remark } from './failure.ts';
 import type { FindingReason } from './finding.ts';
@@ -98,9 +96,9 @@ export interface Finding extends RunFailure {
 /** The state of Raft's rules in a run of the search, however it has ended. */
 export interface RuleReport {
   /** The premises that have held. */
-  premises: readonly Premise[];
+  premises: readonly string[];
   /** The first sure suspicion, and the number of schedules that have tried to turn it into harm. */
-  broken?: { rule: StepRuleName; isOfEntries: boolean; attempts: number };
+  broken?: { rule: string; isOfEntries: boolean; attempts: number };
 }
 
 /** The result of one run of a test. The same submission, test, seed and variation always give an equal result. */

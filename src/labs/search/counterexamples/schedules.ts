@@ -177,8 +177,10 @@ export function premisesFor(...features: readonly Schedule['needs'][]): Premise[
 }
 
 /** The premises whose schedules can turn a violation into harm. Some rules are about votes as well as entries. */
-export function premisesAgainst(rule: StepRuleName, isOfEntries: boolean): Premise[] {
-  const ofRule = (Object.keys(SCHEDULES) as Premise[]).filter((premise) => SCHEDULES[premise].rules.includes(rule));
+export function premisesAgainst(rule: string, isOfEntries: boolean): Premise[] {
+  const ofRule = (Object.keys(SCHEDULES) as Premise[]).filter((premise) =>
+    SCHEDULES[premise].rules.some((each) => each === rule),
+  );
   const fitting = ofRule.filter((premise) => (SCHEDULES[premise].isOfVotes === true) !== isOfEntries);
   return fitting.length > 0 ? fitting : ofRule;
 }
