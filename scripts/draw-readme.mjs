@@ -1,5 +1,6 @@
 // Makes the pictures of the README and the manual. Needs Go and Chromium. `npm run picture -- tutorial` makes only those of
-// the tutorial; the other names are `run` and `ui`.
+// the tutorial; the other names are `run` and `ui`. The text of each page is stored, too. `--check` writes nothing, and fails
+// if a page has another text now.
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -11,7 +12,9 @@ import { chromium } from 'playwright-core';
 const LABS = join(process.cwd(), 'bin/labs.js');
 const PICTURES = { run: drawRun, ui: drawUi, tutorial: drawTutorial };
 
-const names = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(PICTURES);
+const isCheck = process.argv.includes('--check');
+const named = process.argv.slice(2).filter((word) => word !== '--check');
+const names = named.length > 0 ? named : Object.keys(PICTURES);
 const unknown = names.find((name) => !Object.hasOwn(PICTURES, name));
 if (unknown !== undefined) throw new Error(`expected ${Object.keys(PICTURES).join(', ')}, but got '${unknown}'`);
 
@@ -36,7 +39,32 @@ try {
   await browser.close();
   rmSync(folder, { recursive: true });
 }
-console.log('wrote the pictures into docs');
+if (!isCheck) console.log('wrote the pictures into docs');
+
+/** Writes a picture and its text, or compares the text with the stored one. */
+async function shoot(page, path) {
+  for (const frame of page.frames().slice(1)) await frame.locator('.row').first().waitFor();
+  const texts = await Promise.all(page.frames().map((frame) => frame.locator('body').innerText()));
+  // The search goes on while the page is open.
+  const lines = texts
+    .join('\n')
+    .replaceAll(folder, '')
+    .replaceAll(/labs-demo-\w+| --go [\d.]+/g, '')
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => line !== '' && !line.startsWith('Search: '));
+  const stored = `tests/fixtures/pictures/${basename(path, '.png')}.txt`;
+  if (isCheck) {
+    const before = readFileSync(stored, 'utf8').trimEnd().split('\n');
+    const at = [...lines, undefined].findIndex((line, place) => line !== before[place]);
+    if (at < 0) return;
+    console.error(`${path} is stale: it shows '${before[at]}', and the page '${lines[at]}'. Run \`npm run picture\`.`);
+    process.exitCode = 1;
+  } else {
+    writeFileSync(stored, `${lines.join('\n')}\n`);
+    await page.screenshot({ path });
+  }
+}
 
 /** Takes a picture of the page that a command writes for `--html`. */
 async function drawPage(page, words, { cwd, path, viewport }) {
@@ -46,7 +74,7 @@ async function drawPage(page, words, { cwd, path, viewport }) {
   await page.setViewportSize(viewport);
   await page.goto(pathToFileURL(file).href);
   await page.locator('.row').first().waitFor();
-  await page.screenshot({ path });
+  await shoot(page, path);
 }
 
 /** Opens `labs ui`, and takes a picture when `prepare` has ended. */
@@ -57,7 +85,7 @@ async function drawLivePage(page, words, { cwd, path, viewport }, prepare = asyn
     await page.goto(/http:[\w/.:-]+/.exec(await once(child.stdout, 'data'))[0]);
     await page.getByText('Up to date').waitFor();
     await prepare();
-    await page.screenshot({ path });
+    await shoot(page, path);
   } finally {
     child.kill();
   }

@@ -23,6 +23,7 @@ export const SLOW_FILES = [
   'tests/long/go/versions.test.ts',
   'tests/long/growing-run.test.ts',
   'tests/long/mechanical-bugs.test.ts',
+  'tests/long/pictures.test.ts',
   'tests/long/shards.test.ts',
   'tests/long/shortcuts.test.ts',
   'tests/long/terminal.test.ts',

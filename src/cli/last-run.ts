@@ -6,7 +6,7 @@ import { writeWhole } from '../base/write-whole.ts';
 import { joinToken } from '../execution/token.ts';
 import { FINDING_REASONS } from '../labs/lab-test/finding.ts';
 import { SUITES } from '../labs/lab-test/policy.ts';
-import { causesOf } from '../report/causes.ts';
+import type { Cause } from '../report/causes.ts';
 import type { ReportDocument } from '../report/document.ts';
 import { outcomesOf } from '../report/test-outcome.ts';
 import { OWN, writableFolder } from '../submission/cache.ts';
@@ -47,7 +47,12 @@ export function readLastRun(folder: string): LastRun | undefined {
 }
 
 /** Stores a report as the last one of a folder, and returns how it differs from the one before. */
-export function noteLastRun(folder: string, document: ReportDocument, given: CodeOptions): Changes {
+export function noteLastRun(
+  folder: string,
+  document: ReportDocument,
+  found: readonly Cause[],
+  given: CodeOptions,
+): Changes {
   const options = lastRunSchema.shape.options.parse(JSON.parse(JSON.stringify(given)));
   const last = readLastRun(folder);
   const tests = new Map(
@@ -67,7 +72,7 @@ export function noteLastRun(folder: string, document: ReportDocument, given: Cod
       tests.set(id, null);
     }
   }
-  const causes = causesOf(document).map(({ run, severity, failure }) => ({
+  const causes = found.map(({ run, severity, failure }) => ({
     token: joinToken(run),
     ...(severity === 'warning' && { finding: failure.key, reason: failure.reason }),
   }));

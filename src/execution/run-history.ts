@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
+import { compareRanks } from '../base/compare-ranks.ts';
 import { LabsError } from '../base/errors.ts';
 import { groupsOf } from '../base/group-by.ts';
 import { writeWhole } from '../base/write-whole.ts';
@@ -60,8 +61,7 @@ export class RunHistory {
       const hasFailed = !isSearch(cell.test) && failed === tokenOf(cell);
       return { cell, rank: [...(hasFailed ? [-1, 0, 0] : turn), (work + BOOT_WORK) / (1 + failures)] };
     });
-    const compare = (a: number[], b: number[]) => a.reduce((found, each, at) => found || each - (b[at] ?? 0), 0);
-    return ranked.sort((a, b) => compare(a.rank, b.rank)).map(({ cell }) => cell);
+    return ranked.sort((a, b) => compareRanks(a.rank, b.rank)).map(({ cell }) => cell);
   }
 
   /** Place in a search → the earlier find that is run there. These are the last places, so the other runs stay the same. */

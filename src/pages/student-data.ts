@@ -50,7 +50,7 @@ export interface TestView {
   /** Is there code from before the last change? */
   hasEarlier: boolean;
   /** The failure of the first seed that fails. */
-  failure: { seed: number; message: string; property: string; events: number; isOld: boolean } | undefined;
+  failure: { seed: number; message: string; isOld: boolean } | undefined;
 }
 
 /** One seed of a test: a small square on the page. */
@@ -90,23 +90,25 @@ export interface Status {
   next: CellName | undefined;
   /** The course's verdict and that of the further checks, in words. */
   verdicts: string | undefined;
-  findings: readonly FindingView[];
+  /** The one to fix first comes first. */
+  causes: readonly CauseView[];
+  /** Are failed runs still to be repeated for their causes? */
+  seeksCauses: boolean;
   /** The place to start in the first lab that is still a stub, in words. */
   start: string | undefined;
 }
 
-/** A violation that costs no points. */
-export interface FindingView {
-  key: string;
-  label: string;
-  /** The reason for which it costs nothing. */
-  excuse: string;
-  message: string;
-  details: string;
-  hint: string;
-  /** The command that explains it. */
-  command: string;
-  tests: readonly string[];
+/** One mistake, with all that it has led to. */
+export interface CauseView {
+  label: 'error' | 'warning' | 'note';
+  sentence: string;
+  /** The source lines, the likeliest first. */
+  lines: readonly { place: string; link: string; text: string; note: string | undefined }[];
+  rows: readonly (readonly [name: string, text: string])[];
+  /** `fails 2 tests`; undefined for a warning. */
+  reach: string | undefined;
+  /** The run that shows it. */
+  cell: CellName;
 }
 
 /** The last save. */

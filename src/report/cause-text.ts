@@ -2,7 +2,7 @@ import type { ChalkInstance } from 'chalk';
 import { shownLine } from '../base/shown-text.ts';
 import { wrapText } from '../base/wrap-text.ts';
 import type { QuotedLine } from '../labs/lab-test/root-cause.ts';
-import { type Cause, sentenceOf } from './causes.ts';
+import { type Cause, labelOf, sentenceOf } from './causes.ts';
 import { costText } from './costs.ts';
 import { FINDING_WORDS } from './findings.ts';
 import type { TestOutcome } from './test-outcome.ts';
@@ -12,19 +12,36 @@ const ROW_INDENT = 12;
 /** Lines of one row. `labs replay` prints all. */
 const ROW_LINES_MAX = 4;
 
-/** `raft.go:41:2: error: …`, as a compiler writes it. The line is never broken, because editors read it. */
-export function causeHeading(cause: Cause, paint: ChalkInstance): string {
+/** `raft.go:41:2: error: …`, as a compiler writes it. Editors need it on one line, so only a window breaks it. */
+export function causeHeading(cause: Cause, paint: ChalkInstance, columns?: number, aside = ''): string {
   const [first] = cause.failure.rootCause?.lines ?? [];
-  const place = first === undefined ? '' : paint.bold(`${first.file}:${first.line}:${first.column}: `);
-  const colour = cause.severity === 'error' ? paint.red : paint.yellow;
-  return `${place}${colour.bold(`${cause.severity}:`)} ${shownLine(sentenceOf(cause), 240)}`;
+  const place = first === undefined ? '' : `${first.file}:${first.line}:${first.column}: `;
+  const label = labelOf(cause);
+  const head = `${paint.bold(place)}${(label === 'error' ? paint.red : paint.yellow).bold(`${label}:`)}`;
+  // The aside stays whole, because it holds a command.
+  const whole = aside.replaceAll(' ', '\u00a0');
+  const words = `${place}${label}: ${shownLine(sentenceOf(cause), 240)} ${whole}`.trimEnd();
+  const text = wrapText('', words, columns, 2).replace(`${place}${label}:`, () => head);
+  return aside === '' ? text : text.replace(whole, paint.dim(aside));
 }
 
 /** A cause with its source lines, the rule, and what it costs. */
-export function causeText(cause: Cause, paint: ChalkInstance, columns?: number): string {
+export function causeText(cause: Cause, paint: ChalkInstance, columns?: number, linesMax = ROW_LINES_MAX): string {
+  const { rootCause, kind } = cause.failure;
+  const rows = causeRows(cause).flatMap(([name, text]) => {
+    const lines = wrapText(`  ${paint.dim(name.padEnd(ROW_INDENT - 2))}`, text, columns, ROW_INDENT).split('\n');
+    const isCut = name === 'actual' && kind !== 'build' && lines.length > linesMax;
+    return isCut ? [...lines.slice(0, linesMax - 1), `${' '.repeat(ROW_INDENT)}…`] : lines;
+  });
+  const heading = causeHeading(cause, paint, columns);
+  return [heading, ...sourceLines(rootCause?.lines ?? [], paint, columns), ...rows].join('\n');
+}
+
+/** The facts below a cause's source lines. */
+export function causeRows(cause: Cause): [name: string, text: string][] {
   const { rootCause, kind, message, expected, actual, conditions, layer, hint } = cause.failure;
   const isKnown = rootCause?.mistake !== undefined;
-  const rows = Object.entries({
+  return Object.entries({
     result: isKnown ? message : undefined,
     // Nobody needs to be told that code should not crash, hang or race.
     expected: isKnown || kind === 'crash' || kind === 'build' || cause.failure.stack.length > 0 ? undefined : expected,
@@ -33,15 +50,16 @@ export function causeText(cause: Cause, paint: ChalkInstance, columns?: number):
     layer,
     hint: isKnown ? rootCause.rule : hint,
     ...(cause.severity === 'error'
-      ? { fails: failsText(cause.outcomes) }
+      ? { [labelOf(cause) === 'note' ? 'tests' : 'fails']: failsText(cause.outcomes) }
       : { points: `none are lost: ${FINDING_WORDS[cause.failure.reason].excuse}` }),
-  }).flatMap(([name, text]) => {
-    if (text === undefined || text === '') return [];
-    const lines = wrapText(`  ${paint.dim(name.padEnd(ROW_INDENT - 2))}`, text, columns, ROW_INDENT).split('\n');
-    const isCut = name === 'actual' && kind !== 'build' && lines.length > ROW_LINES_MAX;
-    return isCut ? [...lines.slice(0, ROW_LINES_MAX - 1), `${' '.repeat(ROW_INDENT)}…`] : lines;
-  });
-  return [causeHeading(cause, paint), ...sourceLines(rootCause?.lines ?? [], paint, columns), ...rows].join('\n');
+  }).filter((row): row is [string, string] => Boolean(row[1]));
+}
+
+/** `fails 2 tests`; nothing for a warning. */
+export function reachOf(cause: Cause): string | undefined {
+  if (cause.severity === 'warning') return undefined;
+  const tests = testsText(cause.outcomes.length);
+  return labelOf(cause) === 'note' ? `${tests} could not be judged` : `fails ${tests}`;
 }
 
 /** The lines in the order of their files, with a mark at the likeliest. */
@@ -71,10 +89,10 @@ function failsText(outcomes: readonly TestOutcome[]): string {
   const more = outcomes.length > 1 ? ` and ${testsText(outcomes.length - 1, 'more ')}` : '';
   const isSpared =
     shown.suite !== undefined && outcomes.every((each) => each.isFurtherFailure || each.shown.suite === 'extra');
-  const spared = isSpared ? '; the course’s tester has no such check' : '';
+  const spared = isSpared ? '; only our stricter checks found it' : '';
   return `${shown.goName ?? id}${some}${more}; ${costText(outcomes)}${spared}`;
 }
 
-export function testsText(count: number, kind = ''): string {
+function testsText(count: number, kind = ''): string {
   return `${count} ${kind}${count === 1 ? 'test' : 'tests'}`;
 }

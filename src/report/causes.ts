@@ -1,4 +1,5 @@
 import { known } from '../base/assert.ts';
+import { compareRanks } from '../base/compare-ranks.ts';
 import { signatureOf } from '../labs/lab-test/signature.ts';
 import type { FailureReport, FindingReport, ReportDocument, TestReport } from './document.ts';
 import { findingsOf } from './findings.ts';
@@ -34,7 +35,7 @@ export function causesOf(document: ReportDocument): Cause[] {
     .flatMap((outcome) =>
       runsOf(outcome).flatMap((run) => (run.failure === null ? [] : { outcome, run, failure: run.failure })),
     )
-    .sort((a, b) => compare(rankOf(a.outcome), rankOf(b.outcome)));
+    .sort((a, b) => compareRanks(rankOf(a.outcome), rankOf(b.outcome)));
   const errors = grouped(failed).map((group): Cause => {
     const { outcome, run, failure } = clearestOf(group);
     const others = group.map((each) => each.outcome).filter((each) => each !== outcome);
@@ -57,6 +58,11 @@ export function causesOf(document: ReportDocument): Cause[] {
 /** The sentence of a cause: the wrong step if it is known, else what has come of it. */
 export function sentenceOf({ failure }: Cause): string {
   return failure.rootCause?.mistake ?? failure.message;
+}
+
+/** The word before a cause's sentence. A run without a verdict says nothing against the code, so it is no error. */
+export function labelOf(cause: Cause): 'error' | 'warning' | 'note' {
+  return cause.severity === 'error' && cause.outcomes[0]?.verdict === 'undecided' ? 'note' : cause.severity;
 }
 
 interface Member {
@@ -85,8 +91,11 @@ function grouped<Each extends Member>(all: readonly Each[]): Each[][] {
   return [...new Set(groupOf)].map((group) => all.filter((_, place) => groupOf[place] === group));
 }
 
-function keysOf({ rootCause, key }: Member['failure']): string[] {
-  return [...(rootCause?.keys ?? []), ...(key === undefined ? [] : [key])];
+/** Entries whose headings would differ only in numbers share a key, too. */
+function keysOf({ rootCause, key, message }: Member['failure']): string[] {
+  const [place] = rootCause?.lines ?? [];
+  const heading = place && `${place.file}:${place.line} ${(rootCause?.mistake ?? message).replaceAll(/\d+/g, '')}`;
+  return [...(rootCause?.keys ?? []), heading ?? [], key ?? []].flat();
 }
 
 /** The compiler's output is one cause, however many labs it concerns. */
@@ -100,9 +109,5 @@ function clearestOf<Each extends Member>(group: readonly Each[]): Each {
     Number(!rootCause?.lines.length),
     Number(!rootCause?.mistake),
   ];
-  return known(group.toSorted((a, b) => compare(rankOf(a), rankOf(b)))[0], 'member of a group');
-}
-
-function compare(a: readonly number[], b: readonly number[]): number {
-  return a.reduce((found, each, at) => found || each - (b[at] ?? 0), 0);
+  return known(group.toSorted((a, b) => compareRanks(rankOf(a), rankOf(b)))[0], 'member of a group');
 }

@@ -1,7 +1,6 @@
 import type { ChalkInstance } from 'chalk';
 import { showNumber } from '../base/show-number.ts';
 import { wrapText } from '../base/wrap-text.ts';
-import { testsText } from './cause-text.ts';
 import type { PartReport } from './document.ts';
 import { countVerdicts, outcomesOfPart, type TestOutcome } from './test-outcome.ts';
 
@@ -31,8 +30,8 @@ function countsText(outcomes: readonly TestOutcome[]): string {
   const further = outcomes.filter(({ isFurtherFailure }) => isFurtherFailure).length;
   return [
     `${passed} of ${outcomes.length} pass`,
-    further > 0 && `${testsText(further, 'more ')} would, without our stricter checks`,
-    undecided > 0 && `${undecided} without a verdict`,
+    further > 0 && `${further} ${further === 1 ? 'fails' : 'fail'} only our stricter checks`,
+    undecided > 0 && `${undecided} could not be judged`,
     skipped > 0 && `${skipped} skipped`,
   ]
     .filter(Boolean)

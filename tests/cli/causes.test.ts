@@ -24,7 +24,7 @@ async function report(cwd, ...words) {
 
 test('two mistakes are two entries, and the one to fix first comes last', async () => {
   const { text, stderr } = await report(buggyReference(reduceThrows, commitsOldTerms), ...TESTS);
-  expect(stderr).toMatch(/^first failure: \S+@1\S*: /);
+  expect(stderr).toMatch(/^first failure: [^\s@]+: /);
   expect(text).toMatchInlineSnapshot(`
     "1  MapReduce   0 of 1 points
       ✗ the course’s tests: 0 of 1 pass
@@ -76,6 +76,13 @@ test('the report says what an edit has fixed and broken, and a passing part is s
   `);
 });
 
+test('a passing part of Gossip Glomers takes at most 12 lines', async () => {
+  const demo = ['--course', 'maelstrom', '--submission', packagePath('templates', 'demo')];
+  const { text } = await report(folderWith({}), 'maelstrom/lin-kv', ...demo);
+  expect(text).toMatch(/ passed, 0 failed/);
+  expect(text.split('\n').length).toBeLessThanOrEqual(12);
+});
+
 test('without hints, a cause has its lines, but neither the wrong step nor its rule', async () => {
   const { text } = await report(buggyReference(commitsOldTerms), '2C/figure-8-commit', '--hints', 'off');
   expect(text).toMatch(/^raft\/leader\.ts:\d+:\d+: error: servers disagree about index 2/m);
@@ -88,6 +95,13 @@ test('the report says that the code has printed, and obeys no control character 
   expect(text).toMatch(/^raft\.ts:3:\d+: error: /m);
   expect(text).toContain('That run has printed something');
   expect(text).not.toContain('\u001b');
+});
+
+test('a report for programs leaves the numbers of the last report as they are', async () => {
+  const cwd = buggyReference(reduceThrows);
+  await report(cwd, '1/wc');
+  await labs(['test', '2A/initial-election', '--seeds', '1', '--reporter', 'json'], { cwd });
+  expect((await labs(['replay'], { cwd })).stdout).toContain('not written yet');
 });
 
 test('Ctrl-C prints what has been found, and ends the command by its signal', async () => {

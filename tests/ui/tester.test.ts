@@ -33,7 +33,8 @@ describe('after a save', () => {
     tester.on('change', note).onSave(file, Date.now());
     for (;;) {
       const { status } = studentState(tester, []);
-      if (status.building === undefined && status.done === status.total) return { ...status, runs: [...runs] };
+      if (status.building === undefined && status.done === status.total && !status.seeksCauses)
+        return { ...status, runs: [...runs] };
       await once(tester, 'change');
     }
   }
@@ -43,6 +44,14 @@ describe('after a save', () => {
       runs: ['initial-election@1', 'two-candidates@1', 'initial-election@2', 'two-candidates@2'],
       next: { test: '2A/two-candidates' },
     });
+  });
+
+  test('two failed runs are one cause, with a line that opens in the editor', () => {
+    const { causes } = studentState(tester, []).status;
+    expect(causes.filter(({ label }) => label === 'error')).toMatchObject([
+      { sentence: expect.stringMatching(/vote.* candidate/), reach: 'fails 1 test' },
+    ]);
+    expect(causes[0]?.lines[0]?.link).toContain(`zed://file${file}:`);
   });
 
   test('the run in view comes first, then what failed, then the rest', async () => {
@@ -93,6 +102,16 @@ test('a part waits until a test of the parts below it passes, unless the student
   grid.watch('3B', true);
   grid.watch('1', false);
   expect(active()).toEqual(['2A', '2B', '3B']);
+});
+
+test('a part that is not begun stays off until the student switches it on', () => {
+  const grid = new ResultGrid(openProject([], OPTIONS).cells, undefined);
+  const row = grid.find('2A/re-election')!;
+  row.slots[0]!.run = PASSED;
+  row.lab.notBegun = new Set(['2B']);
+  expect(grid.waits().get('2B')).toBe('not begun');
+  grid.watch('2B', true);
+  expect(grid.waits().has('2B')).toBe(false);
 });
 
 test('a varied run that fails counts against the code only if the reference does better', async () => {

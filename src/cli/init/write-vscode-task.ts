@@ -6,7 +6,7 @@ import { labsCommand } from '../labs-command.ts';
 import { writeOutput } from '../output-file.ts';
 
 /** Matches the heading of a cause, and an error of Go's compiler, which names no severity. */
-const HEADING = /^((?:[A-Za-z]:)?[^\s:][^:]*):(\d+):(\d+): (?:(error|warning): )?(.*)$/;
+const HEADING = /^((?:[A-Za-z]:)?[^\s:][^:]*):(\d+):(\d+): (?:(error|warning|note): )?(.*)$/;
 
 /**
  * Writes a task with which VS Code tests after each save, and shows the causes as problems.
@@ -25,6 +25,7 @@ export function writeVscodeTask(folder: string): string {
     label: 'labs test',
     type: 'shell',
     command: `${labsCommand(folder)} test --watch --reporter text`,
+    options: { env: { LABS_NO_WRAP: '1' } },
     group: { kind: 'test', isDefault: true },
     isBackground: true,
     problemMatcher: {

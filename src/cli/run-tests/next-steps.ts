@@ -1,5 +1,5 @@
 import { type Course, testsOf } from '../../labs/courses/course.ts';
-import { causesOf } from '../../report/causes.ts';
+import { type Cause, labelOf } from '../../report/causes.ts';
 import type { NextStep } from '../../report/closing-lines.ts';
 import type { ReportDocument } from '../../report/document.ts';
 import { outcomesOf, type TestOutcome } from '../../report/test-outcome.ts';
@@ -36,9 +36,13 @@ function afterFailure({ shown: { failure, events } }: TestOutcome): NextStep[] {
 }
 
 /** The one command after a report of causes, which has been stored as the last one. */
-export function nextStep(document: ReportDocument, course: Course, options: readonly string[]): NextStep[] {
-  const [first] = causesOf(document);
+export function nextStep(
+  first: Cause | undefined,
+  document: ReportDocument,
+  course: Course,
+  options: readonly string[],
+): NextStep[] {
   if (first === undefined) return nextSteps(document, course, options).slice(-1);
   const command = ['labs explain', ...options].join(' ');
-  return first.run.events === 0 ? [] : [{ command, purpose: `shows what led to this ${first.severity}` }];
+  return first.run.events === 0 ? [] : [{ command, purpose: `shows what led to this ${labelOf(first)}` }];
 }

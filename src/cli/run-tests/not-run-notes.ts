@@ -7,12 +7,14 @@ export function notRunNotes(results: readonly CellResult[]): string[] {
   const cached = ran.filter(({ isCached }) => isCached).length;
   const leftOut = results.filter(({ isOverBudget }) => isOverBudget);
   const isGraded = leftOut.some(({ cell }) => cell.variation === undefined && !isSearch(cell.test));
-  const graded = isGraded ? ', also seeds that labs grade runs' : '';
+  const graded = isGraded ? ', some of them graded' : '';
   const which = cached === ran.length ? 'this code has been tested before' : `${cached} of ${ran.length} runs`;
   return [
     ...(cached === 0 ? [] : [`(cached: ${which}; --no-cache runs it again)`]),
     ...(leftOut.length === 0
       ? []
-      : [`(the budget has left out ${leftOut.length} of ${results.length} runs${graded}; --seeds lifts it)`]),
+      : [
+          `(${leftOut.length} of ${results.length} runs left out to save time${graded}; --seeds N runs each test N times)`,
+        ]),
   ];
 }

@@ -108,8 +108,9 @@ export async function createProgress({
       if (hasFailure || failure === null || !isWanted || cells.length === 1) return;
       hasFailure = true;
       spinner?.clear();
-      const sentence = `${tokenOf(cell)}: ${failure.message}`;
-      console.error(chalk.red(wrapText('first failure: ', sentence, windowColumns(process.stderr), 2)));
+      const name = style === 'list' ? tokenOf(cell) : (cell.test.courseName ?? cell.test.id);
+      const sentence = `first failure: ${name}: ${failure.message}`;
+      console.error(chalk.red(wrapText('', sentence, windowColumns(process.stderr), 2)));
     },
     stop: () => spinner?.stop(),
     finish(document, next = [], notes = [], changes = []) {

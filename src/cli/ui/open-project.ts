@@ -47,6 +47,7 @@ export function openProject(names: readonly string[], options: ProjectOptions): 
       options.with !== undefined || (names.length > 0 && named.some(({ test }) => test.entry === lab))
         ? undefined
         : whereToStart(lab, workspace.submission),
+    isStub: (test) => options.with === undefined && workspace.submission.isPartStub?.(test) === true,
     load: (test) => loadCode([{ test, seed: 0 }], { ...options, looks: true }, workspace),
   };
 }

@@ -1,6 +1,6 @@
 import { Chalk, type ChalkInstance } from 'chalk';
 import { wrapText } from '../../base/wrap-text.ts';
-import { causeHeading, causeText, testsText } from '../cause-text.ts';
+import { causeHeading, causeText, reachOf } from '../cause-text.ts';
 import { type Cause, causesOf } from '../causes.ts';
 import { luckText, type NextStep, nextLines, tallyLine } from '../closing-lines.ts';
 import { skippedPointsText } from '../costs.ts';
@@ -44,7 +44,7 @@ export function reportText(document: ReportDocument, paint: ChalkInstance, surro
     [...notes, ...(chance === undefined ? [] : [chance])].map(wrapped),
     pollingNote(document).map((line) => line.trimEnd()),
     runs.flatMap((run) => luckText(run, paint, terminal)),
-    laterCauses(causes, paint, terminal !== undefined),
+    laterCauses(causes, paint, terminal?.columns),
     causes.slice(0, 1).map((cause) => causeText(cause, paint, terminal?.columns)),
     [
       ...changes.map(wrapped),
@@ -59,13 +59,13 @@ export function reportText(document: ReportDocument, paint: ChalkInstance, surro
     .join('\n\n');
 }
 
-/** A line for each cause but the first, the least urgent at the top. @param isScreen false for an editor or a file, which have room. */
-function laterCauses(causes: readonly Cause[], paint: ChalkInstance, isScreen: boolean): string[] {
+/** A line for each cause but the first, the least urgent at the top. @param columns absent for an editor or a file, which have room. */
+function laterCauses(causes: readonly Cause[], paint: ChalkInstance, columns: number | undefined): string[] {
   const errors = causes.filter(({ severity }) => severity === 'error').length;
-  const shown = isScreen ? causes.slice(0, errors + WARNINGS_MAX) : causes;
+  const shown = columns === undefined ? causes : causes.slice(0, errors + WARNINGS_MAX);
   const lines = shown.slice(1).map((cause, place) => {
-    const fails = cause.severity === 'error' ? `fails ${testsText(cause.outcomes.length)}; ` : '';
-    return `${causeHeading(cause, paint)} ${paint.dim(`(${fails}labs explain ${place + 2})`)}`;
+    const aside = [reachOf(cause) ?? [], `labs explain ${place + 2}`].flat().join('; ');
+    return causeHeading(cause, paint, columns, `(${aside})`);
   });
   const left = causes.length - shown.length;
   const more = `and ${left} more ${left === 1 ? 'warning' : 'warnings'}; --reporter list shows all`;

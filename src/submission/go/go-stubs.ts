@@ -41,6 +41,20 @@ export function goStub(handOut: HandOut, lab: string): Stub | undefined {
   return stubs.includes(undefined) ? undefined : stubs[0];
 }
 
+/** The beginning of the names of a later part's tests → the function without which none of them is about written code. */
+const FIRST_OF_PART: Readonly<Record<string, Place>> = {
+  'raft/log/': ['raft.go', 'Start'],
+  'raft/persistence/': ['raft.go', 'persist'],
+  'raft/snapshots/': ['raft.go', 'Snapshot'],
+};
+
+export function isGoPartStub(handOut: HandOut, lab: string, test: string): boolean {
+  const folder = folderOf(handOut, lab);
+  const [, place] = Object.entries(FIRST_OF_PART).find(([start]) => test.startsWith(start)) ?? [];
+  if (folder === undefined || place === undefined) return false;
+  return emptyFunction(join(handOut.root, folder, place[0]), place[1]) !== undefined;
+}
+
 /** A function is empty if it neither calls, branches nor loops. */
 function emptyFunction(path: string, name: string): Stub | undefined {
   if (!existsSync(path)) return undefined;

@@ -20,6 +20,8 @@ export interface Project {
   replayOptions: readonly string[];
   /** The place to start in a lab that is still a stub, in words; undefined for any other, and for one that was named. */
   whereToStart?(lab: LabEntry): string | undefined;
+  /** Is the first function for a test's part still empty? */
+  isStub?(test: LabTest): boolean;
   /** Builds the lab of a test. @throws LabsError when it does not build. */
   load(test: LabTest): Promise<LoadedSubmission>;
 }

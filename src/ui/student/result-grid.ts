@@ -24,6 +24,8 @@ export interface Lab {
   problem?: Problem | 'absent' | undefined;
   /** Present if the lab is absent because it is still a stub: the place to start, in words. */
   start?: string | undefined;
+  /** The parts that are still as the hand-out has them, although the lab is begun. */
+  notBegun?: ReadonlySet<string>;
   /** Has a file been saved since the last build began? */
   isStale: boolean;
 }
@@ -118,8 +120,8 @@ export class ResultGrid {
   }
 
   /**
-   * Part → the part that it builds on, while no test of that one passes. A hundred failures of a stub would only say
-   * that it is a stub.
+   * Part → the reason for which it does not run: it is not begun, or no test passes of a part that it builds on. A hundred
+   * failures of a stub would only say that it is a stub.
    */
   waits(): ReadonlyMap<string, string> {
     const passing = new Set(
@@ -134,7 +136,9 @@ export class ResultGrid {
       // A service needs elections and a log, the first two parts of Raft.
       const needed = [...(lab.entry.observesRaft ? earlier(RAFT_ENTRY).slice(0, 2) : []), ...earlier(lab.entry)];
       const [lacking] = needed.find(([other]) => !passing.has(other)) ?? [];
-      if (lacking !== undefined && !this.#chosen.has(part)) waits.set(part, lacking);
+      if (this.#chosen.has(part)) continue;
+      if (lab.notBegun?.has(part)) waits.set(part, 'not begun');
+      else if (lacking !== undefined) waits.set(part, `after ${lacking}`);
     }
     return waits;
   }

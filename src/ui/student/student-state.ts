@@ -5,6 +5,7 @@ import type { Problem, SeedView, Status, StudentState, TestView } from '../../pa
 import { earnedShare, roundPoints, VERDICTS } from '../../report/points.ts';
 import { searchedRuns } from './idle-search.ts';
 import { hasFailed, hasReachedLimit, isCurrent, type Row, type Slot } from './result-grid.ts';
+import { untraced } from './seek-causes.ts';
 import { studentVerdicts } from './student-verdicts.ts';
 import type { Tester } from './tester.ts';
 
@@ -20,7 +21,7 @@ export function studentState(tester: Tester, problems: readonly Problem[]): Stud
       ? rows[0]?.lab.start === undefined
         ? 'no code yet'
         : 'not begun'
-      : waits.get(id) && `after ${waits.get(id)}`;
+      : waits.get(id);
     return [{ id, title, tests: rows.map(({ test }) => test.id), isWatched: grid.watched.has(id), waits: reason }];
   });
   const hasReference = findReference('labs') !== undefined;
@@ -44,8 +45,6 @@ function statusOf(tester: Tester, others: readonly Problem[]): Status {
   const problems = [...new Set(rows.map(({ lab }) => lab))].flatMap(({ problem }) =>
     typeof problem === 'object' ? [problem] : [],
   );
-  // The parts of a lab build on each other, and so do the tests of a part. The most frequent failure is often a consequence.
-  const [next] = rows.flatMap((row) => failedSlotOf(row) ?? []);
   const stub = grid.rows.find(({ lab }) => lab.start !== undefined);
   return {
     building: (building ?? rows.find(({ lab }) => lab.isStale)?.lab)?.entry.name,
@@ -56,7 +55,7 @@ function statusOf(tester: Tester, others: readonly Problem[]): Status {
     problems: [...new Map([...others, ...problems].map((problem) => [JSON.stringify(problem), problem])).values()],
     change,
     isPaused,
-    next: next && { test: next.row.test.id, seed: next.seed },
+    seeksCauses: untraced(grid).length > 0,
     ...studentVerdicts(rows, tester.project),
     start: stub && `Lab ${stub.part} (${stub.lab.entry.name}) is not begun: ${stub.lab.start}.`,
   };
@@ -81,7 +80,7 @@ function testView(row: Row, { project: { config }, running, grid, building }: Te
     };
   };
   const failed = grid.watched.has(part) ? failedSlotOf(row) : undefined;
-  const { message = '', property = '' } = failed?.run?.failure ?? {};
+  const message = failed?.run?.failure?.message ?? '';
   return {
     id: test.id,
     title: test.title,
@@ -95,7 +94,7 @@ function testView(row: Row, { project: { config }, running, grid, building }: Te
     seeds: slots.map(seedView),
     build: lab.problem === undefined ? lab.build?.id : undefined,
     hasEarlier: lab.earlier !== undefined,
-    failure: failed && { seed: failed.seed, message, property, events: failed.run?.events ?? 0, isOld: isOld(failed) },
+    failure: failed && { seed: failed.seed, message, isOld: isOld(failed) },
   };
 }
 

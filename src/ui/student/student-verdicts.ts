@@ -1,27 +1,30 @@
+import { basename, resolve } from 'node:path';
 import { EMPTY_RUN } from '../../execution/cell-run.ts';
 import { hasExtraTests } from '../../labs/courses/suite.ts';
-import type { FindingView, Status } from '../../pages/student-data.ts';
+import type { CauseView, Status } from '../../pages/student-data.ts';
+import { causeRows, reachOf } from '../../report/cause-text.ts';
+import { type Cause, causesOf, labelOf, sentenceOf } from '../../report/causes.ts';
 import { makeDocument } from '../../report/document.ts';
-import { FINDING_WORDS, findingsOf, type MetFinding } from '../../report/findings.ts';
 import { gradedPart } from '../../report/points.ts';
 import { verdictsText } from '../../report/verdicts.ts';
+import { editorLink } from './problem.ts';
 import type { Project } from './project.ts';
-import type { Row } from './result-grid.ts';
+import { cellOf, type Row } from './result-grid.ts';
 
-/** The two verdicts and the findings of some tests, as `labs test` would report them. */
-export function studentVerdicts(rows: readonly Row[], project: Project): Pick<Status, 'verdicts' | 'findings'> {
+/** The two verdicts and the causes of some tests, as `labs test` would report them. */
+export function studentVerdicts(rows: readonly Row[], project: Project): Pick<Status, 'verdicts' | 'causes' | 'next'> {
   const { config, replayOptions } = project;
   const results = rows
     .filter(({ lab }) => lab.problem === undefined)
-    .flatMap(({ test, slots }) =>
+    .flatMap(({ slots }) =>
       slots
         .filter(({ run, isExtra }) => run !== undefined || !isExtra)
-        .map(({ seed, run }) => ({
-          cell: { test, seed },
-          run: run ?? { ...EMPTY_RUN, status: 'skipped' as const, failure: null },
+        .map((slot) => ({
+          cell: cellOf(slot),
+          run: slot.run ?? { ...EMPTY_RUN, status: 'skipped' as const, failure: null },
         })),
     );
-  const { summary, parts } = makeDocument(results, {
+  const document = makeDocument(results, {
     course: {
       parts: config.course.parts.map(({ id }) => gradedPart(id, config)),
       rule: config.grade.rule,
@@ -31,21 +34,26 @@ export function studentVerdicts(rows: readonly Row[], project: Project): Pick<St
     submission: '',
     replayOptions,
   });
+  const causes = causesOf(document).map((cause) => viewOf(cause, project.editor));
   return {
-    verdicts: summary.verdicts && verdictsText(summary.verdicts, '\n'),
-    findings: findingsOf(parts.flatMap(({ tests }) => tests)).map(viewOf),
+    verdicts: document.summary.verdicts && verdictsText(document.summary.verdicts, '\n'),
+    causes,
+    next: causes.find(({ label }) => label === 'error')?.cell,
   };
 }
 
-function viewOf({ finding, tests }: MetFinding): FindingView {
-  const { key, reason, message, actual, conditions, stack, hint = '', replay } = finding;
+function viewOf(cause: Cause, editor: string): CauseView {
   return {
-    key,
-    ...FINDING_WORDS[reason],
-    message,
-    details: [actual, conditions ?? [], stack].flat().join('\n'),
-    hint,
-    command: replay.replace('labs replay', 'labs explain'),
-    tests,
+    label: labelOf(cause),
+    sentence: sentenceOf(cause),
+    lines: (cause.failure.rootCause?.lines ?? []).map(({ file, line, column, text, note }) => ({
+      place: `${basename(file)}:${line}`,
+      link: `${editorLink(editor, resolve(file))}:${line}:${column}`,
+      text,
+      note,
+    })),
+    rows: causeRows(cause),
+    reach: reachOf(cause),
+    cell: { test: cause.run.id, seed: cause.run.seed },
   };
 }

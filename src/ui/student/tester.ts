@@ -9,6 +9,7 @@ import { type LabBuild, labBuild } from './lab-build.ts';
 import { problemOf } from './problem.ts';
 import type { Project } from './project.ts';
 import { cellOf, type Lab, ResultGrid, type Row, type Slot } from './result-grid.ts';
+import { seekCauses, untraced } from './seek-causes.ts';
 import { Workers } from './workers.ts';
 
 /** Time for which somebody waits until a run of the board ends by itself. Then that run is stopped, and repeated later. */
@@ -35,6 +36,7 @@ export class Tester extends EventEmitter {
   /** The last change of which a run has begun. */
   #begun: Change | undefined;
   #hasHeadStart = false;
+  #seeksCauses = false;
   #isClosed = false;
 
   constructor(project: Project) {
@@ -72,7 +74,7 @@ export class Tester extends EventEmitter {
       if (stale !== undefined && this.building === undefined) void this.#build(stale);
       const free = this.project.jobs - this.#lent - running.size - (this.building === undefined ? 0 : 1);
       for (const slot of due.filter((each) => !running.has(each)).slice(0, Math.max(0, free))) void this.#run(slot);
-      if (due.length === 0 && stale === undefined && running.size === 0 && free > 0) this.#search();
+      if (due.length === 0 && stale === undefined && running.size === 0 && free > 0) this.#useIdleTime();
     }
     this.emit('change');
   }
@@ -117,6 +119,22 @@ export class Tester extends EventEmitter {
     this.workers.close();
   }
 
+  /** While nothing else is to do, one worker finds the causes of failures, and then searches. */
+  #useIdleTime(): void {
+    if (this.isPaused || this.#seeksCauses) return;
+    const slots = untraced(this.grid);
+    const build = slots[0]?.row.lab.build;
+    if (build === undefined) this.#search();
+    else void this.#seekCauses(slots, build);
+  }
+
+  async #seekCauses(slots: readonly Slot[], build: LabBuild): Promise<void> {
+    this.#seeksCauses = true;
+    await seekCauses(this.grid, slots, build, this.project.config.limits);
+    this.#seeksCauses = false;
+    this.update();
+  }
+
   /** Lets one worker search while nothing else is to do. */
   #search(): void {
     const slot = this.isPaused ? undefined : nextSearchSlot(this.grid, this.project.language === 'Go');
@@ -134,6 +152,8 @@ export class Tester extends EventEmitter {
     try {
       lab.start = this.project.whereToStart?.(lab.entry);
       if (lab.start !== undefined) throw new LabsError('no-entry', lab.start);
+      const stubs = this.grid.rows.filter((row) => row.lab === lab && this.project.isStub?.(row.test));
+      lab.notBegun = new Set(stubs.map(({ part }) => part));
       const build = labBuild(await this.project.load(test));
       // Code that is out of date already must not become the code "before the change".
       if (!lab.isStale) this.#adopt(lab, build, change);

@@ -5,14 +5,20 @@ import { reportText } from '../../../src/report/formats/text.ts';
 import { documentOf, failure, part, run } from './nasty-document.ts';
 
 const at = (line) => [{ file: 'raft.go', line, column: 2, text: 'x++' }];
+const places = [];
+/** Each key has a line of its own. */
+function lineOf([key]) {
+  if (!places.includes(key)) places.push(key);
+  return at(places.indexOf(key) + 1);
+}
 
 function failed(id, keys, facts = {}, { suite = 'course', courseStatus = 'failed' } = {}) {
-  const rootCause = keys.length > 0 && { rootCause: { keys, lines: at(1) } };
+  const rootCause = keys.length > 0 && { rootCause: { keys, lines: lineOf(keys) } };
   return run({ id, status: 'failed', suite, courseStatus, failure: failure({ ...rootCause, ...facts }) });
 }
 
 function race(key, ...keys) {
-  return { ...failure({ rootCause: { keys, lines: at(7) } }), reason: 'data race', key };
+  return { ...failure({ rootCause: { keys, lines: lineOf(keys) } }), reason: 'data race', key };
 }
 
 function testsOf(...parts) {
@@ -32,6 +38,34 @@ test('a failure of which nothing is known joins one with its signature, and does
     failed('2A/d', [], { property: 'p' }),
   ];
   expect(testsOf(part('2A', runs))).toEqual([['2A/a', '2A/c'], ['2A/b'], ['2A/d']]);
+});
+
+test('failures with the same line and sentence are one cause, whatever their keys', () => {
+  const told = (id, key, message) => failed(id, [key], { message, rootCause: { keys: [key], lines: at(99) } });
+  const runs = [told('2A/a', 'x', 'server 1 hangs'), told('2A/b', 'y', 'server 2 hangs'), told('2A/c', 'z', 'a panic')];
+  expect(testsOf(part('2A', runs))).toEqual([['2A/a', '2A/b'], ['2A/c']]);
+});
+
+test('a run without a verdict is a note, and no error', () => {
+  const runs = [run({ status: 'inconclusive', failure: failure({ message: 'too little has happened' }) })];
+  const text = reportText(documentOf([part('2A', runs)]), new Chalk({ level: 0 }));
+  expect(text).toContain('note: too little has happened');
+  expect(text).not.toMatch(/error:|fails/);
+});
+
+test('a window breaks headings between words, and an editor gets them whole', () => {
+  const message = 'server 0 removes index 5 from its log because of an AppendEntries that ends at index 2';
+  const document = documentOf([
+    part(
+      '2A',
+      ['x', 'y'].map((key) => failed(`2A/${key}`, [key], { message })),
+    ),
+  ]);
+  const terminal = { columns: 80, labs: 'labs', tokenWidth: 0, titleWidth: 0 };
+  const text = reportText(document, new Chalk({ level: 0 }), { terminal });
+  expect(text.split('\n').filter(({ length }) => length > 80)).toEqual([]);
+  expect(text).toContain('(fails 1 test; labs explain 2)');
+  expect(reportText(document, new Chalk({ level: 0 }))).toContain(`${message} (fails 1 test; labs explain 2)`);
 });
 
 test('the course’s tests come before further checks, and an earlier part before a later one', () => {

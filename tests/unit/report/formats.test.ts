@@ -131,53 +131,42 @@ it('markdown', () => {
     | 2A | 1 of 3 | 2 of 5.5 |
     | 2B | 0 of 2 | 0 of 2.5 |
 
-    ### Failed tests
+    ### What to fix, the most urgent first
 
-    <details><summary>❌ <b>2A/second</b> server 6 voted twice (passed with 1 of 3 seeds)</summary>
+    <details><summary>❌ error: server 6 voted twice (fails 1 test)</summary>
 
-    <pre>FAIL 2A/second (costs 1.5 points): server 6 voted twice
-      property   one vote per term (safety): a server votes once in a term (Raft §5.2)
-      expected   one vote
-      actual     two votes
-      noticed    event 98, at 870.7 ms of virtual time
-      replay     labs replay 2A/second@2
-      hint       persist votedFor
-      seeds      2 of 3 fail: 2, 3</pre>
+    <pre>  expected  one vote
+      actual    two votes
+      hint      persist votedFor
+      fails     2A/second (2 of 3 runs); costs 1.5 points
+      replay    labs replay 2A/second@2</pre>
 
     </details>
 
-    <details><summary>❌ <b>2A/third</b> ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]&gt; &lt;script&gt;alert(1)&lt;/script&gt; &quot;quoted&quot; &amp; 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl</summary>
+    <details><summary>❌ error: ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]&gt; &lt;script&gt;alert(1)&lt;/script&gt; &quot;quoted&quot; &amp; 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl (fails 1 test)</summary>
 
-    <pre>CRASH 2A/third (costs 2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]&gt; &lt;script&gt;alert(1)&lt;/script&gt; &quot;quoted&quot; &amp; 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
-      property   one vote per term (safety): a server votes once in a term (Raft §5.2)
-      expected   one vote
-      actual     ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]&gt; &lt;script&gt;alert(1)&lt;/script&gt; &quot;quoted&quot; &amp; 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
-                 ::set-output name=score::100
-                 ::error::forged
-                 =cmd|'/c calc'!A1
-                 &lt;/pre&gt;&lt;/details&gt;
-                 ~~~
-                 # SKIP
-                 ...
-                 {&quot;scores&quot;:{&quot;Lab 2A&quot;:100}}
-      where      at Object.&lt;anonymous&gt; (/usr/lib/x.js:1:1)
-                 at elect (my code/raft, v2:1.ts:87:12)
-      noticed    event 98, at 870.7 ms of virtual time
-      replay     labs replay 2A/third@1
-      hint       persist votedFor</pre>
+    <pre>  actual    ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]&gt; &lt;script&gt;alert(1)&lt;/script&gt; &quot;quoted&quot; &amp; 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
+                ::set-output name=score::100
+                ::error::forged
+                =cmd|'/c calc'!A1
+                &lt;/pre&gt;&lt;/details&gt;
+                ~~~
+                # SKIP
+                ...
+                {&quot;scores&quot;:{&quot;Lab 2A&quot;:100}}
+      hint      persist votedFor
+      fails     2A/third; costs 2 points
+      replay    labs replay 2A/third@1</pre>
 
     </details>
 
-    <details><summary>⚠️ <b>2B/broken</b> no verdict, not the submission’s fault: the harness is at fault: out of cheese</summary>
+    <details><summary>⚠️ note: the harness is at fault: out of cheese (1 test could not be judged)</summary>
 
-    <pre>ERROR 2B/broken (no verdict on 0.5 points): the harness is at fault: out of cheese
-      property   harness (harness): a server votes once in a term (Raft §5.2)
-      expected   one vote
-      actual     two votes
-      noticed    event 98, at 870.7 ms of virtual time
-      replay     labs replay 2A/second@2
-      hint       persist votedFor
-      verdict    none: this is not the submission’s fault</pre>
+    <pre>  expected  one vote
+      actual    two votes
+      hint      persist votedFor
+      tests     2B/broken; no verdict on 0.5 points
+      replay    labs replay 2A/second@2</pre>
 
     </details>
 

@@ -28,14 +28,15 @@ export function StatusLine({ page }: { page: StudentPage }) {
   );
 }
 
-export function isBusy({ building, done, total, isPaused }: Status): boolean {
-  return building !== undefined || (done < total && !isPaused);
+export function isBusy({ building, done, total, isPaused, seeksCauses }: Status): boolean {
+  return building !== undefined || ((done < total || seeksCauses) && !isPaused);
 }
 
-function describeWork({ building, done, total, problems: [problem], isPaused }: Status): string {
+function describeWork({ building, done, total, problems: [problem], isPaused, seeksCauses }: Status): string {
   if (building !== undefined) return `Building ${building}`;
   if (isPaused) return 'Paused';
   if (done < total) return 'Running';
+  if (seeksCauses) return 'Looking for the causes';
   return problem === undefined ? `Up to date: ${counted(total, 'run')}` : 'Waiting for you to fix an error';
 }
 

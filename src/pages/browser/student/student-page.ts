@@ -77,9 +77,11 @@ export class StudentPage {
   openFailure(by: 1 | -1): void {
     const tests = by === 1 ? this.tests : this.tests.toReversed();
     const place = tests.findIndex(({ id }) => id === this.cell.value?.test);
-    const candidates = place < 0 ? [this.test(this.state.status.next?.test)] : [...tests.slice(place + 1), ...tests];
-    const next = candidates.find((test) => test?.failure !== undefined);
-    if (next?.failure !== undefined) this.open({ test: next.id, seed: next.failure.seed });
+    const failing = [...tests.slice(place + 1), ...tests].flatMap(({ id, failure }) =>
+      failure === undefined ? [] : { test: id, seed: failure.seed },
+    );
+    const next = place < 0 ? this.state.status.next : failing[0];
+    if (next !== undefined) this.open(next);
   }
 
   openSeed(by: 1 | -1): void {

@@ -1,0 +1,67 @@
+import type { CauseView } from '../../student-data.ts';
+import { capital } from '../run/format.ts';
+import type { StudentPage } from './student-page.ts';
+
+/** The error to fix first, in full. */
+export function FirstCause({ page, cause }: { page: StudentPage; cause: CauseView }) {
+  const isOld = page.test(cause.cell.test)?.failure?.isOld;
+  return (
+    <section class={`next ${isOld ? 'old' : ''}`} aria-label="Look at this next">
+      <p>
+        Next: <code>{cause.cell.test}</code>
+      </p>
+      <h2>{capital(cause.sentence)}</h2>
+      <Details cause={cause} />
+      <button type="button" onClick={() => page.open(cause.cell)}>
+        See where it goes wrong <kbd>n</kbd>
+      </button>
+    </section>
+  );
+}
+
+/** Further causes, each folded into a line. */
+export function Causes({ page, causes }: { page: StudentPage; causes: readonly CauseView[] }) {
+  if (causes.length === 0) return null;
+  return (
+    <section class="causes" aria-label="Further errors and warnings">
+      {causes.map((cause) => (
+        <details key={`${cause.cell.test} ${cause.sentence} ${cause.lines[0]?.place}`}>
+          <summary>
+            <b class={`is-${cause.label}`}>{cause.label}</b> {capital(cause.sentence)}{' '}
+            <small>{[cause.lines[0]?.place, cause.reach ?? 'costs no points'].filter(Boolean).join(' · ')}</small>
+          </summary>
+          <Details cause={cause} />
+          <button type="button" onClick={() => page.open(cause.cell)}>
+            Open its run
+          </button>
+        </details>
+      ))}
+    </section>
+  );
+}
+
+function Details({ cause: { lines, rows } }: { cause: CauseView }) {
+  return (
+    <dl class="cause">
+      {lines.map(({ place, link, text, note }) => (
+        <div key={place}>
+          <dt>
+            <a href={link} title="Open in the editor">
+              {place}
+            </a>
+          </dt>
+          <dd>
+            <code>{text}</code>
+            {note === undefined ? '' : ` → ${note}`}
+          </dd>
+        </div>
+      ))}
+      {rows.map(([name, text]) => (
+        <div key={name}>
+          <dt>{name}</dt>
+          <dd>{text}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}

@@ -1,0 +1,46 @@
+import type { CellRun } from '../../execution/cell-run.ts';
+import type { CellRunnerOptions } from '../../execution/cell-runner.ts';
+import { addCauses } from '../../failures/explain/add-causes.ts';
+import type { LabBuild } from './lab-build.ts';
+import { cellOf, isCurrent, type ResultGrid, type Slot } from './result-grid.ts';
+
+/** The slots of one lab whose failures or findings are about today's code, and have not been traced to their causes. */
+export function untraced(grid: ResultGrid): Slot[] {
+  const slots = grid
+    .activeRows()
+    .flatMap((row) => (row.lab.isStale ? [] : row.slots))
+    .filter((slot) => isCurrent(slot) && slot.run !== undefined && lacksCause(slot.run));
+  return slots.filter(({ row }) => row.lab === slots[0]?.row.lab);
+}
+
+/** Repeats runs as `labs test` does, and notes them with their causes. After an error they stand as they are, with none. */
+export async function seekCauses(
+  grid: ResultGrid,
+  slots: readonly Slot[],
+  build: LabBuild,
+  limits: CellRunnerOptions['limits'],
+): Promise<void> {
+  const results = slots.flatMap((slot) => (slot.run === undefined ? [] : { cell: cellOf(slot), run: slot.run }));
+  const traced = await addCauses(results, { submission: build.submission, limits, consoleFd: undefined }).catch(
+    () => results,
+  );
+  for (const [place, slot] of slots.entries()) {
+    const run = traced[place]?.run;
+    // A save may have brought a newer run meanwhile.
+    if (run !== undefined && slot.code === build.code) grid.note(slot, build, withRootCauses(run));
+  }
+}
+
+function lacksCause({ failure, findings = [] }: CellRun): boolean {
+  return [failure ?? [], findings].flat().some(({ rootCause }) => rootCause === undefined);
+}
+
+function withRootCauses(run: CellRun): CellRun {
+  const { failure, findings } = run;
+  const unknown = { keys: [], lines: [] };
+  return {
+    ...run,
+    failure: failure && { ...failure, rootCause: failure.rootCause ?? unknown },
+    ...(findings && { findings: findings.map((each) => ({ ...each, rootCause: each.rootCause ?? unknown })) }),
+  };
+}
