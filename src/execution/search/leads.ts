@@ -8,7 +8,7 @@ const PURSUITS_MAX = 12;
 /** A premise that has held is aimed at once the others have had so many more turns. Some never hold for some code. */
 const HEAD_START = 3;
 
-/** What the runs of one part's search have shown so far, and the seed that follows from it. */
+/** The results of one part's search so far, and the seed that follows from it. */
 export class Leads {
   readonly #premises: readonly string[];
   readonly #held = new Set<string>();
