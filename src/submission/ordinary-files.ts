@@ -6,8 +6,9 @@ import { LabsError } from '../base/errors.ts';
 const FILES_MAX = 200_000;
 
 /**
- * Checks that there is nothing in a submission's folder whose reading never ends: pipes, sockets, devices, or links to
- * them. Bundlers open more files than the modules, `package.json` for one.
+ * Checks that there is nothing in a submission's folder whose reading never ends: pipes, devices, or links to them.
+ * Bundlers open more files than the modules, `package.json` for one. A socket cannot be opened, so it may stay: Git's file
+ * monitor keeps one in `.git`.
  *
  * @throws LabsError at the first one.
  */
@@ -25,7 +26,7 @@ export function requireOrdinaryFiles(root: string): void {
       if (entry.isDirectory()) folders.push(path);
       else if (!isOrdinary(entry, path)) {
         throw new LabsError('odd-file', `${relative(root, path)} in the submission is neither a file nor a folder`, {
-          hint: 'a submission holds ordinary files only: no pipes, sockets or devices, and no links to any',
+          hint: 'a submission holds ordinary files only: no pipes or devices, and no links to any',
         });
       }
     }
@@ -33,11 +34,11 @@ export function requireOrdinaryFiles(root: string): void {
 }
 
 function isOrdinary(entry: Dirent, path: string): boolean {
-  if (entry.isFile()) return true;
+  if (entry.isFile() || entry.isSocket()) return true;
   if (!entry.isSymbolicLink()) return false;
   try {
     const target = statSync(path);
-    return target.isFile() || target.isDirectory();
+    return target.isFile() || target.isDirectory() || target.isSocket();
   } catch {
     // It leads nowhere: whoever imports it will hear of it.
     return true;

@@ -4,7 +4,6 @@ import { socketPath } from '../../execution/background/socket-path.ts';
 import { compileInWorker } from '../../execution/compile-in-worker.ts';
 import { IdleWorkers, type WorkerSource } from '../../execution/idle-workers.ts';
 import type { LoadOptions } from '../../submission/submission.ts';
-import type { Workspace } from '../code-options.ts';
 import { parseJobs } from '../parse-count.ts';
 import { planReports } from '../reports.ts';
 import type { TestOptions } from './test-options.ts';
@@ -22,7 +21,6 @@ const OWN_FORMATS = ['text', 'list', 'json'];
 /** Runs a task with workers that last as long as it does, or with those of the background process. */
 export async function withReuse<Result>(
   options: TestOptions,
-  { submission }: Workspace,
   task: (reuse: Reuse) => Promise<Result>,
 ): Promise<Result> {
   const { reporter, files } = planReports(options);
@@ -32,7 +30,7 @@ export async function withReuse<Result>(
     profiling().length === 0 &&
     [reporter, ...files.map(({ format }) => format)].every(({ name }) => OWN_FORMATS.includes(name));
   const own = new IdleWorkers(parseJobs(options.jobs));
-  const path = isPlain && options.background ? socketPath(submission.folder) : undefined;
+  const path = isPlain && options.background ? socketPath() : undefined;
   try {
     const usesCache = isPlain && options.cache === true;
     if (path === undefined) return await task({ workers: own, usesCache });

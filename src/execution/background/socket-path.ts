@@ -1,21 +1,16 @@
 import { createHash } from 'node:crypto';
 import { lstatSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { isAbsolute, join, relative } from 'node:path';
+import { join } from 'node:path';
 import { buildId } from '../../base/build-id.ts';
 import { packagePath } from '../../base/package-path.ts';
 
 /** On macOS the path of a socket has at most so many bytes. */
 const PATH_BYTES_MAX = 103;
 
-/**
- * The socket of the background process of this user and this build; undefined where others could reach one.
- *
- * @param submission a folder that must get no socket, because a build refuses such a file.
- */
-export function socketPath(submission: string): string | undefined {
-  const below = relative(submission, tmpdir());
-  const folder = below.startsWith('..') || isAbsolute(below) ? privateFolder() : undefined;
+/** The socket of the background process of this user and this build; undefined where others could reach one. */
+export function socketPath(): string | undefined {
+  const folder = privateFolder();
   if (folder === undefined) return undefined;
   const name = createHash('sha256').update(`${buildId()} ${process.execPath} ${packagePath()}`).digest('hex');
   const path = join(folder, `${name.slice(0, 16)}.sock`);
