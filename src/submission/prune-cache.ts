@@ -5,22 +5,18 @@ const DAY_MS = 86_400_000;
 /** A bundle that nobody has used for so long is of code that has changed since. */
 const UNUSED_MS = 30 * DAY_MS;
 const MARK = 'pruned';
-/** Compiled submissions beyond this size are removed. One in Go has about 5 MB. */
-export const BUILDS_BYTES_MAX = 500_000_000;
-/**
- * The files of builds, and the modules that all builds share. They are made again if they are missing. A command may still read
- * one that it has used lately.
- */
-const BUILD = /\.(wasm|js|map|shared)$/;
+/** Files beyond this size are removed. A compiled submission in Go has about 5 MB. */
+export const FILES_BYTES_MAX = 500_000_000;
+/** A command may still read a file that it has used so recently. */
 const IN_USE_MS = 3_600_000;
 
 /**
- * Removes the builds that were used least recently until the others fit, and what nobody has used for a month. For the
+ * Removes the files that were used least recently until the others fit, and what nobody has used for a month. For the
  * latter it looks once a day at the most, as the time of a mark in the folder says.
  *
  * @param nowMs real time.
  */
-export function pruneCache(folder: string, nowMs: number, bytesMax: number = BUILDS_BYTES_MAX): void {
+export function pruneCache(folder: string, nowMs: number, bytesMax: number = FILES_BYTES_MAX): void {
   removeExcess(folder, nowMs, bytesMax);
   const mark = join(folder, MARK);
   if (nowMs - usedAtMs(mark) < DAY_MS) return;
@@ -32,14 +28,12 @@ export function pruneCache(folder: string, nowMs: number, bytesMax: number = BUI
 }
 
 function removeExcess(folder: string, nowMs: number, bytesMax: number): void {
-  const builds = readdirSync(folder)
-    .filter((name) => BUILD.test(name))
-    .flatMap((name) => {
-      const stats = statSync(join(folder, name), { throwIfNoEntry: false });
-      return stats === undefined ? [] : { name, bytes: stats.size, usedMs: stats.mtimeMs };
-    });
+  const files = readdirSync(folder).flatMap((name) => {
+    const stats = statSync(join(folder, name), { throwIfNoEntry: false });
+    return stats?.isFile() ? { name, bytes: stats.size, usedMs: stats.mtimeMs } : [];
+  });
   let keptBytes = 0;
-  for (const { name, bytes, usedMs } of builds.sort((a, b) => b.usedMs - a.usedMs)) {
+  for (const { name, bytes, usedMs } of files.sort((a, b) => b.usedMs - a.usedMs)) {
     keptBytes += bytes;
     if (keptBytes > bytesMax && nowMs - usedMs > IN_USE_MS) rmSync(join(folder, name), { force: true });
   }

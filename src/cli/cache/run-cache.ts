@@ -4,7 +4,7 @@ import { LabsError } from '../../base/errors.ts';
 import { showNumber } from '../../base/show-number.ts';
 import { endBackgroundProcesses } from '../../execution/background/socket-path.ts';
 import { openCache } from '../../submission/cache.ts';
-import { BUILDS_BYTES_MAX } from '../../submission/prune-cache.ts';
+import { FILES_BYTES_MAX } from '../../submission/prune-cache.ts';
 
 /** `labs cache`. Returns the text to print. @throws LabsError when the folder cannot be written. */
 export function runCache({ clear }: { clear?: boolean }): string {
@@ -12,7 +12,7 @@ export function runCache({ clear }: { clear?: boolean }): string {
     const folder = openCache();
     const size = megabytes(bytesAt(folder));
     if (!clear)
-      return `${folder}: ${size}\nCompiled submissions are kept up to ${megabytes(BUILDS_BYTES_MAX)}. \`labs cache --clear\` removes everything.\n`;
+      return `${folder}: ${size}\nBuilds and results are kept up to ${megabytes(FILES_BYTES_MAX)}. \`labs cache --clear\` removes everything.\n`;
     endBackgroundProcesses();
     for (const name of readdirSync(folder)) rmSync(join(folder, name), { recursive: true, force: true });
     return `removed ${size} from ${folder}\nGo has a cache of its own, which \`go clean -cache\` clears.\n`;

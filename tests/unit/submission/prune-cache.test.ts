@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, readdirSync, utimesSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -30,6 +30,15 @@ test('builds beyond the limit go, the oldest first, unless a command may still r
   expect(readdirSync(folder)).toEqual(['0.01.wasm', '0.wasm', '1.wasm', 'pruned']);
   pruneCache(folder, NOW_MS, 5);
   expect(readdirSync(folder)).toEqual(['0.01.wasm', '0.wasm', 'pruned']);
+});
+
+test('results and shared modules count towards the limit, and folders do not', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'labs-test-'));
+  mkdirSync(join(folder, 'go-modules'));
+  utimesSync(join(folder, 'go-modules'), new Date(NOW_MS - 4 * DAY_MS), new Date(NOW_MS - 4 * DAY_MS));
+  for (const [at, name] of ['go-prepare-1', 'results-1', 'results-2'].entries()) fileOf(folder, name, at + 1, '12345');
+  pruneCache(folder, NOW_MS, 10);
+  expect(readdirSync(folder)).toEqual(['go-modules', 'go-prepare-1', 'pruned', 'results-1']);
 });
 
 test('the folder is looked through once a day', () => {

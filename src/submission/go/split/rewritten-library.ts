@@ -11,7 +11,7 @@ import { shortenJumps } from '../rewrite/shorten-jumps.ts';
  * @param stem the beginning of the cached file's path. It names the version of the rewrite.
  */
 export function rewrittenLibrary(library: Uint8Array, stem: string): Uint8Array {
-  const path = `${stem}${createHash('sha256').update(library).digest('hex').slice(0, 32)}.shared`;
+  const path = `${stem}${createHash('sha256').update(library).digest('hex').slice(0, 32)}`;
   markUsed(path);
   if (existsSync(path)) return readFileSync(path);
   const rewritten = shortenJumps(library);
