@@ -1,4 +1,4 @@
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, realpathSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { RAFT_ENTRY } from '../../../src/labs/raft/entry.ts';
@@ -39,4 +39,15 @@ test('what somebody handed in is looked for in its own folder alone, and each la
   expect(findSubmission(inside).language).toBe('Go');
   expect(findSubmission(inside, { isHandedIn: true }).language).toBe('TypeScript');
   expect(findSubmission(handOut, { isHandedIn: true, labs: [RAFT_ENTRY] }).language).toBe('Go');
+});
+
+test.each([
+  ['Go', HAND_OUT],
+  ['TypeScript', { 'raft.ts': '' }],
+])('code in %s that was handed in is the same submission by any path to its folder', (language, files) => {
+  const folder = realpathSync.native(folderWith(files));
+  const link = join(folderWith({}), 'link');
+  symlinkSync(folder, link);
+  const found = findSubmission(link, { isHandedIn: true });
+  expect([found.language, found.folder]).toEqual([language, folder]);
 });
