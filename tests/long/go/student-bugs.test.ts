@@ -8,6 +8,7 @@ import { CellRunner } from '../../../src/execution/cell-runner.ts';
 import { tokenOf } from '../../../src/execution/token.ts';
 import { partOf } from '../../../src/labs/lab-test/lab-test.ts';
 import type { RunFailure } from '../../../src/labs/lab-test/test-run.ts';
+import { worded } from '../../../src/labs/lab-test/worded.ts';
 import { labs } from '../../cli/in-process.ts';
 import { type Changes, changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
@@ -48,7 +49,7 @@ const BUGS: readonly StudentBug[] = [
     changes: {
       'kvsrv1/server.go': ['kv.mu.Lock()\n\tdefer kv.mu.Unlock()\n\t*reply = kv.store.Get(', '*reply = kv.store.Get('],
     },
-    token: '2/put-concurrent-reliable@1',
+    token: '2/put-concurrent-reliable@1v4',
     isRace: true,
     message: /^a data race on kv\.store$/,
     line: '*reply = kv.store.Get(',
@@ -103,7 +104,7 @@ func (rf *Raft) unusedTicker() {`,
         ],
       ],
     },
-    token: '4A/shutdown@3~holds.1',
+    token: '4A/shutdown@3v4~holds.1',
     message: /crashed after Kill: .*send on closed channel/,
     line: 'rf.applyCh <- msg',
   },
@@ -124,7 +125,7 @@ func (rf *Raft) unusedTicker() {`,
         'if !isLeader {\nreturn rpc.ErrWrongLeader, nil\n}\nrsm.mu.Lock()',
       ],
     },
-    token: '4A/shutdown@4~holds.1',
+    token: '4A/shutdown@4v4~holds.1',
     message: /^no server completed a submitted request$/,
     line: 'rsm.mu.Lock()',
   },
@@ -156,7 +157,7 @@ async function firstFailure(
     for (const cell of cells) {
       const { run } = await runner.grade({ ...cell, seeksRaces: isRace });
       const found = run.failure ?? run.findings?.find(({ race }) => race !== undefined);
-      if (found !== undefined) return found;
+      if (found !== undefined) return worded(found);
     }
     return undefined;
   } finally {
