@@ -3,8 +3,9 @@ import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../../src/base/assert.ts';
 import { openWorkspace } from '../../../src/cli/code-options.ts';
 import { planFor } from '../../../src/cli/run-tests/run-tests.ts';
-import { CellRunner } from '../../../src/execution/cell-runner.ts';
+import { runCells } from '../../../src/execution/run-cells.ts';
 import { hintFromStory } from '../../../src/failures/diagnose/hints/hint-from-story.ts';
+import { addCauses } from '../../../src/failures/explain/add-causes.ts';
 import { Story } from '../../../src/failures/explain/story.ts';
 import { describeStep } from '../../../src/failures/record/describe-step.ts';
 import { isSearch } from '../../../src/labs/lab-test/lab-test.ts';
@@ -98,7 +99,7 @@ test('election timeouts below the round trip are named, and no voter is blamed f
   expect(hint).not.toMatch(/(rejects|refuses) RequestVote/);
 });
 
-test('a follower that always truncates hears of it in 3B, also if entries travel only with heartbeats', async () => {
+test('a follower that always truncates fails the search of 3B, also if entries travel only with heartbeats', async () => {
   const leader = inFile('raft/leader.ts');
   const truncates = LAB_BUGS.find(({ id }) => id === 'R19');
   const patches = [
@@ -110,16 +111,16 @@ test('a follower that always truncates hears of it in 3B, also if entries travel
     ),
   ];
   const workspace = openWorkspace({ course: '2026' });
-  const cells = planFor(['3B'], { reporter: 'json' }, workspace).filter((cell) => isSearch(cell.test));
+  const cells = planFor(['3B'], { reporter: 'json' }, workspace).filter(
+    ({ test }) => isSearch(test) || test.name === 'raft/log/basic-agree',
+  );
   const submission = await workspace.submission.load([cells[0].test.entry], { patches });
-  const runner = new CellRunner({ submission, limits: workspace.config.limits, consoleFd: undefined });
-  let note: string | undefined;
-  try {
-    for (const cell of cells) note ??= (await runner.grade(cell)).run.findings?.[0]?.actual;
-  } finally {
-    runner.close();
-  }
-  expect(note).toMatch(/removes index \d+.* although no entry conflicts/);
+  const code = { submission, limits: workspace.config.limits, consoleFd: undefined };
+  const results = await runCells({ ...code, cells, jobs: 1, bail: true, judges: true });
+  const found = (await addCauses(results, code)).find(({ isFind }) => isFind)?.run;
+  expect(found?.failure?.kind).toBe('safety');
+  expect(found?.rules?.broken?.rule).toBe('truncate-on-conflict');
+  expect(JSON.stringify(found?.failure?.rootCause)).toMatch(/removes index \d+.* although no entry conflicts/);
 });
 
 test('a stub whose start() returns index -1 as leader fails, and is not said to crash', async () => {
