@@ -15,6 +15,8 @@ export class Leads {
   readonly #turns = new Map<string, number>();
   /** The broken rules. `left` is the number of runs that are still to be aimed at one; 0 once it has done harm. */
   readonly #broken = new Map<string, { premises: string[]; left: number }>();
+  /** The premises of the rules that have done harm. Runs that aim at them would end in a known failure. */
+  readonly #spent = new Set<string>();
   /** Aim → the next seed that may have it. */
   readonly #seeds = new Map<string | undefined, number>();
   readonly #firstSeed: number;
@@ -34,6 +36,7 @@ export class Leads {
     for (const premise of premises) this.#held.add(premise);
     if (broken === undefined) return;
     const against = premisesAgainst(broken.rule, broken.isOfEntries).filter((each) => this.#premises.includes(each));
+    for (const premise of hasFailed ? against : []) this.#spent.add(premise);
     const left = hasFailed ? 0 : (this.#broken.get(broken.rule)?.left ?? PURSUITS_MAX);
     this.#broken.set(broken.rule, { premises: against, left });
   }
@@ -47,7 +50,8 @@ export class Leads {
     const open = [...this.#broken.values()].find(({ premises, left }) => left > 0 && premises.length > 0);
     if (open !== undefined) open.left--;
     const rankOf = (premise: string) => (this.#turns.get(premise) ?? 0) + (this.#held.has(premise) ? HEAD_START : 0);
-    const [aim] = (open?.premises ?? (isGuided ? this.#premises : [])).toSorted((a, b) => rankOf(a) - rankOf(b));
+    const fresh = isGuided ? this.#premises.filter((premise) => !this.#spent.has(premise)) : [];
+    const [aim] = (open?.premises ?? fresh).toSorted((a, b) => rankOf(a) - rankOf(b));
     if (aim !== undefined) this.#turns.set(aim, (this.#turns.get(aim) ?? 0) + 1);
     let seed = this.#seeds.get(aim) ?? this.#firstSeed;
     while (aimOf(seed, this.#premises) !== aim) seed++;

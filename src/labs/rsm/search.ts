@@ -58,6 +58,10 @@ class Submitter implements ReplicatedLoad {
     }
   }
 
+  ask(server: SimNode): void {
+    this.#submitAt(server, 1);
+  }
+
   rest(): void {
     this.#isResting = true;
   }

@@ -1,4 +1,5 @@
 import { known } from '../../base/assert.ts';
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { type Config, SHARDS } from '../../sdk/shardctrler.ts';
 import type { LabTest } from '../lab-test/lab-test.ts';
 import { requireMinimum } from '../lab-test/require-minimum.ts';
@@ -68,6 +69,10 @@ class Administrators implements Workload<CtrlerClerk>, ReplicatedLoad {
 
   work(trigger: Trigger | undefined): void {
     this.pool.burst(trigger);
+  }
+
+  ask(server: SimNode): void {
+    this.pool.ask(server);
   }
 
   overtaking(): (() => Promise<unknown>) | undefined {

@@ -17,7 +17,11 @@ const course = findCourse('2026');
 const { test: scenario } = parseToken(course, '3B/search@1v4');
 const passed = (rules) => ({ ...EMPTY_RUN, status: 'passed', failure: null, rules });
 const broken = (rule, attempts = 1) => ({ premises: [], broken: { rule, isOfEntries: true, attempts } });
-const failed = (property, rules) => ({ ...passed(rules), status: 'failed', failure: { property, stack: '' } });
+const failed = (property, rules, kind = 'safety') => ({
+  ...passed(rules),
+  status: 'failed',
+  failure: { property, kind, stack: '' },
+});
 
 /** The aims of a search whose runs all end alike. */
 function aimsOf(run, length: number) {
@@ -44,7 +48,8 @@ test('a search prefers the premise that has not held, and tells that it never ha
 test('a rule that was broken without harm gets twelve runs, and one that has done harm gets none', () => {
   const { aims } = aimsOf(passed(broken('truncate-on-conflict')), 17);
   expect(aims.slice(4)).toEqual([...Array(12).fill('overtaken-append'), undefined]);
-  expect(aimsOf(failed('safety', broken('truncate-on-conflict')), 12).aims).toEqual(aimsOf(passed(), 12).aims);
+  expect(aimsOf(passed(), 40).aims.slice(4)).toContain('overtaken-append');
+  expect(aimsOf(failed('a', broken('truncate-on-conflict')), 40).aims.slice(4)).not.toContain('overtaken-append');
 });
 
 test('a search waits for results, but not for those of its last few runs', () => {
@@ -62,8 +67,16 @@ test('the broken rule tells causes apart, and the property only where there is n
     failed('a', broken('own-term')),
     failed('b', broken('own-term')),
     failed('c'),
+    failed('d', broken('own-term'), 'liveness'),
   ];
-  expect(runs.map((run) => causes.add({ test: scenario, seed: 1 }, run))).toEqual([true, false, true, false, true]);
+  expect(runs.map((run) => causes.add({ test: scenario, seed: 1 }, run))).toEqual([
+    true,
+    false,
+    true,
+    false,
+    true,
+    true,
+  ]);
 });
 
 test('a note says how hard all runs have tried', () => {

@@ -77,7 +77,7 @@ export class Counterexamples {
     const suspect = this.#violation && this.#world.node(this.#violation.node);
     const groups = this.#options.groups().filter(({ servers }) => servers.length >= 3);
     const group = groups.find(({ servers }) => suspect && servers.includes(suspect)) ?? groups[0];
-    const fits = (premise: Premise) => (SCHEDULES[premise].servers ?? 0) <= (group?.servers.length ?? 0);
+    const fits = (premise: Premise) => SCHEDULES[premise].sizes?.includes(group?.servers.length ?? 0) ?? true;
     const aim = this.#aims.shift() ?? (random.chance(FURTHER_SHARE) ? this.#takeFurther(fits) : undefined);
     if (aim === undefined || group === undefined) return false;
     this.#isFresh = false;

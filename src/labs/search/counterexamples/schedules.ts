@@ -12,8 +12,8 @@ export interface Schedule {
   needs?: 'commands' | 'crashes' | 'snapshots' | 'clients';
   /** Present if it is about votes, and not about entries. */
   isOfVotes?: true;
-  /** The least size of the group, if three servers are too few. */
-  servers?: number;
+  /** The sizes of the groups in which it works. Absent: any. */
+  sizes?: readonly number[];
   /** Leads from a healthy group, whose leader is on the left, to the premise. */
   setUp: readonly Move[];
   /** Leads from the violation to its harm. */
@@ -26,6 +26,8 @@ const OVERRULE: readonly Move[] = ['elect right quorum', 'write right quorum'];
 const DIVERGE: readonly Move[] = ['flood left side', ...OVERRULE];
 /** The pivot falls behind the leader's snapshot. */
 const LAG: readonly Move[] = ['flood left sides', 'flood left sides'];
+/** The two sides are a majority without the pivot. */
+const ODD = [3, 3, 5];
 /** All servers are in one term, in which neither side leads. */
 const LEVEL: readonly Move[] = ['elect pivot all', 'wait pivot all'];
 
@@ -45,6 +47,14 @@ export const SCHEDULES: Readonly<Record<Premise, Schedule>> = {
     setUp: [...LEVEL, 'elect left quorum', 'restart pivot'],
     finish: ['elect right quorum'],
   },
+  'candidate-restart': {
+    rules: ['persist', 'one-vote'],
+    suspect: 'pivot',
+    needs: 'crashes',
+    isOfVotes: true,
+    setUp: ['wait left all', 'elect pivot quorum', 'restart pivot'],
+    finish: ['elect right quorum'],
+  },
   'late-vote': {
     rules: ['late-reply', 'count-voters'],
     suspect: 'left',
@@ -57,7 +67,7 @@ export const SCHEDULES: Readonly<Record<Premise, Schedule>> = {
     suspect: 'left',
     needs: 'commands',
     isOfVotes: true,
-    servers: 5,
+    sizes: [5],
     setUp: [...LEVEL, 'campaign left pivot', 'elect right rest', 'write right quorum', 'elect left quorum'],
     finish: ['write left quorum'],
   },
@@ -93,6 +103,7 @@ export const SCHEDULES: Readonly<Record<Premise, Schedule>> = {
     rules: ['keep-after-snapshot', 'snapshot-in-turn'],
     suspect: 'pivot',
     needs: 'snapshots',
+    sizes: ODD,
     setUp: [...LAG, 'delay requests', 'wait left quorum', 'write left quorum', 'write left quorum', 'deliver'],
     finish: OVERRULE,
   },
@@ -122,14 +133,16 @@ export const SCHEDULES: Readonly<Record<Premise, Schedule>> = {
     rules: ['late-reply', 'count-replicas'],
     suspect: 'left',
     needs: 'commands',
-    servers: 5,
+    sizes: [5],
     setUp: [
+      'flood left nobody',
       'delay replies',
-      'flood left pivot',
+      'wait left pivot',
       'elect right rest',
       'write right all',
       'elect left quorum',
-      'write left side',
+      'flood left side',
+      'flood left side',
       'deliver',
     ],
     finish: OVERRULE,
@@ -152,6 +165,7 @@ export const SCHEDULES: Readonly<Record<Premise, Schedule>> = {
     rules: ['snapshot-at-start', 'snapshot-of-index', 'snapshot-term', 'persist'],
     suspect: 'pivot',
     needs: 'snapshots',
+    sizes: ODD,
     setUp: [...LAG, 'flood left side', 'wait left quorum'],
     finish: ['restart pivot', ...OVERRULE],
   },
@@ -159,7 +173,7 @@ export const SCHEDULES: Readonly<Record<Premise, Schedule>> = {
     rules: [],
     suspect: 'left',
     needs: 'clients',
-    setUp: ['flood left side', 'elect right quorum', 'write right all', 'elect left quorum'],
+    setUp: ['flood left side', 'elect right quorum', 'write right sides', 'elect left quorum'],
     finish: ['write left quorum'],
   },
   'deposed-leader-asked': {

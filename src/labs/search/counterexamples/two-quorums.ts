@@ -14,7 +14,7 @@ export type Cast = Readonly<Record<Role, readonly SimNode[]>>;
  * The servers that the acting one reaches. `quorum`: its side and the pivot, or for the pivot the left. `sides`: all but the
  * pivot. `rest`: these without the first server of the other side.
  */
-type Reach = 'all' | 'quorum' | 'side' | 'pivot' | 'sides' | 'rest';
+type Reach = 'all' | 'quorum' | 'side' | 'pivot' | 'sides' | 'rest' | 'nobody';
 /** `campaign` is one election, won or lost. `flood` writes several entries. `wait` lets a leader replicate what it has. */
 type Verb = 'elect' | 'campaign' | 'write' | 'flood' | 'wait';
 /** The delayed messages are those of the next RPCs from the left to the pivot. */
@@ -107,7 +107,10 @@ export class TwoQuorums {
       const commands = { wait: 0, write: 1, flood: random.int(...FLOOD) }[verb];
       const index = log.lastIndex + Math.max(1, commands);
       if (commands > 0) write?.(actor, commands);
-      await watch.until(() => log.lastIndex >= index, REPLICATION_MS);
+      // A quorum must not hear of the commit. With all servers, the next move relies on equal logs.
+      const isDone = () =>
+        reach === 'all' ? reached.every((each) => log.mayHaveApplied(each, index)) : log.lastIndex >= index;
+      await watch.until(isDone, REPLICATION_MS);
     }
   }
 
@@ -125,6 +128,7 @@ export class TwoQuorums {
       pivot,
       sides: [...own, ...other],
       rest: [...own, ...other.slice(1)],
+      nobody: [],
     }[reach];
   }
 
@@ -138,8 +142,11 @@ export class TwoQuorums {
     this.#links = links;
     group.partition([actor, ...others]);
     if (isAlone) group.mute(...others);
-    for (const server of this.#options.skewsClocks ? group.servers : []) {
-      const rate = server === actor ? 1 : SLOW;
+    // A lease relies on its leader's clock, but not on that of a follower which cannot be elected.
+    const maySlow = (server: SimNode) =>
+      this.#options.skewsClocks || (!group.watch.leads(server) && (isAlone || !others.includes(server)));
+    for (const server of group.servers) {
+      const rate = server !== actor && maySlow(server) ? SLOW : 1;
       if ((server.clock?.rate ?? 1) !== rate) group.setClock(server, rate);
     }
   }

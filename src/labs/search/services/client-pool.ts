@@ -29,6 +29,8 @@ const FIRST_CLIENTS = 4;
 const CLIENTS_MAX = 12;
 /** Clients beyond the drawn number, for a new leader and for reads while the others wait. */
 const EXTRA_CLIENTS = 2;
+/** The same for the writes of a schedule. */
+const AIMED_CLIENTS = 5;
 /** So many entries fill a log that is trimmed at a kilobyte. */
 const OVERTAKING_MAX = 16;
 
@@ -100,6 +102,16 @@ export class ClientPool<Client extends { readonly node: SimNode }> implements Ob
     }
   }
 
+  /**
+   * Lets a client call one server, also while the others wait for a deposed leader.
+   *
+   * @param operate its first operation. Absent: a random one.
+   */
+  ask(server: SimNode, operate?: Workload<Client>['operate']): void {
+    this.#isResting = false;
+    if (this.#hasRoom(AIMED_CLIENTS)) this.#start((client) => this.#work(client, server, operate));
+  }
+
   /** Begins no more operations, and reconnects all clients. */
   rest(): void {
     this.#isResting = true;
@@ -133,7 +145,7 @@ export class ClientPool<Client extends { readonly node: SimNode }> implements Ob
   }
 
   /** @param first the only server that the client reaches at first. */
-  async #work(client: Client, first?: SimNode): Promise<void> {
+  async #work(client: Client, first?: SimNode, operateFirst?: Workload<Client>['operate']): Promise<void> {
     const { random } = this.#draws;
     const { servers, serves } = this.#options;
     const { node } = client;
@@ -143,7 +155,8 @@ export class ClientPool<Client extends { readonly node: SimNode }> implements Ob
       const serving = servers.filter(serves);
       const anyone = random.pick(serving.length > 0 && random.chance(0.8) ? serving : servers);
       const only = n === 0 && first ? first : random.chance(this.#shares.pinned) ? anyone : undefined;
-      const readBack = await this.#reaching(only, node, () => this.#workload.operate(client));
+      const operate = () => (n === 0 && operateFirst ? operateFirst(client) : this.#workload.operate(client));
+      const readBack = await this.#reaching(only, node, operate);
       this.#leaving.delete(node);
       // A reply that was in flight can end the call of a disconnected client, and idle clients must be able to work.
       this.#away.get(node)?.();

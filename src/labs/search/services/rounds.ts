@@ -1,3 +1,4 @@
+import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Cluster } from '../../servers/cluster.ts';
 import { serversKeepUp } from '../../servers/properties.ts';
 import type { ServerGroup } from '../../servers/server-group.ts';
@@ -11,6 +12,8 @@ import type { Trigger } from '../triggers.ts';
 export interface Load {
   /** Begins some calls, or none. */
   work(trigger: Trigger | undefined): void;
+  /** Begins a call at one server for certain. Absent: `work` has to do. */
+  ask?(server: SimNode): void;
   /** Begins no more calls, and ends the faults of the clients. */
   rest(): void;
   /** @throws PropertyViolated unless all calls return. */
@@ -37,6 +40,8 @@ const ROUND_MS = 6_000;
 /** No further round begins after so many events: some clerks retry without a pause. */
 const RUN_EVENTS = 2_000;
 const CATCHING_UP = { attempts: 6, ms: 4_000 };
+/** Each call of a schedule needs a client. */
+const ASKS_MAX = 2;
 const QUIET_MS = 400;
 
 /** Lets the nemesis and the clients work for so many events. */
@@ -46,7 +51,15 @@ export function disturb(
   { load, events }: { load: Load; events: number },
 ): Promise<void> {
   const endMs = world.nowMs + ROUND_MS;
-  return nemesis.disturb({ events, work: (trigger) => load.work(trigger), isOver: () => world.nowMs >= endMs });
+  return nemesis.disturb({
+    events,
+    work: (trigger) => load.work(trigger),
+    write(leader, commands) {
+      if (load.ask === undefined) return load.work({ kind: 'elected', node: leader });
+      for (let left = Math.min(commands, ASKS_MAX); left > 0; left--) load.ask(leader);
+    },
+    isOver: () => world.nowMs >= endMs,
+  });
 }
 
 /**

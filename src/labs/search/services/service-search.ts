@@ -1,3 +1,4 @@
+import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { World } from '../../../harness/world.ts';
 import { expectPrompt, isPrompt } from '../../key-value/expect-prompt.ts';
 import { linearizability } from '../../key-value/properties.ts';
@@ -47,6 +48,7 @@ class ServiceLoad<Clerk extends Reader> implements ReplicatedLoad {
   readonly #group: Group<Clerk>;
   readonly #workload: StoreWorkload<Clerk>;
   readonly #requests: UnansweredRequests | undefined;
+  readonly #askedKeys: string[] = [];
   #commits = 0;
 
   constructor(group: Group<Clerk>, lab: ServiceLab<Clerk>, draws: Draws) {
@@ -63,6 +65,16 @@ class ServiceLoad<Clerk extends Reader> implements ReplicatedLoad {
     this.pool.burst(trigger);
   }
 
+  /** The write has a key of its own, so that no other one hides its loss. */
+  ask(server: SimNode): void {
+    this.pool.ask(server, async (clerk) => {
+      const key = `${OWN_KEY} ${this.#askedKeys.length + 1}`;
+      this.#askedKeys.push(key);
+      await this.#workload.replace(clerk, key, `value of ${key}`);
+      return (reader) => reader.get(key);
+    });
+  }
+
   overtaking(): (() => Promise<unknown>) | undefined {
     const overtake = this.pool.overtaking();
     return overtake && (() => this.#group.soon(overtake()));
@@ -77,7 +89,7 @@ class ServiceLoad<Clerk extends Reader> implements ReplicatedLoad {
   }
 
   async verify(): Promise<void> {
-    const keys = [...this.#workload.keys, ...(this.#commits > 0 ? [OWN_KEY] : [])];
+    const keys = [...this.#workload.keys, ...this.#askedKeys, ...(this.#commits > 0 ? [OWN_KEY] : [])];
     for (const key of keys) await this.#group.soon(this.pool.with((clerk) => clerk.get(key)));
     this.#group.expectLinearizable();
   }

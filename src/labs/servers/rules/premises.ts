@@ -6,6 +6,7 @@ import { answerTo, type Call } from './vocabulary.ts';
 export const PREMISES = {
   'second-candidate': 'a server that has voted is asked by another candidate of the same term',
   'vote-after-restart': 'a server votes, restarts, and is asked by another candidate of the same term',
+  'candidate-restart': 'a candidate restarts, and is asked by another candidate of the same term',
   'late-vote': 'a vote reaches its candidate in a later election',
   'refused-by-voter': 'a candidate is refused by a server whose last vote it had got',
   'stale-candidate': 'a candidate lacks an entry that its voter has acknowledged',
@@ -30,7 +31,7 @@ export type Premise = keyof typeof PREMISES;
 export function premisesOf(group: GroupModel, step: Step): Premise[] {
   const [arrived, returned] = [group.read(step.arrived), group.read(step.returned)];
   if (arrived !== undefined) return holding((arrived.kind === 'vote' ? ofVoter : ofFollower)(group, step, arrived));
-  const isOwn = step.isBoot || step.role?.isLeader === true || step.arrived !== undefined;
+  const isOwn = step.isBoot || step.role?.isLeader === true || step.arrived !== undefined || step.saved !== undefined;
   return [
     ...(returned ? holding(ofCaller(group, step, returned)) : []),
     ...(isOwn ? holding(ofServer(group, step)) : []),
@@ -51,7 +52,7 @@ function ofVoter(group: GroupModel, { node }: Step, call: Call): Truths {
   const isStale = isBehind(tipOf(call), least);
   return {
     'second-candidate': isSecond,
-    'vote-after-restart': isSecond && restartedIn > vote.deed.event,
+    [vote?.candidate === node ? 'candidate-restart' : 'vote-after-restart']: isSecond && restartedIn > vote.deed.event,
     'stale-candidate': isStale,
     'longer-candidate': isStale && call.index > least.index,
   };
@@ -91,6 +92,11 @@ function ofServer(group: GroupModel, step: Step): Truths {
   const earlier = [...group.leaderships.values()];
   const restarts = step.isBoot && hasBooted;
   const isElected = step.role?.isLeader === true && !isLeader;
+  // The requests of a state machine are no messages, and show only in the saved log.
+  const isAsked =
+    step.arrived === undefined
+      ? !step.isBoot && step.role === undefined && step.saved !== undefined
+      : !group.servers.has(step.arrived.from);
   return {
     'follower-restart': restarts && !isLeader && least.index > 0,
     'leader-restart': restarts && isLeader && applied > 0,
@@ -98,10 +104,6 @@ function ofServer(group: GroupModel, step: Step): Truths {
     'minority-entry':
       isElected && earlier.some(({ leader, sent }) => leader !== step.node && sent > group.committed.index),
     're-election': isElected && earlier.some(({ leader, sent }) => leader === step.node && sent > applied),
-    'deposed-leader-asked':
-      isLeader &&
-      step.arrived !== undefined &&
-      !group.servers.has(step.arrived.from) &&
-      [...group.leaderships.keys()].some((later) => later > term),
+    'deposed-leader-asked': isLeader && isAsked && [...group.leaderships.keys()].some((later) => later > term),
   };
 }
