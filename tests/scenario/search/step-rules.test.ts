@@ -237,3 +237,11 @@ test('the search has no note about the no-op of a leader that crashes as it wins
   });
   expect(ruleWatchOf(world)?.findings).toEqual([]);
 });
+
+test('the search has no note about a leaderCommit that is the first index which is not committed', async () => {
+  const patches = [
+    leader('leaderCommit: commitIndex,', 'leaderCommit: commitIndex + 1,'),
+    follower('(server, args.leaderCommit,', '(server, args.leaderCommit - 1,'),
+  ];
+  expect(await notesIn('raft/log/search', 4, patches)).toEqual([]);
+});

@@ -22,6 +22,8 @@ export interface CounterexampleOptions {
 
 /** After a violation, so many rounds try to bring it about again. */
 const REPETITIONS = 2;
+/** A run follows up so many broken rules, one after the other, so that a harmless one hides no other. */
+const RULES_MAX = 2;
 /** In a run with an aim, the share of the later rounds that have one, too. */
 const FURTHER_SHARE = 0.5;
 /** A group elects a leader in this time, and that one brings its followers up to date. */
@@ -40,8 +42,9 @@ export class Counterexamples {
   /** The aims of the next rounds. */
   readonly #aims: Premise[] = [];
   readonly #furtherAims: Premise[];
-  /** The first sure suspicion of the run. Later ones may be its consequences. */
+  /** The sure suspicion that is followed up. */
   #violation: Suspicion | undefined;
+  readonly #followed = new Set<string>();
   #isFresh = false;
 
   constructor(world: World, options: CounterexampleOptions) {
@@ -53,7 +56,10 @@ export class Counterexamples {
     if (aim !== undefined) this.#aims.push(aim);
     this.#furtherAims = aim === undefined ? [] : this.#random.shuffled(options.premises.filter((each) => each !== aim));
     this.#rules.listeners.push((suspicion) => {
-      if (!suspicion.isSure || this.#violation !== undefined) return;
+      const isBusy = this.#violation !== undefined && (this.#isFresh || this.hasAim);
+      if (!suspicion.isSure || isBusy || this.#followed.has(suspicion.rule) || this.#followed.size === RULES_MAX)
+        return;
+      this.#followed.add(suspicion.rule);
       this.#violation = suspicion;
       this.#isFresh = true;
       const premises = this.#random.shuffled(this.#against(suspicion));
@@ -87,7 +93,7 @@ export class Counterexamples {
     const chosen = order.find((each) => each === suspect) ?? known(order.at(role === 'left' ? 0 : -1), 'server');
     const cast = castOf(chosen, role, order.toSpliced(order.indexOf(chosen), 1));
     await this.#quorums(group, cast, write).play(['elect left all', ...setUp, ...finish]);
-    if (this.#violation && this.#against(this.#violation).includes(aim)) this.#rules.attempts++;
+    if (this.#violation && this.#against(this.#violation).includes(aim)) this.#countAttempt();
     return true;
   }
 
@@ -102,7 +108,12 @@ export class Counterexamples {
     const { suspect: role, finish } = SCHEDULES[premise];
     const cast = castOf(suspect, role, this.#byStake(group.others(suspect), violation));
     await this.#quorums(group, cast, write).play(finish);
-    this.#rules.attempts++;
+    this.#countAttempt();
+  }
+
+  /** The run's note is about its first broken rule. */
+  #countAttempt(): void {
+    if (this.#followed.size === 1) this.#rules.attempts++;
   }
 
   /** The schedules against a violation that use only faults which the part allows. */

@@ -1,10 +1,11 @@
+import { isBeforeEdition } from '../../lab-test/edition.ts';
 import { checkApplyOrder, checkCommit, checkFollowerCommit, countReplicas } from './commit-rules.ts';
 import { checkCandidate, checkLeader, checkRole, checkVoter, countVote } from './election-rules.ts';
 import type { GroupModel } from './group-model.ts';
 import { checkArrival, checkFollower, checkMatch, checkRequest, checkRestart } from './log-rules.ts';
 import { checkService } from './service-rules.ts';
 import type { Step } from './step.ts';
-import { answerTo } from './vocabulary.ts';
+import { answerTo, type Call } from './vocabulary.ts';
 
 /** Checks the next step of a group against all rules, and brings the model up to date. */
 export function checkStep(group: GroupModel, step: Step): void {
@@ -33,10 +34,24 @@ export function checkStep(group: GroupModel, step: Step): void {
     if (call.kind === 'vote') continue;
     checkLeader(group, step, call.term, call);
     checkRequest(group, step, call);
-    const index = call.kind === 'snapshot' ? call.index : call.leaderCommit;
+    const index = call.kind === 'snapshot' ? call.index : committedBy(group, call);
     if (index > server.applied) checkCommit(group, step, call.term, index, `calls index ${index} committed`);
   }
   checkService(group, step);
+}
+
+/** The commit index in an AppendEntries. While no log has an entry, a 1 can only be the first index that is not committed. */
+function committedBy(group: GroupModel, call: Call): number {
+  const isEmpty = () => [...group.leaderships.values()].every(({ base, sent }) => base?.index === 0 && sent === 0);
+  if (
+    call.leaderCommit === 1 &&
+    call.lastIndex === 0 &&
+    !group.isBlind &&
+    !isBeforeEdition(4, group.variation) &&
+    isEmpty()
+  )
+    group.commitZero = 1;
+  return call.leaderCommit - group.commitZero;
 }
 
 function boot(group: GroupModel, step: Step): void {

@@ -105,6 +105,8 @@ export class GroupModel {
   callsOthers = false;
   /** The last entry that is committed, or that a leader has called so. */
   committed = EMPTY;
+  /** 1 if a leader's requests name the index after the last committed one. */
+  commitZero = 0;
   /** True once entries may have travelled in a message that cannot be read. The rules about logs are silent then. */
   isBlind = false;
   readonly #vocabulary: Vocabulary;
