@@ -17,8 +17,17 @@ export type Cast = Readonly<Record<Role, readonly SimNode[]>>;
 type Reach = 'all' | 'quorum' | 'side' | 'pivot' | 'sides' | 'rest' | 'nobody';
 /** `campaign` is one election, won or lost. `flood` writes several entries. `wait` lets a leader replicate what it has. */
 type Verb = 'elect' | 'campaign' | 'write' | 'flood' | 'wait';
-/** The delayed messages are those of the next RPCs from the left to the pivot. */
-export type Move = `${Verb} ${Role} ${Reach}` | 'restart pivot' | 'delay requests' | 'delay replies' | 'deliver';
+/**
+ * The delayed messages are those of the next RPCs from the left to the pivot. `stall` holds back all requests of the left to the
+ * right, or all replies of the pivot to the left, and `resume` delivers those that wait.
+ */
+export type Move =
+  | `${Verb} ${Role} ${Reach}`
+  | 'restart pivot'
+  | 'delay requests'
+  | 'delay replies'
+  | 'deliver'
+  | `${'stall' | 'resume'} ${'right' | 'pivot'}`;
 
 export interface MoveOptions {
   random: RandomStream;
@@ -34,6 +43,7 @@ const ELECTION_MS = 2_200;
 /** A leader that sends entries only with its heartbeats finds a follower's log and fills it. */
 const REPLICATION_MS = 350;
 const ROUND_TRIP_MS = 12;
+const STALLED_MAX = 200;
 const FLOOD = [3, 8] as const;
 
 /** Divides a group of at least three. @param others the other servers: those for the left first, those for the pivot last. */
@@ -68,7 +78,7 @@ export class TwoQuorums {
 
   async #move(move: Move): Promise<void> {
     const group = this.#group;
-    const { left, pivot } = this.#cast;
+    const { left, pivot, right } = this.#cast;
     switch (move) {
       case 'restart pivot':
         return group.restart(...pivot);
@@ -78,11 +88,23 @@ export class TwoQuorums {
         const ends = { callers: idsOf(left.slice(0, 1)), callees: idsOf(pivot) };
         return group.faults.inject({ kind: 'intercept', action: 'delay', direction, ...ends, count: pivot.length });
       }
+      case 'stall right':
+      case 'stall pivot': {
+        const [direction, callees] =
+          move === 'stall right' ? (['request', right] as const) : (['reply', pivot] as const);
+        const ends = { callers: idsOf(left.slice(0, 1)), callees: idsOf(callees) };
+        return group.faults.inject({ kind: 'intercept', action: 'delay', direction, ...ends, count: STALLED_MAX });
+      }
+      case 'resume right':
+        this.#open(this.#first('left'), [...left, ...right], false);
+        for (const server of right) group.deliverDelayed(server);
+        return group.elapse(REPLICATION_MS);
+      case 'resume pivot':
       case 'deliver':
         // The leader must not repair what the late messages do.
         this.#open(this.#first('left'), left, false);
         await group.elapse(ROUND_TRIP_MS);
-        group.deliverDelayed();
+        group.deliverDelayed(move === 'deliver' ? undefined : this.#first('left'));
         return group.elapse(ROUND_TRIP_MS);
       default:
         return this.#act(...(move.split(' ') as [Verb, Role, Reach]));

@@ -40,15 +40,18 @@ export function checkStep(group: GroupModel, step: Step): void {
   checkService(group, step);
 }
 
-/** The commit index in an AppendEntries. While no log has an entry, a 1 can only be the first index that is not committed. */
+/**
+ * The commit index in an AppendEntries. A 1 before any acknowledgment is taken for the first index that is not committed. A
+ * leader that means it shows that when it applies the entry.
+ */
 function committedBy(group: GroupModel, call: Call): number {
-  const isEmpty = () => [...group.leaderships.values()].every(({ base, sent }) => base?.index === 0 && sent === 0);
+  const isUnacknowledged = () =>
+    [...group.leaderships.values()].every(({ acknowledged }) => [...acknowledged.values()].every((last) => last === 0));
   if (
     call.leaderCommit === 1 &&
-    call.lastIndex === 0 &&
-    !group.isBlind &&
+    group.committed.index === 0 &&
     !isBeforeEdition(4, group.variation) &&
-    isEmpty()
+    isUnacknowledged()
   )
     group.commitZero = 1;
   return call.leaderCommit - group.commitZero;

@@ -14,6 +14,9 @@ export const PREMISES = {
   'stale-leader': 'a request of a deposed leader reaches a server in a later term',
   'overtaken-append': 'an AppendEntries arrives after later entries have been acknowledged',
   'overtaken-snapshot': 'an InstallSnapshot arrives after later entries have been acknowledged',
+  'snapshot-of-prefix':
+    'a follower gets a snapshot of entries that it has not applied, and has acknowledged later ones',
+  'longer-follower': 'a leader’s entries replace only the first of a follower’s conflicting entries',
   conflict: 'a leader calls a follower whose log conflicts with its own',
   'minority-entry': 'a leader is replaced before a majority has its last entry',
   'old-entry': 'a follower acknowledges an uncommitted entry from before its leader’s term',
@@ -59,13 +62,16 @@ function ofVoter(group: GroupModel, { node }: Step, call: Call): Truths {
 }
 
 function ofFollower(group: GroupModel, { node }: Step, call: Call): Truths {
-  const { term, heard, least, last } = group.server(node);
+  const { term, heard, least, last, applied } = group.server(node);
   if (call.term < term) return { 'stale-leader': true };
   const isOvertaken = call.term === heard && least.term === heard && call.lastIndex < least.index;
   const isKnown = group.leaderships.get(call.term)?.base !== undefined;
+  const conflicts = isKnown && last.term < call.term && group.shared(last, call.term).index < last.index;
   return {
     [call.kind === 'snapshot' ? 'overtaken-snapshot' : 'overtaken-append']: isOvertaken,
-    conflict: isKnown && last.term < call.term && group.shared(last, call.term).index < last.index,
+    'snapshot-of-prefix': call.kind === 'snapshot' && isOvertaken && call.index > applied,
+    'longer-follower': conflicts && call.entries.length > 0 && call.lastIndex < last.index,
+    conflict: conflicts,
   };
 }
 
