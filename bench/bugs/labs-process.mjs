@@ -26,7 +26,8 @@ export class LabsProcess {
 
   /** @param {Labs} labs */
   constructor({ clone, cpuLimitS }, folder, args) {
-    const env = { ...process.env, GOTOOLCHAIN: 'local', NO_COLOR: '1' };
+    // Only the list tells of each failure at once. Versions without that variable have no other format for people.
+    const env = { ...process.env, GOTOOLCHAIN: 'local', NO_COLOR: '1', LABS_REPORTER: 'list' };
     const options = { cwd: folder, env, stdio: ['ignore', 'pipe', 'pipe'] };
     this.#child = spawn(process.execPath, [join(clone, 'bin', 'labs.js'), ...args], options);
     this.#child.stderr.setEncoding('utf8').on('data', (text) => {
