@@ -10,6 +10,7 @@ import { Story } from '../../../src/failures/explain/story.ts';
 import { describeStep } from '../../../src/failures/record/describe-step.ts';
 import { isSearch } from '../../../src/labs/lab-test/lab-test.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
+import { aimOf } from '../../../src/labs/search/counterexamples/aim-of.ts';
 import type { SourcePatch } from '../../../src/submission/source-patch.ts';
 import { runReference } from '../services/run-scenario.ts';
 import { recordedRun } from './broken-rules.ts';
@@ -149,4 +150,19 @@ test('a follower that gets InstallSnapshot is said to install it, not merely to 
     (each) => each.told === 'rpc' && run.messageOf(each)?.method === 'InstallSnapshot' && each.persists,
   );
   expect(describeStep(run, known(step, 'step')).text).toMatch(/installs the snapshot of server \d up to index \d+/);
+});
+
+test('a leader that sends a lost entry again only with the next command fails the search', async () => {
+  const search = definedTest('raft/log/search');
+  const givesUp = inFile('raft/leader.ts')(
+    'args, reply);\n  }\n  catchUp(server, peer);',
+    'args, reply);\n  }\n  if (args.entries.length > 0 || !reply.success || server.commitIndex === server.log.lastIndex) catchUp(server, peer);',
+  );
+  const seeds = Array.from({ length: 200 }, (_, seed) => seed).filter(
+    (seed) => aimOf(seed, search.premises) === 'lost-entry',
+  );
+  const messages: (string | undefined)[] = [];
+  for (const seed of seeds.slice(0, 3))
+    messages.push((await runReference(search, [givesUp], { edition: 4 }, seed)).failure?.message);
+  expect(messages.join()).toContain('does not commit a command that it has accepted');
 });

@@ -2,7 +2,7 @@ import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import type { Draws } from '../../search/draws.ts';
 import type { RaftCluster } from '../cluster.ts';
-import { startContract } from '../properties.ts';
+import { agreement, startContract } from '../properties.ts';
 import { CommitReach } from './commit-reach.ts';
 
 /** Commands that careless code takes for no command, or for the same entry twice. */
@@ -19,6 +19,8 @@ export class Workload implements Observer {
   readonly #reach: CommitReach;
   /** A command that is unique in the run, as JSON → the leader that accepted it, and the index that it returned. */
   readonly #promised = new Map<string, { leader: SimNode; index: number }>();
+  /** Server → the last command that it has accepted. */
+  readonly #accepted = new Map<SimNode, { index: number; term: unknown }>();
   #commands = 0;
 
   constructor(cluster: RaftCluster, draws: Draws) {
@@ -63,8 +65,30 @@ export class Workload implements Observer {
 
   onReturn(node: SimNode, method: string, args: string, value: string): void {
     if (method !== 'start' || !args.includes('#')) return;
-    const { isLeader, index } = (JSON.parse(value) ?? {}) as { isLeader?: unknown; index?: unknown };
-    if (isLeader === true && typeof index === 'number') this.#promised.set(args.slice(1, -1), { leader: node, index });
+    const { isLeader, index, term } = (JSON.parse(value) ?? {}) as Record<string, unknown>;
+    if (isLeader !== true || typeof index !== 'number') return;
+    this.#promised.set(args.slice(1, -1), { leader: node, index });
+    this.#accepted.set(node, { index, term });
+  }
+
+  /**
+   * Waits, without a new command, until the leader has committed what it has accepted in its term. It must repeat the calls
+   * that were lost (Raft §5.3), and the next command would hide that it does not.
+   */
+  async expectCommitted({ withinMs }: { withinMs: number }): Promise<void> {
+    const cluster = this.#cluster;
+    const { leader, log, watch } = cluster;
+    const last = leader && this.#accepted.get(leader);
+    if (leader === undefined || last === undefined) return;
+    const isOver = () => log.lastIndex >= last.index || !watch.leads(leader) || watch.termOf(leader) !== last.term;
+    await watch.until(isOver, withinMs);
+    if (isOver()) return;
+    cluster.fail(agreement, {
+      message: `${leader.spec.name} does not commit a command that it has accepted, unless a new one arrives`,
+      expected: `without faults, a leader that stays commits index ${last.index} within ${withinMs / 1000} s`,
+      actual: `${leader.spec.name} still leads term ${last.term}, and no server has applied more than index ${log.lastIndex}`,
+      hint: 'a leader sends entries again until the followers have them, also after a call has failed (Raft §5.3)',
+    });
   }
 
   onApply(node: SimNode, index: number, command: string): void {

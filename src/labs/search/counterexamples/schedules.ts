@@ -140,6 +140,13 @@ export const SCHEDULES: Readonly<Record<Premise, Schedule>> = {
     setUp: [...DIVERGE, 'elect pivot all'],
     finish: ['wait pivot all', 'write pivot all', 'elect left all', 'write left all'],
   },
+  'lost-entry': {
+    rules: [],
+    suspect: 'left',
+    needs: 'commands',
+    setUp: ['write left nobody'],
+    finish: ['wait left all'],
+  },
   'minority-entry': {
     rules: ['count-replicas', 'more-than-half'],
     suspect: 'left',

@@ -18,6 +18,7 @@ export const PREMISES = {
     'a follower gets a snapshot of entries that it has not applied, and has acknowledged later ones',
   'longer-follower': 'a leader’s entries replace only the first of a follower’s conflicting entries',
   conflict: 'a leader calls a follower whose log conflicts with its own',
+  'lost-entry': 'a leader sends an entry again that no follower has acknowledged',
   'minority-entry': 'a leader is replaced before a majority has its last entry',
   'old-entry': 'a follower acknowledges an uncommitted entry from before its leader’s term',
   'late-acknowledgment': 'an acknowledgment reaches its leader when it leads in a later term',
@@ -37,6 +38,7 @@ export function premisesOf(group: GroupModel, step: Step): Premise[] {
   const isOwn = step.isBoot || step.role?.isLeader === true || step.arrived !== undefined || step.saved !== undefined;
   return [
     ...(returned ? holding(ofCaller(group, step, returned)) : []),
+    ...(isRepeated(group, step) ? (['lost-entry'] as const) : []),
     ...(isOwn ? holding(ofServer(group, step)) : []),
   ];
 }
@@ -91,6 +93,14 @@ function ofCaller(group: GroupModel, { node }: Step, call: Call): Truths {
     'late-acknowledgment': call.term < term && call.entries.length > 0,
     'old-entry': call.term === term && call.lastIndex > group.committed.index && inherited > group.committed.index,
   };
+}
+
+function isRepeated(group: GroupModel, { node, sends }: Step): boolean {
+  const own = sends.length === 0 ? undefined : group.leaderships.get(group.server(node).term);
+  if (own?.leader !== node || [...own.acknowledged.values()].some((last) => last >= own.sent)) return false;
+  return sends
+    .map((message) => group.read(message))
+    .some((call) => call?.lastIndex === own.sent && call.entries.length > 0);
 }
 
 function ofServer(group: GroupModel, step: Step): Truths {
