@@ -4,8 +4,7 @@ import type { Cell } from '../plan.ts';
 
 /**
  * Tells new failures from known ones. Many bugs end in the same violated property, and one bug in several. So the first broken
- * rule of a run is its cause, and the signature only where there is none. A rule that is broken in every run must not hide all
- * other bugs, so it counts once for each kind of failure.
+ * rule of a run is its cause, and the signature only where there is none.
  */
 export class KnownCauses {
   readonly #keys = new Set<string>();
@@ -17,7 +16,7 @@ export class KnownCauses {
     const signature = keyOf(signatureOf(run.failure));
     // A crash has a place of its own to mend.
     const rule = run.failure.stack === '' ? run.rules?.broken?.rule : undefined;
-    const key = rule === undefined ? signature : keyOf(`${rule} ${run.failure.kind}`);
+    const key = rule === undefined ? signature : keyOf(rule);
     const isNew = !this.#keys.has(key);
     this.#keys.add(key).add(signature);
     return isNew;

@@ -17,11 +17,7 @@ const course = findCourse('2026');
 const { test: scenario } = parseToken(course, '3B/search@1v4');
 const passed = (rules) => ({ ...EMPTY_RUN, status: 'passed', failure: null, rules });
 const broken = (rule, attempts = 1) => ({ premises: [], broken: { rule, isOfEntries: true, attempts } });
-const failed = (property, rules, kind = 'safety') => ({
-  ...passed(rules),
-  status: 'failed',
-  failure: { property, kind, stack: '' },
-});
+const failed = (property, rules) => ({ ...passed(rules), status: 'failed', failure: { property, stack: '' } });
 
 /** The aims of a search whose runs all end alike. */
 function aimsOf(run, length: number) {
@@ -67,16 +63,8 @@ test('the broken rule tells causes apart, and the property only where there is n
     failed('a', broken('own-term')),
     failed('b', broken('own-term')),
     failed('c'),
-    failed('d', broken('own-term'), 'liveness'),
   ];
-  expect(runs.map((run) => causes.add({ test: scenario, seed: 1 }, run))).toEqual([
-    true,
-    false,
-    true,
-    false,
-    true,
-    true,
-  ]);
+  expect(runs.map((run) => causes.add({ test: scenario, seed: 1 }, run))).toEqual([true, false, true, false, true]);
 });
 
 test('a note says how hard all runs have tried', () => {
