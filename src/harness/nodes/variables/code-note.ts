@@ -23,6 +23,8 @@ export interface CodeNote {
   /** The sites that the node has reached for the first time. */
   firsts: string;
   changes: readonly Change[];
+  /** In Go: a number for the goroutine that begins the entries, and one for that after each switch. */
+  goroutines?: readonly number[];
 }
 
 export function codeNote(note: CodeNote): string {
@@ -53,14 +55,16 @@ export function readCodeNote(notes: string): (CodeNote & { chars: number }) | un
 }
 
 function isNote(note: unknown): note is CodeNote {
-  const { sites = [], ran, firsts, changes } = (note ?? {}) as Record<string, unknown>;
+  const { sites = [], ran, firsts, changes, goroutines = [] } = (note ?? {}) as Record<string, unknown>;
   return (
     isListOf(sites, isSite) &&
     sites.length <= SITES_MAX &&
     typeof ran === 'string' &&
     ran.length <= RAN_CHARS_MAX &&
     typeof firsts === 'string' &&
-    isListOf(changes, isChange)
+    isListOf(changes, isChange) &&
+    isListOf(goroutines, Number.isInteger) &&
+    goroutines.length <= ENTRIES_MAX
   );
 }
 

@@ -13,10 +13,10 @@ export class CodeRecorder {
   #fullAt: number | undefined;
 
   /** Takes the notes of a step, and returns its part of the record. */
-  add(event: number, notes: string): Pick<RecordedStep, 'ran' | 'changes'> | undefined {
+  add(event: number, notes: string): Pick<RecordedStep, 'ran' | 'changes' | 'goroutines'> | undefined {
     const note = readCodeNote(notes);
     if (note === undefined) return undefined;
-    const { sites, ran, firsts, changes, chars } = note;
+    const { sites, ran, firsts, changes, goroutines = [], chars } = note;
     this.#sites ??= sites;
     for (const site of firsts === '' ? [] : firsts.split(' ').map(Number)) {
       if (this.#sites?.[site] !== undefined) this.#reached.add(site);
@@ -25,8 +25,13 @@ export class CodeRecorder {
     if (this.#fullAt !== undefined) return undefined;
     const path = this.#paths.get(ran) ?? this.#paths.size;
     this.#chars += (path === this.#paths.size ? ran.length : 0) + (changes.length > 0 ? chars - ran.length : 0);
+    this.#chars += goroutines.length;
     if (ran !== '') this.#paths.set(ran, path);
-    return { ...(ran !== '' && { ran: path }), ...(changes.length > 0 && { changes }) };
+    return {
+      ...(ran !== '' && { ran: path }),
+      ...(changes.length > 0 && { changes }),
+      ...(goroutines.length > 0 && { goroutines }),
+    };
   }
 
   get code(): RecordedCode | undefined {

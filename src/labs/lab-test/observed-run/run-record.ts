@@ -89,6 +89,8 @@ export interface RecordedStep {
   places?: { effect: string; stack: number }[];
   /** Position of the step's statements among the paths of the {@link RecordedCode}. */
   ran?: number;
+  /** In Go: a number for the goroutine of each turn in these statements. A later goroutine may get that of one that has ended. */
+  goroutines?: readonly number[];
   /** The student's variables that have another value after the step. */
   changes?: readonly Change[];
 }

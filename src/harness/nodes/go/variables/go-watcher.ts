@@ -1,7 +1,7 @@
 import type { Look } from '../../protocol.ts';
 import { type Change, changesBetween } from '../../variables/changes.ts';
 import type { CodeNote, Site } from '../../variables/code-note.ts';
-import { entryOf, LineLog, MARK, OUTCOME } from '../../variables/line-log.ts';
+import { ENTRIES_MAX, entryOf, LineLog, MARK, OUTCOME } from '../../variables/line-log.ts';
 import type { Compound } from '../../variables/value.ts';
 import type { GoInstance } from '../go-instance.ts';
 import type { CodeMap } from '../hooks/code-map.ts';
@@ -39,6 +39,8 @@ export class GoWatcher {
   readonly #lineOf: Int32Array;
   readonly #log: LineLog;
   readonly #nodes = new Map<number, WatchedNode>();
+  /** The goroutine of each turn of the step. */
+  readonly #goroutines: number[] = [];
   #goroutine = 0;
   #line = -1;
   /** A ring of the step's stores, with three numbers for each: address, size and line. */
@@ -89,19 +91,28 @@ export class GoWatcher {
     const [sites, ran, firsts] = [this.#sites, this.#log.takeEntries(), this.#log.takeFirsts()];
     const node = this.#nodes.get(nodeId);
     const changes = node !== undefined && (ran !== '' || node.before === NOTHING) ? this.#changesOf(node) : [];
+    const goroutines = this.#goroutines.splice(0);
     [this.#sites, this.#goroutine, this.#line, this.#storeCount] = [undefined, 0, -1, 0];
-    return { sites, ran, firsts, changes };
+    return { sites, ran, firsts, changes, goroutines };
   }
 
   #onLine(g: number, site: number): void {
     const [line, kind] = [this.#lineOf[site] ?? -1, this.#map.sites[site]?.line];
     if (g !== this.#goroutine && this.#goroutine !== 0) this.#log.add(MARK.switch);
+    if (g !== this.#goroutine) this.#beginTurn(g);
     if (kind === 'branch') this.#log.add(entryOf(line, OUTCOME.either));
     else if (g !== this.#goroutine || line !== this.#line) this.#log.add(entryOf(line));
     // The deferred calls that follow say nothing about the way of a condition.
-    if (kind === 'panic') this.#log.add(MARK.switch);
+    if (kind === 'panic') {
+      this.#log.add(MARK.switch);
+      this.#beginTurn(g);
+    }
     this.#goroutine = g;
     this.#line = line;
+  }
+
+  #beginTurn(g: number): void {
+    if (this.#goroutines.length < ENTRIES_MAX) this.#goroutines.push(g);
   }
 
   /** A store in inlined code of the library belongs to the student's last line. */
