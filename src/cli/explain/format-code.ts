@@ -3,11 +3,10 @@ import { groupBy } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { wrapText } from '../../base/wrap-text.ts';
-import { type Reading, valuesRead } from '../../failures/diagnose/stall/values-read.ts';
 import type { CodeOfRun, Ran } from '../../failures/own-code/code-of-run.ts';
-import { isOfRaft, type Statement } from '../../failures/own-code/own-code.ts';
+import type { Statement } from '../../failures/own-code/own-code.ts';
 import { asValue, fieldsOf, type Variable } from '../../failures/own-code/variable.ts';
-import { briefly, type Difference, describeDifference } from '../../failures/own-code/variable-history.ts';
+import { briefly, describeDifference } from '../../failures/own-code/variable-history.ts';
 import { describeStep } from '../../failures/record/describe-step.ts';
 import type { RecordedRun } from '../../failures/record/recorded-run.ts';
 import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
@@ -32,40 +31,12 @@ export function headOf(run: RecordedRun, step: RecordedStep): string {
   return `event ${step.event}, ${showNumber(step.atMs)} ms: ${run.name(step.node)} ${describeStep(run, step).text}`;
 }
 
-export function placeOf(statement: Statement | undefined): string {
+export function placeOf(statement: Pick<Statement, 'file' | 'line'> | undefined): string {
   return statement === undefined ? '' : shownLine(`${statement.file}:${statement.line}`);
 }
 
-/** Statements of a step, and the thing that they are about. */
-interface Use {
-  statements: readonly Statement[];
-  marks?: readonly string[];
-  /** Changes that are shown already. */
-  except?: readonly Difference[];
-}
-
-/**
- * The variables that some statements use, each once. Those of the thing that failed come first, then those that the
- * statements name themselves. A service's have none of Raft.
- */
-export function valuesUsed(code: CodeOfRun, root: Variable, { statements, marks = [], except = [] }: Use): Reading[] {
-  const names = except.map(({ path }) => showPath(path));
-  const isMarked = ({ name }: Reading) => Number(marks.some((mark) => name.includes(mark)));
-  const words = new Set(statements.flatMap((statement) => code.wholeTextOf(statement).match(/\w+/g) ?? []));
-  const isNamed = ({ name }: Reading) => Number(words.has(/\w+(?=(\[[^.]*\])?$)/.exec(name)?.[0] ?? ''));
-  const isBelow = ({ name, writer }: Reading) => name.startsWith('rf.') || isOfRaft(code.statementAt(writer.site));
-  const readings = statements.flatMap((statement) =>
-    isOfRaft(statement)
-      ? valuesRead(code, statement, root)
-      : valuesRead(code, statement, root, marks).filter((each) => !isBelow(each)),
-  );
-  return readings
-    .sort((a, b) => isMarked(b) - isMarked(a) || isNamed(b) - isNamed(a))
-    .filter(({ name }) => !names.some((other) => name === other || name.startsWith(`${other}.`)) && names.push(name));
-}
-
-export function wordsOf(code: CodeOfRun, { statement, outcome }: Ran, text: string = code.textOf(statement)): string {
-  return `${text}${outcome === OUTCOME.none ? '' : outcome === OUTCOME.yes ? ' → yes' : ' → no'}`;
+function wordsOf(code: CodeOfRun, { statement, outcome }: Ran): string {
+  return `${code.textOf(statement)}${outcome === OUTCOME.none ? '' : outcome === OUTCOME.yes ? ' → yes' : ' → no'}`;
 }
 
 /** The statements of a step in order, each with its changes. */

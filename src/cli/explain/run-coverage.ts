@@ -76,7 +76,7 @@ export async function runCoverage(part: string, options: ExplainOptions): Promis
     .finally(() => spinner?.stop());
   const sources = new SourceFiles(workspace.submission.folder);
   const files = coverageOf(
-    [...reached].map(([entry, code]) => findOwnCode(code, submission.sourceMap(entry), sources)),
+    [...reached].map(([entry, code]) => findOwnCode(code, submission.sourceMap(entry), sources).code),
   );
   if (files.length === 0) {
     throw new LabsError('nothing-to-show', `no test run of ${part} has reported which lines of code it executed`, {

@@ -1,5 +1,5 @@
 import type { Evidence } from '../../labs/lab-test/evidence.ts';
-import type { Focus } from '../own-code/focus.ts';
+import type { Focus } from '../slice/focus.ts';
 import type { RuleName } from './hints/rules.ts';
 
 /** A step that is shown as proof of a failure. */

@@ -1,6 +1,6 @@
 import { known } from '../../base/assert.ts';
 import { describeHold } from '../../execution/blame-hold.ts';
-import type { CodeOfRun } from '../own-code/code-of-run.ts';
+import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { describeStep } from '../record/describe-step.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Repetition } from '../record/repetitions.ts';
@@ -27,7 +27,7 @@ interface Proof {
 export function proofOf(
   run: RecordedRun,
   failure: ToldFailure,
-  found: { repetition: Repetition | undefined; trail: Trail | undefined; code: CodeOfRun | undefined },
+  found: { repetition: Repetition | undefined; trail: Trail | undefined; code: ParsedCode | undefined },
 ): Proof {
   const unsent = readOfUnsent(run, failure, found.code);
   const first = withMistake(run, failure, found);

@@ -1,21 +1,20 @@
 import { proofOf } from '../diagnose/key-events.ts';
 import type { ToldFailure } from '../diagnose/mistakes/detector.ts';
-import { type Focus, fociOf } from '../diagnose/trail/focus.ts';
+import { fociOf } from '../diagnose/trail/focus.ts';
 import { touchesOf } from '../diagnose/trail/touches.ts';
 import { type Trail, trailOf } from '../diagnose/trail/trail.ts';
-import type { CodeOfRun } from '../own-code/code-of-run.ts';
+import type { ParsedCode } from '../own-code/parsed-code.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import { findRepetitions } from '../record/repetitions.ts';
 import { type Diagnosis, type Followed, Storyline } from './storyline.ts';
 
 interface WholeTrail extends Followed {
   trail: Trail;
-  foci: readonly Focus[];
 }
 
 interface StoryOptions {
   /** The student's statements and variables, if they were recorded. */
-  code?: CodeOfRun | undefined;
+  code?: ParsedCode | undefined;
   /** The most rows, besides folds, that tell the story before anybody asks for more. */
   rowsMax?: number;
 }
@@ -28,7 +27,7 @@ export class Story extends Storyline<WholeTrail> {
   }
 }
 
-function diagnose(run: RecordedRun, failure: ToldFailure, code: CodeOfRun | undefined): Diagnosis<WholeTrail> {
+function diagnose(run: RecordedRun, failure: ToldFailure, code: ParsedCode | undefined): Diagnosis<WholeTrail> {
   const isHang = failure.kind === 'liveness';
   const repetitions = isHang ? findRepetitions(run) : [];
   const { keyEvents, trail } = proofOf(run, failure, {

@@ -2,9 +2,6 @@ import type { Change } from '../../harness/nodes/variables/changes.ts';
 import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
 import { type CodeOfRun, isCondition, type Ran } from './code-of-run.ts';
-import type { Use } from './dependences.ts';
-import { originsOf } from './excerpt.ts';
-import { executionsOf, type Focus } from './focus.ts';
 import type { Statement } from './own-code.ts';
 
 export interface Decision {
@@ -24,31 +21,17 @@ interface Write {
   times: number;
 }
 
-/** A time or a timer changes in nearly every step, and decides nothing in it. */
-const OF_TIME = /time|deadline|heartbeat|heard|elapsed|tick/i;
 /** A write is routine in a step if its statement writes so many times as often as another one of the step. */
 const ROUTINE_FACTOR = 3;
 /** A condition so few statements before the one that decided is a part of the decision. */
 const NEAR_MAX = 2;
-const ORIGINS_MAX = 2;
-const CHECKS_MAX = 4;
 
 /**
  * The condition that led to a step's main change. A refusal is a decision, too: so it is the condition of a handler's early
  * return, or the last one of a step without changes. This says where the step took its course, not that the line is wrong.
  */
-export function decisionIn(code: CodeOfRun, step: RecordedStep, focus: Focus | undefined = {}): Decision | undefined {
+export function decisionIn(code: CodeOfRun, step: RecordedStep): Decision | undefined {
   const ran = code.ranIn(step);
-  const [use] = executionsOf(code, [step], focus);
-  const filling = use?.text === undefined ? undefined : { ...use, statement: { ...use.statement, line: use.line } };
-  if (filling !== undefined) return { decided: filling, shown: [filling], wrote: undefined };
-  // A condition is named if it has kept a write from running.
-  if (use !== undefined && (isCondition(use) || focus.effect?.test(code.textOf(use.statement))))
-    return { decided: use, shown: [use], wrote: undefined };
-  const known = use
-    ? withOrigins(code, step, decisionFor(ran, use.statement))
-    : focus.isUnchecked && checksOf(code, ran);
-  if (known !== undefined) return known;
   const named = ran.findLast(({ statement: { file, line } }) => isAt(step.named, `${file}:${line}`));
   if (named !== undefined) return { decided: named, shown: [named], wrote: undefined };
   const main = mainWrite(code, ran, writesIn(code, ran, step.changes ?? []));
@@ -60,43 +43,6 @@ export function decisionIn(code: CodeOfRun, step: RecordedStep, focus: Focus | u
   if (main !== undefined) return decisionFor(ran, main.ran.statement);
   const decided = ofHandler(own).findLast(isCondition) ?? own.at(-1);
   return decided && { decided, shown: [decided, ...actOn(code, ofHandler(own), decided)], wrote: undefined };
-}
-
-/** A write with the statements of its step that its value comes from. */
-function withOrigins(code: CodeOfRun, step: RecordedStep, decision: Decision | undefined): Decision | undefined {
-  if (decision?.wrote === undefined) return decision;
-  const ran = code.ranIn(step);
-  const origins = originsOf(code, decision.wrote.statement, step).filter((each) => each.step === step);
-  const shown = new Set([...origins.slice(0, ORIGINS_MAX).map(({ position }) => ran[position]), ...decision.shown]);
-  return { ...decision, shown: distinct(ran.filter((each) => shown.has(each))) };
-}
-
-/** The executions that an excerpt of a step starts from: those that the focus names, and those that decided. */
-export function criteriaIn(code: CodeOfRun, step: RecordedStep, focus: Focus = {}): Use[] {
-  const named = executionsOf(code, [step], focus);
-  const { shown = [] } = (named.length === 0 && decisionIn(code, step, focus)) || {};
-  return [...named, ...shown.map((ran) => code.executionAt(step, code.ranIn(step).indexOf(ran)))];
-}
-
-/** The last checks that a message has passed, in the goroutine that got it: the conditions and the results of predicates. */
-function checksOf(code: CodeOfRun, ran: readonly Ran[]): Decision | undefined {
-  const turn = ran.find(isCondition)?.turn;
-  const own = ran.filter((each) => each.turn === turn);
-  const handler = ofHandler(own);
-  const decided = handler.findLast(isCondition);
-  if (decided === undefined) return undefined;
-  const isCheck = (each: Ran) => {
-    const text = code.textOf(each.statement);
-    return isCondition(each) ? !/^for\b/.test(text) : /^return\b.*([<>]|[=!]=)/.test(text);
-  };
-  // The calls that the handler makes in its conditions are checks, too. Its other calls are effects.
-  let isAsking = false;
-  const checks = own.slice(0, own.indexOf(decided) + 1).filter((each) => {
-    if (each.statement.function !== decided.statement.function) return isAsking && isCheck(each);
-    isAsking = !isCondition(each) && /\bif\b|=/.test(code.textOf(each.statement));
-    return isCheck(each);
-  });
-  return { decided, shown: distinct(checks).slice(-CHECKS_MAX), wrote: undefined };
 }
 
 /** Each line once. */
@@ -142,10 +88,9 @@ function guardOf(ran: readonly Ran[], position: number): number {
   return -1;
 }
 
-/** Does a change set a time or a timer? */
-export function isOfTime([path, value]: Change): boolean {
-  const isNamed = path.some((segment) => segment.startsWith('.') && OF_TIME.test(segment));
-  return isNamed || (typeof value === 'string' && value.startsWith('at '));
+/** A time changes in nearly every step, and decides nothing in it. */
+function isOfTime([, value]: Change): boolean {
+  return typeof value === 'string' && value.startsWith('at ');
 }
 
 function writesIn(code: CodeOfRun, ran: readonly Ran[], changes: readonly Change[]): Write[] {

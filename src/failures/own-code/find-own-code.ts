@@ -1,32 +1,40 @@
 import { entryOf, MARK, OUTCOME, outcomeOf, siteOf } from '../../harness/nodes/variables/line-log.ts';
 import type { RecordedCode } from '../../labs/lab-test/observed-run/run-record.ts';
 import type { StackMap } from '../../submission/stack-map.ts';
+import { Program } from '../source/program.ts';
 import { GoStatements } from './go-statements.ts';
 import type { OwnCode } from './own-code.ts';
 import type { SourceFiles } from './source-files.ts';
 import { StatementTable } from './statement-table.ts';
 
-/** Finds the sites of a record in the student's files. Sites in other files are left out. */
-export function findOwnCode({ sites, reached, paths }: RecordedCode, map: StackMap, files: SourceFiles): OwnCode {
+/** Finds the sites of a record in the student's files, and parses these. Sites in other files are left out. */
+export function findOwnCode(
+  { sites, reached, paths }: RecordedCode,
+  map: StackMap,
+  files: SourceFiles,
+): { code: OwnCode; program: Program } {
   const table = new StatementTable();
-  const go = new GoStatements(table);
-  const statementOf = sites.map(({ frame, function: first, name }, site) => {
-    const [place] = map.mapStack(frame).places;
+  const places = sites.map(({ frame }) => map.mapStack(frame).places[0]);
+  for (const source of places.map((place) => place && files.at(place.file)))
+    if (source !== undefined) table.sources.set(source.name, source.text);
+  const program = new Program(table.sources, files.goFilesBeside([...table.sources.keys()]));
+  const go = new GoStatements(table, program);
+  const statementOf = sites.map(({ function: first, name }, site) => {
+    const place = places[site];
     const source = place && files.at(place.file);
     if (place === undefined || source === undefined) return -1;
     const [file, line] = [source.name, place.line];
-    table.sources.set(file, source.text);
     if (first === undefined) return go.add(site, { file, line }, name !== undefined);
     const own = { name: name === '' ? 'function' : (name ?? ''), file, firstLine: line, lastLine: line };
     const inFunction = table.functionOf(own, `${file} ${first}`);
-    return name === undefined ? table.add(file, line, inFunction) : -1;
+    return name === undefined ? table.add(file, line, inFunction, place.column) : -1;
   });
   for (const site of reached) {
     const statement = table.statements[statementOf[site] ?? -1];
     if (statement !== undefined) statement.isReached = true;
   }
   const isGo = sites[0]?.function === undefined;
-  return {
+  const code = {
     sources: Object.fromEntries(table.sources),
     functions: table.functions,
     statements: table.statements,
@@ -36,6 +44,7 @@ export function findOwnCode({ sites, reached, paths }: RecordedCode, map: StackM
       return isGo ? go.pathOf(entries) : withStatements(entries, statementOf);
     }),
   };
+  return { code, program };
 }
 
 /** In TypeScript a condition has an entry of its own, after that of its statement. The two become one. */

@@ -21,6 +21,8 @@ export interface OwnFunction {
 export interface Statement {
   file: string;
   line: number;
+  /** Absent in Go, whose sites are lines. */
+  column?: number;
   /** Position of its function. */
   function: number;
   /** Has any node run it? */
@@ -28,6 +30,6 @@ export interface Statement {
 }
 
 /** Is the statement a part of Raft, and not of a service on top of it? */
-export function isOfRaft(statement: Statement | undefined): boolean {
+export function isOfRaft(statement: { file: string } | undefined): boolean {
   return /(^|[/\\])(raft\d?([/\\]|\.[jt]s$)|persister\.go$)/.test(statement?.file ?? '');
 }

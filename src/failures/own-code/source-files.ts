@@ -1,8 +1,10 @@
-import { readFileSync, realpathSync, statSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
 
 /** Longer files are not shown: nobody wrote them by hand. */
 const SOURCE_BYTES_MAX = 400_000;
+
+const PACKAGE_FILES_MAX = 50;
 
 export interface SourceFile {
   /** Its path in the submission. */
@@ -31,6 +33,19 @@ export class SourceFiles {
   at(path: string): SourceFile | undefined {
     if (!this.#files.has(path)) this.#files.set(path, this.#read(path));
     return this.#files.get(path);
+  }
+
+  /** The other files of the Go packages of some files, without their tests. Types and constants may be declared there. */
+  goFilesBeside(names: readonly string[]): SourceFile[] {
+    const folders = new Set(names.filter((name) => name.endsWith('.go')).map((name) => dirname(this.pathOf(name))));
+    return [...folders].flatMap((folder) =>
+      readdirSync(folder)
+        .filter((name) => /(?<!_test)\.go$/.test(name))
+        .sort()
+        .slice(0, PACKAGE_FILES_MAX)
+        .flatMap((name) => this.at(join(folder, name)) ?? [])
+        .filter(({ name }) => !names.includes(name)),
+    );
   }
 
   #read(file: string): SourceFile | undefined {

@@ -21,7 +21,7 @@ export class StatementTable {
     return position;
   }
 
-  add(file: string, line: number, inFunction: number): number {
-    return this.statements.push({ file, line, function: inFunction, isReached: false }) - 1;
+  add(file: string, line: number, inFunction: number, column?: number): number {
+    return this.statements.push({ file, line, ...(column && { column }), function: inFunction, isReached: false }) - 1;
   }
 }

@@ -1,4 +1,5 @@
 import type { RecordedMessage } from '../../labs/lab-test/observed-run/run-record.ts';
+import { parseMessage } from '../../labs/servers/rules/parse-message.ts';
 import { type Answer, answerTo, type Call } from '../../labs/servers/rules/vocabulary.ts';
 import { field } from './describe-step.ts';
 import { oncePerRun } from './once-per-run.ts';
@@ -58,4 +59,10 @@ export function commandOfEntry(entry: Json | undefined): Json {
 export function numberIn(value: Json | undefined, name: string): number {
   const found = field(value, name);
   return typeof found === 'number' ? found : Number.NaN;
+}
+
+/** The name that an AppendEntries has for its entries. */
+export function entriesField({ message }: RaftCall): string {
+  const fields = Object.entries(parseMessage(message.args) ?? {});
+  return fields.find(([, value]) => Array.isArray(value) || value === null)?.[0] ?? '';
 }

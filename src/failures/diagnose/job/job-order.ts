@@ -2,13 +2,12 @@ import { showNumber } from '../../../base/show-number.ts';
 import { OUTCOME } from '../../../harness/nodes/variables/line-log.ts';
 import type { RecordedMessage } from '../../../labs/lab-test/observed-run/run-record.ts';
 import { exitWhenFinished, parallelMaps } from '../../../labs/mapreduce/properties.ts';
-import { EFFECTS, exactly } from '../../own-code/effects.ts';
-import type { Focus } from '../../own-code/focus.ts';
 import { describeDifference } from '../../own-code/variable-history.ts';
 import { field, nameOf } from '../../record/describe-step.ts';
 import { fileOperationsOf, showFileOperation } from '../../record/file-operations.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { attemptAt, showReply, showTask, type TaskAttempt, taskAttemptsOf } from '../../record/task-attempts.ts';
+import type { Focus } from '../../slice/focus.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { cause, consequence, firstOf, mistake, msBetween, seen, stepsOf } from '../mistakes/detector.ts';
 import type { StepCheck, Trail } from '../trail/trail.ts';
@@ -38,9 +37,9 @@ export const earlyReport: StepCheck = ({ run }) => {
     const done = last.operation === 'rename' ? `renamed ${last.name} to` : 'written';
     const what = `calls ${nameOf(report)} before it has ${done} ${last.target}`;
     return [
-      { ...mistake(run, report.sent, what, 'report-last'), effect: callOf(report) },
+      { ...mistake(run, report.sent, what, 'report-last'), effect: 'send' as const },
       ...(use === undefined ? [] : [consequence(run, use.event, showFileOperation(use))]),
-      cause(run, last.event, showFileOperation(last), last.operation === 'rename' ? { effect: EFFECTS.naming } : {}),
+      cause(run, last.event, showFileOperation(last), last.operation === 'rename' ? { effect: 'rename' } : {}),
     ];
   });
   return found.find((each) => each?.some(({ role }) => role === 'consequence')) ?? found.find(Boolean);
@@ -60,7 +59,7 @@ export const misreadTask: StepCheck = ({ run }) => {
       }) ?? [];
     if (name === undefined || files.length === 0) return undefined;
     const what = `is given ${showReply(run, given)}, but reads ${task}, as for ${name} ${field(fieldsOf(twin), name)} of its last task`;
-    return [{ ...mistake(run, given.returned ?? 0, what, 'fresh-reply'), effect: callOf(given) }];
+    return [{ ...mistake(run, given.returned ?? 0, what, 'fresh-reply'), effect: 'send' as const }];
   });
 };
 
@@ -87,14 +86,11 @@ function partingFrom({ run, code }: Trail, kind: TaskAttempt['kind'], event: num
   const ranAt = (at: number | undefined) => code.ranIn(run.step(at)!);
   const usual = taskAttemptsOf(run).flatMap((each) => (each.kind === kind ? ranAt(each.given.replied) : []));
   const ran = ranAt(event);
-  const position = ran.findIndex(({ statement, outcome }) => {
+  const parting = ran.find(({ statement, outcome }) => {
     const same = usual.filter((each) => each.statement === statement && each.outcome !== OUTCOME.none);
     return outcome !== OUTCOME.none && same.length > 0 && same.every((each) => each.outcome !== outcome);
   });
-  const [before, parting] = [ran[position - 1], ran[position]].map((each) => each && code.textOf(each.statement));
-  if (parting === undefined) return {};
-  // A predicate has computed the condition.
-  return { effect: exactly(before !== undefined && /^return .*[(<>=]/.test(before) ? before : parting) };
+  return { effect: 'reply', ...(parting && { site: code.siteOf(parting.statement) }) };
 }
 
 /** The coordinator or a worker ends while there is work left. */
@@ -128,13 +124,13 @@ export function endingOf(trail: Trail, { node, event }: { node: number; event: n
         `replies ${showReply(run, order)} to ${run.name(node)}${state}`,
         partingFrom(trail, 'reduce', order.replied),
       ),
-      cause(run, order.returned, 'exits after this reply', { effect: EFFECTS.returning }),
+      cause(run, order.returned, 'exits after this reply', { effect: 'return' }),
     ];
   const last = (node === coordinatorOf(run) && lastDone(trail, event)) || stepsOf(run, node, 0, event).at(-1);
   const what = node === coordinatorOf(run) ? `returns true from ${run.method('done')}()` : 'exits';
   return last === undefined
     ? []
-    : [...surplusReport(trail, event), cause(run, last.event, what + state, { effect: EFFECTS.returning })];
+    : [...surplusReport(trail, event), cause(run, last.event, what + state, { effect: 'return' })];
 }
 
 /** The last report before an event that changes the coordinator's state, although the task had been reported before. */
@@ -175,7 +171,7 @@ export const idleWorker: StepCheck = ({ run, failure }) => {
   const next = run.record.messages.find((each) => each.from === from && each.sent >= returned);
   const pause = next && `sends its next request only ${showNumber(msBetween(run, returned, next.sent))} ms later`;
   const reaction = cause(run, returned, `${pause ?? 'asks for no more tasks'}, ${meanwhile}`, {
-    effect: next ? EFFECTS.waiting : EFFECTS.returning,
+    effect: next ? 'sleep' : 'return',
   });
   if (replied < (busy.given.replied ?? 0))
     return [next ? seen(run, replied, answer) : cause(run, replied, answer), reaction];
@@ -190,9 +186,4 @@ function idleExitsOf(run: RecordedRun): ReturnType<typeof exitsOf> {
 /** Has a report of the task, by any worker, reached the coordinator up to an event? */
 export function isReported(run: RecordedRun, { task }: TaskAttempt, until: number): boolean {
   return taskAttemptsOf(run).some((each) => each.task === task && (each.report?.arrived ?? Number.NaN) <= until);
-}
-
-/** Matches the statement that names the method of an RPC. */
-export function callOf(message: RecordedMessage): RegExp {
-  return new RegExp(`${nameOf(message).replace(/\W/g, '')}["'\`]`);
 }

@@ -3,11 +3,6 @@ import type { RecordedRun } from '../../record/recorded-run.ts';
 import { stepsOf } from '../mistakes/detector.ts';
 import type { Trail } from '../trail/trail.ts';
 
-/** Has a statement with this effect run in a step? */
-export function hasEffect({ code }: Trail, step: RecordedStep, effect: RegExp): boolean {
-  return code?.ranIn(step).some(({ statement }) => effect.test(code.textOf(statement))) === true;
-}
-
 export function coordinatorOf({ record }: RecordedRun): number {
   return record.nodes.findIndex(({ name }) => name === 'coordinator');
 }

@@ -1,5 +1,5 @@
 import { groupBy } from '../../../base/group-by.ts';
-import type { CodeOfRun } from '../../own-code/code-of-run.ts';
+import type { ParsedCode } from '../../own-code/parsed-code.ts';
 import { fileOperationsOf } from '../../record/file-operations.ts';
 import type { Json, RecordedRun } from '../../record/recorded-run.ts';
 import { type TaskAttempt, taskAttemptsOf } from '../../record/task-attempts.ts';
@@ -9,7 +9,7 @@ import { type Holding, holdingsOf, pathsMarked } from '../trail/holdings.ts';
 interface FailedJob {
   run: RecordedRun;
   failure: ToldFailure;
-  code: CodeOfRun | undefined;
+  code: ParsedCode | undefined;
 }
 
 /** The attempt that a failed job's trail follows, and the coordinator's variables for its task. */

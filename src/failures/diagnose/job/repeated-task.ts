@@ -1,16 +1,15 @@
 import { groupBy } from '../../../base/group-by.ts';
 import { showNumber } from '../../../base/show-number.ts';
-import type { RecordedMessage, RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
-import type { CodeOfRun } from '../../own-code/code-of-run.ts';
-import { EFFECTS, exactly } from '../../own-code/effects.ts';
+import type { RecordedMessage } from '../../../labs/lab-test/observed-run/run-record.ts';
+import type { ParsedCode } from '../../own-code/parsed-code.ts';
 import { field, nameOf, shorten } from '../../record/describe-step.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { attemptAt, showReply, showTask, type TaskAttempt, taskAttemptsOf } from '../../record/task-attempts.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { cause, firstOf, mistake, msBetween, seen, stepsOf } from '../mistakes/detector.ts';
 import type { StepCheck, Trail } from '../trail/trail.ts';
-import { callOf, isReported } from './job-order.ts';
-import { coordinatorOf, hasEffect, lastDone } from './job-steps.ts';
+import { isReported } from './job-order.ts';
+import { coordinatorOf, lastDone } from './job-steps.ts';
 import { statesOf } from './job-trail.ts';
 
 const END = Number.POSITIVE_INFINITY;
@@ -31,18 +30,13 @@ export const unknownMethod: StepCheck = ({ run, code }) =>
     if (typeof error !== 'string' || !error.startsWith("rpc: can't find")) return undefined;
     const declared = code && declarationOf(code, nameOf(message));
     const what = `calls ${method}, and gets the error ${shorten(error, 80)}${declared ? `; ${declared}` : ''}`;
-    return [{ ...mistake(run, sent, what, 'rpc-name'), effect: callOf(message) }];
+    return [{ ...mistake(run, sent, what, 'rpc-name'), effect: 'send' }];
   });
 
-/** A method that nobody can call has no statements, so it is looked for in the text. */
-function declarationOf(code: CodeOfRun, name: string): string | undefined {
-  const declares = (text: string) => /^func \(.*?\) (\w+)\(/.exec(text)?.[1]?.toLowerCase() === name.toLowerCase();
-  return firstOf(Object.keys(code.code.sources), (file) => {
-    const line = code.linesOf(file).findIndex(declares) + 1;
-    return line === 0
-      ? undefined
-      : `${file}:${line} declares ${code.textOf({ file, line }).replace(/^func \(.*?\) | ?\{.*/g, '')}`;
-  });
+/** A method that nobody can call has no statements, so it is looked for in the source. */
+function declarationOf({ program }: ParsedCode, name: string): string | undefined {
+  const method = program.funcs.find((each) => each.receiver && each.name.toLowerCase() === name.toLowerCase());
+  return method && `${method.file}:${method.firstLine} declares ${method.name}(${method.params.join(', ')})`;
 }
 
 /** A task runs twice, although no worker has failed. */
@@ -74,7 +68,7 @@ function repetition(trail: Trail, first: TaskAttempt, second: TaskAttempt): KeyE
   const names = ({ given }: TaskAttempt) => run.record.texts[given.value ?? -1]?.includes(first.task);
   if (names(first) && !names(second)) {
     const what = `starts ${task} again after the reply ${showReply(run, second.given)}`;
-    return [cause(run, second.given.returned ?? 0, what, { effect: callOf(second.given) })];
+    return [cause(run, second.given.returned ?? 0, what, { effect: 'send' })];
   }
   const states = statesOf(trail, first).filter(({ step }) => step.event > since && step.event < until);
   const reset = states.findLast(({ step }) => step.event !== report?.arrived);
@@ -90,14 +84,12 @@ function repetition(trail: Trail, first: TaskAttempt, second: TaskAttempt): KeyE
   const again = reset ? `takes ${task} back` : `gives ${run.name(second.node)} ${showReply(run, second.given)}`;
   const what = `${again} ${showNumber(ms)} ms after it gave ${reset ? 'it' : 'the same task'} to ${run.name(first.node)}`;
   const step = run.step(event)!;
-  const timing = hasEffect(trail, step, EFFECTS.timing) ? { effect: EFFECTS.timing } : undefined;
+  const timing = trail.code?.hasEffect(step, 'clock') ? { effect: 'clock' as const } : undefined;
   const giving = `gives ${run.name(first.node)} ${showReply(run, first.given)}`;
   // The time of a task may be set when it is given out.
-  const isTimed = hasEffect(trail, run.step(since)!, EFFECTS.waiting);
+  const isTimed = trail.code?.hasEffect(run.step(since)!, 'sleep');
   return [
-    isTimed || timing
-      ? cause(run, since, giving, isTimed ? { effect: EFFECTS.waiting } : {})
-      : seen(run, since, giving),
+    isTimed || timing ? cause(run, since, giving, isTimed ? { effect: 'sleep' } : {}) : seen(run, since, giving),
     {
       ...(ms < TIMEOUT_MS - ROUNDING_MS ? mistake(run, event, what, 'assign-once') : cause(run, event, what)),
       ...(focus ?? timing),
@@ -109,7 +101,7 @@ function repetition(trail: Trail, first: TaskAttempt, second: TaskAttempt): KeyE
 function uncounted({ run }: Trail, first: TaskAttempt, second: TaskAttempt): KeyEvent[] | undefined {
   const { report, given } = first;
   if (report?.arrived === undefined) return undefined;
-  const [call, effect] = [showReport(run, report), callOf(report)];
+  const [call, effect] = [showReport(run, report), 'send' as const];
   const attempts = taskAttemptsOf(run);
   // A request for a task reports nothing if reports have a method of their own, or if it equals the worker's first one.
   const asks = (each: TaskAttempt) => each.report === undefined || each.report.method === each.given.method;
@@ -133,7 +125,7 @@ function uncounted({ run }: Trail, first: TaskAttempt, second: TaskAttempt): Key
 
 /** Workers go on asking long after a task was lost. The step that matters is the one in which its time has run out. */
 function neverReassigned(trail: Trail, attempt: TaskAttempt): KeyEvent[] | undefined {
-  const { run, code } = trail;
+  const { run } = trail;
   const since = attempt.given.replied ?? 0;
   const later = stepsOf(run, coordinatorOf(run), since);
   const overdue = later.filter(({ event }) => msBetween(run, since, event) > TIMEOUT_MS - ROUNDING_MS);
@@ -141,27 +133,16 @@ function neverReassigned(trail: Trail, attempt: TaskAttempt): KeyEvent[] | undef
   if (!asked || !run.statusAt(asked.from, END).isUp || msBetween(run, since) < 1.5 * TIMEOUT_MS) return undefined;
   const soon = overdue.filter(({ event }) => msBetween(run, since, event) < 2 * TIMEOUT_MS);
   const change = statesOf(trail, attempt).findLast(({ step }) => step.event > since);
-  const isTimed = hasEffect(trail, run.step(since)!, EFFECTS.waiting);
-  const reactionIn = (step: RecordedStep) =>
-    code?.ranIn(step).findLast(({ statement: { file, line } }) => {
-      const above = code.textOf({ file, line: line - 1 });
-      return /\b(if|case)\b.*[{:]$/.test(above) && EFFECTS.timing.test(above);
-    });
+  const isTimed = trail.code?.hasEffect(run.step(since)!, 'sleep');
   const step =
     change?.step ??
     (isTimed ? soon.find(({ told, ran }) => told === 'timer' && ran !== undefined) : undefined) ??
-    soon.find(reactionIn) ??
-    soon.find((each) => hasEffect(trail, each, EFFECTS.timing)) ??
+    soon.find((each) => trail.code?.hasEffect(each, 'clock')) ??
     soon.find(({ told }) => told === 'rpc');
   const giving = `gives ${run.name(attempt.node)} ${showReply(run, attempt.given)}`;
   if (step === undefined) return [cause(run, since, `${giving}; the task is neither reported nor reassigned`)];
-  const reaction = reactionIn(step);
-  const timing = hasEffect(trail, step, EFFECTS.timing) ? { effect: EFFECTS.timing } : {};
-  const focus = change
-    ? { site: change.site }
-    : code && reaction
-      ? { effect: exactly(code.textOf(reaction.statement)) }
-      : timing;
+  const timing = trail.code?.hasEffect(step, 'clock') ? { effect: 'clock' as const } : {};
+  const focus = change ? { site: change.site } : { ...timing, isUnchecked: true as const };
   const what = `does not reassign the task of ${run.name(attempt.node)}, which is never reported`;
   // A coordinator that answers nobody may be deadlocked.
   const isProven = overdue.some(({ replies }) => replies !== undefined);
@@ -184,9 +165,7 @@ function neverDone(trail: Trail, tasks: readonly TaskAttempt[][]): KeyEvent[] | 
   const asked = isDeserted ? lastDone(trail, END) : undefined;
   return [
     cause(run, report.arrived, `gets ${showReport(run, report)}`),
-    ...(asked
-      ? [cause(run, asked.event, `returns false from ${run.method('done')}()`, { effect: EFFECTS.returning })]
-      : []),
+    ...(asked ? [cause(run, asked.event, `returns false from ${run.method('done')}()`, { effect: 'return' })] : []),
   ];
 }
 

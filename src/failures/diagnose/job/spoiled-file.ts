@@ -1,5 +1,4 @@
 import { isOutputName } from '../../../labs/mapreduce/output.ts';
-import { EFFECTS } from '../../own-code/effects.ts';
 import { type FileOperation, fileOperationsOf, showFileOperation, writesUpTo } from '../../record/file-operations.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { attemptAt, showReply, taskAttemptsOf } from '../../record/task-attempts.ts';
@@ -25,7 +24,7 @@ export const strayFile: StepCheck = ({ run, failure: { subject } }) => {
         'write-and-rename',
       )
     : mistake(run, made.event, showFileOperation(made), 'output-name');
-  return [{ ...found, effect: made.operation === 'write' ? EFFECTS.opening : EFFECTS.naming }];
+  return [{ ...found, effect: made.operation === 'write' ? 'create' : 'rename' }];
 };
 
 /** The operation on an output file that a checker has named, or the one that has opened the file for it. */
@@ -33,10 +32,10 @@ export const changedOutput: StepCheck = ({ run, failure }) => {
   const named = failure.evidence.find(({ role }) => role === 'mistake');
   const change = fileOperationsOf(run).find(({ event, isChange }) => isChange && event === named?.event);
   if (named === undefined || change === undefined) return undefined;
-  if (change.operation !== 'write') return [{ ...named, effect: EFFECTS.removing }];
+  if (change.operation !== 'write') return [{ ...named, effect: 'remove' }];
   const opening = writesUpTo(change).find(({ node }) => node === change.node) ?? change;
   return [
-    { ...mistake(run, opening.event, `writes ${change.name} in place`, 'write-and-rename'), effect: EFFECTS.opening },
+    { ...mistake(run, opening.event, `writes ${change.name} in place`, 'write-and-rename'), effect: 'create' as const },
   ];
 };
 
@@ -55,7 +54,7 @@ function overwrite(run: RecordedRun, change: FileOperation): KeyEvent[] | undefi
   if (own === undefined || other?.report === undefined || change.operation === 'remove') return undefined;
   if (own.task === other.task || own.given.value === other.given.value) return undefined;
   const what = `replaces ${change.target}, which holds the result of another task, ${showReply(run, other.given)}`;
-  return [{ ...mistake(run, change.event, what, 'own-files'), effect: EFFECTS.naming }];
+  return [{ ...mistake(run, change.event, what, 'own-files'), effect: 'rename' as const }];
 }
 
 function spoilerOf(run: RecordedRun, use: FileOperation): KeyEvent[] | undefined {
@@ -69,13 +68,13 @@ function spoilerOf(run: RecordedRun, use: FileOperation): KeyEvent[] | undefined
   const last = before.at(-1);
   const uses = use.isChange ? [] : [consequence(run, use.event, showFileOperation(use))];
   const opens = (write: FileOperation, what: string) => [
-    { ...mistake(run, write.event, what, 'write-and-rename'), effect: EFFECTS.opening },
+    { ...mistake(run, write.event, what, 'write-and-rename'), effect: 'create' as const },
     ...uses,
   ];
   if (use.isMissing) {
     if (use.isChange || last === undefined || last.isMissing) return undefined;
     const what = `${showFileOperation(last)}, which another attempt of the task needs`;
-    return [{ ...mistake(run, last.event, what), effect: EFFECTS.removing }, ...uses];
+    return [{ ...mistake(run, last.event, what), effect: 'remove' as const }, ...uses];
   }
   const makerOf = (write: FileOperation | undefined) => attemptAt(run, write?.event);
   const writes = writesUpTo(use.isChange ? use : use.lastWrite);

@@ -2,7 +2,6 @@ import { showTimes } from '../../../base/show-number.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import { isOutputName } from '../../../labs/mapreduce/output.ts';
 import { oneReducePerKey } from '../../../labs/mapreduce/properties.ts';
-import { EFFECTS } from '../../own-code/effects.ts';
 import { cutMiddle, shorten } from '../../record/describe-step.ts';
 import {
   type FileOperation,
@@ -13,11 +12,12 @@ import {
 } from '../../record/file-operations.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { attemptAt, showReply, showTask, type TaskAttempt, taskAttemptsOf } from '../../record/task-attempts.ts';
+import type { Effect } from '../../source/effects.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { cause, consequence, firstOf, mistake, seen } from '../mistakes/detector.ts';
 import type { StepCheck, Trail } from '../trail/trail.ts';
 import { endingOf } from './job-order.ts';
-import { coordinatorOf, exitsOf, hasEffect } from './job-steps.ts';
+import { coordinatorOf, exitsOf } from './job-steps.ts';
 
 /** A file as a task has left it. */
 interface Product {
@@ -40,7 +40,7 @@ export const keyTwice: StepCheck = (trail) => {
   const unsorted = reducers.find(({ times }) => times > 1);
   if (unsorted !== undefined) {
     const what = `calls the reduce function ${showTimes(unsorted.times)} for ${key} in one task`;
-    return [{ ...mistake(run, unsorted.step.event, what, 'group-by-key'), effect: EFFECTS.reducing }];
+    return [{ ...mistake(run, unsorted.step.event, what, 'group-by-key'), effect: 'callback' }];
   }
   const second = reducers.find(({ attempt }) => attempt.task !== first.attempt.task);
   const [own, other] = [first, second].map(
@@ -91,7 +91,7 @@ export const unreadFile: StepCheck = (trail) => {
     const last = reads.find(({ isMissing }) => isMissing) ?? tries.findLast((each) => reads.includes(each)) ?? reads[0];
     const event = last?.event ?? reducer.given.returned ?? 0;
     const what = last === undefined ? 'starts a reduce task' : showFileOperation(last);
-    const effect = last?.operation === 'read' ? EFFECTS.reading : /Glob|ReadDir|\.list\(/;
+    const effect = 'read';
     const found =
       read.length > 0
         ? cause(run, event, `${what}, but never reads ${target}`)
@@ -132,14 +132,14 @@ export const wrongLine: StepCheck = (trail) => {
     if (reader === undefined || source === undefined) return maps[0] && lostInMap(trail, maps[0], key);
     const step = reader.steps.findLast(({ observes }) => observes);
     const what = `has read ${key} in ${source.naming.target}, but never calls the reduce function for it`;
-    if (step !== undefined) return [cause(run, step.event, what, { effect: EFFECTS.reducing })];
-    const effect = /Decode|Unmarshal|Scan|Split|\.parse\(/;
+    if (step !== undefined) return [cause(run, step.event, what, { effect: 'callback' })];
+    const effect = 'decode';
     return [writing(trail, source), cause(run, lastWith(trail, reader, effect), what, { effect })];
   }
   const { attempt, step } = reducer;
   const product = productsOf(trail, 'reduce').findLast(({ maker, hasKey }) => maker === attempt && hasKey);
   const end = attempt.steps.find((each) => calls(trail, each, 'reduce-end') > 0) ?? step;
-  const printing = { effect: EFFECTS.printing };
+  const printing = { effect: 'print' as const };
   const lines = attempt.files
     .flatMap((write) => textOf(run, write))
     .join('')
@@ -153,51 +153,52 @@ export const wrongLine: StepCheck = (trail) => {
   if (product !== undefined && !isOutputName(product.naming.target)) {
     const last = attempt.files.findLast(({ isChange }) => isChange) ?? product.naming;
     const what = `${showFileOperation(last)}; the line for ${key} stays in ${product.naming.target}`;
-    return [cause(run, last.event, what, { effect: last.operation === 'rename' ? EFFECTS.naming : EFFECTS.opening })];
+    return [cause(run, last.event, what, { effect: last.operation === 'rename' ? 'rename' : 'create' })];
   }
   const [source] = sourcesOf(trail, attempt).filter(({ hasKey }) => hasKey);
   const missing = attempt.files.find(({ operation, isMissing }) => operation === 'read' && isMissing);
   return [
     ...(source === undefined ? [] : [writing(trail, source)]),
     ...(missing === undefined ? [] : [consequence(run, missing.event, showFileOperation(missing))]),
-    cause(run, step.event, `reduces ${key}, and writes ${shorten(line, 48)}`, { effect: EFFECTS.reducing }),
+    cause(run, step.event, `reduces ${key}, and writes ${shorten(line, 48)}`, { effect: 'callback' }),
   ];
 };
 
 function lostInMap(trail: Trail, map: TaskAttempt, key: string): KeyEvent[] {
   const { run } = trail;
   const missing = fileOperationsOf(run).find(({ operation, isMissing }) => operation === 'read' && isMissing);
-  const event = lastWith(trail, map, EFFECTS.printing);
+  const event = lastWith(trail, map, 'print');
   return [
     cause(run, event, `writes its intermediate files; those of all map tasks lack ${key}`, {
-      effect: EFFECTS.printing,
+      effect: 'print',
     }),
     ...(missing === undefined ? [] : [consequence(run, missing.event, showFileOperation(missing))]),
   ];
 }
 
 function naming(run: RecordedRun, { naming: { event, target } }: Product): KeyEvent {
-  return cause(run, event, `writes ${cutMiddle(target, 60)}`, { effect: EFFECTS.naming });
+  return cause(run, event, `writes ${cutMiddle(target, 60)}`, { effect: 'rename' });
 }
 
 function writing(trail: Trail, { maker, naming: { event, target } }: Product): KeyEvent {
   const steps = maker.steps.filter((step) => step.event <= event);
   const what = `writes ${shorten(trail.failure.subject ?? null)} for ${target}`;
-  return cause(trail.run, lastWith(trail, { ...maker, steps }, EFFECTS.printing), what, { effect: EFFECTS.printing });
+  return cause(trail.run, lastWith(trail, { ...maker, steps }, 'print'), what, { effect: 'print' });
 }
 
 function reading(run: RecordedRun, { files }: TaskAttempt, { naming: { target } }: Product, more: string): KeyEvent {
   const { event = 0 } = files.find(({ name }) => name === target) ?? {};
-  return cause(run, event, `reads ${target}${more}`, { effect: EFFECTS.reading });
+  return cause(run, event, `reads ${target}${more}`, { effect: 'read' });
 }
 
 function partitioning(trail: Trail, map: TaskAttempt, what: string): KeyEvent {
-  return cause(trail.run, lastWith(trail, map, EFFECTS.partitioning), what, { effect: EFFECTS.partitioning });
+  return cause(trail.run, lastWith(trail, map, 'print'), what, { effect: 'print' });
 }
 
 /** The event of an attempt's last step with an effect, or else of its last call of the application. */
-function lastWith(trail: Trail, { steps }: TaskAttempt, effect: RegExp): number {
-  const last = steps.findLast((step) => hasEffect(trail, step, effect)) ?? steps.findLast(({ observes }) => observes);
+function lastWith(trail: Trail, { steps }: TaskAttempt, effect: Effect): number {
+  const last =
+    steps.findLast((step) => trail.code?.hasEffect(step, effect)) ?? steps.findLast(({ observes }) => observes);
   return (last ?? steps.at(-1))?.event ?? 0;
 }
 

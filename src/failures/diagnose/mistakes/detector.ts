@@ -2,9 +2,9 @@ import { known } from '../../../base/assert.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import type { FailureValues } from '../../../labs/lab-test/test-run.ts';
-import type { Focus } from '../../own-code/focus.ts';
 import { oncePerRun } from '../../record/once-per-run.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
+import type { Focus } from '../../slice/focus.ts';
 import type { RuleName } from '../hints/rules.ts';
 import type { KeyEvent } from '../key-event.ts';
 

@@ -1,6 +1,5 @@
 import { groupsOf } from '../../../base/group-by.ts';
 import { showTimes } from '../../../base/show-number.ts';
-import { EFFECTS } from '../../own-code/effects.ts';
 import { nameOf } from '../../record/describe-step.ts';
 import { answeredCalls, type RaftCall, raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
@@ -144,7 +143,7 @@ function askedInTurn({ run, present, candidacies }: Vacancy): KeyEvent[] | undef
     const awaited = prompt.at(-1);
     if (unasked === undefined || awaited?.lost === undefined) return [];
     const what = `waits for the vote of ${run.name(awaited.to)}, and does not ask ${run.name(unasked)} meanwhile`;
-    return { ...mistake(run, awaited.sent, what, 'call-in-parallel'), effect: EFFECTS.awaiting };
+    return { ...mistake(run, awaited.sent, what, 'call-in-parallel'), effect: 'send' as const };
   });
   return stuck.length * 2 > candidacies.length ? stuck.slice(0, 1) : undefined;
 }

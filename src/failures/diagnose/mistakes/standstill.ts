@@ -1,6 +1,5 @@
 import { showTimes } from '../../../base/show-number.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
-import { EFFECTS } from '../../own-code/effects.ts';
 import { field } from '../../record/describe-step.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { callWaits, isOfServer, pendingCalls } from '../stall/call-waits.ts';
@@ -28,7 +27,7 @@ export const refusedCommands: MistakeDetector = (run) =>
     if (first === undefined || last === undefined || last.atMs - first.atMs < PATIENCE_MS || !starts.every(isRefusal))
       return undefined;
     const what = `is leader, but returns isLeader false from ${run.method('start')}() ${showTimes(starts.length)}`;
-    return [{ ...mistake(run, last.event, what, 'start-result'), effect: EFFECTS.returning }];
+    return [{ ...mistake(run, last.event, what, 'start-result'), effect: 'return' }];
   });
 
 /** Nobody stands, or a winner does not lead. A failure with a place has a warning that says why RPCs are not sent. */

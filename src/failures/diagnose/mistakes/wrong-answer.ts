@@ -1,5 +1,4 @@
 import { showNumber } from '../../../base/show-number.ts';
-import { EFFECTS } from '../../own-code/effects.ts';
 import { shorten } from '../../record/describe-step.ts';
 import { groupOf } from '../../record/raft-calls.ts';
 import { attemptsOf, pendingOf, type Request, showRequest } from '../../record/requests.ts';
@@ -43,7 +42,7 @@ export const earlyReply: StepCheck = (trail) => {
       return [
         {
           ...mistake(run, end, `returns from ${showRequest(run, requests[0]!)}, which no server has confirmed`),
-          effect: EFFECTS.returning,
+          effect: 'return',
         },
       ];
     // Commands that cannot be read show no write at all.
@@ -53,7 +52,7 @@ export const earlyReply: StepCheck = (trail) => {
       {
         ...mistake(run, taken.replied, `confirms ${showRequest(run, taken)}, although no server has applied it`),
         // A request that waits for the log is answered by whoever wakes it.
-        ...(run.step(taken.replied)?.applies ? { effect: EFFECTS.waking } : { field: 'err' }),
+        ...(run.step(taken.replied)?.applies ? { effect: 'wake' } : { field: 'err' }),
       },
     ];
   });
@@ -82,7 +81,7 @@ export const deniedPut: StepCheck = ({ run, key, failure }) => {
         `returns ErrVersion from a retry, although an earlier attempt got ${heard}`,
         'err-maybe',
       ),
-      effect: EFFECTS.returning,
+      effect: 'return',
     },
   ];
 };
@@ -98,7 +97,7 @@ export const needlessMaybe: StepCheck = ({ run, key, failure: { evidence }, oper
     const isNamed = attempts === operation || evidence.some(({ event }) => event === end);
     if (answered.length > 0 ? puts.length > 1 : !isNamed || puts.length === 0) return undefined;
     const got = answered[0] ? `its only request got ${answered[0].err}` : 'none of its requests got a reply';
-    return [{ ...mistake(run, end, `returns ErrMaybe, although ${got}`, 'only-maybe'), effect: EFFECTS.returning }];
+    return [{ ...mistake(run, end, `returns ErrMaybe, although ${got}`, 'only-maybe'), effect: 'return' }];
   });
 
 /** A clerk that waits keeps asking one server, which does not lead or cannot be reached. */

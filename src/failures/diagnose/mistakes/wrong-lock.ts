@@ -1,4 +1,3 @@
-import { exactly } from '../../own-code/effects.ts';
 import { field, shorten, showCall } from '../../record/describe-step.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { attemptsOf, pendingOf, type Request, showRequest } from '../../record/requests.ts';
@@ -9,8 +8,6 @@ import { firstOf, mistake, msBetween, seen } from './detector.ts';
 
 /** A client finds out what became of its put within this time, also on a network that loses much. */
 const NOTICE_MS = 5_000;
-
-const PUT = /\.put\(/i;
 
 function isWrite({ name, err }: Request): boolean {
   return name === 'Put' && err === 'OK';
@@ -24,14 +21,12 @@ function writesOf(run: RecordedRun, key: Request['key']): Request[] {
     .sort((a, b) => (a.replied ?? 0) - (b.replied ?? 0));
 }
 
-/** A mistake in the last condition that the lock's own code checks in a step. The clerk below it has conditions, too. */
-function wrongDecision({ run, code }: Trail, event: number, what: string, rule: RuleName): KeyEvent {
-  const { file } = code?.code.functions.find(({ name }) => /\bacquire$/i.test(name)) ?? {};
-  const texts = code
-    ?.ranIn(run.step(event)!)
-    .flatMap(({ statement }) => (statement.file === file ? code.textOf(statement) : []));
-  const condition = texts?.findLast((text) => /\b(if|case)\b/.test(text)) ?? texts?.at(-1);
-  return { ...mistake(run, event, what, rule), ...(condition && { effect: exactly(condition) }) };
+/** A mistake in the conditions of the lock's own code. The clerk below it has conditions, too. */
+function wrongDecision({ run, operation }: Trail, event: number, what: string, rule: RuleName): KeyEvent {
+  return {
+    ...mistake(run, event, what, rule),
+    method: rule === 'lock-release' ? 'release' : (operation?.method ?? 'acquire'),
+  };
 }
 
 /** One of two clients that hold a lock has not taken it by the rules. */
@@ -59,7 +54,7 @@ export const falseHolder: StepCheck = (trail) => {
       const what = `overwrites the id of ${run.name(held.from)}, which holds the lock`;
       return [
         seen(run, held.replied, `stores ${shorten(held.written ?? null)} for ${run.name(held.from)}`),
-        { ...mistake(run, next.sent, what, next === own ? 'lock-free' : 'lock-release'), effect: PUT },
+        { ...mistake(run, next.sent, what, next === own ? 'lock-free' : 'lock-release'), effect: 'put' as const },
       ];
     }
     if (last.name === 'Put') {
@@ -134,6 +129,9 @@ export const keptLock: StepCheck = ({ run, operation }) => {
   const got = put === undefined ? 'without a put' : `although its ${showRequest(run, put)} has not freed the lock`;
   return [
     seen(run, last.replied, `stores ${shorten(last.written ?? null)} for ${run.name(last.from)}`),
-    { ...mistake(run, release.end, `returns from ${run.method('release')}() ${got}`), ...(put && { effect: PUT }) },
+    {
+      ...mistake(run, release.end, `returns from ${run.method('release')}() ${got}`),
+      ...(put && { effect: 'put' as const }),
+    },
   ];
 };

@@ -177,7 +177,7 @@ export const twoPlans: StepCheck = ({ run, requests }) => {
     const shown: KeyEvent[] = [seen(run, right.sent, sends(right)), { ...clash, role: 'consequence' }];
     if (rival !== undefined && rival.sent < wrong.sent) {
       const what = `puts a second configuration with the number ${first.num}, although one is stored already`;
-      return [...shown, { ...mistake(run, rival.sent, what), effect: /\.put\(/i }];
+      return [...shown, { ...mistake(run, rival.sent, what), effect: 'put' as const }];
     }
     const move = requestsOf(run).find(
       ({ from, num, sent }) => from === wrong.from && num === first.num && sent >= (lost?.returned ?? 0),
@@ -186,7 +186,7 @@ export const twoPlans: StepCheck = ({ run, requests }) => {
     const what = `begins to move shards for its own configuration ${first.num}, although that of ${run.name(stored[0]!.from)} is stored`;
     const learns = `goes on after its put of configuration ${first.num} has been rejected`;
     const before =
-      lost?.returned && lost.err !== 'OK' ? [{ ...cause(run, lost.returned, learns), effect: /\.put\(/i }] : [];
+      lost?.returned && lost.err !== 'OK' ? [{ ...cause(run, lost.returned, learns), effect: 'put' as const }] : [];
     return [...before, ...shown, { ...mistake(run, move.sent, what, 'stored-plan'), isUnchecked: true }];
   });
 };

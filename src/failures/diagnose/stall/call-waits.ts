@@ -3,8 +3,9 @@ import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-recor
 import { showCall } from '../../record/describe-step.ts';
 import { groupOf } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
+import type { Criterion } from '../../slice/focus.ts';
 import { deposalAfter, describeDeposal, describeSeries, reactionTo, receiverOf, seriesOf } from './exchange.ts';
-import { eventBeforeEnd, lastFault, PATIENCE_MS, type Question, timeOf, type Wait } from './wait.ts';
+import { eventBeforeEnd, lastEventOf, lastFault, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
 
 /** The course allows a second after a partition has healed, and the old leader hears of the new term with a heartbeat. */
 const DEPOSED_MS = 750;
@@ -55,15 +56,11 @@ export function callWaits(run: RecordedRun, step: RecordedStep): Wait[] {
   const last = run.step(own.at(-1)?.returned);
   // A clerk that has all its replies and sends nothing more is stuck in its own code.
   if (first === undefined || (last !== undefined && last.event < windowOf(run) && first.end !== 'unanswered'))
-    return [{ node, text, questions: [{ kind: 'blocked', step: last ?? step }] }];
+    return [{ node, text, criteria: [{ event: (last ?? step).event, isBlocked: true }] }];
   const [reaction, others] = [reactionTo(run, first), receiverOf(run, first)];
-  // If no server is in the way, the question is why the clerk does not get on.
-  const questions = first.end === 'refused' || first.end === 'unanswered' ? reaction : withCallers(reaction);
-  return [{ node, text: `${text}: ${describeSeries(run, series)}`, questions }, ...others];
-}
-
-function withCallers(reactions: ReturnType<typeof reactionTo>): Question[] {
-  return reactions.flatMap((reaction) => [{ ...reaction, kind: 'callers' }, reaction]);
+  // The other question is why the clerk does not return.
+  const criteria = reaction.map((each) => ({ ...each, method: call.method }));
+  return [{ node, text: `${text}: ${describeSeries(run, series)}`, criteria }, ...others];
 }
 
 /** Raft's own methods never wait. A submission does, as long as its server leads. */
@@ -76,16 +73,16 @@ function serverCallWait(
   const list = run.value(args);
   const call = showCall(run.method(method), Array.isArray(list) ? list.slice(0, 1) : list);
   const text = `never returns from ${call}`;
-  const questions: Question[] = [{ kind: 'blocked', step }];
+  const criteria: Criterion[] = [{ event, isBlocked: true }];
   if (method !== 'submit') {
-    return { node, text, questions, mistake: { event, ...(method === 'snapshot' && { rule: 'unlock-to-apply' }) } };
+    return { node, text, criteria, mistake: { event, ...(method === 'snapshot' && { rule: 'unlock-to-apply' }) } };
   }
   const isOverdue = (deposalAfter(run, step) ?? Number.POSITIVE_INFINITY) <= eventBeforeEnd(run, DEPOSED_MS);
-  if (!isOverdue) return { node, text: `has been in ${call} since ${timeOf(run, event)}`, questions };
+  if (!isOverdue) return { node, text: `has been in ${call} since ${timeOf(run, event)}`, criteria };
   return {
     node,
     text: text + describeDeposal(run, step),
-    questions,
+    criteria,
     mistake: { event, rule: 'stop-waiting', isOmission: true },
   };
 }
@@ -109,7 +106,7 @@ export function serverWaits(run: RecordedRun): Wait[] {
   if (series === undefined) return isPollingIdle ? [] : endedWaits(run);
   const text = `keeps waiting: ${describeSeries(run, [series])}`;
   return [
-    { node: series.last.from, text, questions: series.end === 'answered' ? [] : reactionTo(run, series) },
+    { node: series.last.from, text, criteria: series.end === 'answered' ? [] : reactionTo(run, series) },
     ...receiverOf(run, series),
   ];
 }
@@ -125,7 +122,7 @@ function endedWaits(run: RecordedRun): Wait[] {
   const series = seriesOf(run, messages.filter(({ from }) => from === step.node).slice(-1));
   const text = `ended at ${timeOf(run, step.event)}${series.length === 0 ? '' : `, after ${describeSeries(run, series)}`}`;
   return [
-    { node: step.node, text, questions: withCallers([{ kind: 'reaction', step }]) },
+    { node: step.node, text, criteria: [{ event: step.event, effect: 'return' }] },
     ...series.flatMap((each) => receiverOf(run, each)),
   ];
 }
@@ -134,7 +131,13 @@ function endedWaits(run: RecordedRun): Wait[] {
 export function coordinatorWaits(run: RecordedRun): Wait[] {
   const node = run.record.nodes.findIndex(({ name }) => name === 'coordinator');
   if (node < 0 || !run.statusAt(node, Number.POSITIVE_INFINITY).isUp) return [];
-  return [{ node, text: 'has not reported that the job is done', questions: [{ kind: 'result', name: 'done' }] }];
+  return [
+    {
+      node,
+      text: 'has not reported that the job is done',
+      criteria: [{ event: lastEventOf(run, node), method: 'done' }],
+    },
+  ];
 }
 
 /** The statement that made a value which the test could not use: the result of a call, or else an ApplyMsg. */
@@ -145,12 +148,12 @@ export function ignoredValueWaits(run: RecordedRun, [named]: readonly Evidence[]
       {
         node,
         text: `returns the index that the test waits for from ${run.method(call.method)}()`,
-        questions: [{ kind: 'result', name: call.method, until: event }],
+        criteria: [{ event, method: call.method, field: 'index' }],
       },
     ];
   const leader = run.record.steps.findLast(({ role }) => role?.isLeader)?.node;
-  const questions: Question[] = [{ kind: 'latest', statement: /ApplyMsg ?\{/ }];
-  return leader === undefined ? [] : [{ node: leader, text: 'has delivered no valid ApplyMsg', questions }];
+  const criteria: Criterion[] = [{ event: lastEventOf(run, leader ?? -1), effect: 'apply', field: 'CommandValid' }];
+  return leader === undefined ? [] : [{ node: leader, text: 'has delivered no valid ApplyMsg', criteria }];
 }
 
 function windowOf(run: RecordedRun): number {

@@ -1,20 +1,14 @@
 import { groupBy } from '../../../base/group-by.ts';
 import { showNumber } from '../../../base/show-number.ts';
 import { MARK } from '../../../harness/nodes/variables/line-log.ts';
-import { isOfTime } from '../../own-code/decision.ts';
-import { EFFECTS } from '../../own-code/effects.ts';
 import { nameOf } from '../../record/describe-step.ts';
 import { type RaftCall, raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import { describeSeries, receiverOf, seriesOf } from './exchange.ts';
-import { type Group, liveGroups, sending, sendingAppends, TIMEOUT_MS_MAX } from './group.ts';
-import { type Effect, eventBeforeEnd, msAt, PATIENCE_MS, type Question, timeOf, type Wait } from './wait.ts';
+import { describeSeries, reactionTo, receiverOf, seriesOf } from './exchange.ts';
+import { type Group, liveGroups, notSending, TIMEOUT_MS_MAX } from './group.ts';
+import { eventBeforeEnd, msAt, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
 
-const WINNING: Effect = {
-  isIn: ({ role }) => role?.isLeader === true,
-  statement: /[^=!<>]= *\S*leader'?;?$|\((\w+\.)?\w*leader\)$/i,
-};
-const RESETTING = /(reset|restart)\w*(timer|timeout|election)\w*\(|timer\w*\.(reset|restart)\(/i;
+const WINNING = { effect: 'role', field: 'isLeader' } as const;
 /** Heartbeats come more often than this. */
 const SILENCE_MS = 300;
 /** Less often it may be chance. */
@@ -50,11 +44,8 @@ function wonInVain({ run, servers }: Group, elections: readonly (readonly RaftCa
     last && {
       node: last.from,
       text: `has ${last.count} of ${servers.length} votes in term ${last.term}, but does not report that it is leader`,
-      questions: [
-        { kind: 'missing', effect: WINNING, since: last.sent - 1 },
-        { kind: 'result', name: 'getState' },
-      ],
-      mistake: won.length < TIMES_MIN ? undefined : { event: last.event, rule: 'count-voters' },
+      criteria: [{ event: last.event, ...WINNING }],
+      mistake: won.length < TIMES_MIN ? undefined : { event: last.event, rule: 'count-voters', ...WINNING },
     }
   );
 }
@@ -62,11 +53,7 @@ function wonInVain({ run, servers }: Group, elections: readonly (readonly RaftCa
 /** A server whose election timeout does not elapse. It may not reset its timer for RPCs that it rejects. */
 function notStanding({ run, calls, since }: Group, node: number): Wait {
   const quiet = calls.findLast(({ from }) => from === node)?.sent ?? since;
-  const effect = sending(run, ({ kind }) => kind === 'vote', /RequestVote['"]/);
-  const questions: Question[] = [
-    { kind: 'missing', effect, since: quiet },
-    { kind: 'latest', statement: RESETTING },
-  ];
+  const criteria = [notSending(run, { node, since: quiet }, 'vote')];
   const overdue = eventBeforeEnd(run, TIMEOUT_MS_MAX);
   const heard = raftCalls(run).filter(({ to, replied = 0 }) => to === node && replied > overdue);
   const last = run.record.steps.findLast((step) => step.node === node && step.told !== 'call');
@@ -76,7 +63,7 @@ function notStanding({ run, calls, since }: Group, node: number): Wait {
     const denied =
       first.kind === 'vote' ? `denies ${run.name(first.from)} its vote` : `rejects ${first.name} from a stale leader`;
     const text = `${denied}, and never starts an election while such RPCs keep arriving`;
-    return { node, text, questions, mistake: { event: first.replied, rule: 'reset-timer', effect: RESETTING } };
+    return { node, text, criteria, mistake: { event: first.replied, rule: 'reset-timer', effect: 'clock' } };
   }
   const isMute = run.record.messages.every(({ from }) => from !== node);
   const text = isMute ? 'starts and never sends an RPC' : `starts no election after ${timeOf(run, quiet)}`;
@@ -84,22 +71,22 @@ function notStanding({ run, calls, since }: Group, node: number): Wait {
   return {
     node,
     text,
-    questions,
+    criteria,
     mistake: isAlone ? { event: last.event, rule: 'start-election', isOmission: true } : undefined,
   };
 }
 
-/** False if a step has touched neither a time nor a timer, and has woken no other goroutine that could. */
+/** False if a step has changed no variable and no timer, and has woken no other goroutine that could. */
 function mayReset(run: RecordedRun, event: number): boolean {
   const { ran = -1, changes = [] } = run.step(event) ?? {};
   const path = run.record.code?.paths[ran];
   if (path === undefined) return true;
   const hasWoken = path.trim().split(' ').slice(1, -1).includes(String(MARK.switch));
-  return hasWoken || changes.some(isOfTime);
+  return hasWoken || changes.length > 0 || run.record.steps.some(({ setBy }) => setBy === event);
 }
 
 /** The elections of the last candidate, and the answer of a voter. */
-function notWinning({ run, since }: Group, elections: readonly (readonly RaftCall[])[]): Wait[] {
+function notWinning({ run }: Group, elections: readonly (readonly RaftCall[])[]): Wait[] {
   const node = elections.at(-1)?.[0]?.from;
   const own = elections.filter(([first]) => first?.from === node);
   const series = seriesOf(run, own.flat());
@@ -111,8 +98,8 @@ function notWinning({ run, since }: Group, elections: readonly (readonly RaftCal
       ? ''
       : `, one every ${showNumber((msAt(run, to) - msAt(run, from)) / (own.length - 1), 0)} ms`;
   const text = `has won none of its elections since ${timeOf(run, from)}${pace}: ${describeSeries(run, series)}`;
-  const questions: Question[] = first.end === 'refused' ? [] : [{ kind: 'missing', effect: WINNING, since }];
-  return [{ node, text, questions }, ...(first.end === 'answered' ? [] : receiverOf(run, first))];
+  const criteria = first.end === 'refused' ? [] : reactionTo(run, first).map((each) => ({ ...each, ...WINNING }));
+  return [{ node, text, criteria }, ...(first.end === 'answered' ? [] : receiverOf(run, first))];
 }
 
 /** In each group, the last election that a follower has started although its leader was there. */
@@ -135,11 +122,10 @@ function interruption({ run, present, calls, since }: Group): Wait[] {
   const { node, event, atMs } = step;
   const before = calls.filter(({ from, sent }) => from === leader && sent < event);
   const heard = before.findLast(({ to, arrived = event }) => to === node && arrived < event);
-  const accepted = run.record.steps.filter(({ role }) => role === undefined);
   const candidate: Wait = {
     node,
     text: `starts an election ${showNumber(atMs - msAt(run, heard?.arrived ?? since))} ms after the last RPC from its leader`,
-    questions: [{ kind: 'refusal', step, accepted }],
+    criteria: [{ event, effect: 'send' }],
     mistake: heard && { event, rule: 'keep-leader' },
   };
   const last = before.at(-1);
@@ -155,12 +141,12 @@ function interruption({ run, present, calls, since }: Group): Wait[] {
   const lastStep = Math.max(last.sent, run.changesOf(leader).findLast(({ at }) => at < event)?.at ?? 0);
   const found: Wait['mistake'] =
     awaited === undefined
-      ? { event: lastStep, rule: 'send-heartbeats', effect: EFFECTS.waiting }
-      : { event: awaited.sent, rule: 'call-in-parallel', effect: EFFECTS.awaiting };
+      ? { event: lastStep, rule: 'send-heartbeats', effect: 'sleep' }
+      : { event: awaited.sent, rule: 'call-in-parallel', effect: 'send' };
   const silent: Wait = {
     node: leader,
     text: `sends nothing for ${(silenceMs / 1000).toFixed(1)} s as leader${reason ?? ''}`,
-    questions: [{ kind: 'missing', effect: sendingAppends(run), since: last.sent, until: event }],
+    criteria: [notSending(run, { node: leader, since: last.sent, until: event }, 'append')],
     mistake: isOnTime ? found : undefined,
   };
   return [silent, candidate];

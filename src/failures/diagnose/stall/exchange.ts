@@ -3,7 +3,8 @@ import { showNumber, showTimes } from '../../../base/show-number.ts';
 import type { RecordedMessage, RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import { cutMiddle, field, nameOf, shorten, showValue } from '../../record/describe-step.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import { eventBeforeEnd, PATIENCE_MS, type Question, timeOf, type Wait } from './wait.ts';
+import type { Criterion } from '../../slice/focus.ts';
+import { eventBeforeEnd, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
 
 /** The ends of an RPC. An earlier one says more about a wait than a later one. */
 const ENDS = ['unanswered', 'refused', 'redirected', 'answered', 'lost'] as const;
@@ -101,10 +102,10 @@ export function describeDeposal(run: RecordedRun, step: RecordedStep): string {
 }
 
 /** The sender's side of a series: the step in which it learned of the last end. */
-export function reactionTo(run: RecordedRun, { messages }: Series): Extract<Question, { kind: 'reaction' }>[] {
+export function reactionTo(run: RecordedRun, { messages }: Series): Criterion[] {
   const learned = messages.findLast(({ returned, failed }) => (returned ?? failed) !== undefined);
   const step = run.step(learned?.returned ?? learned?.failed);
-  return step === undefined ? [] : [{ kind: 'reaction', step }];
+  return step === undefined ? [] : [{ event: step.event, isUnchecked: true }];
 }
 
 /** The receiver's side of a series, if the receiver has had a say in it. */
@@ -115,14 +116,11 @@ export function receiverOf(run: RecordedRun, { end, messages, last }: Series): W
   const request = showRequest(run, message);
   if (end === 'unanswered') {
     const text = `has not replied to ${request} since ${timeOf(run, step.event)}${describeDeposal(run, step)}`;
-    return [{ node: step.node, text, questions: [{ kind: 'blocked', step }] }];
+    return [{ node: step.node, text, criteria: [{ event: step.event, isBlocked: true }] }];
   }
-  const accepted = run.record.messages
-    .filter((other) => end === 'refused' && other.method === last.method && !isRefusal(run, other))
-    .flatMap(({ replied }) => run.step(replied) ?? []);
   const text = `${end === 'refused' ? 'rejects' : 'answers the request'} ${request}`;
-  const refusal: Question = { kind: 'refusal', step, error: errorOf(run, last), accepted };
+  const refusal: Criterion = { event: step.event, effect: 'reply', ...(errorOf(run, last) && { field: 'err' }) };
   // A handler that gives up on a timer has waited for something else.
   const taken = end === 'refused' && step.told === 'timer' ? run.step(message.arrived) : undefined;
-  return [{ node: step.node, text, questions: taken ? [{ kind: 'blocked', step: taken }, refusal] : [refusal] }];
+  return [{ node: step.node, text, criteria: taken ? [{ event: taken.event, isBlocked: true }, refusal] : [refusal] }];
 }

@@ -1,9 +1,13 @@
 import { type RaftCall, raftCalls, raftGroups } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import { type Effect, eventBeforeEnd, lastFault, PATIENCE_MS } from './wait.ts';
+import type { Criterion } from '../../slice/focus.ts';
+import { eventBeforeEnd, lastEventOf, lastFault, PATIENCE_MS } from './wait.ts';
 
 /** No election timeout is longer. */
 export const TIMEOUT_MS_MAX = 3_000;
+
+/** So many earlier sends show the statements that make them. */
+const LIKE_MAX = 50;
 
 /** A Raft group at the end of a run. */
 export interface Group {
@@ -38,12 +42,19 @@ export function liveGroups(run: RecordedRun, forMs: number = PATIENCE_MS): Group
   });
 }
 
-/** The effect of sending some RPCs. */
-export function sending(run: RecordedRun, isIt: (call: RaftCall) => boolean, statement?: RegExp): Effect {
-  const events = new Set(raftCalls(run).flatMap((call) => (isIt(call) ? call.sent : [])));
-  return { isIn: ({ event }) => events.has(event), statement };
-}
-
-export function sendingAppends(run: RecordedRun): Effect {
-  return sending(run, ({ kind }) => kind === 'append', /AppendEntries['"]/);
+/** A server has sent no RPC of some kind since an event. */
+export function notSending(
+  run: RecordedRun,
+  { node, since, until }: { node: number; since: number; until?: number },
+  kind: RaftCall['kind'],
+): Criterion {
+  const like = raftCalls(run).flatMap((call) => (call.kind === kind ? call.sent : []));
+  const apart = raftCalls(run).flatMap((call) => (call.kind === kind ? [] : call.sent));
+  const others = new Set(apart);
+  const alone = new Set(like.filter((event) => !others.has(event)));
+  return {
+    event: lastEventOf(run, node, until),
+    effect: 'send',
+    missing: { since, like: [...alone].slice(-LIKE_MAX) },
+  };
 }

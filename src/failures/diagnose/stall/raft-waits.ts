@@ -1,20 +1,15 @@
 import { termIn } from '../../../labs/servers/rules/vocabulary.ts';
-import { EFFECTS } from '../../own-code/effects.ts';
 import { field } from '../../record/describe-step.ts';
+import { entriesField } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
+import type { Criterion } from '../../slice/focus.ts';
 import { lacksSnapshot } from '../steps/stuck-replication.ts';
 import { electionWaits } from './election-waits.ts';
 import { describeSeries, reactionTo, receiverOf, seriesOf, showRequest } from './exchange.ts';
-import { type Group, liveGroups, sending, sendingAppends, TIMEOUT_MS_MAX } from './group.ts';
-import { type Effect, eventBeforeEnd, PATIENCE_MS, type Question, timeOf, type Wait } from './wait.ts';
+import { type Group, liveGroups, notSending, TIMEOUT_MS_MAX } from './group.ts';
+import { eventBeforeEnd, lastEventOf, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
 
 const END = Number.POSITIVE_INFINITY;
-
-const APPLYING: Effect = {
-  isIn: ({ applies }) => applies !== undefined,
-  statement: EFFECTS.delivering,
-  isIndirect: true,
-};
 
 /** The waits of the first Raft group that has a connected majority, but has no leader or does not apply its log. */
 export function raftWaits(run: RecordedRun): Wait[] {
@@ -46,7 +41,7 @@ function logWaits(group: Group, leader: number): Wait[] {
   if (lacking !== undefined && present.filter(has).length * 2 <= group.servers.length)
     return followerWaits(group, { leader, follower: lacking });
   if (isHeldUp(run, leader)) return [];
-  return [{ ...wait, questions: [...wait.questions, { kind: 'peers', size: group.servers.length }] }];
+  return [wait];
 }
 
 /** Has the test's service not yet taken the server's last message? That wait is the test's doing. */
@@ -73,16 +68,11 @@ function lastOwnIndex({ run, calls, since }: Group, leader: number, until: numbe
 function notApplying({ run, since }: Group, node: number, although: string): Wait {
   const last = run.record.steps.findLast((step) => step.node === node && (step.applies ?? step.installs) !== undefined);
   const index = run.appliedAt(node, END);
+  const quiet = Math.max(since, last?.event ?? 0, run.changesOf(node).at(-1)?.at ?? 0);
   return {
     node,
     text: `has applied nothing${index === 0 ? '' : ` after index ${index}`}, although ${although}`,
-    questions: [
-      {
-        kind: 'missing',
-        effect: APPLYING,
-        since: Math.max(since, last?.event ?? 0, run.changesOf(node).at(-1)?.at ?? 0),
-      },
-    ],
+    criteria: [{ event: lastEventOf(run, node), effect: 'apply', missing: { since: quiet } }],
   };
 }
 
@@ -91,9 +81,8 @@ function followerWaits(
   group: Group,
   { leader, follower, committed }: { leader: number; follower: number; committed?: number },
 ): Wait[] {
-  const { run, servers, calls, since } = group;
+  const { run, calls, since } = group;
   const name = run.name(follower);
-  const peers: Question = { kind: 'peers', size: servers.length, position: servers.indexOf(follower) };
   const own = calls.filter(({ from, to, kind }) => from === leader && to === follower && kind !== 'vote');
   const sinceAccepted = own.slice(own.findLastIndex(({ isAccepted }) => isAccepted) + 1);
   const series = seriesOf(run, sinceAccepted);
@@ -104,33 +93,26 @@ function followerWaits(
   const first = repeated.find(({ end }) => end === 'answered') ?? repeated[0];
   if (first !== undefined) {
     const text = `has not brought ${name} up to date since ${timeOf(run, sinceAccepted[0]!.sent)}: ${describeSeries(run, series)}`;
-    const effect = sending(run, ({ kind }) => kind === 'snapshot', /InstallSnapshot['"]/);
-    const why: Question[] = lacksSnapshot(run, sinceAccepted)
-      ? [{ kind: 'missing', effect, since: sinceAccepted[0]!.sent }]
-      : [];
-    return [{ node: leader, text, questions: [...why, ...reactionTo(run, first), peers] }, ...receiverOf(run, first)];
+    const unsent = notSending(run, { node: leader, since: sinceAccepted[0]!.sent }, 'snapshot');
+    const why = lacksSnapshot(run, sinceAccepted) ? [unsent] : [];
+    return [{ node: leader, text, criteria: [...why, ...reactionTo(run, first)] }, ...receiverOf(run, first)];
   }
   const last = own.findLast(({ replied }) => replied !== undefined);
   if (last === undefined || last.sent < eventBeforeEnd(run, TIMEOUT_MS_MAX)) {
     const quiet = own.at(-1)?.sent ?? since;
-    const missing: Question = { kind: 'missing', effect: sendingAppends(run), since: quiet };
+    const missing = notSending(run, { node: leader, since: quiet }, 'append');
     return [
       {
         node: leader,
         text: `is leader, and has sent ${name} nothing since ${timeOf(run, quiet)}`,
-        questions: [missing, peers],
+        criteria: [missing],
       },
     ];
   }
   const text = `last sent ${name} ${showRequest(run, last)}`;
   const waits = committed === undefined ? [] : [notApplying(group, follower, `index ${committed} is committed`)];
   if (Math.min(last.lastIndex, last.leaderCommit) > run.appliedAt(follower, END))
-    return [...waits, { node: leader, text, questions: [] }];
-  const quiet = own.findLast(({ entries }) => entries.length > 0)?.sent ?? since;
-  const missing: Question = {
-    kind: 'missing',
-    effect: sending(run, ({ entries }) => entries.length > 0),
-    since: quiet,
-  };
-  return [{ node: leader, text, questions: [peers, missing] }, ...waits.map((wait) => ({ ...wait, questions: [] }))];
+    return [...waits, { node: leader, text, criteria: [] }];
+  const empty: Criterion = { event: last.sent, effect: 'send', field: entriesField(last) };
+  return [{ node: leader, text, criteria: [empty] }, ...waits.map((wait) => ({ ...wait, criteria: [] }))];
 }

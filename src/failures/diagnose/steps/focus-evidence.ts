@@ -1,10 +1,9 @@
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import { startContract } from '../../../labs/raft/properties.ts';
 import { applyOrder, persistBeforeReply, stateMachineSafety } from '../../../labs/servers/properties.ts';
-import { EFFECTS } from '../../own-code/effects.ts';
-import type { Focus } from '../../own-code/focus.ts';
 import { raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
+import type { Focus } from '../../slice/focus.ts';
 import type { KeyEvent } from '../key-event.ts';
 import type { ToldFailure } from '../mistakes/detector.ts';
 import { raftVariables } from './raft-variables.ts';
@@ -17,28 +16,28 @@ export function focusEvidence(run: RecordedRun, { property, cause, event }: Told
   if (keyEvent.role === 'before') {
     // A server may have stopped applying, or have lost its place, in its last delivery that was right.
     const isSuspect = property === applyOrder.name && keyEvent.event !== event;
-    return { ...keyEvent, ...(step.applies && { effect: EFFECTS.delivering }), ...(isSuspect && { isCause: true }) };
+    return { ...keyEvent, ...(step.applies && { effect: 'apply' }), ...(isSuspect && { isCause: true }) };
   }
   const focus = cause === 'ignored-value' ? ofStart(run, step) : FOCI[property]?.(run, step);
   return focus === undefined ? keyEvent : { ...keyEvent, ...focus, isCause: true };
 }
 
 function ofStart(_run: RecordedRun, { call }: RecordedStep): Focus | undefined {
-  return call?.method === 'start' ? { effect: EFFECTS.returning } : undefined;
+  return call?.method === 'start' ? { effect: 'return' } : undefined;
 }
 
 /** The index of the entry that is out of turn; if none is, that of the snapshot. */
 function ofDelivery(run: RecordedRun, { node, event, applies = [], installs }: RecordedStep): Focus | undefined {
   const before = [run.appliedAt(node, event - 1), ...[...applies, ...(installs ?? [])].map(({ index }) => index)];
   const isInTurn = applies.every(({ index }) => before.includes(index - 1));
-  if (installs !== undefined && isInTurn) return { field: 'SnapshotIndex', effect: EFFECTS.delivering };
-  return applies.length === 0 ? undefined : { field: 'CommandIndex', effect: EFFECTS.delivering };
+  if (installs !== undefined && isInTurn) return { field: 'SnapshotIndex', effect: 'apply' };
+  return applies.length === 0 ? undefined : { field: 'CommandIndex', effect: 'apply' };
 }
 
 const FOCI: Readonly<Record<string, (run: RecordedRun, step: RecordedStep) => Focus | undefined>> = {
   [applyOrder.name]: ofDelivery,
   [startContract.name]: ofStart,
-  [stateMachineSafety.name]: (_run, { applies }) => applies && { effect: /ApplyMsg\{|\.Command = |commandIndex:/ },
+  [stateMachineSafety.name]: (_run, { applies }) => applies && { effect: 'apply', field: 'Command' },
   [persistBeforeReply.name]: (run, { event }) => {
     const { log, votedFor, currentTerm } = raftVariables(run);
     const isVote = raftCalls(run).some(({ kind, replied }) => kind === 'vote' && replied === event);

@@ -1,13 +1,12 @@
 import { groupsOf } from '../../../base/group-by.ts';
 import { showNumber, showTimes } from '../../../base/show-number.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
-import { EFFECTS } from '../../own-code/effects.ts';
 import { type RaftCall, raftCalls, raftGroups } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { stateAt } from '../../record/saved-state.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { cause, consequence, type MistakeDetector, mistake, msBetween, stepsOf } from '../mistakes/detector.ts';
-import { lastName, raftVariables, slotOf, valueAt } from './raft-variables.ts';
+import { raftVariables, slotOf, valueAt } from './raft-variables.ts';
 
 /** The hand-out allows ten heartbeats a second. An entry and its commit may take some more. */
 const HEARTBEATS_PER_SECOND_MAX = 30;
@@ -38,7 +37,7 @@ export const largestState: MistakeDetector = (run, { event: end }) => {
   if (step === undefined) return undefined;
   const { length } = stateAt(run, node, step.event).log;
   const what = `saves its state${length === 0 ? '' : `, with a log of length ${showNumber(length)}`}`;
-  return [cause(run, step.event, what, { effect: EFFECTS.persisting })];
+  return [cause(run, step.event, what, { effect: 'save' })];
 };
 
 function tooManyHeartbeats(run: RecordedRun, link: readonly RaftCall[]): KeyEvent[] | undefined {
@@ -47,7 +46,7 @@ function tooManyHeartbeats(run: RecordedRun, link: readonly RaftCall[]): KeyEven
   if (empty.length < Math.max(CALLS_MIN, seconds * HEARTBEATS_PER_SECOND_MAX)) return undefined;
   const { sent, to, name } = typicalOf(run, empty);
   const what = `sends ${run.name(to)} ${showNumber(empty.length)} ${name} without entries in ${showNumber(seconds)} s`;
-  return [{ ...mistake(run, sent, what, 'limit-heartbeats'), effect: EFFECTS.waiting }];
+  return [{ ...mistake(run, sent, what, 'limit-heartbeats'), effect: 'sleep' }];
 }
 
 /** Calls with an entry that an earlier call has carried to the same follower. */
@@ -75,7 +74,7 @@ function sentAgain(run: RecordedRun, links: readonly (readonly RaftCall[])[]): K
   const { returned, lastIndex } = acknowledged;
   if (next.writer.event > returned) return [cause(run, sent, what, { site: next.writer.site })];
   const keeps = `learns that ${run.name(to)} has index ${lastIndex}, but has ${showPath(path.slice(1))} = ${next.text}`;
-  const focus = { field: lastName(path.slice(0, -1)) };
+  const focus = { variable: path.slice(0, -1) };
   return returned === sent
     ? [cause(run, sent, what, focus)]
     : [cause(run, returned, keeps, focus), consequence(run, sent, what)];

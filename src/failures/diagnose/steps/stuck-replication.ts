@@ -3,11 +3,10 @@ import { showNumber, showTimes } from '../../../base/show-number.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import { termIn } from '../../../labs/servers/rules/vocabulary.ts';
-import { EFFECTS } from '../../own-code/effects.ts';
-import type { Focus } from '../../own-code/focus.ts';
 import { type AnsweredCall, answeredCalls, groupOf, type RaftCall } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { stateAt } from '../../record/saved-state.ts';
+import type { Focus } from '../../slice/focus.ts';
 import type { KeyEvent } from '../key-event.ts';
 import {
   cause,
@@ -129,7 +128,7 @@ export function lacksSnapshot(run: RecordedRun, calls: readonly RaftCall[]): boo
 /** The statement that sets a variable of Figure 2, even to the value that it had, or else the check that keeps it from running. */
 function setting(run: RecordedRun, name: 'nextIndex' | 'matchIndex' | 'commitIndex'): Focus {
   const path = raftVariables(run)[name];
-  return { field: path === undefined ? name : lastName(path), isUnchecked: true };
+  return path === undefined ? { isUnchecked: true } : { variable: path };
 }
 
 /** False if one of the terms is unknown. */
@@ -276,7 +275,7 @@ function isNotApplied(run: RecordedRun, series: Series): KeyEvent[] | undefined 
   if (last !== undefined && later.length >= TIMES_MIN && msBetween(run, last.event) < PATIENCE_MS) {
     const seconds = showNumber(msBetween(run, call.replied) / 1_000);
     const what = `applies index ${applied}, ${seconds} s after it has learned that index ${call.leaderCommit} is committed`;
-    return [{ ...mistake(run, last.event, what, 'apply-committed'), effect: EFFECTS.waiting }];
+    return [{ ...mistake(run, last.event, what, 'apply-committed'), effect: 'sleep' }];
   }
   const what = `learns that index ${call.leaderCommit} is committed, and applies nothing${applied === 0 ? '' : ` after index ${applied}`}`;
   const rule = hasService ? undefined : Number.isNaN(kept) ? 'apply' : 'apply-committed';

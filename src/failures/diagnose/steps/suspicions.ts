@@ -1,7 +1,6 @@
 import { checkStep } from '../../../labs/servers/rules/check-step.ts';
 import { GroupModel } from '../../../labs/servers/rules/group-model.ts';
 import type { Suspicion } from '../../../labs/servers/rules/suspicion.ts';
-import { EFFECTS } from '../../own-code/effects.ts';
 import { overlaps } from '../../own-code/variable.ts';
 import { oncePerRun } from '../../record/once-per-run.ts';
 import { answeredCalls, groupOf, raftCalls } from '../../record/raft-calls.ts';
@@ -43,8 +42,8 @@ export function tell(run: RecordedRun, suspicion: Suspicion): KeyEvent[] {
   const shown = {
     ...mistake(run, event, what, rule),
     // A field that nobody fills is missing where the request is made.
-    ...(field && { field, effect: EFFECTS.building }),
-    ...(OF_DELIVERY.includes(rule) && { effect: EFFECTS.delivering }),
+    ...(field && { field, effect: 'send' as const }),
+    ...(OF_DELIVERY.includes(rule) && { effect: 'apply' as const }),
     ...(UNCHECKED.includes(rule) && { isUnchecked: true as const }),
   };
   const write = wrongWrite(run, suspicion);
@@ -138,7 +137,7 @@ function staleReply(run: RecordedRun, event: number, does: string): KeyEvent | u
   const call = raftCalls(run).find(({ returned }) => returned === event);
   if (call === undefined || call.kind === 'vote' || run.statusAt(call.from, event).term <= call.term) return undefined;
   const what = `acts on a stale reply to its ${call.name} of term ${call.term}, and ${does}`;
-  return { ...mistake(run, event, what, 'late-reply'), effect: /\bif\b.*reply\.term/i, isUnchecked: true };
+  return { ...mistake(run, event, what, 'late-reply'), isUnchecked: true };
 }
 
 /** The change that a restart has undone, if it was never saved. Otherwise the restart itself is the mistake. */

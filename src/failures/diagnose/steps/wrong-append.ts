@@ -6,7 +6,7 @@ import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { mistake } from '../mistakes/detector.ts';
 import { type Damage, damageBy } from './damage.ts';
-import { hasSnapshots, lastName, numberAt, type Path, raftVariables, withVariables } from './raft-variables.ts';
+import { hasSnapshots, numberAt, type Path, raftVariables, withVariables } from './raft-variables.ts';
 import { modelOf } from './suspicions.ts';
 
 /** A follower's log variable after it has answered an AppendEntries. */
@@ -80,7 +80,7 @@ function keptConflict(run: RecordedRun, { call, list, path }: Answered, head: nu
   const index = indices.find((each) => keptAt(each) < termIn(call, each));
   if (index === undefined) return undefined;
   const what = `acknowledges index ${index} of term ${termIn(call, index)}, but keeps an entry of term ${keptAt(index)} there`;
-  const focus = list.writer.event === call.replied ? { site: list.writer.site } : { field: lastName(path) };
+  const focus = list.writer.event === call.replied ? { site: list.writer.site } : { variable: path };
   return { ...mistake(run, call.replied, what, 'truncate-all'), ...focus, isUnchecked: true };
 }
 

@@ -1,6 +1,5 @@
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
-import { EFFECTS } from '../../own-code/effects.ts';
 import { overlaps, type Variable } from '../../own-code/variable.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { stateAt } from '../../record/saved-state.ts';
@@ -55,7 +54,7 @@ function wrongRestore(run: RecordedRun, boot: RecordedStep, path: Path): Damage 
   const what = `${restarts}, although it was ${was} after its last step that saved the state`;
   return damageBy({ ...mistake(run, boot.event, what, 'restore'), ...(site >= 0 && { site }) }, [
     // The run does not show whether the saving or the restoring has lost it.
-    cause(run, saving.event, `saves its state, and then has ${name} ${was}`, { effect: EFFECTS.persisting }),
+    cause(run, saving.event, `saves its state, and then has ${name} ${was}`, { effect: 'save' }),
   ]);
 }
 

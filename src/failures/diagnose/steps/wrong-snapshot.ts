@@ -21,7 +21,6 @@ interface Disk {
 }
 
 const NO_DISK: Disk = { data: '', index: 0 };
-const SAVES = /\.(save\w*|persist\w*)\(/i;
 
 /**
  * Follows the data of each snapshot from the service to the disk, to other servers and back to a service. A wrong snapshot on
@@ -64,6 +63,7 @@ export function* wrongSnapshots(run: RecordedRun): Generator<Damage> {
       const delivery = {
         ...mistake(run, event, delivers, 'send-snapshot'),
         field: made.has(data) ? 'SnapshotIndex' : 'Snapshot',
+        effect: 'apply' as const,
       };
       const request = call?.index === untrue.index ? wrongRequest(run, call, senders.get(call.sent), made) : undefined;
       const origin = request ?? wrongTrim(run, snapshotIndex && variableAt(variables, snapshotIndex), untrue.index);
@@ -98,7 +98,7 @@ function forgottenSnapshot(run: RecordedRun, saving: number): KeyEvent | undefin
   const restored = valueAt(run, node, boot.event, path);
   if (path === undefined || restored === undefined || holds(restored.text)) return undefined;
   const what = `restarts with ${showPath(path.slice(1))} ${restored.text}, although it held the saved snapshot before`;
-  return { ...mistake(run, boot.event, what, 'reload-snapshot'), effect: /readPersist\(|read(Raft)?State\(/i };
+  return { ...mistake(run, boot.event, what, 'reload-snapshot'), variable: path, effect: 'load' };
 }
 
 function lastEventOf(run: RecordedRun, node: number, until: number): number | undefined {
@@ -122,7 +122,7 @@ function afterSave(
     data === before.data
       ? `saves a log that begins after index ${index}, but leaves ${made.describe(data)} on the disk`
       : `replaces its saved snapshot up to index ${index} with ${made.describe(data)}`;
-  return { data, index, wrong: before.wrong ?? { ...mistake(run, event, what, 'save-snapshot'), effect: SAVES } };
+  return { data, index, wrong: before.wrong ?? { ...mistake(run, event, what, 'save-snapshot'), effect: 'save' } };
 }
 
 /** An InstallSnapshot that contradicts the snapshot which its sender has saved. */

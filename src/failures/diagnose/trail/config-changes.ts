@@ -39,7 +39,7 @@ function publishedEarly({ run, marks: [, mark] }: Trail, stored: readonly Reques
       if (part === undefined) return undefined;
       const group = part === 'Freeze' ? before[shard] : owner;
       const what = `stores configuration ${num}, although group ${group} has not confirmed the ${part}Shard of shard ${shard}`;
-      const stores: KeyEvent = { ...cause(run, put.sent, what), effect: /\.put\(/i, isUnchecked: true };
+      const stores: KeyEvent = { ...cause(run, put.sent, what), effect: 'put', isUnchecked: true };
       const last = tries(part).findLast(({ from }) => from === put.from);
       const learned = last?.returned ?? last?.failed;
       if (last === undefined || learned === undefined) return [stores];

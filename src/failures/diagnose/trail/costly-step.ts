@@ -1,20 +1,15 @@
 import { showNumber } from '../../../base/show-number.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import { logIsTrimmed, promptReplication, snapshotsOnlyWhenAsked } from '../../../labs/key-value/properties.ts';
-import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
-import { EFFECTS } from '../../own-code/effects.ts';
-import { obstacleIn } from '../../own-code/obstacles.ts';
-import { isOfRaft, type Statement } from '../../own-code/own-code.ts';
+import { isOfRaft } from '../../own-code/own-code.ts';
 import { asValue, fieldsOf } from '../../own-code/variable.ts';
 import { raftCalls } from '../../record/raft-calls.ts';
-import { hasEffect } from '../job/job-steps.ts';
+import type { Focus } from '../../slice/focus.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { cause, msBetween, stepsOf } from '../mistakes/detector.ts';
 import { raftVariables } from '../steps/raft-variables.ts';
 import { changeOf } from '../steps/suspicions.ts';
 import type { Trail } from './trail.ts';
-
-const THRESHOLD = /max_?raft_?state|threshold/i;
 
 /** The step that has cost the time or the space which a test has found to be too much. */
 export function costlyStep(trail: Trail): KeyEvent[] {
@@ -23,7 +18,7 @@ export function costlyStep(trail: Trail): KeyEvent[] {
   return property === logIsTrimmed.name ? longestLog(trail) : largestSnapshot(trail);
 }
 
-/** The last entries that the server with the largest state has applied, and its last look at the size if that is older. */
+/** The last entries that the server with the largest state has applied. */
 function longestLog(trail: Trail): KeyEvent[] {
   const { run, failure } = trail;
   const sizes = run.record.nodes.map((_, node) => run.savedAt(node, failure.event).length);
@@ -32,19 +27,8 @@ function longestLog(trail: Trail): KeyEvent[] {
   if (step === undefined) return [];
   const isSaved = own.some(({ event, persists }) => event >= step.event && persists?.some(({ snapshot }) => snapshot));
   const what = `applies index ${run.appliedAt(step.node, step.event)}, and ${isSaved ? 'saves a snapshot, but keeps a long log' : 'saves no snapshot'}`;
-  const site = isSaved ? -1 : siteOfCheck(trail, step);
-  const applying = cause(run, step.event, what, { site, effect: isSaved ? /\blog\w* = /i : THRESHOLD });
-  const look = isSaved || site >= 0 ? undefined : own.findLast((each) => hasEffect(trail, each, THRESHOLD));
-  if (look === undefined || look.event >= step.event) return [applying];
-  return [applying, cause(run, look.event, 'uses maxraftstate for the last time', { effect: THRESHOLD })];
-}
-
-/** The site of the condition that compares the size of the state, if a step has come near it; otherwise −1. */
-function siteOfCheck({ code }: Trail, step: RecordedStep): number {
-  if (code === undefined) return -1;
-  const isCheck = (each: Statement) => /^if\b/.test(code.textOf(each)) && THRESHOLD.test(code.textOf(each));
-  const position = code.code.statements.findIndex((each) => isCheck(each) && obstacleIn(code, step, [each]));
-  return position < 0 ? -1 : code.code.statementOf.indexOf(position);
+  const focus: Focus = isSaved ? { method: 'snapshot' } : { effect: 'compact', missing: { since: step.event - 1 } };
+  return [cause(run, step.event, what, focus)];
 }
 
 /** The largest of the servers' last snapshots, and the last writer of the largest variable of its service. */
@@ -62,12 +46,12 @@ function largestSnapshot({ run, code, failure }: Trail): KeyEvent[] {
   if (largest === undefined) return [];
   const { node, event } = largest;
   if (failure.property === snapshotsOnlyWhenAsked.name)
-    return [{ ...cause(run, event, 'saves a snapshot'), effect: THRESHOLD }];
+    return [{ ...cause(run, event, 'saves a snapshot'), effect: 'compact' }];
   const [biggest] = (code === undefined ? [] : fieldsOf(code.variables.at(node, event)))
     .filter(([[root], { writer }]) => root !== '.rf' && !isOfRaft(code?.statementAt(writer.site)))
     .map(([path, variable]) => ({ path, variable, size: JSON.stringify(asValue(variable)).length }))
     .sort((a, b) => b.size - a.size);
-  const saving: KeyEvent = { ...cause(run, event, 'saves the largest snapshot'), effect: EFFECTS.encoding };
+  const saving: KeyEvent = { ...cause(run, event, 'saves the largest snapshot'), effect: 'encode' };
   if (biggest?.variable.parts === undefined) return [saving];
   const { path, variable } = biggest;
   const name = `${showPath(path)}, with ${showNumber(variable.parts?.size ?? 0)} elements`;
@@ -94,7 +78,7 @@ function longestPause({ run, requests }: Trail): KeyEvent[] {
   const { from, until, what, after, ms } = pauses.sort((a, b) => b.ms - a.ms)[0]!;
   const late: KeyEvent = {
     ...cause(run, until, `${what} only ${showNumber(ms, 0)} ms after ${after}`),
-    effect: /sleep|timeout|after\(|tick|timer/i,
+    effect: 'sleep',
   };
   const site = changeOf(run, arrived, raftVariables(run).log)?.[2] ?? -1;
   return from === arrived ? [cause(run, from, 'appends the request to its log', { site }), late] : [late];

@@ -1,7 +1,7 @@
-import type { Focus } from '../../own-code/focus.ts';
 import { field } from '../../record/describe-step.ts';
 import type { Json } from '../../record/recorded-run.ts';
 import type { Request } from '../../record/requests.ts';
+import type { Focus } from '../../slice/focus.ts';
 import type { Trail } from './trail.ts';
 
 /** A message that carries the key's data between servers or controllers: a request that pushes it, or the reply to a pull. */

@@ -1,8 +1,8 @@
 import type { Change } from '../../../harness/nodes/variables/changes.ts';
 import { segmentOf, showPath, showValue, type Value } from '../../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
-import type { CodeOfRun } from '../../own-code/code-of-run.ts';
 import { isOfRaft } from '../../own-code/own-code.ts';
+import type { ParsedCode } from '../../own-code/parsed-code.ts';
 import { applyChange, asValue, noVariables, overlaps, type Variable, variableAt } from '../../own-code/variable.ts';
 import type { Difference } from '../../own-code/variable-history.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
@@ -22,12 +22,12 @@ const VALUE_CHARS = 48;
 export const VALUE_END_CHARS = 20;
 
 /** The changes that a step makes outside Raft. */
-export function serviceChanges(code: CodeOfRun, { changes = [] }: RecordedStep): Change[] {
+export function serviceChanges(code: ParsedCode, { changes = [] }: RecordedStep): Change[] {
   return changes.filter(([[root], , site]) => root !== '.rf' && !isOfRaft(code.statementAt(site)));
 }
 
 /** The elements of lists and maps with one of these segments, such as `["k"]`, that some steps change. */
-export function pathsMarked(code: CodeOfRun, steps: readonly RecordedStep[], marks: readonly string[]): Path[] {
+export function pathsMarked(code: ParsedCode, steps: readonly RecordedStep[], marks: readonly string[]): Path[] {
   const found = new Map<string, Path>();
   const look = (path: Path, value: Value | null) => {
     const end = path.findIndex((segment) => marks.includes(segment)) + 1;
@@ -40,7 +40,7 @@ export function pathsMarked(code: CodeOfRun, steps: readonly RecordedStep[], mar
 }
 
 /** Follows variables on all nodes, in the order of time. */
-export function holdingsOf(run: RecordedRun, code: CodeOfRun, paths: readonly Path[]): Holding[] {
+export function holdingsOf(run: RecordedRun, code: ParsedCode, paths: readonly Path[]): Holding[] {
   const holdings: Holding[] = [];
   const roots = run.record.nodes.map(noVariables);
   const last = new Map<string, Holding>();

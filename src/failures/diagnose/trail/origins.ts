@@ -1,9 +1,8 @@
-import { EFFECTS } from '../../own-code/effects.ts';
-import type { Focus } from '../../own-code/focus.ts';
 import { overlaps } from '../../own-code/variable.ts';
 import { describeStep, field, shorten } from '../../record/describe-step.ts';
 import type { Json } from '../../record/recorded-run.ts';
 import { groupName, type Request, requestsOf, showRequest } from '../../record/requests.ts';
+import type { Focus } from '../../slice/focus.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { cause, endOf } from '../mistakes/detector.ts';
 import { changeOutOfOrder } from './config-changes.ts';
@@ -71,7 +70,7 @@ function ofResult(trail: Trail): KeyEvent[] {
   const isRead = READ.test(operation.method);
   const reply = told(trail, answer?.replied, { field: isRead && isDone && content ? 'value' : 'err' });
   if (answer === undefined || !isPassedOn(trail) || /^(acquire|release)$/.test(operation.method))
-    return [...told(trail, operation.end, { effect: EFFECTS.returning }), ...reply];
+    return [...told(trail, operation.end, { effect: 'return' }), ...reply];
   const held = holdings.findLast(({ step }) => step.node === answer.to && step.event <= until);
   const entry = held === undefined ? entries.findLast(({ event }) => event <= until) : undefined;
   const writer =
@@ -183,7 +182,7 @@ function ofLostShard(trail: Trail): KeyEvent[] {
   const goesOn = `gets ${shorten(proposal?.err ?? null)} for ${proposal && showRequest(run, proposal)}`;
   const reaction: KeyEvent[] =
     proposal?.err && proposal.err !== 'OK' && run.step(proposal.returned)?.persists
-      ? [{ ...cause(run, proposal.returned ?? 0, `${goesOn}, and appends to its log`), effect: /start\(|submit\(/i }]
+      ? [{ ...cause(run, proposal.returned ?? 0, `${goesOn}, and appends to its log`), effect: 'propose' }]
       : [];
   return [...reaction, ...confirmation, { ...cause(run, last.step.event, removes), site: last.site }];
 }
@@ -210,6 +209,6 @@ function lastMove(trail: Trail): KeyEvent[] {
   const what = `gets ${shorten(move.err ?? null)} for ${showRequest(run, move)}, and sends no other request about that shard`;
   // A request that is repeated until the end is a wait.
   if (move.sent >= endOf(run)) return [];
-  const reaction = cause(run, move.returned, what, { effect: EFFECTS.calling });
+  const reaction = cause(run, move.returned, what, { effect: 'send' });
   return move.err === 'OK' ? [reply, reaction] : [reaction, reply];
 }

@@ -2,7 +2,7 @@ import { groupBy } from '../../../base/group-by.ts';
 import type { Change } from '../../../harness/nodes/variables/changes.ts';
 import { showPath, showValue, UNREAD } from '../../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
-import type { CodeOfRun } from '../../own-code/code-of-run.ts';
+import type { ParsedCode } from '../../own-code/parsed-code.ts';
 import {
   applyChange,
   asValue,
@@ -54,7 +54,7 @@ const VALUE_CHARS = 48;
  * The variables of the state machine: those that get values when entries are applied. The tables of waiting requests are filled
  * on the leader before that, and tables by log index are no part of the state.
  */
-export function replicatedVariables(run: RecordedRun, code: CodeOfRun): Path[] {
+export function replicatedVariables(run: RecordedRun, code: ParsedCode): Path[] {
   const writes = run.record.steps.flatMap((step) =>
     step.told === 'boot' || step.installs !== undefined
       ? []
@@ -157,7 +157,7 @@ function hash(text: string, seed: number): number {
 }
 
 /** @param marks segments that are followed if the replicas differ there, such as that of the key which failed. */
-export function mismatchOf(code: CodeOfRun, { variable, odd, other }: Divergence, marks: readonly string[]): Mismatch {
+export function mismatchOf(code: ParsedCode, { variable, odd, other }: Divergence, marks: readonly string[]): Mismatch {
   let path = variable;
   let pair = [odd, other].map(({ node, event }) => variableAt(code.variables.at(node, event), variable));
   let writers = pair.map((each) => each?.writer);

@@ -2,14 +2,14 @@ import { groupBy } from '../../../base/group-by.ts';
 import type { TextId } from '../../../labs/lab-test/observed-run/run-record.ts';
 import { key2shard as olderKey2shard } from '../../../sdk/shardkv.ts';
 import { key2shard } from '../../../sdk/shardkv1.ts';
-import type { CodeOfRun } from '../../own-code/code-of-run.ts';
-import type { Focus } from '../../own-code/focus.ts';
+import type { ParsedCode } from '../../own-code/parsed-code.ts';
 import { overlaps } from '../../own-code/variable.ts';
 import { operationIn } from '../../record/describe-step.ts';
 import { speaksMaelstrom } from '../../record/maelstrom-steps.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { type Attempts, attemptsOf, groupName, pendingOf, type Request, requestsOf } from '../../record/requests.ts';
 import type { TaskAttempt } from '../../record/task-attempts.ts';
+import type { Focus } from '../../slice/focus.ts';
 import { jobTrail } from '../job/job-trail.ts';
 import type { KeyEvent } from '../key-event.ts';
 import type { ToldFailure } from '../mistakes/detector.ts';
@@ -21,7 +21,7 @@ export interface Trail {
   run: RecordedRun;
   failure: ToldFailure;
   /** Absent if the run was recorded without statements and variables. */
-  code: CodeOfRun | undefined;
+  code: ParsedCode | undefined;
   /** Is it a run of MapReduce? */
   isJob: boolean;
   /** The client's operation whose result is wrong or missing. */
@@ -61,7 +61,7 @@ const CONFIG_SERVER = 'config server';
 const VALUE_CHARS = 20;
 
 /** Finds the thing that failed; undefined for a failure of Raft itself, a crash, and a run of Gossip Glomers. */
-export function trailOf(run: RecordedRun, failure: ToldFailure, code: CodeOfRun | undefined): Trail | undefined {
+export function trailOf(run: RecordedRun, failure: ToldFailure, code: ParsedCode | undefined): Trail | undefined {
   // An ignored value and a data race name their own lines.
   if (failure.cause === 'ignored-value' || failure.evidence.some(({ place }) => place !== undefined)) return undefined;
   if (speaksMaelstrom(run) || !['safety', 'liveness', 'performance'].includes(failure.kind)) return undefined;

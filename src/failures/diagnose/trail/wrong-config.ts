@@ -1,14 +1,13 @@
 import { groupBy } from '../../../base/group-by.ts';
 import type { RecordedStep, TextId } from '../../../labs/lab-test/observed-run/run-record.ts';
 import { exactlyOnce, immutableHistory, membership, replicaAgreement } from '../../../labs/shardctrler/properties.ts';
-import type { CodeOfRun } from '../../own-code/code-of-run.ts';
-import { exactly } from '../../own-code/effects.ts';
+import type { ParsedCode } from '../../own-code/parsed-code.ts';
 import { type Variable, variableAt } from '../../own-code/variable.ts';
 import { describeDifference } from '../../own-code/variable-history.ts';
 import { field, showCall, showCommand } from '../../record/describe-step.ts';
 import type { Json, RecordedRun } from '../../record/recorded-run.ts';
 import { type Attempts, attemptsOf } from '../../record/requests.ts';
-import { hasEffect } from '../job/job-steps.ts';
+import type { Focus } from '../../slice/focus.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { cause, firstOf, mistake, seen, stepsOf } from '../mistakes/detector.ts';
 import { type Holding, holdingsOf } from './holdings.ts';
@@ -16,9 +15,6 @@ import { READ, type StepCheck } from './trail.ts';
 
 /** So many configurations up to the wrong one are followed. */
 const CONFIGS_MAX = 40;
-const OF_SHARDS = /shards(\[.*\])? *= /i;
-const OF_GROUPS = /groups(\[.*\])? *= |delete\b.*groups/i;
-const OF_ORDER = /\b(rand|sort)\w*[.(]/i;
 
 /** A query of the shard controller that has returned. */
 interface Query {
@@ -66,9 +62,9 @@ export const wrongConfig: StepCheck = (trail) => {
   );
   if (query === last && change?.end && change.method !== 'query' && change.call > same[0]!.step.event)
     return ignored(run, change);
-  const effect = failure.property === membership.name ? OF_GROUPS : OF_SHARDS;
+  const part = failure.property === membership.name ? 'groups' : 'shards';
   const what = `${applying(run, made.step)}makes configuration ${query.num}`;
-  return [cause(run, made.step.event, what, hasEffect(trail, made.step, effect) ? { effect } : { site: made.site })];
+  return [cause(run, made.step.event, what, partIn(code, made, part))];
 };
 
 /** In the order of their returns. */
@@ -85,6 +81,13 @@ function queriesOf(run: RecordedRun): Query[] {
 
 function partOf(config: Variable | undefined, name: string): Variable | undefined {
   return [...(config?.parts ?? [])].find(([segment]) => segment.toLowerCase() === `.${name}`)?.[1];
+}
+
+/** The shards or the groups of a configuration that a step has made. */
+function partIn(code: ParsedCode, { step, path, site }: Holding, name: string): Focus {
+  const { parts } = variableAt(code.variables.at(step.node, step.event), path) ?? {};
+  const segment = [...(parts?.keys() ?? [])].find((each) => each.toLowerCase() === `.${name}`);
+  return segment === undefined ? { site } : { variable: [...path, segment] };
 }
 
 /** The path of a server's list or map of configurations, which are structs with a number and shards. */
@@ -106,11 +109,11 @@ function isReturned(stored: Variable | undefined, returned: Json): boolean {
 
 function answering(run: RecordedRun, { replied, asked, num }: Query): KeyEvent[] {
   const what = `answers ${run.method('query')}(${asked}) with configuration ${num}`;
-  return [cause(run, replied, what, { field: 'config', effect: /configs?(\[|\.at\()/i })];
+  return [cause(run, replied, what, { field: 'config' })];
 }
 
 /** A configuration changes after it was made. */
-function laterChange(run: RecordedRun, code: CodeOfRun, num: number, own: readonly Holding[]): KeyEvent[] | undefined {
+function laterChange(run: RecordedRun, code: ParsedCode, num: number, own: readonly Holding[]): KeyEvent[] | undefined {
   const [first] = own;
   const changed = own.find(({ whole }) => whole !== first?.whole);
   if (first === undefined || changed === undefined) return undefined;
@@ -122,12 +125,11 @@ function laterChange(run: RecordedRun, code: CodeOfRun, num: number, own: readon
     .differencesIn(step)
     .find((each) => path.every((segment, depth) => each.path[depth] === segment));
   const what = `${applying(run, step)}changes the existing configuration ${num}${part ? `: ${describeDifference(part)}` : ''}`;
-  const effect = /groups/i.test(`${part?.path}`) ? OF_GROUPS : OF_SHARDS;
-  return [made, { ...mistake(run, step.event, what, 'copy-config'), ...(site >= 0 ? { site } : { effect }) }];
+  return [made, { ...mistake(run, step.event, what, 'copy-config'), site }];
 }
 
 /** Two servers compute different configurations with one number. */
-function divergence(run: RecordedRun, code: CodeOfRun, num: number, all: readonly Holding[]): KeyEvent[] | undefined {
+function divergence(run: RecordedRun, code: ParsedCode, num: number, all: readonly Holding[]): KeyEvent[] | undefined {
   const made = all.filter(({ before, step }) => before === undefined && !step.isRestart && !step.installs);
   const [one] = made;
   const other = made.find(({ whole }) => whole !== one?.whole);
@@ -138,14 +140,7 @@ function divergence(run: RecordedRun, code: CodeOfRun, num: number, all: readonl
   const [own, others] = [step, one.step].map((each) => changesIn(run, each).map(({ index }) => index));
   if (own?.length && !own.some((index) => others?.includes(index)))
     return [first, cause(run, step.event, what, { site })];
-  const texts = code.ranIn(step).map(({ statement }) => code.textOf(statement));
-  const order = texts
-    .slice(
-      0,
-      texts.findLastIndex((text) => OF_SHARDS.test(text)),
-    )
-    .findLast((text) => OF_ORDER.test(text));
-  return [first, { ...mistake(run, step.event, what, 'same-config'), effect: order ? exactly(order) : OF_SHARDS }];
+  return [first, { ...mistake(run, step.event, what, 'same-config'), ...partIn(code, other, 'shards') }];
 }
 
 /** The same join, leave or move makes a second configuration. */

@@ -1,6 +1,5 @@
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
-import { EFFECTS } from '../../own-code/effects.ts';
 import { type Variable, variableAt } from '../../own-code/variable.ts';
 import { operationIn, shorten, showCommand } from '../../record/describe-step.ts';
 import { readGob } from '../../record/read-gob.ts';
@@ -77,7 +76,7 @@ export function afterRestore(trail: Trail, divergence: Divergence, mismatch: Mis
   return [
     {
       ...mistake(run, saved.event, `saves a snapshot without ${omitted}`, 'restore-snapshot'),
-      effect: EFFECTS.encoding,
+      effect: 'encode',
     },
     consequence(run, restore.event, `${restoring(restore)} that snapshot; ${result}`),
   ];
@@ -146,8 +145,8 @@ export function wrongRestore(run: RecordedRun, restore: RecordedStep, result: st
       consequence(run, restore.event, `restarts; ${result}`),
     ];
   return [
-    { ...cause(run, saved.event, 'saves a snapshot'), effect: EFFECTS.encoding },
-    { ...mistake(run, restore.event, what, 'restore-snapshot'), effect: EFFECTS.decoding },
+    { ...cause(run, saved.event, 'saves a snapshot'), effect: 'encode' },
+    { ...mistake(run, restore.event, what, 'restore-snapshot'), effect: 'decode' },
   ];
 }
 

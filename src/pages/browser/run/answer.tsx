@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { Ran } from '../../../failures/own-code/code-of-run.ts';
-import { decisionFor, decisionIn } from '../../../failures/own-code/decision.ts';
+import { decisionFor } from '../../../failures/own-code/decision.ts';
 import type { Statement } from '../../../failures/own-code/own-code.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import { type CodeProps, Coloured, Place } from './source-line.tsx';
@@ -14,9 +14,8 @@ export function Answer({ page, code, step }: CodeProps) {
   useEffect(() => {
     if (asked !== undefined) box.current?.closest('.panel')?.scrollTo({ top: 0 });
   }, [asked]);
-  const keyEvent = page.story.keyEvents.find(({ event }) => event === step.event);
   const decision =
-    asked?.statement === undefined ? decisionIn(code, step, keyEvent) : decisionFor(code.ranIn(step), asked.statement);
+    asked?.statement === undefined ? page.decisionIn(step) : decisionFor(code.ranIn(step), asked.statement);
   const quote = (statement: Statement, ran: readonly Ran[]) => (
     <p key={statement} class="quoted">
       <small>

@@ -6,12 +6,12 @@ import { stateAt } from '../../../failures/record/saved-state.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import { Certainty } from './certainty.tsx';
 import { Clamped } from './clamped.tsx';
+import { Findings } from './findings.tsx';
 import { capital, formatMoment, formatSpan, letterOf, titleBeside } from './format.ts';
 import { LogStrip } from './log-strip.tsx';
 import type { PageState } from './page-state.ts';
 import { RepetitionRate } from './repetition-rate.tsx';
 import { fieldsAround } from './server-state.ts';
-import { Waits } from './waits.tsx';
 
 /** Length above which a headline has smaller letters. */
 const LONG_CHARS = 100;
@@ -50,7 +50,7 @@ export function KeyEvents({ page }: { page: PageState }) {
           <Card key={position} page={page} keyEvent={keyEvent} position={position} />
         ))}
       </ol>
-      <Waits data={page.data} />
+      <Findings data={page.data} />
     </header>
   );
 }

@@ -1,7 +1,6 @@
 import { useState } from 'preact/hooks';
 import { groupBy } from '../../../base/group-by.ts';
 import type { Ran } from '../../../failures/own-code/code-of-run.ts';
-import { decisionIn } from '../../../failures/own-code/decision.ts';
 import type { OwnFunction, Statement } from '../../../failures/own-code/own-code.ts';
 import { type Difference, describeDifference } from '../../../failures/own-code/variable-history.ts';
 import { OUTCOME } from '../../../harness/nodes/variables/line-log.ts';
@@ -18,8 +17,7 @@ const CHANGES_MAX = 3;
 export function Statements({ page, code, step }: CodeProps) {
   const ran = code.ranIn(step);
   const fullAt = page.data.record.code?.fullAt ?? Number.POSITIVE_INFINITY;
-  const keyEvent = page.story.keyEvents.find(({ event }) => event === step.event);
-  const marked = page.asked.value?.statement ?? decisionIn(code, step, keyEvent)?.decided.statement;
+  const marked = page.asked.value?.statement ?? page.decisionIn(step)?.decided.statement;
   const helpers = code.helpersIn(step);
   const rankOf = (position: number) => (position === marked?.function ? 0 : helpers.has(position) ? 2 : 1);
   const functions = [...groupBy(ran, ({ statement }) => statement.function)].sort(([a], [b]) => rankOf(a) - rankOf(b));

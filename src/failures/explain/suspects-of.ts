@@ -1,0 +1,57 @@
+import type { RunFailure } from '../../labs/lab-test/test-run.ts';
+import { worded } from '../../labs/lab-test/worded.ts';
+import { placesIn } from '../../submission/places-in.ts';
+import type { SourcePlace } from '../../submission/stack-map.ts';
+import type { Wait } from '../diagnose/stall/wait.ts';
+import type { ParsedCode } from '../own-code/parsed-code.ts';
+import { leadsOf } from '../slice/criteria.ts';
+import type { Criterion } from '../slice/focus.ts';
+import { leadsOfStacks } from '../slice/frames.ts';
+import { scaled } from '../slice/question.ts';
+import { Sources } from '../slice/sources.ts';
+import type { Suspect } from '../slice/suspect.ts';
+import { findSuspects } from '../slice/suspects.ts';
+import { Trace } from '../slice/trace.ts';
+import type { Story } from './story.ts';
+
+export const SUSPECTS_MAX = 30;
+/** Each further step or wait has this share of the suspicion of the one before. */
+const LATER = 0.75;
+/** The shares of the waits and of the other key events, once a wrong step is known. */
+const BESIDE_MISTAKE = { waits: 0.6, others: 0.3 };
+
+/** The lines behind a failure, the likeliest first: from its wrong steps, its waits, and its own stacks. */
+export function suspectsOf(story: Story, code: ParsedCode, failure: RunFailure, waits: readonly Wait[]): Suspect[] {
+  const sources = new Sources(new Trace(story.run, code));
+  const inTurn = (weight: number, criteria: readonly Criterion[]) =>
+    criteria.flatMap((each, place) => scaled(weight * LATER ** place, leadsOf(sources, each)));
+  const ofWaits = waits.flatMap(({ criteria }, place) => inTurn(LATER ** (place / 2), criteria));
+  const ofStacks = leadsOfStacks(sources.trace, stacksOf(failure), failure);
+  const keyEventAt = (event: number) => story.keyEvents.find((each) => each.event === event);
+  // An omission has no statement, so the waits say more about it than a step that is only near it.
+  const decisive = story.decisiveEvents.map((event) => keyEventAt(event) ?? { event, isOmission: undefined });
+  const wrong = decisive.filter(({ isOmission }) => !isOmission || ofWaits.length === 0);
+  const isMarked = wrong.some(({ event }) => keyEventAt(event)?.role === 'mistake' || keyEventAt(event)?.isCause);
+  const others = story.keyEvents
+    .filter((each) => !wrong.includes(each) && (each.role !== 'before' || each.effect))
+    .reverse();
+  const isKnown = wrong.length > 0 || ofWaits.length > 0 || ofStacks.length > 0;
+  const leads = [
+    ...inTurn(isMarked || ofWaits.length + ofStacks.length === 0 ? 1 : BESIDE_MISTAKE.waits, wrong),
+    ...scaled(isMarked ? BESIDE_MISTAKE.waits : 1, ofWaits),
+    ...scaled(isMarked ? LATER : 1, ofStacks),
+    ...inTurn(isKnown ? BESIDE_MISTAKE.others : 1, others),
+  ];
+  return findSuspects(sources, leads, SUSPECTS_MAX);
+}
+
+/** The stacks of a failure and of its remarks, each with its innermost frame first. */
+export function stacksOf(failure: RunFailure): SourcePlace[][] {
+  const stacks: SourcePlace[][] = [[]];
+  for (const frame of worded(failure).stack.split('\n')) {
+    const [place] = placesIn(frame);
+    if (place === undefined) stacks.push([]);
+    else stacks.at(-1)?.push(place);
+  }
+  return stacks.filter(({ length }) => length > 0);
+}

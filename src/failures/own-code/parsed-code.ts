@@ -1,0 +1,45 @@
+import { remembered } from '../../base/remembered.ts';
+import type { RecordedStep, RunRecord } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { Effect } from '../source/effects.ts';
+import type { Program } from '../source/program.ts';
+import { inputsOf, partsOf, type Stmt } from '../source/syntax.ts';
+import { CodeOfRun } from './code-of-run.ts';
+import type { OwnCode, Statement } from './own-code.ts';
+
+/** The student's code in a run, together with its syntax. The script of a page does without that. */
+export class ParsedCode extends CodeOfRun {
+  readonly program: Program;
+  readonly stmtOf = remembered((statement: Statement | undefined) => statement && this.#find(statement));
+  readonly #stmtsIn = remembered((file: string) =>
+    this.program.stmts.filter(({ func }) => func.file === file).sort((a, b) => a.at - b.at),
+  );
+
+  constructor({ code, program }: { code: OwnCode; program: Program }, record: RunRecord) {
+    super(code, record);
+    this.program = program;
+  }
+
+  hasEffect(step: RecordedStep, effect: Effect): boolean {
+    return this.ranIn(step).some(({ statement }) => {
+      const stmt = this.stmtOf(statement);
+      return stmt !== undefined && this.program.effectsOf(stmt).includes(effect);
+    });
+  }
+
+  /** The statements that read a field of anything but their receiver. */
+  readersOf(field: string): Statement[] {
+    const reads = (stmt: Stmt | undefined) =>
+      (stmt ? inputsOf(stmt) : [])
+        .flatMap(partsOf)
+        .some((each) => each.kind === 'field' && each.name === field && each.of.text !== stmt?.func.receiver?.name);
+    return this.code.statements.filter((each) => reads(this.stmtOf(each)));
+  }
+
+  /** Go's sites are lines, and so belong to the first statement of their function there. Those of TypeScript have a column. */
+  #find({ file, line, column, function: own }: Statement): Stmt | undefined {
+    const { firstLine } = this.code.functions[own] ?? {};
+    const covering = this.#stmtsIn(file).filter((each) => each.line <= line && line <= each.lastLine);
+    if (column !== undefined) return covering.findLast((each) => each.line < line || each.column <= column);
+    return covering.find(({ func }) => func.firstLine === firstLine) ?? covering.at(-1);
+  }
+}

@@ -1,0 +1,259 @@
+import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import { isOfRaft } from '../own-code/own-code.ts';
+import { field as fieldOf } from '../record/describe-step.ts';
+import type { Effect } from '../source/effects.ts';
+import { RESULTS } from '../source/effects.ts';
+import { accessOf, type Func, isOperation, type Stmt } from '../source/syntax.ts';
+import { ofWrite, replierOf, senderOf } from './data-dependences.ts';
+import { resultOf } from './evaluate.ts';
+import type { Criterion } from './focus.ts';
+import { blame, examine, type Lead, scaled } from './question.ts';
+import type { Sources } from './sources.ts';
+import { type Execution, endOf, type Trace } from './trace.ts';
+
+/** The questions with which the search for the statements behind a wrong step begins. */
+export function leadsOf(sources: Sources, criterion: Criterion): Lead[] {
+  const { trace } = sources;
+  const step = trace.run.step(criterion.event);
+  if (step === undefined) return [];
+  const named = [
+    ...ofSite(trace, step, criterion),
+    ...ofVariable(sources, step, criterion),
+    ...ofMethod(trace, step, criterion),
+    ...(criterion.missing ? ofMissing(trace, step, criterion) : ofEffect(trace, step, criterion)),
+    ...(criterion.isUnchecked ? ofChecks(trace, step) : []),
+    ...(criterion.isBlocked ? ofBlocked(trace, step) : []),
+  ];
+  const isSilent = criterion.missing !== undefined || criterion.isBlocked;
+  return [...named, ...(isSilent ? [] : scaled(named.length > 0 ? 0.25 : 0.8, ofWholeStep(trace, step)))];
+}
+
+function ofSite(trace: Trace, step: RecordedStep, { site = -1 }: Criterion): Lead[] {
+  const stmt = trace.stmtOf(trace.code.statementAt(site));
+  if (stmt === undefined) return [];
+  const since = { step, position: 0 };
+  const execution = trace.lastBefore(endOf(step), [stmt], { since });
+  return execution ? ofChange(trace, execution) : [[1, { kind: 'missing', stmt, since, until: endOf(step) }]];
+}
+
+function ofChange({ program }: Trace, execution: Execution): Lead[] {
+  const writes = program.writesOf(execution.stmt);
+  return writes.length === 0
+    ? examine(1, execution)
+    : writes.flatMap((write) => ofWrite(execution, write, [], { control: 0.95 }));
+}
+
+/** The assignments of a variable in a step; without any, those that it has left out. */
+function ofVariable({ trace, state }: Sources, step: RecordedStep, { variable }: Criterion): Lead[] {
+  const name = variable && state.packageOf(variable);
+  if (variable === undefined || name === undefined) return [];
+  const [since, until] = [{ step, position: 0 }, endOf(step)];
+  const writes = [...new Set(state.writesTo(name, variable.slice(1)).map(({ stmt }) => stmt))];
+  const ran = trace.executionsIn(step).filter(({ stmt }) => writes.includes(stmt));
+  const skipped = writes.filter((stmt) => !ran.some((each) => each.stmt === stmt));
+  return [
+    ...ran.flatMap((each) => ofChange(trace, each)),
+    ...skipped.map((stmt): Lead => [ran.length > 0 ? 0.6 : 1, { kind: 'missing', stmt, since, until }]),
+    [variable.length > 3 ? 1 : 0.3, { kind: 'variable', moment: until, package: name, path: variable }],
+  ];
+}
+
+function funcsNamed({ program }: Trace, method: string): Func[] {
+  return program.funcs.filter(({ name }) => name.toLowerCase() === method.toLowerCase());
+}
+
+function ofMethod(trace: Trace, step: RecordedStep, { method, field }: Criterion): Lead[] {
+  if (method === undefined) return [];
+  const funcs = funcsNamed(trace, method);
+  const own = trace.executionsIn(step).filter(({ stmt }) => funcs.includes(stmt.func));
+  const last =
+    own.at(-1) ??
+    trace.lastBefore(
+      endOf(step),
+      funcs.flatMap(({ stmts }) => stmts),
+    );
+  return [...own.flatMap((each) => examine(0.6, each)), ...(last ? ofResult(last, method, field) : [])];
+}
+
+/** The result of a method of the hand-out. */
+function ofResult(execution: Execution, method: string, field: string | undefined): Lead[] {
+  const place = RESULTS[method.toLowerCase()]?.indexOf(field?.toLowerCase() ?? '') ?? -1;
+  const isGo = execution.stmt.func.file.endsWith('.go');
+  const count = Math.max(execution.stmt.values.length, execution.stmt.func.results.length, 1);
+  const all = Array.from({ length: count }, (_, at) => (count > 1 ? [`#${at}`] : []));
+  const paths = field === undefined ? all : isGo ? (place < 0 ? all : [[`#${place}`]]) : [[`.${field}`]];
+  const values = paths.flatMap((each): Lead[] => {
+    const { value, path } = resultOf(execution, each);
+    return value && execution.stmt.kind === 'return' ? [[0.95, { kind: 'value', execution, expr: value, path }]] : [];
+  });
+  return [blame(1, execution), ...values, [0.95, { kind: 'reach', execution, isLocal: true }]];
+}
+
+function ofEffect(trace: Trace, step: RecordedStep, { effect, field, method }: Criterion): Lead[] {
+  const { run } = trace;
+  if (method !== undefined || (effect === undefined && field === undefined)) return [];
+  const has = (text: number | undefined) =>
+    field === undefined ||
+    [run.value(text), fieldOf(run.value(text), 'reply')].some((each) => fieldOf(each, field) !== undefined);
+  const path = field === undefined ? [] : [`.${field}`];
+  const messages = (places: readonly number[] = []) => places.flatMap((place) => run.record.messages[place] ?? []);
+  const is = (wanted: Criterion['effect']) => effect === wanted || effect === undefined;
+  const replies = is('reply') ? messages(step.replies) : [];
+  const [reply, request] = [
+    replies.find(({ value }) => has(value)),
+    is('send') ? messages(step.sends).find(({ args }) => has(args)) : undefined,
+  ];
+  if (reply !== undefined || (effect === undefined && request === undefined && replies.length > 0)) {
+    const message = reply ?? replies[0]!;
+    const value = fieldOf(run.value(message.value), 'reply') ?? run.value(message.value);
+    const paths =
+      field === undefined && typeof value === 'object' ? Object.keys(value ?? {}).map((name) => [`.${name}`]) : [path];
+    const replier = replierOf(trace, message);
+    return [
+      ...paths.map(
+        (each): Lead => [paths.length > 1 ? 0.8 : 1, { kind: 'message', message, side: 'reply', path: each }],
+      ),
+      ...(replier ? [[0.9, { kind: 'reach', execution: replier, isLocal: true }] as const] : []),
+    ];
+  }
+  if (request !== undefined) {
+    const execution = senderOf(trace, request);
+    return [
+      [field === undefined ? 0.7 : 1, { kind: 'message', message: request, side: 'request', path }],
+      ...(execution ? [[field === undefined ? 1 : 0.45, { kind: 'reach', execution }] as const] : []),
+    ];
+  }
+  if (effect === 'role') return ofRole(trace, step, field);
+  if (effect === 'return' || effect === undefined) return ofReturn(trace, step, field);
+  return effect === 'reply'
+    ? []
+    : executionsWith(trace, step, effect).flatMap((execution, place) => scaled(0.8 ** place, ofCall(execution, path)));
+}
+
+/** The result of GetState after a step, which the harness asks for outside the record. */
+function ofRole(trace: Trace, step: RecordedStep, field: string | undefined): Lead[] {
+  const returns = funcsNamed(trace, 'getstate').flatMap(({ stmts }) => stmts.filter(({ kind }) => kind === 'return'));
+  const assignments = returns.flatMap(({ func }) =>
+    func.stmts.flatMap((stmt) => stmt.assignments.map((each) => ({ stmt, ...each }))),
+  );
+  return returns.flatMap((stmt) => {
+    const execution = { ...endOf(step), stmt };
+    const place = RESULTS.getstate?.indexOf(field?.toLowerCase() ?? '');
+    const { value, path } = resultOf(execution, stmt.func.file.endsWith('.go') ? [`#${place}`] : [`.${field}`]);
+    const own = assignments.filter(({ target }) => target.text === value?.text);
+    const pairs =
+      own.length > 0
+        ? own.map((each) => [each.stmt, each.stmt.parent?.condition ?? each.value] as const)
+        : [[stmt, value] as const];
+    return pairs.flatMap(([at, expr]): Lead[] =>
+      expr
+        ? [
+            blame(0.4, { ...execution, stmt: at }),
+            [1, { kind: 'value', execution: { ...execution, stmt: at }, expr, path }],
+          ]
+        : [],
+    );
+  });
+}
+
+/** The last `return` of the method that has returned in a step, or else the last statement of the step. */
+function ofReturn(trace: Trace, step: RecordedStep, field: string | undefined): Lead[] {
+  const method = step.returns?.at(-1)?.method ?? '';
+  const [all, funcs] = [trace.executionsIn(step), funcsNamed(trace, method)];
+  const last = all.findLast(({ stmt }) => funcs.includes(stmt.func) && stmt.kind !== 'defer') ?? all.at(-1);
+  if (last === undefined) return [];
+  return [
+    ...ofResult(last, method, field),
+    ...(funcs.includes(last.stmt.func) ? [] : [[0.9, { kind: 'reach', execution: last }] as const]),
+  ];
+}
+
+/** The last ones first, each statement once. A step may begin after the effect, as with the answer to a request for a file. */
+function executionsWith(trace: Trace, step: RecordedStep, effect: Effect): Execution[] {
+  const stmts = trace.program.stmts.filter((stmt) => trace.program.effectsOf(stmt).includes(effect));
+  const inStep = trace.executionsIn(step).filter(({ stmt }) => stmts.includes(stmt));
+  const all = inStep.length > 0 ? inStep : [trace.lastBefore(endOf(step), stmts) ?? []].flat();
+  // Raft encodes and waits, too, but a service's step is seldom about that.
+  const own = all.filter(({ stmt }) => !isOfRaft(stmt.func));
+  return [...new Map((own.length > 0 ? own : all).map((each) => [each.stmt, each])).values()].reverse().slice(0, 4);
+}
+
+function ofCall(execution: Execution, path: readonly string[]): Lead[] {
+  const { stmt } = execution;
+  const sent = stmt.assignments.find(({ target }) => isOperation(target, '<-'))?.value;
+  const [argument] = [...stmt.values, ...stmt.assignments.flatMap(({ value }) => value ?? [])]
+    .map((each) => (each.kind === 'operation' && each.operator === 'await' ? each.operands[0] : each))
+    .flatMap((each) => (each?.kind === 'call' ? each.args : []));
+  const expr = sent ?? argument;
+  if (path.length === 0 || expr === undefined) return [...examine(1, execution), [0.85, { kind: 'reach', execution }]];
+  return [
+    [1, { kind: 'value', execution, expr, path }],
+    [0.6, { kind: 'reach', execution }],
+  ];
+}
+
+function ofMissing(trace: Trace, step: RecordedStep, { effect, missing }: Criterion): Lead[] {
+  const { program, run } = trace;
+  const all = program.stmts.filter((stmt) => program.effectsOf(stmt).some((each) => each === effect));
+  // Only Raft's sends come with examples.
+  const own = effect === 'send' ? all.filter(({ func }) => isOfRaft(func) === (missing?.like !== undefined)) : all;
+  const hasRun = (stmt: Stmt, steps: readonly RecordedStep[]) =>
+    steps.some((each) => trace.stmtsIn(each).includes(stmt));
+  const like = missing?.like?.flatMap((event) => run.step(event) ?? []);
+  // An RPC that has never been sent comes from a statement that has never run.
+  const alike =
+    like &&
+    own.filter((stmt) =>
+      like.length > 0 ? hasRun(stmt, like) : !trace.hasRun(stmt.func) || !hasRun(stmt, trace.stepsOf(step.node)),
+    );
+  const stmts = alike?.length ? alike : own;
+  const first = trace.stepsOf(step.node).find(({ event }) => event > (missing?.since ?? 0)) ?? step;
+  const [since, until] = [{ step: first, position: 0 }, endOf(step)];
+  return stmts.map((stmt) => [1 / Math.sqrt(stmts.length), { kind: 'missing', stmt, since, until }]);
+}
+
+/** The conditions of the goroutine that has got the step's message, the last ones first. */
+function ofChecks(trace: Trace, step: RecordedStep): Lead[] {
+  const all = trace.executionsIn(step);
+  const first = all.find(({ stmt }) => stmt.condition !== undefined) ?? all[0];
+  const own = all.filter((each) => first !== undefined && trace.turnAt(each) === trace.turnAt(first));
+  const depthOf = ({ position }: Execution) => trace.code.ranIn(step)[position]?.depth ?? 0;
+  // A silent condition shows only as a guard of what ran after it, or of its own block.
+  const silent = [...new Set(own.map(({ stmt }) => stmt.func))]
+    .flatMap(({ stmts }) => stmts.filter((stmt) => stmt.kind === 'if' && trace.isSilent(stmt)))
+    .flatMap((stmt) => (first && trace.lastRun(trace.endOfTurn(first), stmt, { since: { step, position: 0 } })) ?? []);
+  const conditions = [...own.filter(({ stmt }) => stmt.kind === 'if'), ...silent].sort(
+    (a, b) => b.position - a.position,
+  );
+  const top = Math.min(...conditions.map(depthOf));
+  return conditions.flatMap((each, place) => examine(0.8 * 0.93 ** place * (depthOf(each) > top ? 0.75 : 1), each));
+}
+
+function ofBlocked(trace: Trace, step: RecordedStep): Lead[] {
+  const [execution] = trace.executionsIn(step);
+  const last = trace.stepsOf(step.node).findLast((each) => trace.bootOf(each) === trace.bootOf(step));
+  return execution && last ? [[1, { kind: 'wait', execution, until: endOf(last) }]] : [];
+}
+
+/** Without a focus: what a step has changed, answered and decided. A service's step often begins in Raft, which is not in question then. */
+function ofWholeStep(trace: Trace, step: RecordedStep): Lead[] {
+  const all = trace.executionsIn(step);
+  const isService = all.some(({ stmt }) => !isOfRaft(stmt.func));
+  const own = all.filter(({ stmt }) => !isService || !isOfRaft(stmt.func));
+  const writers = new Set(step.changes?.map(([, , site]) => trace.stmtOf(trace.code.statementAt(site))));
+  const isChange = ({ stmt }: Execution) =>
+    writers.has(stmt) && stmt.assignments.some(({ target }) => accessOf(target).path.length > 0);
+  const last = [...new Map(own.map((each) => [each.stmt, each])).values()];
+  const isOwnReply = !isService || step.applies !== undefined || own.length === all.length;
+  return [
+    ...last.flatMap((each) =>
+      isChange(each)
+        ? scaled(0.8, ofChange(trace, each))
+        : each.stmt.condition
+          ? examine(0.7, each)
+          : [blame(0.4, each)],
+    ),
+    ...(step.replies && isOwnReply ? ofEffect(trace, step, { event: step.event, effect: 'reply' }) : []),
+    ...(step.returns ? ofReturn(trace, step, undefined) : []),
+  ];
+}

@@ -1,0 +1,26 @@
+import type { Effect } from '../source/effects.ts';
+
+/** The part of a step that is wrong. It names what the node did, and nothing in the student's source. */
+export interface Focus {
+  /** The site of a recorded write. If it has not run in the step, it should have. */
+  site?: number;
+  /** A variable that has the wrong value after the step. */
+  variable?: readonly string[];
+  /** A field of what the step has sent, replied, delivered or returned. */
+  field?: string;
+  /** What the step has done. `role`: it has reported its term and role. */
+  effect?: Effect | 'reply' | 'return' | 'role';
+  /** A method of the hand-out, in lower case, that has done too little or returned the wrong result. */
+  method?: string;
+  /** True if the step has acted on a message that it should have refused or ignored, or the other way round. */
+  isUnchecked?: true;
+  /** True if the goroutine that the step's event has started or woken never gets on. */
+  isBlocked?: true;
+  /** The effect has not happened since this event. `like`: events in which it did happen. */
+  missing?: { since: number; like?: readonly number[] };
+}
+
+/** A step, and what is wrong in it. */
+export interface Criterion extends Focus {
+  event: number;
+}

@@ -1,0 +1,141 @@
+import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { FailureValues } from '../../labs/lab-test/test-run.ts';
+import type { SourcePlace } from '../../submission/stack-map.ts';
+import { exprsOf, isOperation, operandsOf, type Stmt } from '../source/syntax.ts';
+import { whyHeld } from './control-dependences.ts';
+import { blame, examine, type Lead, scaled } from './question.ts';
+import { byTime, type Execution, endOf, type Trace } from './trace.ts';
+
+type Failed = Pick<FailureValues, 'event' | 'kind' | 'race' | 'holds'>;
+
+/** The innermost frame is often a small function that indexes a list, and its callers have the wrong index. */
+const FRAMES_MAX = 4;
+
+/**
+ * The questions about a failure that names its own places: a crash, a deadlock, a busy loop, a data race or a paused goroutine.
+ *
+ * @param stacks each with its innermost frame first.
+ */
+export function leadsOfStacks(trace: Trace, stacks: readonly (readonly SourcePlace[])[], failure: Failed): Lead[] {
+  const { event } = failure;
+  return stacks.flatMap((stack, place) => {
+    const stmts = stack.flatMap((frame) => stmtAt(trace, frame) ?? []).slice(0, FRAMES_MAX);
+    // Go lists an inlined function after its caller.
+    const frames = stmts.flatMap((stmt) => lastExecution(trace, stmt, event) ?? []);
+    const [inner, ...outer] = frames
+      .filter(({ stmt }) => stmt.kind !== 'go')
+      .sort((a, b) => Number(isCaller(trace, a.stmt, b.stmt)) - Number(isCaller(trace, b.stmt, a.stmt)));
+    if (inner === undefined) return [];
+    const callers = outer.flatMap((each, depth): Lead[] => [blame(0.8 * 0.7 ** depth, each)]);
+    if (failure.race !== undefined)
+      return [blame(1.5 - 0.1 * place, inner, 'races'), ...callers, ...scaled(0.7, examine(1, inner))];
+    if (failure.holds !== undefined && place >= stacks.length - failure.holds.length)
+      return scaled(place > 0 ? 0.7 : 0.9, ofPause(trace, inner));
+    const own = ofFrame(trace, inner, place === 0 && stacks.length > 1, failure.kind === 'crash');
+    return scaled(0.6 ** place, [...own, ...callers]);
+  });
+}
+
+function isCaller({ program }: Trace, caller: Stmt, { func }: Stmt): boolean {
+  return program.callsIn(caller).some((call) => program.calleesOf(caller, call).includes(func));
+}
+
+function ofFrame(trace: Trace, execution: Execution, isHolder: boolean, isCrash: boolean): Lead[] {
+  const { program } = trace;
+  const { stmt, step } = execution;
+  const effects = program.effectsOf(stmt);
+  const end = endOf(trace.stepsOf(step.node).at(-1) ?? step);
+  if (effects.includes('lock') && isHolder) return whyHeld(trace, holding(trace, execution), end);
+  if (effects.includes('unlock')) return ofUnlock(trace, execution);
+  if (effects.includes('wait') || effects.includes('lock'))
+    return [blame(0.9, execution, 'blocks here'), [0.8, { kind: 'wait', execution, until: end }]];
+  if (effects.includes('exit') || stmt.text.startsWith('throw'))
+    return [blame(0.8, execution), [1, { kind: 'reach', execution }]];
+  // An index out of range, or a division by zero, comes from these operands.
+  const risky = exprsOf(stmt).flatMap((expr) =>
+    expr.kind === 'index' ? [expr.index] : isOperation(expr, '[:]', '/', '%') ? operandsOf(expr).slice(1) : [],
+  );
+  const targets = stmt.assignments.flatMap(({ target }) => (target.kind === 'name' ? [] : operandsOf(target)));
+  return [
+    blame(0.8, execution, isCrash ? 'fails here' : undefined),
+    ...examine(risky.length > 0 ? 0.8 : 1, execution),
+    ...[...risky, ...targets].map((expr): Lead => [1, { kind: 'value', execution, expr, path: [] }]),
+    [0.9, { kind: 'reach', execution }],
+  ];
+}
+
+/** A goroutine goes on after a pause with what it has checked or read before. */
+function ofPause(trace: Trace, execution: Execution): Lead[] {
+  const end = trace.endOfTurn(execution).position;
+  const next = trace
+    .executionsIn(execution.step)
+    .filter(
+      ({ position, stmt }) => position > execution.position && position < end && stmt.func === execution.stmt.func,
+    );
+  return [
+    blame(0.8, execution, 'other goroutines run before this'),
+    [0.8, { kind: 'reach', execution }],
+    ...next.slice(0, FRAMES_MAX).flatMap((each, place) => examine(0.9 ** (place + 1), each)),
+  ];
+}
+
+/** Later goroutines have stopped at the same line. */
+function holding(trace: Trace, last: Execution): Execution {
+  for (let at: Execution | undefined = last, tries = 0; at !== undefined && tries < 200; tries++) {
+    if (trace.after(at).position < trace.endOfTurn(at).position) return at;
+    at = trace.lastBefore(at, [last.stmt]);
+  }
+  return last;
+}
+
+/** A second Unlock fails because of the first, or because a Lock is missing after that. */
+function ofUnlock(trace: Trace, execution: Execution): Lead[] {
+  const { program } = trace;
+  const { func } = execution.stmt;
+  const end = execution.stmt.kind === 'defer' ? trace.endOfTurn(execution) : execution;
+  const unlocks = func.stmts.filter(
+    (stmt) => stmt !== execution.stmt && stmt.kind !== 'defer' && program.effectsOf(stmt).includes('unlock'),
+  );
+  const first = trace.lastBefore(end, unlocks, { isOwn: true });
+  const between = trace
+    .executionsIn(execution.step)
+    .filter(
+      ({ stmt, position }) => stmt.func === func && stmt.at > (first?.stmt.at ?? 0) && position < execution.position,
+    );
+  const woken = between.findLastIndex(({ stmt }) =>
+    program.effectsOf(stmt).some((each) => each === 'wait' || each === 'send'),
+  );
+  return [
+    blame(0.9, execution, 'unlocks a mutex that is not locked'),
+    ...(first ? [blame(1, first, 'has unlocked it')] : []),
+    ...between.slice(woken + 1, woken + 3).map((each) => blame(0.6, each, 'runs without the lock')),
+  ];
+}
+
+/** Go puts the frame of a deferred call at the end of its function. */
+function stmtAt({ program }: Trace, { file, line, column }: SourcePlace): Stmt | undefined {
+  const own = program.stmts.filter(
+    ({ func }) => `/${file}`.endsWith(`/${func.file}`) || func.file.endsWith(`/${file}`),
+  );
+  const covering = own.filter(
+    (each) =>
+      each.line <= line && line <= each.lastLine && (each.line < line || each.column <= (column ?? each.column)),
+  );
+  const found =
+    covering.sort((a, b) => a.at - b.at).findLast((each) => column !== undefined || each.func.firstLine < line) ??
+    covering[0];
+  const deferred = own.findLast(({ kind, func }) => kind === 'defer' && func.firstLine < line && line <= func.lastLine);
+  return found === undefined || (found.kind === 'return' && found.values.length === 0) ? (deferred ?? found) : found;
+}
+
+/** On the node of an event, or else on any: the test may notice later that a process is stuck or gone. */
+function lastExecution(trace: Trace, stmt: Stmt, event: number): Execution | undefined {
+  const { run } = trace;
+  const lastOn = (step: RecordedStep | undefined) => step && trace.lastRun(endOf(step), stmt);
+  const own = lastOn(run.step(event));
+  if (own?.step.event === event) return own;
+  const all = [...run.record.nodes.keys()].flatMap(
+    (node) => lastOn(trace.stepsOf(node).findLast((step) => step.event <= event)) ?? [],
+  );
+  return all.sort(byTime).at(-1);
+}

@@ -1,0 +1,49 @@
+import type { RecordedMessage } from '../../labs/lab-test/observed-run/run-record.ts';
+import { type Expr, inputsOf, type Stmt } from '../source/syntax.ts';
+import type { Path } from './state.ts';
+import type { Execution, Moment } from './trace.ts';
+
+/** A question about a run. Its answer is a list of further questions, and in the end of statements to blame. */
+export type Question =
+  /** @property note the finding about it, if there is more than its having run. */
+  | { kind: 'blame'; execution: Execution; line?: number | undefined; note?: string | undefined }
+  /** Why has an expression its value? `until`: its calls have returned by then. `wanted`: a constant that it should equal. */
+  | {
+      kind: 'value';
+      execution: Execution;
+      expr: Expr;
+      path: Path;
+      until?: Moment | undefined;
+      wanted?: Expr | undefined;
+    }
+  /** Why has a variable of a node its value? */
+  | { kind: 'variable'; moment: Moment; package: string; path: Path; wanted?: Expr | undefined }
+  /** Why has a field of a message its value? */
+  | { kind: 'message'; message: RecordedMessage; side: 'request' | 'reply'; path: Path }
+  /** Why has a statement run? `isLocal`: its caller is not in question. */
+  | { kind: 'reach'; execution: Execution; isLocal?: boolean }
+  /** Why has a statement not run in some time, on that node or in that goroutine? */
+  | { kind: 'missing'; stmt: Stmt; since: Moment; until: Moment; isOwn?: boolean }
+  /** Why has a goroutine not gone on from a statement? */
+  | { kind: 'wait'; execution: Execution; until: Moment };
+
+/** A question, and the share of the suspicion that goes to it. */
+export type Lead = readonly [weight: number, question: Question];
+
+export function scaled(factor: number, leads: readonly Lead[]): Lead[] {
+  return leads.map(([weight, question]) => [factor * weight, question]);
+}
+
+export function blame(weight: number, execution: Execution, note?: string): Lead {
+  return [weight, { kind: 'blame', execution, note }];
+}
+
+/** A statement, and the values that it has used. */
+export function examine(weight: number, execution: Execution, until?: Moment): Lead[] {
+  const { condition, kind } = execution.stmt;
+  const inputs = condition !== undefined && kind !== 'loop' ? [condition] : inputsOf(execution.stmt);
+  return [
+    blame(weight, execution),
+    ...inputs.map((expr): Lead => [0.9 * weight, { kind: 'value', execution, expr, path: [], until }]),
+  ];
+}

@@ -1,0 +1,134 @@
+import { remembered } from '../../base/remembered.ts';
+import type { Change } from '../../harness/nodes/variables/changes.ts';
+import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import { applyChange, noVariables, overlaps, type Variable, variableAt } from '../own-code/variable.ts';
+import { packageOf, type Write } from '../source/program.ts';
+import { accessOf, type Expr, type Func, type Stmt } from '../source/syntax.ts';
+import type { Moment, Trace } from './trace.ts';
+
+export type Path = readonly string[];
+
+/** Structs are looked for to this depth. */
+const DEPTH_MAX = 5;
+
+export function fieldsIn(path: Path): string[] {
+  return path.filter((segment) => segment.startsWith('.'));
+}
+
+/** Connects the names in the source with the recorded variables of the nodes. */
+export class State {
+  readonly #trace: Trace;
+  /** `package name` for the names through which recorded variables were written: `rf`, `server`. */
+  readonly #bases = new Set<string>();
+  readonly #written: { path: Path; package: string }[] = [];
+  readonly #structs = remembered((node: number): { path: Path; struct: Variable }[] => {
+    const below = (struct: Variable, path: Path): { path: Path; struct: Variable }[] =>
+      struct.text === 'struct' && path.length <= DEPTH_MAX
+        ? [{ path, struct }, ...[...(struct.parts ?? [])].flatMap(([segment, part]) => below(part, [...path, segment]))]
+        : [];
+    return below(this.#trace.code.variables.at(node, Number.POSITIVE_INFINITY), []).slice(1);
+  });
+  readonly #changes = new Map<string, [RecordedStep, Change][]>();
+  readonly #writes = remembered((name: string) =>
+    this.#trace.program.stmtsIn(name).flatMap((stmt) =>
+      this.#trace.program.writesOf(stmt).flatMap((write) => {
+        const { base, path } = accessOf(write.target);
+        return write.rpc === undefined && this.isBase(stmt, base) ? { stmt, write, fields: fieldsIn(path) } : [];
+      }),
+    ),
+  );
+
+  constructor(trace: Trace) {
+    this.#trace = trace;
+    const sites = new Map(
+      trace.run.record.steps.flatMap(({ changes = [] }) => changes.map(([path, , site]) => [site, path])),
+    );
+    for (const [site, changed] of sites) {
+      const stmt = trace.stmtOf(trace.code.statementAt(site));
+      if (stmt) this.#written.push({ path: changed, package: packageOf(stmt.func) });
+      for (const { target } of stmt ? trace.program.writesOf(stmt) : []) {
+        const { base, path } = accessOf(target);
+        if (stmt && changed.includes(fieldsIn(path)[0] ?? '')) this.#bases.add(`${packageOf(stmt.func)} ${base.text}`);
+      }
+    }
+  }
+
+  /** Does a name stand for a struct that outlives its function? */
+  isBase(stmt: Stmt, base: Expr): boolean {
+    return receiverOf(stmt.func)?.name === base.text || this.#bases.has(`${packageOf(stmt.func)} ${base.text}`);
+  }
+
+  /** The path of the struct that a name stands for, if it is one of the node's and has a field. */
+  ownerOf(node: number, stmt: Stmt, base: Expr, field: string): Path | undefined {
+    const receiver = receiverOf(stmt.func);
+    const declared = receiver?.name === base.text ? this.#trace.program.fieldsOf(receiver.type, stmt.func) : [];
+    const fit = ({ struct }: { struct: Variable }) => {
+      const parts = [...(struct.parts ?? [])];
+      if (declared.length > 0) return parts.filter(([name]) => declared.includes(name.slice(1))).length / parts.length;
+      const writers = parts.flatMap(
+        ([, { writer }]) => this.#trace.stmtOf(this.#trace.code.statementAt(writer.site)) ?? [],
+      );
+      return writers.length === 0 || writers.some(({ func }) => packageOf(func) === packageOf(stmt.func)) ? 1 : 0;
+    };
+    const owners = this.#structs(node).filter((each) => each.struct.parts?.has(field) && fit(each) >= 0.5);
+    return owners.sort((a, b) => fit(b) - fit(a) || a.path.length - b.path.length)[0]?.path;
+  }
+
+  /** The package whose statements write a variable, or those beside it. */
+  packageOf(path: Path): string | undefined {
+    const shared = (other: Path) => other.findIndex((segment, depth) => segment !== path[depth]) >>> 0;
+    return this.#written.toSorted(
+      (a, b) => Math.min(shared(b.path), path.length) - Math.min(shared(a.path), path.length),
+    )[0]?.package;
+  }
+
+  /** The statements of a package that may assign a variable, a part of it, or what holds it. */
+  writesTo(name: string, path: Path): { stmt: Stmt; write: Write }[] {
+    const wanted = fieldsIn(path);
+    return this.#writes(name).filter(
+      ({ fields }) => wanted.includes(fields.at(-1) ?? '') || fields.includes(wanted.at(-1) ?? ''),
+    );
+  }
+
+  /**
+   * A variable as it was at a moment, or else the nearest one around it.
+   *
+   * @returns `isExact` false if the path leads further, or if the step has written the variable before the moment and after it.
+   */
+  at({ step, position }: Moment, path: Path): { variable: Variable; isExact: boolean } | undefined {
+    const trace = this.#trace;
+    const [root, boot] = [noVariables(), trace.bootOf(step)?.event ?? 0];
+    const end = path.findIndex((segment) => segment.startsWith('['));
+    let isExact = true;
+    for (const [{ event }, change] of this.#changesOf(step.node, end < 0 ? path : path.slice(0, end))) {
+      if (event < boot || event > step.event) continue;
+      const stmt = event === step.event ? trace.stmtOf(trace.code.statementAt(change[2])) : undefined;
+      const isLater = stmt !== undefined && trace.stmtsIn(step).lastIndexOf(stmt) >= position;
+      if (!isLater) applyChange(root, trace.code.variables.shown(change), event);
+      if (event !== step.event || !overlaps(change[0], path) || position >= trace.stmtsIn(step).length) continue;
+      const writers = stmt && this.writesTo(packageOf(stmt.func), path.slice(1)).map((each) => each.stmt);
+      const earlier = trace.stmtsIn(step).slice(0, position);
+      if (writers === undefined || (isLater && earlier.some((each) => each && writers.includes(each)))) isExact = false;
+    }
+    const length = path.findLastIndex((_, last) => variableAt(root, path.slice(0, last + 1))) + 1;
+    const variable = variableAt(root, path.slice(0, length));
+    return variable && length > 1 ? { variable, isExact: isExact && length === path.length } : undefined;
+  }
+
+  #changesOf(node: number, path: Path): [RecordedStep, Change][] {
+    const key = `${node} ${path.join('')}`;
+    let found = this.#changes.get(key);
+    if (found === undefined) {
+      found = [];
+      for (const step of this.#trace.stepsOf(node))
+        for (const change of step.changes ?? []) if (overlaps(change[0], path)) found.push([step, change]);
+      this.#changes.set(key, found);
+    }
+    return found;
+  }
+}
+
+/** A literal has the receiver of the method around it. */
+function receiverOf(func: Func): Func['receiver'] {
+  return func.receiver ?? (func.outer && receiverOf(func.outer.func));
+}

@@ -1,0 +1,13 @@
+/** A line of the student's code that may be the fault. It is data, because reports and pages show it, too. */
+export interface Suspect {
+  /** Its path in the submission. */
+  file: string;
+  line: number;
+  text: string;
+  /** The event in which it ran, or should have. */
+  event: number;
+  /** The outcome of a condition, or what is missing there. */
+  note?: string;
+  /** What it has changed and read: `rf.commitIndex 3 → 4`, `args.Term = 2`. */
+  values: readonly string[];
+}

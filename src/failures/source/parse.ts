@@ -1,0 +1,26 @@
+import { createRequire } from 'node:module';
+import type * as TreeSitter from '@vscode/tree-sitter-wasm';
+import { known } from '../../base/assert.ts';
+import { GoReader } from './go-reader.ts';
+import type { SourceTree } from './syntax.ts';
+import { TypeScriptReader } from './typescript-reader.ts';
+
+const require = createRequire(import.meta.url);
+const { Parser, Language } = require('@vscode/tree-sitter-wasm') as typeof TreeSitter;
+
+await Parser.init();
+const load = (name: string) => Language.load(require.resolve(`@vscode/tree-sitter-wasm/wasm/tree-sitter-${name}.wasm`));
+const [GO, TYPESCRIPT] = [await load('go'), await load('typescript')];
+
+/** Parses a file in Go, or else in TypeScript or JavaScript. Whatever the grammar does not know is left out. */
+export function parse(file: string, text: string): SourceTree {
+  const isGo = file.endsWith('.go');
+  const parser = new Parser().setLanguage(isGo ? GO : TYPESCRIPT);
+  const tree = known(parser.parse(text) ?? undefined, 'syntax tree');
+  try {
+    return new (isGo ? GoReader : TypeScriptReader)(file, text).read(tree.rootNode);
+  } finally {
+    tree.delete();
+    parser.delete();
+  }
+}
