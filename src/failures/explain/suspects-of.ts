@@ -23,8 +23,9 @@ const BESIDE_MISTAKE = { waits: 0.6, others: 0.3 };
 /** The lines behind a failure, the likeliest first: from its wrong steps, its waits, and its own stacks. */
 export function suspectsOf(story: Story, code: ParsedCode, failure: RunFailure, waits: readonly Wait[]): Suspect[] {
   const sources = new Sources(new Trace(story.run, code));
+  const trustsRaft = story.followed !== undefined && !waits.some(({ isOfRaft }) => isOfRaft);
   const inTurn = (weight: number, criteria: readonly Criterion[]) =>
-    criteria.flatMap((each, place) => scaled(weight * LATER ** place, leadsOf(sources, each)));
+    criteria.flatMap((each, place) => scaled(weight * LATER ** place, leadsOf(sources, each, trustsRaft)));
   const ofWaits = waits.flatMap(({ criteria }, place) => inTurn(LATER ** (place / 2), criteria));
   const ofStacks = leadsOfStacks(sources.trace, stacksOf(failure), failure);
   const keyEventAt = (event: number) => story.keyEvents.find((each) => each.event === event);
@@ -42,7 +43,7 @@ export function suspectsOf(story: Story, code: ParsedCode, failure: RunFailure, 
     ...scaled(isMarked ? LATER : 1, ofStacks),
     ...inTurn(isKnown ? BESIDE_MISTAKE.others : 1, others),
   ];
-  return findSuspects(sources, leads, SUSPECTS_MAX);
+  return findSuspects(sources, leads, { most: SUSPECTS_MAX, trustsRaft });
 }
 
 /** The stacks of a failure and of its remarks, each with its innermost frame first. */

@@ -4,15 +4,15 @@ import { field as fieldOf } from '../record/describe-step.ts';
 import type { Effect } from '../source/effects.ts';
 import { RESULTS } from '../source/effects.ts';
 import { accessOf, type Func, isOperation, type Stmt } from '../source/syntax.ts';
-import { ofWrite, replierOf, senderOf } from './data-dependences.ts';
 import { resultOf } from './evaluate.ts';
 import type { Criterion } from './focus.ts';
-import { blame, examine, type Lead, scaled } from './question.ts';
+import { replierOf, senderOf } from './messages.ts';
+import { blame, examine, type Lead, ofWrite, scaled } from './question.ts';
 import type { Sources } from './sources.ts';
 import { type Execution, endOf, type Trace } from './trace.ts';
 
 /** The questions with which the search for the statements behind a wrong step begins. */
-export function leadsOf(sources: Sources, criterion: Criterion): Lead[] {
+export function leadsOf(sources: Sources, criterion: Criterion, trustsRaft: boolean): Lead[] {
   const { trace } = sources;
   const step = trace.run.step(criterion.event);
   if (step === undefined) return [];
@@ -21,7 +21,7 @@ export function leadsOf(sources: Sources, criterion: Criterion): Lead[] {
     ...ofVariable(sources, step, criterion),
     ...ofMethod(trace, step, criterion),
     ...(criterion.missing ? ofMissing(trace, step, criterion) : ofEffect(trace, step, criterion)),
-    ...(criterion.isUnchecked ? ofChecks(trace, step) : []),
+    ...(criterion.isUnchecked ? ofChecks(trace, step, trustsRaft) : []),
     ...(criterion.isBlocked ? ofBlocked(trace, step) : []),
   ];
   const isSilent = criterion.missing !== undefined || criterion.isBlocked;
@@ -52,7 +52,7 @@ function ofVariable({ trace, state }: Sources, step: RecordedStep, { variable }:
   const ran = trace.executionsIn(step).filter(({ stmt }) => writes.includes(stmt));
   const skipped = writes.filter((stmt) => !ran.some((each) => each.stmt === stmt));
   return [
-    ...ran.flatMap((each) => ofChange(trace, each)),
+    ...ran.toReversed().flatMap((each, place) => scaled(0.8 ** place, ofChange(trace, each))),
     ...skipped.map((stmt): Lead => [ran.length > 0 ? 0.6 : 1, { kind: 'missing', stmt, since, until }]),
     [variable.length > 3 ? 1 : 0.3, { kind: 'variable', moment: until, package: name, path: variable }],
   ];
@@ -72,7 +72,19 @@ function ofMethod(trace: Trace, step: RecordedStep, { method, field }: Criterion
       endOf(step),
       funcs.flatMap(({ stmts }) => stmts),
     );
-  return [...own.flatMap((each) => examine(0.6, each)), ...(last ? ofResult(last, method, field) : [])];
+  const isOver = last?.stmt.kind === 'return' || step.returns !== undefined;
+  if (last !== undefined && isOver)
+    return [...own.flatMap((each) => examine(0.6, each)), ...ofResult(last, method, field)];
+  // It has not returned yet, or has had nothing to return.
+  const [called, returns] = [
+    trace.stepsOf(step.node).findLast(({ call, event }) => call && event <= step.event),
+    funcs.flatMap(({ stmts }) => stmts.filter(({ kind }) => kind === 'return')),
+  ];
+  const since = { step: called ?? step, position: 0 };
+  return [
+    ...own.flatMap((each) => examine(0.6, each)),
+    ...returns.map((stmt): Lead => [0.9, { kind: 'missing', stmt, since, until: endOf(step) }]),
+  ];
 }
 
 /** The result of a method of the hand-out. */
@@ -213,15 +225,15 @@ function ofMissing(trace: Trace, step: RecordedStep, { effect, missing }: Criter
 }
 
 /** The conditions of the goroutine that has got the step's message, the last ones first. */
-function ofChecks(trace: Trace, step: RecordedStep): Lead[] {
-  const all = trace.executionsIn(step);
+function ofChecks(trace: Trace, step: RecordedStep, trustsRaft: boolean): Lead[] {
+  const all = trace.executionsIn(step).filter(({ stmt }) => !trustsRaft || !isOfRaft(stmt.func));
   const first = all.find(({ stmt }) => stmt.condition !== undefined) ?? all[0];
-  const own = all.filter((each) => first !== undefined && trace.turnAt(each) === trace.turnAt(first));
+  const own = all.filter((each) => first !== undefined && (trustsRaft || trace.turnAt(each) === trace.turnAt(first)));
   const depthOf = ({ position }: Execution) => trace.code.ranIn(step)[position]?.depth ?? 0;
   // A silent condition shows only as a guard of what ran after it, or of its own block.
   const silent = [...new Set(own.map(({ stmt }) => stmt.func))]
     .flatMap(({ stmts }) => stmts.filter((stmt) => stmt.kind === 'if' && trace.isSilent(stmt)))
-    .flatMap((stmt) => (first && trace.lastRun(trace.endOfTurn(first), stmt, { since: { step, position: 0 } })) ?? []);
+    .flatMap((stmt) => (first && trace.lastRun(endOf(step), stmt, { since: { step, position: 0 } })) ?? []);
   const conditions = [...own.filter(({ stmt }) => stmt.kind === 'if'), ...silent].sort(
     (a, b) => b.position - a.position,
   );
@@ -249,7 +261,7 @@ function ofWholeStep(trace: Trace, step: RecordedStep): Lead[] {
     ...last.flatMap((each) =>
       isChange(each)
         ? scaled(0.8, ofChange(trace, each))
-        : each.stmt.condition
+        : each.stmt.condition && each.stmt.kind !== 'loop'
           ? examine(0.7, each)
           : [blame(0.4, each)],
     ),

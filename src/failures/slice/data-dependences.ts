@@ -1,28 +1,13 @@
-import type { RecordedMessage } from '../../labs/lab-test/observed-run/run-record.ts';
 import { isOfRaft } from '../own-code/own-code.ts';
-import { nameOf } from '../record/describe-step.ts';
-import { groupName } from '../record/requests.ts';
-import type { Effect } from '../source/effects.ts';
-import { packageOf, type Write } from '../source/program.ts';
-import {
-  ANY_INDEX,
-  accessOf,
-  type Call,
-  type Expr,
-  type Func,
-  isOperation,
-  lastName,
-  operandsOf,
-  partsOf,
-  type Stmt,
-} from '../source/syntax.ts';
+import { packageOf } from '../source/program.ts';
+import { ANY_INDEX, accessOf, type Call, type Expr, type Func, lastName } from '../source/syntax.ts';
+import { ofReceive } from './channels.ts';
 import { evaluate, resultOf, returnOf, segmentFor } from './evaluate.ts';
-import { blame, examine, type Lead, type Question, scaled } from './question.ts';
+import { type Asked, blame, examine, type Lead, ofWrite, scaled } from './question.ts';
+import { lastWith, ofDecode } from './saved-values.ts';
 import { isSameField, type Source, type Sources } from './sources.ts';
-import { fieldsIn, type Path } from './state.ts';
-import { byTime, type Execution, endOf, type Moment, type Trace } from './trace.ts';
-
-type Asked<Kind> = Extract<Question, { kind: Kind }>;
+import type { Path } from './state.ts';
+import { byTime, endOf } from './trace.ts';
 
 /** Follows the value of an expression one step back. @see Korel & Laski 1988, dynamic slicing. */
 export function whyValue(sources: Sources, asked: Asked<'value'>): Lead[] {
@@ -125,47 +110,39 @@ function ofSource(
         ],
       ];
     case 'unset': {
-      const others = source.others.toSorted((a, b) => byTime(b, a));
+      // The assignment belongs with those of the other fields.
+      const others = source.others.toSorted(byTime);
       const note = `${shown} is not set`;
-      return [...others, use]
-        .slice(0, 3)
-        .map((each, place) => blame((skipped > 0 ? 0.3 : 1.2) * 0.7 ** place, each, note));
+      const places = [
+        others.findLast(({ stmt }) => stmt.func === use.stmt.func) ?? others.at(-1) ?? use,
+        others[0],
+        others.at(-1),
+        use,
+      ];
+      return places.flatMap((each, place) =>
+        each ? [blame((skipped > 0 ? 0.45 : 1.3) * 0.75 ** place, each, note)] : [],
+      );
     }
     case 'argument': {
       const { execution, value, path } = source;
       const line = value.line;
       return [
-        [value.kind === 'name' ? 0.4 : 1, { kind: 'blame', execution, line }],
+        [
+          accessOf(value).path.length === 0 && accessOf(value).base.kind === 'name' ? 0.4 : 1,
+          { kind: 'blame', execution, line },
+        ],
         [0.97, { kind: 'value', execution, expr: value, path, wanted }],
       ];
     }
     case 'definition':
+      // A constant that only names a state or an error is never wrong.
+      if (source.execution.stmt.func.firstLine === 1 && !/\d\d|\*/.test(source.write.value?.text ?? '')) return [];
       return ofWrite(source.execution, source.write, source.path, {
         until: use,
         wanted,
         control: source.write.declares ? 0 : 0.85,
       });
   }
-}
-
-/** An assignment: the statement, its value, the element that it has chosen, and the reason why it ran. */
-export function ofWrite(
-  execution: Execution,
-  { value, target }: Write,
-  path: Path,
-  { until, wanted, control }: { until?: Moment; wanted?: Expr | undefined; control: number },
-): Lead[] {
-  const isWhole = value?.kind === 'composite' || isOperation(value, '&');
-  const indices = [
-    ...accessOf(target).indices,
-    ...(execution.stmt.kind === 'loop' ? [execution.stmt.condition ?? []].flat() : []),
-  ];
-  return [
-    blame(isWhole && path.length > 0 ? 0.3 : 1, execution),
-    ...(value === undefined ? [] : [[0.92, { kind: 'value', execution, expr: value, path, until, wanted }] as const]),
-    ...indices.map((expr): Lead => [0.6, { kind: 'value', execution, expr, path: [] }]),
-    [control, { kind: 'reach', execution }],
-  ];
 }
 
 function ofCall(sources: Sources, asked: Asked<'value'>, call: Call, path: Path): Lead[] {
@@ -211,220 +188,4 @@ function ofReturn(
       : []),
     [isChosen ? 0.95 : 0, { kind: 'reach', execution, isLocal: true }],
   ];
-}
-
-/** The nth value that a function decodes is the nth that the last one has encoded. */
-function ofDecode(trace: Trace, execution: Execution, call: Call): Lead[] {
-  const { program } = trace;
-  const callsOf = ({ stmts }: Func, effect: Effect) =>
-    stmts.flatMap((stmt) =>
-      program
-        .callsIn(stmt)
-        .flatMap((each) => (program.effectsOfCall(stmt, each).includes(effect) ? { stmt, call: each } : [])),
-    );
-  const place = callsOf(execution.stmt.func, 'decode').findIndex((each) => each.call === call);
-  const encoders = program
-    .stmtsIn(packageOf(execution.stmt.func))
-    .filter((stmt) => program.effectsOf(stmt).includes('encode'));
-  const last = lastAnywhere(trace, execution, encoders);
-  const twin = last && callsOf(last.stmt.func, 'encode')[place];
-  if (last === undefined) return [];
-  if (twin === undefined) return [blame(1, last, `encodes no value for line ${execution.stmt.line}`)];
-  const encoded = trace.lastRun(endOf(last.step), twin.stmt) ?? last;
-  return [
-    blame(0.8, encoded),
-    ...twin.call.args.map((expr): Lead => [0.5, { kind: 'value', execution: encoded, expr, path: [] }]),
-  ];
-}
-
-/** The last execution with an effect on a node, also before its restart. */
-function lastWith(trace: Trace, moment: Moment, effect: Effect, weight: number): Lead[] {
-  const last = lastAnywhere(
-    trace,
-    moment,
-    trace.program.stmts.filter((stmt) => trace.program.effectsOf(stmt).includes(effect)),
-  );
-  return last === undefined ? [] : examine(weight, last);
-}
-
-/** The last execution on a node in any of its lives, or else on another node of its group. */
-function lastAnywhere(trace: Trace, { step, position }: Moment, stmts: readonly Stmt[]): Execution | undefined {
-  const { run } = trace;
-  const group = [...run.record.nodes.keys()].filter((node) => groupName(run, node) === groupName(run, step.node));
-  const lastOn = (node: number) => {
-    const [first] = trace.stepsOf(node);
-    const end = node === step.node ? { step, position } : { step: { ...step, node }, position: 0 };
-    return first && trace.lastBefore(end, stmts, { since: { step: first, position: 0 } });
-  };
-  return (
-    lastOn(step.node) ??
-    group
-      .flatMap((node) => lastOn(node) ?? [])
-      .sort(byTime)
-      .at(-1)
-  );
-}
-
-/** The statements that send on a channel. Without types, those are the sends on a channel of the same name, or else of any. */
-export function sendsOn({ program }: Trace, stmt: Stmt, channel: Expr): Stmt[] {
-  const channelOf = ({ assignments }: Stmt) =>
-    assignments.flatMap(({ target }) => (isOperation(target, '<-') ? operandsOf(target) : []))[0];
-  const element = program.elementOf(stmt, channel);
-  const sends = program.stmtsIn(packageOf(stmt.func)).filter((each) => {
-    const other = channelOf(each);
-    return (
-      other !== undefined && (program.elementOf(each, other) ?? element) === (element ?? program.elementOf(each, other))
-    );
-  });
-  const named = sends.filter(
-    (each) => lastName(channel) !== '' && lastName(channelOf(each) ?? channel) === lastName(channel),
-  );
-  return named.length > 0 ? named : sends;
-}
-
-function ofReceive({ trace }: Sources, { execution, until }: Asked<'value'>, channel: Expr, path: Path): Lead[] {
-  const { program } = trace;
-  if (program.elementOf(execution.stmt, channel) === 'ApplyMsg' && !isOfRaft(execution.stmt.func)) {
-    // A command comes out of the log as a leader has put it in.
-    const proposers = program
-      .stmtsIn(packageOf(execution.stmt.func))
-      .filter((stmt) => program.effectsOf(stmt).includes('propose'));
-    const last = isSameField(path[0] ?? '', '.Command') ? lastAnywhere(trace, execution, proposers) : undefined;
-    const [command] = last
-      ? program.callsIn(last.stmt).filter((call) => program.effectsOfCall(last.stmt, call).includes('propose'))
-      : [];
-    return last && command?.args[0]
-      ? [[0.6, { kind: 'value', execution: last, expr: command.args[0], path: path.slice(1) }]]
-      : [];
-  }
-  const sent = trace.lastBefore(until ?? execution, sendsOn(trace, execution.stmt, channel));
-  const write = sent?.stmt.assignments.find(({ target }) => isOperation(target, '<-'));
-  return sent && write ? ofWrite(sent, write, path[0] === '#0' ? path.slice(1) : path, { control: 0.8 }) : [];
-}
-
-/** Follows a variable to its last writer, and to the assignments that have not run since. @see Gyimóthy et al. 1999, relevant slicing. */
-export function whyVariable(
-  { trace, state }: Sources,
-  { moment, path, wanted, package: name }: Asked<'variable'>,
-): Lead[] {
-  const { writer } = state.at(moment, path)?.variable ?? {};
-  const writes = state.writesTo(name, path.slice(1));
-  const [step, site] = [trace.run.step(writer?.event), trace.stmtOf(trace.code.statementAt(writer?.site ?? -1))];
-  const recorded = step && site && trace.lastBefore(step === moment.step ? moment : endOf(step), [site]);
-  // An assignment of the value that is there already changes nothing, and so has no record.
-  const latest = trace.lastBefore(
-    moment,
-    writes.map(({ stmt }) => stmt),
-    { since: recorded },
-  );
-  const writers = [
-    ...new Map([recorded, latest].flatMap((each) => (each ? [[each.stmt, each] as const] : []))).values(),
-  ];
-  const boot = trace.bootOf(moment.step) ?? moment.step;
-  const isInitial = writers.every((each) => each.step === boot);
-  const others = writes.filter(
-    ({ stmt }) => !writers.some((each) => each.stmt === stmt) && !trace.stmtsIn(boot).includes(stmt),
-  );
-  const targets = wanted && settersOf(trace, others, wanted);
-  const skipped = targets?.length ? targets : [...new Set(others.map(({ stmt }) => stmt))];
-  const since = recorded ?? { step: boot, position: 0 };
-  const share = (isInitial || targets?.length ? 0.8 : 0.45) / Math.sqrt(skipped.length);
-  const weight = !isInitial ? 0.8 : boot.isRestart && others.length > 0 ? 0.7 : others.length > 0 ? 0.25 : 0.35;
-  const note =
-    isInitial && boot.isRestart && others.length > 0
-      ? `${fieldsIn(path).at(-1)?.slice(1)} is not set again after the restart`
-      : undefined;
-  return [
-    ...writers.flatMap((execution) => {
-      const own = trace.program.writesOf(execution.stmt);
-      const write =
-        own.find(({ target }) => fieldsIn(accessOf(target).path).some((field) => path.includes(field))) ?? own[0];
-      const written = write ? accessOf(write.target).path : [];
-      const last = path.lastIndexOf(fieldsIn(written).at(-1) ?? '');
-      const rest = last < 0 ? path.slice(1) : path.slice(last + written.length - written.lastIndexOf(path[last]!));
-      const leads = write
-        ? ofWrite(execution, write, [...write.part, ...rest], { control: isInitial ? 0 : 0.8 })
-        : examine(1, execution);
-      return scaled(
-        execution === recorded || recorded === undefined ? weight : 0.8 * weight,
-        note ? [blame(0.7, execution, note), ...leads] : leads,
-      );
-    }),
-    ...skipped.map((stmt): Lead => [share, { kind: 'missing', stmt, since, until: moment }]),
-  ];
-}
-
-/** The statements that would give a variable a constant: they assign it, or pass it to a function that assigns. */
-function settersOf({ program }: Trace, writes: readonly { stmt: Stmt; write: Write }[], { text }: Expr): Stmt[] {
-  const names = (exprs: readonly Expr[]) => exprs.flatMap(partsOf).some((each) => each.text === text);
-  return writes.flatMap(({ stmt, write }) =>
-    write.value && names([write.value])
-      ? stmt
-      : program.callSitesOf(stmt.func).flatMap((site) => (site.call && names(site.call.args) ? site.stmt : [])),
-  );
-}
-
-/** Follows a field of a message to the node that has filled it. */
-export function whyMessage({ trace }: Sources, { message, side, path }: Asked<'message'>): Lead[] {
-  const execution = side === 'request' ? senderOf(trace, message) : replierOf(trace, message);
-  if (execution === undefined) return [];
-  const { stmt } = execution;
-  const isGo = execution.step.goroutines !== undefined;
-  if (side === 'request') {
-    const expr = trace.program
-      .callsIn(stmt)
-      .find((call) => trace.program.effectsOfCall(stmt, call).includes('send'))
-      ?.args.at(isGo ? -2 : -1);
-    return expr ? [[1, { kind: 'value', execution, expr, path }]] : [];
-  }
-  if (!isGo)
-    return [
-      [
-        1,
-        {
-          kind: 'value',
-          execution,
-          expr: stmt.values[0] ?? nameIn(stmt, ''),
-          path,
-          until: endOf(trace.run.step(message.replied) ?? execution.step),
-        },
-      ],
-      [0.8, { kind: 'reach', execution, isLocal: true }],
-    ];
-  const end = { ...execution, ...trace.endOfTurn(execution) };
-  return [
-    [1, { kind: 'value', execution: end, expr: nameIn(stmt, stmt.func.params[1] ?? ''), path }],
-    [0.6, { kind: 'reach', execution, isLocal: true }],
-  ];
-}
-
-function nameIn({ at, line }: Stmt, text: string): Expr {
-  return { kind: 'name', text, at, end: at, line };
-}
-
-/** The execution that has sent a message: the calls of a step send its messages in order. */
-export function senderOf(trace: Trace, message: RecordedMessage): Execution | undefined {
-  const step = trace.run.step(message.sent);
-  if (step?.sends === undefined) return undefined;
-  const calls = trace.executionsIn(step).filter(({ stmt }) => trace.program.effectsOf(stmt).includes('send'));
-  const place = step.sends.findIndex(
-    (each) =>
-      trace.run.record.messages[each]?.args === message.args && trace.run.record.messages[each]?.to === message.to,
-  );
-  return calls.at(place - step.sends.length) ?? calls.at(-1);
-}
-
-/** The last statement of the handler that has answered a message. */
-export function replierOf(trace: Trace, message: RecordedMessage): Execution | undefined {
-  const [arrival, step] = [trace.run.step(message.arrived), trace.run.step(message.replied)];
-  const funcs = arrival ? trace.stmtsIn(arrival).flatMap((stmt) => stmt?.func ?? []) : [];
-  const handler = funcs.find(({ name }) => name === nameOf(message)) ?? funcs[0];
-  return (
-    step &&
-    handler &&
-    trace.lastBefore(
-      endOf(step),
-      handler.stmts.filter(({ kind }) => kind !== 'defer'),
-    )
-  );
 }

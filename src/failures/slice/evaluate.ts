@@ -2,7 +2,16 @@ import { showValue } from '../../harness/nodes/variables/value.ts';
 import { asValue, type Variable } from '../own-code/variable.ts';
 import { shorten } from '../record/describe-step.ts';
 import type { Json } from '../record/read-json.ts';
-import { ANY_INDEX, accessOf, type Call, type Expr, type Func, lastName, partsOf } from '../source/syntax.ts';
+import {
+  ANY_INDEX,
+  accessOf,
+  type Call,
+  type Expr,
+  type Func,
+  lastName,
+  parentsOf,
+  partsOf,
+} from '../source/syntax.ts';
 import { isSameField, type Source, type Sources } from './sources.ts';
 import type { Path } from './state.ts';
 import type { Execution, Moment, Trace } from './trace.ts';
@@ -48,7 +57,8 @@ export function evaluate(sources: Sources, use: Execution, expr: Expr, path: Pat
     case 'literal':
       return whole.length === 0 ? ofText(base.text.replace(/^'(.*)'$/, '"$1"').replace(/(?<=^\d+)_/g, '')) : undefined;
     case 'name': {
-      const [source] = sources.of(use, base, whole);
+      const [source, ...others] = sources.of(use, base, whole);
+      if ([source, ...others].some((each) => each && isUncertain(sources.trace, use, each))) return undefined;
       if (source === undefined) return ERROR.test(lastName(expr)) ? ofText(`"${lastName(expr)}"`) : undefined;
       return ofSource(sources, use, source, depth + 1);
     }
@@ -155,6 +165,16 @@ function ofSource(sources: Sources, use: Execution, source: Source, depth: numbe
     default:
       return undefined;
   }
+}
+
+/** The compiler may turn the assignment of a local into a conditional move, or leave it out. Then its line says nothing. */
+function isUncertain({ program }: Trace, use: Execution, source: Source): boolean {
+  const stmt =
+    source.kind === 'skipped' ? source.stmt : source.kind === 'definition' ? source.execution.stmt : undefined;
+  if (stmt === undefined || use.step.goroutines === undefined || program.callsIn(stmt).length > 0) return false;
+  const isLocal = stmt.assignments.some(({ target }) => target.kind === 'name');
+  if (source.kind === 'skipped') return isLocal || stmt.parent?.children.length === 1;
+  return isLocal && stmt.parent !== undefined && !parentsOf(use.stmt).includes(stmt.parent);
 }
 
 function isSameCall({ run }: Trace, { step }: Execution, earlier: Execution): boolean {

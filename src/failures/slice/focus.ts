@@ -5,9 +5,9 @@ export interface Focus {
   /** The site of a recorded write. If it has not run in the step, it should have. */
   site?: number;
   /** A variable that has the wrong value after the step. */
-  variable?: readonly string[];
+  variable?: readonly string[] | undefined;
   /** A field of what the step has sent, replied, delivered or returned. */
-  field?: string;
+  field?: string | undefined;
   /** What the step has done. `role`: it has reported its term and role. */
   effect?: Effect | 'reply' | 'return' | 'role';
   /** A method of the hand-out, in lower case, that has done too little or returned the wrong result. */

@@ -1,12 +1,12 @@
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
 import type { FailureValues } from '../../labs/lab-test/test-run.ts';
 import type { SourcePlace } from '../../submission/stack-map.ts';
-import { exprsOf, isOperation, operandsOf, type Stmt } from '../source/syntax.ts';
-import { whyHeld } from './control-dependences.ts';
+import { exprsOf, isOperation, operandsOf, type Stmt, subtreeOf } from '../source/syntax.ts';
+import { holderOf, whyHeld, whyUnlocked } from './locks.ts';
 import { blame, examine, type Lead, scaled } from './question.ts';
 import { byTime, type Execution, endOf, type Trace } from './trace.ts';
 
-type Failed = Pick<FailureValues, 'event' | 'kind' | 'race' | 'holds'>;
+type Failed = Pick<FailureValues, 'event' | 'kind' | 'cause' | 'race' | 'holds'>;
 
 /** The innermost frame is often a small function that indexes a list, and its callers have the wrong index. */
 const FRAMES_MAX = 4;
@@ -31,7 +31,12 @@ export function leadsOfStacks(trace: Trace, stacks: readonly (readonly SourcePla
       return [blame(1.5 - 0.1 * place, inner, 'races'), ...callers, ...scaled(0.7, examine(1, inner))];
     if (failure.holds !== undefined && place >= stacks.length - failure.holds.length)
       return scaled(place > 0 ? 0.7 : 0.9, ofPause(trace, inner));
-    const own = ofFrame(trace, inner, place === 0 && stacks.length > 1, failure.kind === 'crash');
+    const own = ofFrame(
+      trace,
+      inner,
+      place === 0 && stacks.length > 1,
+      failure.kind === 'crash' && failure.cause !== 'deadlock',
+    );
     return scaled(0.6 ** place, [...own, ...callers]);
   });
 }
@@ -45,12 +50,17 @@ function ofFrame(trace: Trace, execution: Execution, isHolder: boolean, isCrash:
   const { stmt, step } = execution;
   const effects = program.effectsOf(stmt);
   const end = endOf(trace.stepsOf(step.node).at(-1) ?? step);
-  if (effects.includes('lock') && isHolder) return whyHeld(trace, holding(trace, execution), end);
-  if (effects.includes('unlock')) return ofUnlock(trace, execution);
-  if (effects.includes('wait') || effects.includes('lock'))
+  if (effects.includes('lock') && isHolder) return whyHeld(trace, holderOf(trace, end, [stmt]) ?? execution);
+  if (effects.includes('unlock')) return whyUnlocked(trace, execution);
+  if (!isCrash && (effects.includes('wait') || effects.includes('lock')))
     return [blame(0.9, execution, 'blocks here'), [0.8, { kind: 'wait', execution, until: end }]];
   if (effects.includes('exit') || stmt.text.startsWith('throw'))
     return [blame(0.8, execution), [1, { kind: 'reach', execution }]];
+  // A busy loop is in a step that never ends, and so has no record.
+  if (stmt.kind === 'loop' && !isCrash)
+    return subtreeOf(stmt).map((each, place) =>
+      blame(0.95 ** place, { ...execution, stmt: each, outcome: undefined }, 'in the loop'),
+    );
   // An index out of range, or a division by zero, comes from these operands.
   const risky = exprsOf(stmt).flatMap((expr) =>
     expr.kind === 'index' ? [expr.index] : isOperation(expr, '[:]', '/', '%') ? operandsOf(expr).slice(1) : [],
@@ -58,7 +68,7 @@ function ofFrame(trace: Trace, execution: Execution, isHolder: boolean, isCrash:
   const targets = stmt.assignments.flatMap(({ target }) => (target.kind === 'name' ? [] : operandsOf(target)));
   return [
     blame(0.8, execution, isCrash ? 'fails here' : undefined),
-    ...examine(risky.length > 0 ? 0.8 : 1, execution),
+    ...examine(risky.length > 0 ? 0.7 : 1, execution),
     ...[...risky, ...targets].map((expr): Lead => [1, { kind: 'value', execution, expr, path: [] }]),
     [0.9, { kind: 'reach', execution }],
   ];
@@ -76,39 +86,6 @@ function ofPause(trace: Trace, execution: Execution): Lead[] {
     blame(0.8, execution, 'other goroutines run before this'),
     [0.8, { kind: 'reach', execution }],
     ...next.slice(0, FRAMES_MAX).flatMap((each, place) => examine(0.9 ** (place + 1), each)),
-  ];
-}
-
-/** Later goroutines have stopped at the same line. */
-function holding(trace: Trace, last: Execution): Execution {
-  for (let at: Execution | undefined = last, tries = 0; at !== undefined && tries < 200; tries++) {
-    if (trace.after(at).position < trace.endOfTurn(at).position) return at;
-    at = trace.lastBefore(at, [last.stmt]);
-  }
-  return last;
-}
-
-/** A second Unlock fails because of the first, or because a Lock is missing after that. */
-function ofUnlock(trace: Trace, execution: Execution): Lead[] {
-  const { program } = trace;
-  const { func } = execution.stmt;
-  const end = execution.stmt.kind === 'defer' ? trace.endOfTurn(execution) : execution;
-  const unlocks = func.stmts.filter(
-    (stmt) => stmt !== execution.stmt && stmt.kind !== 'defer' && program.effectsOf(stmt).includes('unlock'),
-  );
-  const first = trace.lastBefore(end, unlocks, { isOwn: true });
-  const between = trace
-    .executionsIn(execution.step)
-    .filter(
-      ({ stmt, position }) => stmt.func === func && stmt.at > (first?.stmt.at ?? 0) && position < execution.position,
-    );
-  const woken = between.findLastIndex(({ stmt }) =>
-    program.effectsOf(stmt).some((each) => each === 'wait' || each === 'send'),
-  );
-  return [
-    blame(0.9, execution, 'unlocks a mutex that is not locked'),
-    ...(first ? [blame(1, first, 'has unlocked it')] : []),
-    ...between.slice(woken + 1, woken + 3).map((each) => blame(0.6, each, 'runs without the lock')),
   ];
 }
 

@@ -1,5 +1,6 @@
 import type { RecordedMessage } from '../../labs/lab-test/observed-run/run-record.ts';
-import { type Expr, inputsOf, type Stmt } from '../source/syntax.ts';
+import type { Write } from '../source/program.ts';
+import { accessOf, type Expr, inputsOf, isOperation, type Stmt } from '../source/syntax.ts';
 import type { Path } from './state.ts';
 import type { Execution, Moment } from './trace.ts';
 
@@ -27,6 +28,8 @@ export type Question =
   /** Why has a goroutine not gone on from a statement? */
   | { kind: 'wait'; execution: Execution; until: Moment };
 
+export type Asked<Kind> = Extract<Question, { kind: Kind }>;
+
 /** A question, and the share of the suspicion that goes to it. */
 export type Lead = readonly [weight: number, question: Question];
 
@@ -45,5 +48,25 @@ export function examine(weight: number, execution: Execution, until?: Moment): L
   return [
     blame(weight, execution),
     ...inputs.map((expr): Lead => [0.9 * weight, { kind: 'value', execution, expr, path: [], until }]),
+  ];
+}
+
+/** An assignment: the statement, its value, the element that it has chosen, and the reason why it ran. */
+export function ofWrite(
+  execution: Execution,
+  { value, target }: Write,
+  path: Path,
+  { until, wanted, control }: { until?: Moment; wanted?: Expr | undefined; control: number },
+): Lead[] {
+  const isWhole = value?.kind === 'composite' || isOperation(value, '&');
+  const indices = [
+    ...accessOf(target).indices,
+    ...(execution.stmt.kind === 'loop' ? [execution.stmt.condition ?? []].flat() : []),
+  ];
+  return [
+    blame(isWhole && path.length > 0 ? 0.3 : 1, execution),
+    ...(value === undefined ? [] : [[0.92, { kind: 'value', execution, expr: value, path, until, wanted }] as const]),
+    ...indices.map((expr): Lead => [0.6, { kind: 'value', execution, expr, path: [] }]),
+    [control, { kind: 'reach', execution }],
   ];
 }

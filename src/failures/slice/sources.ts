@@ -1,5 +1,6 @@
 import { remembered } from '../../base/remembered.ts';
 import type { RecordedMessage } from '../../labs/lab-test/observed-run/run-record.ts';
+import { nameOf } from '../record/describe-step.ts';
 import type { Write } from '../source/program.ts';
 import { ANY_INDEX, accessOf, type Expr, type Func, isOperation, type Stmt } from '../source/syntax.ts';
 import { type Path, State } from './state.ts';
@@ -130,7 +131,7 @@ export class Sources {
     if (execution === undefined) {
       const { step } = trace.entryOf(use);
       const message = step.told === 'rpc' ? trace.run.messageOf(step) : undefined;
-      if (message === undefined || place < 0) return [];
+      if (message === undefined || place < 0 || handlerOf(trace, message) !== func) return [];
       return [place === 0 ? { kind: 'message', message, side: 'request', path } : { kind: 'unset', others }];
     }
     if (call === undefined) {
@@ -191,6 +192,13 @@ export class Sources {
         return [...direct, ...passed];
       });
   }
+}
+
+/** The function that has the name of an RPC, or else the first one that has run on its arrival. */
+export function handlerOf(trace: Trace, message: RecordedMessage): Func | undefined {
+  const arrival = trace.run.step(message.arrived);
+  const funcs = arrival ? trace.stmtsIn(arrival).flatMap((stmt) => stmt?.func ?? []) : [];
+  return funcs.find(({ name }) => name === nameOf(message)) ?? funcs[0];
 }
 
 /** Messages spell their fields with a small letter. */

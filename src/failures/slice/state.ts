@@ -4,7 +4,7 @@ import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.t
 import { applyChange, noVariables, overlaps, type Variable, variableAt } from '../own-code/variable.ts';
 import { packageOf, type Write } from '../source/program.ts';
 import { accessOf, type Expr, type Func, type Stmt } from '../source/syntax.ts';
-import type { Moment, Trace } from './trace.ts';
+import { type Execution, endOf, type Moment, type Trace } from './trace.ts';
 
 export type Path = readonly string[];
 
@@ -113,6 +113,14 @@ export class State {
     const length = path.findLastIndex((_, last) => variableAt(root, path.slice(0, last + 1))) + 1;
     const variable = variableAt(root, path.slice(0, length));
     return variable && length > 1 ? { variable, isExact: isExact && length === path.length } : undefined;
+  }
+
+  /** The execution that has last changed a variable, or a part of it. */
+  writerOf(moment: Moment, path: Path): Execution | undefined {
+    const trace = this.#trace;
+    const { event, site = -1 } = this.at(moment, path)?.variable.writer ?? {};
+    const [step, stmt] = [trace.run.step(event), trace.stmtOf(trace.code.statementAt(site))];
+    return step && stmt && trace.lastBefore(step === moment.step ? moment : endOf(step), [stmt]);
   }
 
   #changesOf(node: number, path: Path): [RecordedStep, Change][] {

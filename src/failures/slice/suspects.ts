@@ -1,12 +1,16 @@
+import { isOfRaft } from '../own-code/own-code.ts';
 import { describeDifference } from '../own-code/variable-history.ts';
 import { type Expr, exprsOf, inputsOf, isOperation, operandsOf, type Stmt } from '../source/syntax.ts';
-import { whyMissing, whyReached, whyWaiting } from './control-dependences.ts';
-import { whyMessage, whyValue, whyVariable } from './data-dependences.ts';
+import { whyMissing, whyReached } from './control-dependences.ts';
+import { whyValue } from './data-dependences.ts';
 import { evaluate } from './evaluate.ts';
+import { whyMessage } from './messages.ts';
 import type { Lead, Question } from './question.ts';
 import type { Sources } from './sources.ts';
 import type { Suspect } from './suspect.ts';
 import type { Execution } from './trace.ts';
+import { whyVariable } from './variables.ts';
+import { whyWaiting } from './waits.ts';
 
 type Blame = Extract<Question, { kind: 'blame' }>;
 
@@ -15,12 +19,18 @@ const QUESTIONS_MAX = 700;
 const WEIGHT_MIN = 0.04;
 /** A statement gains this share of the weight of each further way that leads to it. */
 const FURTHER_SHARE = 0.15;
+/** The share that is left for a statement of Raft if only a service has broken an obligation. */
+const TRUSTED = 0.15;
 const VALUES_MAX = 4;
 const TEXT_CHARS_MAX = 200;
 const COMPARISONS = ['<', '<=', '>', '>='];
 
 /** Follows the leads through the run, the heaviest first. @returns the statements that they end at, the likeliest first. */
-export function findSuspects(sources: Sources, leads: readonly Lead[], most: number): Suspect[] {
+export function findSuspects(
+  sources: Sources,
+  leads: readonly Lead[],
+  { most, trustsRaft }: { most: number; trustsRaft: boolean },
+): Suspect[] {
   const waiting = [...leads];
   const asked = new Set<string>();
   const blamed = new Map<string, { blame: Blame; best: number; sum: number }>();
@@ -29,7 +39,8 @@ export function findSuspects(sources: Sources, leads: readonly Lead[], most: num
     const [[weight, question]] = waiting.splice(place, 1) as [Lead];
     if (question.kind === 'blame') {
       const key = `${question.execution.stmt.func.file}:${question.line ?? question.execution.stmt.line}`;
-      const share = weight * (question.note === undefined ? proneness(sources, question) : 1);
+      const trust = trustsRaft && isOfRaft(question.execution.stmt.func) ? TRUSTED : 1;
+      const share = weight * trust * (question.note === undefined ? proneness(sources, question) : 1);
       const known = blamed.get(key) ?? { blame: question, best: 0, sum: 0 };
       blamed.set(key, { ...(share > known.best ? { blame: question, best: share } : known), sum: known.sum + share });
     } else if (!asked.has(keyOf(question))) {
@@ -135,16 +146,18 @@ function describe(sources: Sources, { execution, line = execution.stmt.line, not
     .slice(1)
     .map((each) => each.replace(/(^|\s)\/\/.*/, '').trim());
   const isLong = !isPart && !exprsOf(stmt).some(({ kind }) => kind === 'function');
-  const text = [code.textOf({ file, line }), ...(isLong ? rest : [])].join(' ');
+  const text = [code.textOf({ file, line }) || stmt.text, ...(isLong ? rest : [])].join(' ');
   const computed =
     stmt.condition && stmt.kind !== 'loop' ? evaluate(sources, execution, stmt.condition)?.plain : undefined;
   // Values that contradict the way that the condition went belong to another moment.
   const isSound = computed === undefined || execution.outcome === undefined || computed === execution.outcome;
   const hasRun = sources.trace.hasRun(stmt.func);
-  const changes = code.variables.differencesIn({
-    ...step,
-    changes: step.changes?.filter(([, , site]) => sources.trace.stmtOf(code.statementAt(site)) === stmt) ?? [],
-  });
+  // A change is that of the last round of a loop, and may have had other writers before.
+  const isOnce =
+    step.told !== 'boot' && sources.trace.executionsIn(step).filter((each) => each.stmt === stmt).length === 1;
+  const changes = isOnce
+    ? code.variables.differencesIn(step).filter(({ site }) => code.stmtOf(code.statementAt(site)) === stmt)
+    : [];
   const isIn = (expr: Expr) => line === stmt.line || expr.line === line;
   const values = isSound && hasRun ? inputsOf(stmt).flatMap((expr) => valuesIn(sources, execution, expr, isIn)) : [];
   const outcome = execution.outcome ?? computed;
@@ -167,7 +180,11 @@ function describe(sources: Sources, { execution, line = execution.stmt.line, not
 function valuesIn(sources: Sources, execution: Execution, expr: Expr, isIn: (expr: Expr) => boolean): string[] {
   const isLeaf = ['name', 'field', 'index', 'call'].includes(expr.kind);
   const known = isLeaf && isIn(expr) ? evaluate(sources, execution, expr) : undefined;
-  const isConstant = known?.plain === expr.text.split('.').at(-1);
+  // The name of a state or of an error says more than its value.
+  const declaration = expr.kind === 'name' ? sources.trace.program.declarationOf(execution.stmt, expr) : undefined;
+  const isGlobal = declaration !== undefined && 'kind' in declaration && declaration.func.firstLine === 1;
+  const isConstant = known?.plain === expr.text.split('.').at(-1) || (isGlobal && !(Number(known?.plain) >= 10));
+  if (execution.stmt.assignments.some(({ target }) => target.text === expr.text)) return [];
   if (known !== undefined) return isConstant || expr.text.length > 48 ? [] : [`${expr.text} = ${known.text}`];
   const inner =
     expr.kind === 'call'

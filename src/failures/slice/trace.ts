@@ -142,6 +142,11 @@ export class Trace {
     };
   }
 
+  /** Has the goroutine of an execution gone on from it in the same step? */
+  goesOn(execution: Execution): boolean {
+    return this.after(execution).position < this.endOfTurn(execution).position;
+  }
+
   /** The last execution of one of some statements before a moment, on its node and since its boot. */
   lastBefore(moment: Moment, stmts: readonly Stmt[], filter: Filter = {}): Execution | undefined {
     let [last, since] = [

@@ -22,7 +22,7 @@ const FUNCTIONS = {
   exit: ['exit', 'panic', 'panicf', 'fatal', 'fatalf', 'fatalln'],
   /** The call of a function that is a value: map and reduce in Go, or the `resolve` of a promise. */
   callback: ['map', 'reduce'],
-  sort: ['sort', 'tosorted', 'ints', 'strings', 'slice', 'slicestable', 'sortfunc', 'intn', 'random'],
+  chance: ['int', 'intn', 'int31', 'int31n', 'int63', 'int63n', 'int64n', 'float64', 'float32', 'random'],
   // Files
   create: ['create', 'createtemp', 'tempfile', 'openfile', 'writefile', 'write'],
   print: ['fprint', 'fprintf', 'fprintln', 'writestring', 'write', 'encode', 'marshal', 'stringify'],
@@ -55,3 +55,10 @@ export const RESULTS: Readonly<Record<string, readonly string[]>> = {
   get: ['value', 'version', 'err'],
   submit: ['err', 'value'],
 };
+
+/** Does the tester, or the lab above, call a function of this name? */
+export function isOfHandOut(name: string): boolean {
+  return /^(getState|start|snapshot|condInstallSnapshot|persistBytes|kill|killed|done|submit|doOp|restore|raft|make\w*|start\w*Server\w*)$/i.test(
+    name,
+  );
+}

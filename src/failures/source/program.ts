@@ -124,6 +124,8 @@ export class Program {
   effectsOfCall(stmt: Stmt, call: Call): Effect[] {
     const effects = effectsOfFunction(lastName(call.callee));
     const callees = this.calleesOf(stmt, call);
+    // A conversion is written like a call.
+    if (call.callee.text === 'int') return [];
     if (call.callee.kind === 'name' && callees.length === 0 && this.declarationOf(stmt, call.callee))
       return ['callback'];
     // A student's method may wrap the library's of the same name, and is then called on the receiver itself.

@@ -5,6 +5,7 @@ import { answeredCalls, type RaftCall, raftCalls } from '../../record/raft-calls
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { liveGroups } from '../stall/group.ts';
+import { raftVariables } from '../steps/raft-variables.ts';
 import { modelOf, tell } from '../steps/suspicions.ts';
 import { asCause, cause, endOf, firstOf, type MistakeDetector, mistake, msBetween, seen } from './detector.ts';
 
@@ -19,7 +20,13 @@ export const deposesItself: MistakeDetector = (run) =>
     const { from, to, arrived } = message;
     if (from !== to || arrived === undefined) return undefined;
     if (!run.statusAt(to, arrived - 1).isLeader || run.statusAt(to, arrived).isLeader) return undefined;
-    return [mistake(run, arrived, `receives its own ${nameOf(message)}, and steps down`, 'skip-self')];
+    return [
+      cause(run, message.sent, `sends ${nameOf(message)} to itself`, { effect: 'send' }),
+      {
+        ...mistake(run, arrived, `receives its own ${nameOf(message)}, and steps down`, 'skip-self'),
+        isOmission: true,
+      },
+    ];
   });
 
 /** A leader that reaches a majority starts election after election. */
@@ -30,7 +37,7 @@ export const opposesItself: MistakeDetector = (run) => {
   });
   const sent = own.at(-1)?.[0].sent;
   if (sent === undefined || (own.length < TIMES_MIN && run.record.faults.length > 0)) return undefined;
-  return [mistake(run, sent, 'starts an election, although it is leader', 'stay-leader')];
+  return [{ ...mistake(run, sent, 'starts an election, although it is leader', 'stay-leader'), effect: 'send' }];
 };
 
 /** A server hears of a higher term in a reply, and goes on calling with a lower one. */
@@ -48,12 +55,16 @@ export const ignoresHigherTerm: MistakeDetector = (run) => {
       );
       if (!later.some((call) => run.statusAt(from, call.sent).term === call.term)) return undefined;
       return [
-        mistake(
-          run,
-          returned,
-          `sees term ${replyTerm} in a reply from ${run.name(to)}, but stays in term ${term}`,
-          'step-down',
-        ),
+        {
+          ...mistake(
+            run,
+            returned,
+            `sees term ${replyTerm} in a reply from ${run.name(to)}, but stays in term ${term}`,
+            'step-down',
+          ),
+          variable: raftVariables(run).currentTerm,
+          isUnchecked: true as const,
+        },
       ];
     },
   );
@@ -69,7 +80,7 @@ export const hidesTerm: MistakeDetector = (run) => {
   if (mute.length < TIMES_MIN) return undefined;
   const call = mute[0]!;
   const what = `is in term ${run.statusAt(call.to, call.replied).term}, but rejects ${nameOf(call)} with term ${call.replyTerm} in its reply`;
-  return [mistake(run, call.replied, what, 'reply-term')];
+  return [{ ...mistake(run, call.replied, what, 'reply-term'), effect: 'reply', field: call.names.replyTerm }];
 };
 
 /** So many candidacies in a row without a pause are no accident. */
@@ -88,7 +99,7 @@ export const electionStorm: MistakeDetector = (run) => {
       );
       if (hasty.length < STORM_MIN) return undefined;
       const what = `starts an election ${showTimes(hasty.length)} less than ${TIMEOUT_MS_MIN} ms after the previous one`;
-      return [mistake(run, hasty[0]!.sent, what, 'wait-for-timeout')];
+      return [{ ...mistake(run, hasty[0]!.sent, what, 'wait-for-timeout'), effect: 'send' as const }];
     },
   );
 };
@@ -161,11 +172,14 @@ function splitVotes({ run, candidacies }: Vacancy): KeyEvent[] | undefined {
   const [first, second] = [split[0]![0], split[0]![1]!];
   return [
     seen(run, first.sent, `starts an election for term ${first.term}`),
-    mistake(
-      run,
-      second.sent,
-      `starts an election at nearly the same time as ${run.name(first.from)}: the vote is split in ${split.length} of the last ${terms.length} terms`,
-      'random-timeout',
-    ),
+    {
+      ...mistake(
+        run,
+        second.sent,
+        `starts an election at nearly the same time as ${run.name(first.from)}: the vote is split in ${split.length} of the last ${terms.length} terms`,
+        'random-timeout',
+      ),
+      effect: 'chance',
+    },
   ];
 }

@@ -8,7 +8,7 @@ import { describeSeries, reactionTo, receiverOf, seriesOf } from './exchange.ts'
 import { type Group, liveGroups, notSending, TIMEOUT_MS_MAX } from './group.ts';
 import { eventBeforeEnd, msAt, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
 
-const WINNING = { effect: 'role', field: 'isLeader' } as const;
+const WINNING = { effect: 'role', field: 'isLeader', isUnchecked: true } as const;
 /** Heartbeats come more often than this. */
 const SILENCE_MS = 300;
 /** Less often it may be chance. */
@@ -33,11 +33,15 @@ function wonInVain({ run, servers }: Group, elections: readonly (readonly RaftCa
   const won = elections.flatMap((calls) => {
     const { from, term, sent } = calls[0]!;
     const votes = calls.filter(
-      ({ isAccepted, returned = 0, to }) => isAccepted && to !== from && run.statusAt(from, returned).term === term,
+      ({ isAccepted, returned = 0, to }) =>
+        isAccepted && returned > 0 && to !== from && run.statusAt(from, returned).term === term,
     );
     const count = new Set(votes.map(({ to }) => to)).size + 1;
-    const event = Math.max(...votes.map(({ returned = 0 }) => returned));
-    return count * 2 > servers.length && !run.statusAt(from, event).isLeader ? { from, term, sent, count, event } : [];
+    const event =
+      votes.map(({ returned = 0 }) => returned).sort((a, b) => a - b)[Math.floor(servers.length / 2) - 1] ?? 0;
+    return count * 2 > servers.length && votes.every(({ returned = 0 }) => !run.statusAt(from, returned).isLeader)
+      ? { from, term, sent, count, event }
+      : [];
   });
   const last = won.at(-1);
   return (

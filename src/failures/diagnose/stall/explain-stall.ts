@@ -31,6 +31,10 @@ export function explainStall(
   return cause === 'ignored-value' ? ignoredValueWaits(run, evidence) : waitsOf(run, code, evidence);
 }
 
+function asOfRaft(wait: Wait): Wait {
+  return { ...wait, isOfRaft: true };
+}
+
 /** The waits from the outside in: the call that does not return, then whatever that call waits for. */
 function waitsOf(run: RecordedRun, code: ParsedCode, evidence: RunFailure['evidence']): Wait[] {
   const pending = pendingCalls(run);
@@ -39,7 +43,7 @@ function waitsOf(run: RecordedRun, code: ParsedCode, evidence: RunFailure['evide
     pending.find(({ node }) => evidence.some((each) => each.node === node)) ??
     pending.find(({ node }) => isHeard(run, node)) ??
     pending[0];
-  const [ofCall, ofRaft] = [call === undefined ? [] : callWaits(run, call), raftWaits(run)];
+  const [ofCall, ofRaft] = [call === undefined ? [] : callWaits(run, call), raftWaits(run).map(asOfRaft)];
   // A service waits whenever its Raft does.
   const waits =
     ofRaft.length > 0
@@ -50,7 +54,7 @@ function waitsOf(run: RecordedRun, code: ParsedCode, evidence: RunFailure['evide
   const isCalm = run.record.messages.every(({ sent, lost }) => lost === undefined || sent <= fault);
   const elections =
     waits.length === 0 || (isCalm && ofRaft.length > 0 && liveGroups(run).every(({ leader }) => leader !== undefined))
-      ? needlessElections(run)
+      ? needlessElections(run).map(asOfRaft)
       : [];
   const ofGroups = ofRaft.length > 0 || waits.length === 0 ? [] : groupWaits(run, code).slice(0, GROUPS_MAX);
   return [...[...elections, ...waits].slice(0, WAITS_MAX), ...ofGroups];

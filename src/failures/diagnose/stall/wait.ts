@@ -10,6 +10,8 @@ export interface Wait {
   text: string;
   /** The steps and effects whose statements keep it from ending. */
   criteria: readonly Criterion[];
+  /** Does a Raft group wait, and not a service on top of it? */
+  isOfRaft?: boolean;
   /** Present if a correct server never waits like this: the step that shows it, and the rule if one is known. */
   mistake?: Pick<KeyEvent, 'event' | 'rule' | 'effect' | 'field' | 'isUnchecked' | 'isOmission'> | undefined;
 }

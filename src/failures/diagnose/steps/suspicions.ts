@@ -7,12 +7,11 @@ import { answeredCalls, groupOf, raftCalls } from '../../record/raft-calls.ts';
 import { raftStepsOf } from '../../record/raft-steps.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { stateAt } from '../../record/saved-state.ts';
+import type { Focus } from '../../slice/focus.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { cause, consequence, firstOf, mistake, seen, stepsOf } from '../mistakes/detector.ts';
 import { lastName, type Path, raftVariables, slotOf, valueAt } from './raft-variables.ts';
 
-/** Rules that a step breaks by letting a message pass. */
-const UNCHECKED = ['late-reply', 'grant-vote', 'count-voters', 'up-to-date', 'refuse-old-term', 'match-previous'];
 const OF_DELIVERY = ['snapshot-in-turn', 'snapshot-at-start'];
 const OF_COUNTING = ['count-replicas', 'more-than-half'];
 /** So many saved states after a vote are read. */
@@ -37,19 +36,47 @@ export function modelOf(run: RecordedRun, node: number | null | undefined): Grou
 
 /** A suspicion as the mistake of a story. Where a variable went wrong before the step showed it, that write is the mistake. */
 export function tell(run: RecordedRun, suspicion: Suspicion): KeyEvent[] {
-  const { event, what, rule, basis = [], field } = suspicion;
+  const { event, what, rule, basis = [] } = suspicion;
   const before = basis.map((deed) => (OF_DELIVERY.includes(rule) ? cause : seen)(run, deed.event, deed.what));
   const shown = {
     ...mistake(run, event, what, rule),
-    // A field that nobody fills is missing where the request is made.
-    ...(field && { field, effect: 'send' as const }),
-    ...(OF_DELIVERY.includes(rule) && { effect: 'apply' as const }),
-    ...(UNCHECKED.includes(rule) && { isUnchecked: true as const }),
+    ...focusOf(run, suspicion),
   };
   const write = wrongWrite(run, suspicion);
   if (write === undefined) return [...before, shown];
   if (write.event === event) return [...before, { ...write, ...(write.rule === rule && { text: shown.text }) }];
   return [...before, write, consequence(run, event, what)];
+}
+
+/** The part of a step that breaks a rule. */
+function focusOf(run: RecordedRun, { rule, event, field }: Suspicion): Focus {
+  const { currentTerm, log } = raftVariables(run);
+  const answer = raftCalls(run).find(({ replied }) => replied === event)?.names.yes;
+  if (field !== undefined) return { field, effect: 'send' };
+  if (OF_DELIVERY.includes(rule))
+    return { effect: 'apply', field: rule === 'snapshot-at-start' ? 'CommandIndex' : undefined };
+  switch (rule) {
+    case 'grant-vote':
+    case 'one-vote':
+    case 'up-to-date':
+    case 'refuse-old-term':
+    case 'match-previous':
+      return answer === undefined ? { isUnchecked: true } : { effect: 'reply', field: answer };
+    case 'step-down':
+      return run.statusAt(run.step(event)?.node ?? -1, event).isLeader
+        ? { variable: currentTerm, effect: 'role', field: 'isLeader' }
+        : { variable: currentTerm, isUnchecked: true };
+    case 'late-reply':
+    case 'count-voters':
+      return { isUnchecked: true };
+    case 'only-leader-sends':
+      return { effect: 'send' };
+    case 'truncate-all':
+    case 'discard-for-snapshot':
+      return { variable: log };
+    default:
+      return {};
+  }
 }
 
 function wrongWrite(run: RecordedRun, suspicion: Suspicion): KeyEvent | undefined {

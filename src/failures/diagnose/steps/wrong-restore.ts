@@ -12,7 +12,6 @@ interface Difference {
   name: string;
   was: string;
   is: string;
-  site: number;
 }
 
 /** Compares the persistent variables after each restart with those of the last step that saved the state. */
@@ -43,7 +42,7 @@ function wrongRestore(run: RecordedRun, boot: RecordedStep, path: Path): Damage 
   // A server that stops within a step may not have got to the save.
   const isCut = run.record.stops.some((stop) => stop.node === node && stop.event === saving.event);
   if (isCut) return undefined;
-  const { name, was, is, site } = difference;
+  const { name, was, is } = difference;
   const restarts = `restarts with ${name} ${is}`;
   if (change !== undefined && differenceTo(saving.event - 1) === undefined && hasSaved(run, saving, path)) {
     const what = `changes ${name} from ${is} to ${was}, but saves its state only before that`;
@@ -52,7 +51,7 @@ function wrongRestore(run: RecordedRun, boot: RecordedStep, path: Path): Damage 
   }
   if (change !== undefined && mayBeUnsaved(run, saving, path, restored)) return undefined;
   const what = `${restarts}, although it was ${was} after its last step that saved the state`;
-  return damageBy({ ...mistake(run, boot.event, what, 'restore'), ...(site >= 0 && { site }) }, [
+  return damageBy({ ...mistake(run, boot.event, what, 'restore'), variable: path, effect: 'decode' }, [
     // The run does not show whether the saving or the restoring has lost it.
     cause(run, saving.event, `saves its state, and then has ${name} ${was}`, { effect: 'save' }),
   ]);
@@ -78,11 +77,11 @@ function hasSaved(run: RecordedRun, { node, event }: RecordedStep, path: Path): 
 /** Only lengths and numbers count: an encoding may turn an empty command into nil. */
 function differenceOf(saved: Variable | undefined, restored: Variable | undefined, path: Path): Difference | undefined {
   if (saved === undefined || restored === undefined) return undefined;
-  const [name, { site }] = [showPath(path.slice(1)), restored.writer];
+  const name = showPath(path.slice(1));
   if (saved.parts === undefined)
-    return saved.text === restored.text ? undefined : { name, was: saved.text, is: restored.text, site };
+    return saved.text === restored.text ? undefined : { name, was: saved.text, is: restored.text };
   const [was, is] = [saved.parts.size, restored.parts?.size ?? 0];
-  if (was !== is) return { name, was: `of length ${was}`, is: `of length ${is}`, site };
+  if (was !== is) return { name, was: `of length ${was}`, is: `of length ${is}` };
   return firstOf(saved.parts, ([place, entry]) =>
     firstOf(entry.parts ?? [], ([field, part]) => {
       const other = restored.parts?.get(place)?.parts?.get(field);

@@ -1,0 +1,45 @@
+import { isOfRaft } from '../own-code/own-code.ts';
+import type { Program } from '../source/program.ts';
+import { packageOf } from '../source/program.ts';
+import { type Expr, isOperation, lastName, operandsOf, type Stmt } from '../source/syntax.ts';
+import { type Asked, type Lead, ofWrite } from './question.ts';
+import { lastAnywhere } from './saved-values.ts';
+import { isSameField, type Sources } from './sources.ts';
+import type { Path } from './state.ts';
+
+/** The statements that send on a channel. Without types, those are the sends on a channel of the same name, or else of any. */
+export function sendsOn(program: Program, stmt: Stmt, channel: Expr): Stmt[] {
+  const channelOf = ({ assignments }: Stmt) =>
+    assignments.flatMap(({ target }) => (isOperation(target, '<-') ? operandsOf(target) : []))[0];
+  const element = program.elementOf(stmt, channel);
+  const sends = program.stmtsIn(packageOf(stmt.func)).filter((each) => {
+    const other = channelOf(each);
+    return (
+      other !== undefined && (program.elementOf(each, other) ?? element) === (element ?? program.elementOf(each, other))
+    );
+  });
+  const named = sends.filter(
+    (each) => lastName(channel) !== '' && lastName(channelOf(each) ?? channel) === lastName(channel),
+  );
+  return named.length > 0 ? named : sends;
+}
+
+export function ofReceive({ trace }: Sources, { execution, until }: Asked<'value'>, channel: Expr, path: Path): Lead[] {
+  const { program } = trace;
+  if (program.elementOf(execution.stmt, channel) === 'ApplyMsg' && !isOfRaft(execution.stmt.func)) {
+    // A command comes out of the log as a leader has put it in.
+    const proposers = program
+      .stmtsIn(packageOf(execution.stmt.func))
+      .filter((stmt) => program.effectsOf(stmt).includes('propose'));
+    const last = isSameField(path[0] ?? '', '.Command') ? lastAnywhere(trace, execution, proposers) : undefined;
+    const [command] = last
+      ? program.callsIn(last.stmt).filter((call) => program.effectsOfCall(last.stmt, call).includes('propose'))
+      : [];
+    return last && command?.args[0]
+      ? [[0.6, { kind: 'value', execution: last, expr: command.args[0], path: path.slice(1) }]]
+      : [];
+  }
+  const sent = trace.lastBefore(until ?? execution, sendsOn(program, execution.stmt, channel));
+  const write = sent?.stmt.assignments.find(({ target }) => isOperation(target, '<-'));
+  return sent && write ? ofWrite(sent, write, path[0] === '#0' ? path.slice(1) : path, { control: 0.8 }) : [];
+}

@@ -1,0 +1,66 @@
+import type { Write } from '../source/program.ts';
+import { accessOf, type Expr, partsOf, type Stmt } from '../source/syntax.ts';
+import { type Asked, blame, examine, type Lead, ofWrite, scaled } from './question.ts';
+import type { Sources } from './sources.ts';
+import { fieldsIn } from './state.ts';
+import type { Trace } from './trace.ts';
+
+/** Follows a variable to its last writer, and to the assignments that have not run since. @see Gyimóthy et al. 1999, relevant slicing. */
+export function whyVariable(
+  { trace, state }: Sources,
+  { moment, path, wanted, package: name }: Asked<'variable'>,
+): Lead[] {
+  const writes = state.writesTo(name, path.slice(1));
+  const recorded = state.writerOf(moment, path);
+  // An assignment of the value that is there already changes nothing, and so has no record.
+  const latest = trace.lastBefore(
+    moment,
+    writes.map(({ stmt }) => stmt),
+    { since: recorded },
+  );
+  const writers = [
+    ...new Map([recorded, latest].flatMap((each) => (each ? [[each.stmt, each] as const] : []))).values(),
+  ];
+  const boot = trace.bootOf(moment.step) ?? moment.step;
+  const isInitial = writers.every((each) => each.step === boot);
+  const others = writes.filter(
+    ({ stmt }) => !writers.some((each) => each.stmt === stmt) && !trace.stmtsIn(boot).includes(stmt),
+  );
+  const targets = wanted && settersOf(trace, others, wanted);
+  const skipped = targets?.length ? targets : [...new Set(others.map(({ stmt }) => stmt))];
+  const since = recorded ?? { step: boot, position: 0 };
+  const share = (isInitial || targets?.length ? 0.8 : 0.45) / Math.sqrt(skipped.length);
+  const weight = !isInitial ? 0.8 : boot.isRestart && others.length > 0 ? 0.7 : others.length > 0 ? 0.25 : 0.35;
+  const note =
+    isInitial && boot.isRestart && others.length > 0
+      ? `${fieldsIn(path).at(-1)?.slice(1)} is not set again after the restart`
+      : undefined;
+  return [
+    ...writers.flatMap((execution) => {
+      const own = trace.program.writesOf(execution.stmt);
+      const write =
+        own.find(({ target }) => fieldsIn(accessOf(target).path).some((field) => path.includes(field))) ?? own[0];
+      const written = write ? accessOf(write.target).path : [];
+      const last = path.lastIndexOf(fieldsIn(written).at(-1) ?? '');
+      const rest = last < 0 ? path.slice(1) : path.slice(last + written.length - written.lastIndexOf(path[last]!));
+      const leads = write
+        ? ofWrite(execution, write, [...write.part, ...rest], { control: isInitial ? 0 : 0.8 })
+        : examine(1, execution);
+      return scaled(
+        execution === recorded || recorded === undefined ? weight : 0.8 * weight,
+        note ? [blame(0.7, execution, note), ...leads] : leads,
+      );
+    }),
+    ...skipped.map((stmt): Lead => [share, { kind: 'missing', stmt, since, until: moment }]),
+  ];
+}
+
+/** The statements that would give a variable a constant: they assign it, or pass it to a function that assigns. */
+function settersOf({ program }: Trace, writes: readonly { stmt: Stmt; write: Write }[], { text }: Expr): Stmt[] {
+  const names = (exprs: readonly Expr[]) => exprs.flatMap(partsOf).some((each) => each.text === text);
+  return writes.flatMap(({ stmt, write }) =>
+    write.value && names([write.value])
+      ? stmt
+      : program.callSitesOf(stmt.func).flatMap((site) => (site.call && names(site.call.args) ? site.stmt : [])),
+  );
+}
