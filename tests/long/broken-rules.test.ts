@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findMistake } from '../../src/failures/diagnose/mistakes/find-mistake.ts';
+import { findMistake } from '../../src/failures/obligations/proofs.ts';
 import { BROKEN_RULES, mistakeOf, mistakeWith, recordedRun } from '../scenario/search/broken-rules.ts';
 
 test.each(Object.entries(BROKEN_RULES).flatMap(([rule, ids]) => ids.map((id) => [id, rule] as const)))(

@@ -2,13 +2,13 @@ import chalk from 'chalk';
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { wrapText } from '../../base/wrap-text.ts';
-import type { KeyEvent } from '../../failures/diagnose/key-event.ts';
-import { changesOnTrail } from '../../failures/diagnose/trail/focus.ts';
 import type { Explanation } from '../../failures/explain/explain-run.ts';
 import { keyRows, turnAt, wordsOf } from '../../failures/explain/key-rows.ts';
 import type { Story } from '../../failures/explain/story.ts';
+import type { KeyEvent } from '../../failures/obligations/key-event.ts';
 import { decisionIn } from '../../failures/own-code/decision.ts';
 import { describeDifference } from '../../failures/own-code/variable-history.ts';
+import { changesOnTrail } from '../../failures/trail/focus.ts';
 import { windowColumns } from '../window-columns.ts';
 import { hanging, placeOf } from './format-code.ts';
 

@@ -1,5 +1,5 @@
 import { Command, Option } from 'commander';
-import type { HintLevel } from '../../failures/diagnose/hints/hint-for.ts';
+import type { HintLevel } from '../../failures/explain/hint-for.ts';
 import { addConfigOptions, addSuiteOptions } from '../config-options.ts';
 import { addReportOptions } from '../report-options.ts';
 import { addIdleGoFlags } from './go-flags.ts';

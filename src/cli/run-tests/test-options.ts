@@ -1,4 +1,4 @@
-import type { HintLevel } from '../../failures/diagnose/hints/hint-for.ts';
+import type { HintLevel } from '../../failures/explain/hint-for.ts';
 import type { CodeOptions } from '../code-options.ts';
 import type { ReportOptions } from '../reports.ts';
 

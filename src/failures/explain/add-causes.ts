@@ -4,7 +4,7 @@ import { CellRunner, type CellRunnerOptions } from '../../execution/cell-runner.
 import type { CellResult } from '../../execution/run-cells.ts';
 import { signatureOf } from '../../labs/lab-test/signature.ts';
 import { endOf, hasOwnPlace, type RunFailure } from '../../labs/lab-test/test-run.ts';
-import { detectorsOf } from '../diagnose/mistakes/find-mistake.ts';
+import { proofInRaft } from '../obligations/proofs.ts';
 import { SourceFiles } from '../own-code/source-files.ts';
 import { type Explanation, explainRun, READING_MS_MAX, readWithin, type Sources } from './explain-run.ts';
 import { rootCauseOf } from './root-cause-of.ts';
@@ -102,7 +102,7 @@ function mayHaveStory({ run: { status, digest, bytes }, failure }: Failed): bool
   if (digest === '' || bytes > BYTES_MAX) return false;
   // Code that has reached a limit of the machine would take as long again. Its failure has a hint of its own.
   if (status === 'livelock' || failure.cause === 'cpu-limit') return false;
-  return detectorsOf(failure).length > 0 || ['safety', 'liveness', 'crash'].includes(failure.kind);
+  return proofInRaft(failure).length > 0 || ['safety', 'liveness', 'crash'].includes(failure.kind);
 }
 
 function mapFailures(run: CellRun, change: (failure: RunFailure) => RunFailure): CellRun {

@@ -1,5 +1,5 @@
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
-import type { KeyEvent } from '../diagnose/key-event.ts';
+import type { KeyEvent } from '../obligations/key-event.ts';
 import { describeStep, field } from '../record/describe-step.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 

@@ -1,5 +1,5 @@
 import type { RecordedFault } from '../../labs/lab-test/observed-run/run-record.ts';
-import type { KeyEvent } from '../diagnose/key-event.ts';
+import type { KeyEvent } from '../obligations/key-event.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 
 /** So many rows of a story are kept for faults. */

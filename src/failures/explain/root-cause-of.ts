@@ -3,9 +3,9 @@ import { shownLine, shownText } from '../../base/shown-text.ts';
 import type { QuotedLine, RootCause } from '../../labs/lab-test/root-cause.ts';
 import type { RunFailure } from '../../labs/lab-test/test-run.ts';
 import type { SourcePlace } from '../../submission/stack-map.ts';
-import { brokenRule } from '../diagnose/hints/hint-from-story.ts';
 import type { SourceFiles } from '../own-code/source-files.ts';
 import type { Explanation } from './explain-run.ts';
+import { brokenRule } from './hint-from-story.ts';
 import { stacksOf } from './suspects-of.ts';
 
 const LINES_MAX = 3;

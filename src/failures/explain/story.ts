@@ -1,11 +1,11 @@
-import { proofOf } from '../diagnose/key-events.ts';
-import type { ToldFailure } from '../diagnose/mistakes/detector.ts';
-import { fociOf } from '../diagnose/trail/focus.ts';
-import { touchesOf } from '../diagnose/trail/touches.ts';
-import { type Trail, trailOf } from '../diagnose/trail/trail.ts';
+import { proofOf } from '../obligations/key-events.ts';
+import type { ToldFailure } from '../obligations/obligation.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import { findRepetitions } from '../record/repetitions.ts';
+import { fociOf } from '../trail/focus.ts';
+import { touchesOf } from '../trail/touches.ts';
+import { type Trail, trailOf } from '../trail/trail.ts';
 import { type Diagnosis, type Followed, Storyline } from './storyline.ts';
 
 interface WholeTrail extends Followed {

@@ -1,6 +1,6 @@
 import { known } from '../../base/assert.ts';
 import type { RecordedFault, RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
-import type { KeyEvent, Touch } from '../diagnose/key-event.ts';
+import type { KeyEvent, Touch } from '../obligations/key-event.ts';
 import { describeStep } from '../record/describe-step.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Repetition } from '../record/repetitions.ts';

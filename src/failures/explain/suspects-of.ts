@@ -2,16 +2,14 @@ import type { RunFailure } from '../../labs/lab-test/test-run.ts';
 import { worded } from '../../labs/lab-test/worded.ts';
 import { placesIn } from '../../submission/places-in.ts';
 import type { SourcePlace } from '../../submission/stack-map.ts';
-import type { Wait } from '../diagnose/stall/wait.ts';
-import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { leadsOf } from '../slice/criteria.ts';
 import type { Criterion } from '../slice/focus.ts';
 import { leadsOfStacks } from '../slice/frames.ts';
 import { scaled } from '../slice/question.ts';
-import { Sources } from '../slice/sources.ts';
+import type { Sources } from '../slice/sources.ts';
 import type { Suspect } from '../slice/suspect.ts';
 import { findSuspects } from '../slice/suspects.ts';
-import { Trace } from '../slice/trace.ts';
+import type { Wait } from '../waits/wait.ts';
 import type { Story } from './story.ts';
 
 export const SUSPECTS_MAX = 30;
@@ -21,8 +19,7 @@ const LATER = 0.75;
 const BESIDE_MISTAKE = { waits: 0.6, others: 0.3 };
 
 /** The lines behind a failure, the likeliest first: from its wrong steps, its waits, and its own stacks. */
-export function suspectsOf(story: Story, code: ParsedCode, failure: RunFailure, waits: readonly Wait[]): Suspect[] {
-  const sources = new Sources(new Trace(story.run, code));
+export function suspectsOf(story: Story, sources: Sources, failure: RunFailure, waits: readonly Wait[]): Suspect[] {
   const trustsRaft = story.followed !== undefined && !waits.some(({ isOfRaft }) => isOfRaft);
   const inTurn = (weight: number, criteria: readonly Criterion[]) =>
     criteria.flatMap((each, place) => scaled(weight * LATER ** place, leadsOf(sources, each, trustsRaft)));

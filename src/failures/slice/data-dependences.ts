@@ -136,7 +136,7 @@ function ofSource(
     }
     case 'definition':
       // A constant that only names a state or an error is never wrong.
-      if (source.execution.stmt.func.firstLine === 1 && !/\d\d|\*/.test(source.write.value?.text ?? '')) return [];
+      if (source.execution.stmt.func.isTopLevel && !/\d\d|\*/.test(source.write.value?.text ?? '')) return [];
       return ofWrite(source.execution, source.write, source.path, {
         until: use,
         wanted,

@@ -49,7 +49,7 @@ export class Sources {
     const declaration = trace.program.declarationOf(use.stmt, name);
     if (declaration === undefined) return [];
     const [func, isLocal] = 'kind' in declaration ? [declaration.func, true] : [declaration, false];
-    if (isLocal && func === trace.program.funcsIn(func.file)[0]) {
+    if (isLocal && func.isTopLevel) {
       const writes = trace.program.writesOf(declaration as Stmt).filter(({ target }) => target.text === name.text);
       const isConstant = this.#definitions(declaration)(name.text).length <= 1;
       return writes.map((write) => ({
@@ -155,10 +155,9 @@ export class Sources {
     const { program } = this.trace;
     const home = 'kind' in declaration ? declaration.func : declaration;
     const isWithin = ({ outer }: Func): boolean => outer !== undefined && (outer.func === home || isWithin(outer.func));
-    const isGlobal = home === program.funcsIn(home.file)[0];
     const stmts = program
       .funcsIn(home.file)
-      .flatMap((func) => (func === home || isGlobal || isWithin(func) ? func.stmts : []));
+      .flatMap((func) => (func === home || home.isTopLevel || isWithin(func) ? func.stmts : []));
     return stmts
       .filter(({ text }) => text.includes(name))
       .flatMap((stmt) => {

@@ -182,7 +182,7 @@ function valuesIn(sources: Sources, execution: Execution, expr: Expr, isIn: (exp
   const known = isLeaf && isIn(expr) ? evaluate(sources, execution, expr) : undefined;
   // The name of a state or of an error says more than its value.
   const declaration = expr.kind === 'name' ? sources.trace.program.declarationOf(execution.stmt, expr) : undefined;
-  const isGlobal = declaration !== undefined && 'kind' in declaration && declaration.func.firstLine === 1;
+  const isGlobal = declaration !== undefined && 'kind' in declaration && declaration.func.isTopLevel;
   const isConstant = known?.plain === expr.text.split('.').at(-1) || (isGlobal && !(Number(known?.plain) >= 10));
   if (execution.stmt.assignments.some(({ target }) => target.text === expr.text)) return [];
   if (known !== undefined) return isConstant || expr.text.length > 48 ? [] : [`${expr.text} = ${known.text}`];

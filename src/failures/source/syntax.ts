@@ -61,6 +61,7 @@ export interface Func {
   receiver?: { name: string; type: string };
   params: string[];
   isGetter?: boolean;
+  isTopLevel?: boolean;
   /** Named results. */
   results: string[];
   /** The statement that holds a literal. */

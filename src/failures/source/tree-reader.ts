@@ -18,7 +18,8 @@ export abstract class TreeReader {
   }
 
   read(root: Node): SourceTree {
-    this.readBlock(root, { func: this.addFunc(root, ''), parent: undefined, isElse: false });
+    const func = Object.assign(this.addFunc(root, ''), { isTopLevel: true });
+    this.readBlock(root, { func, parent: undefined, isElse: false });
     return this.tree;
   }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
-import { firstDamage } from '../../../src/failures/diagnose/steps/first-damage.ts';
+import { firstDamage } from '../../../src/failures/obligations/raft/state.ts';
 import { explained } from './explained.ts';
 
 /** The mistake in a test's story, for the reference with one change: its rule, its words, and the thing to look at. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { hintFromStory } from '../../../src/failures/diagnose/hints/hint-from-story.ts';
+import { hintFromStory } from '../../../src/failures/explain/hint-from-story.ts';
 import { Story } from '../../../src/failures/explain/story.ts';
 import { mistakeWith, recordedRun } from './broken-rules.ts';
 

@@ -5,7 +5,7 @@ import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { formatStall } from '../../../src/cli/explain/format-stall.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
-import { explainStall } from '../../../src/failures/diagnose/stall/explain-stall.ts';
+import { explainStall } from '../../../src/failures/waits/explain-stall.ts';
 import { CodeOfRun } from '../../../src/failures/own-code/code-of-run.ts';
 import { findOwnCode } from '../../../src/failures/own-code/find-own-code.ts';
 import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';

@@ -4,7 +4,7 @@ import { known } from '../../../src/base/assert.ts';
 import { openWorkspace } from '../../../src/cli/code-options.ts';
 import { planFor } from '../../../src/cli/run-tests/run-tests.ts';
 import { runCells } from '../../../src/execution/run-cells.ts';
-import { hintFromStory } from '../../../src/failures/diagnose/hints/hint-from-story.ts';
+import { hintFromStory } from '../../../src/failures/explain/hint-from-story.ts';
 import { addCauses } from '../../../src/failures/explain/add-causes.ts';
 import { Story } from '../../../src/failures/explain/story.ts';
 import { describeStep } from '../../../src/failures/record/describe-step.ts';

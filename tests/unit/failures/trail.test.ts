@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { type Holding, holdingsOf } from '../../../src/failures/diagnose/trail/holdings.ts';
-import type { Trail } from '../../../src/failures/diagnose/trail/trail.ts';
-import { appliedTwice } from '../../../src/failures/diagnose/trail/wrong-value.ts';
+import { type Holding, holdingsOf } from '../../../src/failures/trail/holdings.ts';
+import type { Trail } from '../../../src/failures/trail/trail.ts';
+import { takesEffectOnce } from '../../../src/failures/obligations/services/values.ts';
 import type { CodeOfRun } from '../../../src/failures/own-code/code-of-run.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import type { Change } from '../../../src/harness/nodes/variables/changes.ts';
@@ -36,7 +36,7 @@ function isAccused(values: readonly (string | undefined)[], firstStep = [{ index
   );
   const entries = [1, 3].map((index) => ({ event: index, node: 0, index, command: 0 }));
   const trail = { run, failure: { kind: 'safety' }, key: 'k', holdings, entries, requests: [] };
-  return appliedTwice(trail as unknown as Trail) !== undefined;
+  return takesEffectOnce(trail as unknown as Trail) !== undefined;
 }
 
 test('a write is applied twice only if it has had an effect, which nothing has wiped out', () => {

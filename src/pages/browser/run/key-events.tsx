@@ -1,6 +1,6 @@
 import { showNumber } from '../../../base/show-number.ts';
-import type { KeyEvent } from '../../../failures/diagnose/key-event.ts';
 import { summarise } from '../../../failures/explain/summarise.ts';
+import type { KeyEvent } from '../../../failures/obligations/key-event.ts';
 import { describeStep, field, nameOf } from '../../../failures/record/describe-step.ts';
 import { stateAt } from '../../../failures/record/saved-state.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';

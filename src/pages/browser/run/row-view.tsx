@@ -1,6 +1,6 @@
 import { showTimes } from '../../../base/show-number.ts';
-import type { KeyEvent } from '../../../failures/diagnose/key-event.ts';
 import type { FaultRow, FoldRow, Row, StepRow } from '../../../failures/explain/storyline.ts';
+import type { KeyEvent } from '../../../failures/obligations/key-event.ts';
 import { describeStep } from '../../../failures/record/describe-step.ts';
 import { Arrows } from './arrows.tsx';
 import { FaultMarks, faultWords } from './fault-marks.tsx';

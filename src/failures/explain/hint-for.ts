@@ -1,0 +1,29 @@
+import type { CellResult } from '../../execution/run-cells.ts';
+import { worded } from '../../labs/lab-test/worded.ts';
+
+/** The amount of help in a failure: none, the mistake and its rule, or also the simplest scenario that shows it. */
+export type HintLevel = 'off' | 'rule' | 'scenario';
+
+/**
+ * The hint of a failure, as far as the course shows it; undefined where nothing is known.
+ *
+ * @param results of all tests that have run.
+ */
+export function hintFor(
+  result: CellResult,
+  results: readonly CellResult[],
+  { hints: level }: { hints: HintLevel },
+): string | undefined {
+  const { failure } = result.run;
+  if (failure === null || level === 'off') return undefined;
+  const lines = [worded(failure).hint, level === 'scenario' ? shortestScenario(result, results) : ''];
+  return lines.filter((line) => line !== '').join('\n') || undefined;
+}
+
+/** Names the test that needs the fewest events to violate the same property. Its title says what it was written to check. */
+function shortestScenario(result: CellResult, results: readonly CellResult[]): string {
+  const { test } = results
+    .filter(({ run }) => run.failure?.property === result.run.failure?.property)
+    .reduce((shortest, other) => (other.run.events < shortest.run.events ? other : shortest), result).cell;
+  return `the shortest test that violates this property: ${test.id}, ${test.title}`;
+}

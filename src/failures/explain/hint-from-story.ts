@@ -1,0 +1,42 @@
+import { showNumber } from '../../base/show-number.ts';
+import { shownLine } from '../../base/shown-text.ts';
+import { withGoNames } from '../../labs/lab-test/go-names.ts';
+import { hasOwnPlace, type RunFailure } from '../../labs/lab-test/test-run.ts';
+import type { KeyEvent } from '../obligations/key-event.ts';
+import { RULES, type RuleName } from '../obligations/rules.ts';
+import type { RecordedRun } from '../record/recorded-run.ts';
+
+const SEEN_CHARS_MAX = 240;
+
+interface Told {
+  run: RecordedRun;
+  keyEvents: readonly KeyEvent[];
+}
+
+/**
+ * The hint of a failure whose story is known: the mistake, and the rule that it breaks. Where the story shows no rule, the
+ * failure keeps its own hint. If it has none, the hint says what was seen, or stays empty.
+ */
+export function hintFromStory(story: Told, failure: RunFailure): string {
+  const mistake = mistakeIn(story, failure);
+  if (mistake === undefined) return failure.hint;
+  const seen = `at ${showNumber(story.run.step(mistake.event)?.atMs ?? 0)} ms, ${shownLine(mistake.text, SEEN_CHARS_MAX)}`;
+  const broken = brokenRule(story, failure);
+  return broken === undefined ? failure.hint || seen : `${seen}\n${broken.rule}`;
+}
+
+/** The rule that a story shows to be broken, and the step that breaks it, in words. */
+export function brokenRule(
+  story: Told,
+  failure: RunFailure,
+): { name: RuleName; rule: string; step: string } | undefined {
+  const { rule: name, text = '' } = mistakeIn(story, failure) ?? {};
+  if (name === undefined) return undefined;
+  const rule = story.run.record.hasGoNames ? withGoNames(RULES[name]) : RULES[name];
+  return { name, rule, step: shownLine(text, SEEN_CHARS_MAX) };
+}
+
+function mistakeIn({ keyEvents }: Told, failure: RunFailure): KeyEvent | undefined {
+  if (hasOwnPlace(failure) || failure.cause === 'ignored-value') return undefined;
+  return keyEvents.find(({ role }) => role === 'mistake');
+}

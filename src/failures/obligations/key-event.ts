@@ -1,0 +1,26 @@
+import type { Evidence } from '../../labs/lab-test/evidence.ts';
+import type { Focus } from '../slice/focus.ts';
+import type { RuleName } from './rules.ts';
+
+/** A step that is shown as proof of a failure. */
+export interface KeyEvent extends Evidence, Focus {
+  /** Is its role a supposition, because no checker has said so? */
+  isSupposed?: true;
+  /** The rule that the step breaks; absent: the run does not show which. */
+  rule?: RuleName;
+  /** May the mistake be in the statements of this step, too? */
+  isCause?: true;
+  /** True for the likeliest of several causes. */
+  isMain?: true;
+  /** Has the step only shown that something is missing? Then the waits tell which statement is in the way. */
+  isOmission?: true;
+  /** Is a goroutine held in the step? Then the text names the statement. */
+  isHold?: true;
+}
+
+/** A step that has touched the thing that failed. */
+export interface Touch {
+  event: number;
+  /** The words for the step, if they differ from its usual ones. */
+  text?: string;
+}

@@ -1,0 +1,139 @@
+import { known } from '../../base/assert.ts';
+import { describeHold } from '../../execution/blame-hold.ts';
+import type { ParsedCode } from '../own-code/parsed-code.ts';
+import { describeStep } from '../record/describe-step.ts';
+import type { RecordedRun } from '../record/recorded-run.ts';
+import type { Repetition } from '../record/repetitions.ts';
+import { isPassedOn, originsOn } from '../trail/origins.ts';
+import { isOwnFault } from '../trail/own-fault.ts';
+import { touchesOf } from '../trail/touches.ts';
+import type { Trail } from '../trail/trail.ts';
+import type { KeyEvent } from './key-event.ts';
+import { asConsequence, consequence, type ToldFailure } from './obligation.ts';
+import { brokenInRaft, brokenOnTrail } from './proofs.ts';
+import { focusEvidence } from './raft/focus-evidence.ts';
+import { anyRule } from './raft/step-rules.ts';
+import { readOfUnsent } from './unsent-field.ts';
+
+interface Found {
+  repetition: Repetition | undefined;
+  trail: Trail | undefined;
+  code: ParsedCode | undefined;
+}
+
+/** The steps that show a failure, in the order of time, and the trail on which they lie unless Raft has failed. */
+interface Diagnosed {
+  keyEvents: readonly KeyEvent[];
+  trail?: Trail | undefined;
+}
+
+/**
+ * The steps that a failure's checker named, together with the mistake that made them possible, where it can be found in the run; or
+ * else what was repeated until the end.
+ */
+export function proofOf(run: RecordedRun, failure: ToldFailure, found: Found): Diagnosed {
+  const unsent = readOfUnsent(run, failure, found.code);
+  const first = withMistake(run, failure, found);
+  // A step that looks wrong may have acted rightly on a message that was incomplete.
+  const proof = unsent ? { ...first, keyEvents: merged(first.keyEvents.map(asConsequence), [unsent]) } : first;
+  if (failure.holds === undefined) return proof;
+  const keyEvents = new Map(proof.keyEvents.map((each) => [each.event, each]));
+  for (const taken of failure.holds) {
+    const { event, hold } = taken;
+    // A killed server has no steps.
+    if (run.step(event)?.node !== hold.node) continue;
+    const known = keyEvents.get(event);
+    const text = `${known === undefined ? run.name(hold.node) : `${known.text}, and`} ${describeHold(taken)}`;
+    keyEvents.set(event, { event, node: hold.node, role: 'before', ...known, text, isHold: true });
+  }
+  return { ...proof, keyEvents: inOrder([...keyEvents.values()]) };
+}
+
+function withMistake(run: RecordedRun, failure: ToldFailure, { repetition, trail, code }: Found): Diagnosed {
+  const facts = { run, failure, code };
+  const isStep = ({ event }: KeyEvent) => run.step(event) !== undefined;
+  // A server's last answer to a client may belong to an earlier operation.
+  const isCurrent = ({ event, client }: KeyEvent) =>
+    client === undefined || !isHang || event > (trail?.operation?.call ?? 0);
+  const isHang = failure.kind === 'liveness';
+  const named = failure.evidence
+    .filter((each) => isStep(each) && isCurrent(each))
+    .map((each) => atItsMaker(each, trail));
+  // Of a run that hangs, the checker knows only how it ended.
+  const ending = isHang ? named.filter(({ role }) => role === 'consequence') : named;
+  // A service waits when its Raft does.
+  const inRaft = brokenInRaft(facts)?.filter(isStep);
+  if (inRaft?.length) return { keyEvents: merged(ending, inRaft) };
+  const focused = named.map((each) => focusEvidence(run, failure, each));
+  const shown =
+    named.length > 0 ? focused : lastStep(run, failure, trail).map((each) => focusEvidence(run, failure, each));
+  if (trail !== undefined) {
+    const wrong = brokenOnTrail(trail)?.filter(isStep) ?? [];
+    // The checker finds the two copies of a request by their text alone.
+    const others = wrong.some(({ index }) => index !== undefined) ? ending.filter(({ index }) => !index) : ending;
+    // The checker of a job names the tasks that were involved, and does not know that they were right.
+    const told = trail.isJob ? others.filter(({ role }) => role !== 'before') : others;
+    if (wrong.length > 0) return { keyEvents: merged(told, wrong), trail };
+    const judged = shown.flatMap((each) => (isOwnFault(trail, each) ? each : withoutMistake([each])));
+    return { keyEvents: withOrigins(judged, originsOn(trail)), trail };
+  }
+  const unproved = shown.some(({ role }) => role === 'mistake') ? undefined : anyRule(facts);
+  if (unproved !== undefined) return { keyEvents: merged(shown, unproved) };
+  if (repetition === undefined || shown.some(({ role }) => role === 'mistake')) return { keyEvents: inOrder(shown) };
+  return { keyEvents: merged(focused, repeated(run, repetition)) };
+}
+
+/** A checker takes a wrong result for the last server's answer. If no server has replied that, the clerk's return is told. */
+function atItsMaker(evidence: KeyEvent, trail: Trail | undefined): KeyEvent {
+  const { node, end } = trail?.operation ?? {};
+  const isAnswer = evidence.role !== 'before' && evidence.client === node && trail?.failure.kind === 'safety';
+  return isAnswer && end !== undefined && !isPassedOn(trail) ? keyEvent(trail.run, end, 'consequence') : evidence;
+}
+
+/** A step that the checker has named keeps its words. */
+function withOrigins(named: readonly KeyEvent[], origins: readonly KeyEvent[]): readonly KeyEvent[] {
+  const all = new Map(origins.map((each) => [each.event, each]));
+  for (const each of named) all.set(each.event, { ...all.get(each.event), ...each });
+  return inOrder([...all.values()]);
+}
+
+/** One key event for each event. A mistake that was found in the run replaces the checker's words. */
+function merged(named: readonly KeyEvent[], found: readonly KeyEvent[]): readonly KeyEvent[] {
+  const mistakes = found.filter(({ role, isCause }) => role === 'mistake' || isCause);
+  const all = [...found, ...withoutMistake(named), ...mistakes];
+  return inOrder([...new Map(all.map((each) => [each.event, each])).values()]);
+}
+
+/** The key events once an earlier mistake is known, of which theirs is a consequence. */
+function withoutMistake(keyEvents: readonly KeyEvent[]): KeyEvent[] {
+  return keyEvents.map((keyEvent) => (keyEvent.role === 'mistake' ? { ...keyEvent, role: 'consequence' } : keyEvent));
+}
+
+function inOrder(keyEvents: readonly KeyEvent[]): readonly KeyEvent[] {
+  return [...keyEvents].sort((a, b) => a.event - b.event);
+}
+
+/** The last step that has touched the thing that failed, or else the last one that has changed anything. */
+function lastStep(run: RecordedRun, { event }: ToldFailure, trail: Trail | undefined): KeyEvent[] {
+  const touches = trail === undefined ? [] : touchesOf(trail, []).sort((a, b) => b.event - a.event);
+  // A timer that runs out afterwards says less than the end of a task.
+  const touch = touches.find(({ event, text }) => text !== undefined || run.step(event)?.told !== 'timer');
+  if (touch?.text !== undefined) return [consequence(run, touch.event, touch.text)];
+  const steps = run.record.steps.slice(0, run.positionAt(event) + 1);
+  const last = run.step(touch?.event) ?? steps.findLast((step) => !describeStep(run, step).isRoutine) ?? steps.at(-1);
+  return last === undefined ? [] : [keyEvent(run, last.event, 'consequence')];
+}
+
+/** The first time and the last. A refusal that repeats may be right, so neither is a mistake. */
+function repeated(run: RecordedRun, { events }: Repetition): KeyEvent[] {
+  return [
+    keyEvent(run, events[0]!, 'before'),
+    keyEvent(run, known(events.at(-1), 'event that repeats'), 'consequence'),
+  ];
+}
+
+function keyEvent(run: RecordedRun, event: number, role: KeyEvent['role']): KeyEvent {
+  const step = run.step(event)!;
+  const text = `${run.name(step.node)} ${describeStep(run, step).text}`;
+  return { event, node: step.node, role, text, isSupposed: true };
+}

@@ -1,0 +1,104 @@
+import { isOutputName } from '../../../labs/mapreduce/output.ts';
+import { type FileOperation, fileOperationsOf, showFileOperation, writesUpTo } from '../../record/file-operations.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
+import { attemptAt, showReply, taskAttemptsOf } from '../../record/task-attempts.ts';
+import type { Trail } from '../../trail/trail.ts';
+import type { KeyEvent } from '../key-event.ts';
+import type { Obligation } from '../obligation.ts';
+import { consequence, firstOf, mistake, seen, stepsOf } from '../obligation.ts';
+
+/** No other file has the name of an output file. */
+export const onlyOutputLooksLikeOutput: Obligation<Trail> = ({ run, failure: { subject } }) => {
+  const all = fileOperationsOf(run).filter(({ isChange }) => isChange);
+  const isRenamed = all.some(({ operation, name }) => operation === 'rename' && name.startsWith('mr-out'));
+  const isLeft = ({ name }: FileOperation) => all.findLast((each) => each.name === name)?.operation === 'write';
+  const made =
+    all.find(({ target }) => target === subject) ??
+    all.find((each) => isRenamed && each.name.startsWith('mr-out') && isLeft(each));
+  if (made === undefined) return undefined;
+  const isTemporary = made.operation === 'write' && (isRenamed || !attemptAt(run, made.event)?.report);
+  const found = isTemporary
+    ? mistake(
+        run,
+        made.event,
+        `writes the temporary file ${made.name}, which is left behind and counts as output`,
+        'write-and-rename',
+      )
+    : mistake(run, made.event, showFileOperation(made), 'output-name');
+  return [{ ...found, effect: made.operation === 'write' ? 'create' : 'rename' }];
+};
+
+/** An output file appears whole, and then stays as it is. */
+export const outputAppearsWhole: Obligation<Trail> = ({ run, failure }) => {
+  const named = failure.evidence.find(({ role }) => role === 'mistake');
+  const change = fileOperationsOf(run).find(({ event, isChange }) => isChange && event === named?.event);
+  if (named === undefined || change === undefined) return undefined;
+  if (change.operation !== 'write') return [{ ...named, effect: 'remove' }];
+  const opening = writesUpTo(change).find(({ node }) => node === change.node) ?? change;
+  return [
+    { ...mistake(run, opening.event, `writes ${change.name} in place`, 'write-and-rename'), effect: 'create' as const },
+  ];
+};
+
+/** No operation destroys what another task has written, or spoils a file before it is used. */
+export const filesStayIntact: Obligation<Trail> = ({ run, attempt }) => {
+  const all = fileOperationsOf(run);
+  const read = new Set(all.flatMap(({ operation, lastWrite }) => (operation === 'read' && lastWrite) || []));
+  return (
+    firstOf(all, (each) => (read.has(each.destroys!) ? undefined : overwrite(run, each))) ??
+    firstOf(attempt?.files ?? [], (use) => spoilerOf(run, use))
+  );
+};
+
+function overwrite(run: RecordedRun, change: FileOperation): KeyEvent[] | undefined {
+  const [own, other] = [attemptAt(run, change.event), attemptAt(run, change.destroys?.event)];
+  if (own === undefined || other?.report === undefined || change.operation === 'remove') return undefined;
+  if (own.task === other.task || own.given.value === other.given.value) return undefined;
+  const what = `replaces ${change.target}, which holds the result of another task, ${showReply(run, other.given)}`;
+  return [{ ...mistake(run, change.event, what, 'own-files'), effect: 'rename' as const }];
+}
+
+function spoilerOf(run: RecordedRun, use: FileOperation): KeyEvent[] | undefined {
+  if (use.isChange && (use.operation !== 'write' || !isOutputName(use.name))) return undefined;
+  const changes = fileOperationsOf(run).filter(
+    ({ isChange, name, target }) => isChange && (name === use.name || target === use.name),
+  );
+  // A read takes time, and returns what is there at its end.
+  const [end = use] = use.isChange || use.isMissing ? [] : stepsOf(run, use.node, use.event);
+  const before = changes.filter(({ event }) => event < end.event);
+  const last = before.at(-1);
+  const uses = use.isChange ? [] : [consequence(run, use.event, showFileOperation(use))];
+  const opens = (write: FileOperation, what: string) => [
+    { ...mistake(run, write.event, what, 'write-and-rename'), effect: 'create' as const },
+    ...uses,
+  ];
+  if (use.isMissing) {
+    if (use.isChange || last === undefined || last.isMissing) return undefined;
+    const what = `${showFileOperation(last)}, which another attempt of the task needs`;
+    return [{ ...mistake(run, last.event, what), effect: 'remove' as const }, ...uses];
+  }
+  const makerOf = (write: FileOperation | undefined) => attemptAt(run, write?.event);
+  const writes = writesUpTo(use.isChange ? use : use.lastWrite);
+  const again = writes.find(
+    (write) =>
+      write.isAppend &&
+      write.lastWrite !== undefined &&
+      makerOf(write.lastWrite) !== makerOf(write) &&
+      (use.isChange ||
+        writes.some((other) => other.event < write.event && makerOf(other)?.task === makerOf(write)?.task)),
+  );
+  if (again?.lastWrite !== undefined)
+    return [
+      seen(run, again.lastWrite.event, `writes ${use.name}`),
+      ...opens(again, `appends to ${use.name}, which holds what an earlier attempt has written`),
+    ];
+  const writer = last?.operation === 'write' && last.node !== use.node ? makerOf(last) : undefined;
+  const finished = writer?.files.findLast(({ name }) => name === use.name)?.event ?? 0;
+  const isUnfinished = writer && (writer.steps.find(({ event }) => event > finished)?.event ?? end.event) >= end.event;
+  const wasWhole = taskAttemptsOf(run).some(
+    ({ task, report }) => task === writer?.task && report && report.sent < use.event,
+  );
+  if (use.isChange || !wasWhole || !isUnfinished) return undefined;
+  const opening = writer.files.find(({ name, isChange }) => isChange && name === use.name) ?? use;
+  return opens(opening, `writes ${use.name} in place, and has not finished when the file is read`);
+}

@@ -1,0 +1,112 @@
+import { known } from '../../base/assert.ts';
+import { groupBy } from '../../base/group-by.ts';
+import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { FailureValues } from '../../labs/lab-test/test-run.ts';
+import type { ParsedCode } from '../own-code/parsed-code.ts';
+import { oncePerRun } from '../record/once-per-run.ts';
+import type { RecordedRun } from '../record/recorded-run.ts';
+import type { Focus } from '../slice/focus.ts';
+import type { KeyEvent } from './key-event.ts';
+import type { RuleName } from './rules.ts';
+
+/** The part of a failure that its story needs. */
+export type ToldFailure = Pick<
+  FailureValues,
+  'kind' | 'event' | 'evidence' | 'property' | 'holds' | 'cause' | 'subject' | 'unsentField'
+> & { stack?: string };
+
+/** What is known of a run that failed. */
+export interface Facts {
+  run: RecordedRun;
+  failure: ToldFailure;
+  /** Absent if the run was recorded without statements and variables. */
+  code: ParsedCode | undefined;
+  /** The steps that have broken an obligation which rests on this one. */
+  above?: readonly KeyEvent[] | undefined;
+}
+
+/**
+ * A lemma in the proof of a property. It speaks of what the nodes stored, sent, acknowledged and applied.
+ *
+ * @returns the step that has broken it, with the steps that show why; undefined unless the run shows one.
+ */
+export type Obligation<Known extends Facts = Facts> = (facts: Known) => readonly KeyEvent[] | undefined;
+
+/** The lemmas of a property, each after those whose failure would break it, too. Those in one list do not depend on each other. */
+export type Proof<Known extends Facts = Facts> = readonly (Obligation<Known> | readonly Obligation<Known>[])[];
+
+/** The first lemma of a proof that the run breaks. Of independent ones, that is the one with the earliest proved mistake. */
+export function firstBroken<Known extends Facts>(proof: Proof<Known>, facts: Known): readonly KeyEvent[] | undefined {
+  const eventOf = (found: readonly KeyEvent[]) =>
+    found.find(({ role }) => role === 'mistake')?.event ?? Number.MAX_SAFE_INTEGER;
+  return firstOf(proof, (lemmas) => {
+    const found = [lemmas]
+      .flat()
+      .map((obligation) => obligation(facts))
+      .filter((each) => each !== undefined);
+    return found.sort((a, b) => eventOf(a) - eventOf(b))[0];
+  });
+}
+
+/** @param what a clause without its subject, which is the node of the event. */
+export function mistake(run: RecordedRun, event: number, what: string, rule?: RuleName): KeyEvent {
+  return { ...seen(run, event, what), role: 'mistake', isSupposed: true, ...(rule === undefined ? {} : { rule }) };
+}
+
+/** A step that was right, and that the mistake contradicts. */
+export function seen(run: RecordedRun, event: number, what: string): KeyEvent {
+  const { node } = known(run.record.steps[run.positionAt(event)], `step of event ${event}`);
+  return { event, node, role: 'before', text: `${run.name(node)} ${what}` };
+}
+
+/** A step that follows from an earlier mistake. */
+export function consequence(run: RecordedRun, event: number, what: string): KeyEvent {
+  return asConsequence(seen(run, event, what));
+}
+
+export function asConsequence({ event, node, text }: KeyEvent): KeyEvent {
+  return { event, node, text, role: 'consequence' };
+}
+
+/** A step that looks wrong, although the run does not prove that the failure comes from it. */
+export function asCause({ rule: _, ...keyEvent }: KeyEvent): KeyEvent {
+  return { ...keyEvent, role: 'before', isCause: true };
+}
+
+/** A step in which something wrong was made, although the run does not prove the step wrong. */
+export function cause(run: RecordedRun, event: number, what: string, focus: Focus = {}): KeyEvent {
+  return { ...seen(run, event, what), isCause: true, ...focus };
+}
+
+/** The first answer that one of the items gives. */
+export function firstOf<Item, Answer>(
+  items: Iterable<Item>,
+  ask: (item: Item) => Answer | undefined,
+): Answer | undefined {
+  for (const item of items) {
+    const answer = ask(item);
+    if (answer !== undefined) return answer;
+  }
+  return undefined;
+}
+
+const stepsByNode = oncePerRun((run) => groupBy(run.record.steps, ({ node }) => node));
+
+/** The steps of a node after one event, and up to another. */
+export function stepsOf(run: RecordedRun, node: number, after = 0, until = Number.POSITIVE_INFINITY): RecordedStep[] {
+  return (stepsByNode(run).get(node) ?? []).filter(({ event }) => event > after && event <= until);
+}
+
+/** Tests wait longer than this before they give up, so nothing has disturbed the servers in this time. */
+const END_MS = 4_000;
+
+/** The first event of the last seconds of a run. What keeps a run from going on shows there. */
+export function endOf({ record: { steps, endMs } }: RecordedRun): number {
+  return steps.find(({ atMs }) => atMs >= endMs - END_MS)?.event ?? Number.POSITIVE_INFINITY;
+}
+
+/** The time from one event to another, or to the end of the run. */
+export function msBetween(run: RecordedRun, from: number, to?: number): number {
+  const timeOf = (event: number) => run.record.steps[run.positionAt(event)]?.atMs ?? 0;
+  return (to === undefined ? run.record.endMs : timeOf(to)) - timeOf(from);
+}

@@ -1,0 +1,53 @@
+import { showTimes } from '../../../base/show-number.ts';
+import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import { field } from '../../record/describe-step.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
+import { callWaits, isOfServer, pendingCalls } from '../../waits/call-waits.ts';
+import { electionWaits, needlessElections } from '../../waits/election-waits.ts';
+import { liveGroups } from '../../waits/group.ts';
+import { PATIENCE_MS, type Wait } from '../../waits/wait.ts';
+import { asConsequence, firstOf, mistake, type Obligation, stepsOf } from '../obligation.ts';
+
+/** A call of a server’s own API returns. In a deadlock, it only waits for the culprit. */
+export const callsReturn: Obligation = ({ run, failure: { stack } }) => {
+  const found = firstOf(pendingCalls(run), (step) =>
+    isOfServer(step.call) ? firstMistake(run, callWaits(run, step)) : undefined,
+  );
+  return stack ? found?.map(asConsequence) : found;
+};
+
+/** A server that reports to be leader accepts commands. */
+export const leaderAcceptsCommands: Obligation = ({ run }) =>
+  firstOf(liveGroups(run), ({ leader = -1 }) => {
+    const starts = stepsOf(run, leader, run.changesOf(leader).at(-1)?.at).filter(
+      ({ call }) => call?.method === 'start',
+    );
+    const isRefusal = ({ returns }: RecordedStep) => field(run.value(returns?.[0]?.value), 'isLeader') === false;
+    const [first, last] = [starts[0], starts.at(-1)];
+    if (first === undefined || last === undefined || last.atMs - first.atMs < PATIENCE_MS || !starts.every(isRefusal))
+      return undefined;
+    const what = `is leader, but returns isLeader false from ${run.method('start')}() ${showTimes(starts.length)}`;
+    return [{ ...mistake(run, last.event, what, 'start-result'), effect: 'return' }];
+  });
+
+/** Without a leader somebody stands, and a winner leads. A failure with a place has a warning that says why RPCs are not sent. */
+export const electionsBegin: Obligation = ({ run, failure: { stack } }) => {
+  const waits = liveGroups(run).flatMap((group) => (group.leader === undefined && !stack ? electionWaits(group) : []));
+  return firstMistake(run, waits.filter(isBeyondTiming));
+};
+
+/** A leader sends heartbeats, also while it waits for a reply. */
+export const leaderSendsHeartbeats: Obligation = ({ run }) =>
+  firstMistake(run, needlessElections(run).filter(isBeyondTiming));
+
+/** A follower starts no election while its leader is there. */
+export const followersWait: Obligation = ({ run }) => firstMistake(run, needlessElections(run));
+
+/** Lost heartbeats cause elections, too. That is a mistake only in a test without faults. */
+function isBeyondTiming(wait: Wait): boolean {
+  return wait.mistake?.rule !== 'keep-leader';
+}
+
+function firstMistake(run: RecordedRun, waits: readonly Wait[]): ReturnType<Obligation> {
+  return firstOf(waits, ({ text, mistake: found }) => found && [{ ...mistake(run, found.event, text), ...found }]);
+}

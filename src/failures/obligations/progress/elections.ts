@@ -1,0 +1,185 @@
+import { groupsOf } from '../../../base/group-by.ts';
+import { showTimes } from '../../../base/show-number.ts';
+import { nameOf } from '../../record/describe-step.ts';
+import { answeredCalls, type RaftCall, raftCalls } from '../../record/raft-calls.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
+import { liveGroups } from '../../waits/group.ts';
+import type { KeyEvent } from '../key-event.ts';
+import { asCause, cause, endOf, firstOf, mistake, msBetween, type Obligation, seen } from '../obligation.ts';
+import { raftVariables } from '../raft/raft-variables.ts';
+import { modelOf, tell } from '../raft/suspicions.ts';
+
+/** Less often it may be chance. */
+const TIMES_MIN = 3;
+/** No election timeout is shorter. */
+const TIMEOUT_MS_MIN = 100;
+
+/** A server sends no RPC to itself. */
+export const skipsItself: Obligation = ({ run }) =>
+  firstOf(run.record.messages, (message) => {
+    const { from, to, arrived } = message;
+    if (from !== to || arrived === undefined) return undefined;
+    if (!run.statusAt(to, arrived - 1).isLeader || run.statusAt(to, arrived).isLeader) return undefined;
+    return [
+      cause(run, message.sent, `sends ${nameOf(message)} to itself`, { effect: 'send' }),
+      {
+        ...mistake(run, arrived, `receives its own ${nameOf(message)}, and steps down`, 'skip-self'),
+        isOmission: true,
+      },
+    ];
+  });
+
+/** A leader that reaches a majority starts no election. */
+export const leaderStays: Obligation = ({ run }) => {
+  const own = candidaciesIn(raftCalls(run)).filter(([{ from, sent }]) => {
+    const { isLeader, isCutOff } = run.statusAt(from, sent - 1);
+    return isLeader && !isCutOff && run.step(sent)?.told === 'timer' && !run.statusAt(from, sent).isLeader;
+  });
+  const sent = own.at(-1)?.[0].sent;
+  if (sent === undefined || (own.length < TIMES_MIN && run.record.faults.length > 0)) return undefined;
+  return [{ ...mistake(run, sent, 'starts an election, although it is leader', 'stay-leader'), effect: 'send' }];
+};
+
+/** A server that hears of a higher term in a reply sends no more RPCs with a lower one. */
+export const adoptsTermOfReply: Obligation = ({ run }) => {
+  const end = endOf(run);
+  const unheeded = answeredCalls(run).filter(
+    ({ from, term, replyTerm, returned = 0 }) =>
+      returned >= end && replyTerm > term && run.statusAt(from, returned).term === term,
+  );
+  return firstOf(
+    groupsOf(unheeded, ({ from }) => from),
+    ([{ from, to, term, replyTerm, returned = 0 }]) => {
+      const later = raftCalls(run).filter(
+        (call) => call.from === from && call.term < replyTerm && msBetween(run, returned, call.sent) > TIMEOUT_MS_MIN,
+      );
+      if (!later.some((call) => run.statusAt(from, call.sent).term === call.term)) return undefined;
+      return [
+        {
+          ...mistake(
+            run,
+            returned,
+            `sees term ${replyTerm} in a reply from ${run.name(to)}, but stays in term ${term}`,
+            'step-down',
+          ),
+          variable: raftVariables(run).currentTerm,
+          isUnchecked: true as const,
+        },
+      ];
+    },
+  );
+};
+
+/** A server that rejects a stale request tells its own term. */
+export const repliesWithTerm: Obligation = ({ run }) => {
+  const end = endOf(run);
+  const mute = answeredCalls(run).filter(
+    ({ to, arrived, term, replyTerm, isAccepted, returned = 0 }) =>
+      returned >= end && isAccepted === false && replyTerm <= term && term < run.statusAt(to, arrived - 1).term,
+  );
+  if (mute.length < TIMES_MIN) return undefined;
+  const call = mute[0]!;
+  const what = `is in term ${run.statusAt(call.to, call.replied).term}, but rejects ${nameOf(call)} with term ${call.replyTerm} in its reply`;
+  return [{ ...mistake(run, call.replied, what, 'reply-term'), effect: 'reply', field: call.names.replyTerm }];
+};
+
+/** So many candidacies in a row without a pause are no accident. */
+const STORM_MIN = 20;
+
+/** A candidate waits before it stands again. */
+export const waitsBetweenElections: Obligation = ({ run }) => {
+  // A clock that runs fast shortens every timeout.
+  if (run.record.faults.some(({ kind }) => kind === 'clock')) return undefined;
+  const stands = candidaciesIn(raftCalls(run)).map(([call]) => call);
+  return firstOf(
+    groupsOf(stands, ({ from }) => from),
+    (own) => {
+      const hasty = own.filter(
+        ({ sent }, place) => place > 0 && msBetween(run, own[place - 1]!.sent, sent) < TIMEOUT_MS_MIN,
+      );
+      if (hasty.length < STORM_MIN) return undefined;
+      const what = `starts an election ${showTimes(hasty.length)} less than ${TIMEOUT_MS_MIN} ms after the previous one`;
+      return [{ ...mistake(run, hasty[0]!.sent, what, 'wait-for-timeout'), effect: 'send' as const }];
+    },
+  );
+};
+
+/** The last seconds of a group that could have a leader, and has none. */
+interface Vacancy {
+  run: RecordedRun;
+  /** The servers that are up and connected all the time. */
+  present: readonly number[];
+  /** The requests of each election that one of them began. */
+  candidacies: readonly [RaftCall, ...RaftCall[]][];
+}
+
+/** Of the elections in a connected majority, one has a winner. */
+export const electionsHaveWinner: Obligation = ({ run }) => {
+  const end = endOf(run);
+  return firstOf(liveGroups(run), ({ present, calls }) => {
+    const answered = answeredCalls(run).filter(({ to, sent }) => sent >= end && present.includes(to));
+    if (answered.some(({ kind, term, replyTerm }) => kind !== 'vote' && !(replyTerm > term))) return undefined;
+    const candidacies = candidaciesIn(calls.filter(({ sent }) => sent >= end));
+    return firstOf([wrongVotes, askedInTurn, splitVotes], (find) => find({ run, present, candidacies }));
+  });
+};
+
+function candidaciesIn(calls: readonly RaftCall[]): [RaftCall, ...RaftCall[]][] {
+  return groupsOf(
+    calls.filter(({ kind }) => kind === 'vote'),
+    ({ from, term }) => `${from} ${term}`,
+  );
+}
+
+/** A rule for single steps is broken in election after election. */
+function wrongVotes({ run, present }: Vacancy): KeyEvent[] | undefined {
+  const end = endOf(run);
+  const found = (modelOf(run, present[0])?.suspicions ?? []).filter(
+    ({ event, rule }) => event >= end && (rule === 'grant-vote' || rule === 'true-vote-request'),
+  );
+  if (found.length < TIMES_MIN) return undefined;
+  const told = tell(run, found[0]!);
+  // An empty log has no last term. The candidate and the voter may stand for that with different numbers.
+  const request = raftCalls(run).find(({ replied }) => replied === found[0]?.event);
+  if (request?.names.logTerm === undefined || !(request.logTerm < 0)) return told;
+  const asks = `asks for votes with ${request.names.logTerm} ${request.logTerm}`;
+  return [cause(run, request.sent, asks, { field: request.names.logTerm }), ...told.map(asCause)];
+}
+
+function askedInTurn({ run, present, candidacies }: Vacancy): KeyEvent[] | undefined {
+  const stuck = candidacies.flatMap((calls) => {
+    const [{ from, sent }] = calls;
+    const prompt = calls.filter((call) => msBetween(run, sent, call.sent) < TIMEOUT_MS_MIN);
+    const unasked = present.find((node) => node !== from && !prompt.some(({ to }) => to === node));
+    const awaited = prompt.at(-1);
+    if (unasked === undefined || awaited?.lost === undefined) return [];
+    const what = `waits for the vote of ${run.name(awaited.to)}, and does not ask ${run.name(unasked)} meanwhile`;
+    return { ...mistake(run, awaited.sent, what, 'call-in-parallel'), effect: 'send' as const };
+  });
+  return stuck.length * 2 > candidacies.length ? stuck.slice(0, 1) : undefined;
+}
+
+function splitVotes({ run, candidacies }: Vacancy): KeyEvent[] | undefined {
+  const terms = groupsOf(
+    candidacies.map(([call]) => call),
+    ({ term }) => term,
+  );
+  const split = terms.filter(
+    ([first, second]) => second !== undefined && msBetween(run, first.sent, second.sent) < TIMEOUT_MS_MIN,
+  );
+  // The first and the last of these elections may be incomplete.
+  if (split.length < Math.max(TIMES_MIN, terms.length - 2)) return undefined;
+  const [first, second] = [split[0]![0], split[0]![1]!];
+  return [
+    seen(run, first.sent, `starts an election for term ${first.term}`),
+    {
+      ...mistake(
+        run,
+        second.sent,
+        `starts an election at nearly the same time as ${run.name(first.from)}: the vote is split in ${split.length} of the last ${terms.length} terms`,
+        'random-timeout',
+      ),
+      effect: 'chance',
+    },
+  ];
+}

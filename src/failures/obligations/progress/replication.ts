@@ -1,0 +1,302 @@
+import { groupsOf } from '../../../base/group-by.ts';
+import { showNumber, showTimes } from '../../../base/show-number.ts';
+import { showPath } from '../../../harness/nodes/variables/value.ts';
+import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import { termIn } from '../../../labs/servers/rules/vocabulary.ts';
+import { type AnsweredCall, answeredCalls, entriesField, groupOf, type RaftCall } from '../../record/raft-calls.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
+import { stateAt } from '../../record/saved-state.ts';
+import type { Focus } from '../../slice/focus.ts';
+import type { KeyEvent } from '../key-event.ts';
+import {
+  cause,
+  consequence,
+  endOf,
+  firstOf,
+  mistake,
+  msBetween,
+  type Obligation,
+  seen,
+  stepsOf,
+} from '../obligation.ts';
+import { lastName, raftVariables, slotOf, snapshotTakenIn, valueAt } from '../raft/raft-variables.ts';
+import { LOSSES } from '../raft/step-rules.ts';
+import { modelOf, overcountedMatch, tell } from '../raft/suspicions.ts';
+
+/** Less often it is no pattern. */
+const TIMES_MIN = 10;
+/** A correct server acts on what it knows within this time. */
+const PATIENCE_MS = 1_500;
+
+/** The answered calls of a leader to one follower, in the order of the replies. */
+type Series = readonly AnsweredCall[];
+
+/** An entry gets from the leader to a follower, is committed, and is applied. */
+export const entriesProgress: Obligation = ({ run }) => {
+  const end = endOf(run);
+  const calls = answeredCalls(run).filter(
+    ({ kind, from, term, replyTerm, returned }) =>
+      kind !== 'vote' && returned !== undefined && !(replyTerm > term) && run.changesOf(from).at(-1)?.term === term,
+  );
+  const all = groupsOf(calls, ({ to, term }) => `${to} ${term}`).filter((series) =>
+    series.some(({ replied }) => replied >= end),
+  );
+  return firstOf([isRefused, isNotSent, isNotCommitted, isNotApplied, isSentSingly], (stage) =>
+    firstOf(all, (series) => stage(run, series, all)),
+  );
+};
+
+function isRefused(run: RecordedRun, series: Series): KeyEvent[] | undefined {
+  const since = series.slice(series.findLastIndex(({ kind, isAccepted }) => kind === 'append' && isAccepted) + 1);
+  const refused = since.filter(({ kind, isAccepted }) => kind === 'append' && isAccepted === false);
+  const last = refused.at(-1);
+  if (last === undefined || refused.length < TIMES_MIN) return undefined;
+  const indices = new Set(refused.map(({ index }) => index));
+  if ([...indices].filter((index) => indices.has(index + 1)).length >= TIMES_MIN && last.index > 0) {
+    const what = `backs up one entry per rejection by ${run.name(last.to)}, from index ${refused[0]?.index} to ${last.index}`;
+    return [mistake(run, refused[0]?.returned ?? 0, what, 'go-back-fast')];
+  }
+  const same = refused.filter(({ index }) => index === last.index);
+  const first = same[0]!;
+  if (!lasts(run, same)) return undefined;
+  const { index, from, to, name, replied, returned = 0 } = first;
+  const rejects = `rejects ${showNumber(same.length)} ${name} with ${first.names.index} ${index + first.zero}`;
+  const cause = causeOfRefusal(run, series, first);
+  if (cause !== undefined) return [consequence(run, replied, rejects), ...cause];
+  const isInvented = index === 0 && first.logTerm > 0 && series.some((call) => call.index === 0 && call.logTerm <= 0);
+  if (isInvented) {
+    const what = `sends ${name} with ${first.names.logTerm} ${first.logTerm}, although no entry precedes those that it sends`;
+    const wrong = { ...mistake(run, first.sent, what, 'true-append-request'), field: first.names.logTerm ?? 'term' };
+    return [consequence(run, replied, rejects), wrong];
+  }
+  const snapshot = series.find(
+    (call) => call.kind === 'snapshot' && call.index === index && run.appliedAt(to, call.arrived - 1) < index,
+  );
+  if (snapshot !== undefined) {
+    if (differ(snapshot.logTerm, first.logTerm)) return withoutBlame(run, first, snapshot, rejects);
+    const rule = run.appliedAt(to, last.replied) < index ? 'take-snapshot' : undefined;
+    const gets = mistake(run, snapshot.arrived, `gets a snapshot up to index ${index}, and then ${rejects}`, rule);
+    return [rule === undefined ? gets : { ...gets, isUnchecked: true }];
+  }
+  if (index <= run.appliedAt(to, replied) || series.some((call) => call.isAccepted && call.lastIndex >= index)) {
+    const source = sourceOfEntry(run, first);
+    // A rejection is wrong only if the follower has the very entry that the request asks for.
+    if (index > 0 && (source === undefined || termIn(source, index) !== first.logTerm))
+      return withoutBlame(run, first, source, rejects);
+    const what = `${rejects}, although its log has matched the leader’s up to there`;
+    return [{ ...mistake(run, replied, what), isUnchecked: true }];
+  }
+  const overcounted = overcountedMatch(run, from, last.sent, index, [to]);
+  if (overcounted !== undefined) return [consequence(run, replied, rejects), overcounted];
+  if (lacksSnapshot(run, since)) {
+    const what = `sends ${run.name(to)} no snapshot, although its ${name} for the oldest entries that it has are rejected`;
+    return [
+      consequence(run, replied, rejects),
+      { ...mistake(run, returned, what, 'snapshot-for-laggard'), isOmission: true },
+    ];
+  }
+  const again = `is rejected, and sends ${run.name(to)} the same ${name} ${showTimes(same.length)}`;
+  const rejection = seen(
+    run,
+    replied,
+    `rejects ${name} from ${run.name(from)}: its log does not match at index ${index}`,
+  );
+  return [
+    { ...rejection, ...conflictHint(run, first) },
+    { ...mistake(run, returned, again, 'go-back'), ...setting(run, 'nextIndex') },
+  ];
+}
+
+/** The number in a rejection that may have sent the leader to the same index again. */
+function conflictHint(run: RecordedRun, { value, names, index, zero }: AnsweredCall): Partial<KeyEvent> {
+  const hints = Object.entries(run.value(value) ?? {}).filter(([name]) => name !== names.replyTerm);
+  const [field] = [1, 0].flatMap((more) => hints.find(([, hint]) => hint === index + zero + more) ?? []);
+  return typeof field === 'string' ? { field, isCause: true } : {};
+}
+
+/** Is the last of a leader's calls rejected where its log begins, and none of them a snapshot? */
+export function lacksSnapshot(run: RecordedRun, calls: readonly RaftCall[]): boolean {
+  const last = calls.findLast(({ isAccepted }) => isAccepted === false);
+  if (last === undefined || last.index === 0 || calls.some(({ kind }) => kind === 'snapshot')) return false;
+  const covers = (step: RecordedStep) =>
+    ((snapshotTakenIn(run, step) ?? step.installs?.at(-1))?.index ?? 0) >= last.index;
+  return stepsOf(run, last.from, 0, last.sent).some(covers);
+}
+
+/** The statement that sets a variable of Figure 2, even to the value that it had, or else the check that keeps it from running. */
+function setting(run: RecordedRun, name: 'nextIndex' | 'matchIndex' | 'commitIndex'): Focus {
+  const path = raftVariables(run)[name];
+  return path === undefined ? { isUnchecked: true } : { variable: path };
+}
+
+/** False if one of the terms is unknown. */
+function differ(term: number, other: number): boolean {
+  return Math.abs(term - other) > 0;
+}
+
+/** The last call that shows a follower's entry at the index that it refuses: one that it took, or sent as a leader. */
+function sourceOfEntry(run: RecordedRun, { to, index, arrived }: AnsweredCall): AnsweredCall | undefined {
+  const calls = answeredCalls(run).filter((call) => {
+    const carries = call.kind === 'append' && call.index < index && index <= call.lastIndex;
+    if (call.from === to) return carries;
+    if (call.to !== to || call.replyTerm > call.term) return false;
+    if (call.kind === 'snapshot') return call.index === index && run.appliedAt(to, call.arrived - 1) < index;
+    return carries && call.isAccepted === true;
+  });
+  const eventOf = (call: AnsweredCall) => (call.from === to ? call.sent : call.replied);
+  return calls.sort((a, b) => eventOf(a) - eventOf(b)).findLast((call) => eventOf(call) < arrived);
+}
+
+/** A refusal that may be right, with the two terms that disagree. Only a sender that was not elected is accused. */
+function withoutBlame(
+  run: RecordedRun,
+  refused: AnsweredCall,
+  source: AnsweredCall | undefined,
+  rejects: string,
+): KeyEvent[] {
+  const { from, to, index, logTerm, replied } = refused;
+  if (source === undefined || !differ(termIn(source, index), logTerm)) return [consequence(run, replied, rejects)];
+  const entry = `index ${index} with term ${termIn(source, index)}`;
+  const has =
+    source.from === to
+      ? seen(run, source.sent, `sends ${entry}`)
+      : seen(run, source.replied, `gets ${entry} from ${run.name(source.from)}`);
+  const { kind, name, names, sent } = source;
+  const field = kind === 'snapshot' ? names.logTerm : undefined;
+  const sending = field === undefined ? [] : [cause(run, sent, `sends ${name} with ${entry}`, { field })];
+  const unelected = modelOf(run, from)?.suspicions.findLast(
+    ({ rule, node, term, event }) =>
+      rule === 'only-leader-sends' && node === source.from && term === source.term && event <= source.sent,
+  );
+  return [
+    ...(unelected === undefined ? sending : tell(run, unelected)),
+    unelected === undefined ? has : { ...has, role: 'consequence' },
+    {
+      ...seen(run, replied, `${rejects}: ${run.name(from)} says that this entry has term ${logTerm}`),
+      role: 'consequence',
+    },
+  ];
+}
+
+/** The wrong step behind a refusal: the request is false, the follower has lost the entry, or the leader has skipped it. */
+function causeOfRefusal(run: RecordedRun, series: Series, refused: AnsweredCall): KeyEvent[] | undefined {
+  const { from, to, index, sent } = refused;
+  const { suspicions = [] } = modelOf(run, from) ?? {};
+  const wrong = suspicions.find(({ node, event, rule, field, indices: [first, last] = [0, 0] }) =>
+    node === from
+      ? event === sent && field !== undefined
+      : node === to && LOSSES.includes(rule) && event > series[0]!.arrived && first <= index && index <= last,
+  );
+  if (wrong !== undefined) return tell(run, wrong);
+  const accepted = series.filter((call) => call.isAccepted !== false && call.lastIndex > 0);
+  if (accepted.some(({ lastIndex }) => lastIndex >= index)) return undefined;
+  const overcounted = overcountedMatch(run, from, sent, index, [to]);
+  if (overcounted !== undefined) return [overcounted];
+  const success = accepted.findLast(({ returned = 0 }) => returned <= sent);
+  if (success?.returned === undefined) return undefined;
+  // A leader may ask about the start of its log, whatever its nextIndex is.
+  const { nextIndex } = raftVariables(run);
+  const next = Number(valueAt(run, from, sent, nextIndex && [...nextIndex, slotOf(run, refused)])?.text);
+  if (Number.isNaN(next) ? lacksSnapshot(run, [refused]) : next <= success.lastIndex + refused.zero + 1)
+    return undefined;
+  const what = `gets a success from ${run.name(to)} for its log up to index ${success.lastIndex}, and goes on after index ${index}`;
+  const rule = success.kind === 'snapshot' ? 'match-snapshot' : 'match-sent';
+  return [{ ...mistake(run, success.returned, what, rule), ...setting(run, 'nextIndex') }];
+}
+
+function isNotSent(run: RecordedRun, series: Series): KeyEvent[] | undefined {
+  const call = lasting(run, series, ({ entries, leaderCommit, index }) => entries.length === 0 && leaderCommit > index);
+  if (call === undefined || run.appliedAt(call.to, Number.POSITIVE_INFINITY) >= call.leaderCommit) return undefined;
+  const follower = run.name(call.to);
+  const success = series.find(({ isAccepted, lastIndex }) => isAccepted && lastIndex > call.index);
+  if (success?.returned !== undefined) {
+    const stays = `gets a success from ${follower} for its log up to index ${success.lastIndex}, and keeps sending ${call.names.index} ${call.index + call.zero}`;
+    return [{ ...mistake(run, success.returned, stays, 'match-sent'), ...setting(run, 'nextIndex') }];
+  }
+  const what = `sends ${follower} only heartbeats, although index ${call.index + 1} is committed and ${follower} lacks it`;
+  return [{ ...mistake(run, call.sent, what, 'send-again'), isOmission: true }];
+}
+
+function isNotCommitted(run: RecordedRun, [own]: Series, all: readonly Series[]): KeyEvent[] | undefined {
+  const calls = all.flatMap((series) => {
+    const committed = series.at(-1)?.leaderCommit ?? Number.NaN;
+    const isDue = (call: AnsweredCall) => call.lastIndex > committed && termIn(call, call.lastIndex) === call.term;
+    return (series[0]?.from === own?.from && lasting(run, series, isDue)) || [];
+  });
+  const [first] = calls;
+  const size = groupOf(run, first?.from ?? -1).length;
+  if (first === undefined || (calls.length + 1) * 2 <= size) return undefined;
+  const uncounted = firstOf(calls, (call) => uncountedSuccess(run, call));
+  if (uncounted !== undefined) return [uncounted];
+  const index = Math.min(...calls.map(({ lastIndex }) => lastIndex));
+  const what = `knows that ${calls.length + 1} of ${size} servers have index ${index}, and still sends ${first.names.commit} ${first.leaderCommit}`;
+  const event = Math.max(...calls.map(({ returned = 0 }) => returned));
+  return [{ ...mistake(run, event, what, 'count-replicas'), ...setting(run, 'commitIndex') }];
+}
+
+/** A success that the leader's matchIndex does not show until the end of the run. */
+function uncountedSuccess(run: RecordedRun, call: AnsweredCall): KeyEvent | undefined {
+  const { from, to, lastIndex, zero, returned = 0 } = call;
+  const { matchIndex } = raftVariables(run);
+  const path = matchIndex && [...matchIndex, slotOf(run, call)];
+  const [then, last] = [returned, Number.POSITIVE_INFINITY].map((at) => Number(valueAt(run, from, at, path)?.text));
+  if (path === undefined || !(Number(last) < lastIndex + zero)) return undefined;
+  const what = `gets a success from ${run.name(to)} for its log up to index ${lastIndex}, and leaves ${showPath(path.slice(-2))} at ${then}`;
+  return { ...mistake(run, returned, what, 'match-sent'), ...setting(run, 'matchIndex') };
+}
+
+function isNotApplied(run: RecordedRun, series: Series): KeyEvent[] | undefined {
+  // Under a service, a server also stops applying when the service takes nothing.
+  const hasService = run.record.steps.every(({ call }) => call?.method !== 'start');
+  const isNothingApplied = !hasService && run.record.steps.every(({ applies }) => applies === undefined);
+  const applied = run.appliedAt(series[0]!.to, Number.POSITIVE_INFINITY);
+  const call = lasting(
+    run,
+    series,
+    ({ from, sent, leaderCommit, lastIndex }) =>
+      lastIndex >= leaderCommit && leaderCommit > applied && (isNothingApplied || run.appliedAt(from, sent) > applied),
+  );
+  if (call === undefined || !run.changesOf(call.to).at(-1)?.isUp) return undefined;
+  const unchecked = modelOf(run, call.to)?.suspicions.find(
+    ({ event, rule }) => event === call.replied && rule === 'match-previous',
+  );
+  if (unchecked !== undefined) return tell(run, unchecked);
+  const { commitIndex } = raftVariables(run);
+  const kept = Number(valueAt(run, call.to, Number.POSITIVE_INFINITY, commitIndex)?.text);
+  if (commitIndex !== undefined && kept < call.leaderCommit + call.names.commitZero) {
+    const then = valueAt(run, call.to, call.replied, commitIndex)?.text;
+    const leaves = `learns that index ${call.leaderCommit} is committed, and leaves ${lastName(commitIndex)} at ${then}`;
+    return [{ ...mistake(run, call.replied, leaves, 'apply'), ...setting(run, 'commitIndex') }];
+  }
+  const later = stepsOf(run, call.to, call.replied).filter(({ applies }) => applies !== undefined);
+  const last = later.at(-1);
+  if (last !== undefined && later.length >= TIMES_MIN && msBetween(run, last.event) < PATIENCE_MS) {
+    const seconds = showNumber(msBetween(run, call.replied) / 1_000);
+    const what = `applies index ${applied}, ${seconds} s after it has learned that index ${call.leaderCommit} is committed`;
+    return [{ ...mistake(run, last.event, what, 'apply-committed'), effect: 'sleep' }];
+  }
+  const what = `learns that index ${call.leaderCommit} is committed, and applies nothing${applied === 0 ? '' : ` after index ${applied}`}`;
+  const rule = hasService ? undefined : Number.isNaN(kept) ? 'apply' : 'apply-committed';
+  return [{ ...mistake(run, call.replied, what, rule), isOmission: true }];
+}
+
+function isSentSingly(run: RecordedRun, series: Series): KeyEvent[] | undefined {
+  const carrying = series.filter(({ entries, isAccepted }) => entries.length > 0 && isAccepted);
+  const last = carrying.at(-1);
+  if (last === undefined || carrying.length < TIMES_MIN || carrying.some(({ entries }) => entries.length > 1))
+    return undefined;
+  const lacking = (stateAt(run, last.from, last.sent).log.at(-1)?.index ?? 0) - last.index;
+  if (!(lacking >= TIMES_MIN)) return undefined;
+  const what = `sends ${run.name(last.to)} one entry per ${last.name}, although that follower is ${showNumber(lacking)} entries behind`;
+  return [{ ...mistake(run, last.sent, what, 'send-all'), field: entriesField(last) }];
+}
+
+/** The first of the accepted calls at the end of a series for which something holds, if that lasts. */
+function lasting(run: RecordedRun, series: Series, holds: (call: AnsweredCall) => boolean): AnsweredCall | undefined {
+  const calls = series.slice(series.findLastIndex((call) => !(call.isAccepted && holds(call))) + 1);
+  return lasts(run, calls) ? calls[0] : undefined;
+}
+
+function lasts(run: RecordedRun, calls: Series): boolean {
+  return calls.length >= TIMES_MIN && msBetween(run, calls[0]!.replied, calls.at(-1)?.sent) > PATIENCE_MS;
+}

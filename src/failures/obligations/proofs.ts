@@ -1,0 +1,181 @@
+import { logIsTrimmed } from '../../labs/key-value/properties.ts';
+import * as job from '../../labs/mapreduce/properties.ts';
+import {
+  commitNeedsMajority,
+  leaderCompleteness,
+  logCompaction,
+  messageEconomy,
+  startContract,
+  termStability,
+} from '../../labs/raft/properties.ts';
+import { replicasAgree } from '../../labs/rsm/properties.ts';
+import { applyOrder, stateMachineSafety } from '../../labs/servers/properties.ts';
+import { followsPaper } from '../../labs/servers/rules/statements.ts';
+import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
+import type { Trail } from '../trail/trail.ts';
+import type { KeyEvent } from './key-event.ts';
+import { assignsOnce, callsKnownMethods, tasksEnd } from './mapreduce/assignment.ts';
+import { filesStayIntact, onlyOutputLooksLikeOutput, outputAppearsWhole } from './mapreduce/files.ts';
+import { keyReachesOutput, readsEveryFile, reducesKeyOnce } from './mapreduce/keys.ts';
+import { endsWhenDone, reducesAfterMaps, reportsLast, runsGivenTask, workersShareTasks } from './mapreduce/order.ts';
+import { type Facts, firstBroken, type Proof, type ToldFailure } from './obligation.ts';
+import {
+  callsReturn,
+  electionsBegin,
+  followersWait,
+  leaderAcceptsCommands,
+  leaderSendsHeartbeats,
+} from './progress/calls.ts';
+import { sendsSparingly, stateStaysSmall } from './progress/costs.ts';
+import {
+  adoptsTermOfReply,
+  electionsHaveWinner,
+  leaderStays,
+  repliesWithTerm,
+  skipsItself,
+  waitsBetweenElections,
+} from './progress/elections.ts';
+import { entriesProgress } from './progress/replication.ts';
+import { snapshotTrimsLog } from './progress/trimmed-log.ts';
+import { STATE } from './raft/state.ts';
+import {
+  appendsOnlyCommands,
+  deliveryRules,
+  electionRules,
+  logRules,
+  logSurvivesUntilCrash,
+  notedRule,
+  OF_ELECTIONS,
+} from './raft/step-rules.ts';
+import {
+  admitsMaybe,
+  answersWhenDeposed,
+  confirmsAppliedWrites,
+  maybeNeedsRetry,
+  readsThroughLog,
+  triesEveryServer,
+} from './services/answers.ts';
+import { configurationsAreRight } from './services/configurations.ts';
+import { holderHasTakenLock, noticesOwnPut, releaseFreesLock } from './services/lock.ts';
+import { freesMemory } from './services/memory.ts';
+import { retryKeepsNumber, writesHaveOwnIds } from './services/request-ids.ts';
+import { snapshotRestoresState } from './services/restored-state.ts';
+import {
+  controllersShareOnePlan,
+  everyShardHasGroup,
+  handoversKeepWrites,
+  shardHasOneOwner,
+} from './services/shards.ts';
+import { executesEveryEntry, submitReturnsOwnResult } from './services/submit.ts';
+import { changesAreExecuted, takesEffectOnce, valuesNeverGoBack, writesAreStored } from './services/values.ts';
+
+/** Raft gets on if its calls return, if it has a leader that stays, and if that one's entries get on. */
+const PROGRESS: Proof = [
+  skipsItself,
+  leaderStays,
+  adoptsTermOfReply,
+  repliesWithTerm,
+  callsReturn,
+  leaderAcceptsCommands,
+  waitsBetweenElections,
+  electionsHaveWinner,
+  electionsBegin,
+  entriesProgress,
+  leaderSendsHeartbeats,
+];
+const STABLE_LEADER: Proof = [skipsItself, leaderStays, followersWait];
+
+/** By the name of a property: Figure 3 rests on Figures 2 and 13. */
+const RAFT: Readonly<Record<string, Proof>> = {
+  ...Object.fromEntries(OF_ELECTIONS.map((name) => [name, [electionRules]])),
+  [termStability.name]: STABLE_LEADER,
+  [stateMachineSafety.name]: [logRules],
+  [commitNeedsMajority.name]: [logRules],
+  [leaderCompleteness.name]: [logRules],
+  [followsPaper.name]: [notedRule],
+  [startContract.name]: [appendsOnlyCommands],
+  [applyOrder.name]: [deliveryRules],
+  [logCompaction.name]: [snapshotTrimsLog, stateStaysSmall],
+  [logIsTrimmed.name]: [snapshotTrimsLog],
+  [messageEconomy.name]: [sendsSparingly],
+  [replicasAgree.name]: [entriesProgress],
+};
+
+/** Replicas that have applied the same entries have the same state. */
+const SAME_STATE = [snapshotRestoresState, controllersShareOnePlan, executesEveryEntry, submitReturnsOwnResult];
+const WITHOUT_KEY = [changesAreExecuted, configurationsAreRight, freesMemory];
+const RESULTS: Proof<Trail> = [
+  [
+    admitsMaybe,
+    maybeNeedsRetry,
+    holderHasTakenLock,
+    confirmsAppliedWrites,
+    readsThroughLog,
+    shardHasOneOwner,
+    handoversKeepWrites,
+    retryKeepsNumber,
+    writesHaveOwnIds,
+    takesEffectOnce,
+    valuesNeverGoBack,
+    writesAreStored,
+    ...SAME_STATE,
+  ],
+  ...WITHOUT_KEY,
+];
+const ANSWERS: Proof<Trail> = [
+  [
+    noticesOwnPut,
+    releaseFreesLock,
+    answersWhenDeposed,
+    triesEveryServer,
+    everyShardHasGroup,
+    shardHasOneOwner,
+    ...SAME_STATE,
+  ],
+  ...WITHOUT_KEY,
+];
+
+/** The order of the tasks decides what their files hold, and the files decide what a reduce task writes. */
+const INPUT: Proof<Trail> = [reportsLast, runsGivenTask, filesStayIntact, reducesAfterMaps];
+const OUTPUT: Proof<Trail> = [...INPUT, reducesKeyOnce, readsEveryFile, endsWhenDone, keyReachesOutput];
+const COMPLETION: Proof<Trail> = [runsGivenTask, tasksEnd, filesStayIntact, endsWhenDone];
+const JOB: Readonly<Record<string, Proof<Trail>>> = {
+  [job.sequentialEquivalence.name]: OUTPUT,
+  [job.oneReducePerKey.name]: [onlyOutputLooksLikeOutput, ...OUTPUT],
+  [job.reduceAfterMaps.name]: [reducesAfterMaps],
+  [job.atomicOutput.name]: [outputAppearsWhole],
+  [job.cleanOutput.name]: [onlyOutputLooksLikeOutput],
+  [job.stableOutput.name]: [filesStayIntact, outputAppearsWhole, ...OUTPUT],
+  [job.exitWhenFinished.name]: [reportsLast, endsWhenDone],
+  [job.runOnce.name]: [assignsOnce],
+  [job.parallelMaps.name]: [workersShareTasks],
+  [job.parallelReduces.name]: [workersShareTasks],
+  [job.jobCompletion.name]: COMPLETION,
+  [job.reExecution.name]: COMPLETION,
+};
+
+/** The lemmas of Raft on which a failure's property rests. A service waits when its Raft does. */
+export function proofInRaft({ kind, property, cause }: ToldFailure): Proof {
+  if (cause === 'ignored-value') return [];
+  if (kind === 'vacuous') return [skipsItself, waitsBetweenElections];
+  if (kind === 'crash') return [logSurvivesUntilCrash];
+  const own = RAFT[property] ?? [];
+  // A test that runs out of time names the property that it is about, which need not be broken.
+  if (kind === 'liveness') return own === STABLE_LEADER ? [...own, ...PROGRESS] : PROGRESS;
+  return kind === 'safety' || kind === 'performance' ? own : [];
+}
+
+/** Walks down from a failure to the first broken rule of Raft, and from there to the state on which that step has acted. */
+export function brokenInRaft(facts: Facts): readonly KeyEvent[] | undefined {
+  if (speaksMaelstrom(facts.run)) return undefined;
+  const above = firstBroken(proofInRaft(facts.failure), facts);
+  return firstBroken([STATE], { ...facts, above }) ?? above;
+}
+
+/** The same for a service on a Raft that has kept its obligations, and for MapReduce. */
+export function brokenOnTrail(trail: Trail): readonly KeyEvent[] | undefined {
+  const { kind, property, stack } = trail.failure;
+  if (!trail.isJob) return firstBroken(kind === 'liveness' ? ANSWERS : RESULTS, trail);
+  // A process that crashes or gives up may have been handed the wrong task or files.
+  return firstBroken([callsKnownMethods, ...(stack ? INPUT : []), ...(JOB[property] ?? [])], trail);
+}

@@ -1,0 +1,112 @@
+import { showPath, showValue } from '../../../harness/nodes/variables/value.ts';
+import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import { marksIn } from '../../../labs/servers/rules/marks.ts';
+import { asValue, overlaps, type Variable, variableAt } from '../../own-code/variable.ts';
+import { entriesField, groupOf, type RaftCall, raftCalls } from '../../record/raft-calls.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
+import type { KeyEvent } from '../key-event.ts';
+import { consequence, mistake, seen, stepsOf } from '../obligation.ts';
+import { type Damage, damageBy } from './damage.ts';
+import { numberAt, type Path, raftVariables, withVariables } from './raft-variables.ts';
+
+/** An entry that a step has put at another index than its leader did. */
+interface Misplaced {
+  step: RecordedStep;
+  entry: Variable;
+  index: number;
+  /** The index that the entry has in its leader's log, and the event since which it does. */
+  origin: Origin;
+  /** True if the step has moved the beginning of the log. */
+  isTrim: boolean;
+}
+
+interface Origin {
+  /** NaN if unknown. */
+  index: number;
+  event: number;
+}
+
+/** A server that applies so many entries after a step reads its log as it has written it. */
+const APPLIES_MIN = 10;
+
+/** The first step after which a log variable has an entry at another index than the one at which its leader appended it. */
+export function misplacedEntries(run: RecordedRun): Damage[] {
+  const { log } = raftVariables(run);
+  if (log === undefined) return [];
+  let found = firstMisplaced(run, log, 0);
+  // Some logs lose or gain an unused first element with their first snapshot.
+  if (found?.isTrim && Math.abs(found.origin.index - found.index) === 1 && goesOn(run, found.step))
+    found = firstMisplaced(run, log, found.origin.index - found.index);
+  if (found === undefined || (found.isTrim && goesOn(run, found.step))) return [];
+  const { step, entry, index, origin, isTrim } = found;
+  const shown = showValue(asValue(entry), 40);
+  const appended =
+    origin.event === step.event ? [] : [seen(run, origin.event, `appends ${shown} at index ${origin.index}`)];
+  const where = `${shown} at index ${index} of ${showPath(log.slice(1))}, although it belongs at index ${origin.index}`;
+  const call = raftCalls(run).find(({ arrived }) => arrived === step.event);
+  const request = call && wrongRequest(run, call, found);
+  if (request !== undefined) return [damageBy(request, [...appended, consequence(run, step.event, `stores ${where}`)])];
+  const wrong = isTrim
+    ? mistake(run, step.event, `trims its log, and then has ${where}`, 'trim-at-index')
+    : mistake(run, step.event, `stores ${where}`, 'keep-index');
+  const site =
+    entry.writer.event === step.event
+      ? entry.writer.site
+      : step.changes?.find(([path]) => overlaps(path, raftVariables(run).snapshotIndex ?? log))?.[2];
+  return [damageBy({ ...wrong, ...(site !== undefined && site >= 0 && { site }) }, appended)];
+}
+
+function goesOn(run: RecordedRun, { node, event }: RecordedStep): boolean {
+  return stepsOf(run, node, event).flatMap(({ applies = [] }) => applies).length >= APPLIES_MIN;
+}
+
+/** The follower has put the entry where the request says. */
+function wrongRequest(run: RecordedRun, call: RaftCall, { entry, index, origin }: Misplaced): KeyEvent | undefined {
+  const [mark] = marksIn(JSON.stringify(asValue(entry)));
+  const sent = JSON.stringify(call.entries[index - call.index - 1]) ?? '';
+  if (mark === undefined || marksIn(sent)[0] !== mark) return undefined;
+  const what = `sends ${call.name} with ${call.names.index} ${call.index + call.zero}, so that its entry at index ${origin.index} arrives as index ${index}`;
+  return { ...mistake(run, call.sent, what, 'true-append-request'), field: entriesField(call) };
+}
+
+/** @param shift is added to the indices of a log that begins after a snapshot. */
+function firstMisplaced(run: RecordedRun, log: Path, shift: number): Misplaced | undefined {
+  const { snapshotIndex } = raftVariables(run);
+  /** A group and the text of an entry → the places where leaders have appended such an entry. */
+  const origins = new Map<string, Origin[]>();
+  const offsets = new Map<number, number>();
+  const withSnapshot = new Set<number>();
+  let first: number | undefined;
+  for (const [step, variables] of withVariables(run)) {
+    const { node, event, told } = step;
+    const list = variableAt(variables, log);
+    const entries = list?.parts;
+    if (step.persists?.some(({ snapshot }) => snapshot !== undefined)) withSnapshot.add(node);
+    if (told === 'boot') first ??= entries?.size ? 0 : 1;
+    const trimmed = Math.max(0, numberAt(variables, snapshotIndex));
+    const isTrim = told !== 'boot' && trimmed > (offsets.get(node) ?? 0);
+    offsets.set(node, trimmed);
+    if (entries === undefined || (list?.writer.event !== event && !isTrim)) continue;
+    // The index of the first element. Without a variable for it, the first entry that is known tells it.
+    const isUnknown = Number.isNaN(trimmed) && (withSnapshot.has(node) || step.call?.method === 'snapshot');
+    let base = isUnknown ? Number.NaN : (first ?? 0) + (trimmed > 0 ? trimmed + shift : 0);
+    const mayAppend = run.statusAt(node, event).isLeader;
+    let [position, isAnchored] = [-1, !isTrim];
+    for (const entry of entries.values()) {
+      position++;
+      // The first element may stand for the snapshot.
+      if (position === 0 && (first === 0 || isUnknown)) continue;
+      if (entry.writer.event !== event && !isTrim && !isUnknown) continue;
+      const key = `${groupOf(run, node)[0]} ${JSON.stringify(asValue(entry))}`;
+      const known = origins.get(key) ?? [];
+      if (Number.isNaN(base) && known.length === 1 && (!mayAppend || entry.writer.event !== event))
+        base = known[0]!.index - position;
+      const [index, origin] = [base + position, known.at(-1)];
+      if (known.some((each) => each.index === index)) isAnchored = true;
+      else if (mayAppend && (isAnchored || origin === undefined)) origins.set(key, [...known, { index, event }]);
+      else if (origin !== undefined && known.every((each) => Math.abs(each.index - index) > 0))
+        return told === 'boot' ? undefined : { step, entry, index, origin, isTrim };
+    }
+  }
+  return undefined;
+}

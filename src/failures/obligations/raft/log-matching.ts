@@ -1,0 +1,91 @@
+import { showPath } from '../../../harness/nodes/variables/value.ts';
+import { termIn } from '../../../labs/servers/rules/vocabulary.ts';
+import { type Variable, variableAt } from '../../own-code/variable.ts';
+import { type AnsweredCall, answeredCalls, raftCalls } from '../../record/raft-calls.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
+import { isSameField } from '../../slice/sources.ts';
+import type { KeyEvent } from '../key-event.ts';
+import { mistake } from '../obligation.ts';
+import { type Damage, damageBy } from './damage.ts';
+import { hasSnapshots, numberAt, type Path, raftVariables, withVariables } from './raft-variables.ts';
+import { modelOf } from './suspicions.ts';
+
+/** A follower's log variable after it has answered an AppendEntries. */
+interface Answered {
+  call: AnsweredCall;
+  list: Variable;
+  path: Path;
+}
+
+/**
+ * The AppendEntries after which a follower's log variable breaks the Log Matching Property, although its messages do not show
+ * that. Later steps that act on such a log look wrong, and are not.
+ */
+export function* wrongAppends(run: RecordedRun): Generator<Damage> {
+  const { log: path, snapshotIndex } = raftVariables(run);
+  if (path === undefined) return;
+  const calls = new Map(carryingCalls(run).map((call) => [call.replied, call]));
+  const isTrimmed = hasSnapshots(run);
+  let [head, matches]: [number | undefined, number] = [undefined, 0];
+  for (const [{ node, event }, variables] of withVariables(run)) {
+    const [call, list] = [calls.get(event), variableAt(variables, path)];
+    head ??= list?.parts?.size;
+    if (call === undefined || list?.parts === undefined) continue;
+    const answered = { call, list, path };
+    // The position of an index is known until the log is trimmed, and once it has been right for another call.
+    const isWhole = snapshotIndex === undefined ? !isTrimmed : !(numberAt(variables, snapshotIndex) > 0);
+    const isComparable = isWhole && list.parts.size - (head ?? 0) >= call.lastIndex;
+    const kept = call.isAccepted && isComparable ? keptConflict(run, answered, head ?? 0) : undefined;
+    const wrong = staleWrite(run, answered) ?? keptTail(run, answered) ?? (matches > 0 ? kept : undefined);
+    matches += Number(call.isAccepted === true && isComparable && kept === undefined);
+    if (wrong === undefined) continue;
+    const isKnown = modelOf(run, node)?.suspicions.some((each) => each.event === event && each.isSure);
+    if (!isKnown) yield damageBy(wrong);
+  }
+}
+
+/** The calls with entries. A run may end with an apply in the step that would have accepted one. */
+function carryingCalls(run: RecordedRun): AnsweredCall[] {
+  const { event, applies } = run.record.steps.at(-1) ?? {};
+  const cut = raftCalls(run).flatMap((call) =>
+    applies && event !== undefined && call.arrived === event && call.replied === undefined
+      ? { ...call, arrived: event, replied: event, isAccepted: true }
+      : [],
+  );
+  return [...answeredCalls(run), ...cut].filter(({ entries }) => entries.length > 0);
+}
+
+function staleWrite(
+  run: RecordedRun,
+  { call: { to, name, term, arrived, replied }, list }: Answered,
+): KeyEvent | undefined {
+  const own = run.statusAt(to, arrived - 1).term;
+  if (list.writer.event !== replied || arrived !== replied || !(term < own)) return undefined;
+  const what = `changes its log for a stale ${name} from term ${term} while in term ${own}`;
+  return { ...mistake(run, replied, what, 'refuse-old-term'), isUnchecked: true };
+}
+
+/** The terms in a log never decrease. */
+function keptTail(run: RecordedRun, { call, list, path }: Answered): KeyEvent | undefined {
+  const [last, newest] = [termOf(list.parts?.get(`[${list.parts.size - 1}]`), call), termIn(call, call.lastIndex)];
+  if (list.writer.event !== call.replied || !call.isAccepted || !(last < newest && last > 0)) return undefined;
+  if (![...(list.parts?.values() ?? [])].some((entry) => termOf(entry, call) === newest)) return undefined;
+  const what = `stores an entry of term ${newest}, and keeps one of term ${last} after it in ${showPath(path.slice(1))}`;
+  return { ...mistake(run, call.replied, what, 'truncate-all'), site: list.writer.site };
+}
+
+/** @param head the number of elements in front of index 1. */
+function keptConflict(run: RecordedRun, { call, list, path }: Answered, head: number): KeyEvent | undefined {
+  const keptAt = (index: number) => termOf(list.parts?.get(`[${head + index - 1}]`), call);
+  const indices = call.entries.map((_, place) => call.index + place + 1);
+  const index = indices.find((each) => keptAt(each) < termIn(call, each));
+  if (index === undefined) return undefined;
+  const what = `acknowledges index ${index} of term ${termIn(call, index)}, but keeps an entry of term ${keptAt(index)} there`;
+  const focus = list.writer.event === call.replied ? { site: list.writer.site } : { variable: path };
+  return { ...mistake(run, call.replied, what, 'truncate-all'), ...focus, isUnchecked: true };
+}
+
+/** NaN if the entry has no field with the name that the term has in a request's entries. */
+function termOf(entry: Variable | undefined, { names }: AnsweredCall): number {
+  return Number([...(entry?.parts ?? [])].find(([name]) => isSameField(name, `.${names.entryTerm}`))?.[1].text);
+}

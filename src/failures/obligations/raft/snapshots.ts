@@ -1,0 +1,179 @@
+import { showPath } from '../../../harness/nodes/variables/value.ts';
+import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import { marksIn } from '../../../labs/servers/rules/marks.ts';
+import { parseMessage } from '../../../labs/servers/rules/parse-message.ts';
+import { fieldsOf, type Variable, variableAt } from '../../own-code/variable.ts';
+import { type RaftCall, raftCalls } from '../../record/raft-calls.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
+import { stateAt } from '../../record/saved-state.ts';
+import type { KeyEvent } from '../key-event.ts';
+import { asConsequence, consequence, mistake, seen, stepsOf } from '../obligation.ts';
+import { type Damage, damageBy } from './damage.ts';
+import { numberAt, raftVariables, snapshotTakenIn, valueAt, withVariables } from './raft-variables.ts';
+
+/** The saved snapshot of a server. */
+interface Disk {
+  data: string;
+  /** The index after which the saved log begins. */
+  index: number;
+  /** The step since which the two do not belong together. */
+  wrong?: KeyEvent | undefined;
+}
+
+const NO_DISK: Disk = { data: '', index: 0 };
+
+/**
+ * Follows the data of each snapshot from the service to the disk, to other servers and back to a service. A wrong snapshot on
+ * a disk counts once its server sends it, delivers it or stops.
+ */
+export function* wrongSnapshots(run: RecordedRun): Generator<Damage> {
+  const { snapshotIndex } = raftVariables(run);
+  const made = new MadeSnapshots();
+  const disks = new Map<number, Disk>();
+  const calls = raftCalls(run).filter(({ kind }) => kind === 'snapshot');
+  const senders = new Map<number, Disk | undefined>(calls.map(({ sent }) => [sent, undefined]));
+  const stops = new Set(run.record.stops.map(({ node, event }) => `${node} ${event}`));
+  const lastSteps = new Set(run.record.stops.map(({ node, event }) => lastEventOf(run, node, event)));
+  for (const [step, variables] of withVariables(run)) {
+    const { node, event, persists, installs = [] } = step;
+    const taken = snapshotTakenIn(run, step);
+    if (taken !== undefined) made.add(taken);
+    const before = disks.get(node) ?? NO_DISK;
+    // A server that stops within a step may have saved an earlier state than its variables show.
+    const saved = stops.has(`${node} ${event}`) ? stateAt(run, node, event).snapshotIndex : undefined;
+    const index = (saved ?? (numberAt(variables, snapshotIndex) || (step.call && taken?.index))) || before.index;
+    const disk = persists === undefined ? before : afterSave(run, step, { before, index, made });
+    // A follower that saves what it is sent is not to blame for it.
+    const received = disk.wrong?.event === event ? calls.find(({ arrived }) => arrived === event) : undefined;
+    if (received?.index === index)
+      disk.wrong = wrongRequest(run, received, senders.get(received.sent), made) ?? disk.wrong;
+    disks.set(node, disk);
+    if (senders.has(event)) senders.set(event, disk);
+    const untrue = installs.find(({ index, snapshot }) => !made.mayEndAt(run.record.texts[snapshot] ?? '', index));
+    const use = senders.has(event) ? 'sends that snapshot' : untrue && 'delivers that snapshot to its service';
+    const call = untrue && calls.findLast(({ to, arrived = Number.NaN }) => to === node && arrived <= event);
+    if (disk.wrong !== undefined && (use !== undefined || lastSteps.has(event))) {
+      const others = use === undefined || event === disk.wrong.event ? [] : [seen(run, event, use)];
+      const forgotten = forgottenSnapshot(run, disk.wrong.event);
+      const sequels = [...(forgotten ? [disk.wrong] : []), ...others].map(asConsequence);
+      yield damageBy(forgotten ?? disk.wrong, sequels);
+    } else if (untrue !== undefined) {
+      const data = run.record.texts[untrue.snapshot] ?? '';
+      const delivers = `delivers ${made.describe(data)} to its service as the snapshot up to index ${untrue.index}`;
+      const delivery = {
+        ...mistake(run, event, delivers, 'send-snapshot'),
+        field: made.has(data) ? 'SnapshotIndex' : 'Snapshot',
+        effect: 'apply' as const,
+      };
+      const request = call?.index === untrue.index ? wrongRequest(run, call, senders.get(call.sent), made) : undefined;
+      const origin = request ?? wrongTrim(run, snapshotIndex && variableAt(variables, snapshotIndex), untrue.index);
+      yield origin ? damageBy(origin, [consequence(run, event, delivers)]) : damageBy(delivery);
+    }
+  }
+}
+
+/** The step that has set the index of the server's own snapshot to another one than its service had given. */
+function wrongTrim(run: RecordedRun, variable: Variable | undefined, index: number): KeyEvent | undefined {
+  const step = run.step(variable?.writer.event);
+  const taken = step && step.told !== 'rpc' ? snapshotTakenIn(run, step)?.index : undefined;
+  if (variable?.text !== String(index) || taken === undefined || taken === index) return undefined;
+  const what = `gets a snapshot up to index ${taken} from its service, and trims its log up to index ${index}`;
+  return { ...mistake(run, variable.writer.event, what, 'trim-at-index'), site: variable.writer.site };
+}
+
+/** The restart before a wrong save, if it has not filled the variable that held the snapshot before. */
+function forgottenSnapshot(run: RecordedRun, saving: number): KeyEvent | undefined {
+  const node = run.step(saving)?.node ?? -1;
+  const own = stepsOf(run, node, 0, saving);
+  const saved = own.slice(0, -1).findLast(({ persists }) => persists?.some(({ snapshot }) => snapshot !== undefined));
+  const boot = own.findLast(({ isRestart }) => isRestart);
+  if (saved === undefined || boot === undefined || boot.event < saved.event) return undefined;
+  const { length } =
+    run.record.texts[saved.persists?.findLast(({ snapshot }) => snapshot !== undefined)?.snapshot ?? -1] ?? '';
+  const holds = (text: unknown) =>
+    text === `${length} bytes` || (typeof text === 'string' && text.endsWith(`(length ${length})`));
+  const variables = valueAt(run, node, saved.event, []);
+  const [path] = (variables && fieldsOf(variables).find(([, { text }]) => holds(text))) ?? [];
+  const restored = valueAt(run, node, boot.event, path);
+  if (path === undefined || restored === undefined || holds(restored.text)) return undefined;
+  const what = `restarts with ${showPath(path.slice(1))} ${restored.text}, although it held the saved snapshot before`;
+  return { ...mistake(run, boot.event, what, 'reload-snapshot'), variable: path, effect: 'load' };
+}
+
+function lastEventOf(run: RecordedRun, node: number, until: number): number | undefined {
+  let position = run.positionAt(until);
+  while (position >= 0 && run.record.steps[position]?.node !== node) position--;
+  return run.record.steps[position]?.event;
+}
+
+function afterSave(
+  run: RecordedRun,
+  { event, persists = [] }: RecordedStep,
+  { before, index, made }: { before: Disk; index: number; made: MadeSnapshots },
+): Disk {
+  const data =
+    run.record.texts[persists.findLast(({ snapshot }) => snapshot !== undefined)?.snapshot ?? -1] ?? before.data;
+  if (data === before.data && index === before.index) return before;
+  // A log with no-op entries has greater indices than its service.
+  const isNew = data !== '' && data !== before.data && index > before.index;
+  if (isNew || !(made.endOf(data) < index)) return { data, index };
+  const what =
+    data === before.data
+      ? `saves a log that begins after index ${index}, but leaves ${made.describe(data)} on the disk`
+      : `replaces its saved snapshot up to index ${index} with ${made.describe(data)}`;
+  return { data, index, wrong: before.wrong ?? { ...mistake(run, event, what, 'save-snapshot'), effect: 'save' } };
+}
+
+/** An InstallSnapshot that contradicts the snapshot which its sender has saved. */
+function wrongRequest(
+  run: RecordedRun,
+  call: RaftCall,
+  disk: Disk | undefined,
+  made: MadeSnapshots,
+): KeyEvent | undefined {
+  if (disk === undefined) return undefined;
+  const { sent, name, names, index, message } = call;
+  if (!made.mayEndAt(disk.data, index) && names.index !== undefined) {
+    const what = `sends ${name} with ${names.index} ${index}, although it has saved ${made.describe(disk.data)}`;
+    return { ...mistake(run, sent, what, 'send-snapshot'), field: names.index };
+  }
+  // Go's bytes are escaped in a message.
+  if (message.args.length > disk.data.length && `${marksIn(message.args)}` === `${marksIn(disk.data)}`)
+    return undefined;
+  const [field] = Object.entries(parseMessage(message.args) ?? {}).find(([, value]) => typeof value !== 'number') ?? [];
+  const what = `sends ${name} with other data than its saved snapshot up to index ${index}`;
+  return { ...mistake(run, sent, what, 'send-snapshot'), ...(field && { field }) };
+}
+
+/** The snapshots that services have handed to Raft so far. */
+class MadeSnapshots {
+  /** The data, or its length → the indices of such snapshots. */
+  readonly #indices = new Map<string | number, number[]>();
+
+  add({ index, data }: { index: number; data: string | number }): void {
+    this.#indices.set(data, [...(this.#indices.get(data) ?? []), index]);
+  }
+
+  has(data: string): boolean {
+    return this.#indicesOf(data) !== undefined;
+  }
+
+  /** The greatest index that a snapshot may end at; NaN for unknown data. */
+  endOf(data: string): number {
+    return Math.max(...(this.#indicesOf(data) ?? [data === '' ? 0 : Number.NaN]));
+  }
+
+  mayEndAt(data: string, index: number): boolean {
+    // The record has only the beginning of a very long text, and does not see every kind of service.
+    return data.endsWith('…') || this.#indices.size === 0 || this.#indicesOf(data)?.includes(index) === true;
+  }
+
+  describe(data: string): string {
+    if (data === '') return 'an empty snapshot';
+    return this.has(data) ? `the snapshot up to index ${this.endOf(data)}` : 'data that no service has created';
+  }
+
+  #indicesOf(data: string): number[] | undefined {
+    return this.#indices.get(data) ?? this.#indices.get(data.length);
+  }
+}

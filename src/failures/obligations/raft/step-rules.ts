@@ -1,0 +1,136 @@
+import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import {
+  electionSafety,
+  leaderNeedsMajority,
+  onlyLeadersSend,
+  termMonotonic,
+  voteOnce,
+} from '../../../labs/servers/properties.ts';
+import type { Suspicion } from '../../../labs/servers/rules/suspicion.ts';
+import { raftCalls } from '../../record/raft-calls.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
+import type { KeyEvent } from '../key-event.ts';
+import { asCause, cause, consequence, firstOf, mistake, type Obligation, type ToldFailure } from '../obligation.ts';
+import { sliceOf } from './causal-past.ts';
+import { raftVariables } from './raft-variables.ts';
+import { changeOf, modelOf, tell } from './suspicions.ts';
+
+/**
+ * A run may have many wrong steps, most of them harmless. The mistake is the first one that the failure depends on: it is
+ * in the failure's past, and the term or the entry that failed is at stake in it.
+ */
+
+/** The properties that rest on the rules of elections. */
+export const OF_ELECTIONS = [electionSafety, leaderNeedsMajority, voteOnce, onlyLeadersSend, termMonotonic].map(
+  ({ name }) => name,
+);
+
+/** Rules whose breach takes acknowledged entries out of a log. */
+export const LOSSES: readonly Suspicion['rule'][] = ['truncate-on-conflict', 'keep-after-snapshot', 'persist'];
+
+const DAMAGES: readonly Suspicion['rule'][] = [...LOSSES, 'truncate-all', 'discard-for-snapshot'];
+
+/** The steps in the election of the term that failed follow Figure 2. */
+export const electionRules: Obligation = ({ run, failure }) => {
+  const last = stepsShowing(run, failure).at(-1);
+  if (last === undefined) return undefined;
+  const { node, event } = last;
+  const calls = raftCalls(run).filter(({ replied, sent }) => replied === event || sent === event);
+  const terms = [run.statusAt(node, event).term, ...calls.map(({ term }) => term)];
+  const found = pastOf(run, failure).filter(({ term = Number.NaN }) => terms.includes(term));
+  const first = found.find(({ isSure }) => isSure) ?? found.find((each) => each.event === event);
+  // The checker has named both votes, in the same words.
+  const named = failure.evidence.find((each) => each.role === 'mistake' && each.event === first?.event);
+  const told = first && tell(run, first);
+  const isSame = named !== undefined && first?.rule === 'one-vote' && told?.at(-1)?.role === 'mistake';
+  return isSame ? [{ ...named, rule: first.rule }] : told;
+};
+
+/** The steps that concern the entry which was applied too early, replaced or lost follow Figures 2 and 13. */
+export const logRules: Obligation = ({ run, failure }) => {
+  const step = stepsShowing(run, failure).findLast(({ applies }) => applies !== undefined);
+  const applied = step?.applies?.map(({ index }) => index) ?? [1, Number.POSITIVE_INFINITY];
+  // A step that fails ends with the apply that fails.
+  const [from = 1, to = from] = [applied.at(step?.event === failure.event ? -1 : 0), applied.at(-1)];
+  const leaderships = modelOf(run, stepsShowing(run, failure).at(-1)?.node)?.leaderships;
+  const past = pastOf(run, failure).filter(({ electing }) => electing === undefined || leaderships?.has(electing));
+  const concerning = (noOps: number) =>
+    past.filter(({ indices }) => indices !== undefined && indices[0] <= to + noOps && indices[1] >= from);
+  const [exact, near] = [concerning(0), concerning(leaderships?.size ?? 0)];
+  const first =
+    [...exact, ...near].find(({ isSure }) => isSure) ?? exact.find(({ rule }) => !rule.startsWith('snapshot-'));
+  // An unusual step is the mistake if it has led to a wrong one at once.
+  const told = first && tell(run, exact.find(({ event }) => event === first.event) ?? first);
+  return step === undefined ? told : told?.map((each) => ({ ...each, index: from }));
+};
+
+/** A snapshot reaches the service in its turn. */
+export const deliveryRules: Obligation = ({ run, failure }) => {
+  const found = pastOf(run, failure).findLast(
+    ({ event, rule }) => event === failure.event && (rule === 'snapshot-in-turn' || rule === 'snapshot-at-start'),
+  );
+  return found ? tell(run, found) : oldSnapshot(run, run.step(failure.event));
+};
+
+/** The arrival of the snapshot that a step delivers, if the server had applied more by then. */
+function oldSnapshot(run: RecordedRun, step: RecordedStep | undefined): KeyEvent[] | undefined {
+  const index = step?.installs?.at(-1)?.index;
+  const { arrived } =
+    raftCalls(run).findLast(
+      (call) => call.kind === 'snapshot' && call.to === step?.node && call.index === index && call.arrived,
+    ) ?? {};
+  if (step === undefined || index === undefined || arrived === undefined) return undefined;
+  const applied = run.appliedAt(step.node, arrived - 1);
+  const what = `accepts a snapshot up to index ${index}, although it has applied index ${applied}`;
+  return applied > index ? [{ ...mistake(run, arrived, what, 'skip-old-snapshot'), isUnchecked: true }] : undefined;
+}
+
+/** A new leader appends no entry that nobody has given it. */
+export const appendsOnlyCommands: Obligation = ({ run }) =>
+  firstOf(run.record.steps, ({ event, role }) => {
+    const site = role?.isLeader ? changeOf(run, event, raftVariables(run).log)?.[2] : undefined;
+    return site === undefined ? undefined : [cause(run, event, 'becomes leader, and changes its log', { site })];
+  });
+
+/** The step that a note is about follows its rule. */
+export const notedRule: Obligation = ({ run, failure }) => {
+  const found = pastOf(run, failure).find(({ event, isSure }) => isSure && event === failure.event);
+  return found && tell(run, found);
+};
+
+/** No step has damaged the log of a server that crashes before a leader repairs it. */
+export const logSurvivesUntilCrash: Obligation = ({ run, failure }) => {
+  const step = run.step(failure.event);
+  const server = step && modelOf(run, step.node)?.server(step.node);
+  if (step === undefined || server === undefined) return undefined;
+  const loss = pastOf(run, failure).findLast(
+    ({ node, rule, isSure }) => node === step.node && isSure && DAMAGES.includes(rule),
+  );
+  if (loss?.indices === undefined || loss.event < server.restartedIn || server.least.index >= loss.indices[1])
+    return undefined;
+  const crash = consequence(run, step.event, 'crashes');
+  return [...(loss.event < step.event ? [crash] : []), ...tell(run, loss)];
+};
+
+/** No step in the failure's past breaks a rule. Without a closer proof, the run does not show that the failure comes from that one. */
+export const anyRule: Obligation = ({ run, failure }) => {
+  const found = pastOf(run, failure).find(({ isSure }) => isSure);
+  return found && tell(run, found).map((each) => (each.role === 'mistake' ? asCause(each) : each));
+};
+
+/** The suspicions in the failure's group that come before the failure, in the order in which they were raised. */
+function pastOf(run: RecordedRun, failure: ToldFailure): Suspicion[] {
+  const steps = stepsShowing(run, failure);
+  const { suspicions = [] } = modelOf(run, steps.at(-1)?.node) ?? {};
+  if (suspicions.length === 0) return [];
+  const slice = sliceOf(
+    run,
+    steps.map(({ event }) => event),
+  );
+  return suspicions.filter(({ event }) => slice.has(event));
+}
+
+function stepsShowing(run: RecordedRun, { evidence, event }: ToldFailure): RecordedStep[] {
+  const named = evidence.flatMap((each) => run.step(each.event) ?? []);
+  return named.length > 0 ? named : run.record.steps.slice(0, run.positionAt(event) + 1).slice(-1);
+}

@@ -1,0 +1,214 @@
+import { checkStep } from '../../../labs/servers/rules/check-step.ts';
+import { GroupModel } from '../../../labs/servers/rules/group-model.ts';
+import type { Suspicion } from '../../../labs/servers/rules/suspicion.ts';
+import { overlaps } from '../../own-code/variable.ts';
+import { oncePerRun } from '../../record/once-per-run.ts';
+import { answeredCalls, groupOf, raftCalls } from '../../record/raft-calls.ts';
+import { raftStepsOf } from '../../record/raft-steps.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
+import { stateAt } from '../../record/saved-state.ts';
+import type { Focus } from '../../slice/focus.ts';
+import type { KeyEvent } from '../key-event.ts';
+import { cause, consequence, firstOf, mistake, seen, stepsOf } from '../obligation.ts';
+import { lastName, type Path, raftVariables, slotOf, valueAt } from './raft-variables.ts';
+
+const OF_DELIVERY = ['snapshot-in-turn', 'snapshot-at-start'];
+const OF_COUNTING = ['count-replicas', 'more-than-half'];
+/** So many saved states after a vote are read. */
+const STATES_MAX = 50;
+
+/** The models of a run's Raft groups after its last step, with the suspicions that the rules for single steps have raised. */
+export const modelsOf = oncePerRun((run): readonly GroupModel[] =>
+  raftStepsOf(run).groups.map(({ servers, steps, vocabulary }) => {
+    const model = new GroupModel(servers, vocabulary, (node) => run.name(node));
+    const { log } = raftVariables(run);
+    for (const step of steps) {
+      const shortensLog = changeOf(run, step.event, log)?.[1] === null;
+      checkStep(model, shortensLog ? { ...step, shortensLog } : step);
+    }
+    return model;
+  }),
+);
+
+export function modelOf(run: RecordedRun, node: number | null | undefined): GroupModel | undefined {
+  return modelsOf(run).find(({ servers }) => servers.has(node ?? -1));
+}
+
+/** A suspicion as the mistake of a story. Where a variable went wrong before the step showed it, that write is the mistake. */
+export function tell(run: RecordedRun, suspicion: Suspicion): KeyEvent[] {
+  const { event, what, rule, basis = [] } = suspicion;
+  const before = basis.map((deed) => (OF_DELIVERY.includes(rule) ? cause : seen)(run, deed.event, deed.what));
+  const shown = {
+    ...mistake(run, event, what, rule),
+    ...focusOf(run, suspicion),
+  };
+  const write = wrongWrite(run, suspicion);
+  if (write === undefined) return [...before, shown];
+  if (write.event === event) return [...before, { ...write, ...(write.rule === rule && { text: shown.text }) }];
+  return [...before, write, consequence(run, event, what)];
+}
+
+/** The part of a step that breaks a rule. */
+function focusOf(run: RecordedRun, { rule, event, field }: Suspicion): Focus {
+  const { currentTerm, log } = raftVariables(run);
+  const answer = raftCalls(run).find(({ replied }) => replied === event)?.names.yes;
+  if (field !== undefined) return { field, effect: 'send' };
+  if (OF_DELIVERY.includes(rule))
+    return { effect: 'apply', field: rule === 'snapshot-at-start' ? 'CommandIndex' : undefined };
+  switch (rule) {
+    case 'grant-vote':
+    case 'one-vote':
+    case 'up-to-date':
+    case 'refuse-old-term':
+    case 'match-previous':
+      return answer === undefined ? { isUnchecked: true } : { effect: 'reply', field: answer };
+    case 'step-down':
+      return run.statusAt(run.step(event)?.node ?? -1, event).isLeader
+        ? { variable: currentTerm, effect: 'role', field: 'isLeader' }
+        : { variable: currentTerm, isUnchecked: true };
+    case 'late-reply':
+    case 'count-voters':
+      return { isUnchecked: true };
+    case 'only-leader-sends':
+      return { effect: 'send' };
+    case 'truncate-all':
+    case 'discard-for-snapshot':
+      return { variable: log };
+    default:
+      return {};
+  }
+}
+
+function wrongWrite(run: RecordedRun, suspicion: Suspicion): KeyEvent | undefined {
+  const { node, event, rule, what, indices: [from] = [0] } = suspicion;
+  const { currentTerm, log, commitIndex } = raftVariables(run);
+  const stale = rule === 'only-leader-sends' ? staleReply(run, event, what) : undefined;
+  if (stale !== undefined) return stale;
+  if (rule === 'one-vote') return clearedVote(run, suspicion);
+  if (rule === 'persist' && run.step(event)?.isRestart) return unsavedChange(run, suspicion);
+  if (rule === 'persist') {
+    const { event: written, site = -1 } = valueAt(run, node, event, log)?.writer ?? {};
+    if (written === undefined) return undefined;
+    return { ...mistake(run, written, 'appends to its log, and does not persist that', rule), site };
+  }
+  const changed = {
+    'truncate-on-conflict': log,
+    'keep-after-snapshot': log,
+    'truncate-all': log,
+    'discard-for-snapshot': log,
+    'step-down': currentTerm,
+    'term-grows': currentTerm,
+  }[rule as string];
+  const site = changeOf(run, event, changed)?.[2];
+  if (site !== undefined) return { ...mistake(run, event, what, rule), site };
+  const overcounted = OF_COUNTING.includes(rule) ? overcountedMatch(run, node, event, from) : undefined;
+  if (overcounted !== undefined || ![...OF_COUNTING, 'own-term', 'follower-commit'].includes(rule)) return overcounted;
+  const variable = valueAt(run, node, event, commitIndex);
+  if (commitIndex === undefined || variable === undefined) return undefined;
+  if (!(Number(variable.text) >= from)) {
+    // The variable is right, so the wrong number was made for the message.
+    const field = raftCalls(run).find(({ sent, leaderCommit }) => sent === event && leaderCommit >= from)?.names.commit;
+    const text = `${what}; its own ${lastName(commitIndex)} is ${variable.text}`;
+    return field === undefined ? undefined : { ...mistake(run, event, text, 'send-commit'), field };
+  }
+  const { writer, text } = variable;
+  return {
+    ...mistake(run, writer.event, `sets ${lastName(commitIndex)} to ${text}, and then ${what}`, rule),
+    site: writer.site,
+  };
+}
+
+/** The write by which a leader takes a follower to have an index that the follower has not acknowledged in this term. */
+export function overcountedMatch(
+  run: RecordedRun,
+  leader: number,
+  event: number,
+  index: number,
+  followers: readonly number[] = groupOf(run, leader),
+): KeyEvent | undefined {
+  const { matchIndex } = raftVariables(run);
+  const list = valueAt(run, leader, event, matchIndex);
+  const { term } = run.statusAt(leader, event);
+  const elected = run.changesOf(leader).find((status) => status.isLeader && status.term === term)?.at;
+  if (matchIndex === undefined || list === undefined || elected === undefined) return undefined;
+  const calls = answeredCalls(run).filter(
+    (call) => call.kind !== 'vote' && call.from === leader && call.term === term && call.replied <= event,
+  );
+  return firstOf(followers, (to) => {
+    const variable = list.parts?.get(slotOf(run, { to }));
+    const own = calls.filter((call) => call.to === to && call.isAccepted !== false && !(call.replyTerm > term));
+    const acknowledged = own.reduce((most, { lastIndex }) => Math.max(most, lastIndex), 0);
+    if (to === leader || variable === undefined || !(Number(variable.text) >= index && acknowledged < index))
+      return undefined;
+    const name = `${lastName(matchIndex)}${slotOf(run, { to })}`;
+    const truth = `${run.name(to)} has acknowledged ${acknowledged > 0 ? `only index ${acknowledged}` : 'nothing'} in term ${term}`;
+    const { event: written, site } = variable.writer;
+    if (written < elected)
+      return mistake(
+        run,
+        elected,
+        `becomes leader and leaves ${name} at ${variable.text}, although ${truth}`,
+        'count-replicas',
+      );
+    const answered = calls.find(({ returned }) => returned === written);
+    const isRejected = answered?.isAccepted === false;
+    const ofReply = answered?.kind === 'snapshot' ? 'match-snapshot' : 'match-sent';
+    const rule = answered === undefined ? 'count-replicas' : isRejected ? 'go-back' : ofReply;
+    const sets = `sets ${name} to ${variable.text}${isRejected ? ' on a rejection' : ''}, although ${truth}`;
+    return staleReply(run, written, sets) ?? { ...mistake(run, written, sets, rule), site };
+  });
+}
+
+/** A step that has done wrong on a reply which it had to ignore, because the term of the request is over. */
+function staleReply(run: RecordedRun, event: number, does: string): KeyEvent | undefined {
+  const call = raftCalls(run).find(({ returned }) => returned === event);
+  if (call === undefined || call.kind === 'vote' || run.statusAt(call.from, event).term <= call.term) return undefined;
+  const what = `acts on a stale reply to its ${call.name} of term ${call.term}, and ${does}`;
+  return { ...mistake(run, event, what, 'late-reply'), isUnchecked: true };
+}
+
+/** The change that a restart has undone, if it was never saved. Otherwise the restart itself is the mistake. */
+function unsavedChange(
+  run: RecordedRun,
+  { node, event, indices, basis: [deed] = [] }: Suspicion,
+): KeyEvent | undefined {
+  const { term } = run.statusAt(node, event - 1);
+  const entered = run.changesOf(node).find((status) => status.term === term)?.at ?? 0;
+  const change = deed ?? { event: entered, what: `enters term ${term}` };
+  const { currentTerm, votedFor, log } = raftVariables(run);
+  const isVote = deed !== undefined && indices === undefined;
+  const saved = stateAt(run, node, event - 1).fields.get(isVote ? 'votedFor' : 'currentTerm');
+  const isAbsent = isVote ? saved === null || Number(saved) < 0 : deed === undefined && Number(saved) < term;
+  const hasSaved = stepsOf(run, node, change.event - 1, event - 1).some(({ persists }) => persists !== undefined);
+  if ((hasSaved && !isAbsent) || run.step(change.event)?.node !== node) return undefined;
+  const site = changeOf(run, change.event, isVote ? votedFor : deed ? log : currentTerm)?.[2];
+  const unsaved = mistake(run, change.event, `${change.what}, and does not persist that`, 'persist');
+  return site === undefined ? unsaved : { ...unsaved, site };
+}
+
+/** The step between two votes of a term that changed the record of the first, in the variables or on the disk. */
+function clearedVote(run: RecordedRun, { node, event, term, basis: [first] = [] }: Suspicion): KeyEvent | undefined {
+  if (first === undefined) return undefined;
+  const between = stepsOf(run, node, first.event, event - 1);
+  const { votedFor } = raftVariables(run);
+  const changes = (at: number, name: string, was: unknown, is: unknown) =>
+    was === is ? undefined : mistake(run, at, `changes ${name} from ${was} to ${is} within term ${term}`, 'one-vote');
+  if (votedFor !== undefined) {
+    const step = between.find((each) => changeOf(run, each.event, votedFor) !== undefined);
+    const [was, is] = [first, step].map((each) => each && valueAt(run, node, each.event, votedFor));
+    if (was !== undefined && !(Number(was.text) >= 0)) {
+      const what = `${first.what}, but leaves ${lastName(votedFor)} at ${was.text}`;
+      return { ...mistake(run, first.event, what, 'one-vote'), site: was.writer.site };
+    }
+    const found = step && changes(step.event, lastName(votedFor), was?.text, is?.text);
+    return found && is && { ...found, site: is.writer.site };
+  }
+  const voteAt = (at: number) => JSON.stringify(stateAt(run, node, at).fields.get('votedFor') ?? null);
+  const saving = between.filter(({ persists }) => persists !== undefined).slice(0, STATES_MAX);
+  return firstOf(saving, (step) => changes(step.event, 'votedFor', voteAt(first.event), voteAt(step.event)));
+}
+
+/** The last change of a variable, or of a part of it, in a step. */
+export function changeOf(run: RecordedRun, event: number, path: Path | undefined) {
+  return path && run.step(event)?.changes?.findLast(([changed]) => overlaps(changed, path));
+}

@@ -1,0 +1,133 @@
+import { STEP_RULES } from '../../labs/servers/rules/statements.ts';
+
+/** The rules that a run can show to be broken (`story/mistakes`), as a hint states them. They fit both languages. */
+export const RULES = {
+  ...STEP_RULES,
+  // Elections
+  'start-election':
+    'a follower or candidate starts an election whenever its election timeout elapses without hearing from a leader (Figure 2, Followers and Candidates)',
+  'wait-for-timeout':
+    'a candidate that has lost waits a full election timeout before it starts another election (Raft §5.2)',
+  'random-timeout':
+    'wait a new random election timeout before every election, also as a candidate, and draw it from a range that is much wider than a round trip (Raft §5.2)',
+  'reset-timer':
+    'reset the election timer only on an RPC from the current leader, when you grant a vote, and when you start an election (Figure 2, Followers)',
+  'keep-leader':
+    'a leader sends heartbeats well within the election timeout, and each of them resets the election timer of its receiver (Figure 2, Leaders and Followers)',
+  'stay-leader':
+    'only followers and candidates have an election timeout: a leader stays until it sees a higher term (Figure 4)',
+  'send-heartbeats':
+    'a leader sends heartbeats as soon as it is elected, and then at intervals well below the election timeout (Figure 2, Leaders)',
+  'limit-heartbeats':
+    'a leader sends each follower about ten heartbeats a second, and sends again at once only if there are entries to send',
+  'call-in-parallel':
+    'send RPCs to all peers in parallel, without waiting for any one of them: an RPC to a disconnected server can take seconds to fail (Raft §5.1)',
+  'skip-self': 'a server does not send RPCs to itself: the list of peers includes it, so skip its own index',
+  'reply-term':
+    'set the term in every reply, before any early return: that is how the sender learns that its term is stale (Figure 2, Results)',
+  // Logs
+  'match-sent':
+    'when an AppendEntries succeeds, set matchIndex to its prevLogIndex + the number of entries that it carried, and nextIndex to the index after that: the log may have grown since it was sent (Figure 2, Leaders)',
+  'match-snapshot':
+    'when an InstallSnapshot is answered, set matchIndex to the lastIncludedIndex that it carried, and nextIndex to the index after that (Raft §7)',
+  'send-commit': 'leaderCommit is the leader’s commitIndex (Figure 2, AppendEntries)',
+  'go-back':
+    'when a follower rejects an AppendEntries (even a heartbeat) because of a log mismatch, move its nextIndex back before the conflict and retry (Figure 2, Leaders)',
+  'go-back-fast':
+    'have the follower reply with the conflicting term and that term’s first index, so that the leader can skip the whole term (Raft §5.3, end)',
+  'send-again':
+    'keep sending a follower the entries from its nextIndex until it has them, even if no new command arrives (Figure 2, Leaders)',
+  'send-all': 'an AppendEntries carries all entries from the follower’s nextIndex on (Figure 2, Leaders)',
+  'leader-append-only':
+    'a leader never overwrites or deletes entries in its log: they may be committed without its knowledge (Figure 3, Leader Append-Only)',
+  'start-result': 'on a leader, start() appends the command, and returns its index, the term and true',
+  apply:
+    'update commitIndex from leaderCommit on every matching AppendEntries, and apply committed entries right away, also after a heartbeat or a snapshot (Figure 2, All Servers)',
+  'apply-committed':
+    'whenever commitIndex is greater than lastApplied, increment lastApplied and deliver that entry, at once and until none is left (Figure 2, All Servers)',
+  'keep-index':
+    'an entry has the same index on every server, also after a snapshot: entries[i] of an AppendEntries belongs at prevLogIndex + 1 + i (Figure 2, AppendEntries)',
+  restore:
+    'a restart restores every persistent variable: save after each change, encode and decode the same variables in the same order, and let nothing overwrite the saved state or the restored values (Figure 2, State)',
+  // Snapshots
+  'save-snapshot':
+    'every save must leave the saved log together with the snapshot that ends where the log begins (Raft §7)',
+  'reload-snapshot':
+    'a server that saves its snapshot from a variable must read the snapshot back into that variable when it restarts (Raft §7)',
+  'send-snapshot':
+    'the data, the index and the term of a snapshot belong together, in InstallSnapshot and in the message to the service (Figure 13)',
+  'trim-log':
+    'snapshot() discards the log through the given index, and persists the shorter log with the snapshot (Raft §7)',
+  'trim-at-index': 'a snapshot replaces exactly the entries up to its index: the others keep their indices (Raft §7)',
+  'skip-old-snapshot': 'ignore an InstallSnapshot that does not go beyond what the server has applied (Raft §7)',
+  'snapshot-for-laggard':
+    'a follower that needs entries which the leader has discarded gets the snapshot: move its nextIndex back, and send InstallSnapshot if that is at or before lastIncludedIndex (Raft §7)',
+  'take-snapshot':
+    'a follower installs every snapshot that goes beyond its commitIndex, however long its log is, and the leader continues with the entries after it (Figure 13)',
+  'unlock-to-apply':
+    'do not hold a lock while you deliver an entry to the service: the service calls snapshot() before it receives the next entry',
+  // Services
+  'restore-snapshot':
+    'a snapshot holds the whole state after the entry at its index, including the duplicate table; restore it on restart, and whenever Raft delivers one',
+  'same-number':
+    'a clerk numbers an operation once, and sends every retry with that number, also to another server or group',
+  'new-number':
+    'each clerk has an id of its own, and each of its writes a new number: servers take a request whose ids they know for a duplicate',
+  'move-duplicates': 'the duplicate table moves with its shard: a clerk may retry a write at the new group',
+  'stored-plan':
+    'a controller moves shards only for the configuration that is stored as the next one: if its put fails or returns ErrMaybe, it reads that key again',
+  'stop-waiting':
+    'a request must not wait forever: if the term changes, or a snapshot or another entry takes its index, reply that this server is not the leader',
+  'next-server': 'a clerk tries the next server when an RPC fails, or when a server replies that it is not the leader',
+  'own-entry':
+    'reply to a request when its own entry is applied: identify the entry by an id that is unique across servers and restarts',
+  'do-op-request':
+    'doOp() receives the submitted request, not the Op that wraps it in the log, and submit() returns what doOp() returned',
+  'do-every-op':
+    'execute every entry that Raft delivers exactly once, on followers too, even if no request is waiting for it',
+  'err-maybe':
+    'a request that got no reply or ErrWrongLeader may have been executed: if a retry gets ErrVersion, return ErrMaybe',
+  'only-maybe':
+    'a clerk retries a put until it gets a reply, and returns ErrMaybe only if that is ErrVersion and the request was sent more than once',
+  'lock-maybe': 'after ErrMaybe, read the key again: you hold the lock if and only if the value is your own unique id',
+  'lock-release':
+    'after ErrMaybe, read the key again: you have released the lock if and only if the value is no longer your own id',
+  'lock-mark': 'each client identifies itself in the lock’s value by its own random id',
+  'lock-free': 'acquire a lock with the version at which you saw it free',
+  'lock-name': 'locks with different names have different keys',
+  'shard-number':
+    'for each shard a group remembers the latest configuration number, even after deleting the shard and in its snapshot: it rejects older requests, and executes none twice',
+  'assign-every-shard':
+    'the bug is in the shard controller: as long as there is a group, every configuration assigns every shard to one',
+  'copy-config':
+    'a configuration never changes once it exists: the next one needs its own copy of the groups and the shards',
+  'same-config':
+    'all replicas must compute the same configuration: sort the gids, break ties by gid, and let nothing depend on the iteration order of a map',
+  'move-in-order':
+    'a controller freezes a shard, installs it at its new group, and only then deletes it at the old one',
+  'serve-installed':
+    'a group serves a shard once it has applied InstallShard, even if the shard is empty or was frozen there before',
+  'refuse-frozen':
+    'from FreezeShard on, also after DeleteShard, a group answers requests for that shard with ErrWrongGroup; check this when their entries are applied',
+  // MapReduce
+  'rpc-name':
+    'an RPC is named after the registered type and its exported method, such as Coordinator.GetTask, which takes the arguments and a pointer to the reply, and returns an error',
+  'count-report':
+    'a task is finished when its worker reports it: compare what the report contains with what the coordinator checks, and let no timeout reopen the task',
+  'read-intermediate':
+    'a reduce task reads the files that the map tasks wrote: use the same names on both sides, in the current directory',
+  'report-last': 'a worker reports a task only when its files are complete and have their final names',
+  'fresh-reply':
+    'use a new reply struct for every RPC: a field whose value is zero is not sent, so it keeps its old value',
+  'task-timeout': 'the coordinator reassigns a task that is still unfinished ten seconds after it was assigned',
+  'assign-once': 'each reply names a task that no worker has, or one that has been unfinished for ten seconds',
+  'output-name': 'the output of reduce task X is named mr-out-X, and no other file has a name that begins with mr-out',
+  'own-files': 'each task has files of its own: mr-X-Y for map task X and reduce task Y, and mr-out-Y for the output',
+  'group-by-key':
+    'a reduce task sorts or groups the pairs of all its files by key, and calls the reduce function once for each key',
+  'line-format': 'a line of the output is the key, one space and the result of the reduce function',
+  'write-and-rename':
+    'write to a temporary file whose name does not begin with mr-out, and rename it when it is complete: workers crash, and two may run the same task',
+} as const;
+
+export type RuleName = keyof typeof RULES;

@@ -1,0 +1,138 @@
+import { field, shorten, showCall } from '../../record/describe-step.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
+import { attemptsOf, pendingOf, type Request, showRequest } from '../../record/requests.ts';
+import type { Trail } from '../../trail/trail.ts';
+import type { KeyEvent } from '../key-event.ts';
+import type { Obligation } from '../obligation.ts';
+import { firstOf, mistake, msBetween, seen } from '../obligation.ts';
+import type { RuleName } from '../rules.ts';
+
+/** A client finds out what became of its put within this time, also on a network that loses much. */
+const NOTICE_MS = 5_000;
+
+function isWrite({ name, err }: Request): boolean {
+  return name === 'Put' && err === 'OK';
+}
+
+/** The puts that changed a key, in the order in which they did. */
+function writesOf(run: RecordedRun, key: Request['key']): Request[] {
+  const all = attemptsOf(run).flatMap(({ requests }) => requests);
+  return all
+    .filter((request) => isWrite(request) && request.key === key)
+    .sort((a, b) => (a.replied ?? 0) - (b.replied ?? 0));
+}
+
+/** A mistake in the conditions of the lock's own code. The clerk below it has conditions, too. */
+function wrongDecision({ run, operation }: Trail, event: number, what: string, rule: RuleName): KeyEvent {
+  return {
+    ...mistake(run, event, what, rule),
+    method: rule === 'lock-release' ? 'release' : (operation?.method ?? 'acquire'),
+  };
+}
+
+/** A client that holds a lock has taken it by the rules. */
+export const holderHasTakenLock: Obligation<Trail> = (trail) => {
+  const {
+    run,
+    failure: { evidence },
+  } = trail;
+  const acquired = attemptsOf(run).filter(
+    ({ method, end }) => method === 'acquire' && evidence.some(({ event }) => event === end),
+  );
+  return firstOf(acquired, ({ end = 0, node, requests }) => {
+    const [last, own] = [requests.at(-1), requests.findLast(isWrite)];
+    const other = writesOf(run, last?.key).findLast(({ replied = 0 }) => replied < ((own ?? last)?.replied ?? 0));
+    if (last === undefined || other?.replied === undefined || (other.from === node && own === undefined))
+      return undefined;
+    const taken = seen(run, other.replied, `stores ${shorten(other.written ?? null)} for ${run.name(other.from)}`);
+    if (own !== undefined) {
+      // The lock may have been freed by a release of a client that no longer held it.
+      const held = writesOf(run, own.key).findLast(
+        (each) => (each.replied ?? 0) < (own.replied ?? 0) && acquired.some(({ requests }) => requests.includes(each)),
+      );
+      const next = held && writesOf(run, own.key).find(({ replied = 0 }) => replied > (held.replied ?? 0));
+      if (held?.replied === undefined || next === undefined || next.from === held.from) return undefined;
+      const what = `overwrites the id of ${run.name(held.from)}, which holds the lock`;
+      return [
+        seen(run, held.replied, `stores ${shorten(held.written ?? null)} for ${run.name(held.from)}`),
+        { ...mistake(run, next.sent, what, next === own ? 'lock-free' : 'lock-release'), effect: 'put' as const },
+      ];
+    }
+    if (last.name === 'Put') {
+      return [
+        taken,
+        wrongDecision(
+          trail,
+          end,
+          `assumes that it holds the lock, although none of its puts took effect: the last one got ${shorten(last.err ?? null)}`,
+          'lock-maybe',
+        ),
+      ];
+    }
+    if (field(run.value(last.value), 'value') !== other.written) return undefined;
+    return [
+      taken,
+      wrongDecision(trail, end, `reads the id of ${run.name(other.from)}, and mistakes it for its own`, 'lock-mark'),
+    ];
+  });
+};
+
+/** A client does not wait for something that it has done itself. */
+export const noticesOwnPut: Obligation<Trail> = (trail) => {
+  const { run } = trail;
+  return firstOf(
+    pendingOf(run).filter(({ method }) => method === 'acquire' || method === 'release'),
+    ({ node, method, args, requests, call }) => {
+      const operation = showCall(run.method(method), run.value(args));
+      const own = requests.findLast(isWrite);
+      if (own?.replied !== undefined && own.returned === undefined && msBetween(run, own.replied) > NOTICE_MS) {
+        const answered = requests.filter(({ sent, returned }) => sent >= own.sent && returned !== undefined);
+        // A client that reads the key again has its best chance to notice.
+        const told = (answered.find(({ name }) => name === 'Get') ?? answered[0])?.returned;
+        if (told === undefined) return undefined;
+        return [
+          seen(run, own.replied, `stores ${shorten(own.written ?? null)} for ${run.name(node)}, and the reply is lost`),
+          wrongDecision(
+            trail,
+            told,
+            `does not notice that its own put took effect, and never returns from ${operation}`,
+            method === 'acquire' ? 'lock-maybe' : 'lock-release',
+          ),
+        ];
+      }
+      const last = writesOf(run, requests.at(-1)?.key).at(-1);
+      const holder = attemptsOf(run).find((earlier) => last !== undefined && earlier.requests.includes(last));
+      if (holder?.end === undefined || holder.method !== 'acquire' || method !== 'acquire' || holder.args === args)
+        return undefined;
+      const key = shorten(last?.key ?? null);
+      return [
+        seen(
+          run,
+          holder.end,
+          `has written the key ${key} for ${showCall(run.method(holder.method), run.value(holder.args))}`,
+        ),
+        mistake(run, call, `waits for the same key ${key} in ${operation}`, 'lock-name'),
+      ];
+    },
+  );
+};
+
+/** The key of a lock does not keep the id of a client that has returned from its release. */
+export const releaseFreesLock: Obligation<Trail> = ({ run, operation }) => {
+  const last = writesOf(run, operation?.requests.at(-1)?.key).at(-1);
+  const own = attemptsOf(run).filter(({ node }) => node === last?.from);
+  const taken = own.find(({ method, requests }) => method === 'acquire' && requests.some((each) => each === last));
+  const release = own.find(
+    ({ method, args, call }) => method === 'release' && args === taken?.args && call > taken.call,
+  );
+  if (operation?.method !== 'acquire' || last?.replied === undefined || release?.end === undefined) return undefined;
+  const put = release.requests.findLast(({ name }) => name === 'Put');
+  const got = put === undefined ? 'without a put' : `although its ${showRequest(run, put)} has not freed the lock`;
+  return [
+    seen(run, last.replied, `stores ${shorten(last.written ?? null)} for ${run.name(last.from)}`),
+    {
+      ...mistake(run, release.end, `returns from ${run.method('release')}() ${got}`),
+      ...(put && { effect: 'put' as const }),
+    },
+  ];
+};

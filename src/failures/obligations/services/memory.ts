@@ -1,0 +1,40 @@
+import { showNumber } from '../../../base/show-number.ts';
+import { showPath } from '../../../harness/nodes/variables/value.ts';
+import { memoryIsFreed } from '../../../labs/kvappend/properties.ts';
+import { memoryless } from '../../../labs/kvsrv/properties.ts';
+import { fieldsOf, type Variable } from '../../own-code/variable.ts';
+import { requestsOf } from '../../record/requests.ts';
+import type { Trail } from '../../trail/trail.ts';
+import type { Obligation } from '../obligation.ts';
+import { cause } from '../obligation.ts';
+
+/** The room that a number or an entry of a table takes. */
+const ENTRY_BYTES = 16;
+
+/** The single server frees its memory. The step is the last write to the largest element of its largest table, other than that of the keys. */
+export const freesMemory: Obligation<Trail> = ({ run, code, failure }) => {
+  const last = requestsOf(run).at(-1);
+  if (!code || !last || ![memoryIsFreed.name, memoryless.name].includes(failure.property)) return undefined;
+  const tables = fieldsOf(code.variables.at(last.to, failure.event))
+    .filter(([, { parts }]) => parts?.size)
+    .map(([path, table]) => ({ path, table, bytes: bytesOf(table) }))
+    .sort((a, b) => b.bytes - a.bytes);
+  const keys = [...new Set(requestsOf(run).map(({ key }) => `[${JSON.stringify(key)}]`))];
+  const {
+    path,
+    table,
+    bytes = 0,
+  } = tables.find((each) => !keys.some((key) => each.table.parts?.has(key))) ?? tables[0] ?? {};
+  const parts = [...(table?.parts?.values() ?? [])];
+  const largest = parts.sort((a, b) => bytesOf(a) - bytesOf(b)).at(-1);
+  if (path === undefined || largest === undefined) return undefined;
+  const size = `${showNumber(parts.length)} ${parts.length === 1 ? 'element' : 'elements'} and about ${showNumber(Math.ceil(bytes / 1_000))} kB`;
+  const { event, site } = largest.writer;
+  return [cause(run, event, `writes to ${showPath(path)}, which has ${size} at the end`, { site })];
+};
+
+/** The text of a long string ends with its length. */
+function bytesOf({ text, parts }: Variable): number {
+  const own = Number(/\(length (\d+)\)$/.exec(text)?.[1] ?? Math.max(ENTRY_BYTES, text.length));
+  return [...(parts?.values() ?? [])].reduce((sum, part) => sum + bytesOf(part), own);
+}

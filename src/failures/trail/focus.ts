@@ -1,0 +1,50 @@
+import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { KeyEvent } from '../obligations/key-event.ts';
+import type { ParsedCode } from '../own-code/parsed-code.ts';
+import type { Difference } from '../own-code/variable-history.ts';
+import { serviceChanges } from './holdings.ts';
+import { storedConfiguration, type Trail } from './trail.ts';
+
+const FOCI_MAX = 2;
+
+/** The steps that have decided the failure, the most important first: the mistake, and the origin of the wrong result. */
+export function fociOf(trail: Trail, keyEvents: readonly KeyEvent[]): { event: number }[] {
+  const marked = keyEvents.filter(({ role, isCause }) => role === 'mistake' || isCause);
+  const events = marked.length > 0 ? marked.toReversed().map(({ event }) => event) : originsOf(trail);
+  const steps = [...new Set(events)].flatMap((event) => trail.run.step(event) ?? []);
+  // The last step of a run that hangs is no nearer to its cause than any other.
+  const shown =
+    steps.length > 0 || trail.failure.kind === 'liveness'
+      ? steps
+      : [trail.run.step(keyEvents.at(-1)?.event) ?? []].flat();
+  return shown.slice(0, FOCI_MAX).map(({ event }) => ({ event }));
+}
+
+type Events = (number | undefined)[];
+
+function originsOf(trail: Trail): Events {
+  const { run, failure, operation, answer, requests } = trail;
+  if (trail.isJob) return [];
+  const move = requests.findLast(({ from, err }) => !run.isClient(from) && err && err !== 'ErrWrongLeader');
+  if (operation === undefined) return [move?.replied, move?.returned];
+  const isMoved = answer?.err === 'ErrWrongGroup';
+  return [answer?.replied, isMoved ? (move?.returned ?? storedConfiguration(trail, failure.event)?.sent) : undefined];
+}
+
+/** The changes that a step makes to the thing of a trail. A step that moves a shard also changes the variables around the key. */
+export function changesOnTrail(
+  { holdings, marks, requests, isJob }: Trail,
+  code: ParsedCode,
+  step: RecordedStep,
+): Difference[] {
+  // An object that can be reached in two ways is shown once.
+  const own = [
+    ...new Map(holdings.filter((holding) => holding.step === step).map((each) => [each.whole, each])).values(),
+  ];
+  const isMove = requests.some(({ shard, replied }) => shard >= 0 && replied === step.event);
+  if (!isMove || isJob) return own;
+  const changes = code.variables.differencesIn({ ...step, changes: serviceChanges(code, step) });
+  const isAround = (path: readonly string[]) =>
+    path.includes(marks.at(-1) ?? '') && !path.some((segment) => segment.startsWith('["'));
+  return [...own, ...changes.filter(({ path }) => isAround(path))];
+}

@@ -1,0 +1,206 @@
+import { groupBy } from '../../base/group-by.ts';
+import type { TextId } from '../../labs/lab-test/observed-run/run-record.ts';
+import { key2shard as olderKey2shard } from '../../sdk/shardkv.ts';
+import { key2shard } from '../../sdk/shardkv1.ts';
+import type { Facts, ToldFailure } from '../obligations/obligation.ts';
+import type { ParsedCode } from '../own-code/parsed-code.ts';
+import { overlaps } from '../own-code/variable.ts';
+import { operationIn } from '../record/describe-step.ts';
+import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
+import type { RecordedRun } from '../record/recorded-run.ts';
+import { type Attempts, attemptsOf, groupName, pendingOf, type Request, requestsOf } from '../record/requests.ts';
+import type { TaskAttempt } from '../record/task-attempts.ts';
+import type { Focus } from '../slice/focus.ts';
+import { type Holding, holdingsOf, pathsMarked } from './holdings.ts';
+import { jobTrail } from './job-trail.ts';
+import { type Divergence, divergencesOf, replicatedVariables } from './replicas.ts';
+
+/** The thing that failed outside Raft, and everything in the run that has touched it. It is recognized by its content. */
+export interface Trail extends Facts {
+  /** Is it a run of MapReduce? */
+  isJob: boolean;
+  /** The client's operation whose result is wrong or missing. */
+  operation?: Attempts | undefined;
+  /** The last request of that operation that a service has answered. */
+  answer?: Request | undefined;
+  key?: string | undefined;
+  /** The attempt of a MapReduce task that has failed, or that has made the wrong output. */
+  attempt?: TaskAttempt | undefined;
+  /** The segments by which the thing is found in lists and maps: `["k"]`, `[3]`. */
+  marks: readonly string[];
+  /** The RPCs about the key and about its shard, in the order of sending. */
+  requests: readonly Request[];
+  /** The log entries that write the key, each where it is first applied. Without a key, all that write. */
+  entries: readonly Entry[];
+  holdings: readonly Holding[];
+  /** The variables of the replicated state machine. */
+  state: readonly (readonly string[])[];
+  /** The places at which replicas of a state machine begin to differ. */
+  divergences: readonly Divergence[];
+}
+
+export interface Entry {
+  event: number;
+  node: number;
+  index: number;
+  command: TextId;
+}
+
+/** Names of operations that change nothing. */
+export const READ = /^(get|query|read)/i;
+const CONFIG_SERVER = 'config server';
+/** A value is recognized in a variable by so many of its first characters. */
+const VALUE_CHARS = 20;
+
+/** Finds the thing that failed; undefined for a failure of Raft itself, the crash of a server, and a run of Gossip Glomers. */
+export function trailOf(run: RecordedRun, failure: ToldFailure, code: ParsedCode | undefined): Trail | undefined {
+  // An ignored value and a data race name their own lines.
+  if (failure.cause === 'ignored-value' || failure.evidence.some(({ place }) => place !== undefined)) return undefined;
+  const isJob = run.record.nodes.some(({ name }) => name === 'coordinator');
+  const kinds = ['safety', 'liveness', 'performance', ...(isJob ? ['crash'] : [])];
+  if (speaksMaelstrom(run) || !kinds.includes(failure.kind)) return undefined;
+  const empty: Trail = {
+    run,
+    failure,
+    code,
+    isJob,
+    marks: [],
+    requests: [],
+    entries: [],
+    holdings: [],
+    state: [],
+    divergences: [],
+  };
+  if (isJob) return { ...empty, ...jobTrail(empty) };
+  const operation = failedOperation(run, failure);
+  if (operation !== undefined) return ofKey(empty, operation);
+  const last = run.step(failure.evidence.at(-1)?.event);
+  // Other evidence comes from an invariant of Raft.
+  if (failure.kind !== 'liveness' && last !== undefined && last.returns === undefined) return undefined;
+  const isService = requestsOf(run).length > 0 || run.record.steps.some(({ call }) => call?.method === 'submit');
+  return isService ? ofKey(empty, undefined) : undefined;
+}
+
+/** The writes of the key that the checker has seen acknowledged before the operation that failed. */
+export function missedWrites({ run, key, failure: { evidence } }: Trail): Attempts[] {
+  const isNamed = ({ end }: Attempts) => evidence.some(({ event, role }) => role === 'before' && event === end);
+  return attemptsOf(run).filter(
+    (operation) =>
+      isNamed(operation) &&
+      /^(put|append)$/.test(operation.method) &&
+      operation.requests.some((each) => each.key === key),
+  );
+}
+
+/** The other reads that the checker names. */
+export function namedReads({ run, operation, failure: { evidence } }: Trail): Attempts[] {
+  return attemptsOf(run).filter(
+    (each) => each !== operation && READ.test(each.method) && evidence.some(({ event }) => event === each.end),
+  );
+}
+
+/** The steps that replace the key's value although they neither apply a write of it nor restore a snapshot. */
+export function overwritesOf({ holdings, entries }: Trail): Holding[] {
+  const commands = new Set(entries.map(({ command }) => command));
+  return holdings.filter(
+    ({ before, after, step: { applies, installs, isRestart } }) =>
+      before !== undefined &&
+      after !== undefined &&
+      !(isRestart || installs) &&
+      applies?.every(({ command }) => !commands.has(command)),
+  );
+}
+
+/** The largest change that a step makes to the state machine. */
+export function mainWriteIn({ run, state }: Trail, event: number | undefined): Focus {
+  const own = run.step(event)?.changes?.filter(([path]) => state.some((each) => overlaps(each, path))) ?? [];
+  const [[, , site] = []] = own.sort(([, a], [, b]) => JSON.stringify(b).length - JSON.stringify(a).length);
+  return site === undefined ? {} : { site };
+}
+
+/** The last put by which a controller has stored a configuration, up to an event. */
+export function storedConfiguration({ run }: Trail, until: number): Request | undefined {
+  const isStored = ({ name, to, err, replied = until }: Request) =>
+    name === 'Put' && err === 'OK' && replied < until && run.name(to) === CONFIG_SERVER;
+  return requestsOf(run).findLast(isStored);
+}
+
+function failedOperation(run: RecordedRun, { kind, evidence }: ToldFailure): Attempts | undefined {
+  const ofClients = evidence.filter(({ client, node }) => client !== undefined || run.isClient(node ?? -1));
+  const last = ofClients.findLast(({ role }) => role !== 'before') ?? ofClients.at(-1);
+  const own = attemptsOf(run).filter(({ node }) => node === (last?.client ?? last?.node));
+  if (kind === 'liveness') return own.find(({ end }) => end === undefined) ?? pendingOf(run)[0];
+  // A test judges an operation as soon as it has returned, or at its own end.
+  if (evidence.length === 0 && kind === 'safety')
+    return attemptsOf(run).reduce<Attempts | undefined>((a, b) => ((b.end ?? 0) > (a?.end ?? 0) ? b : a), undefined);
+  return own.find(({ end = Number.POSITIVE_INFINITY }) => end >= (last?.event ?? 0));
+}
+
+function ofKey(trail: Trail, operation: Attempts | undefined): Trail {
+  const { run, code } = trail;
+  const { texts, steps } = run.record;
+  const all = requestsOf(run);
+  const args = run.value(operation?.args);
+  const keys = [...(operation?.requests.map(({ key }) => key) ?? []), Array.isArray(args) ? args[0] : undefined];
+  // A clerk may also ask for the configuration, and a lock may have another key than its name.
+  const named = operation?.method === 'acquire' || operation?.method === 'release' ? keys.at(-2) : keys.at(-1);
+  const key = typeof named === 'string' ? named : undefined;
+  const text = key === undefined ? '' : JSON.stringify(key);
+  const hasShards = isSharded(run);
+  const moved = all.findLast(({ shard }) => shard >= 0)?.shard;
+  const shard = !hasShards ? undefined : key === undefined ? moved : key2shard(key);
+  const isAbout = ({ key: other, shard: part, args, value = -1 }: Request) =>
+    other !== undefined
+      ? other === key
+      : part === shard || (key !== undefined && !hasShards && [args, value].some((id) => texts[id]?.includes(text)));
+  const requests = all.filter(isAbout);
+  const own = operation?.requests.filter((request) => key === undefined || request.key === key);
+  const answered = own?.filter(({ returned }) => returned !== undefined);
+  const answer = answered?.findLast(({ err }) => err !== 'ErrWrongLeader') ?? answered?.at(-1);
+  const marks = key === undefined && shard !== undefined ? [`[${shard}]`] : marksOf(run, key);
+  const followed = code && key !== undefined ? holdingsOf(run, code, pathsMarked(code, steps, [`[${text}]`])) : [];
+  const entries = operation === undefined ? [] : entriesOf(run, key);
+  const state = code ? replicatedVariables(run, code) : [];
+  const [holdings, divergences] = [ofValues(followed, requests), divergencesOf(run, state)];
+  return { ...trail, operation, answer, key, marks, requests, entries, holdings, state, divergences };
+}
+
+/** Solutions of the older lab may have RPCs with the same names, but they have another function for shards. */
+export function isSharded({ record }: RecordedRun): boolean {
+  return record.nodes.some(({ name }) => name === CONFIG_SERVER);
+}
+
+/** The segments of a key and of its shard. */
+export function marksOf(run: RecordedRun, key: string | undefined): string[] {
+  if (key === undefined) return [];
+  const hasGroups = run.record.nodes.some(({ name }) => name.startsWith('controller'));
+  const shards = isSharded(run) ? [key2shard(key)] : hasGroups ? [olderKey2shard(key)] : [];
+  return [JSON.stringify(key), ...shards].map((segment) => `[${segment}]`);
+}
+
+/** Leaves out variables that have the key for another purpose, such as a table of waiting requests. */
+function ofValues(holdings: readonly Holding[], requests: readonly Request[]): Holding[] {
+  const written = requests.flatMap(({ written }) => (typeof written === 'string' && written !== '' ? written : []));
+  const some = [...written.slice(0, 3), ...written.slice(-3)].map((text) => text.slice(0, VALUE_CHARS));
+  const paths = [...groupBy(holdings, ({ path }) => path)].filter(
+    ([path, own]) =>
+      /version/i.test(path.join('')) || own.some(({ whole }) => some.some((text) => whole?.includes(text))),
+  );
+  return holdings.filter((holding) => paths.some(([path]) => path === holding.path));
+}
+
+function entriesOf(run: RecordedRun, key: string | undefined): Entry[] {
+  const text = key === undefined ? '' : JSON.stringify(key);
+  const entries = new Map<string, Entry>();
+  for (const { event, node, applies = [] } of run.record.steps) {
+    for (const { index, command } of applies) {
+      if (!run.record.texts[command]?.includes(text)) continue;
+      const name = `${groupName(run, node)} ${index}`;
+      if (!entries.has(name)) entries.set(name, { event, node, index, command });
+    }
+  }
+  return [...entries.values()].filter(({ command }) => {
+    const { op = '', args = [key] } = operationIn(run.value(command)) ?? {};
+    return !READ.test(op) && (key === undefined || args.includes(key));
+  });
+}

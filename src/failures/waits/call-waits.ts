@@ -1,0 +1,161 @@
+import type { Evidence } from '../../labs/lab-test/evidence.ts';
+import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import { showCall } from '../record/describe-step.ts';
+import { groupOf } from '../record/raft-calls.ts';
+import type { RecordedRun } from '../record/recorded-run.ts';
+import type { Criterion } from '../slice/focus.ts';
+import { deposalAfter, describeDeposal, describeSeries, reactionTo, receiverOf, seriesOf } from './exchange.ts';
+import { eventBeforeEnd, lastEventOf, lastFault, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
+
+/** The course allows a second after a partition has healed, and the old leader hears of the new term with a heartbeat. */
+const DEPOSED_MS = 750;
+
+/** RPCs are looked at for so long before the end: a failed one can take seconds, and a task is reassigned after ten. */
+const WINDOW_MS = 15_000;
+/** Fewer refusals belong to every change of leader or configuration. */
+const TIMES_MIN = 3;
+
+/** The calls of the test that have not returned for a long time, on nodes that still run. The oldest comes first. */
+export function pendingCalls(run: RecordedRun): RecordedStep[] {
+  const { steps, stops } = run.record;
+  const returned = new Set(steps.flatMap(({ returns = [] }) => returns.map(({ calledAt }) => calledAt)));
+  const recent = eventBeforeEnd(run, PATIENCE_MS);
+  return steps.filter(
+    ({ call, event, node }) =>
+      call !== undefined &&
+      event <= recent &&
+      !returned.has(event) &&
+      !stops.some((stop) => stop.node === node && stop.event >= event),
+  );
+}
+
+/** Have any of a node's last RPCs arrived? */
+export function isHeard(run: RecordedRun, node: number): boolean {
+  const since = windowOf(run);
+  return run.record.messages.some(({ from, sent, arrived }) => from === node && sent >= since && arrived !== undefined);
+}
+
+/** Is it a method of Raft or of the replicated state machine, which a server answers without RPCs of the call's own? */
+export function isOfServer(call: RecordedStep['call']): boolean {
+  return /^(getState|start|snapshot|submit)$/.test(call?.method ?? '');
+}
+
+/** A call that does not return, and what its RPCs have met with. */
+export function callWaits(run: RecordedRun, step: RecordedStep): Wait[] {
+  const { node, event, call } = step;
+  if (call === undefined) return [];
+  if (isOfServer(call)) return [serverCallWait(run, step, call)];
+  const text = `has been in ${showCall(run.method(call.method), run.value(call.args))} since ${timeOf(run, event)}`;
+  const own = run.record.messages.filter(({ from, sent }) => from === node && sent >= event);
+  const since = Math.min(windowOf(run), own.at(-1)?.sent ?? 0);
+  const series = seriesOf(
+    run,
+    own.filter(({ sent }) => sent >= since),
+  );
+  const [first] = series;
+  const last = run.step(own.at(-1)?.returned);
+  // A clerk that has all its replies and sends nothing more is stuck in its own code.
+  if (first === undefined || (last !== undefined && last.event < windowOf(run) && first.end !== 'unanswered'))
+    return [{ node, text, criteria: [{ event: (last ?? step).event, isBlocked: true }] }];
+  const [reaction, others] = [reactionTo(run, first), receiverOf(run, first)];
+  // The other question is why the clerk does not return.
+  const criteria = reaction.map((each) => ({ ...each, method: call.method }));
+  return [{ node, text: `${text}: ${describeSeries(run, series)}`, criteria }, ...others];
+}
+
+/** Raft's own methods never wait. A submission does, as long as its server leads. */
+function serverCallWait(
+  run: RecordedRun,
+  step: RecordedStep,
+  { method, args }: NonNullable<RecordedStep['call']>,
+): Wait {
+  const { node, event } = step;
+  const list = run.value(args);
+  const call = showCall(run.method(method), Array.isArray(list) ? list.slice(0, 1) : list);
+  const text = `never returns from ${call}`;
+  const criteria: Criterion[] = [{ event, isBlocked: true }];
+  if (method !== 'submit') {
+    return { node, text, criteria, mistake: { event, ...(method === 'snapshot' && { rule: 'unlock-to-apply' }) } };
+  }
+  const isOverdue = (deposalAfter(run, step) ?? Number.POSITIVE_INFINITY) <= eventBeforeEnd(run, DEPOSED_MS);
+  if (!isOverdue) return { node, text: `has been in ${call} since ${timeOf(run, event)}`, criteria };
+  return {
+    node,
+    text: text + describeDeposal(run, step),
+    criteria,
+    mistake: { event, rule: 'stop-waiting', isOmission: true },
+  };
+}
+
+/** The RPCs between servers of different groups, or between workers and their coordinator, that get nowhere. */
+export function serverWaits(run: RecordedRun): Wait[] {
+  const since = windowOf(run);
+  const isRaft = ({ from, to }: { from: number; to: number }) => groupOf(run, from).includes(to);
+  const messages = run.record.messages.filter(
+    (message) =>
+      (message.sent >= since || (message.replied === undefined && message.sent >= lastFault(run))) &&
+      !run.isClient(message.from) &&
+      !isRaft(message),
+  );
+  // Groups ask their controller all the time. In MapReduce, the polling is the wait.
+  const isPollingIdle = run.record.steps.some(({ node, role }) => role !== undefined || run.isClient(node));
+  const series = seriesOf(run, messages).find(
+    ({ end, messages: { length } }) =>
+      end === 'unanswered' || (length >= TIMES_MIN && (end === 'refused' || !isPollingIdle)),
+  );
+  if (series === undefined) return isPollingIdle ? [] : endedWaits(run);
+  const text = `keeps waiting: ${describeSeries(run, [series])}`;
+  return [
+    { node: series.last.from, text, criteria: series.end === 'answered' ? [] : reactionTo(run, series) },
+    ...receiverOf(run, series),
+  ];
+}
+
+/** The last worker that has ended by itself, and the reply on which it did. */
+function endedWaits(run: RecordedRun): Wait[] {
+  const { stops, faults, steps, messages } = run.record;
+  const stop = stops.findLast(
+    ({ node, event }) => !faults.some((fault) => fault.event === event && fault.groups.flat().includes(node)),
+  );
+  const step = steps.findLast(({ node, event }) => node === stop?.node && event <= stop.event);
+  if (step === undefined || run.statusAt(step.node, step.event).term > 0) return [];
+  const series = seriesOf(run, messages.filter(({ from }) => from === step.node).slice(-1));
+  const text = `ended at ${timeOf(run, step.event)}${series.length === 0 ? '' : `, after ${describeSeries(run, series)}`}`;
+  return [
+    { node: step.node, text, criteria: [{ event: step.event, effect: 'return' }] },
+    ...series.flatMap((each) => receiverOf(run, each)),
+  ];
+}
+
+/** The coordinator of a job that is not finished. */
+export function coordinatorWaits(run: RecordedRun): Wait[] {
+  const node = run.record.nodes.findIndex(({ name }) => name === 'coordinator');
+  if (node < 0 || !run.statusAt(node, Number.POSITIVE_INFINITY).isUp) return [];
+  return [
+    {
+      node,
+      text: 'has not reported that the job is done',
+      criteria: [{ event: lastEventOf(run, node), method: 'done' }],
+    },
+  ];
+}
+
+/** The statement that made a value which the test could not use: the result of a call, or else an ApplyMsg. */
+export function ignoredValueWaits(run: RecordedRun, [named]: readonly Evidence[]): Wait[] {
+  const { node, event, call } = run.step(named?.event) ?? {};
+  if (node !== undefined && event !== undefined && call !== undefined)
+    return [
+      {
+        node,
+        text: `returns the index that the test waits for from ${run.method(call.method)}()`,
+        criteria: [{ event, method: call.method, field: 'index' }],
+      },
+    ];
+  const leader = run.record.steps.findLast(({ role }) => role?.isLeader)?.node;
+  const criteria: Criterion[] = [{ event: lastEventOf(run, leader ?? -1), effect: 'apply', field: 'CommandValid' }];
+  return leader === undefined ? [] : [{ node: leader, text: 'has delivered no valid ApplyMsg', criteria }];
+}
+
+function windowOf(run: RecordedRun): number {
+  return Math.max(lastFault(run), eventBeforeEnd(run, WINDOW_MS));
+}

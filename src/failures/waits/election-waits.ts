@@ -1,0 +1,157 @@
+import { groupBy } from '../../base/group-by.ts';
+import { showNumber } from '../../base/show-number.ts';
+import { MARK } from '../../harness/nodes/variables/line-log.ts';
+import { nameOf } from '../record/describe-step.ts';
+import { type RaftCall, raftCalls } from '../record/raft-calls.ts';
+import type { RecordedRun } from '../record/recorded-run.ts';
+import { describeSeries, reactionTo, receiverOf, seriesOf } from './exchange.ts';
+import { type Group, liveGroups, notSending, TIMEOUT_MS_MAX } from './group.ts';
+import { eventBeforeEnd, msAt, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
+
+const WINNING = { effect: 'role', field: 'isLeader', isUnchecked: true } as const;
+/** Heartbeats come more often than this. */
+const SILENCE_MS = 300;
+/** Less often it may be chance. */
+const TIMES_MIN = 3;
+
+/** The reasons why a group has no lasting leader: nobody stands, the votes are denied, or they are not counted. */
+export function electionWaits(group: Group): Wait[] {
+  const { run, present, calls, since } = group;
+  const overdue = eventBeforeEnd(run, TIMEOUT_MS_MAX);
+  const hasLed = (node: number) =>
+    run.changesOf(node).some(({ at, isLeader }) => isLeader && at > Math.max(since, overdue));
+  if (present.some(hasLed)) return interruption(group);
+  const votes = calls.filter(({ kind }) => kind === 'vote');
+  const elections = [...groupBy(votes, ({ from, term }) => `${from} ${term}`).values()];
+  const won = wonInVain(group, elections);
+  if (won !== undefined) return [won];
+  const idle = present.find((node) => !votes.some(({ from, sent }) => from === node && sent > overdue));
+  return [...(idle === undefined ? [] : [notStanding(group, idle)]), ...notWinning(group, elections)];
+}
+
+function wonInVain({ run, servers }: Group, elections: readonly (readonly RaftCall[])[]): Wait | undefined {
+  const won = elections.flatMap((calls) => {
+    const { from, term, sent } = calls[0]!;
+    const votes = calls.filter(
+      ({ isAccepted, returned = 0, to }) =>
+        isAccepted && returned > 0 && to !== from && run.statusAt(from, returned).term === term,
+    );
+    const count = new Set(votes.map(({ to }) => to)).size + 1;
+    const event =
+      votes.map(({ returned = 0 }) => returned).sort((a, b) => a - b)[Math.floor(servers.length / 2) - 1] ?? 0;
+    return count * 2 > servers.length && votes.every(({ returned = 0 }) => !run.statusAt(from, returned).isLeader)
+      ? { from, term, sent, count, event }
+      : [];
+  });
+  const last = won.at(-1);
+  return (
+    last && {
+      node: last.from,
+      text: `has ${last.count} of ${servers.length} votes in term ${last.term}, but does not report that it is leader`,
+      criteria: [{ event: last.event, ...WINNING }],
+      mistake: won.length < TIMES_MIN ? undefined : { event: last.event, rule: 'count-voters', ...WINNING },
+    }
+  );
+}
+
+/** A server whose election timeout does not elapse. It may not reset its timer for RPCs that it rejects. */
+function notStanding({ run, calls, since }: Group, node: number): Wait {
+  const quiet = calls.findLast(({ from }) => from === node)?.sent ?? since;
+  const criteria = [notSending(run, { node, since: quiet }, 'vote')];
+  const overdue = eventBeforeEnd(run, TIMEOUT_MS_MAX);
+  const heard = raftCalls(run).filter(({ to, replied = 0 }) => to === node && replied > overdue);
+  const last = run.record.steps.findLast((step) => step.node === node && step.told !== 'call');
+  const isOverdue = overdue > 0 && quiet <= overdue && heard.every(({ isAccepted }) => isAccepted === false);
+  const [first] = heard;
+  if (isOverdue && first?.replied !== undefined && heard.length >= TIMES_MIN && mayReset(run, first.replied)) {
+    const denied =
+      first.kind === 'vote' ? `denies ${run.name(first.from)} its vote` : `rejects ${first.name} from a stale leader`;
+    const text = `${denied}, and never starts an election while such RPCs keep arriving`;
+    return { node, text, criteria, mistake: { event: first.replied, rule: 'reset-timer', effect: 'clock' } };
+  }
+  const isMute = run.record.messages.every(({ from }) => from !== node);
+  const text = isMute ? 'starts and never sends an RPC' : `starts no election after ${timeOf(run, quiet)}`;
+  const isAlone = isOverdue && last !== undefined && calls.every(({ sent }) => sent <= overdue);
+  return {
+    node,
+    text,
+    criteria,
+    mistake: isAlone ? { event: last.event, rule: 'start-election', isOmission: true } : undefined,
+  };
+}
+
+/** False if a step has changed no variable and no timer, and has woken no other goroutine that could. */
+function mayReset(run: RecordedRun, event: number): boolean {
+  const { ran = -1, changes = [] } = run.step(event) ?? {};
+  const path = run.record.code?.paths[ran];
+  if (path === undefined) return true;
+  const hasWoken = path.trim().split(' ').slice(1, -1).includes(String(MARK.switch));
+  return hasWoken || changes.length > 0 || run.record.steps.some(({ setBy }) => setBy === event);
+}
+
+/** The elections of the last candidate, and the answer of a voter. */
+function notWinning({ run }: Group, elections: readonly (readonly RaftCall[])[]): Wait[] {
+  const node = elections.at(-1)?.[0]?.from;
+  const own = elections.filter(([first]) => first?.from === node);
+  const series = seriesOf(run, own.flat());
+  const [first] = series;
+  if (node === undefined || first === undefined) return [];
+  const [from, to] = [own[0]![0]!.sent, own[own.length - 1]![0]!.sent];
+  const pace =
+    own.length < TIMES_MIN
+      ? ''
+      : `, one every ${showNumber((msAt(run, to) - msAt(run, from)) / (own.length - 1), 0)} ms`;
+  const text = `has won none of its elections since ${timeOf(run, from)}${pace}: ${describeSeries(run, series)}`;
+  const criteria = first.end === 'refused' ? [] : reactionTo(run, first).map((each) => ({ ...each, ...WINNING }));
+  return [{ node, text, criteria }, ...(first.end === 'answered' ? [] : receiverOf(run, first))];
+}
+
+/** In each group, the last election that a follower has started although its leader was there. */
+export function needlessElections(run: RecordedRun): Wait[] {
+  return liveGroups(run, 0).flatMap(interruption);
+}
+
+function interruption({ run, present, calls, since }: Group): Wait[] {
+  const leaderBefore = ({ from, sent, term }: RaftCall) =>
+    present.find(
+      (node) => node !== from && run.statusAt(node, sent).isLeader && run.statusAt(node, sent).term === term - 1,
+    );
+  // A server that has just been reconnected is right to stand.
+  const settledMs = since === 0 ? 0 : msAt(run, since) + PATIENCE_MS;
+  const call = calls.findLast(
+    (each) => each.kind === 'vote' && msAt(run, each.sent) > settledMs && leaderBefore(each) !== undefined,
+  );
+  const [leader, step] = [call && leaderBefore(call), run.step(call?.sent)];
+  if (leader === undefined || step === undefined) return [];
+  const { node, event, atMs } = step;
+  const before = calls.filter(({ from, sent }) => from === leader && sent < event);
+  const heard = before.findLast(({ to, arrived = event }) => to === node && arrived < event);
+  const candidate: Wait = {
+    node,
+    text: `starts an election ${showNumber(atMs - msAt(run, heard?.arrived ?? since))} ms after the last RPC from its leader`,
+    criteria: [{ event, effect: 'send' }],
+    mistake: heard && { event, rule: 'keep-leader' },
+  };
+  const last = before.at(-1);
+  const silenceMs = atMs - msAt(run, last?.sent ?? since);
+  if (last === undefined || silenceMs < SILENCE_MS) return [candidate];
+  const awaited = before.findLast(
+    ({ kind, returned = event, failed = event }) => kind !== 'vote' && Math.min(returned, failed) >= event,
+  );
+  const reason = awaited && `, while it waits for ${run.name(awaited.to)} to reply to ${nameOf(awaited)}`;
+  // A clock that runs slow makes every leader silent.
+  const isOnTime = !run.record.faults.some(({ kind }) => kind === 'clock' || kind === 'pause');
+  // A leader's last step is the one that should have set the timer for its next heartbeat.
+  const lastStep = Math.max(last.sent, run.changesOf(leader).findLast(({ at }) => at < event)?.at ?? 0);
+  const found: Wait['mistake'] =
+    awaited === undefined
+      ? { event: lastStep, rule: 'send-heartbeats', effect: 'sleep' }
+      : { event: awaited.sent, rule: 'call-in-parallel', effect: 'send' };
+  const silent: Wait = {
+    node: leader,
+    text: `sends nothing for ${(silenceMs / 1000).toFixed(1)} s as leader${reason ?? ''}`,
+    criteria: [notSending(run, { node: leader, since: last.sent, until: event }, 'append')],
+    mistake: isOnTime ? found : undefined,
+  };
+  return [silent, candidate];
+}

@@ -1,0 +1,126 @@
+import { groupBy } from '../../base/group-by.ts';
+import { showNumber, showTimes } from '../../base/show-number.ts';
+import type { RecordedMessage, RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import { cutMiddle, field, nameOf, shorten, showValue } from '../record/describe-step.ts';
+import type { RecordedRun } from '../record/recorded-run.ts';
+import type { Criterion } from '../slice/focus.ts';
+import { eventBeforeEnd, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
+
+/** The ends of an RPC. An earlier one says more about a wait than a later one. */
+const ENDS = ['unanswered', 'refused', 'redirected', 'answered', 'lost'] as const;
+type End = (typeof ENDS)[number];
+
+/** RPCs of one method that ended in the same way. */
+export interface Series {
+  end: End;
+  messages: readonly RecordedMessage[];
+  last: RecordedMessage;
+}
+
+/** Series named in one sentence. */
+const SERIES_MAX = 3;
+const NAMES_MAX = 3;
+
+/** Sorts RPCs by their ends, the most telling first. Those that are still under way are left out. */
+export function seriesOf(run: RecordedRun, messages: readonly RecordedMessage[]): Series[] {
+  const recent = eventBeforeEnd(run, PATIENCE_MS);
+  const ended = messages.flatMap((message) => {
+    const end = endOf(run, message, recent);
+    return end === undefined || message.isCopy ? [] : { end, message };
+  });
+  return [...groupBy(ended, ({ end, message }) => `${message.method} ${end} ${errorOf(run, message)}`).values()]
+    .map((alike) => ({
+      end: alike[0]!.end,
+      messages: alike.map(({ message }) => message),
+      last: alike[alike.length - 1]!.message,
+    }))
+    .sort((a, b) => ENDS.indexOf(a.end) - ENDS.indexOf(b.end) || b.messages.length - a.messages.length);
+}
+
+function endOf(run: RecordedRun, message: RecordedMessage, recent: number): End | undefined {
+  const { to, sent, arrived, replied, lost } = message;
+  if (arrived === undefined) return lost === undefined ? undefined : 'lost';
+  if (replied === undefined) {
+    if (run.record.stops.some(({ node, event }) => node === to && event >= arrived)) return 'lost';
+    return sent <= recent ? 'unanswered' : undefined;
+  }
+  // A follower rightly sends a client elsewhere.
+  if (/leader/i.test(errorOf(run, message) ?? '') && !run.statusAt(to, arrived).isLeader) return 'redirected';
+  return isRefusal(run, message) ? 'refused' : 'answered';
+}
+
+function errorOf(run: RecordedRun, { value }: RecordedMessage): string | undefined {
+  const error = field(run.value(value), 'err') ?? field(run.value(value), 'error');
+  return typeof error === 'string' && !/^(ok)?$/i.test(error) ? error : undefined;
+}
+
+function isRefusal(run: RecordedRun, message: RecordedMessage): boolean {
+  const isDenied = ['success', 'voteGranted'].some((name) => field(run.value(message.value), name) === false);
+  return isDenied || errorOf(run, message) !== undefined;
+}
+
+/** `Put to server 1 got ErrWrongGroup (40 times); Put to server 2 was lost (3 times)`. */
+export function describeSeries(run: RecordedRun, series: readonly Series[]): string {
+  const clauses = series.slice(0, SERIES_MAX).map(({ end, messages, last }) => {
+    const receivers = [...new Set(messages.map(({ to }) => to))].sort((a, b) => a - b);
+    const names = receivers.length > NAMES_MAX ? [`${receivers.length} servers`] : receivers.map((to) => run.name(to));
+    const isDown = receivers.every((to) => !run.statusAt(to, Number.POSITIVE_INFINITY).isUp);
+    const outcome = {
+      unanswered: 'arrived, but got no reply',
+      lost: isDown ? 'failed: down' : 'failed: unreachable',
+    }[end as string];
+    const reply = showValue(run.value(last.value));
+    const isSame =
+      outcome !== undefined ||
+      messages.every(({ value }) => value === last.value || showValue(run.value(value)) === reply);
+    const times = isSame ? showTimes(messages.length) : `the last of ${showNumber(messages.length)} replies`;
+    return `${nameOf(last)} to ${names.join(', ')} ${outcome ?? `got ${reply}`}${messages.length > 1 ? ` (${times})` : ''}`;
+  });
+  return clauses.join('; ');
+}
+
+/** A request with the lengths of its lists in their place, so that the numbers around them stay. */
+export function showRequest(run: RecordedRun, message: RecordedMessage): string {
+  const args = run.value(message.args);
+  if (typeof args !== 'object' || args === null) return nameOf(message);
+  const fields = Object.entries(args).map(
+    ([name, value]) =>
+      `${name}: ${Array.isArray(value) && value.length > 0 ? `[… ${value.length}]` : shorten(value, 24)}`,
+  );
+  return `${nameOf(message)} {${cutMiddle(fields.join(', '), 130)}}`;
+}
+
+/** The event that ends the leadership which a node has in a step. */
+export function deposalAfter(run: RecordedRun, { node, event }: RecordedStep): number | undefined {
+  if (!run.statusAt(node, event).isLeader) return undefined;
+  return run.changesOf(node).find(({ at, isLeader }) => at > event && !isLeader)?.at;
+}
+
+export function describeDeposal(run: RecordedRun, step: RecordedStep): string {
+  const event = deposalAfter(run, step);
+  return event === undefined ? '' : `, although it steps down at ${timeOf(run, event)}`;
+}
+
+/** The sender's side of a series: the step in which it learned of the last end. */
+export function reactionTo(run: RecordedRun, { messages }: Series): Criterion[] {
+  const learned = messages.findLast(({ returned, failed }) => (returned ?? failed) !== undefined);
+  const step = run.step(learned?.returned ?? learned?.failed);
+  return step === undefined ? [] : [{ event: step.event, isUnchecked: true }];
+}
+
+/** The receiver's side of a series, if the receiver has had a say in it. */
+export function receiverOf(run: RecordedRun, { end, messages, last }: Series): Wait[] {
+  const message = end === 'unanswered' ? messages[0]! : last;
+  const step = run.step(message.replied ?? message.arrived);
+  if (step === undefined || end === 'lost' || end === 'redirected') return [];
+  const request = showRequest(run, message);
+  if (end === 'unanswered') {
+    const text = `has not replied to ${request} since ${timeOf(run, step.event)}${describeDeposal(run, step)}`;
+    return [{ node: step.node, text, criteria: [{ event: step.event, isBlocked: true }] }];
+  }
+  const text = `${end === 'refused' ? 'rejects' : 'answers the request'} ${request}`;
+  const refusal: Criterion = { event: step.event, effect: 'reply', ...(errorOf(run, last) && { field: 'err' }) };
+  // A handler that gives up on a timer has waited for something else.
+  const taken = end === 'refused' && step.told === 'timer' ? run.step(message.arrived) : undefined;
+  return [{ node: step.node, text, criteria: taken ? [{ event: taken.event, isBlocked: true }, refusal] : [refusal] }];
+}

@@ -1,0 +1,61 @@
+import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import { hasOwnPlace, type RunFailure } from '../../labs/lab-test/test-run.ts';
+import type { ParsedCode } from '../own-code/parsed-code.ts';
+import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
+import type { RecordedRun } from '../record/recorded-run.ts';
+import { callWaits, coordinatorWaits, ignoredValueWaits, isHeard, pendingCalls, serverWaits } from './call-waits.ts';
+import { needlessElections } from './election-waits.ts';
+import { liveGroups } from './group.ts';
+import { raftWaits } from './raft-waits.ts';
+import { groupWaits } from './service-waits.ts';
+import { lastFault, type Wait } from './wait.ts';
+
+const WAITS_MAX = 3;
+const GROUPS_MAX = 3;
+
+/**
+ * Explains what never happened in a run that hangs: who waits for what.
+ * Empty for any other failure, and for one that names its own place.
+ */
+export function explainStall(
+  run: RecordedRun,
+  code: ParsedCode,
+  failure: Pick<RunFailure, 'kind' | 'stack' | 'holds' | 'cause' | 'evidence'>,
+): Wait[] {
+  const { kind, cause, evidence } = failure;
+  // A test may conclude from an operation which never returns that data was lost.
+  const isAbout = ({ node, event }: RecordedStep) =>
+    evidence.some((each) => each.client === node && each.event > event);
+  const isHang = kind === 'liveness' || (kind === 'safety' && pendingCalls(run).some(isAbout));
+  if (!isHang || hasOwnPlace(failure) || speaksMaelstrom(run)) return [];
+  return cause === 'ignored-value' ? ignoredValueWaits(run, evidence) : waitsOf(run, code, evidence);
+}
+
+function asOfRaft(wait: Wait): Wait {
+  return { ...wait, isOfRaft: true };
+}
+
+/** The waits from the outside in: the call that does not return, then whatever that call waits for. */
+function waitsOf(run: RecordedRun, code: ParsedCode, evidence: RunFailure['evidence']): Wait[] {
+  const pending = pendingCalls(run);
+  // A test may leave a client cut off on purpose, so the one that it names comes first, and then one that is heard.
+  const call =
+    pending.find(({ node }) => evidence.some((each) => each.node === node)) ??
+    pending.find(({ node }) => isHeard(run, node)) ??
+    pending[0];
+  const [ofCall, ofRaft] = [call === undefined ? [] : callWaits(run, call), raftWaits(run).map(asOfRaft)];
+  // A service waits whenever its Raft does.
+  const waits =
+    ofRaft.length > 0
+      ? [...ofCall.slice(0, 1).map((wait) => (run.isClient(wait.node) ? { ...wait, criteria: [] } : wait)), ...ofRaft]
+      : [...ofCall, ...serverWaits(run).slice(ofCall.length > 1 ? -1 : 0), ...coordinatorWaits(run)];
+  // A new leader leaves the entries of its predecessor uncommitted, so a needless election may be where the wait began.
+  const fault = lastFault(run);
+  const isCalm = run.record.messages.every(({ sent, lost }) => lost === undefined || sent <= fault);
+  const elections =
+    waits.length === 0 || (isCalm && ofRaft.length > 0 && liveGroups(run).every(({ leader }) => leader !== undefined))
+      ? needlessElections(run).map(asOfRaft)
+      : [];
+  const ofGroups = ofRaft.length > 0 || waits.length === 0 ? [] : groupWaits(run, code).slice(0, GROUPS_MAX);
+  return [...[...elections, ...waits].slice(0, WAITS_MAX), ...ofGroups];
+}

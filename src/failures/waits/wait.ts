@@ -1,0 +1,44 @@
+import { showNumber } from '../../base/show-number.ts';
+import type { KeyEvent } from '../obligations/key-event.ts';
+import type { RecordedRun } from '../record/recorded-run.ts';
+import type { Criterion } from '../slice/focus.ts';
+
+/** A fact about the end of a run that hangs. */
+export interface Wait {
+  node: number;
+  /** A clause without its subject, which is the node. */
+  text: string;
+  /** The steps and effects whose statements keep it from ending. */
+  criteria: readonly Criterion[];
+  /** Does a Raft group wait, and not a service on top of it? */
+  isOfRaft?: boolean;
+  /** Present if a correct server never waits like this: the step that shows it, and the rule if one is known. */
+  mistake?: Pick<KeyEvent, 'event' | 'rule' | 'effect' | 'field' | 'isUnchecked' | 'isOmission'> | undefined;
+}
+
+/** A correct server acts on what it knows within this time. */
+export const PATIENCE_MS = 1_000;
+
+/** The last event that is at least so long before the end of the run; 0: there is none. */
+export function eventBeforeEnd({ record: { steps, endMs } }: RecordedRun, ms: number): number {
+  return steps.findLast(({ atMs }) => atMs <= endMs - ms)?.event ?? 0;
+}
+
+/** The event after which the test has left the servers alone. Faults in the last moments have not caused the wait. */
+export function lastFault({ record: { faults, endMs } }: RecordedRun): number {
+  return faults.findLast(({ atMs }) => atMs <= endMs - PATIENCE_MS)?.event ?? 0;
+}
+
+/** The last step of a node, up to an event. */
+export function lastEventOf({ record }: RecordedRun, node: number, until: number = Number.POSITIVE_INFINITY): number {
+  const end = Math.min(until, (record.code?.fullAt ?? Number.POSITIVE_INFINITY) - 1);
+  return record.steps.findLast((step) => step.node === node && step.event <= end)?.event ?? 0;
+}
+
+export function msAt(run: RecordedRun, event: number): number {
+  return event === Number.POSITIVE_INFINITY ? run.record.endMs : (run.record.steps[run.positionAt(event)]?.atMs ?? 0);
+}
+
+export function timeOf(run: RecordedRun, event: number): string {
+  return `${showNumber(msAt(run, event), 0)} ms`;
+}
