@@ -29,6 +29,7 @@ import {
 import { sendsSparingly, stateStaysSmall } from './progress/costs.ts';
 import {
   adoptsTermOfReply,
+  adoptsTermOfRequest,
   electionsHaveWinner,
   leaderStays,
   repliesWithTerm,
@@ -76,6 +77,7 @@ const PROGRESS: Proof = [
   adoptsTermOfReply,
   repliesWithTerm,
   callsReturn,
+  adoptsTermOfRequest,
   leaderAcceptsCommands,
   waitsBetweenElections,
   electionsHaveWinner,
@@ -83,7 +85,7 @@ const PROGRESS: Proof = [
   entriesProgress,
   leaderSendsHeartbeats,
 ];
-const STABLE_LEADER: Proof = [skipsItself, leaderStays, followersWait];
+const STABLE_LEADER: Proof = [skipsItself, leaderStays, adoptsTermOfRequest, followersWait];
 
 /** By the name of a property: Figure 3 rests on Figures 2 and 13. */
 const RAFT: Readonly<Record<string, Proof>> = {

@@ -45,6 +45,8 @@ export const RULES = {
     'update commitIndex from leaderCommit on every matching AppendEntries, and apply committed entries right away, also after a heartbeat or a snapshot (Figure 2, All Servers)',
   'apply-committed':
     'whenever commitIndex is greater than lastApplied, increment lastApplied and deliver that entry, at once and until none is left (Figure 2, All Servers)',
+  'append-new':
+    'a follower appends the entries that it lacks before it replies with success (Figure 2, AppendEntries, rule 4)',
   'keep-index':
     'an entry has the same index on every server, also after a snapshot: entries[i] of an AppendEntries belongs at prevLogIndex + 1 + i (Figure 2, AppendEntries)',
   restore:

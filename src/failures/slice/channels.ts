@@ -6,6 +6,7 @@ import { type Asked, type Lead, ofWrite } from './question.ts';
 import { lastAnywhere } from './saved-values.ts';
 import { isSameField, type Sources } from './sources.ts';
 import type { Path } from './state.ts';
+import { endOf, type Trace } from './trace.ts';
 
 /** The statements that send on a channel. Without types, those are the sends on a channel of the same name, or else of any. */
 export function sendsOn(program: Program, stmt: Stmt, channel: Expr): Stmt[] {
@@ -41,5 +42,31 @@ export function ofReceive({ trace }: Sources, { execution, until }: Asked<'value
   }
   const sent = trace.lastBefore(until ?? execution, sendsOn(program, execution.stmt, channel));
   const write = sent?.stmt.assignments.find(({ target }) => isOperation(target, '<-'));
-  return sent && write ? ofWrite(sent, write, path[0] === '#0' ? path.slice(1) : path, { control: 0.8 }) : [];
+  return sent && write ? ofWrite(sent, write, path[0] === '#0' ? path.slice(1) : path, { control: 0.6 }) : [];
+}
+
+/** A promise has the value with which its `resolve` was last called, which the student has kept as a value. */
+export function ofPromise(trace: Trace, { execution, until }: Asked<'value'>, path: Path): Lead[] {
+  const { program } = trace;
+  const calls = program
+    .stmtsIn(packageOf(execution.stmt.func))
+    .flatMap((stmt) =>
+      program
+        .callsIn(stmt)
+        .flatMap((call) =>
+          program.effectsOfCall(stmt, call).includes('callback') && call.args.length === 1 ? { stmt, call } : [],
+        ),
+    );
+  const last = trace.lastBefore(
+    until ?? endOf(execution.step),
+    calls.map(({ stmt }) => stmt),
+    { since: execution },
+  );
+  const expr = calls.find(({ stmt }) => stmt === last?.stmt)?.call.args[0];
+  return last && expr
+    ? [
+        [1, { kind: 'value', execution: last, expr, path }],
+        [0.6, { kind: 'reach', execution: last }],
+      ]
+    : [];
 }

@@ -1,7 +1,7 @@
 import { isOfHandOut } from '../source/effects.ts';
 import { guardsOf } from '../source/guards.ts';
 import { parentsOf } from '../source/syntax.ts';
-import { type Asked, blame, examine, type Lead, scaled } from './question.ts';
+import { type Asked, blame, examine, finding, type Lead, scaled } from './question.ts';
 import type { Sources } from './sources.ts';
 import { byTime } from './trace.ts';
 import { isBlocked, lastChangeOf } from './waits.ts';
@@ -94,7 +94,7 @@ function ofCallers(sources: Sources, asked: Asked<'missing'>): Lead[] {
     : func.outer !== undefined;
   if (trace.hasRun(func) || isHandler || func.name === '' || isOfHandOut(func.name)) return [];
   const note = `nothing calls ${func.name}()`;
-  const leads = [blame(2.5, { ...until, stmt }, note)];
+  const leads = [finding(1.5, { ...until, stmt }, note)];
   // A loop belongs with the other goroutines of the start. Anything else is due when a variable changes that it reads.
   const boot = trace.bootOf(until.step);
   const starts =
@@ -103,5 +103,7 @@ function ofCallers(sources: Sources, asked: Asked<'missing'>): Lead[] {
       : [];
   const start = starts.findLast((each) => each.stmt.kind === 'go');
   const write = start ?? lastChangeOf(sources, func.stmts, until);
-  return write ? [...leads, blame(2.2, write, `${note} ${start ? 'here' : 'after this'}`)] : leads;
+  return write
+    ? [...leads, finding(1.6, start ?? trace.lastInBlock(write), `${note} ${start ? 'here' : 'after this'}`)]
+    : leads;
 }

@@ -1,7 +1,6 @@
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
 import { isOfRaft } from '../own-code/own-code.ts';
 import { field as fieldOf } from '../record/describe-step.ts';
-import type { Effect } from '../source/effects.ts';
 import { RESULTS } from '../source/effects.ts';
 import { accessOf, type Func, isOperation, type Stmt } from '../source/syntax.ts';
 import { resultOf } from './evaluate.ts';
@@ -10,6 +9,7 @@ import { replierOf, senderOf } from './messages.ts';
 import { blame, examine, type Lead, ofWrite, scaled } from './question.ts';
 import type { Sources } from './sources.ts';
 import { type Execution, endOf, type Trace } from './trace.ts';
+import { notRestored } from './variables.ts';
 
 /** The questions with which the search for the statements behind a wrong step begins. */
 export function leadsOf(sources: Sources, criterion: Criterion, trustsRaft: boolean): Lead[] {
@@ -20,7 +20,7 @@ export function leadsOf(sources: Sources, criterion: Criterion, trustsRaft: bool
     ...ofSite(trace, step, criterion),
     ...ofVariable(sources, step, criterion),
     ...ofMethod(trace, step, criterion),
-    ...(criterion.missing ? ofMissing(trace, step, criterion) : ofEffect(trace, step, criterion)),
+    ...(criterion.missing ? ofMissing(trace, step, criterion) : ofEffect(trace, step, criterion, trustsRaft)),
     ...(criterion.isUnchecked ? ofChecks(trace, step, trustsRaft) : []),
     ...(criterion.isBlocked ? ofBlocked(trace, step) : []),
   ];
@@ -44,17 +44,21 @@ function ofChange({ program }: Trace, execution: Execution): Lead[] {
 }
 
 /** The assignments of a variable in a step; without any, those that it has left out. */
-function ofVariable({ trace, state }: Sources, step: RecordedStep, { variable }: Criterion): Lead[] {
+function ofVariable(sources: Sources, step: RecordedStep, { variable }: Criterion): Lead[] {
+  const { trace, state } = sources;
   const name = variable && state.packageOf(variable);
   if (variable === undefined || name === undefined) return [];
   const [since, until] = [{ step, position: 0 }, endOf(step)];
   const writes = [...new Set(state.writesTo(name, variable.slice(1)).map(({ stmt }) => stmt))];
   const ran = trace.executionsIn(step).filter(({ stmt }) => writes.includes(stmt));
+  // The path to a part of a large variable tells more than the statement that has stored the whole.
+  const isPart = variable.some((segment) => segment.startsWith('[')) && variable.at(-1)?.startsWith('.') === true;
   const skipped = writes.filter((stmt) => !ran.some((each) => each.stmt === stmt));
   return [
-    ...ran.toReversed().flatMap((each, place) => scaled(0.8 ** place, ofChange(trace, each))),
-    ...skipped.map((stmt): Lead => [ran.length > 0 ? 0.6 : 1, { kind: 'missing', stmt, since, until }]),
-    [variable.length > 3 ? 1 : 0.3, { kind: 'variable', moment: until, package: name, path: variable }],
+    ...ran.toReversed().flatMap((each, place) => scaled((isPart ? 0.5 : 1) * 0.85 ** place, ofChange(trace, each))),
+    ...skipped.map((stmt): Lead => [isPart ? 0.3 : ran.length > 0 ? 0.6 : 1, { kind: 'missing', stmt, since, until }]),
+    ...scaled(1.3, notRestored(sources, step, name, variable)),
+    [isPart ? 1.3 : 0.3, { kind: 'variable', moment: until, package: name, path: variable }],
   ];
 }
 
@@ -101,7 +105,7 @@ function ofResult(execution: Execution, method: string, field: string | undefine
   return [blame(1, execution), ...values, [0.95, { kind: 'reach', execution, isLocal: true }]];
 }
 
-function ofEffect(trace: Trace, step: RecordedStep, { effect, field, method }: Criterion): Lead[] {
+function ofEffect(trace: Trace, step: RecordedStep, { effect, field, method }: Criterion, trustsRaft = false): Lead[] {
   const { run } = trace;
   if (method !== undefined || (effect === undefined && field === undefined)) return [];
   const has = (text: number | undefined) =>
@@ -123,7 +127,7 @@ function ofEffect(trace: Trace, step: RecordedStep, { effect, field, method }: C
     const replier = replierOf(trace, message);
     return [
       ...paths.map(
-        (each): Lead => [paths.length > 1 ? 0.8 : 1, { kind: 'message', message, side: 'reply', path: each }],
+        (each): Lead => [paths.length > 2 ? 0.7 : 1, { kind: 'message', message, side: 'reply', path: each }],
       ),
       ...(replier ? [[0.9, { kind: 'reach', execution: replier, isLocal: true }] as const] : []),
     ];
@@ -137,9 +141,14 @@ function ofEffect(trace: Trace, step: RecordedStep, { effect, field, method }: C
   }
   if (effect === 'role') return ofRole(trace, step, field);
   if (effect === 'return' || effect === undefined) return ofReturn(trace, step, field);
-  return effect === 'reply'
-    ? []
-    : executionsWith(trace, step, effect).flatMap((execution, place) => scaled(0.8 ** place, ofCall(execution, path)));
+  if (effect === 'reply') return [];
+  const all = trace.program.stmts.filter((stmt) => trace.program.effectsOf(stmt).includes(effect));
+  const stmts = all.filter(({ func }) => !trustsRaft || !isOfRaft(func));
+  const executions = executionsOf(trace, step, stmts);
+  if (executions.length > 0)
+    return executions.flatMap((execution, place) => scaled(0.8 ** place, ofCall(execution, path)));
+  const [since, until] = [{ step, position: 0 }, endOf(step)];
+  return stmts.map((stmt) => [0.9 / Math.sqrt(stmts.length), { kind: 'missing', stmt, since, until }]);
 }
 
 /** The result of GetState after a step, which the harness asks for outside the record. */
@@ -181,13 +190,11 @@ function ofReturn(trace: Trace, step: RecordedStep, field: string | undefined): 
 }
 
 /** The last ones first, each statement once. A step may begin after the effect, as with the answer to a request for a file. */
-function executionsWith(trace: Trace, step: RecordedStep, effect: Effect): Execution[] {
-  const stmts = trace.program.stmts.filter((stmt) => trace.program.effectsOf(stmt).includes(effect));
+function executionsOf(trace: Trace, step: RecordedStep, stmts: readonly Stmt[]): Execution[] {
   const inStep = trace.executionsIn(step).filter(({ stmt }) => stmts.includes(stmt));
-  const all = inStep.length > 0 ? inStep : [trace.lastBefore(endOf(step), stmts) ?? []].flat();
-  // Raft encodes and waits, too, but a service's step is seldom about that.
-  const own = all.filter(({ stmt }) => !isOfRaft(stmt.func));
-  return [...new Map((own.length > 0 ? own : all).map((each) => [each.stmt, each])).values()].reverse().slice(0, 4);
+  const isResumed = inStep.length === 0 && ['answer', 'timer', 'reply'].includes(step.told);
+  const all = isResumed ? [trace.lastBefore(endOf(step), stmts) ?? []].flat() : inStep;
+  return [...new Map(all.map((each) => [each.stmt, each])).values()].reverse().slice(0, 4);
 }
 
 function ofCall(execution: Execution, path: readonly string[]): Lead[] {

@@ -1,13 +1,18 @@
 import { isOfRaft } from '../own-code/own-code.ts';
 import { packageOf } from '../source/program.ts';
 import { ANY_INDEX, accessOf, type Call, type Expr, type Func, lastName } from '../source/syntax.ts';
-import { ofReceive } from './channels.ts';
+import { ofPromise, ofReceive } from './channels.ts';
 import { evaluate, resultOf, returnOf, segmentFor } from './evaluate.ts';
-import { type Asked, blame, examine, type Lead, ofWrite, scaled } from './question.ts';
+import { type Asked, blame, examine, finding, type Lead, ofWrite, scaled } from './question.ts';
 import { lastWith, ofDecode } from './saved-values.ts';
 import { isSameField, type Source, type Sources } from './sources.ts';
 import type { Path } from './state.ts';
 import { byTime, endOf } from './trace.ts';
+
+/** Library functions whose result is an element of their receiver, holds their argument as one, or has the parts of their input. */
+const GETS_ELEMENT = /^(get|at|find|findLast|pop|shift)$/;
+const ADDS_ELEMENT = /^(append|push|set|add)$/;
+const COPIES = /^(slice|concat|structuredClone|Clone|copy|parse|stringify|race|then|resolve)$/;
 
 /** Follows the value of an expression one step back. @see Korel & Laski 1988, dynamic slicing. */
 export function whyValue(sources: Sources, asked: Asked<'value'>): Lead[] {
@@ -30,11 +35,18 @@ function ofBase(sources: Sources, asked: Asked<'value'>, base: Expr, path: Path)
       const all = sources.of(execution, base, path);
       const skipped = all.filter(({ kind }) => kind === 'skipped').length;
       const shown = `${base.text}${path[0] ?? ''}`;
+      const [only] = all.length === 1 ? all : [];
+      const isFlag =
+        only?.kind === 'definition' &&
+        /^(true|false)$/.test(only.write.value?.text ?? '') &&
+        !only.execution.stmt.func.isTopLevel;
+      if (isFlag && only.write.declares) return [finding(1, only.execution, `nothing else assigns ${base.text}`)];
       return all.flatMap((source) => ofSource(sources, asked, source, { skipped, shown }));
     }
     case 'composite': {
       const [first, ...rest] = path;
-      const item = base.items.find(({ key }) => isSameField(`.${key}`, first ?? ''));
+      const fields = sources.trace.program.fieldsOf(base.type ?? '', execution.stmt.func);
+      const item = base.items.find(({ key }, place) => isSameField(`.${key ?? fields[place]}`, first ?? ''));
       const lead = (weight: number, value: Expr, inner: Path): Lead[] => [
         [weight, { kind: 'blame', execution, line: value.line }],
         part(weight, asked, value, inner),
@@ -159,14 +171,16 @@ function ofCall(sources: Sources, asked: Asked<'value'>, call: Call, path: Path)
     return message ? [[0.8, { kind: 'message', message, side: 'reply', path }]] : [];
   }
   if (effects.includes('load')) return lastWith(trace, execution, 'save', 0.7);
+  const name = lastName(call.callee);
+  if (name === 'Promise') return ofPromise(trace, asked, path);
   const receiver = call.callee.kind === 'field' ? [call.callee.of] : [];
-  const keepsPath =
-    callees.length > 0 ||
-    /^(append|slice|concat|get|at|structuredClone|Clone|copy|parse|stringify|race|then)$/.test(lastName(call.callee));
-  const isElement = /^(get|at)$/.test(lastName(call.callee));
-  const inputs = [...receiver, ...call.args].map((each) =>
-    part(0.9, asked, each, keepsPath ? (isElement ? [ANY_INDEX, ...path] : path) : []),
-  );
+  const inputs = [...receiver, ...call.args].map((each) => {
+    const isHolder = receiver.includes(each) || (name === 'append' && each === call.args[0]);
+    if (GETS_ELEMENT.test(name)) return part(0.9, asked, each, isHolder ? [ANY_INDEX, ...path] : []);
+    if (ADDS_ELEMENT.test(name))
+      return part(isHolder ? 0.6 : 1, asked, each, isHolder ? path : path.slice(Number(path[0]?.startsWith('['))));
+    return part(0.9, asked, each, callees.length > 0 || COPIES.test(name) ? path : []);
+  });
   return effects.includes('decode') ? [...ofDecode(trace, execution, call), ...scaled(0.5, inputs)] : inputs;
 }
 

@@ -114,5 +114,7 @@ function lastExecution(trace: Trace, stmt: Stmt, event: number): Execution | und
   const all = [...run.record.nodes.keys()].flatMap(
     (node) => lastOn(trace.stepsOf(node).findLast((step) => step.event <= event)) ?? [],
   );
-  return all.sort(byTime).at(-1);
+  // A server that has been killed has no steps.
+  const last = run.record.steps[run.positionAt(event)];
+  return all.sort(byTime).at(-1) ?? (last && { step: last, position: -1, stmt });
 }

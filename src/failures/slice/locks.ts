@@ -59,8 +59,8 @@ export function whyUnlocked(trace: Trace, execution: Execution): Lead[] {
     subtreeOf(stmt).some((each) => program.effectsOf(each).some((one) => ['wait', 'send', 'sleep'].includes(one)));
   const rest = between
     .slice(between.findLastIndex(blocks) + 1)
-    .filter((stmt) => stmt.condition ?? stmt.assignments.length > 0);
-  const [unguarded] = rest.flatMap((stmt) => trace.lastRun(execution, stmt, { isOwn: true }) ?? []);
+    .filter((stmt) => stmt.condition ?? program.writesOf(stmt).length > 0);
+  const unguarded = rest[0] && { ...execution, stmt: rest[0], outcome: undefined };
   return [
     blame(0.9, execution, 'unlocks a mutex that is not locked'),
     ...(first ? [blame(0.85, first, 'has unlocked it')] : []),

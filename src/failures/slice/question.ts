@@ -6,8 +6,8 @@ import type { Execution, Moment } from './trace.ts';
 
 /** A question about a run. Its answer is a list of further questions, and in the end of statements to blame. */
 export type Question =
-  /** @property note the finding about it, if there is more than its having run. */
-  | { kind: 'blame'; execution: Execution; line?: number | undefined; note?: string | undefined }
+  /** @property note the finding about it, if there is more than its having run. `isProved`: that finding is a defect, whatever has led to it. */
+  | { kind: 'blame'; execution: Execution; line?: number | undefined; note?: string | undefined; isProved?: true }
   /** Why has an expression its value? `until`: its calls have returned by then. `wanted`: a constant that it should equal. */
   | {
       kind: 'value';
@@ -39,6 +39,10 @@ export function scaled(factor: number, leads: readonly Lead[]): Lead[] {
 
 export function blame(weight: number, execution: Execution, note?: string): Lead {
   return [weight, { kind: 'blame', execution, note }];
+}
+
+export function finding(weight: number, execution: Execution, note: string): Lead {
+  return [weight, { kind: 'blame', execution, note, isProved: true }];
 }
 
 /** A statement, and the values that it has used. */

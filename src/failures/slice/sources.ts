@@ -85,7 +85,7 @@ export class Sources {
       if (write.rpc === undefined)
         sources.push({ kind: 'definition', execution, write, path: [...write.part, ...rest], isWhole });
       if (write.rpc === 'request' || !isWhole) continue;
-      if (write.rpc === undefined && rest[0]?.startsWith('.') && isBlank(write.value))
+      if (!own.some((each) => each.write.rpc === 'reply') && rest[0]?.startsWith('.') && isBlank(write.value))
         sources.push({ kind: 'unset', others });
       return done();
     }

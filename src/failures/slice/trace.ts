@@ -55,6 +55,8 @@ export class Trace {
   readonly #stepsOf: ReadonlyMap<number, readonly RecordedStep[]>;
   /** The statements for which the compiler has made code. The others are silent: they never show in a step. */
   readonly #compiled: ReadonlySet<Stmt | undefined>;
+  readonly #reached: ReadonlySet<Stmt | undefined>;
+  readonly #byPath: ReadonlyMap<number | undefined, readonly RecordedStep[]>;
   readonly #paths = new Map<number | undefined, readonly (Stmt | undefined)[]>();
   readonly #stepsRunning = remembered((node: number) => {
     const byPath = groupBy(this.stepsOf(node), ({ ran }) => ran);
@@ -72,6 +74,8 @@ export class Trace {
       run.record.steps.filter(({ event }) => event < end),
       ({ node }) => node,
     );
+    this.#byPath = groupBy(run.record.steps, ({ ran }) => ran);
+    this.#reached = new Set(code.code.statements.filter(({ isReached }) => isReached).map(this.stmtOf));
     this.#compiled = new Set(code.code.statements.map(this.stmtOf));
   }
 
@@ -84,7 +88,11 @@ export class Trace {
   }
 
   isSilent(stmt: Stmt): boolean {
-    return !this.#compiled.has(stmt);
+    if (!this.#compiled.has(stmt)) return true;
+    if (this.#reached.has(stmt) || stmt.kind !== 'plain' || this.program.callsIn(stmt).length > 0) return false;
+    // Its only code may be that of a panic.
+    const before = blockOf(stmt).findLast(({ at }) => at < stmt.at);
+    return before?.kind === 'plain' && this.#reached.has(before) && this.program.effectsOf(before).length === 0;
   }
 
   bootOf({ node, event }: RecordedStep): RecordedStep | undefined {
@@ -145,6 +153,14 @@ export class Trace {
   /** Has the goroutine of an execution gone on from it in the same step? */
   goesOn(execution: Execution): boolean {
     return this.after(execution).position < this.endOfTurn(execution).position;
+  }
+
+  /** The last one of the assignments that follow an execution without a break. */
+  lastInBlock(execution: Execution): Execution {
+    const later = blockOf(execution.stmt).filter(({ at }) => at >= execution.stmt.at);
+    const end = later.findIndex(({ kind, assignments }) => kind !== 'plain' || assignments.length === 0);
+    const stmt = (end < 0 ? later : later.slice(0, end)).at(-1);
+    return (stmt && this.lastRun(this.endOfTurn(execution), stmt, { since: execution })) ?? execution;
   }
 
   /** The last execution of one of some statements before a moment, on its node and since its boot. */
@@ -235,8 +251,22 @@ export class Trace {
     return stmt === undefined ? execution : this.#executionAt(step, this.#beginOf(step, position), stmt);
   }
 
+  /** The numbers of the steps on all nodes that have run a statement: earlier ones with the same outcome, and any with the other. */
+  runsOf({ stmt, step, outcome }: Execution): { before: number; otherwise: number } {
+    const counts = { before: 0, otherwise: 0 };
+    for (const steps of this.#byPath.values()) {
+      const [stmts, ran] = [this.stmtsIn(steps[0]!), this.code.ranIn(steps[0]!)];
+      if (!stmts.includes(stmt)) continue;
+      const went = (way: boolean) =>
+        ran.some((each, at) => stmts[at] === stmt && each.outcome === (way ? OUTCOME.yes : OUTCOME.no));
+      if (outcome === undefined || went(outcome)) counts.before += lastPlace(steps, step.event - 1) + 1;
+      if (outcome !== undefined && went(!outcome)) counts.otherwise += steps.length;
+    }
+    return counts;
+  }
+
   hasRun(func: Func): boolean {
-    return this.code.code.statements.some((each) => each.isReached && this.stmtOf(each)?.func === func);
+    return func.stmts.some((stmt) => this.#reached.has(stmt));
   }
 
   #lastChoice(moment: Moment, stmt: Stmt, parent: Stmt, filter: Filter): Execution | undefined {

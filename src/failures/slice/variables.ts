@@ -1,15 +1,16 @@
+import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
 import type { Write } from '../source/program.ts';
+import { packageOf } from '../source/program.ts';
 import { accessOf, type Expr, partsOf, type Stmt } from '../source/syntax.ts';
 import { type Asked, blame, examine, type Lead, ofWrite, scaled } from './question.ts';
 import type { Sources } from './sources.ts';
+import type { Path } from './state.ts';
 import { fieldsIn } from './state.ts';
-import type { Trace } from './trace.ts';
+import type { Execution, Trace } from './trace.ts';
 
 /** Follows a variable to its last writer, and to the assignments that have not run since. @see Gyimóthy et al. 1999, relevant slicing. */
-export function whyVariable(
-  { trace, state }: Sources,
-  { moment, path, wanted, package: name }: Asked<'variable'>,
-): Lead[] {
+export function whyVariable(sources: Sources, { moment, path, wanted, package: name }: Asked<'variable'>): Lead[] {
+  const { trace, state } = sources;
   const writes = state.writesTo(name, path.slice(1));
   const recorded = state.writerOf(moment, path);
   // An assignment of the value that is there already changes nothing, and so has no record.
@@ -31,10 +32,6 @@ export function whyVariable(
   const since = recorded ?? { step: boot, position: 0 };
   const share = (isInitial || targets?.length ? 0.8 : 0.45) / Math.sqrt(skipped.length);
   const weight = !isInitial ? 0.8 : boot.isRestart && others.length > 0 ? 0.7 : others.length > 0 ? 0.25 : 0.35;
-  const note =
-    isInitial && boot.isRestart && others.length > 0
-      ? `${fieldsIn(path).at(-1)?.slice(1)} is not set again after the restart`
-      : undefined;
   return [
     ...writers.flatMap((execution) => {
       const own = trace.program.writesOf(execution.stmt);
@@ -46,13 +43,29 @@ export function whyVariable(
       const leads = write
         ? ofWrite(execution, write, [...write.part, ...rest], { control: isInitial ? 0 : 0.8 })
         : examine(1, execution);
-      return scaled(
-        execution === recorded || recorded === undefined ? weight : 0.8 * weight,
-        note ? [blame(0.7, execution, note), ...leads] : leads,
-      );
+      return scaled(execution === recorded || recorded === undefined ? weight : 0.8 * weight, leads);
     }),
+    ...(isInitial && others.length > 0 ? scaled(0.8, notRestored(sources, boot, name, path)) : []),
     ...skipped.map((stmt): Lead => [share, { kind: 'missing', stmt, since, until: moment }]),
   ];
+}
+
+/**
+ * A restart has left a variable as it is in a new server. The statements that restore the others are those that run in a restart,
+ * and not in the first start.
+ */
+export function notRestored({ trace, state }: Sources, boot: RecordedStep, name: string, path: Path): Lead[] {
+  const [first] = trace.stepsOf(boot.node);
+  if (!boot.isRestart || first === undefined) return [];
+  const restoring = trace
+    .executionsIn(boot)
+    .filter(({ stmt }) => packageOf(stmt.func) === name && !trace.stmtsIn(first).includes(stmt));
+  const writers = state.writesTo(name, path.slice(1)).map(({ stmt }) => stmt);
+  const stores = ({ stmt }: Execution) =>
+    trace.program.writesOf(stmt).some(({ target }) => state.isBase(stmt, accessOf(target).base));
+  const last = restoring.filter((each) => trace.turnAt(each) === 0).findLast(stores);
+  if (last === undefined || restoring.some(({ stmt }) => writers.includes(stmt))) return [];
+  return [blame(1.2, last, `the restart does not set ${fieldsIn(path).at(-1)?.slice(1)}`)];
 }
 
 /** The statements that would give a variable a constant: they assign it, or pass it to a function that assigns. */

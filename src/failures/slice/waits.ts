@@ -12,7 +12,7 @@ import {
 import { sendsOn } from './channels.ts';
 import { evaluate } from './evaluate.ts';
 import { whyLocked } from './locks.ts';
-import { type Asked, blame, examine, type Lead } from './question.ts';
+import { type Asked, blame, examine, finding, type Lead } from './question.ts';
 import type { Sources } from './sources.ts';
 import { byTime, type Execution, type Moment, type Trace } from './trace.ts';
 
@@ -93,7 +93,7 @@ function ofCondition(sources: Sources, end: Execution, wait: Execution, conditio
       : lastChangeOf(sources, [end.stmt], end);
   const note = `nothing then wakes the goroutine that waits in line ${wait.stmt.line}`;
   return [
-    ...(write && byTime(write, wait) > 0 ? [blame(holds === false ? 2.5 : 1.6, write, note)] : []),
+    ...(write && byTime(write, wait) > 0 ? [(holds === false ? finding : blame)(1.6, write, note)] : []),
     [0.8, { kind: 'value', execution: end, expr: condition, path: [] }],
     ...(checked ? [blame(0.7, checked)] : []),
   ];

@@ -21,7 +21,7 @@ const FUNCTIONS = {
   unlock: ['unlock', 'runlock'],
   exit: ['exit', 'panic', 'panicf', 'fatal', 'fatalf', 'fatalln'],
   /** The call of a function that is a value: map and reduce in Go, or the `resolve` of a promise. */
-  callback: ['map', 'reduce'],
+  callback: ['map', 'reduce', 'resolve'],
   chance: ['int', 'intn', 'int31', 'int31n', 'int63', 'int63n', 'int64n', 'float64', 'float32', 'random'],
   // Files
   create: ['create', 'createtemp', 'tempfile', 'openfile', 'writefile', 'write'],

@@ -236,7 +236,7 @@ export class GoReader extends TreeReader {
           const [key, value = item] = childrenOf(item);
           return { key: this.textOf(key), value: this.#expr(value) };
         });
-        return { ...span, kind: 'composite', items };
+        return { ...span, kind: 'composite', type: this.textOf(node.childForFieldName('type')), items };
       }
       case 'func_literal':
         return { ...span, kind: 'function', func: this.#readFunc(node, '') };

@@ -128,6 +128,9 @@ export class Program {
     if (call.callee.text === 'int') return [];
     if (call.callee.kind === 'name' && callees.length === 0 && this.declarationOf(stmt, call.callee))
       return ['callback'];
+    // Lists have `map` and `reduce`, too, which take a function.
+    if (call.args.some(({ kind }) => kind === 'function') && effects.includes('callback')) return [];
+    if (call.callee.text === 'Promise.resolve') return [];
     // A student's method may wrap the library's of the same name, and is then called on the receiver itself.
     const isOwn = callees.length > 0 && accessOf(call.callee).path.length <= 1;
     const isBelow = callees.every((each) => packageOf(each) !== packageOf(stmt.func));

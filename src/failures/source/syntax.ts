@@ -16,7 +16,7 @@ export type Expr = Span &
     | { kind: 'call'; callee: Expr; args: readonly Expr[] }
     /** Also `[:]`, `?:`, `<-`, `await`, `range` for an element and `keys` for its key, and `()` for a conversion. */
     | { kind: 'operation'; operator: string; operands: readonly Expr[] }
-    | { kind: 'composite'; items: readonly { key?: string; value: Expr }[] }
+    | { kind: 'composite'; type?: string; items: readonly { key?: string; value: Expr }[] }
     | { kind: 'function'; func: Func }
   );
 

@@ -68,7 +68,11 @@ function ofResult(trail: Trail): KeyEvent[] {
   const isDone = answer?.err === 'OK' || !answer?.err;
   const content = contentOf(trail);
   const isRead = READ.test(operation.method);
-  const reply = told(trail, answer?.replied, { field: isRead && isDone && content ? 'value' : 'err' });
+  const reply = told(
+    trail,
+    answer?.replied,
+    isRead && isDone ? { effect: 'reply', field: content ? 'value' : undefined } : { field: 'err' },
+  );
   if (answer === undefined || !isPassedOn(trail) || /^(acquire|release)$/.test(operation.method))
     return [...told(trail, operation.end, { effect: 'return' }), ...reply];
   const held = holdings.findLast(({ step }) => step.node === answer.to && step.event <= until);

@@ -129,12 +129,13 @@ function interruption({ run, present, calls, since }: Group): Wait[] {
   const candidate: Wait = {
     node,
     text: `starts an election ${showNumber(atMs - msAt(run, heard?.arrived ?? since))} ms after the last RPC from its leader`,
-    criteria: [{ event, effect: 'send' }],
-    mistake: heard && { event, rule: 'keep-leader' },
+    criteria: heard?.arrived === undefined ? [] : [{ event: heard.arrived, effect: 'clock', isUnchecked: true }],
+    mistake: heard && { event, rule: 'keep-leader', effect: 'send' },
   };
   const last = before.at(-1);
   const silenceMs = atMs - msAt(run, last?.sent ?? since);
-  if (last === undefined || silenceMs < SILENCE_MS) return [candidate];
+  const isMute = calls.every(({ kind }) => kind === 'vote');
+  if (last === undefined || (silenceMs < SILENCE_MS && !isMute)) return [candidate];
   const awaited = before.findLast(
     ({ kind, returned = event, failed = event }) => kind !== 'vote' && Math.min(returned, failed) >= event,
   );
@@ -145,7 +146,7 @@ function interruption({ run, present, calls, since }: Group): Wait[] {
   const lastStep = Math.max(last.sent, run.changesOf(leader).findLast(({ at }) => at < event)?.at ?? 0);
   const found: Wait['mistake'] =
     awaited === undefined
-      ? { event: lastStep, rule: 'send-heartbeats', effect: 'sleep' }
+      ? { event: lastStep, rule: 'send-heartbeats', isOmission: true }
       : { event: awaited.sent, rule: 'call-in-parallel', effect: 'send' };
   const silent: Wait = {
     node: leader,

@@ -74,7 +74,7 @@ export const reducesAfterMaps: Obligation<Trail> = (trail) => {
     const { replied = 0 } = given;
     const sources = new Set(files.map(({ lastWrite }) => attemptAt(run, lastWrite?.event)?.task));
     const open = maps.find((map) => !isReported(run, map, replied) && !sources.has(map.task));
-    if (kind !== 'reduce' || (open === undefined && named === undefined)) return undefined;
+    if (kind !== 'reduce' || (open === undefined && named === undefined && maps.length > 0)) return undefined;
     const state = open ? `${showTask(run, open)} has not been reported` : 'a file has not been mapped';
     const what = `gives ${run.name(given.from)} ${showReply(run, given)}, although ${state}`;
     return [...surplusReport(trail, replied), cause(run, replied, what, partingFrom(trail, 'map', replied))];

@@ -36,7 +36,8 @@ export function* wrongAppends(run: RecordedRun): Generator<Damage> {
     const isWhole = snapshotIndex === undefined ? !isTrimmed : !(numberAt(variables, snapshotIndex) > 0);
     const isComparable = isWhole && list.parts.size - (head ?? 0) >= call.lastIndex;
     const kept = call.isAccepted && isComparable ? keptConflict(run, answered, head ?? 0) : undefined;
-    const wrong = staleWrite(run, answered) ?? keptTail(run, answered) ?? (matches > 0 ? kept : undefined);
+    const unstored = isWhole && !isComparable ? notStored(run, answered) : undefined;
+    const wrong = staleWrite(run, answered) ?? unstored ?? keptTail(run, answered) ?? (matches > 0 ? kept : undefined);
     matches += Number(call.isAccepted === true && isComparable && kept === undefined);
     if (wrong === undefined) continue;
     const isKnown = modelOf(run, node)?.suspicions.some((each) => each.event === event && each.isSure);
@@ -63,6 +64,21 @@ function staleWrite(
   if (list.writer.event !== replied || arrived !== replied || !(term < own)) return undefined;
   const what = `changes its log for a stale ${name} from term ${term} while in term ${own}`;
   return { ...mistake(run, replied, what, 'refuse-old-term'), isUnchecked: true };
+}
+
+function notStored(run: RecordedRun, { call, list, path }: Answered): KeyEvent | undefined {
+  const size = list.parts?.size ?? 0;
+  // An unused first element may be counted.
+  if (
+    !call.isAccepted ||
+    call.arrived !== call.replied ||
+    list.text !== 'list' ||
+    list.writer.event === call.replied ||
+    size > call.lastIndex
+  )
+    return undefined;
+  const what = `acknowledges index ${call.lastIndex}, but leaves ${showPath(path.slice(1))} at length ${size}`;
+  return { ...mistake(run, call.replied, what, 'append-new'), variable: path };
 }
 
 /** The terms in a log never decrease. */

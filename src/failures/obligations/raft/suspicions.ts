@@ -49,8 +49,8 @@ export function tell(run: RecordedRun, suspicion: Suspicion): KeyEvent[] {
 }
 
 /** The part of a step that breaks a rule. */
-function focusOf(run: RecordedRun, { rule, event, field }: Suspicion): Focus {
-  const { currentTerm, log } = raftVariables(run);
+function focusOf(run: RecordedRun, { rule, event, field, indices, basis }: Suspicion): Focus {
+  const { currentTerm, votedFor, log } = raftVariables(run);
   const answer = raftCalls(run).find(({ replied }) => replied === event)?.names.yes;
   if (field !== undefined) return { field, effect: 'send' };
   if (OF_DELIVERY.includes(rule))
@@ -66,6 +66,11 @@ function focusOf(run: RecordedRun, { rule, event, field }: Suspicion): Focus {
       return run.statusAt(run.step(event)?.node ?? -1, event).isLeader
         ? { variable: currentTerm, effect: 'role', field: 'isLeader' }
         : { variable: currentTerm, isUnchecked: true };
+    case 'persist':
+      return {
+        variable: indices !== undefined ? log : basis?.length ? votedFor : currentTerm,
+        effect: run.step(event)?.isRestart ? 'decode' : 'save',
+      };
     case 'late-reply':
     case 'count-voters':
       return { isUnchecked: true };
@@ -144,12 +149,15 @@ export function overcountedMatch(
     const truth = `${run.name(to)} has acknowledged ${acknowledged > 0 ? `only index ${acknowledged}` : 'nothing'} in term ${term}`;
     const { event: written, site } = variable.writer;
     if (written < elected)
-      return mistake(
-        run,
-        elected,
-        `becomes leader and leaves ${name} at ${variable.text}, although ${truth}`,
-        'count-replicas',
-      );
+      return {
+        ...mistake(
+          run,
+          elected,
+          `becomes leader and leaves ${name} at ${variable.text}, although ${truth}`,
+          'count-replicas',
+        ),
+        variable: matchIndex,
+      };
     const answered = calls.find(({ returned }) => returned === written);
     const isRejected = answered?.isAccepted === false;
     const ofReply = answered?.kind === 'snapshot' ? 'match-snapshot' : 'match-sent';

@@ -69,7 +69,7 @@ export function afterRestore(trail: Trail, divergence: Divergence, mismatch: Mis
   const omitted = saved && omittedIn(trail, saved, divergence, mismatch);
   if (saved === undefined || omitted === undefined) {
     const [writer] = mismatch.writers;
-    const focus = writer?.event === restore.event && writer.site >= 0 ? { site: writer.site } : {};
+    const focus = { variable: divergence.variable, ...(writer?.event === restore.event && { site: writer.site }) };
     return wrongRestore(run, restore, result).map((each) =>
       each.event === restore.event ? { ...each, ...focus } : each,
     );
