@@ -183,7 +183,12 @@ function ofReturn(trace: Trace, step: RecordedStep, field: string | undefined): 
   const [all, funcs] = [trace.executionsIn(step), funcsNamed(trace, method)];
   const last = all.findLast(({ stmt }) => funcs.includes(stmt.func) && stmt.kind !== 'defer') ?? all.at(-1);
   if (last === undefined) return [];
+  // A method may only pass on that another one has returned.
+  const inner = all
+    .filter(({ stmt }) => stmt.kind === 'return' && stmt.parent !== undefined && stmt.func !== last.stmt.func)
+    .slice(-2);
   return [
+    ...inner.flatMap((execution): Lead[] => [[0.6, { kind: 'reach', execution, isLocal: true }]]),
     ...ofResult(last, method, field),
     ...(funcs.includes(last.stmt.func) ? [] : [[0.9, { kind: 'reach', execution: last }] as const]),
   ];
@@ -269,8 +274,8 @@ function ofWholeStep(trace: Trace, step: RecordedStep): Lead[] {
       isChange(each)
         ? scaled(0.8, ofChange(trace, each))
         : each.stmt.condition && each.stmt.kind !== 'loop'
-          ? examine(0.7, each)
-          : [blame(0.4, each)],
+          ? examine(0.55, each)
+          : [blame(0.3, each)],
     ),
     ...(step.replies && isOwnReply ? ofEffect(trace, step, { event: step.event, effect: 'reply' }) : []),
     ...(step.returns ? ofReturn(trace, step, undefined) : []),

@@ -40,7 +40,7 @@ function ofBase(sources: Sources, asked: Asked<'value'>, base: Expr, path: Path)
         only?.kind === 'definition' &&
         /^(true|false)$/.test(only.write.value?.text ?? '') &&
         !only.execution.stmt.func.isTopLevel;
-      if (isFlag && only.write.declares) return [finding(1, only.execution, `nothing else assigns ${base.text}`)];
+      if (isFlag && only.write.declares) return [finding(0.7, only.execution, `nothing else assigns ${base.text}`)];
       return all.flatMap((source) => ofSource(sources, asked, source, { skipped, shown }));
     }
     case 'composite': {
@@ -181,7 +181,7 @@ function ofCall(sources: Sources, asked: Asked<'value'>, call: Call, path: Path)
       return part(isHolder ? 0.6 : 1, asked, each, isHolder ? path : path.slice(Number(path[0]?.startsWith('['))));
     return part(0.9, asked, each, callees.length > 0 || COPIES.test(name) ? path : []);
   });
-  return effects.includes('decode') ? [...ofDecode(trace, execution, call), ...scaled(0.5, inputs)] : inputs;
+  return effects.includes('decode') ? [...ofDecode(trace, execution, call, path), ...scaled(0.5, inputs)] : inputs;
 }
 
 function ofReturn(

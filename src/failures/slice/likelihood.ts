@@ -1,4 +1,5 @@
-import { exprsOf, isOperation, operandsOf } from '../source/syntax.ts';
+import { isFirstBoot } from '../record/recorded-run.ts';
+import { type Expr, exprsOf, isOperation, operandsOf } from '../source/syntax.ts';
 import { evaluate } from './evaluate.ts';
 import type { Asked, Question } from './question.ts';
 import type { Sources } from './sources.ts';
@@ -13,69 +14,69 @@ export interface Blamed {
   sum: number;
 }
 
-const ORDERS = ['<', '<=', '>', '>='];
+/**
+ * The factor by which each trait makes a line likelier than others that leads of the same weight end at. They are fitted to
+ * faulty lines of known runs; docs/internals/explanations.md has the method.
+ */
+const FACTORS = {
+  /** A condition for which the compiler has made no code. */
+  isConstant: 2.1,
+  /** The slice has found something missing there. */
+  hasFinding: 1.5,
+  compares: 1.35,
+  /** One operand of `&&` or `||` was true, and the other false. */
+  isDecidedByOne: 1.15,
+  hasLogic: 1.1,
+  computes: 1.1,
+  keepsFromRunning: 1.07,
+  sends: 0.8,
+  assignsLocal: 0.8,
+  isInFirstStart: 0.8,
+  isCase: 0.75,
+  locks: 0.75,
+  // These grow with the logarithm of a number.
+  size: 1.17,
+  leads: 1.06,
+  /** A line that has run in many earlier steps, or has many callers, has mostly done well. */
+  earlierRuns: 0.93,
+  callSites: 0.83,
+};
 
-export const FACTORS: Record<string, number> = {};
+type Traits = Record<keyof typeof FACTORS, number | boolean>;
 
 export function likelihoodOf(sources: Sources, blamed: Blamed): number {
   const traits = traitsOf(sources, blamed);
   (globalThis as any).FIT?.(blamed, traits);
-  return Object.entries(traits).reduce(
-    (product, [name, degree]) => product * (FACTORS[name] ?? 1) ** Number(degree),
-    blamed.weight,
-  );
+  const names = Object.keys(FACTORS) as (keyof Traits)[];
+  return names.reduce((product, name) => product * FACTORS[name] ** Number(traits[name]), blamed.weight);
 }
 
-function traitsOf(
-  sources: Sources,
-  { blame: { execution, line, note, isProved }, weight, sum, by }: Blamed,
-): Record<string, number | boolean> {
+function traitsOf(sources: Sources, { blame: { execution, line, note, isProved }, weight, sum, by }: Blamed): Traits {
   const { trace } = sources;
-  const { stmt, step, outcome } = execution;
+  const { stmt, step } = execution;
   const exprs = exprsOf(stmt).filter((each) => line === undefined || each.line === line || stmt.line === stmt.lastLine);
   const has = (...operators: string[]) => exprs.some((each) => isOperation(each, ...operators));
-  const hasOperands = (operators: readonly string[], areEqual: boolean) =>
-    exprs.some((each) => {
-      const [a, b] = isOperation(each, ...operators)
-        ? operandsOf(each).map((one) => evaluate(sources, execution, one)?.plain)
-        : [];
-      return a !== undefined && b !== undefined && (a === b) === areEqual;
-    });
-  const runs = trace.runsOf(execution);
+  const differ = (expr: Expr) => {
+    const [a, b] = operandsOf(expr).map((each) => evaluate(sources, execution, each)?.plain);
+    return a !== undefined && b !== undefined && a !== b;
+  };
   const effects = trace.program.effectsOf(stmt);
   return {
-    ways: Math.log(sum / weight),
-    proved: isProved === true,
-    noted: note !== undefined && !isProved,
-    [by]: true,
-    isIf: stmt.kind === 'if',
-    isCase: stmt.kind === 'case' || stmt.kind === 'switch' || stmt.kind === 'select',
-    isLoop: stmt.kind === 'loop',
-    endless: stmt.kind === 'loop' && stmt.parent === undefined && stmt.assignments.length === 0,
-    isReturn: stmt.kind === 'return',
-    orders: has(...ORDERS),
-    equals: has('==', '!='),
-    logic: has('&&', '||'),
-    arithmetic: has('+', '-', '*', '/', '%', '[:]', '++', '+=', '-='),
-    stores: stmt.assignments.some(({ target }) => target.kind !== 'name'),
-    local: stmt.assignments.some(({ target }) => target.kind === 'name'),
-    part: line !== undefined && line !== stmt.line,
-    effect: effects.some((each) => each !== 'lock' && each !== 'unlock' && each !== 'send' && each !== 'wait'),
+    isConstant: stmt.kind === 'if' && trace.isSilent(stmt),
+    hasFinding: note !== undefined && !isProved,
+    compares: has('<', '<=', '>', '>='),
+    isDecidedByOne: exprs.some((each) => isOperation(each, '&&', '||') && differ(each)),
+    hasLogic: has('&&', '||'),
+    computes: has('+', '-', '*', '/', '%', '[:]', '++', '+=', '-='),
+    keepsFromRunning: by === 'missing',
     sends: effects.includes('send'),
+    assignsLocal: stmt.assignments.some(({ target }) => target.kind === 'name'),
+    isInFirstStart: isFirstBoot(step),
+    isCase: ['case', 'switch', 'select'].includes(stmt.kind),
     locks: effects.includes('lock') || effects.includes('unlock'),
-    calls: trace.program.callsIn(stmt).some((call) => trace.program.calleesOf(stmt, call).length > 0),
-    constant: stmt.kind === 'if' && trace.isSilent(stmt),
-    boundary: hasOperands(ORDERS, true),
-    mixed: hasOperands(['&&', '||'], false),
-    nil: exprs.some(({ text }) => text === 'nil' || text === 'undefined'),
-    passed: stmt.kind === 'if' && outcome === false,
-    accessor: stmt.func.stmts.length <= 3 && stmt.func.name !== '',
-    sites: Math.log(1 + trace.program.callSitesOf(stmt.func).length),
-    boot: step.told === 'boot' && !step.isRestart,
-    before: Math.log(1 + runs.before),
-    first: runs.before === 0,
-    oneSided: stmt.kind === 'if' && runs.otherwise === 0,
-    rare: Math.log((1 + runs.otherwise + runs.before) / (1 + runs.before)),
     size: Math.log(1 + exprs.length),
+    leads: Math.log(sum / weight),
+    earlierRuns: Math.log(1 + trace.runsBefore(execution)),
+    callSites: Math.log(1 + trace.program.callSitesOf(stmt.func).length),
   };
 }

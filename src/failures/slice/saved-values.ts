@@ -3,10 +3,11 @@ import type { Effect } from '../source/effects.ts';
 import { packageOf } from '../source/program.ts';
 import type { Call, Func, Stmt } from '../source/syntax.ts';
 import { blame, examine, type Lead } from './question.ts';
+import type { Path } from './state.ts';
 import { byTime, type Execution, endOf, type Moment, type Trace } from './trace.ts';
 
 /** The nth value that a function decodes is the nth that the last one has encoded. */
-export function ofDecode(trace: Trace, execution: Execution, call: Call): Lead[] {
+export function ofDecode(trace: Trace, execution: Execution, call: Call, path: Path): Lead[] {
   const { program } = trace;
   const callsOf = ({ stmts }: Func, effect: Effect) =>
     stmts.flatMap((stmt) =>
@@ -25,7 +26,7 @@ export function ofDecode(trace: Trace, execution: Execution, call: Call): Lead[]
   const encoded = trace.lastRun(endOf(last.step), twin.stmt) ?? last;
   return [
     blame(0.8, encoded),
-    ...twin.call.args.map((expr): Lead => [0.5, { kind: 'value', execution: encoded, expr, path: [] }]),
+    ...twin.call.args.map((expr): Lead => [0.7, { kind: 'value', execution: encoded, expr, path }]),
   ];
 }
 

@@ -3,7 +3,7 @@ import type { Change } from '../../harness/nodes/variables/changes.ts';
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
 import { applyChange, noVariables, overlaps, type Variable, variableAt } from '../own-code/variable.ts';
 import { packageOf, type Write } from '../source/program.ts';
-import { accessOf, type Expr, type Func, type Stmt } from '../source/syntax.ts';
+import { accessOf, type Expr, receiverOf, type Stmt } from '../source/syntax.ts';
 import { type Execution, endOf, type Moment, type Trace } from './trace.ts';
 
 export type Path = readonly string[];
@@ -134,9 +134,4 @@ export class State {
     }
     return found;
   }
-}
-
-/** A literal has the receiver of the method around it. */
-function receiverOf(func: Func): Func['receiver'] {
-  return func.receiver ?? (func.outer && receiverOf(func.outer.func));
 }

@@ -251,18 +251,14 @@ export class Trace {
     return stmt === undefined ? execution : this.#executionAt(step, this.#beginOf(step, position), stmt);
   }
 
-  /** The numbers of the steps on all nodes that have run a statement: earlier ones with the same outcome, and any with the other. */
-  runsOf({ stmt, step, outcome }: Execution): { before: number; otherwise: number } {
-    const counts = { before: 0, otherwise: 0 };
-    for (const steps of this.#byPath.values()) {
+  /** The number of earlier steps, on all nodes, that have run a statement with the same outcome. */
+  runsBefore({ stmt, step, outcome }: Execution): number {
+    const way = outcome ? OUTCOME.yes : OUTCOME.no;
+    return [...this.#byPath.values()].reduce((count, steps) => {
       const [stmts, ran] = [this.stmtsIn(steps[0]!), this.code.ranIn(steps[0]!)];
-      if (!stmts.includes(stmt)) continue;
-      const went = (way: boolean) =>
-        ran.some((each, at) => stmts[at] === stmt && each.outcome === (way ? OUTCOME.yes : OUTCOME.no));
-      if (outcome === undefined || went(outcome)) counts.before += lastPlace(steps, step.event - 1) + 1;
-      if (outcome !== undefined && went(!outcome)) counts.otherwise += steps.length;
-    }
-    return counts;
+      const isAlike = stmts.some((each, at) => each === stmt && (outcome === undefined || ran[at]?.outcome === way));
+      return count + (isAlike ? lastPlace(steps, step.event - 1) + 1 : 0);
+    }, 0);
   }
 
   hasRun(func: Func): boolean {

@@ -13,6 +13,7 @@ import {
   type Func,
   isOperation,
   lastName,
+  receiverOf,
   type SourceTree,
   type Stmt,
 } from './syntax.ts';
@@ -132,7 +133,9 @@ export class Program {
     if (call.args.some(({ kind }) => kind === 'function') && effects.includes('callback')) return [];
     if (call.callee.text === 'Promise.resolve') return [];
     // A student's method may wrap the library's of the same name, and is then called on the receiver itself.
-    const isOwn = callees.length > 0 && accessOf(call.callee).path.length <= 1;
+    const { base, path } = accessOf(call.callee);
+    const isOwn =
+      callees.length > 0 && (path.length === 0 || (path.length === 1 && base.text === receiverOf(stmt.func)?.name));
     const isBelow = callees.every((each) => packageOf(each) !== packageOf(stmt.func));
     return effects.filter((effect) => (OF_LOWER_LAB.includes(effect) ? isBelow : !isOwn || isBelow));
   }

@@ -162,3 +162,8 @@ export function blockOf({ parent, func, isElse }: Stmt): Stmt[] {
 export function subtreeOf(stmt: Stmt): Stmt[] {
   return [stmt, ...stmt.children.flatMap(subtreeOf)];
 }
+
+/** A literal has the receiver of the method around it. */
+export function receiverOf(func: Func): Func['receiver'] {
+  return func.receiver ?? (func.outer && receiverOf(func.outer.func));
+}

@@ -105,7 +105,7 @@ function wrongWrite(run: RecordedRun, suspicion: Suspicion): KeyEvent | undefine
     'term-grows': currentTerm,
   }[rule as string];
   const site = changeOf(run, event, changed)?.[2];
-  if (site !== undefined) return { ...mistake(run, event, what, rule), site };
+  if (site !== undefined) return { ...mistake(run, event, what, rule), variable: changed };
   const overcounted = OF_COUNTING.includes(rule) ? overcountedMatch(run, node, event, from) : undefined;
   if (overcounted !== undefined || ![...OF_COUNTING, 'own-term', 'follower-commit'].includes(rule)) return overcounted;
   const variable = valueAt(run, node, event, commitIndex);
