@@ -11,6 +11,7 @@ export function explainCommand(): Command {
       'number of an error or warning of the last labs test (default: 1), name of a test, replay token, or file from labs shrink; or a part, for --coverage',
     )
     .option('--html <file>', 'also write the whole run as a web page')
+    .option('--lines <n>', 'number of the lines behind a failure to quote with their values, up to 30 (default: 3)')
     .option('--at <event>', 'show an event’s statements and variables; `end`: the last variables of each server')
     .option('--var <name>', 'list the changes of a variable on all servers; with --at: show what last wrote it')
     .option('--line <file:line>', 'list the events that ran a line')

@@ -10,6 +10,7 @@ export interface Questions {
 /** The options of `labs explain`, as commander delivers them. */
 export interface ExplainOptions extends CodeOptions, Questions {
   html?: string;
+  lines?: string;
   coverage?: boolean;
   lcov?: string;
   coverprofile?: string;

@@ -1,7 +1,7 @@
 import chalk from 'chalk';
 import { groupBy } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
-import { shownLine } from '../../base/shown-text.ts';
+import { shownLine, shownText } from '../../base/shown-text.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import type { CodeOfRun, Ran } from '../../failures/own-code/code-of-run.ts';
 import type { Statement } from '../../failures/own-code/own-code.ts';
@@ -23,7 +23,13 @@ const PIPE_COLUMNS = 140;
 
 /** A line of the terminal, wrapped under its beginning. The text may be a student's. */
 export function hanging(start: string, text: string): string {
-  return wrapText(start, shownLine(text, 400), windowColumns());
+  return wrapText(
+    start,
+    shownText(text, 400)
+      .replaceAll(/\s*[\t\n]\s*/g, ' ')
+      .trim(),
+    windowColumns(),
+  );
 }
 
 /** `event 2,620, 21,493.4 ms: server 4 applies index 15`. The number can be copied into `--at`. */

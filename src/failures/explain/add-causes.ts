@@ -6,7 +6,7 @@ import { signatureOf } from '../../labs/lab-test/signature.ts';
 import { endOf, hasOwnPlace, type RunFailure } from '../../labs/lab-test/test-run.ts';
 import { proofInRaft } from '../obligations/proofs.ts';
 import { SourceFiles } from '../own-code/source-files.ts';
-import { type Explanation, explainRun, READING_MS_MAX, readWithin, type Sources } from './explain-run.ts';
+import { type Explanation, explainRun, type Sources } from './explain-run.ts';
 import { rootCauseOf } from './root-cause-of.ts';
 
 /** The events of all runs that one command repeats for their causes. They take a few seconds. */
@@ -24,8 +24,14 @@ interface Failed extends CellResult {
 /**
  * Gives failures and findings their root causes, and the hints that follow from their stories. For these, the first failing run
  * of each test is repeated. If that would take long, each kind of failure has its turn before any has a second one.
+ *
+ * @param onError gets an error of `labs` itself in a repetition. The verdict stands without that explanation.
  */
-export async function addCauses(results: readonly CellResult[], options: CellRunnerOptions): Promise<CellResult[]> {
+export async function addCauses(
+  results: readonly CellResult[],
+  options: CellRunnerOptions,
+  onError: (error: unknown) => undefined,
+): Promise<CellResult[]> {
   const { submission } = options;
   const files = new SourceFiles(submission.folder);
   const explained = new Map<RunFailure, RunFailure>();
@@ -38,8 +44,8 @@ export async function addCauses(results: readonly CellResult[], options: CellRun
       const hasSteps = events === 0 || events + run.events <= STEPS_MAX;
       events += run.events;
       const sources = hasSteps ? { submission, map: submission.sourceMap(cell.test.entry.name) } : undefined;
-      const explanation = await explanationOf(failed, runner, sources);
-      const rootCause = explanation && readWithin(() => rootCauseOf(failure, files, explanation), READING_MS_MAX);
+      const explanation = await explanationOf(failed, runner, sources).catch(onError);
+      const rootCause = explanation && rootCauseOf(failure, files, explanation);
       const hint = takesHint(failed) ? explanation?.hint : undefined;
       if (rootCause !== undefined) explained.set(failure, { ...failure, hint: hint ?? failure.hint, rootCause });
     }
@@ -56,6 +62,7 @@ export async function addCauses(results: readonly CellResult[], options: CellRun
 export async function withHint({ cell, run }: CellResult, runner: CellRunner): Promise<CellRun> {
   const failure = endOf(run);
   if (failure === undefined || !takesHint({ cell, run, failure }) || !mayHaveStory({ cell, run, failure })) return run;
+  if (hasOwnPlace(failure)) return run;
   // A submission can send anything. Its grade stands without a hint.
   const { hint } = (await explanationOf({ cell, run, failure }, runner).catch(() => undefined)) ?? failure;
   return mapFailures(run, (each) => (each === failure ? { ...each, hint } : each));
@@ -74,14 +81,14 @@ function worthRepeating(results: readonly CellResult[]): Failed[] {
   const kinds = firstsBy(firsts, ({ failure }) => signatureOf(failure));
   const findings = results.flatMap((result) => (result.run.findings ?? []).map((failure) => ({ ...result, failure })));
   const shown = groupsOf(findings, ({ failure }) => failure.key).map(([first]) => first);
-  const needStory = [...firsts, ...shown.filter(mayHaveStory)].filter(({ failure }) => !hasOwnPlace(failure));
-  // A failure with a place of its own is repeated only for what it has printed.
+  const needStory = [...firsts, ...shown.filter(mayHaveStory)].filter(({ failure }) => failure.race === undefined);
+  // A race has both its lines, and is repeated only for what it has printed.
   return [...new Set([...kinds.slice(0, 1), ...kinds.filter((each) => needStory.includes(each)), ...needStory])];
 }
 
 /** The tests of standalone programs follow the messages themselves, and have better hints than a story. */
 function takesHint({ cell, run, failure }: Failed): boolean {
-  return failure === endOf(run) && !hasOwnPlace(failure) && !cell.test.entry.standalone;
+  return failure === endOf(run) && !cell.test.entry.standalone;
 }
 
 function isOfCourse({ cell, run }: CellResult): boolean {
@@ -95,7 +102,7 @@ async function explanationOf(
 ): Promise<Explanation | undefined> {
   const { run: again, observations } = await runner.run(cell, sources === undefined ? 'events' : 'steps');
   if (observations.record === undefined || again.digest !== run.digest) return undefined;
-  return explainRun(observations.record, failure, sources, READING_MS_MAX);
+  return explainRun(observations.record, failure, sources);
 }
 
 function mayHaveStory({ run: { status, digest, bytes }, failure }: Failed): boolean {

@@ -5,8 +5,10 @@ import { hasOwnPlace, type RunFailure } from '../../labs/lab-test/test-run.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
 import { RULES, type RuleName } from '../obligations/rules.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
+import { hasService } from '../record/requests.ts';
 
 const SEEN_CHARS_MAX = 240;
+const BELOW_SERVICE = 'this step is your Raft’s: mend it before you change the service';
 
 interface Told {
   run: RecordedRun;
@@ -22,7 +24,8 @@ export function hintFromStory(story: Told, failure: RunFailure): string {
   if (mistake === undefined) return failure.hint;
   const seen = `at ${showNumber(story.run.step(mistake.event)?.atMs ?? 0)} ms, ${shownLine(mistake.text, SEEN_CHARS_MAX)}`;
   const broken = brokenRule(story, failure);
-  return broken === undefined ? failure.hint || seen : `${seen}\n${broken.rule}`;
+  const hint = broken === undefined ? failure.hint || seen : `${seen}\n${broken.rule}`;
+  return mistake.isOfRaft && hasService(story.run) ? `${hint}\n${BELOW_SERVICE}` : hint;
 }
 
 /** The rule that a story shows to be broken, and the step that breaks it, in words. */
@@ -37,6 +40,7 @@ export function brokenRule(
 }
 
 function mistakeIn({ keyEvents }: Told, failure: RunFailure): KeyEvent | undefined {
-  if (hasOwnPlace(failure) || failure.cause === 'ignored-value') return undefined;
-  return keyEvents.find(({ role }) => role === 'mistake');
+  const found = failure.cause === 'ignored-value' ? undefined : keyEvents.find(({ role }) => role === 'mistake');
+  // A failure with a place of its own knows more than its checker's steps, unless it is a crash that follows from a broken rule.
+  return hasOwnPlace(failure) && (failure.kind !== 'crash' || found?.rule === undefined) ? undefined : found;
 }

@@ -21,7 +21,8 @@ type NotedPlace = SourcePlace & { note?: string | undefined };
 export function rootCauseOf(failure: RunFailure, files: SourceFiles, explanation?: Explanation): RootCause {
   const suspects =
     explanation?.suspects.map(({ file, line, note }) => ({ file: files.pathOf(file), line, note })) ?? [];
-  const places: NotedPlace[] = suspects.length > 0 ? suspects : ownPlaces(failure);
+  const own = ownPlaces(failure);
+  const places: NotedPlace[] = suspects.length > 0 && failure.race === undefined ? suspects : own;
   const distinct = new Map(places.toReversed().map((place) => [`${place.file}:${place.line}`, place]));
   const lines = places
     .filter((place) => distinct.get(`${place.file}:${place.line}`) === place)
@@ -31,7 +32,7 @@ export function rootCauseOf(failure: RunFailure, files: SourceFiles, explanation
   const { steps = [] } = explanation?.story.run.record ?? {};
   const hasOutput = steps.some(({ prints }) => prints !== undefined);
   return {
-    keys: keysOf(failure, broken?.name, lines[0]),
+    keys: keysOf(failure, broken?.name, [lines[0], own[0] && quoted(own[0], files)]),
     ...(broken && { mistake: { step: broken.step, rule: broken.rule } }),
     lines,
     ...(hasOutput && { hasOutput }),
@@ -39,10 +40,15 @@ export function rootCauseOf(failure: RunFailure, files: SourceFiles, explanation
 }
 
 /** One mistake breaks its rule in many runs, at whatever line. A line may break several rules, and crash as well. */
-function keysOf({ race, unsentField }: RunFailure, rule: string | undefined, first: QuotedLine | undefined): string[] {
+function keysOf(
+  { race, unsentField }: RunFailure,
+  rule: string | undefined,
+  firsts: readonly (QuotedLine | undefined)[],
+): string[] {
   if (race !== undefined) return [race.cause, ...(race.object ? [`data race on ${race.object}`] : [])];
   if (unsentField !== undefined) return [`unsent field ${unsentField}`];
-  return [...(rule ? [`rule ${rule}`] : []), ...(first ? [`line ${first.file}:${first.line}`] : [])];
+  const lines = firsts.flatMap((first) => (first ? `line ${first.file}:${first.line}` : []));
+  return [...(rule ? [`rule ${rule}`] : []), ...new Set(lines)];
 }
 
 /** The frames of a stack; of several stacks, the innermost frame of each. */

@@ -8,6 +8,8 @@ export interface KeyEvent extends Evidence, Focus {
   isSupposed?: true;
   /** The rule that the step breaks; absent: the run does not show which. */
   rule?: RuleName;
+  /** Is it one of Raft's obligations that the step breaks? */
+  isOfRaft?: true;
   /** May the mistake be in the statements of this step, too? */
   isCause?: true;
   /** True for the likeliest of several causes. */

@@ -63,7 +63,13 @@ function withMistake(run: RecordedRun, failure: ToldFailure, { repetition, trail
   const ending = isHang ? named.filter(({ role }) => role === 'consequence') : named;
   // A service waits when its Raft does.
   const inRaft = brokenInRaft(facts)?.filter(isStep);
-  if (inRaft?.length) return { keyEvents: merged(ending, inRaft) };
+  if (inRaft?.length)
+    return {
+      keyEvents: merged(
+        ending,
+        inRaft.map((each) => (each.rule ? { ...each, isOfRaft: true } : each)),
+      ),
+    };
   const focused = named.map((each) => focusEvidence(run, failure, each));
   const shown =
     named.length > 0 ? focused : lastStep(run, failure, trail).map((each) => focusEvidence(run, failure, each));

@@ -76,3 +76,8 @@ function requestOf(run: RecordedRun, message: RecordedMessage): Request {
     err: field(run.value(message.value), 'err'),
   };
 }
+
+/** Does a service run on top of Raft, or without it? */
+export function hasService(run: RecordedRun): boolean {
+  return requestsOf(run).length > 0 || run.record.steps.some(({ call }) => call?.method === 'submit');
+}

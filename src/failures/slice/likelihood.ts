@@ -46,7 +46,6 @@ type Traits = Record<keyof typeof FACTORS, number | boolean>;
 
 export function likelihoodOf(sources: Sources, blamed: Blamed): number {
   const traits = traitsOf(sources, blamed);
-  (globalThis as any).FIT?.(blamed, traits);
   const names = Object.keys(FACTORS) as (keyof Traits)[];
   return names.reduce((product, name) => product * FACTORS[name] ** Number(traits[name]), blamed.weight);
 }

@@ -133,6 +133,7 @@ export class GoReader extends TreeReader {
     const operator = this.textOf(node.childForFieldName('operator'));
     switch (node.type) {
       case 'var_spec':
+        this.#namesOf(node);
         return assign(
           fieldsNamed(node, 'name').map((name) => this.#expr(name)),
           part('value'),
@@ -177,15 +178,15 @@ export class GoReader extends TreeReader {
 
   /** The names in a list of fields or parameters. An embedded field has the name of its type. */
   #namesIn(list: Node | null | undefined): string[] {
-    return childrenOf(list).flatMap((each) => {
-      const [names, type] = [
-        fieldsNamed(each, 'name').map((name) => this.textOf(name)),
-        each.childForFieldName('type'),
-      ];
-      const typeName = /\w*$/.exec(this.textOf(type))?.[0] ?? '';
-      if (type?.type === 'channel_type') for (const name of names) this.tree.channels.set(name, typeName);
-      return names.length > 0 ? names : [each.type === 'field_declaration' ? typeName : '_'];
-    });
+    return childrenOf(list).flatMap((each) => this.#namesOf(each));
+  }
+
+  /** The names of a declaration. Those of channels are noted. */
+  #namesOf(each: Node): string[] {
+    const [names, type] = [fieldsNamed(each, 'name').map((name) => this.textOf(name)), each.childForFieldName('type')];
+    const typeName = /\w*$/.exec(this.textOf(type))?.[0] ?? '';
+    if (type?.type === 'channel_type') for (const name of names) this.tree.channels.set(name, typeName);
+    return names.length > 0 ? names : [each.type === 'field_declaration' ? typeName : '_'];
   }
 
   #listOf(node: Node | null | undefined): Expr[] {

@@ -8,7 +8,15 @@ import { overlaps } from '../own-code/variable.ts';
 import { operationIn } from '../record/describe-step.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
-import { type Attempts, attemptsOf, groupName, pendingOf, type Request, requestsOf } from '../record/requests.ts';
+import {
+  type Attempts,
+  attemptsOf,
+  groupName,
+  hasService,
+  pendingOf,
+  type Request,
+  requestsOf,
+} from '../record/requests.ts';
 import type { TaskAttempt } from '../record/task-attempts.ts';
 import type { Focus } from '../slice/focus.ts';
 import { type Holding, holdingsOf, pathsMarked } from './holdings.ts';
@@ -77,8 +85,7 @@ export function trailOf(run: RecordedRun, failure: ToldFailure, code: ParsedCode
   const last = run.step(failure.evidence.at(-1)?.event);
   // Other evidence comes from an invariant of Raft.
   if (failure.kind !== 'liveness' && last !== undefined && last.returns === undefined) return undefined;
-  const isService = requestsOf(run).length > 0 || run.record.steps.some(({ call }) => call?.method === 'submit');
-  return isService ? ofKey(empty, undefined) : undefined;
+  return hasService(run) ? ofKey(empty, undefined) : undefined;
 }
 
 /** The writes of the key that the checker has seen acknowledged before the operation that failed. */

@@ -6,7 +6,7 @@ import { ownName } from './overlay.ts';
 
 const PLACE = /^(.*\()([^()\s]+\.go):(\d+)(\).*)$/;
 /** Stand for a frame where no stack has the line: a type or its field, and the name of an RPC. */
-const DECLARATION = /^(?:field (\w+) of|type) (\w+)$/;
+const DECLARATION = /^(?:field (\w+) of|type) (?:(\w+)\.)?(\w+)$/;
 const CALL = /^call of ([\w.]+)$/;
 
 /** The name of the RPC that a stack stands for, if the server had no such method. */
@@ -52,7 +52,7 @@ export class GoStackMap implements StackMap {
 
   /** Looks in the sources for what a line names. */
   #search(line: string): SourcePlace | undefined {
-    const [, field, type] = DECLARATION.exec(line) ?? [];
+    const [, field, inPackage, type] = DECLARATION.exec(line) ?? [];
     const [, method] = CALL.exec(line) ?? [];
     if (type === undefined && method === undefined) return undefined;
     const declaration = new RegExp(`^\\s*(\\w+, *)*${field}\\b`);
@@ -63,7 +63,8 @@ export class GoStackMap implements StackMap {
       const start = lines.findIndex((text) =>
         text.includes(type === undefined ? `"${method}"` : `type ${type} struct`),
       );
-      if (start < 0) continue;
+      const isElsewhere = inPackage !== undefined && !lines.some((text) => text.trim() === `package ${inPackage}`);
+      if (start < 0 || isElsewhere) continue;
       const below = field === undefined ? 0 : lines.slice(start).findIndex((text) => declaration.test(text));
       if (below >= 0) return { file, line: start + below + 1 };
     }

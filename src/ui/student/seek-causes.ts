@@ -21,9 +21,11 @@ export async function seekCauses(
   limits: CellRunnerOptions['limits'],
 ): Promise<void> {
   const results = slots.flatMap((slot) => (slot.run === undefined ? [] : { cell: cellOf(slot), run: slot.run }));
-  const traced = await addCauses(results, { submission: build.submission, limits, consoleFd: undefined }).catch(
-    () => results,
-  );
+  const traced = await addCauses(
+    results,
+    { submission: build.submission, limits, consoleFd: undefined },
+    () => undefined,
+  ).catch(() => results);
   for (const [place, slot] of slots.entries()) {
     const run = traced[place]?.run;
     // A save may have brought a newer run meanwhile.

@@ -139,7 +139,7 @@ func work(mapf func(string, string) []KeyValue, reducef func(string, []string) s
 
   test('because a field of a message is written in lower case is told that its value was lost', () => {
     const { actual, hint, code } = failureOf('2A/initial-election', 'raft/election.go', 'VoteGranted', 'voteGranted');
-    expect(actual).toContain('an RPC has lost the value of the field voteGranted of RequestVoteReply');
+    expect(actual).toContain('an RPC has lost the value of the field voteGranted of raft.RequestVoteReply');
     expect(code).toBe('\tvoteGranted bool');
     expect(hint).toContain('capitalize the field voteGranted of the struct RequestVoteReply');
   });

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { type Holding, holdingsOf } from '../../../src/failures/trail/holdings.ts';
-import type { Trail } from '../../../src/failures/trail/trail.ts';
 import { takesEffectOnce } from '../../../src/failures/obligations/services/values.ts';
 import type { CodeOfRun } from '../../../src/failures/own-code/code-of-run.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
+import { type Holding, holdingsOf } from '../../../src/failures/trail/holdings.ts';
+import type { Trail } from '../../../src/failures/trail/trail.ts';
 import type { Change } from '../../../src/harness/nodes/variables/changes.ts';
 import type { RecordedStep } from '../../../src/labs/lab-test/observed-run/run-record.ts';
 

@@ -34,7 +34,7 @@ export function describeWarning(line: string): Diagnostic {
   const [, ignored] = IGNORED.exec(line) ?? [];
   if (ignored !== undefined)
     return { kind: 'ignored', message: ignored, actual: ignored, hint: VALID_APPLY, stack: '' };
-  const stack = /\bfield \w+ of \w+|(?<=Register: )type \w+/.exec(line)?.[0] ?? '';
+  const stack = /\bfield \w+ of \w+(\.\w+)?|(?<=Register: )type \w+/.exec(line)?.[0] ?? '';
   const [, lost, field = '', type = ''] = UNSENT.exec(line) ?? [];
   if (lost !== undefined)
     return { kind: 'unsent', message: lost, actual: lost, hint: capitalize(field, type), stack, field };

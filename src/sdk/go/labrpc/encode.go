@@ -75,7 +75,7 @@ func warnOfUnsent(v reflect.Value, info *structInfo) {
 	for i := 0; i < v.NumField(); i++ {
 		if bit := uint32(1) << uint(i); info.unexported&bit != 0 && !v.Field(i).IsZero() {
 			info.unexported &^= bit
-			fmt.Printf("labs warning: an RPC has lost the value of the field %s of %s\n", v.Type().Field(i).Name, v.Type().Name())
+			fmt.Printf("labs warning: an RPC has lost the value of the field %s of %s\n", v.Type().Field(i).Name, v.Type().String())
 		}
 	}
 }

@@ -1,0 +1,64 @@
+// The explanation of every planted bug, as a text file with its faulty lines. `npx vitest -u` stores the files again, and their
+// diff shows what a change has done.
+import { describe, expect, test } from 'vitest';
+import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
+import { SINCE_2025, UNTIL_2024 } from '../../../reference/planted-bugs/student/index.ts';
+import { STYLE_BUGS } from '../../../reference/styles/bugs/index.ts';
+import { RAFT_STYLES } from '../../../reference/styles/bugs/style-bug.ts';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { everyNth, sampled } from '../../gate.ts';
+import { hasGo } from '../../go/has-go.ts';
+import { type BuggySolution, explanationIn, planted } from './explain-bug.ts';
+import { renameIdentifiers } from './rename.ts';
+
+const QUOTED = 6;
+
+const IN_TYPESCRIPT = LAB_BUGS.filter(({ part, control }) => !part.includes('glomers') && control === undefined).map(
+  ({ id, scenario, patches }): [string, BuggySolution] => [
+    `typescript/${id}`,
+    { solution: 'typescript', test: scenario, patches },
+  ],
+);
+const IN_GO: [string, BuggySolution][] = [
+  ...UNTIL_2024.map(({ id, test, patches }) => [`go/${id}`, { solution: 'go', test, patches }]),
+  ...SINCE_2025.map(({ id, test, patches }) => [`go/${id}`, { solution: 'go-since-2025', test, patches }]),
+  ...RAFT_STYLES.flatMap((solution) =>
+    STYLE_BUGS.flatMap(({ test, bug, [solution]: patches }) =>
+      patches ? [[`${solution}/${bug.toLowerCase().replaceAll(/\W+/g, '-')}`, { solution, test, patches }]] : [],
+    ),
+  ),
+];
+
+describe.each([
+  ['TypeScript', IN_TYPESCRIPT, true],
+  ['Go', IN_GO, hasGo()],
+])('planted bugs in %s', (_, bugs, canRun) => {
+  test.skipIf(!canRun).each(sampled(bugs, everyNth(60)))('%s is explained as stored', async (name, bug) => {
+    const { folder, faults } = planted(bug);
+    const { failure, hint = '', suspects = [] } = (await explanationIn(folder, bug)) ?? {};
+    const quotes = suspects.slice(0, QUOTED).map(({ file, line, text, note }) => {
+      const place = `${file}:${line}`;
+      return `${faults.includes(place) ? '>' : ' '} ${place}: ${text}${note ? ` → ${note}` : ''}`;
+    });
+    const lines = [
+      `fault: ${faults.join(' ')}`,
+      failure?.message ?? 'no failure with statements',
+      ...hint.split('\n', 1),
+      ...quotes,
+    ];
+    await expect(`${lines.join('\n').trim()}\n`).toMatchFileSnapshot(
+      packagePath('tests', 'fixtures', 'explanations', `${name}.txt`),
+    );
+  });
+
+  test.skipIf(!canRun).each(sampled(bugs.filter(everyNth(6)), everyNth(30)))(
+    '%s shows the same lines with every identifier renamed',
+    async (_name, bug) => {
+      const [original, copy] = [planted(bug).folder, planted(bug).folder];
+      expect(renameIdentifiers(copy)).toBeGreaterThan(100);
+      const linesIn = async (folder: string) =>
+        (await explanationIn(folder, bug))?.suspects.slice(0, QUOTED).map(({ file, line }) => `${file}:${line}`);
+      expect(await linesIn(copy)).toEqual(await linesIn(original));
+    },
+  );
+});

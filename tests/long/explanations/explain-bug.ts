@@ -1,0 +1,83 @@
+import { cpSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { known } from '../../../src/base/assert.ts';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { loadCode, openWorkspace } from '../../../src/cli/code-options.ts';
+import { findRun } from '../../../src/cli/find-run.ts';
+import { CellRunner } from '../../../src/execution/cell-runner.ts';
+import { explainRun } from '../../../src/failures/explain/explain-run.ts';
+import { shownFailure } from '../../../src/labs/lab-test/test-run.ts';
+import { type SourcePatch, writePatched } from '../../../src/submission/source-patch.ts';
+import { folderWith } from '../../cli/labs.ts';
+import { changedReference } from '../../go/changed-reference.ts';
+import { inStyle } from '../../go/in-style.ts';
+
+export type Solution = 'typescript' | 'go' | 'go-since-2025' | 'heartbeats' | 'event-loop';
+
+export interface BuggySolution {
+  solution: Solution;
+  test: string;
+  patches: readonly SourcePatch[];
+}
+
+/** A test that a bug fails only now and then gets so many seeds. */
+const SEEDS = 3;
+
+/** A copy of a solution with its bug, and the places that the bug has changed. A removed line counts as its neighbours. */
+export function planted({ solution, patches }: BuggySolution): { folder: string; faults: string[] } {
+  const folder = copyOf(solution);
+  writePatched(folder, patches);
+  const faults = patches.flatMap(({ file, find, replace }) => {
+    const [text, original] = [folder, undefined].map((at) =>
+      readFileSync(join(at ?? originalOf(solution), file), 'utf8'),
+    );
+    const [lines, kept] = [text.split('\n'), new Set(original.split('\n'))];
+    const first = (
+      replace === '' ? original.slice(0, original.indexOf(find)) : text.slice(0, text.indexOf(replace))
+    ).split('\n').length;
+    const own = Array.from({ length: replace.split('\n').length }, (_, place) => first + place);
+    const changed = own.filter((line) => !kept.has(lines[line - 1] ?? ''));
+    return (changed.length > 0 ? changed : [first - 1, ...own]).map((line) => `${file}:${line}`);
+  });
+  return { folder, faults: [...new Set(faults)] };
+}
+
+const originals = new Map<Solution, string>();
+
+function originalOf(solution: Solution): string {
+  if (!originals.has(solution)) {
+    if (solution === 'typescript') originals.set(solution, packagePath('reference', 'labs'));
+    else if (solution === 'heartbeats' || solution === 'event-loop') originals.set(solution, inStyle(solution));
+    else originals.set(solution, dirname(changedReference({}, solution === 'go' ? 'until 2024' : 'since 2025')));
+  }
+  return known(originals.get(solution), 'solution');
+}
+
+function copyOf(solution: Solution): string {
+  const folder = folderWith({});
+  cpSync(originalOf(solution), folder, { recursive: true });
+  return folder;
+}
+
+/** The explanation of the first seed with which a test fails; undefined if there is none, or its run has no statements. */
+export async function explanationIn(folder: string, { solution, test }: BuggySolution) {
+  const isOld = solution === 'go' || (solution === 'typescript' && !/^(kvraft1|shardkv1|rsm|kvsrv)\//.test(test));
+  const options = { submission: folder, course: test.startsWith('kvappend') ? '2024' : isOld ? '2022' : '2026' };
+  const workspace = openWorkspace(options);
+  const cells = Array.from({ length: SEEDS }, (_, seed) => findRun(workspace.config.course, `${test}@${seed + 1}v4`));
+  const submission = await loadCode(cells, { ...options, looks: true }, workspace);
+  const runner = new CellRunner({ submission, limits: workspace.config.limits, consoleFd: undefined });
+  try {
+    for (const cell of cells) {
+      const { run, observations } = await runner.judge(cell, 'steps');
+      const failure = shownFailure(run);
+      if (failure === null) continue;
+      const sources = { submission, map: submission.sourceMap(cell.test.entry.name) };
+      const explanation = observations.record?.code && explainRun(observations.record, failure, sources);
+      return explanation && { ...explanation, failure };
+    }
+    return undefined;
+  } finally {
+    runner.close();
+  }
+}
