@@ -36,6 +36,7 @@ import {
   skipsItself,
   waitsBetweenElections,
 } from './progress/elections.ts';
+import { laggardsGetSnapshot } from './progress/laggards.ts';
 import { entriesProgress } from './progress/replication.ts';
 import { snapshotTrimsLog } from './progress/trimmed-log.ts';
 import { STATE } from './raft/state.ts';
@@ -80,6 +81,7 @@ const PROGRESS: Proof = [
   adoptsTermOfRequest,
   leaderAcceptsCommands,
   waitsBetweenElections,
+  laggardsGetSnapshot,
   electionsHaveWinner,
   electionsBegin,
   entriesProgress,

@@ -30,7 +30,11 @@ const DRAFTS: [string, string, RegExp, Partial<Record<Solution, Patch>>][] = [
       typescript: ['raft/request-vote.ts', ' && isUpToDate(server, args)', ''],
       go: ['src/raft/election.go', ' || !rf.isUpToDate(args.LastLogIndex, args.LastLogTerm)', ''],
       heartbeats: ['src/raft1/vote.go', '&& fresh {', '{\n_ = fresh'],
-      'event-loop': ['src/raft1/election.go', 'args.LastLogTerm < last.Term || args.LastLogTerm == last.Term && args.LastLogIndex < last.Index', 'last.Index < 0'],
+      'event-loop': [
+        'src/raft1/election.go',
+        'args.LastLogTerm < last.Term || args.LastLogTerm == last.Term && args.LastLogIndex < last.Index',
+        'last.Index < 0',
+      ],
     },
   ],
   [
