@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findMistake } from '../../src/failures/obligations/proofs.ts';
+import { brokenInRaft } from '../../src/failures/obligations/proofs.ts';
 import { BROKEN_RULES, mistakeOf, mistakeWith, recordedRun } from '../scenario/search/broken-rules.ts';
 
 test.each(Object.entries(BROKEN_RULES).flatMap(([rule, ids]) => ids.map((id) => [id, rule] as const)))(
@@ -26,8 +26,10 @@ test.each(['labs', 'second-raft'].flatMap((solution) => TESTS.map((name) => [sol
     const { run, failure } = await recordedRun(name, [], solution);
     expect(failure).toBeNull();
     const told = { event: 0, evidence: [], expected: '', actual: '' };
-    expect(findMistake(run, { ...told, kind: 'safety', property: 'election safety' })).toBeUndefined();
-    expect(findMistake(run, { ...told, kind: 'safety', property: 'state machine safety' })).toBeUndefined();
-    expect(findMistake(run, { ...told, kind: 'liveness', property: 'agreement' })).toBeUndefined();
+    expect(brokenInRaft({ run, failure: { ...told, kind: 'safety', property: 'election safety' } })).toBeUndefined();
+    expect(
+      brokenInRaft({ run, failure: { ...told, kind: 'safety', property: 'state machine safety' } }),
+    ).toBeUndefined();
+    expect(brokenInRaft({ run, failure: { ...told, kind: 'liveness', property: 'agreement' } })).toBeUndefined();
   },
 );

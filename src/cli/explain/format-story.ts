@@ -56,6 +56,16 @@ export function formatStory({ story, code, suspects }: Pick<Explanation, 'story'
   return [...lines, '', chalk.dim([...legend, count].join('   '))];
 }
 
+/** The row of the step that matters most, for the top of the screen. */
+export function formatDecisive(story: Story): string[] {
+  const [event] = story.decisiveEvents;
+  const [row, keyEvent] = [story.rowAt(event ?? -1), story.keyEvents.find((each) => each.event === event)];
+  if (row === undefined || keyEvent === undefined) return [];
+  const { who, text } = wordsOf(story, row);
+  const words = `at ${showNumber(row.atMs)} ms, ${who} ${shownLine(text, TEXT_CHARS_MAX)}`;
+  return [markOf(keyEvent, story.decisiveEvents) + hanging('  ', words).slice(1)];
+}
+
 function markOf(keyEvent: KeyEvent | undefined, decisive: readonly number[]): string {
   if (keyEvent === undefined) return ' ';
   return MARKS[keyEvent.role === 'before' && decisive.includes(keyEvent.event) ? 'origin' : keyEvent.role][0];

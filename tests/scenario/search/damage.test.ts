@@ -1,17 +1,20 @@
 import { expect, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
-import { firstDamage } from '../../../src/failures/obligations/raft/state.ts';
+import { firstBroken } from '../../../src/failures/obligations/obligation.ts';
+import { STATE } from '../../../src/failures/obligations/raft/state.ts';
+import { durability } from '../../../src/labs/raft/properties.ts';
 import { explained } from './explained.ts';
 
 /** The mistake in a test's story, for the reference with one change: its rule, its words, and the thing to look at. */
 async function mistakeIn(name: string, file: string, from: string, to: string): Promise<string> {
-  const { story, code } = await explained(`raft/${name}`, [{ file, from, to }]);
-  const { rule, text, site, field } = known(
+  const { story, code, suspects } = await explained(`raft/${name}`, [{ file, from, to }]);
+  const { rule, text, site, field, variable } = known(
     story.keyEvents.find(({ role }) => role === 'mistake'),
     'mistake',
   );
   const statement = code?.statementAt(site ?? -1);
-  return `${rule}: ${text} | ${statement ? code?.textOf(statement) : (field ?? '')}`.replace(/ \| $/, '');
+  const thing = statement ? code?.textOf(statement) : (field ?? (variable && suspects[0]?.text) ?? '');
+  return `${rule}: ${text} | ${thing}`.replace(/ \| $/, '');
 }
 
 const TRIMS = 'this.entries.slice(index - this.lastIncludedIndex)';
@@ -119,8 +122,15 @@ test('a snapshot that is erased after a restart is blamed on the restart that ha
 });
 
 test('the state of a correct Raft has no damage', async () => {
-  const { story } = await explained('raft/snapshots/snapshot-all-crash', []);
-  const told = { kind: 'liveness', property: 'agreement', event: 0, evidence: [], expected: '', actual: '' } as const;
+  const { story, code } = await explained('raft/snapshots/snapshot-all-crash', []);
+  const told = {
+    kind: 'liveness',
+    property: durability.name,
+    event: 0,
+    evidence: [],
+    expected: '',
+    actual: '',
+  } as const;
   expect(story.run.record.steps.some(({ isRestart }) => isRestart)).toBe(true);
-  expect(firstDamage(story.run, told, { found: [], of: ['election', 'log'] })).toBeUndefined();
+  expect(firstBroken([STATE], { run: story.run, failure: told, code })).toBeUndefined();
 });

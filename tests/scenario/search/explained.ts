@@ -1,9 +1,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { formatCrash } from '../../../src/cli/explain/format-crash.ts';
 import { formatExplanation, formatFailure } from '../../../src/cli/explain/format-explanation.ts';
-import { formatStory } from '../../../src/cli/explain/format-story.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
 import { type Explanation, explainRun } from '../../../src/failures/explain/explain-run.ts';
 import { hostFor } from '../../../src/harness/nodes/host-for.ts';
@@ -43,15 +41,16 @@ export async function screenOf(
   seed = 1,
   variation: Variation = {},
 ): Promise<string> {
-  const { story, code, failure } = await explained(name, bugs, seed, variation);
-  const crash = formatCrash(known(failure, `failure of ${name}`), story.run, known(code, 'code'));
-  return stripVTControlCharacters([...crash, ...formatStory(story, code)].join('\n')).replaceAll(/ +/g, ' ');
+  const explanation = await explained(name, bugs, seed, variation);
+  const lines = formatExplanation([], known(explanation.failure, `failure of ${name}`), explanation);
+  return stripVTControlCharacters(lines.join('\n')).replaceAll(/ +/g, ' ');
 }
 
-/** The first 24 lines of `labs explain`, without their indentation. */
+/** The first 24 lines of `labs explain` and the marked steps below them, without their indentation. */
 export async function firstScreenOf(name: string, bugs: readonly Bug[]): Promise<string> {
   const explanation = await explained(name, bugs);
   const failure = known(explanation.failure, `failure of ${name}`);
   const lines = formatExplanation(formatFailure(failure, explanation.hint), failure, explanation).join('\n');
-  return stripVTControlCharacters(lines).split('\n', 24).join('\n').replaceAll(/ +/g, ' ');
+  const isShown = (line: string, place: number) => place < 24 || /^[✗?]/.test(line);
+  return stripVTControlCharacters(lines).split('\n').filter(isShown).join('\n').replaceAll(/ +/g, ' ');
 }

@@ -3,13 +3,9 @@ import { expect, test } from 'vitest';
 import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { formatStall } from '../../../src/cli/explain/format-stall.ts';
+import { formatSuspects } from '../../../src/cli/explain/format-suspects.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
-import { CodeOfRun } from '../../../src/failures/own-code/code-of-run.ts';
-import { findOwnCode } from '../../../src/failures/own-code/find-own-code.ts';
-import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
-import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
-import { explainStall } from '../../../src/failures/waits/explain-stall.ts';
+import { explainRun } from '../../../src/failures/explain/explain-run.ts';
 import { hostFor } from '../../../src/harness/nodes/host-for.ts';
 import { observedRun } from '../../../src/labs/lab-test/observed-run/observed-run.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
@@ -18,7 +14,7 @@ import { readBundle } from '../../../src/submission/read-bundle.ts';
 import { type SourcePatch, writePatched } from '../../../src/submission/source-patch.ts';
 import { folderWith } from '../../cli/labs.ts';
 
-/** The failure of a test on the reference with changes, and its waits as `labs explain` prints them, without line numbers. */
+/** The failure of a test on the reference with changes, and its waits and their lines, without line numbers. */
 async function stallWith(name: string, ...patches: readonly SourcePatch[]) {
   const folder = folderWith({});
   cpSync(packagePath('reference', 'labs'), folder, { recursive: true });
@@ -32,9 +28,10 @@ async function stallWith(name: string, ...patches: readonly SourcePatch[]) {
     variation: { checks: 'strict' },
   }));
   const [record, failure] = [known(observations.record, 'record'), known(run.failure ?? undefined, 'failure')];
-  const own = findOwnCode(known(record.code, 'code'), submission.sourceMap(lab.entry.name), new SourceFiles(folder));
-  const [recorded, code] = [new RecordedRun(record), new CodeOfRun(own, record)];
-  const lines = formatStall(explainStall(recorded, code, failure), recorded, code);
+  const sources = { submission, map: submission.sourceMap(lab.entry.name) };
+  const { story, waits, suspects } = known(explainRun(record, failure, sources), 'explanation');
+  const waiting = waits.map(({ node, text }) => `${story.run.name(node)} ${text}`);
+  const lines = waits.length === 0 ? [] : [...waiting, ...formatSuspects(suspects, true, 3).slice(1, -1)];
   return { failure, text: lines.join('\n').replaceAll(/(?<=\.ts):\d+/g, '') };
 }
 

@@ -5,7 +5,7 @@ import { noOps } from '../../../reference/variants/raft/no-ops.ts';
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
-import { findMistake } from '../../../src/failures/obligations/proofs.ts';
+import { brokenInRaft } from '../../../src/failures/obligations/proofs.ts';
 import { modelsOf } from '../../../src/failures/obligations/raft/suspicions.ts';
 import { CodeOfRun } from '../../../src/failures/own-code/code-of-run.ts';
 import { decisionIn } from '../../../src/failures/own-code/decision.ts';
@@ -55,7 +55,7 @@ async function wrongStep(name: string | LabTest, kind: string, ...patches: reado
     ({ run, observations } = await play(seed, 'steps'));
   const record = known(observations.record, 'record');
   const recorded = new RecordedRun(record);
-  const found = findMistake(recorded, known(run.failure ?? undefined, 'failure'));
+  const found = brokenInRaft({ run: recorded, failure: known(run.failure ?? undefined, 'failure') });
   const mistake = known(
     found?.find(({ role }) => role === 'mistake'),
     'mistake',

@@ -3,10 +3,10 @@ import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../../src/base/assert.ts';
 import { formatStory, heightOf } from '../../../src/cli/explain/format-story.ts';
 import { Story } from '../../../src/failures/explain/story.ts';
+import { brokenOnTrail } from '../../../src/failures/obligations/proofs.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { attemptsOf } from '../../../src/failures/record/requests.ts';
 import { taskAttemptsOf } from '../../../src/failures/record/task-attempts.ts';
-import { firstWrongStep } from '../../../src/failures/trail/own-fault.ts';
 import { trailOf } from '../../../src/failures/trail/trail.ts';
 import type { Evidence } from '../../../src/labs/lab-test/evidence.ts';
 import { forgetsSessions, inFile } from './buggy.ts';
@@ -228,7 +228,7 @@ test.each(['mapreduce/crash-in-write', 'kvraft/snapshots/search', 'shardkv1/grou
     expect(all).not.toHaveLength(0);
     for (const evidence of all) {
       const trail = trailOf(story.run, { ...WRONG, evidence }, code);
-      expect(trail && (firstWrongStep(trail) ?? 'nothing')).toBe('nothing');
+      expect(trail && (brokenOnTrail(trail) ?? 'nothing')).toBe('nothing');
     }
   },
 );

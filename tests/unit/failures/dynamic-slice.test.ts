@@ -1,10 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { CodeOfRun } from '../../../src/failures/own-code/code-of-run.ts';
-import { dynamicSlice } from '../../../src/failures/own-code/dynamic-slice.ts';
-import { executionsOf } from '../../../src/failures/own-code/focus.ts';
 import { GoStatements } from '../../../src/failures/own-code/go-statements.ts';
+import { ParsedCode } from '../../../src/failures/own-code/parsed-code.ts';
 import { StatementTable } from '../../../src/failures/own-code/statement-table.ts';
-import { assignmentsIn, namesReadIn, Syntax } from '../../../src/failures/own-code/syntax.ts';
+import { evaluate } from '../../../src/failures/slice/evaluate.ts';
+import { examine } from '../../../src/failures/slice/question.ts';
+import { SlicedRun } from '../../../src/failures/slice/sliced-run.ts';
+import { findSuspects } from '../../../src/failures/slice/suspects.ts';
+import { guardsOf } from '../../../src/failures/source/guards.ts';
+import { Program } from '../../../src/failures/source/program.ts';
+import { accessOf, inputsOf } from '../../../src/failures/source/syntax.ts';
 import { entryOf, LineLog, MARK } from '../../../src/harness/nodes/variables/line-log.ts';
 
 const SOURCE = `package raft
@@ -33,59 +37,125 @@ func (rf *Raft) call(args *Args) (bool, int) {
 	return arrived, share
 }`;
 
-/** The lines that a statement of the last step depends on. Each step is a list of the lines that ran. */
-function sliceOf(effect, only, ...lines) {
+/** The execution of a line in the last of some steps. Each step is a goroutine and the lines that it ran. */
+function executionOf(line, turns, source = SOURCE) {
   const table = new StatementTable();
-  table.sources.set('raft.go', SOURCE);
-  const go = new GoStatements(table);
-  const statementOf = SOURCE.split('\n').map((_, site) => go.add(site, { file: 'raft.go', line: site + 1 }, false));
-  const paths = lines.map((own) => go.pathOf(own.map((line) => entryOf(line - 1))));
-  const steps = lines.map((_, ran) => ({ event: ran + 1, atMs: ran, node: 0, told: 'timer', ran }));
+  table.sources.set('raft.go', source);
+  const program = new Program(table.sources);
+  const go = new GoStatements(table, program);
+  const statementOf = source.split('\n').map((_, site) => go.add(site, { file: 'raft.go', line: site + 1 }, false));
+  const paths = turns.map(([, lines]) => go.pathOf(lines.map((each) => entryOf(each - 1))));
+  const steps = turns.map(([goroutine], ran) => ({
+    event: ran + 1,
+    atMs: ran,
+    node: 0,
+    told: 'timer',
+    ran,
+    goroutines: [goroutine],
+  }));
   const { functions, statements } = table;
-  const own = { sources: { 'raft.go': SOURCE }, functions, statements, statementOf, paths };
-  const code = new CodeOfRun(own, { nodes: [{}], steps, messages: [], texts: [] });
-  const slice = dynamicSlice(code, executionsOf(code, steps.slice(-1), { effect }), only);
-  return [...new Set(slice.map(({ use }) => use.line))].sort((a, b) => a - b);
+  for (const statement of statements) statement.isReached = true;
+  const record = { nodes: [{ name: 'server 0' }], steps, messages: [], texts: [] };
+  const code = { sources: { 'raft.go': source }, functions, statements, statementOf, paths };
+  const { sources } = new SlicedRun(record, new ParsedCode({ code, program }, record));
+  return { sources, execution: sources.trace.executionsIn(steps.at(-1)).findLast(({ stmt }) => stmt.line === line) };
 }
 
 describe('a dynamic slice', () => {
-  const steps = [
-    [4, 5, 6, 10],
-    [13, 22],
-    [23, 24, 13, 14, 17, 18, 19],
+  const turns = [
+    [1, [4, 5, 6, 10]],
+    [2, [13, 22]],
+    [2, [23, 24, 13, 14, 17, 18, 19]],
   ];
+  const linesBehind = (line, leadsOf) => {
+    const { sources, execution } = executionOf(line, turns);
+    return findSuspects(sources, leadsOf(execution), { most: 30, trustsRaft: false }).map((each) => each.line);
+  };
 
   test('follows a pointer to the goroutine that started this one, and one result of a call that has waited', () => {
-    expect(sliceOf(/rf\.tally/, 'value', ...steps)).toEqual(expect.arrayContaining([4, 10, 13, 17, 18, 23, 24]));
-    expect(sliceOf(/rf\.tally/, 'value', ...steps)).not.toContain(22);
+    const lines = linesBehind(18, (execution) => examine(1, execution));
+    expect(lines).toEqual(expect.arrayContaining([4, 10, 13, 17, 18, 23, 24]));
+    expect(lines).not.toContain(5);
   });
 
   test('follows one field of a literal, and not the others', () => {
-    expect(sliceOf(/rf\.asked/, 'value', ...steps)).toEqual([7, 10, 19]);
+    const lines = linesBehind(19, (execution) => examine(1, execution));
+    expect(lines.toSorted((a, b) => a - b)).toEqual([6, 7, 10, 19]);
   });
 
   test('has the condition that could have returned earlier, with the result that it reads', () => {
-    expect(sliceOf(/rf\.asked/, undefined, ...steps)).toEqual(expect.arrayContaining([14, 22]));
+    const lines = linesBehind(19, (execution) => [[1, { kind: 'reach', execution }]]);
+    expect(lines).toEqual(expect.arrayContaining([14, 22]));
+    expect(lines).not.toContain(23);
   });
 });
 
-test.each([
-  ['rf.log[i].Term, n = a, b.c', 'rf.log.Term n!', 'a b.c i'],
-  ['if last := rf.log.lastOf(reply.XTerm); last > 0 {', 'last!', 'rf.log reply.XTerm last'],
-  ['*votes++', 'votes', 'votes'],
-  ['d.Decode(&rf.votedFor)', 'rf.votedFor', 'd rf.votedFor'],
-  ['const { term, isLeader } = getState(server);', 'term! isLeader!', 'server'],
-  ['while (n > server.commitIndex) n -= 1;', 'n', 'n server.commitIndex'],
-  ['request.reply <- result', '.<-', 'request.reply result'],
-])('the assignments and reads of `%s`', (statement, assigned, read) => {
-  const show = ({ base, fields, isWhole }) => [base, ...fields].join('.') + (isWhole ? '!' : '');
-  expect(assignmentsIn(statement).map(show).join(' ')).toBe(assigned);
-  expect(namesReadIn(statement).map(show).join(' ')).toBe(read);
+describe('the value of a local variable', () => {
+  const source = `package raft
+const (
+	a = iota + 1
+	b
+)
+func twice(n int) int { return 2 * n }
+func f(flag bool) int {
+	x := twice(b) - 1
+	y := 5
+	if flag {
+		y = 6
+	}
+	return x + y
+}`;
+  const { sources, execution } = executionOf(13, [[1, [8, 6, 8, 9, 10, 13]]], source);
+  const [x, y] = execution.stmt.values[0].operands;
+
+  test('is computed through constants and calls', () => {
+    expect(evaluate(sources, execution, x)?.plain).toBe(3);
+  });
+
+  test('is unknown if a conditional move may have changed it', () => {
+    expect(evaluate(sources, execution, y)).toBeUndefined();
+  });
 });
 
-test('a named timeout is a constant', () => {
-  expect([...new Syntax(SOURCE).constants]).toEqual([['patience', { line: 2, value: '300 * time.Millisecond' }]]);
+const programOf = (file, body) =>
+  new Program(
+    new Map([[file, file.endsWith('.go') ? `package p\nfunc f() {\n${body}\n}` : `\nfunction f() {\n${body}\n}`]]),
+  );
+
+test.each([
+  ['a.go', 'rf.log[i].Term, n = a, b.c', 'rf.log[].Term n', 'a b.c'],
+  ['a.go', 'if last := rf.log.lastOf(reply.XTerm); last > 0 {}', 'last', 'rf.log.lastOf(reply.XTerm) last > 0'],
+  ['a.go', '*votes++', 'votes', '*votes++'],
+  ['a.go', 'd.Decode(&rf.votedFor)', 'rf.votedFor', 'd.Decode(&rf.votedFor)'],
+  ['a.go', 'request.reply <- result', 'request.reply <- result', 'result'],
+  ['a.ts', 'const { term, isLeader } = getState(server);', 'term isLeader', 'getState(server)'],
+  ['a.ts', 'this.entries.push(entry);', 'this.entries', 'this.entries.push(entry)'],
+])('the writes and inputs in %s of `%s`', (file, body, written, read) => {
+  const program = programOf(file, body);
+  const stmt = program.stmts.find(({ line }) => line === 3);
+  const targets = program.writesOf(stmt).map(({ target }) => accessOf(target));
+  expect(targets.map(({ base, path }) => base.text + path.join('')).join(' ')).toBe(written);
+  expect(
+    inputsOf(stmt)
+      .map(({ text }) => text)
+      .join(' '),
+  ).toBe(read);
 });
+
+test.each([
+  ['a.go', 'if a { return }\nfor b() { if c { continue } }\nif d {\n} else {\ntarget()\n}'],
+  ['a.ts', 'if (a) return;\nwhile (b()) if (c) continue;\nif (d) {\n} else {\ntarget();\n}'],
+])(
+  'the guards in %s are the conditions around a statement, and those that can keep it from being reached',
+  (file, body) => {
+    const program = programOf(file, body);
+    const guards = guardsOf(
+      program,
+      program.stmts.find(({ line }) => line === 7),
+    );
+    expect(guards.map(({ stmt, way }) => `${stmt.condition.text} ${way}`)).toEqual(['a false', 'b() false', 'd false']);
+  },
+);
 
 test('a long step keeps a statement that runs once between two long loops, with its neighbours', () => {
   const log = new LineLog(5);
