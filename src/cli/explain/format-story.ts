@@ -60,7 +60,7 @@ export function formatStory({ story, code, suspects }: Pick<Explanation, 'story'
 export function formatDecisive(story: Story): string[] {
   const [event] = story.decisiveEvents;
   const [row, keyEvent] = [story.rowAt(event ?? -1), story.keyEvents.find((each) => each.event === event)];
-  if (row === undefined || keyEvent === undefined) return [];
+  if (row === undefined || keyEvent === undefined || keyEvent.role === 'consequence') return [];
   const { who, text } = wordsOf(story, row);
   const words = `at ${showNumber(row.atMs)} ms, ${who} ${shownLine(text, TEXT_CHARS_MAX)}`;
   return [markOf(keyEvent, story.decisiveEvents) + hanging('  ', words).slice(1)];

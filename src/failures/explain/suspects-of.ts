@@ -24,7 +24,7 @@ export function suspectsOf(story: Story, sources: Sources, failure: RunFailure, 
   const inTurn = (weight: number, criteria: readonly Criterion[]) =>
     criteria.flatMap((each, place) => scaled(weight * LATER ** place, leadsOf(sources, each, trustsRaft)));
   const ofWaits = waits.flatMap(({ criteria }, place) => inTurn(LATER ** (place / 2), criteria));
-  const ofStacks = leadsOfStacks(sources.trace, stacksOf(failure), failure);
+  const ofStacks = leadsOfStacks(sources, stacksOf(failure), failure);
   const keyEventAt = (event: number) => story.keyEvents.find((each) => each.event === event);
   // An omission has no statement, so the waits say more about it than a step that is only near it.
   const decisive = story.decisiveEvents.map((event) => keyEventAt(event) ?? { event, isOmission: undefined });

@@ -5,9 +5,10 @@ import { RESULTS } from '../source/effects.ts';
 import { accessOf, type Func, isOperation, type Stmt } from '../source/syntax.ts';
 import { resultOf } from './evaluate.ts';
 import type { Criterion } from './focus.ts';
-import { replierOf, senderOf } from './messages.ts';
+import { replierOf, senderOf, sendIn } from './messages.ts';
 import { blame, examine, type Lead, ofWrite, scaled } from './question.ts';
 import type { Sources } from './sources.ts';
+import { fieldsIn } from './state.ts';
 import { type Execution, endOf, type Trace } from './trace.ts';
 import { notRestored } from './variables.ts';
 
@@ -22,9 +23,10 @@ export function leadsOf(sources: Sources, criterion: Criterion, trustsRaft: bool
     ...ofMethod(trace, step, criterion),
     ...(criterion.missing ? ofMissing(trace, step, criterion) : ofEffect(trace, step, criterion, trustsRaft)),
     ...(criterion.isUnchecked ? ofChecks(trace, step, trustsRaft) : []),
+    ...(criterion.isMisdirected ? ofReceiver(trace, step) : []),
     ...(criterion.isBlocked ? ofBlocked(trace, step) : []),
   ];
-  const isSilent = criterion.missing !== undefined || criterion.isBlocked;
+  const isSilent = criterion.missing !== undefined || criterion.isBlocked || criterion.isMisdirected;
   return [...named, ...(isSilent ? [] : scaled(named.length > 0 ? 0.25 : 0.8, ofWholeStep(trace, step)))];
 }
 
@@ -57,9 +59,23 @@ function ofVariable(sources: Sources, step: RecordedStep, { variable }: Criterio
   return [
     ...ran.toReversed().flatMap((each, place) => scaled((isPart ? 0.5 : 1) * 0.85 ** place, ofChange(trace, each))),
     ...skipped.map((stmt): Lead => [isPart ? 0.3 : ran.length > 0 ? 0.6 : 1, { kind: 'missing', stmt, since, until }]),
+    ...(writes.some(({ func }) => trace.stmtsIn(step).some((stmt) => stmt?.func === func))
+      ? []
+      : notAssigned(trace, step, variable)),
     ...scaled(1.3, notRestored(sources, step, name, variable)),
     [isPart ? 1.3 : 0.3, { kind: 'variable', moment: until, package: name, path: variable }],
   ];
+}
+
+/** No function of a step has an assignment of the variable. That belongs beside the change of the most similar one. */
+function notAssigned(trace: Trace, step: RecordedStep, variable: readonly string[]): Lead[] {
+  const { changes = [] } = step;
+  const alike = changes.filter(([path]) => path.length === variable.length && path.at(-1) === variable.at(-1));
+  const writers = new Set(
+    (alike.length > 0 ? alike : changes).map(([, , site]) => trace.stmtOf(trace.code.statementAt(site))),
+  );
+  const first = step.told === 'boot' ? undefined : trace.executionsIn(step).find(({ stmt }) => writers.has(stmt));
+  return first ? [blame(1, first, `${fieldsIn(variable).at(-1)?.slice(1)} is not set here`)] : [];
 }
 
 function funcsNamed({ program }: Trace, method: string): Func[] {
@@ -251,6 +267,14 @@ function ofChecks(trace: Trace, step: RecordedStep, trustsRaft: boolean): Lead[]
   );
   const top = Math.min(...conditions.map(depthOf));
   return conditions.flatMap((each, place) => examine(0.8 * 0.93 ** place * (depthOf(each) > top ? 0.75 : 1), each));
+}
+
+/** The choice of the node to which a step has sent its last request. */
+function ofReceiver(trace: Trace, { sends = [] }: RecordedStep): Lead[] {
+  const message = trace.run.record.messages[sends.at(-1) ?? -1];
+  const execution = message && senderOf(trace, message);
+  const callee = execution && sendIn(trace, execution.stmt)?.callee;
+  return execution && callee?.kind === 'field' ? [[1.5, { kind: 'value', execution, expr: callee.of, path: [] }]] : [];
 }
 
 function ofBlocked(trace: Trace, step: RecordedStep): Lead[] {

@@ -14,6 +14,8 @@ export interface Focus {
   method?: string;
   /** True if the step has acted on a message that it should have refused or ignored, or the other way round. */
   isUnchecked?: true;
+  /** True if the step has sent a request to the wrong node. */
+  isMisdirected?: true;
   /** True if the goroutine that the step's event has started or woken never gets on. */
   isBlocked?: true;
   /** The effect has not happened since this event. `like`: events in which it did happen. */

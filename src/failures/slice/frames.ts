@@ -1,9 +1,11 @@
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
 import type { FailureValues } from '../../labs/lab-test/test-run.ts';
 import type { SourcePlace } from '../../submission/stack-map.ts';
-import { exprsOf, isOperation, operandsOf, type Stmt, subtreeOf } from '../source/syntax.ts';
+import { type Expr, exprsOf, isOperation, operandsOf, type Stmt, subtreeOf } from '../source/syntax.ts';
+import { evaluate } from './evaluate.ts';
 import { holderOf, whyHeld, whyUnlocked } from './locks.ts';
 import { blame, examine, type Lead, scaled } from './question.ts';
+import type { Sources } from './sources.ts';
 import { byTime, type Execution, endOf, type Trace } from './trace.ts';
 
 type Failed = Pick<FailureValues, 'event' | 'kind' | 'cause' | 'race' | 'holds'>;
@@ -16,7 +18,8 @@ const FRAMES_MAX = 4;
  *
  * @param stacks each with its innermost frame first.
  */
-export function leadsOfStacks(trace: Trace, stacks: readonly (readonly SourcePlace[])[], failure: Failed): Lead[] {
+export function leadsOfStacks(sources: Sources, stacks: readonly (readonly SourcePlace[])[], failure: Failed): Lead[] {
+  const { trace } = sources;
   const { event } = failure;
   return stacks.flatMap((stack, place) => {
     const stmts = stack.flatMap((frame) => stmtAt(trace, frame) ?? []).slice(0, FRAMES_MAX);
@@ -32,7 +35,7 @@ export function leadsOfStacks(trace: Trace, stacks: readonly (readonly SourcePla
     if (failure.holds !== undefined && place >= stacks.length - failure.holds.length)
       return scaled(place > 0 ? 0.7 : 0.9, ofPause(trace, inner));
     const own = ofFrame(
-      trace,
+      sources,
       inner,
       place === 0 && stacks.length > 1,
       failure.kind === 'crash' && failure.cause !== 'deadlock',
@@ -45,7 +48,8 @@ function isCaller({ program }: Trace, caller: Stmt, { func }: Stmt): boolean {
   return program.callsIn(caller).some((call) => program.calleesOf(caller, call).includes(func));
 }
 
-function ofFrame(trace: Trace, execution: Execution, isHolder: boolean, isCrash: boolean): Lead[] {
+function ofFrame(sources: Sources, execution: Execution, isHolder: boolean, isCrash: boolean): Lead[] {
+  const { trace } = sources;
   const { program } = trace;
   const { stmt, step } = execution;
   const effects = program.effectsOf(stmt);
@@ -61,6 +65,15 @@ function ofFrame(trace: Trace, execution: Execution, isHolder: boolean, isCrash:
     return subtreeOf(stmt).map((each, place) =>
       blame(0.95 ** place, { ...execution, stmt: each, outcome: undefined }, 'in the loop'),
     );
+  const isNil = (expr: Expr) => /^(nil|null|undefined)$/.test(evaluate(sources, execution, expr)?.text ?? '');
+  const nil = exprsOf(stmt).flatMap((expr) => ('of' in expr && isCrash && isNil(expr.of) ? expr.of : []))[0];
+  if (nil !== undefined)
+    return [
+      blame(0.8, execution, 'fails here'),
+      [1.5, { kind: 'value', execution, expr: nil, path: [] }],
+      ...examine(0.4, execution),
+      [0.7, { kind: 'reach', execution }],
+    ];
   // An index out of range, or a division by zero, comes from these operands.
   const risky = exprsOf(stmt).flatMap((expr) =>
     expr.kind === 'index' ? [expr.index] : isOperation(expr, '[:]', '/', '%') ? operandsOf(expr).slice(1) : [],

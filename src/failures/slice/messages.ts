@@ -1,5 +1,5 @@
 import type { RecordedMessage } from '../../labs/lab-test/observed-run/run-record.ts';
-import type { Expr, Stmt } from '../source/syntax.ts';
+import type { Call, Expr, Stmt } from '../source/syntax.ts';
 import type { Asked, Lead } from './question.ts';
 import { handlerOf, type Sources } from './sources.ts';
 import { type Execution, endOf, type Trace } from './trace.ts';
@@ -11,10 +11,7 @@ export function whyMessage({ trace }: Sources, { message, side, path }: Asked<'m
   const { stmt } = execution;
   const isGo = execution.step.goroutines !== undefined;
   if (side === 'request') {
-    const expr = trace.program
-      .callsIn(stmt)
-      .find((call) => trace.program.effectsOfCall(stmt, call).includes('send'))
-      ?.args.at(isGo ? -2 : -1);
+    const expr = sendIn(trace, stmt)?.args.at(isGo ? -2 : -1);
     return expr ? [[1, { kind: 'value', execution, expr, path }]] : [];
   }
   if (!isGo)
@@ -36,6 +33,10 @@ export function whyMessage({ trace }: Sources, { message, side, path }: Asked<'m
     [1, { kind: 'value', execution: end, expr: nameIn(stmt, stmt.func.params[1] ?? ''), path }],
     [0.6, { kind: 'reach', execution, isLocal: true }],
   ];
+}
+
+export function sendIn({ program }: Trace, stmt: Stmt): Call | undefined {
+  return program.callsIn(stmt).find((call) => program.effectsOfCall(stmt, call).includes('send'));
 }
 
 function nameIn({ at, line }: Stmt, text: string): Expr {

@@ -74,7 +74,8 @@ export function replicatedVariables(run: RecordedRun, code: ParsedCode): Path[] 
       // Other numbers count entries, bytes or time, and so change with most entries, or with a snapshot.
       return (
         typeof value !== 'string' ||
-        (applying.length * 2 < appliedSteps &&
+        (applying.length === own.length &&
+          applying.length * 2 < appliedSteps &&
           applying.every((each) => !each.step.persists?.some(({ snapshot }) => snapshot)))
       );
     });

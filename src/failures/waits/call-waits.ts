@@ -59,7 +59,10 @@ export function callWaits(run: RecordedRun, step: RecordedStep): Wait[] {
     return [{ node, text, criteria: [{ event: (last ?? step).event, isBlocked: true }] }];
   const [reaction, others] = [reactionTo(run, first), receiverOf(run, first)];
   // The other question is why the clerk does not return.
-  const criteria = reaction.map((each) => ({ ...each, method: call.method }));
+  const criteria: Criterion[] = reaction.map((each) => ({ ...each, method: call.method }));
+  const isInVain = series.every(({ end }) => end === 'lost' || end === 'redirected');
+  if (isInVain && groupOf(run, first.last.to).some((server) => series.every(({ last }) => last.to !== server)))
+    criteria.unshift({ event: first.last.sent, isMisdirected: true });
   return [{ node, text: `${text}: ${describeSeries(run, series)}`, criteria }, ...others];
 }
 

@@ -4,24 +4,21 @@ import { explained } from './explained.ts';
 
 const bug = (file: string, from: string, to: string): Bug => ({ file: `${file}.ts`, from, to });
 
-/** The steps whose statements are shown, each with the last of its statements that has the wrong effect. */
+/** The wrong steps, each with the first three lines behind the failure. */
 async function causesOf(name: string, ...bugs: Bug[]): Promise<string> {
-  const { story, code } = await explained(name, bugs);
-  const marked = story.keyEvents.filter(({ role, isCause }) => role === 'mistake' || isCause);
-  const lines = marked.map(({ role, text, event, effect, site = -1 }) => {
-    const step = story.run.step(event);
-    const ran = step && code ? code.ranIn(step).map(({ statement }) => statement) : [];
-    const statement = code?.statementAt(site) ?? ran.findLast((each) => effect?.test(code?.textOf(each) ?? ''));
-    return `${role === 'mistake' ? '✗ ' : ''}${text} | ${statement ? code?.textOf(statement) : ''}`;
-  });
-  return lines.join('\n');
+  const { story, suspects } = await explained(name, bugs);
+  const quoted = suspects.slice(0, 3).map(({ text }) => text);
+  return story.keyEvents
+    .filter(({ role, isCause }) => role === 'mistake' || isCause)
+    .map(({ role, text }) => `${role === 'mistake' ? '✗ ' : ''}${text} | ${quoted.join(' | ')}`)
+    .join('\n');
 }
 
 describe('a wrong output leads', () => {
   test('to the rename that has given a file its wrong name', async () => {
     const named = bug('mapreduce/run-reduce', 'outputName(number)', "outputName(number) + '-' + env.pid");
     expect(await causesOf('mapreduce/wc', named)).toMatch(
-      /^✗ worker \d renames \S+ to mr-out-\d-\d+ \| await files\.rename/,
+      /^✗ worker \d renames \S+ to mr-out-\d-\d+ \| .*'-' \+ env\.pid/,
     );
   });
 

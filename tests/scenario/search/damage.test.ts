@@ -23,7 +23,7 @@ test('a variable that a restart changes is named with both values', async () => 
   expect(
     await mistakeIn('snapshots/snapshot-all-crash', 'raft/server.ts', 'new Log(saved.lastIncludedIndex,', 'new Log(0,'),
   ).toMatchInlineSnapshot(
-    `"restore: server 0 restarts with log.lastIncludedIndex 0, although it was 9 after its last step that saved the state | this.lastIncludedIndex = lastIncludedIndex;"`,
+    `"restore: server 0 restarts with log.lastIncludedIndex 0, although it was 9 after its last step that saved the state | this.log = new Log(0, saved.lastIncludedTerm, saved.log);"`,
   );
 });
 
@@ -107,7 +107,7 @@ test('an entry that is never committed is blamed on the success that matchIndex 
   const from = 'recordMatch(server, peer, args.prevLogIndex + args.entries.length);';
   const to = 'server.nextIndex[peer] = args.prevLogIndex + args.entries.length + 1;';
   expect(await mistakeIn('log/basic-agree', 'raft/leader.ts', from, to)).toMatchInlineSnapshot(
-    `"match-sent: server 2 gets a success from server 0 for its log up to index 1, and leaves matchIndex[0] at 0 | matchIndex"`,
+    `"match-sent: server 2 gets a success from server 0 for its log up to index 1, and leaves matchIndex[0] at 0 | if (this.waiting === call || (answer !== undefined && this.isOvertakenBy(call))) this.waiting = null;"`,
   );
 });
 
@@ -117,7 +117,7 @@ test('a snapshot that is erased after a restart is blamed on the restart that ha
     persist(): void { this.persistWithSnapshot(this.snapshot); }
     ${from} this.snapshot = snapshot;`;
   expect(await mistakeIn('snapshots/vote-after-snapshot', 'raft/server.ts', from, to)).toMatchInlineSnapshot(
-    `"reload-snapshot: server 1 restarts with snapshot "", although it held the saved snapshot before"`,
+    `"reload-snapshot: server 1 restarts with snapshot "", although it held the saved snapshot before | this.lastApplied = saved.lastIncludedIndex;"`,
   );
 });
 

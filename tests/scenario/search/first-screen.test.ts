@@ -18,7 +18,7 @@ describe('in Raft', () => {
   test('heartbeats that are too frequent lead to their interval and its declaration', async () => {
     const screen = await firstScreenOf('raft/log/count', [leader('INTERVAL_MS = 100', 'INTERVAL_MS = 10')]);
     expect(screen).toMatch(/✗ .* AppendEntries without entries in/);
-    expect(screen).toContain('HEARTBEAT_INTERVAL_MS = 10 [leader.ts:8]');
+    expect(screen).toContain('leader.ts:8: const HEARTBEAT_INTERVAL_MS = 10;');
   });
 
   test('entries that are sent again lead to the statement that chooses them', async () => {
@@ -105,8 +105,8 @@ describe('in Raft', () => {
         'if (nextIndex < 0) void installSnapshot(server, peer);\nelse if (nextIndex <= log.lastIncludedIndex) return;',
       ),
     ]);
-    expect(screen).toMatch(/✗ .* no snapshot, although .*\n\nStill waiting/);
-    expect(screen).toMatch(/if \(nextIndex < 0\) .* → no/);
+    expect(screen.match(/^✗ +\d.*/gm)).toEqual([expect.stringContaining('no snapshot, although')]);
+    expect(screen).toMatch(/first:\n.*if \(nextIndex < 0\) .* → no/);
   });
 
   test('a follower that has the entry is not said to lack it if the leader leaves nextIndex behind', async () => {
@@ -171,9 +171,8 @@ describe('in Raft', () => {
     const screen = await firstScreenOf('raft/log/basic-agree', [
       leader('if (n === server.commitIndex || ', 'if (n >= server.commitIndex || '),
     ]);
-    expect(screen).toMatch(
-      /✗ .* still sends leaderCommit 0 \[raft\/leader\.ts:\d+\]\n(.*\n){0,6}.*if \(n >= server.commitIndex .* → yes/,
-    );
+    expect(screen).toMatch(/✗ .* still sends leaderCommit 0 \[raft\/leader\.ts:\d+\]/);
+    expect(screen).toMatch(/first:\n.*if \(n >= server.commitIndex .* → yes/);
   });
 });
 

@@ -49,65 +49,56 @@ const AGREEMENT = 'raft/log/basic-agree';
 test('an entry that is never committed leads to the condition that says no', async () => {
   const { text } = await stallWith(AGREEMENT, inFile('raft/leader.ts')('holders.length + 1', 'holders.length - 1'));
   expect(text).toMatchInlineSnapshot(`
-    "Still waiting at the end:
-      server 2 has applied nothing, although it is leader and has index 1 in its log
-        raft/leader.ts: let n = server.log.lastIndex;
-        raft/leader.ts: while (n > server.commitIndex && !isOnMajority(server, n)) n -= 1;
-        raft/leader.ts: if (n === server.commitIndex || !mayCommitByCounting(server, n)) return; → yes, 45 times
-          server.currentTerm = 1 (set at 418 ms in roles.ts), server.log.entries = [{term: 1, command: "command 1"}] (set at 450 ms in log.ts, called from raft.ts), server.commitIndex = 0 (since the start)
-          server.nextIndex = [2, 2, 1] (set at 455 ms in leader.ts, called from leader.ts), server.matchIndex = [1, 1, 0] (set at 455 ms in leader.ts, called from leader.ts)
-    "
+    "server 2 has applied nothing, although it is leader and has index 1 in its log
+      raft/leader.ts: if (n === server.commitIndex || !mayCommitByCounting(server, n)) return; → yes
+          server.commitIndex = 0
+      raft/leader.ts: return server.log.termAt(index) === server.currentTerm;
+      raft/leader.ts: while (n > server.commitIndex && !isOnMajority(server, n)) n -= 1;"
   `);
 });
 
 test('a server that never stands shows the statement that keeps resetting its timer', async () => {
   expect((await stallOf('R11')).text).toMatchInlineSnapshot(`
-    "Still waiting at the end:
-      server 0 denies server 1 its vote, and never starts an election while such RPCs keep arriving
-        raft/request-vote.ts: server.electionTimer.restart(); → last ran at 21,538 ms
-      server 1 has won none of its elections since 2,598 ms, one every 611 ms: RequestVote to server 0 got {term: 35, voteGranted: false} (the last of 32 replies); RequestVote to server 2 failed: unreachable (210 times)
-      server 0 rejects RequestVote {term: 35, candidateId: 1, lastLogIndex: 1, lastLogTerm: 1}
-        raft/request-vote.ts: if (args.term > server.currentTerm) becomeFollower(server, args.term);
-        raft/request-vote.ts: const voteGranted = args.term === server.currentTerm && isVoteFree(server, args.candidateId) && isUpToDate(server, args);
-        raft/request-vote.ts: if (voteGranted) grantVote(server, args.candidateId); → no
-          server.currentTerm = 35 (set at 21,538 ms in roles.ts, called from roles.ts), server.votedFor = null (set at 2,600 ms in roles.ts, called from roles.ts)
-    "
+    "server 0 denies server 1 its vote, and never starts an election while such RPCs keep arriving
+    server 1 has won none of its elections since 2,598 ms, one every 611 ms: RequestVote to server 0 got {term: 35, voteGranted: false} (the last of 32 replies); RequestVote to server 2 failed: unreachable (210 times)
+    server 0 rejects RequestVote {term: 35, candidateId: 1, lastLogIndex: 1, lastLogTerm: 1}
+      raft/election-timer.ts: return ELECTION_TIMEOUT_MIN_MS + Math.random() * (ELECTION_TIMEOUT_MAX_MS - ELECTION_TIMEOUT_MIN_MS);
+          ELECTION_TIMEOUT_MIN_MS = 400, ELECTION_TIMEOUT_MAX_MS = 800
+      raft/election-timer.ts: const ELECTION_TIMEOUT_MIN_MS = 400;
+      raft/request-vote.ts: server.electionTimer.restart();"
   `);
 });
 
 test('a follower that stays behind shows the leader’s variables for it', async () => {
   expect((await stallOf('R53')).text).toMatchInlineSnapshot(`
-    "Still waiting at the end:
-      server 2 last sent server 0 AppendEntries {term: 1, leaderId: 2, prevLogIndex: 1, prevLogTerm: 1, entries: [], leaderCommit: 2}
-          server.nextIndex = [2, 3, 1] ([0] set at 453 ms in leader.ts, called from leader.ts), server.matchIndex = [1, 2, 0] ([0] set at 453 ms in leader.ts, called from leader.ts)
-        raft/leader.ts: let n = server.log.lastIndex;
-        raft/leader.ts: while (n > server.commitIndex && !isOnMajority(server, n)) n -= 1; → no, 616 times
-          server.commitIndex = 2 (set at 1,003 ms in leader.ts), server.others = [0, 1] (since the start)
-      server 0 has applied nothing after index 1, although index 2 is committed
-    "
+    "server 2 last sent server 0 AppendEntries {term: 1, leaderId: 2, prevLogIndex: 1, prevLogTerm: 1, entries: [], leaderCommit: 2}
+    server 0 has applied nothing after index 1, although index 2 is committed
+      raft/leader.ts: for (const peer of server.others) void appendEntries(server, peer, []);
+      raft/leader.ts: entries,
+      raft/leader.ts: server.heartbeatTimer = setTimeout(() => sendHeartbeats(server), HEARTBEAT_INTERVAL_MS);"
   `);
 });
 
 test('a clerk that asks a server which is down shows its repeated RPCs, and a healthy Raft is not mentioned', async () => {
   expect((await stallOf('K21')).text).toMatchInlineSnapshot(`
-    "Still waiting at the end:
-      clerk 0 has been in append("k", "x 0 y") since 440 ms: PutAppend to server 2 failed: down (183 times)
-        kvraft/clerk.ts: await session.perform((id) => servers.callUntilAnswered('PutAppend', { ...id, op, key, value }));
-        rsm/server-group.ts: if (reply) return reply; → no
-    "
+    "clerk 0 has been in append("k", "x 0 y") since 440 ms: PutAppend to server 2 failed: down (183 times)
+      kvraft/clerk.ts: const servers = new ServerGroup(env.servers);
+      kvraft/clerk.ts: await session.perform((id) => servers.callUntilAnswered('PutAppend', { ...id, op, key, value }));
+          op = "append"
+      rsm/server-group.ts: this.requests += 1;
+          servers.requests 401 → 402"
   `);
 });
 
 test('a request that is never answered shows the line at which it waits', async () => {
   expect((await stallOf('K07')).text).toMatchInlineSnapshot(`
-    "Still waiting at the end:
-      clerk 0 has been in append("k", "x 0 y") since 440 ms: PutAppend to server 2 arrived, but got no reply
-      server 2 has not replied to PutAppend {clientId: "9wctolut", seq: 2, op: "append", key: "k", value: "x 0 y"} since 441 ms, although it steps down at 2,468 ms
-        rsm/replicated-state-machine.ts: return new Promise((resolve) => { → waits here
-        raft/append-entries.ts: const commitIndex = Math.min(leaderCommit, lastNewIndex);
-        raft/append-entries.ts: if (commitIndex <= server.commitIndex) return; → yes, 300 times
-          server.commitIndex = 1 (set at 438 ms in leader.ts)
-    "
+    "clerk 0 has been in append("k", "x 0 y") since 440 ms: PutAppend to server 2 arrived, but got no reply
+    server 2 has not replied to PutAppend {clientId: "9wctolut", seq: 2, op: "append", key: "k", value: "x 0 y"} since 441 ms, although it steps down at 2,468 ms
+      rsm/replicated-state-machine.ts: if (this.waiters.size >= 0) return; → yes
+      rsm/replicated-state-machine.ts: if (!isLeader) return Promise.resolve(undefined); → no
+          isLeader = true
+      rsm/replicated-state-machine.ts: this.waiters.set(index, { command, term, resolve });
+          replica.waiters[2] = {command: {clientId: "9wctolut", seq: 2, op: "append", key: "k", value: "x 0 y"}, …}, index = 2, term = 1"
   `);
 });
 
@@ -115,16 +106,14 @@ test('a leader whose service the test has stopped is not said to apply nothing',
   const { failure, text } = await stallOf('R62');
   expect(failure.message).toMatch(/^server \d stopped accepting entries/);
   expect(text).toMatchInlineSnapshot(`
-    "Still waiting at the end:
-      server 1 has not brought server 0 up to date since 9,568 ms: AppendEntries to server 0 got {term: 3, success: false, xLen: 23} (13,670 times)
-        raft/leader.ts: server.nextIndex[peer] = nextIndexAfterConflict(server, args, reply);
-        raft/leader.ts: if (reply.success) { → no
-          server.nextIndex = [24, 20, 31] ([0] set at 8,837 ms in leader.ts, called from leader.ts), server.matchIndex = [23, 0, 30] ([0] set at 8,837 ms in leader.ts, called from leader.ts)
-      server 0 rejects AppendEntries {term: 3, leaderId: 1, prevLogIndex: 23, prevLogTerm: 3, entries: [… 7], leaderCommit: 30}
-        raft/append-entries.ts: const { log } = server;
-        raft/append-entries.ts: if (args.prevLogIndex < log.lastIncludedIndex) return { term: server.currentTerm, success: false, xLen: args.prevLogIndex }; → yes
-          server.log.lastIncludedIndex = 29 (set at 9,473 ms in log.ts, called from log.ts)
-    "
+    "server 1 has not brought server 0 up to date since 9,568 ms: AppendEntries to server 0 got {term: 3, success: false, xLen: 23} (13,670 times)
+    server 0 rejects AppendEntries {term: 3, leaderId: 1, prevLogIndex: 23, prevLogTerm: 3, entries: [… 7], leaderCommit: 30}
+      raft/append-entries.ts: if (args.prevLogIndex < log.lastIncludedIndex) return { term: server.currentTerm, success: false, xLen: args.prevLogIndex }; → yes
+          args.prevLogIndex = 23, log.lastIncludedIndex = 29
+      raft/append-entries.ts: if (args.term < server.currentTerm) return { term: server.currentTerm, success: false }; → no
+          args.term = 3, server.currentTerm = 3
+      raft/pacing.ts: return this.waiting !== null && call.sentAtMs - this.waiting.sentAtMs >= OVERTAKEN_MS;
+          OVERTAKEN_MS = 50"
   `);
 });
 
@@ -135,11 +124,13 @@ test('an index from start() that is not the applied one is reported with the sta
   );
   expect(failure.actual).toContain('the leader accepted it for index 2, but it was applied at index 1');
   expect(text).toMatchInlineSnapshot(`
-    "Still waiting at the end:
-      server 2 returns the index that the test waits for from start()
-        raft.ts: const { term, isLeader } = getState(server);
-        raft.ts: return { index: server.log.lastIndex + 1, term, isLeader };
-    "
+    "server 2 returns the index that the test waits for from start()
+      raft.ts: return { index: server.log.lastIndex + 1, term, isLeader };
+          server.log.lastIndex = 1, term = 1, isLeader = true
+      raft.ts: if (!isLeader || server.killed) return { index: -1, term, isLeader: false }; → no
+          isLeader = true, server.killed = false
+      raft.ts: return { term: server.currentTerm, isLeader: server.role === 'leader' };
+          server.currentTerm = 1, server.role = "leader""
   `);
 });
 

@@ -5,12 +5,8 @@ import { noOps } from '../../../reference/variants/raft/no-ops.ts';
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
-import { brokenInRaft } from '../../../src/failures/obligations/proofs.ts';
+import { explainRun } from '../../../src/failures/explain/explain-run.ts';
 import { modelsOf } from '../../../src/failures/obligations/raft/suspicions.ts';
-import { CodeOfRun } from '../../../src/failures/own-code/code-of-run.ts';
-import { decisionIn } from '../../../src/failures/own-code/decision.ts';
-import { findOwnCode } from '../../../src/failures/own-code/find-own-code.ts';
-import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
 import { raftCalls } from '../../../src/failures/record/raft-calls.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { hostFor } from '../../../src/harness/nodes/host-for.ts';
@@ -43,26 +39,23 @@ async function prepared(name: string | LabTest, patches: readonly SourcePatch[],
   return {
     play: (seed: number, aspect?: 'steps', onWorld?: (world: World) => void) =>
       observedRun(lab, aspect, () => ({ seed, host: hostFor(bundle), ...(onWorld && { onWorld }) })),
-    sources: [submission.sourceMap(lab.entry.name), new SourceFiles(folder)] as const,
+    sources: { submission, map: submission.sourceMap(lab.entry.name) },
   };
 }
 
-/** The first wrong step of the first seed that fails in this way: its rule, its words, and the statements under it. */
+/** The first wrong step of the first seed that fails in this way: its rule, its words, and the first three lines behind it. */
 async function wrongStep(name: string | LabTest, kind: string, ...patches: readonly SourcePatch[]): Promise<string[]> {
   const { play, sources } = await prepared(name, patches);
   let { run, observations } = await play(1, 'steps');
   for (let seed = 2; seed < 20 && run.failure?.kind !== kind; seed++)
     ({ run, observations } = await play(seed, 'steps'));
-  const record = known(observations.record, 'record');
-  const recorded = new RecordedRun(record);
-  const found = brokenInRaft({ run: recorded, failure: known(run.failure ?? undefined, 'failure') });
+  const failure = known(run.failure ?? undefined, 'failure');
+  const { story, suspects } = known(explainRun(known(observations.record, 'record'), failure, sources), 'explanation');
   const mistake = known(
-    found?.find(({ role }) => role === 'mistake'),
+    story.keyEvents.find(({ role }) => role === 'mistake'),
     'mistake',
   );
-  const code = new CodeOfRun(findOwnCode(known(record.code, 'code'), ...sources), record);
-  const { shown = [] } = decisionIn(code, known(recorded.step(mistake.event), 'step'), mistake) ?? {};
-  return [`${mistake.rule}: ${mistake.text}`, ...shown.map(({ statement }) => code.textOf(statement))];
+  return [`${mistake.rule}: ${mistake.text}`, ...suspects.slice(0, 3).map(({ text }) => text)];
 }
 
 test('a false lastLogTerm is blamed on the candidate, not on the voter that believes it', async () => {
@@ -70,6 +63,8 @@ test('a false lastLogTerm is blamed on the candidate, not on the voter that beli
   expect(await wrongStep('raft/log/rejoin', 'safety', lies)).toMatchInlineSnapshot(`
     [
       "true-vote-request: server 1 asks for votes with lastLogIndex 1 and lastLogTerm 2, although it has acknowledged index 1 of term 1",
+      "const election: Election = { args, answers: new Set(), votes: new Set() };",
+      "server.currentTerm += 1;",
       "lastLogTerm: server.currentTerm,",
     ]
   `);
@@ -80,10 +75,9 @@ test('a matchIndex beyond what was sent is blamed where it is written', async ()
   expect(await wrongStep('raft/log/start-in-flight', 'safety', overcounts)).toMatchInlineSnapshot(`
     [
       "match-sent: server 2 sets matchIndex[0] to 3, although server 0 has acknowledged only index 1 in term 1",
-      "if (reply !== undefined && isReplyCurrent(server, args.term, reply.term)) {",
-      "if (reply.success) {",
-      "recordMatch(server, peer, server.log.lastIndex);",
       "server.matchIndex[peer] = Math.max(server.matchIndex[peer]!, index);",
+      "recordMatch(server, peer, server.log.lastIndex);",
+      "if (reply.success) {",
     ]
   `);
 });
@@ -98,10 +92,9 @@ test('a leader that has skipped entries is blamed for that, not for how it backs
   expect(await wrongStep('raft/log/fail-agree', 'liveness', skips, clamps, waits)).toMatchInlineSnapshot(`
     [
       "match-sent: server 1 sets matchIndex[0] to 6, although server 0 has acknowledged only index 1 in term 4",
-      "if (reply !== undefined && isReplyCurrent(server, args.term, reply.term)) {",
-      "if (reply.success) {",
-      "recordMatch(server, peer, server.log.lastIndex);",
       "server.matchIndex[peer] = Math.max(server.matchIndex[peer]!, index);",
+      "recordMatch(server, peer, server.log.lastIndex);",
+      "if (reply.success) {",
     ]
   `);
 });
@@ -114,10 +107,9 @@ test('a miscounted vote is shown with the checks of the function that got the re
   expect(await wrongStep(scenario, 'safety', ...patches)).toMatchInlineSnapshot(`
     [
       "count-voters: server 4 counts the vote of server 3 twice in term 3",
-      "if (reply === undefined || server.killed) return;",
-      "if (reply.term > server.currentTerm) becomeFollower(server, reply.term);",
-      "return !server.killed && server.role === 'candidate' && server.currentTerm === args.term;",
       "else if (reply.voteGranted && isStillCandidate(server, election)) countVote(server, election, peer);",
+      "if (reply.term > server.currentTerm) becomeFollower(server, reply.term);",
+      "if (!isHeartbeat) this.waiting = call;",
     ]
   `);
 });
@@ -127,10 +119,9 @@ test('a commit by half of an even group is told as such', async () => {
   expect(await wrongStep('raft/log/one-follower', 'safety', half)).toMatchInlineSnapshot(`
     [
       "more-than-half: new server 0 applies index 2, although only 2 of 4 servers have acknowledged it",
-      "let n = server.log.lastIndex;",
+      "server.commitIndex = n;",
       "while (n > server.commitIndex && !isOnMajority(server, n)) n -= 1;",
       "if (n === server.commitIndex || !mayCommitByCounting(server, n)) return;",
-      "server.commitIndex = n;",
     ]
   `);
 });
@@ -145,9 +136,9 @@ test('a crash is traced to the delayed AppendEntries that shortened a log which 
   expect(await wrongStep(overtaken, 'crash', CUTS, NEVER_SAVES, reads)).toMatchInlineSnapshot(`
     [
       "truncate-on-conflict: server 0 removes index 5 from its log because of an AppendEntries that ends at index 2, although no entry conflicts",
-      "if (!log.matches(args.prevLogIndex, args.prevLogTerm)) {",
       "log.truncateFrom(args.prevLogIndex + 1);",
       "this.entries.length = index - this.lastIncludedIndex - 1;",
+      "return index <= this.lastIndex && this.termAt(index) === term;",
     ]
   `);
 });

@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../../src/base/assert.ts';
-import { formatStory, heightOf } from '../../../src/cli/explain/format-story.ts';
 import { Story } from '../../../src/failures/explain/story.ts';
 import { brokenOnTrail } from '../../../src/failures/obligations/proofs.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
@@ -10,7 +9,7 @@ import { taskAttemptsOf } from '../../../src/failures/record/task-attempts.ts';
 import { trailOf } from '../../../src/failures/trail/trail.ts';
 import type { Evidence } from '../../../src/labs/lab-test/evidence.ts';
 import { forgetsSessions, inFile } from './buggy.ts';
-import { explained, screenOf } from './explained.ts';
+import { explained, firstScreenOf, screenOf } from './explained.ts';
 
 const WRONG = { kind: 'safety', property: 'linearizability', event: 0, expected: '', actual: '' } as const;
 const [files, reduce, worker] = ['files', 'run-reduce', 'worker'].map((name) => inFile(`mapreduce/${name}.ts`));
@@ -80,7 +79,7 @@ describe('the story of a service follows its key', () => {
   test('to the snapshot that lacks the duplicate table, with none of the lines of Raft', async () => {
     const screen = await screenOf('kvraft/snapshots/retry-after-restore', [forgetsSessions]);
     expect(screen).toMatch(
-      /✗ .* saves a snapshot without \S+sessions\.latest.*sessions: \{\} \}.*data\["k"\] "x start yx once y" → "x start yx once yx once y"/s,
+      /sessions: \{\} \}.*✗ .* saves a snapshot without \S+sessions\.latest.*data\["k"\] "x start yx once y" → "x start yx once yx once y"/s,
     );
     expect(screen).not.toMatch(/\braft\//);
   });
@@ -119,7 +118,7 @@ describe('the story of a sharded service follows the shard', () => {
       ),
     ]);
     expect(screen).toMatch(
-      /replies ErrOutdated to InstallShard\(shard \d+, num \d+\) from controller.*return \{ err: 'ErrOutdated' \}; → yes/s,
+      /return \{ err: 'ErrOutdated' \}; → yes.*replies ErrOutdated to InstallShard\(shard \d+, num \d+\) from controller/s,
     );
     expect(screen).not.toContain('✗');
   });
@@ -175,7 +174,7 @@ describe('the story of a sharded service follows the shard', () => {
 test('a crash names the last writer of the variable that its line uses', async () => {
   const drops = inFile('mapreduce/task-table.ts')('this.completed++;', 'this.tasks = null as never;');
   expect(await screenOf('mapreduce/wc', [drops])).toMatch(
-    /at the crash:.*maps\.tasks = .*, set at [\d,.]+ ms by mapreduce\/task-table\.ts:\d+: this\.tasks = null as never/s,
+    /fails here\n this\.tasks = null(.*\n){1,3} mapreduce\/task-table\.ts:\d+: this\.tasks = null as never;\n.*tasks .* → null/,
   );
 });
 
@@ -190,16 +189,9 @@ test('of many submissions, the one that got OK is marked, with the fault that it
   expect(screen).toContain('partition');
 });
 
-test('a mistake that would be below the first screen comes first, and no line is lost', async () => {
-  const { story, code } = await explained('kvraft/snapshots/retry-after-restore', [forgetsSessions]);
-  const plain = formatStory(story, code);
-  expect(plain[0]).not.toContain('✗');
-  expect(formatStory(story, code, { room: heightOf(plain) })).toEqual(plain);
-  const moved = formatStory(story, code, { room: 5 });
-  expect(formatStory(story, code, { state: ['waits', ''] }).indexOf('waits')).toBeLessThan(12);
-  expect(moved[0]).toMatch(/✗.* saves a snapshot/);
-  expect(moved.slice(0, moved.indexOf('')).join()).toContain('sessions: {}');
-  expect(moved).toEqual(expect.arrayContaining(plain));
+test('the mistake and its line come before the story', async () => {
+  const screen = await firstScreenOf('kvraft/snapshots/retry-after-restore', [forgetsSessions]);
+  expect(screen).toMatch(/saves a snapshot without.*sessions: \{\}.*In the order of time/s);
 });
 
 const ACCUSATIONS_MAX = 20;

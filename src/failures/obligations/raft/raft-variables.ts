@@ -178,6 +178,9 @@ function learn(
     for (const [path, variable] of [...fieldsOf(root), ...inHead]) {
       const [isFit, name] = [fits(variable), showPath(path)];
       const isList = variable.text === 'list' || variable.text === 'map';
+      // Both lists of a leader have an element for each server.
+      const next = meaning === 'matchIndex' && learned.nextIndex && variableAt(root, learned.nextIndex);
+      if (next && variable.text === 'list' && variable.parts?.size !== next.parts?.size) continue;
       const isShaped = isList === ['log', 'nextIndex', 'matchIndex'].includes(meaning);
       const isFlowing = isShaped && flows.some((each) => each.length >= path.length && overlaps(each, path));
       // A matchIndex that is never right is still a list of numbers beside nextIndex.

@@ -16,6 +16,8 @@ interface Id {
 
 /** The fields that the hand-outs give to requests. All others are the student's, and may identify a request. */
 const OF_HAND_OUT = /^(key|value|op|version|servers|gids?|shard|num)$/i;
+/** The values that name an operation of the hand-outs, or nothing. */
+const OPERATION = /^(op)?(get|put|append|putappend|join|leave|move|query|)(op)?$/i;
 
 /** A clerk repeats a write with the numbers by which servers tell it from the clerk’s next one. */
 export const retryKeepsNumber: Obligation<Trail> = ({ run, failure, key, answer }) => {
@@ -91,8 +93,7 @@ function idsIn(args: Json): Id[] {
   return Object.entries(args).flatMap(([name, value]): Id[] => {
     if (OF_HAND_OUT.test(name)) return [];
     if (typeof value === 'object') return idsIn(value).map((id) => ({ ...id, outer: name }));
-    // A short word is the name of an operation.
-    return typeof value === 'boolean' || /^[a-z]{0,8}$/i.test(String(value))
+    return typeof value === 'boolean' || OPERATION.test(String(value))
       ? []
       : [{ name, value: String(value), outer: name }];
   });

@@ -47,7 +47,13 @@ export const submitReturnsOwnResult: Obligation<Trail> = ({ run, failure: { kind
       if (isApplied || kind !== 'safety' || (isSameTerm && last >= entry.index)) return undefined;
       const instead =
         last < entry.index ? `it has applied only up to index ${last}` : `another entry has taken index ${entry.index}`;
-      return [put, mistake(run, event, `returns OK for a submitted request, although ${instead}`, 'own-entry')];
+      return [
+        put,
+        {
+          ...mistake(run, event, `returns OK for a submitted request, although ${instead}`, 'own-entry'),
+          isUnchecked: true,
+        },
+      ];
     },
   );
 };
