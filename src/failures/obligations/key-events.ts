@@ -62,7 +62,10 @@ function withMistake(run: RecordedRun, failure: ToldFailure, { repetition, trail
   // Of a run that hangs, the checker knows only how it ended.
   const ending = isHang ? named.filter(({ role }) => role === 'consequence') : named;
   // A service waits when its Raft does.
-  const inRaft = brokenInRaft(facts)?.filter(isStep);
+  const inRaft = brokenInRaft(facts)
+    ?.filter(isStep)
+    // A deadlock is the reason why a step is missing.
+    .map((each) => (each.isOmission && failure.cause === 'deadlock' ? asConsequence(each) : each));
   if (inRaft?.length)
     return {
       keyEvents: merged(

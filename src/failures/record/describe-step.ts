@@ -233,7 +233,7 @@ function call(run: RecordedRun, { event, call: made, returns = [] }: RecordedSte
     return { text: `reports term ${field(value, 'term')}${role}`, isRoutine: true };
   }
   const [command = null] = asList(run.value(args));
-  if (method === 'start') {
+  if (method === 'start' && field(value, 'isLeader') !== undefined) {
     return field(value, 'isLeader') === true
       ? { text: `accepts ${showCommand(command)} at index ${field(value, 'index')}` }
       : { text: `rejects ${showCommand(command)}: it is not leader`, isRoutine: true };

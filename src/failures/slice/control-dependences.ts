@@ -1,9 +1,9 @@
 import { isOfHandOut } from '../source/effects.ts';
 import { guardsOf } from '../source/guards.ts';
-import { parentsOf } from '../source/syntax.ts';
+import { type Func, lastName, parentsOf } from '../source/syntax.ts';
 import { type Asked, blame, examine, finding, type Lead, scaled } from './question.ts';
 import type { Sources } from './sources.ts';
-import { byTime } from './trace.ts';
+import { byTime, type Trace } from './trace.ts';
 import { isBlocked, lastChangeOf } from './waits.ts';
 
 /** The conditions that have let a statement run, the nearest first, and the call of its function. */
@@ -74,10 +74,10 @@ export function whyMissing(sources: Sources, asked: Asked<'missing'>): Lead[] {
     ];
   }
   if (waits.length > 0) return waits;
-  const isServing =
+  const isInOldRound =
     parentsOf(stmt).some(({ kind }) => kind === 'loop') && visit !== undefined && byTime(visit, since) < 0;
   return [
-    ...(isServing ? [[0.6, { kind: 'reach', execution: visit, isLocal: true }] as const] : []),
+    ...(isInOldRound ? [[0.6, { kind: 'reach', execution: visit, isLocal: true }] as const] : []),
     ...ofCallers(sources, asked),
   ];
 }
@@ -86,24 +86,38 @@ function ofCallers(sources: Sources, asked: Asked<'missing'>): Lead[] {
   const { trace } = sources;
   const { stmt, until } = asked;
   const { func } = stmt;
-  const sites = trace.program.callSitesOf(func);
+  const all = trace.program.callSitesOf(func);
+  const used = all.filter((site) => !isLeftOver(trace, site.stmt.func));
+  const sites = used.length > 0 ? used : all;
   if (sites.length > 0)
     return sites.map((site): Lead => [0.95 / Math.sqrt(sites.length), { ...asked, stmt: site.stmt }]);
   const isHandler = func.file.endsWith('.go')
     ? /^[A-Z]/.test(func.name) && func.params.length === 2
     : func.outer !== undefined;
   if (trace.hasRun(func) || isHandler || func.name === '' || isOfHandOut(func.name)) return [];
+  // Without types, a call into another package may be unresolved.
+  if (
+    trace.program.stmts.some((each) => trace.program.callsIn(each).some(({ callee }) => lastName(callee) === func.name))
+  )
+    return [];
   const note = `nothing calls ${func.name}()`;
   const leads = [finding(1.5, { ...until, stmt }, note)];
   // A loop belongs with the other goroutines of the start. Anything else is due when a variable changes that it reads.
   const boot = trace.bootOf(until.step);
-  const starts =
-    boot && func.body.some(({ kind, assignments }) => kind === 'loop' && assignments.length === 0)
-      ? trace.executionsIn(boot)
-      : [];
+  const starts = boot && isServing(func) ? trace.executionsIn(boot) : [];
   const start = starts.findLast((each) => each.stmt.kind === 'go');
   const write = start ?? lastChangeOf(sources, func.stmts, until);
   return write
     ? [...leads, finding(1.6, start ?? trace.lastInBlock(write), `${note} ${start ? 'here' : 'after this'}`)]
     : leads;
+}
+
+/** Is it the body of a goroutine that serves for ever? */
+function isServing({ body }: Func): boolean {
+  return body.some(({ kind, assignments }) => kind === 'loop' && assignments.length === 0);
+}
+
+/** An example of the hand-out, or an earlier attempt. A loop that nobody starts is rather an omission. */
+function isLeftOver(trace: Trace, func: Func): boolean {
+  return !trace.hasRun(func) && trace.program.callSitesOf(func).length === 0 && !isServing(func);
 }

@@ -6,9 +6,9 @@ import { accessOf, type Func, isOperation, type Stmt } from '../source/syntax.ts
 import { resultOf } from './evaluate.ts';
 import type { Criterion } from './focus.ts';
 import { replierOf, senderOf, sendIn } from './messages.ts';
+import { notAssigned, notDecoded } from './omissions.ts';
 import { blame, examine, type Lead, ofWrite, scaled } from './question.ts';
 import type { Sources } from './sources.ts';
-import { fieldsIn } from './state.ts';
 import { type Execution, endOf, type Trace } from './trace.ts';
 import { notRestored } from './variables.ts';
 
@@ -17,6 +17,11 @@ export function leadsOf(sources: Sources, criterion: Criterion, trustsRaft: bool
   const { trace } = sources;
   const step = trace.run.step(criterion.event);
   if (step === undefined) return [];
+  if (criterion.unassigned !== undefined)
+    return [
+      ...scaled(1.6, notAssigned(trace, step, criterion.unassigned, criterion)),
+      ...scaled(0.8, ofVariable(sources, step, { event: step.event, variable: criterion.unassigned })),
+    ];
   const named = [
     ...ofSite(trace, step, criterion),
     ...ofVariable(sources, step, criterion),
@@ -65,17 +70,6 @@ function ofVariable(sources: Sources, step: RecordedStep, { variable }: Criterio
     ...scaled(1.3, notRestored(sources, step, name, variable)),
     [isPart ? 1.3 : 0.3, { kind: 'variable', moment: until, package: name, path: variable }],
   ];
-}
-
-/** No function of a step has an assignment of the variable. That belongs beside the change of the most similar one. */
-function notAssigned(trace: Trace, step: RecordedStep, variable: readonly string[]): Lead[] {
-  const { changes = [] } = step;
-  const alike = changes.filter(([path]) => path.length === variable.length && path.at(-1) === variable.at(-1));
-  const writers = new Set(
-    (alike.length > 0 ? alike : changes).map(([, , site]) => trace.stmtOf(trace.code.statementAt(site))),
-  );
-  const first = step.told === 'boot' ? undefined : trace.executionsIn(step).find(({ stmt }) => writers.has(stmt));
-  return first ? [blame(1, first, `${fieldsIn(variable).at(-1)?.slice(1)} is not set here`)] : [];
 }
 
 function funcsNamed({ program }: Trace, method: string): Func[] {
@@ -141,9 +135,14 @@ function ofEffect(trace: Trace, step: RecordedStep, { effect, field, method }: C
     const paths =
       field === undefined && typeof value === 'object' ? Object.keys(value ?? {}).map((name) => [`.${name}`]) : [path];
     const replier = replierOf(trace, message);
+    // A reply without any content only confirms that the request has arrived.
+    const isBlank = field === undefined && !/[1-9]|true|"[^",:]+"[,}\]]/.test(JSON.stringify(value) ?? '');
     return [
       ...paths.map(
-        (each): Lead => [paths.length > 2 ? 0.7 : 1, { kind: 'message', message, side: 'reply', path: each }],
+        (each): Lead => [
+          (paths.length > 2 ? 0.7 : 1) * (isBlank ? 0.4 : 1),
+          { kind: 'message', message, side: 'reply', path: each },
+        ],
       ),
       ...(replier ? [[0.9, { kind: 'reach', execution: replier, isLocal: true }] as const] : []),
     ];
@@ -164,7 +163,10 @@ function ofEffect(trace: Trace, step: RecordedStep, { effect, field, method }: C
   if (executions.length > 0)
     return executions.flatMap((execution, place) => scaled(0.8 ** place, ofCall(execution, path)));
   const [since, until] = [{ step, position: 0 }, endOf(step)];
-  return stmts.map((stmt) => [0.9 / Math.sqrt(stmts.length), { kind: 'missing', stmt, since, until }]);
+  return [
+    ...stmts.map((stmt): Lead => [0.9 / Math.sqrt(stmts.length), { kind: 'missing', stmt, since, until }]),
+    ...(effect === 'decode' && trustsRaft ? notDecoded(trace, step) : []),
+  ];
 }
 
 /** The result of GetState after a step, which the harness asks for outside the record. */
@@ -254,7 +256,7 @@ function ofMissing(trace: Trace, step: RecordedStep, { effect, missing }: Criter
 
 /** The conditions of the goroutine that has got the step's message, the last ones first. */
 function ofChecks(trace: Trace, step: RecordedStep, trustsRaft: boolean): Lead[] {
-  const all = trace.executionsIn(step).filter(({ stmt }) => !trustsRaft || !isOfRaft(stmt.func));
+  const all = trace.executionsIn(step).filter(({ stmt }) => !trustsRaft || isOfService(trace, step, stmt));
   const first = all.find(({ stmt }) => stmt.condition !== undefined) ?? all[0];
   const own = all.filter((each) => first !== undefined && (trustsRaft || trace.turnAt(each) === trace.turnAt(first)));
   const depthOf = ({ position }: Execution) => trace.code.ranIn(step)[position]?.depth ?? 0;
@@ -287,12 +289,12 @@ function ofBlocked(trace: Trace, step: RecordedStep): Lead[] {
 function ofWholeStep(trace: Trace, step: RecordedStep): Lead[] {
   const all = trace.executionsIn(step);
   const isService = all.some(({ stmt }) => !isOfRaft(stmt.func));
-  const own = all.filter(({ stmt }) => !isService || !isOfRaft(stmt.func));
+  const own = all.filter(({ stmt }) => !isService || isOfService(trace, step, stmt));
   const writers = new Set(step.changes?.map(([, , site]) => trace.stmtOf(trace.code.statementAt(site))));
   const isChange = ({ stmt }: Execution) =>
     writers.has(stmt) && stmt.assignments.some(({ target }) => accessOf(target).path.length > 0);
   const last = [...new Map(own.map((each) => [each.stmt, each])).values()];
-  const isOwnReply = !isService || step.applies !== undefined || own.length === all.length;
+  const isOwnReply = !isService || step.applies !== undefined || all.every(({ stmt }) => !isOfRaft(stmt.func));
   return [
     ...last.flatMap((each) =>
       isChange(each)
@@ -304,4 +306,14 @@ function ofWholeStep(trace: Trace, step: RecordedStep): Lead[] {
     ...(step.replies && isOwnReply ? ofEffect(trace, step, { event: step.event, effect: 'reply' }) : []),
     ...(step.returns ? ofReturn(trace, step, undefined) : []),
   ];
+}
+
+/** A service asks after each entry whether its log is too long, which has no part in the entry's result unless it is. */
+function isOfService({ program }: Trace, { persists }: RecordedStep, stmt: Stmt): boolean {
+  if (persists?.some(({ snapshot }) => snapshot !== undefined)) return !isOfRaft(stmt.func);
+  const measures = (each: Stmt) => program.effectsOf(each).includes('measure');
+  const called = program.callsIn(stmt).flatMap((call) => program.calleesOf(stmt, call));
+  return (
+    !isOfRaft(stmt.func) && !measures(stmt) && !called.some(({ body }) => body.length === 1 && body.some(measures))
+  );
 }

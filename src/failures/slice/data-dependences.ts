@@ -200,6 +200,6 @@ function ofReturn(
     ...(value
       ? [[0.95, { kind: 'value', execution, expr: value, path, until: asked.until, wanted: asked.wanted }] as const]
       : []),
-    [isChosen ? 0.95 : 0, { kind: 'reach', execution, isLocal: true }],
+    [isChosen ? 1.2 : 0, { kind: 'reach', execution, isLocal: true }],
   ];
 }

@@ -6,6 +6,8 @@ export interface Focus {
   site?: number;
   /** A variable that has the wrong value after the step. */
   variable?: readonly string[] | undefined;
+  /** A variable that the step should have assigned: beside `site`, or else beside `field` of its reply. */
+  unassigned?: readonly string[] | undefined;
   /** A field of what the step has sent, replied, delivered or returned. */
   field?: string | undefined;
   /** What the step has done. `role`: it has reported its term and role. */

@@ -54,7 +54,9 @@ function ofFrame(sources: Sources, execution: Execution, isHolder: boolean, isCr
   const { stmt, step } = execution;
   const effects = program.effectsOf(stmt);
   const end = endOf(trace.stepsOf(step.node).at(-1) ?? step);
-  if (effects.includes('lock') && isHolder) return whyHeld(trace, holderOf(trace, end, [stmt]) ?? execution);
+  // The end of a wait for a condition takes the lock, too.
+  if (isHolder && effects.some((each) => each === 'lock' || each === 'wait'))
+    return whyHeld(trace, holderOf(trace, end, [stmt]) ?? execution);
   if (effects.includes('unlock')) return whyUnlocked(trace, execution);
   if (!isCrash && (effects.includes('wait') || effects.includes('lock')))
     return [blame(0.9, execution, 'blocks here'), [0.8, { kind: 'wait', execution, until: end }]];
@@ -102,7 +104,7 @@ function ofPause(trace: Trace, execution: Execution): Lead[] {
   ];
 }
 
-/** Go puts the frame of a deferred call at the end of its function. */
+/** Go puts the frame of a deferred call at the end of its function, or at a `return`. */
 function stmtAt({ program }: Trace, { file, line, column }: SourcePlace): Stmt | undefined {
   const own = program.stmts.filter(
     ({ func }) => `/${file}`.endsWith(`/${func.file}`) || func.file.endsWith(`/${file}`),
@@ -114,8 +116,11 @@ function stmtAt({ program }: Trace, { file, line, column }: SourcePlace): Stmt |
   const found =
     covering.sort((a, b) => a.at - b.at).findLast((each) => column !== undefined || each.func.firstLine < line) ??
     covering[0];
-  const deferred = own.findLast(({ kind, func }) => kind === 'defer' && func.firstLine < line && line <= func.lastLine);
-  return found === undefined || (found.kind === 'return' && found.values.length === 0) ? (deferred ?? found) : found;
+  const defers = own.filter(({ kind, func }) => kind === 'defer' && func.firstLine < line && line <= func.lastLine);
+  const deferred = defers.findLast((each) => program.effectsOf(each).length > 0) ?? defers.at(-1);
+  const isSafe = (stmt: Stmt) =>
+    stmt.kind === 'return' && exprsOf(stmt).every(({ kind }) => kind !== 'call' && kind !== 'index');
+  return found === undefined || isSafe(found) ? (deferred ?? found) : found;
 }
 
 /** On the node of an event, or else on any: the test may notice later that a process is stuck or gone. */

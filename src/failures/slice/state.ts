@@ -70,7 +70,9 @@ export class State {
       );
       return writers.length === 0 || writers.some(({ func }) => packageOf(func) === packageOf(stmt.func)) ? 1 : 0;
     };
-    const owners = this.#structs(node).filter((each) => each.struct.parts?.has(field) && fit(each) >= 0.5);
+    const owners = this.#structs(node).filter(
+      (each) => (each.struct.parts?.has(field) || declared.includes(field.slice(1))) && fit(each) >= 0.5,
+    );
     return owners.sort((a, b) => fit(b) - fit(a) || a.path.length - b.path.length)[0]?.path;
   }
 

@@ -185,8 +185,11 @@ export class Trace {
     if (filter.outcome !== undefined) return undefined;
     const block = blockOf(stmt);
     const later = block.filter((each) => each.at > stmt.at).flatMap(subtreeOf);
-    if (moment.stmt !== undefined && later.includes(moment.stmt))
-      return { step: moment.step, position: moment.position, stmt };
+    if (moment.stmt !== undefined && later.includes(moment.stmt)) {
+      const earlier = [...parentsOf(stmt).slice(0, 1), ...block.filter((each) => each.at < stmt.at).flatMap(subtreeOf)];
+      const { step, position } = this.lastBefore(moment, earlier, { isOwn: true }) ?? this.#beginOfCall(moment);
+      return { step, position, stmt };
+    }
     const [before, [next]] = [
       block.findLast((each) => each.at < stmt.at),
       later.filter((each) => !this.isSilent(each)),
@@ -305,6 +308,15 @@ export class Trace {
   #resumedFrom({ step }: Moment): number | undefined {
     if (step.goroutines !== undefined) return undefined;
     return step.told === 'reply' ? this.run.messageOf(step)?.sent : undefined;
+  }
+
+  /** The moment at which a function has begun or resumed to run. */
+  #beginOfCall({ step, position }: Moment): Moment {
+    const ran = this.code.ranIn(step);
+    let begin = Math.min(Math.floor(position), ran.length - 1);
+    const { turn, depth = 0 } = ran[begin] ?? {};
+    while (begin > 0 && ran[begin - 1]!.turn === turn && ran[begin - 1]!.depth >= depth) begin--;
+    return { step, position: begin };
   }
 
   /** The position at which the execution has begun that goes on at another one. */

@@ -71,7 +71,9 @@ function ofResult(trail: Trail): KeyEvent[] {
   const reply = told(
     trail,
     answer?.replied,
-    isRead && isDone ? { effect: 'reply', field: content ? 'value' : undefined } : { field: 'err' },
+    isRead && isDone
+      ? { effect: 'reply', field: typeof content === 'string' || content ? 'value' : undefined }
+      : { field: 'err' },
   );
   if (answer === undefined || !isPassedOn(trail) || /^(acquire|release)$/.test(operation.method))
     return [...told(trail, operation.end, { effect: 'return' }), ...reply];

@@ -58,7 +58,6 @@ export function replicatedVariables(run: RecordedRun, code: ParsedCode): Path[] 
       ? []
       : serviceChanges(code, step).flatMap((change) => (change[1] === null ? [] : { step, change })),
   );
-  const appliedSteps = run.record.steps.filter(({ applies }) => applies).length;
   const variableOf = ([path]: Change) => {
     const end = path.findIndex((segment) => segment.startsWith('['));
     return end < 0 ? path : path.slice(0, end);
@@ -68,16 +67,17 @@ export function replicatedVariables(run: RecordedRun, code: ParsedCode): Path[] 
     const applying = own.filter(({ step }) => step.applies !== undefined);
     const isShared =
       applying.length === own.length || applying.some(({ step }) => !run.statusAt(step.node, step.event).isLeader);
+    const nodes = new Set(own.map(({ step }) => step.node));
+    const appliedSteps = run.record.steps.filter(({ node, applies }) => applies && nodes.has(node)).length;
+    // Other numbers count entries, bytes or time, and so change with most entries, with a snapshot, or without an entry.
+    const isNumbering =
+      applying.length === own.length &&
+      applying.length * 2 < appliedSteps &&
+      applying.every(({ step }) => !step.persists?.some(({ snapshot }) => snapshot));
     const isState = applying.some(({ step, change: [path, value] }) => {
       const key = path[variable.length];
       if (key !== undefined) return !step.applies?.some(({ index }) => key === `[${index}]`);
-      // Other numbers count entries, bytes or time, and so change with most entries, or with a snapshot.
-      return (
-        typeof value !== 'string' ||
-        (applying.length === own.length &&
-          applying.length * 2 < appliedSteps &&
-          applying.every((each) => !each.step.persists?.some(({ snapshot }) => snapshot)))
-      );
+      return typeof value !== 'string' || isNumbering;
     });
     return isShared && isState ? [variable] : [];
   });

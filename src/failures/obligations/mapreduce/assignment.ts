@@ -119,6 +119,13 @@ function uncounted({ run }: Trail, first: TaskAttempt, second: TaskAttempt): Key
     return [
       cause(run, report.sent, reports, { effect }),
       isSame ? mistake(run, report.arrived, what, 'count-report') : cause(run, report.arrived, what),
+      ...(second.given.replied === undefined || second.given.replied === report.arrived
+        ? []
+        : [
+            cause(run, second.given.replied, `gives ${run.name(second.node)} ${showReply(run, second.given)}`, {
+              effect: 'reply',
+            }),
+          ]),
     ];
   const unclear = `finishes ${showTask(run, first)}, and calls ${call}, as after ${showTask(run, twin)}`;
   return [{ ...cause(run, report.sent, unclear, { effect }), isMain: true }, cause(run, report.arrived, what)];

@@ -34,17 +34,20 @@ export const raftVariables = oncePerRun((run): Meanings => {
   if (run.record.code === undefined) return {};
   const accepted = answeredCalls(run).filter(({ isAccepted }) => isAccepted);
   const stored = accepted.filter(({ entries }) => entries.length > 0);
+  const votes = raftCalls(run).filter(({ kind }) => kind === 'vote');
+  const granted = votes.filter(({ isAccepted }) => isAccepted);
   const is = (value: number) => (variable: Variable | undefined) => variable?.text === String(value);
   const samples = {
     currentTerm: run.record.steps.flatMap(({ node, event, role }) =>
       role ? { node, event, fits: is(role.term) } : [],
     ),
-    votedFor: raftCalls(run)
-      .filter(({ kind }) => kind === 'vote')
-      .flatMap(({ from, to, sent, replied = 0, isAccepted }) => {
-        const fits = is(positionOf(run, from));
-        return [{ node: from, event: sent, fits }, ...(isAccepted ? [{ node: to, event: replied, fits }] : [])];
+    // A candidate's own id fits its vote, too, so half of the samples are of voters.
+    votedFor: [...spread(votes, SAMPLES / 2), ...spread(granted, SAMPLES / 2)].map(
+      ({ from, to, sent, replied = 0, isAccepted }) => ({
+        ...(isAccepted ? { node: to, event: replied } : { node: from, event: sent }),
+        fits: is(positionOf(run, from)),
       }),
+    ),
     log: stored.map(({ to, replied, arrived }) => ({
       node: to,
       event: replied,
@@ -115,8 +118,8 @@ function termBeside(run: RecordedRun, index: Path | undefined, flows: readonly P
   );
 }
 
-function spread<Item>(all: readonly Item[]): Item[] {
-  return all.filter((_item, place) => (all.length - 1 - place) % Math.ceil(all.length / SAMPLES) === 0);
+function spread<Item>(all: readonly Item[], most = SAMPLES): Item[] {
+  return all.filter((_item, place) => (all.length - 1 - place) % Math.ceil(all.length / most) === 0);
 }
 
 /** The snapshot that a service hands to Raft in a step. A student's service tells only the length of its data. */

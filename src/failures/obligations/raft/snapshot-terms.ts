@@ -23,7 +23,7 @@ export function* wrongSnapshotTerms(run: RecordedRun): Generator<Damage> {
     if (!path || model === undefined) continue;
     const [index, kept] = [numberAt(variables, snapshotIndex), numberAt(variables, path)];
     const term = model.termAt(model.committed.term, index);
-    if (!(Math.abs(term - kept) > 0) || index > model.committed.index) continue;
+    if (!(index > 0 && Math.abs(term - kept) > 0) || index > model.committed.index) continue;
     const call = raftCalls(run).find(
       ({ kind, from, to, sent, arrived = 0, isAccepted, replyTerm, ...call }) =>
         call.index === index &&

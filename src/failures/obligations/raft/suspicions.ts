@@ -90,6 +90,7 @@ function wrongWrite(run: RecordedRun, suspicion: Suspicion): KeyEvent | undefine
   const stale = rule === 'only-leader-sends' ? staleReply(run, event, what) : undefined;
   if (stale !== undefined) return stale;
   if (rule === 'one-vote') return clearedVote(run, suspicion);
+  if (rule === 'grant-vote') return keptVote(run, suspicion);
   if (rule === 'persist' && run.step(event)?.isRestart) return unsavedChange(run, suspicion);
   if (rule === 'persist') {
     const { event: written, site = -1 } = valueAt(run, node, event, log)?.writer ?? {};
@@ -206,7 +207,8 @@ function clearedVote(run: RecordedRun, { node, event, term, basis: [first] = [] 
     const [was, is] = [first, step].map((each) => each && valueAt(run, node, each.event, votedFor));
     if (was !== undefined && !(Number(was.text) >= 0)) {
       const what = `${first.what}, but leaves ${lastName(votedFor)} at ${was.text}`;
-      return { ...mistake(run, first.event, what, 'one-vote'), site: was.writer.site };
+      const field = raftCalls(run).find(({ replied }) => replied === first.event)?.names.yes;
+      return { ...mistake(run, first.event, what, 'one-vote'), unassigned: votedFor, field };
     }
     const found = step && changes(step.event, lastName(votedFor), was?.text, is?.text);
     return found && is && { ...found, site: is.writer.site };
@@ -214,6 +216,17 @@ function clearedVote(run: RecordedRun, { node, event, term, basis: [first] = [] 
   const voteAt = (at: number) => JSON.stringify(stateAt(run, node, at).fields.get('votedFor') ?? null);
   const saving = between.filter(({ persists }) => persists !== undefined).slice(0, STATES_MAX);
   return firstOf(saving, (step) => changes(step.event, 'votedFor', voteAt(first.event), voteAt(step.event)));
+}
+
+/** The step in which a server that denies its vote has entered the term, if it still has the vote of an earlier one. */
+function keptVote(run: RecordedRun, { node, event }: Suspicion): KeyEvent | undefined {
+  const { currentTerm, votedFor } = raftVariables(run);
+  const [term, vote] = [currentTerm, votedFor].map((path) => valueAt(run, node, event, path));
+  const initial = valueAt(run, node, stepsOf(run, node)[0]?.event ?? 0, votedFor);
+  if (!term || !vote || !votedFor || vote.text === initial?.text || vote.writer.event >= term.writer.event)
+    return undefined;
+  const what = `enters term ${term.text}, but leaves ${lastName(votedFor)} at ${vote.text}`;
+  return { ...mistake(run, term.writer.event, what, 'grant-vote'), site: term.writer.site, unassigned: votedFor };
 }
 
 /** The last change of a variable, or of a part of it, in a step. */
