@@ -92,11 +92,11 @@ test('the guide quotes a real failure; `npm run manual` updates it', async () =>
   const paragraphOf = async (command: string, pattern: RegExp) => {
     const { stdout } = await labs([command, '3C/figure-8-commit@1', '--course', '2026'], { cwd });
     const paragraphs = asQuoted(stdout, cwd).replaceAll(' --course 2026', '').split('\n\n');
-    return paragraphs.find((text) => pattern.test(text));
+    return paragraphs.filter((text) => pattern.test(text)).join('\n\n');
   };
   await expectQuotes('docs/guide/debugging.md', {
     failure: await paragraphOf('replay', /^FAIL /),
-    explanation: await paragraphOf('explain', /^✗ .*^→ /ms),
+    explanation: await paragraphOf('explain', /^The lines behind|^✗ .*^→ /ms),
   });
 });
 

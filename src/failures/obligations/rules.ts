@@ -1,6 +1,6 @@
 import { STEP_RULES } from '../../labs/servers/rules/statements.ts';
 
-/** The rules that a run can show to be broken (`story/mistakes`), as a hint states them. They fit both languages. */
+/** The rules that a run can show to be broken, as a hint states them. They fit both languages. */
 export const RULES = {
   ...STEP_RULES,
   // Elections

@@ -201,6 +201,9 @@ function ofReturn(trace: Trace, step: RecordedStep, field: string | undefined): 
   const [all, funcs] = [trace.executionsIn(step), funcsNamed(trace, method)];
   const last = all.findLast(({ stmt }) => funcs.includes(stmt.func) && stmt.kind !== 'defer') ?? all.at(-1);
   if (last === undefined) return [];
+  // A program that speaks on its standard output has its answer printed by a function that prints all others, too.
+  if (last.stmt.kind !== 'return' && trace.program.effectsOf(last.stmt).includes('print'))
+    return [...examine(0.9, last).slice(1), [0.9, { kind: 'reach', execution: last }]];
   // A method may only pass on that another one has returned.
   const inner = all
     .filter(({ stmt }) => stmt.kind === 'return' && stmt.parent !== undefined && stmt.func !== last.stmt.func)

@@ -149,6 +149,12 @@ function ofSource(
     case 'definition':
       // A constant that only names a state or an error is never wrong.
       if (source.execution.stmt.func.isTopLevel && !/\d\d|\*/.test(source.write.value?.text ?? '')) return [];
+      // A pattern in the header of a function only takes its argument apart.
+      if (
+        source.execution.stmt.func.params.includes(source.write.value?.text ?? '') &&
+        /^[[{]/.test(source.write.value?.text ?? '')
+      )
+        return ofWrite(source.execution, source.write, source.path, { until: use, wanted, control: 0 }).slice(1);
       return ofWrite(source.execution, source.write, source.path, {
         until: use,
         wanted,

@@ -1,5 +1,6 @@
 // The explanation of every planted bug, as a text file with its faulty lines. `npx vitest -u` stores the files again, and their
 // diff shows what a change has done.
+import { execFileSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
 import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
 import { SINCE_2025, UNTIL_2024 } from '../../../reference/planted-bugs/student/index.ts';
@@ -12,6 +13,8 @@ import { type BuggySolution, explanationIn, planted } from './explain-bug.ts';
 import { renameIdentifiers } from './rename.ts';
 
 const QUOTED = 6;
+/** Another compiler plays other runs, and makes code for other lines. */
+const STORED_WITH = 'go1.26.8';
 
 const IN_TYPESCRIPT = LAB_BUGS.filter(({ part, control }) => !part.includes('glomers') && control === undefined).map(
   ({ id, scenario, patches }): [string, BuggySolution] => [
@@ -30,10 +33,15 @@ const IN_GO: [string, BuggySolution][] = [
 ];
 
 describe.each([
-  ['TypeScript', IN_TYPESCRIPT, true],
-  ['Go', IN_GO, hasGo()],
-])('planted bugs in %s', (_, bugs, canRun) => {
-  test.skipIf(!canRun).each(sampled(bugs, everyNth(60)))('%s is explained as stored', async (name, bug) => {
+  ['TypeScript', IN_TYPESCRIPT, true, true],
+  [
+    'Go',
+    IN_GO,
+    hasGo(),
+    hasGo() && execFileSync('go', ['env', 'GOVERSION'], { encoding: 'utf8' }).trim() === STORED_WITH,
+  ],
+])('planted bugs in %s', (_, bugs, canRun, isStored) => {
+  test.skipIf(!isStored).each(sampled(bugs, everyNth(60)))('%s is explained as stored', async (name, bug) => {
     const { folder, faults } = planted(bug);
     const { failure, hint = '', suspects = [] } = (await explanationIn(folder, bug)) ?? {};
     const quotes = suspects.slice(0, QUOTED).map(({ file, line, text, note }) => {

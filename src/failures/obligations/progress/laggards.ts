@@ -9,20 +9,22 @@ const PATIENCE_MS = 1_500;
 
 /** A follower that lacks entries which its leader has discarded gets a snapshot. */
 export const laggardsGetSnapshot: Obligation = ({ run }) =>
-  firstOf(liveGroups(run), ({ present, calls, since }) => {
+  firstOf(liveGroups(run), ({ present, calls, since, leader: lasting }) => {
     const last = calls.findLast(({ kind }) => kind === 'append');
     if (last === undefined || msBetween(run, since) < PATIENCE_MS || calls.some(({ kind }) => kind === 'snapshot'))
       return undefined;
     const leader = last.from;
     const taken = stepsOf(run, leader).flatMap((step) => snapshotTakenIn(run, step)?.index ?? []);
     const index = Math.max(0, ...taken.slice(-1));
+    // A follower that hears nothing starts elections, and rejects the first AppendEntries of each new leader.
+    const isUnwritten = lasting === undefined && raftCalls(run).every(({ kind }) => kind !== 'snapshot');
     const has = (node: number) =>
       run.appliedAt(node, END) >= index ||
       raftCalls(run).some(
         (call) =>
           call.kind === 'append' &&
           call.to === node &&
-          (call.sent > since || (call.isAccepted && call.lastIndex >= index)),
+          ((call.sent > since && !isUnwritten) || (call.isAccepted && call.lastIndex >= index)),
       );
     const laggard = present.find((node) => !has(node));
     if (laggard === undefined) return undefined;
