@@ -75,3 +75,8 @@ export function exp(x: number): number {
   // In two steps, since 2^k itself may be out of range.
   return (1 - (low - (r * c) / (2 - c) - high)) * powerOfTwo(k >> 1) * powerOfTwo(k - (k >> 1));
 }
+
+/** For a positive base. */
+export function power(base: number, exponent: number): number {
+  return exponent === 0 ? 1 : exp(exponent * log(base));
+}

@@ -28,6 +28,12 @@ export function hintFromStory(story: Told, failure: RunFailure): string {
   return mistake.isOfRaft && hasService(story.run) ? `${hint}\n${BELOW_SERVICE}` : hint;
 }
 
+/** Does the hint name the wrong step? */
+export function hintNamesStep(story: Told, failure: RunFailure): boolean {
+  const mistake = mistakeIn(story, failure);
+  return mistake !== undefined && (mistake.rule !== undefined || !failure.hint);
+}
+
 /** The rule that a story shows to be broken, and the step that breaks it, in words. */
 export function brokenRule(
   story: Told,

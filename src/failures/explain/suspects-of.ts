@@ -1,3 +1,4 @@
+import { power } from '../../base/portable-math.ts';
 import type { RunFailure } from '../../labs/lab-test/test-run.ts';
 import { worded } from '../../labs/lab-test/worded.ts';
 import { placesIn } from '../../submission/places-in.ts';
@@ -22,8 +23,8 @@ const BESIDE_MISTAKE = { waits: 0.6, others: 0.3 };
 export function suspectsOf(story: Story, sources: Sources, failure: RunFailure, waits: readonly Wait[]): Suspect[] {
   const trustsRaft = story.followed !== undefined && !waits.some(({ isOfRaft }) => isOfRaft);
   const inTurn = (weight: number, criteria: readonly Criterion[]) =>
-    criteria.flatMap((each, place) => scaled(weight * LATER ** place, leadsOf(sources, each, trustsRaft)));
-  const ofWaits = waits.flatMap(({ criteria }, place) => inTurn(LATER ** (place / 2), criteria));
+    criteria.flatMap((each, place) => scaled(weight * power(LATER, place), leadsOf(sources, each, trustsRaft)));
+  const ofWaits = waits.flatMap(({ criteria }, place) => inTurn(power(LATER, place / 2), criteria));
   const ofStacks = leadsOfStacks(sources, stacksOf(failure), failure);
   const keyEventAt = (event: number) => story.keyEvents.find((each) => each.event === event);
   // An omission has no statement, so the waits say more about it than a step that is only near it.

@@ -15,7 +15,7 @@ export type ToldFailure = Pick<
   'kind' | 'event' | 'evidence' | 'property' | 'holds' | 'cause' | 'subject' | 'unsentField'
 > & { stack?: string };
 
-/** What is known of a run that failed. */
+/** A run that failed, and what is known of it. */
 export interface Facts {
   run: RecordedRun;
   failure: ToldFailure;

@@ -2,8 +2,9 @@ import { groupsOf } from '../../base/group-by.ts';
 import { remembered } from '../../base/remembered.ts';
 import { MARK, OUTCOME, type Outcome, outcomeOf, siteOf } from '../../harness/nodes/variables/line-log.ts';
 import type { RecordedStep, RunRecord } from '../../labs/lab-test/observed-run/run-record.ts';
+import { isOfRaft } from '../source/is-of-raft.ts';
 import { namingConstants } from './naming-constants.ts';
-import { isOfRaft, type OwnCode, type Statement } from './own-code.ts';
+import type { OwnCode, Statement } from './own-code.ts';
 import { VariableHistory } from './variable-history.ts';
 
 /** One execution of a statement. */

@@ -1,4 +1,4 @@
-import { isOfRaft } from '../own-code/own-code.ts';
+import { isOfRaft } from '../source/is-of-raft.ts';
 import type { Program } from '../source/program.ts';
 import { packageOf } from '../source/program.ts';
 import { type Expr, isOperation, lastName, operandsOf, type Stmt } from '../source/syntax.ts';

@@ -1,7 +1,8 @@
+import { power } from '../../base/portable-math.ts';
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
-import { isOfRaft } from '../own-code/own-code.ts';
 import { field as fieldOf } from '../record/describe-step.ts';
 import { RESULTS } from '../source/effects.ts';
+import { isOfRaft } from '../source/is-of-raft.ts';
 import { accessOf, type Func, isOperation, type Stmt } from '../source/syntax.ts';
 import { resultOf } from './evaluate.ts';
 import type { Criterion } from './focus.ts';
@@ -62,7 +63,9 @@ function ofVariable(sources: Sources, step: RecordedStep, { variable }: Criterio
   const isPart = variable.some((segment) => segment.startsWith('[')) && variable.at(-1)?.startsWith('.') === true;
   const skipped = writes.filter((stmt) => !ran.some((each) => each.stmt === stmt));
   return [
-    ...ran.toReversed().flatMap((each, place) => scaled((isPart ? 0.5 : 1) * 0.85 ** place, ofChange(trace, each))),
+    ...ran
+      .toReversed()
+      .flatMap((each, place) => scaled((isPart ? 0.5 : 1) * power(0.85, place), ofChange(trace, each))),
     ...skipped.map((stmt): Lead => [isPart ? 0.3 : ran.length > 0 ? 0.6 : 1, { kind: 'missing', stmt, since, until }]),
     ...(writes.some(({ func }) => trace.stmtsIn(step).some((stmt) => stmt?.func === func))
       ? []
@@ -161,7 +164,7 @@ function ofEffect(trace: Trace, step: RecordedStep, { effect, field, method }: C
   const stmts = all.filter(({ func }) => !trustsRaft || !isOfRaft(func));
   const executions = executionsOf(trace, step, stmts);
   if (executions.length > 0)
-    return executions.flatMap((execution, place) => scaled(0.8 ** place, ofCall(execution, path)));
+    return executions.flatMap((execution, place) => scaled(power(0.8, place), ofCall(execution, path)));
   const [since, until] = [{ step, position: 0 }, endOf(step)];
   return [
     ...stmts.map((stmt): Lead => [0.9 / Math.sqrt(stmts.length), { kind: 'missing', stmt, since, until }]),
@@ -271,7 +274,9 @@ function ofChecks(trace: Trace, step: RecordedStep, trustsRaft: boolean): Lead[]
     (a, b) => b.position - a.position,
   );
   const top = Math.min(...conditions.map(depthOf));
-  return conditions.flatMap((each, place) => examine(0.8 * 0.93 ** place * (depthOf(each) > top ? 0.75 : 1), each));
+  return conditions.flatMap((each, place) =>
+    examine(0.8 * power(0.93, place) * (depthOf(each) > top ? 0.75 : 1), each),
+  );
 }
 
 /** The choice of the node to which a step has sent its last request. */

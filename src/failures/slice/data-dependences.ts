@@ -1,4 +1,5 @@
-import { isOfRaft } from '../own-code/own-code.ts';
+import { power } from '../../base/portable-math.ts';
+import { isOfRaft } from '../source/is-of-raft.ts';
 import { packageOf } from '../source/program.ts';
 import { ANY_INDEX, accessOf, type Call, type Expr, type Func, lastName } from '../source/syntax.ts';
 import { ofPromise, ofReceive } from './channels.ts';
@@ -132,7 +133,7 @@ function ofSource(
         use,
       ];
       return places.flatMap((each, place) =>
-        each ? [blame((skipped > 0 ? 0.45 : 1.3) * 0.75 ** place, each, note)] : [],
+        each ? [blame((skipped > 0 ? 0.45 : 1.3) * power(0.75, place), each, note)] : [],
       );
     }
     case 'argument': {

@@ -10,7 +10,7 @@ export interface Focus {
   unassigned?: readonly string[] | undefined;
   /** A field of what the step has sent, replied, delivered or returned. */
   field?: string | undefined;
-  /** What the step has done. `role`: it has reported its term and role. */
+  /** The step's effect. `role`: it has reported its term and role. */
   effect?: Effect | 'reply' | 'return' | 'role';
   /** A method of the hand-out, in lower case, that has done too little or returned the wrong result. */
   method?: string;

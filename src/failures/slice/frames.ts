@@ -1,3 +1,4 @@
+import { power } from '../../base/portable-math.ts';
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
 import type { FailureValues } from '../../labs/lab-test/test-run.ts';
 import type { SourcePlace } from '../../submission/stack-map.ts';
@@ -29,7 +30,7 @@ export function leadsOfStacks(sources: Sources, stacks: readonly (readonly Sourc
       .filter(({ stmt }) => stmt.kind !== 'go')
       .sort((a, b) => Number(isCaller(trace, a.stmt, b.stmt)) - Number(isCaller(trace, b.stmt, a.stmt)));
     if (inner === undefined) return [];
-    const callers = outer.flatMap((each, depth): Lead[] => [blame(0.8 * 0.7 ** depth, each)]);
+    const callers = outer.flatMap((each, depth): Lead[] => [blame(0.8 * power(0.7, depth), each)]);
     if (failure.race !== undefined)
       return [blame(1.5 - 0.1 * place, inner, 'races'), ...callers, ...scaled(0.7, examine(1, inner))];
     if (failure.holds !== undefined && place >= stacks.length - failure.holds.length)
@@ -40,7 +41,7 @@ export function leadsOfStacks(sources: Sources, stacks: readonly (readonly Sourc
       place === 0 && stacks.length > 1,
       failure.kind === 'crash' && failure.cause !== 'deadlock',
     );
-    return scaled(0.6 ** place, [...own, ...callers]);
+    return scaled(power(0.6, place), [...own, ...callers]);
   });
 }
 
@@ -65,7 +66,7 @@ function ofFrame(sources: Sources, execution: Execution, isHolder: boolean, isCr
   // A busy loop is in a step that never ends, and so has no record.
   if (stmt.kind === 'loop' && !isCrash)
     return subtreeOf(stmt).map((each, place) =>
-      blame(0.95 ** place, { ...execution, stmt: each, outcome: undefined }, 'in the loop'),
+      blame(power(0.95, place), { ...execution, stmt: each, outcome: undefined }, 'in the loop'),
     );
   const isNil = (expr: Expr) => /^(nil|null|undefined)$/.test(evaluate(sources, execution, expr)?.text ?? '');
   const nil = exprsOf(stmt).flatMap((expr) => ('of' in expr && isCrash && isNil(expr.of) ? expr.of : []))[0];
@@ -100,7 +101,7 @@ function ofPause(trace: Trace, execution: Execution): Lead[] {
   return [
     blame(0.8, execution, 'other goroutines run before this'),
     [0.8, { kind: 'reach', execution }],
-    ...next.slice(0, FRAMES_MAX).flatMap((each, place) => examine(0.9 ** (place + 1), each)),
+    ...next.slice(0, FRAMES_MAX).flatMap((each, place) => examine(power(0.9, place + 1), each)),
   ];
 }
 

@@ -1,3 +1,4 @@
+import { log, power } from '../../base/portable-math.ts';
 import { isFirstBoot } from '../record/recorded-run.ts';
 import { type Expr, exprsOf, isOperation, operandsOf } from '../source/syntax.ts';
 import { evaluate } from './evaluate.ts';
@@ -47,7 +48,7 @@ type Traits = Record<keyof typeof FACTORS, number | boolean>;
 export function likelihoodOf(sources: Sources, blamed: Blamed): number {
   const traits = traitsOf(sources, blamed);
   const names = Object.keys(FACTORS) as (keyof Traits)[];
-  return names.reduce((product, name) => product * FACTORS[name] ** Number(traits[name]), blamed.weight);
+  return names.reduce((product, name) => product * power(FACTORS[name], Number(traits[name])), blamed.weight);
 }
 
 function traitsOf(sources: Sources, { blame: { execution, line, note, isProved }, weight, sum, by }: Blamed): Traits {
@@ -73,9 +74,9 @@ function traitsOf(sources: Sources, { blame: { execution, line, note, isProved }
     isInFirstStart: isFirstBoot(step),
     isCase: ['case', 'switch', 'select'].includes(stmt.kind),
     locks: effects.includes('lock') || effects.includes('unlock'),
-    size: Math.log(1 + exprs.length),
-    leads: Math.log(sum / weight),
-    earlierRuns: Math.log(1 + trace.runsBefore(execution)),
-    callSites: Math.log(1 + trace.program.callSitesOf(stmt.func).length),
+    size: log(1 + exprs.length),
+    leads: log(sum / weight),
+    earlierRuns: log(1 + trace.runsBefore(execution)),
+    callSites: log(1 + trace.program.callSitesOf(stmt.func).length),
   };
 }

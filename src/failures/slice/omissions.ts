@@ -1,5 +1,5 @@
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
-import { isOfRaft } from '../own-code/own-code.ts';
+import { isOfRaft } from '../source/is-of-raft.ts';
 import { lastName } from '../source/syntax.ts';
 import type { Focus } from './focus.ts';
 import { blame, type Lead } from './question.ts';

@@ -8,7 +8,7 @@ import type { Execution, Moment } from './trace.ts';
 export type Question =
   /** @property note the finding about it, if there is more than its having run. `isProved`: that finding is a defect, whatever has led to it. */
   | { kind: 'blame'; execution: Execution; line?: number | undefined; note?: string | undefined; isProved?: true }
-  /** Why has an expression its value? `until`: its calls have returned by then. `wanted`: a constant that it should equal. */
+  /** The origin of an expression's value. `until`: its calls have returned by then. `wanted`: a constant that it should equal. */
   | {
       kind: 'value';
       execution: Execution;
@@ -17,15 +17,15 @@ export type Question =
       until?: Moment | undefined;
       wanted?: Expr | undefined;
     }
-  /** Why has a variable of a node its value? */
+  /** The origin of the value of a node's variable. */
   | { kind: 'variable'; moment: Moment; package: string; path: Path; wanted?: Expr | undefined }
-  /** Why has a field of a message its value? */
+  /** The origin of the value in a field of a message. */
   | { kind: 'message'; message: RecordedMessage; side: 'request' | 'reply'; path: Path }
-  /** Why has a statement run? `isLocal`: its caller is not in question. */
+  /** The reason why a statement has run. `isLocal`: its caller is not in question. */
   | { kind: 'reach'; execution: Execution; isLocal?: boolean }
-  /** Why has a statement not run in some time, on that node or in that goroutine? */
+  /** The reason why a statement has not run in some time, on that node or in that goroutine. */
   | { kind: 'missing'; stmt: Stmt; since: Moment; until: Moment; isOwn?: boolean }
-  /** Why has a goroutine not gone on from a statement? */
+  /** The reason why a goroutine has not gone on from a statement. */
   | { kind: 'wait'; execution: Execution; until: Moment };
 
 export type Asked<Kind> = Extract<Question, { kind: Kind }>;

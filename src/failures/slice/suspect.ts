@@ -8,6 +8,6 @@ export interface Suspect {
   event: number;
   /** The outcome of a condition, or what is missing there. */
   note?: string;
-  /** What it has changed and read: `rf.commitIndex 3 → 4`, `args.Term = 2`. */
+  /** The values that it has changed and read: `rf.commitIndex 3 → 4`, `args.Term = 2`. */
   values: readonly string[];
 }

@@ -1,5 +1,5 @@
 import { known } from '../../base/assert.ts';
-import { isOfRaft } from '../own-code/own-code.ts';
+import { isOfRaft } from '../source/is-of-raft.ts';
 import type { Stmt } from '../source/syntax.ts';
 import { whyMissing, whyReached } from './control-dependences.ts';
 import { whyValue } from './data-dependences.ts';

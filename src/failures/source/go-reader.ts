@@ -27,18 +27,22 @@ export class GoReader extends TreeReader {
       case 'var_declaration':
       case 'var_spec_list':
       case 'type_declaration':
-        return this.readBlock(node, block);
+        this.readBlock(node, block);
+        break;
       case 'const_declaration':
-        return this.#readConstants(node, block);
+        this.#readConstants(node, block);
+        break;
       case 'package_clause':
       case 'import_declaration':
       case 'label_name':
         return;
       case 'type_spec':
-        return void this.tree.types.set(this.textOf(part('name')), this.#namesIn(childrenOf(part('type'))[0]));
+        this.tree.types.set(this.textOf(part('name')), this.#namesIn(childrenOf(part('type'))[0]));
+        break;
       case 'function_declaration':
       case 'method_declaration':
-        return void this.#readFunc(node, this.textOf(part('name')));
+        this.#readFunc(node, this.textOf(part('name')));
+        break;
       case 'if_statement': {
         const inner = this.addStmt(node, 'if', block, part('consequence'), (stmt) => {
           this.#readSimple(part('initializer'), stmt);
@@ -46,17 +50,20 @@ export class GoReader extends TreeReader {
         });
         this.readBlock(part('consequence'), inner);
         const other = part('alternative');
-        return void (other && this.#readStmt(other, { ...inner, isElse: true }));
+        if (other) this.#readStmt(other, { ...inner, isElse: true });
+        break;
       }
       case 'for_statement':
-        return this.readBlock(
+        this.readBlock(
           part('body'),
           this.addStmt(node, 'loop', block, part('body'), (stmt) => this.#readClause(childrenOf(node)[0], stmt)),
         );
+        break;
       case 'expression_switch_statement':
       case 'type_switch_statement':
       case 'select_statement':
-        return this.#readCases(node, block);
+        this.#readCases(node, block);
+        break;
       default:
         this.addStmt(node, KINDS[node.type] ?? 'plain', block, null, (stmt) => this.#readSimple(node, stmt));
     }
@@ -134,29 +141,34 @@ export class GoReader extends TreeReader {
     switch (node.type) {
       case 'var_spec':
         this.#namesOf(node);
-        return assign(
+        assign(
           fieldsNamed(node, 'name').map((name) => this.#expr(name)),
           part('value'),
           true,
         );
+        break;
       case 'short_var_declaration':
       case 'receive_statement':
-        return assign(
+        assign(
           part('left'),
           part('right'),
           node.children.some((child) => child?.type === ':='),
         );
+        break;
       case 'assignment_statement': {
         const [left, right] = [part('left'), part('right')];
-        return assign(left, operator === '=' ? right : [this.operation(node, operator, [...left, ...right])], false);
+        assign(left, operator === '=' ? right : [this.operation(node, operator, [...left, ...right])], false);
+        break;
       }
       case 'inc_statement':
       case 'dec_statement': {
         const targets = childrenOf(node).map((child) => this.#expr(child));
-        return assign(targets, [this.operation(node, '++', targets)], false);
+        assign(targets, [this.operation(node, '++', targets)], false);
+        break;
       }
       case 'send_statement':
-        return assign([this.operation(node, '<-', part('channel'))], part('value'), false);
+        assign([this.operation(node, '<-', part('channel'))], part('value'), false);
+        break;
       default:
         if (stmt.kind !== 'jump') stmt.values.push(...childrenOf(node).flatMap((child) => this.#listOf(child)));
     }

@@ -1,7 +1,7 @@
 import { groupBy } from '../../base/group-by.ts';
 import { remembered } from '../../base/remembered.ts';
-import { isOfRaft } from '../own-code/own-code.ts';
 import { CHANGES_ARGUMENT, CHANGES_RECEIVER, type Effect, effectsOfFunction, OF_LOWER_LAB } from './effects.ts';
+import { isOfRaft } from './is-of-raft.ts';
 import { parse } from './parse.ts';
 import {
   type Assignment,

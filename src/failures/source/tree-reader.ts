@@ -4,7 +4,7 @@ import type { Expr, Func, SourceTree, Stmt } from './syntax.ts';
 /** The block into which statements go. */
 export type Block = Pick<Stmt, 'func' | 'parent' | 'isElse'>;
 
-/** What the readers of both languages do alike with a tree of tree-sitter. */
+/** The common part of the readers of both languages, which walk a tree of tree-sitter. */
 export abstract class TreeReader {
   readonly tree: SourceTree = { funcs: [], types: new Map(), channels: new Map() };
   readonly #file: string;

@@ -23,22 +23,25 @@ export class TypeScriptReader extends TreeReader {
     const part = (name: string) => node.childForFieldName(name);
     const kind = KINDS[node.type];
     if (kind !== undefined) return void this.addStmt(node, kind, block, null, (stmt) => this.#readSimple(node, stmt));
-    if (CONTAINERS.test(node.type)) return this.readBlock(node, block);
+    if (CONTAINERS.test(node.type)) this.readBlock(node, block);
     switch (node.type) {
       case 'function_declaration':
       case 'generator_function_declaration': {
         // It sees the variables around it, like a literal.
         const read = () => void this.#readFunc(node, this.textOf(part('name')));
-        return void this.addStmt(node, 'plain', block, part('body'), read);
+        this.addStmt(node, 'plain', block, part('body'), read);
+        break;
       }
       case 'class_declaration':
-        return void this.addStmt(node, 'plain', block, part('body'), () => this.#readClass(node));
+        this.addStmt(node, 'plain', block, part('body'), () => this.#readClass(node));
+        break;
       case 'if_statement': {
         const inner = this.addStmt(node, 'if', block, part('consequence'), (stmt) => {
           stmt.condition = this.#optional(part('condition'));
         });
         this.#readStmt(part('consequence'), inner);
-        return this.#readStmt(part('alternative'), { ...inner, isElse: true });
+        this.#readStmt(part('alternative'), { ...inner, isElse: true });
+        break;
       }
       case 'for_statement':
       case 'for_in_statement':
@@ -53,10 +56,12 @@ export class TypeScriptReader extends TreeReader {
           );
           if (update) this.#readEffect(update, stmt);
         });
-        return this.#readStmt(part('body'), inner);
+        this.#readStmt(part('body'), inner);
+        break;
       }
       case 'switch_statement':
-        return this.#readCases(node, block);
+        this.#readCases(node, block);
+        break;
     }
   }
 

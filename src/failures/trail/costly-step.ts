@@ -5,10 +5,10 @@ import type { KeyEvent } from '../obligations/key-event.ts';
 import { cause, msBetween, stepsOf } from '../obligations/obligation.ts';
 import { raftVariables } from '../obligations/raft/raft-variables.ts';
 import { changeOf } from '../obligations/raft/suspicions.ts';
-import { isOfRaft } from '../own-code/own-code.ts';
 import { asValue, fieldsOf } from '../own-code/variable.ts';
 import { raftCalls } from '../record/raft-calls.ts';
 import type { Focus } from '../slice/focus.ts';
+import { isOfRaft } from '../source/is-of-raft.ts';
 import type { Trail } from './trail.ts';
 
 /** The step that has cost the time or the space which a test has found to be too much. */
