@@ -100,7 +100,7 @@ describe.skipIf(!hasChromium('the page of a run'))('the page of a run', () => {
       votedFor 3 → 4",
       ]
     `);
-    expect(await page.locator('.answer').innerText()).toContain('server.votedFor = candidateId');
+    expect(await page.locator('.answer').innerText()).toContain('return candidateId >= 0;');
     const { y = 900 } = (await page.locator('.lanes').boundingBox()) ?? {};
     expect(y).toBeLessThanOrEqual(450);
   });

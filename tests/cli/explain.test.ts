@@ -13,19 +13,16 @@ test('labs explain tells two votes in one term, and the line of code that gave t
       hint      at 940.6 ms, server 6 also votes for candidate 4 in term 2
                 set votedFor on every vote, including a candidate’s vote for itself; deny other candidates while it is set, and clear it only when currentTerm increases (Figure 2, RequestVote)
 
-    ✗     940.6 ms  server 6  also votes for candidate 4 in term 2  [raft/request-vote.ts:38]
-                              raft.ts:24: RequestVote: (args: RequestVoteArgs) => onRequestVote(server, args),
-                              raft/request-vote.ts:18: if (args.term > server.currentTerm) becomeFollower(server, args.term); → no
-                              19: const voteGranted = args.term === server.currentTerm && isVoteFree(server, args.candidateId) && isUpToDate(server, args);
-                              21: if (voteGranted) grantVote(server, args.candidateId); → yes
-                              22: return { term: server.currentTerm, voteGranted };
-                              27: return candidateId >= 0;
-                              32: if (lastLogTerm !== server.log.lastTerm) return lastLogTerm > server.log.lastTerm; → no
-                              33: return lastLogIndex >= server.log.lastIndex;
-                              38: if (server.votedFor !== candidateId) { → yes
-                              39: server.votedFor = candidateId;
-                                server.votedFor 3 → 4 [raft/request-vote.ts:39]
-                                with args.candidateId = 4, args.term = 2, server.currentTerm = 2 [roles.ts:23]
+    The lines behind it, the likeliest first:
+      raft/request-vote.ts:27: return candidateId >= 0;
+          candidateId = 4
+      raft/request-vote.ts:19: const voteGranted = args.term === server.currentTerm && isVoteFree(server, args.candidateId) && isUpToDate(server, args);
+          args.term = 2, server.currentTerm = 2, isVoteFree(server, args.candidateId) = true, isUpToDate(server, args) = true
+      raft/request-vote.ts:22: return { term: server.currentTerm, voteGranted };
+          server.currentTerm = 2, voteGranted = true
+      raft/log.ts:29: return this.termAt(this.lastIndex);
+      raft/log.ts:25: return this.lastIncludedIndex + this.entries.length;
+      raft/candidate.ts:25: const election: Election = { args, answers: new Set(), votes: new Set() };
 
     In the order of time:
           420.8 ms  server 2  becomes leader of term 1  [raft/roles.ts:40]
@@ -35,7 +32,7 @@ test('labs explain tells two votes in one term, and the line of code that gave t
           845.5 ms  server 3  becomes leader of term 2  [raft/roles.ts:40]
             923 ms            reconnect server 2, server 5, server 4
           939.4 ms  server 4  starts an election for term 2  [raft/roles.ts:30]
-    ✗     940.6 ms  server 6  also votes for candidate 4 in term 2  [raft/request-vote.ts:38]
+    ✗     940.6 ms  server 6  also votes for candidate 4 in term 2  [raft/request-vote.ts:27]
 
     ✓ correct so far   ✗ the mistake   (8 of 65 events)
     ● After 468 ms the failure is unavoidable. The last fault that it needs: disconnect server 2, server 5, server 4.

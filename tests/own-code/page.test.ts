@@ -64,9 +64,15 @@ describe.skipIf(!hasChromium('variables in the page of a run'))('the page of a r
     await page.goto(pathToFileURL(join(folder, '2B-basic-agree@1.html')).href);
     const waits = await page.getByRole('region', { name: 'Still waiting at the end' }).innerText();
     expect(waits).toMatch(/^Server \d has applied nothing, although it is leader/m);
-    expect(waits).toMatch(/^raft\/leader\.ts:\d+ if \(n === server\.commitIndex .* → yes, \d+ times$/m);
-    expect(waits).toContain('server.commitIndex = 0 (since the start)');
-    expect(waits).toContain('command: "<i>x</i>"');
+    const lines = page.getByRole('region', { name: 'The lines behind it' });
+    expect(await lines.innerText()).toMatch(
+      /^raft\/leader\.ts:\d+ if \(n === server\.commitIndex .* → yes\n+server\.commitIndex = 0/m,
+    );
+    expect(await lines.innerText()).not.toContain('holders.length - 1');
+    await lines.getByText(/^\d+ more$/).click();
+    expect(await lines.innerText()).toContain('holders.length - 1');
+    expect(await lines.innerText()).toContain('<i>x</i>');
+    expect(await lines.locator('i').count()).toBe(0);
   });
 
   test.skipIf(!hasGo())('leads from a wrong value to its line and its message in Go', () => {

@@ -36,7 +36,7 @@ export function formatStory({ story, code, suspects }: Pick<Explanation, 'story'
     const told = shownLine(text, TEXT_CHARS_MAX);
     if (row.kind === 'fault') return [`  ${at}  ${' '.repeat(widest)}  ${chalk.yellow(wrapped(told))}`];
     const keyEvent = story.keyEvents[row.keyEvent ?? -1];
-    const suspect = keyEvent && suspects.find(({ event }) => event === row.moment);
+    const suspect = decisive.includes(row.moment) ? suspects.find(({ event }) => event === row.moment) : undefined;
     const isPlaced = code !== undefined && !keyEvent?.isHold && !keyEvent?.isOmission && !story.followed;
     const place = isPlaced ? placeOf(suspect ?? decisionIn(code, row.step)?.decided.statement) : '';
     const words = wrapped(place === '' ? told : `${told}  [${place}]`);

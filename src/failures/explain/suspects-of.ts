@@ -7,9 +7,11 @@ import { leadsOf } from '../slice/criteria.ts';
 import type { Criterion } from '../slice/focus.ts';
 import { leadsOfStacks } from '../slice/frames.ts';
 import { scaled } from '../slice/question.ts';
-import type { Sources } from '../slice/sources.ts';
+import { isSameField, type Sources } from '../slice/sources.ts';
 import type { Suspect } from '../slice/suspect.ts';
 import { findSuspects } from '../slice/suspects.ts';
+import { isOfRaft } from '../source/is-of-raft.ts';
+import { exprsOf, isOperation, lastName, type Stmt } from '../source/syntax.ts';
 import type { Wait } from '../waits/wait.ts';
 import type { Story } from './story.ts';
 
@@ -18,6 +20,8 @@ export const SUSPECTS_MAX = 30;
 const LATER = 0.75;
 /** The shares of the waits and of the other key events, once a wrong step is known. */
 const BESIDE_MISTAKE = { waits: 0.6, others: 0.3 };
+/** The shares that a statement keeps: of Raft if only a service has broken an obligation, and of a check for another rule. */
+const KEPT = { trusted: 0.15, unconcerned: 0.5 };
 
 /** The lines behind a failure, the likeliest first: from its wrong steps, its waits, and its own stacks. */
 export function suspectsOf(story: Story, sources: Sources, failure: RunFailure, waits: readonly Wait[]): Suspect[] {
@@ -41,7 +45,16 @@ export function suspectsOf(story: Story, sources: Sources, failure: RunFailure, 
     ...scaled(isMarked ? LATER : 1, ofStacks),
     ...inTurn(isKnown ? BESIDE_MISTAKE.others : 1, others),
   ];
-  return findSuspects(sources, leads, { most: SUSPECTS_MAX, trustsRaft });
+  const unconcerned = keyEventAt(story.decisiveEvent)?.unconcerned ?? [];
+  const shareOf = (stmt: Stmt) =>
+    trustsRaft && isOfRaft(stmt.func) ? KEPT.trusted : isOnlyAbout(stmt, unconcerned) ? KEPT.unconcerned : 1;
+  return findSuspects(sources, leads, { most: SUSPECTS_MAX, shareOf });
+}
+
+function isOnlyAbout(stmt: Stmt, names: readonly (string | undefined)[]): boolean {
+  const exprs = exprsOf(stmt);
+  const isAbout = exprs.some((expr) => names.some((name) => name && isSameField(name, lastName(expr))));
+  return isAbout && !exprs.some((expr) => isOperation(expr, '&&', '||'));
 }
 
 /** The stacks of a failure and of its remarks, each with its innermost frame first. */

@@ -1,14 +1,24 @@
 import { power } from '../../base/portable-math.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 import { packageOf } from '../source/program.ts';
-import { ANY_INDEX, accessOf, type Call, type Expr, type Func, lastName } from '../source/syntax.ts';
+import {
+  ANY_INDEX,
+  accessOf,
+  type Call,
+  type Expr,
+  exprsOf,
+  type Func,
+  isOperation,
+  lastName,
+  operandsOf,
+} from '../source/syntax.ts';
 import { ofPromise, ofReceive } from './channels.ts';
 import { evaluate, resultOf, returnOf, segmentFor } from './evaluate.ts';
 import { type Asked, blame, examine, finding, type Lead, ofWrite, scaled } from './question.ts';
 import { lastWith, ofDecode } from './saved-values.ts';
 import { isSameField, type Source, type Sources } from './sources.ts';
 import type { Path } from './state.ts';
-import { byTime, endOf } from './trace.ts';
+import { byTime, type Execution, endOf, type Trace } from './trace.ts';
 
 /** Library functions whose result is an element of their receiver, holds their argument as one, or has the parts of their input. */
 const GETS_ELEMENT = /^(get|at|find|findLast|pop|shift)$/;
@@ -42,7 +52,7 @@ function ofBase(sources: Sources, asked: Asked<'value'>, base: Expr, path: Path)
         /^(true|false)$/.test(only.write.value?.text ?? '') &&
         !only.execution.stmt.func.isTopLevel;
       if (isFlag && only.write.declares) return [finding(0.7, only.execution, `nothing else assigns ${base.text}`)];
-      return all.flatMap((source) => ofSource(sources, asked, source, { skipped, shown }));
+      return all.flatMap((source) => ofSource(asked, source, { skipped, shown }));
     }
     case 'composite': {
       const [first, ...rest] = path;
@@ -89,8 +99,10 @@ function ofOperation(
     // Only the operands that have decided the result matter.
     const values = operands.map((each) => evaluate(sources, asked.execution, each)?.plain);
     const isDecided = values.includes(operator === '||');
-    return operands.map((each, place) =>
-      part(isDecided && values[place] !== (operator === '||') ? 0.3 : 1, asked, each),
+    return operands.flatMap((each, place) =>
+      place > 0 && isShortCircuited(sources.trace, asked.execution, each)
+        ? []
+        : [part(isDecided && values[place] !== (operator === '||') ? 0.3 : 1, asked, each)],
     );
   }
   if ((operator === '==' || operator === '!=') && second !== undefined) {
@@ -103,8 +115,14 @@ function ofOperation(
   );
 }
 
+/** Is an operand the call of a function that has not run in the step? */
+function isShortCircuited(trace: Trace, { stmt, step }: Execution, operand: Expr): boolean {
+  const [call] = isOperation(operand, '!') ? operandsOf(operand) : [operand];
+  const stmts = call?.kind === 'call' ? trace.program.calleesOf(stmt, call).flatMap((func) => func.stmts) : [];
+  return stmts.some((each) => !trace.isSilent(each)) && !stmts.some((each) => trace.stmtsIn(step).includes(each));
+}
+
 function ofSource(
-  _sources: Sources,
   asked: Asked<'value'>,
   source: Source,
   { skipped, shown }: { skipped: number; shown: string },
@@ -138,7 +156,10 @@ function ofSource(
     }
     case 'argument': {
       const { execution, value, path } = source;
-      const line = value.line;
+      // A call is quoted whole, but a literal by its fields.
+      const line = exprsOf(execution.stmt).some(({ kind }) => kind === 'composite' || kind === 'function')
+        ? value.line
+        : undefined;
       return [
         [
           accessOf(value).path.length === 0 && accessOf(value).base.kind === 'name' ? 0.4 : 1,

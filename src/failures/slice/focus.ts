@@ -10,6 +10,8 @@ export interface Focus {
   unassigned?: readonly string[] | undefined;
   /** A field of what the step has sent, replied, delivered or returned. */
   field?: string | undefined;
+  /** Variables and fields of its request with which the broken rule has nothing to do. */
+  unconcerned?: readonly (string | undefined)[];
   /** The step's effect. `role`: it has reported its term and role. */
   effect?: Effect | 'reply' | 'return' | 'role';
   /** A method of the hand-out, in lower case, that has done too little or returned the wrong result. */

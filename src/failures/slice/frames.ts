@@ -62,7 +62,7 @@ function ofFrame(sources: Sources, execution: Execution, isHolder: boolean, isCr
   if (!isCrash && (effects.includes('wait') || effects.includes('lock')))
     return [blame(0.9, execution, 'blocks here'), [0.8, { kind: 'wait', execution, until: end }]];
   if (effects.includes('exit') || stmt.text.startsWith('throw'))
-    return [blame(0.8, execution), [1, { kind: 'reach', execution }]];
+    return [blame(stmt.parent === undefined ? 1.5 : 0.8, execution), [1, { kind: 'reach', execution }]];
   // A busy loop is in a step that never ends, and so has no record.
   if (stmt.kind === 'loop' && !isCrash)
     return subtreeOf(stmt).map((each, place) =>

@@ -1,5 +1,4 @@
 import { known } from '../../base/assert.ts';
-import { isOfRaft } from '../source/is-of-raft.ts';
 import type { Stmt } from '../source/syntax.ts';
 import { whyMissing, whyReached } from './control-dependences.ts';
 import { whyValue } from './data-dependences.ts';
@@ -17,18 +16,20 @@ type Blame = Asked<'blame'>;
 const QUESTIONS_MAX = 700;
 /** A lead with a smaller share of the suspicion is dropped. */
 const WEIGHT_MIN = 0.04;
-/** The share that is left for a statement of Raft if only a service has broken an obligation. */
-const TRUSTED = 0.15;
 /** So many of the lines with the heaviest leads are looked at closely. */
 const CANDIDATES_MAX = 60;
 
-/** The statements at which some leads end, the likeliest first. */
+/**
+ * The statements at which some leads end, the likeliest first.
+ *
+ * @param shareOf the part of its suspicion that a statement keeps.
+ */
 export function findSuspects(
   sources: Sources,
   leads: readonly Lead[],
-  { most, trustsRaft }: { most: number; trustsRaft: boolean },
+  { most, shareOf = () => 1 }: { most: number; shareOf?: (stmt: Stmt) => number },
 ): Suspect[] {
-  return follow(sources, leads, trustsRaft)
+  return follow(sources, leads, shareOf)
     .map((blamed) => ({ blamed, likelihood: likelihoodOf(sources, blamed) }))
     .sort((a, b) => b.likelihood - a.likelihood)
     .slice(0, most)
@@ -36,7 +37,7 @@ export function findSuspects(
 }
 
 /** Follows leads through the run, the heaviest first. */
-function follow(sources: Sources, leads: readonly Lead[], trustsRaft: boolean): Blamed[] {
+function follow(sources: Sources, leads: readonly Lead[], shareOf: (stmt: Stmt) => number): Blamed[] {
   const waiting = leads.map(([weight, question]) => ({ weight, question, by: 'criterion' as Blamed['by'] }));
   const asked = new Set<string>();
   const lines = new Map<string, Blamed>();
@@ -46,8 +47,7 @@ function follow(sources: Sources, leads: readonly Lead[], trustsRaft: boolean): 
     if (question.kind === 'blame') {
       const { stmt } = question.execution;
       const key = `${stmt.func.file}:${question.line ?? stmt.line}`;
-      const share =
-        (question.isProved ? Math.sqrt(weight) : weight) * (trustsRaft && isOfRaft(stmt.func) ? TRUSTED : 1);
+      const share = (question.isProved ? Math.sqrt(weight) : weight) * shareOf(stmt);
       const before = lines.get(key);
       const best = before !== undefined && before.weight >= share ? before : { blame: question, weight: share, by };
       lines.set(key, { ...best, sum: (before?.sum ?? 0) + share });

@@ -69,7 +69,7 @@ describe('a dynamic slice', () => {
   ];
   const linesBehind = (line, leadsOf) => {
     const { sources, execution } = executionOf(line, turns);
-    return findSuspects(sources, leadsOf(execution), { most: 30, trustsRaft: false }).map((each) => each.line);
+    return findSuspects(sources, leadsOf(execution), { most: 30 }).map((each) => each.line);
   };
 
   test('follows a pointer to the goroutine that started this one, and one result of a call that has waited', () => {

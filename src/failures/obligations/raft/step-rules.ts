@@ -43,7 +43,8 @@ export const electionRules: Obligation = ({ run, failure }) => {
   const named = failure.evidence.find((each) => each.role === 'mistake' && each.event === first?.event);
   const told = first && tell(run, first);
   const isSame = named !== undefined && first?.rule === 'one-vote' && told?.at(-1)?.role === 'mistake';
-  return isSame ? [{ ...named, rule: first.rule }] : told;
+  const { isSupposed: _, ...focus } = told?.at(-1) ?? {};
+  return isSame ? [{ ...focus, ...named, rule: first.rule }] : told;
 };
 
 /** The steps that concern the entry which was applied too early, replaced or lost follow Figures 2 and 13. */

@@ -51,17 +51,20 @@ export function tell(run: RecordedRun, suspicion: Suspicion): KeyEvent[] {
 /** The part of a step that breaks a rule. */
 function focusOf(run: RecordedRun, { rule, event, field, indices, basis }: Suspicion): Focus {
   const { currentTerm, votedFor, log } = raftVariables(run);
-  const answer = raftCalls(run).find(({ replied }) => replied === event)?.names.yes;
+  const { yes: answer, index, logTerm } = raftCalls(run).find(({ replied }) => replied === event)?.names ?? {};
+  const answering: Focus = answer === undefined ? { isUnchecked: true } : { effect: 'reply', field: answer };
   if (field !== undefined) return { field, effect: 'send' };
   if (OF_DELIVERY.includes(rule))
     return { effect: 'apply', field: rule === 'snapshot-at-start' ? 'CommandIndex' : undefined };
   switch (rule) {
-    case 'grant-vote':
     case 'one-vote':
-    case 'up-to-date':
     case 'refuse-old-term':
+      return { ...answering, unconcerned: [index, logTerm] };
+    case 'up-to-date':
+      return { ...answering, unconcerned: [votedFor && lastName(votedFor)] };
+    case 'grant-vote':
     case 'match-previous':
-      return answer === undefined ? { isUnchecked: true } : { effect: 'reply', field: answer };
+      return answering;
     case 'step-down':
       return run.statusAt(run.step(event)?.node ?? -1, event).isLeader
         ? { variable: currentTerm, effect: 'role', field: 'isLeader' }
