@@ -1,12 +1,14 @@
 // The explanation of every planted bug, as a text file with its faulty lines. `npx vitest -u` stores the files again, and their
 // diff shows what a change has done.
 import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
 import { SINCE_2025, UNTIL_2024 } from '../../../reference/planted-bugs/student/index.ts';
 import { STYLE_BUGS } from '../../../reference/styles/bugs/index.ts';
 import { RAFT_STYLES } from '../../../reference/styles/bugs/style-bug.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
+import { labs } from '../../cli/in-process.ts';
 import { everyNth, sampled } from '../../gate.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { type BuggySolution, explanationIn, planted } from './explain-bug.ts';
@@ -69,4 +71,16 @@ describe.each([
       expect(await linesIn(copy)).toEqual(await linesIn(original));
     },
   );
+});
+
+test.skipIf(!hasGo())('the lines are the same from every folder of the hand-out', async () => {
+  const { test: name, patches } = UNTIL_2024.find(({ id }) => id === 'vote-never-forgotten');
+  const { folder } = planted({ solution: 'go', test: name, patches });
+  const linesFrom = async (...path: string[]) => {
+    const { stdout } = await labs(['explain', `${name}@1`], { cwd: join(folder, ...path) });
+    return stdout.match(/(?<=^ {2}\S*?)\w+\.go:\d+: .*/gm);
+  };
+  const lines = await linesFrom();
+  expect(lines).toHaveLength(QUOTED);
+  expect([await linesFrom('src', 'raft'), await linesFrom('src', 'mr')]).toEqual([lines, lines]);
 });
