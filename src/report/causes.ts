@@ -71,12 +71,13 @@ interface Member {
 
 /**
  * Joins what shares a key, also through others, and keeps the order. A failure of which nothing is known joins the first one
- * with its signature.
+ * with its signature. One that shows no wrong step joins the first that does, and that quotes one of its lines.
  */
 function grouped<Each extends Member>(all: readonly Each[]): Each[][] {
-  const told = all.map(({ failure }) => ({ own: keysOf(failure), likeness: likenessOf(failure) }));
-  const keys = told.map(({ own, likeness }) => {
-    if (own.length > 0) return own;
+  const told = all.map(({ failure }) => ({ failure, own: keysOf(failure), likeness: likenessOf(failure) }));
+  const keys = told.map(({ failure, own, likeness }) => {
+    const proved = told.find((other) => isSymptomOf(failure, other.failure));
+    if (own.length > 0) return [...own, ...(proved?.own.slice(0, 1) ?? [])];
     const alike = told.find((other) => other.likeness === likeness && other.own.length > 0);
     return [likeness, ...(alike?.own.slice(0, 1) ?? [])];
   });
@@ -89,6 +90,11 @@ function grouped<Each extends Member>(all: readonly Each[]): Each[][] {
     for (const [other, group] of groupOf.entries()) if (joined.has(group)) groupOf[other] = first;
   }
   return [...new Set(groupOf)].map((group) => all.filter((_, place) => groupOf[place] === group));
+}
+
+function isSymptomOf({ rootCause: own, kind }: FailureReport, { rootCause: other }: FailureReport): boolean {
+  if (own === undefined || own.mistake !== undefined || other?.mistake === undefined || kind === 'crash') return false;
+  return own.lines.some((one) => other.lines.some(({ file, line }) => file === one.file && line === one.line));
 }
 
 /** Entries whose headings would differ only in numbers share a key, too. */

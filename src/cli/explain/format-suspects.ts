@@ -3,7 +3,7 @@ import type { Suspect } from '../../failures/slice/suspect.ts';
 import { hanging } from './format-code.ts';
 
 /** So many lines are quoted with their values, and so many in all, unless somebody asks for more. */
-const SHOWN = { withValues: 3, all: 6 };
+const SHOWN = { withValues: 3, all: 10 };
 
 /**
  * The lines of the student's code that a failure leads to. Their order is a guess, and the heading says what is not.

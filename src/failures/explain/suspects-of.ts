@@ -39,10 +39,15 @@ export function suspectsOf(story: Story, sources: Sources, failure: RunFailure, 
     .filter((each) => !wrong.includes(each) && (each.role !== 'before' || each.effect))
     .reverse();
   const isKnown = wrong.length > 0 || ofWaits.length > 0 || ofStacks.length > 0;
+  // Without a wrong step, the result that the test has refused is a lead of its own.
+  const isProved = failure.kind !== 'safety' || story.keyEvents.some(({ role }) => role === 'mistake');
   const leads = [
     ...inTurn(isMarked || ofWaits.length + ofStacks.length === 0 ? 1 : BESIDE_MISTAKE.waits, wrong),
     ...scaled(isMarked ? BESIDE_MISTAKE.waits : 1, ofWaits),
     ...scaled(isMarked ? LATER : 1, ofStacks),
+    ...(isProved || !story.run.step(failure.event)?.returns
+      ? []
+      : inTurn(1, [{ event: failure.event, effect: 'return' }])),
     ...inTurn(isKnown ? BESIDE_MISTAKE.others : 1, others),
   ];
   const unconcerned = keyEventAt(story.decisiveEvent)?.unconcerned ?? [];

@@ -4,6 +4,7 @@ import { field as fieldOf } from '../record/describe-step.ts';
 import { RESULTS } from '../source/effects.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 import { accessOf, type Func, isOperation, type Stmt } from '../source/syntax.ts';
+import { sourcesOfChance } from './chance.ts';
 import { resultOf } from './evaluate.ts';
 import type { Criterion } from './focus.ts';
 import { replierOf, senderOf, sendIn } from './messages.ts';
@@ -29,6 +30,7 @@ export function leadsOf(sources: Sources, criterion: Criterion, trustsRaft: bool
     ...ofMethod(trace, step, criterion),
     ...(criterion.missing ? ofMissing(trace, step, criterion) : ofEffect(trace, step, criterion, trustsRaft)),
     ...(criterion.isUnchecked ? ofChecks(trace, step, trustsRaft) : []),
+    ...(criterion.isNondeterministic ? sourcesOfChance(sources, step) : []),
     ...(criterion.isMisdirected ? ofReceiver(trace, step) : []),
     ...(criterion.isBlocked ? ofBlocked(trace, step) : []),
   ];
@@ -274,9 +276,13 @@ function ofChecks(trace: Trace, step: RecordedStep, trustsRaft: boolean): Lead[]
     (a, b) => b.position - a.position,
   );
   const top = Math.min(...conditions.map(depthOf));
-  return conditions.flatMap((each, place) =>
+  const writers = new Set(step.changes?.map(([, , site]) => trace.stmtOf(trace.code.statementAt(site))));
+  const change = own.find(({ stmt }) => writers.has(stmt));
+  const checks = conditions.flatMap((each, place) =>
     examine(0.8 * power(0.93, place) * (depthOf(each) > top ? 0.75 : 1), each),
   );
+  // The step's first change is the one that a check should have prevented.
+  return change ? [...checks, [0.95, { kind: 'reach', execution: change, isLocal: true }]] : checks;
 }
 
 /** The choice of the node to which a step has sent its last request. */

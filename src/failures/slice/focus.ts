@@ -18,6 +18,8 @@ export interface Focus {
   method?: string;
   /** True if the step has acted on a message that it should have refused or ignored, or the other way round. */
   isUnchecked?: true;
+  /** True if another replica has computed something else from the same entries. */
+  isNondeterministic?: true;
   /** True if the step has sent a request to the wrong node. */
   isMisdirected?: true;
   /** True if the goroutine that the step's event has started or woken never gets on. */

@@ -59,6 +59,15 @@ function ofFrame(sources: Sources, execution: Execution, isHolder: boolean, isCr
   if (isHolder && effects.some((each) => each === 'lock' || each === 'wait'))
     return whyHeld(trace, holderOf(trace, end, [stmt]) ?? execution);
   if (effects.includes('unlock')) return whyUnlocked(trace, execution);
+  const locking = stmt.func.stmts.filter((each) =>
+    program.effectsOf(each).some((one) => one === 'lock' || one === 'unlock'),
+  );
+  const [unpaired] = isCrash && stmt.kind === 'return' && locking.length === 1 ? locking : [];
+  if (unpaired?.kind === 'defer')
+    return [
+      blame(1.5, { ...execution, stmt: unpaired }, 'no Lock precedes it in this function'),
+      ...examine(0.8, execution),
+    ];
   if (!isCrash && (effects.includes('wait') || effects.includes('lock')))
     return [blame(0.9, execution, 'blocks here'), [0.8, { kind: 'wait', execution, until: end }]];
   if (effects.includes('exit') || stmt.text.startsWith('throw'))

@@ -6,7 +6,7 @@ import { type Asked, blame, examine, type Lead, ofWrite, scaled } from './questi
 import type { Sources } from './sources.ts';
 import type { Path } from './state.ts';
 import { fieldsIn } from './state.ts';
-import type { Execution, Trace } from './trace.ts';
+import { type Execution, endOf, type Trace } from './trace.ts';
 
 /** Follows a variable to its last writer, and to the assignments that have not run since. @see Gyimóthy et al. 1999, relevant slicing. */
 export function whyVariable(sources: Sources, { moment, path, wanted, package: name }: Asked<'variable'>): Lead[] {
@@ -57,6 +57,8 @@ export function whyVariable(sources: Sources, { moment, path, wanted, package: n
 export function notRestored({ trace, state }: Sources, boot: RecordedStep, name: string, path: Path): Lead[] {
   const [first] = trace.stepsOf(boot.node);
   if (!boot.isRestart || first === undefined) return [];
+  const before = trace.stepsOf(boot.node).findLast(({ event }) => event < boot.event) ?? first;
+  if (state.at(endOf(before), path)?.variable.writer.event === trace.bootOf(before)?.event) return [];
   const restoring = trace
     .executionsIn(boot)
     .filter(({ stmt }) => packageOf(stmt.func) === name && !trace.stmtsIn(first).includes(stmt));
@@ -65,7 +67,7 @@ export function notRestored({ trace, state }: Sources, boot: RecordedStep, name:
     trace.program.writesOf(stmt).some(({ target }) => state.isBase(stmt, accessOf(target).base));
   const last = restoring.filter((each) => trace.turnAt(each) === 0).findLast(stores);
   if (last === undefined || restoring.some(({ stmt }) => writers.includes(stmt))) return [];
-  return [blame(1.2, last, `the restart does not set ${fieldsIn(path).at(-1)?.slice(1)}`)];
+  return [blame(1.2, last, `the restart does not set ${fieldsIn(path).slice(1).slice(-2).join('').slice(1)}`)];
 }
 
 /** The statements that would give a variable a constant: they assign it, or pass it to a function that assigns. */

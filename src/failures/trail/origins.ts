@@ -56,6 +56,8 @@ export function isPassedOn(trail: Trail): boolean {
   const { run, operation, answer } = trail;
   const [content, result] = [contentOf(trail), run.record.texts[operation?.value ?? -1] ?? ''];
   const isEmptyWrite = content === '' && !READ.test(operation?.method ?? '');
+  // A read that returns a plain string has no way to pass on an error.
+  if (READ.test(operation?.method ?? '') && content === answer?.err && result.startsWith('"')) return false;
   return (
     answer !== undefined && (typeof content !== 'string' || isEmptyWrite || result.includes(JSON.stringify(content)))
   );

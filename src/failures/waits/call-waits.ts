@@ -86,7 +86,7 @@ function serverCallWait(
     node,
     text: text + describeDeposal(run, step),
     criteria,
-    mistake: { event, rule: 'stop-waiting', isOmission: true },
+    mistake: { event, rule: 'stop-waiting', isOmission: true, isBlocked: true },
   };
 }
 

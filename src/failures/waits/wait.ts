@@ -13,7 +13,9 @@ export interface Wait {
   /** Does a Raft group wait, and not a service on top of it? */
   isOfRaft?: boolean;
   /** Present if a correct server never waits like this: the step that shows it, and the rule if one is known. */
-  mistake?: Pick<KeyEvent, 'event' | 'rule' | 'effect' | 'field' | 'isUnchecked' | 'isOmission'> | undefined;
+  mistake?:
+    | Pick<KeyEvent, 'event' | 'rule' | 'effect' | 'field' | 'isUnchecked' | 'isOmission' | 'isBlocked'>
+    | undefined;
 }
 
 /** A correct server acts on what it knows within this time. */

@@ -14,16 +14,20 @@ import { hasGo } from '../../go/has-go.ts';
 import { type BuggySolution, explanationIn, planted } from './explain-bug.ts';
 import { renameIdentifiers } from './rename.ts';
 
-const QUOTED = 6;
+const QUOTED = 10;
+/** So many lines are in the report of `labs test`. */
+const REPORTED = 3;
+/** Only its name tells that a number on the disk is the vote, and so that the vote was never saved. */
+const NEEDS_NAMES = ['typescript/R02'];
 /** Another compiler plays other runs, and makes code for other lines. */
 const STORED_WITH = 'go1.26.8';
 
-const IN_TYPESCRIPT = LAB_BUGS.filter(({ part, control }) => !part.includes('glomers') && control === undefined).map(
-  ({ id, scenario, patches }): [string, BuggySolution] => [
-    `typescript/${id}`,
-    { solution: 'typescript', test: scenario, patches },
-  ],
-);
+const IN_TYPESCRIPT = LAB_BUGS.filter(
+  ({ patches, control }) => !patches[0].file.startsWith('glomers/') && control === undefined,
+).map(({ id, scenario, patches }): [string, BuggySolution] => [
+  `typescript/${id}`,
+  { solution: 'typescript', test: scenario, patches },
+]);
 const IN_GO: [string, BuggySolution][] = [
   ...UNTIL_2024.map(({ id, test, patches }) => [`go/${id}`, { solution: 'go', test, patches }]),
   ...SINCE_2025.map(({ id, test, patches }) => [`go/${id}`, { solution: 'go-since-2025', test, patches }]),
@@ -62,13 +66,15 @@ describe.each([
   });
 
   test.skipIf(!canRun).each(sampled(bugs.filter(everyNth(6)), everyNth(30)))(
-    '%s shows the same lines with every identifier renamed',
-    async (_name, bug) => {
+    '%s shows the same first lines with every identifier renamed',
+    async (name, bug) => {
       const [original, copy] = [planted(bug).folder, planted(bug).folder];
       expect(renameIdentifiers(copy)).toBeGreaterThan(100);
       const linesIn = async (folder: string) =>
-        (await explanationIn(folder, bug))?.suspects.slice(0, QUOTED).map(({ file, line }) => `${file}:${line}`);
-      expect(await linesIn(copy)).toEqual(await linesIn(original));
+        (await explanationIn(folder, bug))?.suspects.slice(0, REPORTED).map(({ file, line }) => `${file}:${line}`);
+      const [renamed, lines] = [await linesIn(copy), await linesIn(original)];
+      if (NEEDS_NAMES.includes(name)) expect(renamed).not.toEqual(lines);
+      else expect(renamed).toEqual(lines);
     },
   );
 });

@@ -7,7 +7,7 @@ import { parse } from '../../../src/failures/source/parse.ts';
 /** A comment, a string without substitutions, or a name. */
 const TOKEN = /\/\/.*|\/\*[\s\S]*?\*\/|"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|\b[A-Za-z_]\w*/g;
 /** Files of the hand-outs that a copy of a solution holds, too. */
-const OF_HAND_OUT = /_test\.go$|(^|\/)(persister|apply_msg|rpc|shardrpc|shardcfg|raftapi)\.go$/;
+const OF_HAND_OUT = /_test\.go$|(^|(?<!\/mr)\/)(persister|apply_msg|rpc|shardrpc|shardcfg|raftapi)\.go$/;
 const BUILT_IN = [Object, Array, Map, Set, String, Promise, Math, JSON, Date, Number].flatMap((each) => [
   ...Object.getOwnPropertyNames(each),
   ...Object.getOwnPropertyNames(each.prototype ?? {}),

@@ -46,6 +46,18 @@ test('failures with the same line and sentence are one cause, whatever their key
   expect(testsOf(part('2A', runs))).toEqual([['2A/a', '2A/b'], ['2A/c']]);
 });
 
+test('a failure without a wrong step joins the first cause that quotes one of its lines, unless it is a crash', () => {
+  const told = (id, lines, mistake, kind = 'safety') =>
+    failed(id, [id], { kind, rootCause: { keys: [id], lines: lines.flatMap(at), mistake } });
+  const runs = [
+    told('2A/a', [1, 2], 'commits too early'),
+    told('2A/b', [3, 2], 'votes twice'),
+    told('2A/c', [4, 2, 3]),
+    told('2A/d', [5, 2], undefined, 'crash'),
+  ];
+  expect(testsOf(part('2A', runs))).toEqual([['2A/a', '2A/c'], ['2A/b'], ['2A/d']]);
+});
+
 test('a run without a verdict is a note, and no error', () => {
   const runs = [run({ status: 'inconclusive', failure: failure({ message: 'too little has happened' }) })];
   const text = reportText(documentOf([part('2A', runs)]), new Chalk({ level: 0 }));

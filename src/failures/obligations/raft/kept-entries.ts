@@ -17,7 +17,7 @@ export function* droppedEntries(run: RecordedRun): Generator<Damage> {
     if (list?.parts === undefined || (list.writer.event !== step.event && step.told !== 'boot')) continue;
     head ??= list.parts.size;
     const before = ends.get(step.node);
-    const last = Math.max(0, numberAt(variables, snapshotIndex) || 0) + list.parts.size - head;
+    const last = (numberAt(variables, snapshotIndex) || 0) + list.parts.size - head;
     const entry = list.parts.get(`[${list.parts.size - 1}]`);
     const end = entry && JSON.stringify(asValue(entry));
     ends.set(step.node, { last, end });

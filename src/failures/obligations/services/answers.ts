@@ -54,7 +54,7 @@ export const confirmsAppliedWrites: Obligation<Trail> = (trail) => {
       {
         ...mistake(run, taken.replied, `confirms ${showRequest(run, taken)}, although no server has applied it`),
         // A request that waits for the log is answered by whoever wakes it.
-        ...(run.step(taken.replied)?.applies ? { effect: 'wake' } : { field: 'err' }),
+        ...(run.step(taken.replied)?.applies ? { effect: 'wake', isUnchecked: true } : { field: 'err' }),
       },
     ];
   });

@@ -142,7 +142,10 @@ function divergence(run: RecordedRun, code: ParsedCode, num: number, all: readon
   const [own, others] = [step, one.step].map((each) => changesIn(run, each).map(({ index }) => index));
   if (own?.length && !own.some((index) => others?.includes(index)))
     return [first, cause(run, step.event, what, { site })];
-  return [first, { ...mistake(run, step.event, what, 'same-config'), ...partIn(code, other, 'shards') }];
+  return [
+    first,
+    { ...mistake(run, step.event, what, 'same-config'), ...partIn(code, other, 'shards'), isNondeterministic: true },
+  ];
 }
 
 /** The same join, leave or move makes a second configuration. */
