@@ -17,8 +17,13 @@ import { renameIdentifiers } from './rename.ts';
 const QUOTED = 10;
 /** So many lines are in the report of `labs test`. */
 const REPORTED = 3;
-/** Only its name tells that a number on the disk is the vote, and so that the vote was never saved. */
-const NEEDS_NAMES = ['typescript/R02'];
+/** The bugs whose renamed copies get other lines. In R02, only its name tells that a number on the disk is the vote. */
+const NEEDS_NAMES = [
+  'typescript/R02',
+  'typescript/R50',
+  'typescript/R62',
+  'heartbeats/a-leader-waits-for-all-followers-before-it-sends-again',
+];
 /** Another compiler plays other runs, and makes code for other lines. */
 const STORED_WITH = 'go1.26.8';
 
