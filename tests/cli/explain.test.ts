@@ -23,6 +23,10 @@ test('labs explain tells two votes in one term, and the line of code that gave t
       raft/log.ts:29: return this.termAt(this.lastIndex);
       raft/log.ts:25: return this.lastIncludedIndex + this.entries.length;
       raft/candidate.ts:25: const election: Election = { args, answers: new Set(), votes: new Set() };
+      raft/request-vote.ts:33: return lastLogIndex >= server.log.lastIndex;
+      raft/roles.ts:23: server.currentTerm = term;
+      raft/request-vote.ts:18: if (args.term > server.currentTerm) becomeFollower(server, args.term);
+      raft/log.ts:34: return index === this.lastIncludedIndex ? this.lastIncludedTerm : this.entryAt(index).term;
 
     In the order of time:
           420.8 ms  server 2  becomes leader of term 1  [raft/roles.ts:40]

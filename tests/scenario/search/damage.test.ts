@@ -107,7 +107,7 @@ test('an entry that is never committed is blamed on the success that matchIndex 
   const from = 'recordMatch(server, peer, args.prevLogIndex + args.entries.length);';
   const to = 'server.nextIndex[peer] = args.prevLogIndex + args.entries.length + 1;';
   expect(await mistakeIn('log/basic-agree', 'raft/leader.ts', from, to)).toMatchInlineSnapshot(
-    `"match-sent: server 2 gets a success from server 0 for its log up to index 1, and leaves matchIndex[0] at 0 | if (this.waiting === call || (answer !== undefined && this.isOvertakenBy(call))) this.waiting = null;"`,
+    `"match-sent: server 2 gets a success from server 0 for its log up to index 1, and leaves matchIndex[0] at 0 | server.nextIndex[peer] = args.prevLogIndex + args.entries.length + 1;"`,
   );
 });
 

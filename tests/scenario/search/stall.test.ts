@@ -52,8 +52,9 @@ test('an entry that is never committed leads to the condition that says no', asy
     "server 2 has applied nothing, although it is leader and has index 1 in its log
       raft/leader.ts: if (n === server.commitIndex || !mayCommitByCounting(server, n)) return; → yes
           server.commitIndex = 0
-      raft/leader.ts: return server.log.termAt(index) === server.currentTerm;
-      raft/leader.ts: while (n > server.commitIndex && !isOnMajority(server, n)) n -= 1;"
+      raft/leader.ts: while (n > server.commitIndex && !isOnMajority(server, n)) n -= 1;
+      raft/leader.ts: let n = server.log.lastIndex;
+          server.log.lastIndex = 1"
   `);
 });
 
@@ -65,7 +66,7 @@ test('a server that never stands shows the statement that keeps resetting its ti
       raft/election-timer.ts: return ELECTION_TIMEOUT_MIN_MS + Math.random() * (ELECTION_TIMEOUT_MAX_MS - ELECTION_TIMEOUT_MIN_MS);
           ELECTION_TIMEOUT_MIN_MS = 400, ELECTION_TIMEOUT_MAX_MS = 800
       raft/election-timer.ts: const ELECTION_TIMEOUT_MIN_MS = 400;
-      raft/request-vote.ts: server.electionTimer.restart();"
+      raft/election-timer.ts: const ELECTION_TIMEOUT_MAX_MS = 800;"
   `);
 });
 
@@ -82,11 +83,11 @@ test('a follower that stays behind shows the leader’s variables for it', async
 test('a clerk that asks a server which is down shows its repeated RPCs, and a healthy Raft is not mentioned', async () => {
   expect((await stallOf('K21')).text).toMatchInlineSnapshot(`
     "clerk 0 has been in append("k", "x 0 y") since 440 ms: PutAppend to server 2 failed: down (183 times)
-      kvraft/clerk.ts: const servers = new ServerGroup(env.servers);
-      kvraft/clerk.ts: await session.perform((id) => servers.callUntilAnswered('PutAppend', { ...id, op, key, value }));
-          op = "append"
+      kvraft/clerk.ts: append: (key, value) => write('append', key, value),
       rsm/server-group.ts: this.requests += 1;
-          servers.requests 401 → 402"
+          servers.requests 37 → 38
+      kvraft/clerk.ts: await session.perform((id) => servers.callUntilAnswered('PutAppend', { ...id, op, key, value }));
+          op = "append""
   `);
 });
 
@@ -112,8 +113,8 @@ test('a leader whose service the test has stopped is not said to apply nothing',
           args.prevLogIndex = 23, log.lastIncludedIndex = 29
       raft/append-entries.ts: if (args.term < server.currentTerm) return { term: server.currentTerm, success: false }; → no
           args.term = 3, server.currentTerm = 3
-      raft/pacing.ts: return this.waiting !== null && call.sentAtMs - this.waiting.sentAtMs >= OVERTAKEN_MS;
-          OVERTAKEN_MS = 50"
+      raft/roles.ts: if (term > server.currentTerm) adoptTerm(server, term); → no
+          term = 3, server.currentTerm = 3"
   `);
 });
 

@@ -107,9 +107,9 @@ test('a miscounted vote is shown with the checks of the function that got the re
   expect(await wrongStep(scenario, 'safety', ...patches)).toMatchInlineSnapshot(`
     [
       "count-voters: server 4 counts the vote of server 3 twice in term 3",
+      "if (server.role !== 'candidate') throw new Error(\`a \${server.role} does not become leader\`);",
       "else if (reply.voteGranted && isStillCandidate(server, election)) countVote(server, election, peer);",
       "if (reply.term > server.currentTerm) becomeFollower(server, reply.term);",
-      "if (!isHeartbeat) this.waiting = call;",
     ]
   `);
 });
