@@ -32,7 +32,11 @@ async function stallWith(name: string, ...patches: readonly SourcePatch[]) {
   const { story, waits, suspects } = known(explainRun(record, failure, sources), 'explanation');
   const waiting = waits.map(({ node, text }) => `${story.run.name(node)} ${text}`);
   const lines = waits.length === 0 ? [] : [...waiting, ...formatSuspects(suspects, true, 3).slice(1, -1)];
-  return { failure, text: lines.join('\n').replaceAll(/(?<=\.ts):\d+/g, '') };
+  return {
+    failure,
+    quoted: suspects.slice(0, 10).map(({ text }) => text),
+    text: lines.join('\n').replaceAll(/(?<=\.ts):\d+/g, ''),
+  };
 }
 
 function stallOf(id: string) {
@@ -59,7 +63,9 @@ test('an entry that is never committed leads to the condition that says no', asy
 });
 
 test('a server that never stands shows the statement that keeps resetting its timer', async () => {
-  expect((await stallOf('R11')).text).toMatchInlineSnapshot(`
+  const { text, quoted } = await stallOf('R11');
+  expect(quoted).toContain('server.electionTimer.restart();');
+  expect(text).toMatchInlineSnapshot(`
     "server 0 denies server 1 its vote, and never starts an election while such RPCs keep arriving
     server 1 has won none of its elections since 2,598 ms, one every 611 ms: RequestVote to server 0 got {term: 35, voteGranted: false} (the last of 32 replies); RequestVote to server 2 failed: unreachable (210 times)
     server 0 rejects RequestVote {term: 35, candidateId: 1, lastLogIndex: 1, lastLogTerm: 1}
