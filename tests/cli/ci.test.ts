@@ -74,7 +74,7 @@ describe('labs ci', () => {
       env: { ...env, GITHUB_WORKSPACE: cwd },
     });
     expect(commands(stdout)[0]?.split('%0A')[0]).toMatchInlineSnapshot(
-      `"::error file=raft/request-vote.ts,line=39,col=5,title=2A/many-elections [TestManyElections2A] and 4 more tests (costs 6 points)::server 6 voted for two candidates in term 2"`,
+      `"::error file=raft/request-vote.ts,line=27,col=3,title=2A/many-elections [TestManyElections2A] and 4 more tests (costs 6 points)::server 6 voted for two candidates in term 2"`,
     );
   });
 

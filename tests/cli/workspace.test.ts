@@ -58,6 +58,8 @@ describe('labs init', () => {
         expected   one of server 0, server 1, server 2 becomes leader within 5 s
         actual     none of them claims to be leader; terms: server 0: 0, server 1: 0, server 2: 0
         where      raft.ts:32: this.env = env;
+                   raft.ts:6: return new MyRaft(env);
+                   raft.ts:47: return { term: this.currentTerm, isLeader: this.isLeader };
         noticed    event 36, at 4,835 ms of virtual time
         replay     labs replay 2A/initial-election@1
         hint       at 0 ms, server 0 starts and never sends an RPC
