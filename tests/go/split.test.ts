@@ -62,7 +62,7 @@ describe.skipIf(!hasGo())('a split module', () => {
     const split = await seenWith('on');
     expect(split.failure.stack.join()).toContain('becomeLeader');
     expect(JSON.stringify(split.findings)).toContain('currentTerm');
-    expect(split.explanation).toMatch(/rf\.role = 2 \(leader\), set at .* by raft\/replication\.go/);
+    expect(split.explanation).toMatch(/ rf\.currentTerm = 2\n.* raft\/election\.go:\d+: rf\.currentTerm\+\+/s);
     expect(split).toEqual(await seenWith('off'));
   });
 });

@@ -239,7 +239,9 @@ describe.skipIf(!hasGo())('a bug that students have had in Go', () => {
       ],
     });
     const { stdout } = await labs(['explain', '2A/initial-election@1'], { cwd });
-    expect(stdout).toMatch(/at the crash:\n.*79: defer rf\.mu\.Unlock\(\)\n(.+\n)*.*90: rf\.mu\.Unlock\(\)/);
+    expect(stdout).toMatch(
+      /79: defer rf\.mu\.Unlock\(\) → unlocks a mutex that is not locked\n(.+\n)*.*90: rf\.mu\.Unlock\(\)/,
+    );
   });
 
   test('of counting a stale vote is shown in the goroutine that got the reply, not at the next RPC', async () => {
