@@ -66,7 +66,7 @@ describe.each([
       ...quotes,
     ];
     await expect(`${lines.join('\n').trim()}\n`).toMatchFileSnapshot(
-      packagePath('tests', 'fixtures', 'explanations', `${name}.txt`),
+      packagePath('tests', 'fixtures', 'explanations', `${name.toLowerCase()}.txt`),
     );
   });
 

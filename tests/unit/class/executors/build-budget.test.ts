@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { LabsError } from '../../../../src/base/errors.ts';
+import { realPath } from '../../../../src/base/real-path.ts';
 import { BuildBudget } from '../../../../src/class/executors/build-budget.ts';
 import { LabCode } from '../../../../src/class/executors/lab-code.ts';
 import { UnitWorker } from '../../../../src/class/executors/unit-worker.ts';
@@ -30,7 +31,7 @@ const MISTAKE = errorOf('raft/raft.go:3:1: undefined: x');
 test('after two builds that reach the limits, the other labs of that submission alone wait without a verdict', async () => {
   const budget = new BuildBudget();
   for (const error of [MISTAKE, MISTAKE, RUNAWAY, MISTAKE, RUNAWAY]) {
-    await expect(budget.spend('ann', () => Promise.reject(error))).rejects.toBe(error);
+    await expect(budget.spend(realPath('ann'), () => Promise.reject(error))).rejects.toBe(error);
   }
   expect(await budget.spend('bob', async () => 'built')).toBe('built');
   const worker = new UnitWorker(new LabCode('ann', RAFT_ENTRY, { ...SPEC, budget }), SPEC.limits, undefined);
