@@ -102,7 +102,7 @@ describe.skipIf(!hasChromium('a day of a student'))('a day of a student', () => 
     expect(await run().getByTitle('Open in the editor').first().getAttribute('href')).toMatch(
       /my%20labs\/raft\/\w+.ts:\d+$/,
     );
-    expect(await run().locator('.answer').innerText()).toContain('server.commitIndex = n');
+    expect(await run().locator('.answer').innerText()).toContain('while (n > server.commitIndex');
     // The diagram has half of the window.
     const [frame, lanes] = [
       await page.locator('iframe.drawn').boundingBox(),
