@@ -37,12 +37,11 @@ describe.skipIf(!hasGo())('Gossip Glomers in Go', () => {
 
     const replay = /labs replay (.*)/.exec(stdout)?.[1]?.replaceAll("'", '').split(' ') ?? [];
     const story = (await labs(['explain', ...replay], { cwd })).stdout;
-    expect(story).toMatch(
-      /sends gossip \(message \d+\) to n\d; it is lost.*main\.go:\d+.*\n( {20}.*\n)*.*→ yes\n.* range nodes .*\n +\d+: +send\(node\.\(string\)/,
-    );
+    expect(story).toMatch(/^✗ .* sends gossip \(message \d+\) to n\d; it is lost.*main\.go:\d+/m);
+    expect(story).toMatch(/first:\n {2}main\.go:\d+: if .* → yes\n {2}main\.go:\d+: send\(node\.\(string\)/);
     // No raw message is shown: the field is named only by the source line that writes it.
     const withField = story.split('\n').filter((line) => line.includes('"src"'));
-    expect(withField).toEqual([expect.stringMatching(/^ +\d+: json\.NewEncoder\(/)]);
+    expect(withField).toEqual([expect.stringMatching(/^ +main\.go:\d+: json\.NewEncoder\(/)]);
   });
 
   test('a command of Maelstrom passes arguments on, and logs messages', async () => {

@@ -1,6 +1,7 @@
 import { power } from '../../base/portable-math.ts';
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
 import { field as fieldOf } from '../record/describe-step.ts';
+import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import { RESULTS } from '../source/effects.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 import { accessOf, type Func, isOperation, type Stmt } from '../source/syntax.ts';
@@ -209,6 +210,13 @@ function ofReturn(trace: Trace, step: RecordedStep, field: string | undefined): 
   // A program that speaks on its standard output has its answer printed by a function that prints all others, too.
   if (last.stmt.kind !== 'return' && trace.program.effectsOf(last.stmt).includes('print'))
     return [...examine(0.9, last).slice(1), [0.9, { kind: 'reach', execution: last }]];
+  // In Go, such a step ends in the loop that reads the next line.
+  const prints = all.filter(({ stmt }) => trace.program.effectsOf(stmt).includes('print'));
+  if (speaksMaelstrom(trace.run) && last.stmt.kind !== 'return' && prints.length > 0)
+    return [prints.at(-1)!, prints[0]!].map((each, place) => [
+      place === 0 ? 1.8 : 1.1,
+      { kind: 'reach', execution: { ...each, caller: trace.callerOf(each) } },
+    ]);
   // A method may only pass on that another one has returned.
   const inner = all
     .filter(({ stmt }) => stmt.kind === 'return' && stmt.parent !== undefined && stmt.func !== last.stmt.func)
