@@ -213,7 +213,7 @@ function ofReturn(trace: Trace, step: RecordedStep, field: string | undefined): 
   // In Go, such a step ends in the loop that reads the next line.
   const prints = all.filter(({ stmt }) => trace.program.effectsOf(stmt).includes('print'));
   if (speaksMaelstrom(trace.run) && last.stmt.kind !== 'return' && prints.length > 0)
-    return [prints.at(-1)!, prints[0]!].map((each, place) => [
+    return [...prints.slice(-1), ...prints.slice(0, 1)].map((each, place) => [
       place === 0 ? 1.8 : 1.1,
       { kind: 'reach', execution: { ...each, caller: trace.callerOf(each) } },
     ]);
