@@ -141,7 +141,7 @@ func work(mapf func(string, string) []KeyValue, reducef func(string, []string) s
     const { actual, hint, code } = failureOf('2A/initial-election', 'raft/election.go', 'VoteGranted', 'voteGranted');
     expect(actual).toContain('an RPC has lost the value of the field voteGranted of raft.RequestVoteReply');
     expect(code).toBe('\tvoteGranted bool');
-    expect(hint).toContain('capitalize the field voteGranted of the struct RequestVoteReply');
+    expect(hint).toContain('capitalize the field voteGranted of the struct raft.RequestVoteReply');
   });
 
   test('because a worker calls on a connection that it has closed fails, as with net/rpc', () => {
