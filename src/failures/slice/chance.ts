@@ -4,12 +4,13 @@ import { exprsOf, isOperation, operandsOf } from '../source/syntax.ts';
 import { evaluate } from './evaluate.ts';
 import { blame, type Lead } from './question.ts';
 import type { Sources } from './sources.ts';
+import { lastOfEach } from './trace.ts';
 
 /** The statements of a service's step whose result differs between replicas: random numbers, and in Go loops over a map. */
 export function sourcesOfChance(sources: Sources, step: RecordedStep): Lead[] {
   const { trace } = sources;
   const own = trace.executionsIn(step).filter(({ stmt }) => !isOfRaft(stmt.func));
-  return [...new Map(own.map((each) => [each.stmt, each])).values()].flatMap((execution) => {
+  return lastOfEach(own).flatMap((execution) => {
     const { stmt } = execution;
     if (trace.program.effectsOf(stmt).includes('chance')) return [blame(1.5, execution, 'is random')];
     const [over] = exprsOf(stmt).flatMap((expr) => (isOperation(expr, 'range', 'keys') ? operandsOf(expr) : []));

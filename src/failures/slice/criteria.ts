@@ -12,7 +12,7 @@ import { replierOf, senderOf, sendIn } from './messages.ts';
 import { notAssigned, notDecoded } from './omissions.ts';
 import { blame, examine, type Lead, ofWrite, scaled } from './question.ts';
 import type { Sources } from './sources.ts';
-import { type Execution, endOf, type Trace } from './trace.ts';
+import { type Execution, endOf, lastOfEach, type Trace } from './trace.ts';
 import { notRestored } from './variables.ts';
 
 /** The questions with which the search for the statements behind a wrong step begins. */
@@ -233,7 +233,7 @@ function executionsOf(trace: Trace, step: RecordedStep, stmts: readonly Stmt[]):
   const inStep = trace.executionsIn(step).filter(({ stmt }) => stmts.includes(stmt));
   const isResumed = inStep.length === 0 && ['answer', 'timer', 'reply'].includes(step.told);
   const all = isResumed ? [trace.lastBefore(endOf(step), stmts) ?? []].flat() : inStep;
-  return [...new Map(all.map((each) => [each.stmt, each])).values()].reverse().slice(0, 4);
+  return lastOfEach(all).reverse().slice(0, 4);
 }
 
 function ofCall(execution: Execution, path: readonly string[]): Lead[] {
@@ -284,7 +284,7 @@ function ofChecks(trace: Trace, step: RecordedStep, trustsRaft: boolean): Lead[]
     (a, b) => b.position - a.position,
   );
   const top = Math.min(...conditions.map(depthOf));
-  const writers = new Set(step.changes?.map(([, , site]) => trace.stmtOf(trace.code.statementAt(site))));
+  const writers = trace.writersIn(step);
   const change = own.find(({ stmt }) => writers.has(stmt));
   const checks = conditions.flatMap((each, place) =>
     examine(0.8 * power(0.93, place) * (depthOf(each) > top ? 0.75 : 1), each),
@@ -312,10 +312,10 @@ function ofWholeStep(trace: Trace, step: RecordedStep): Lead[] {
   const all = trace.executionsIn(step);
   const isService = all.some(({ stmt }) => !isOfRaft(stmt.func));
   const own = all.filter(({ stmt }) => !isService || isOfService(trace, step, stmt));
-  const writers = new Set(step.changes?.map(([, , site]) => trace.stmtOf(trace.code.statementAt(site))));
+  const writers = trace.writersIn(step);
   const isChange = ({ stmt }: Execution) =>
     writers.has(stmt) && stmt.assignments.some(({ target }) => accessOf(target).path.length > 0);
-  const last = [...new Map(own.map((each) => [each.stmt, each])).values()];
+  const last = lastOfEach(own);
   const isOwnReply = !isService || step.applies !== undefined || all.every(({ stmt }) => !isOfRaft(stmt.func));
   return [
     ...last.flatMap((each) =>

@@ -46,6 +46,11 @@ export function byTime(a: Moment & { stmt?: Stmt }, b: Moment & { stmt?: Stmt })
   return a.step.event - b.step.event || a.position - b.position || (a.stmt && b.stmt ? a.stmt.at - b.stmt.at : 0);
 }
 
+/** The last execution of each statement, in the order of their first ones. */
+export function lastOfEach(executions: readonly Execution[]): Execution[] {
+  return [...new Map(executions.map((each) => [each.stmt, each])).values()];
+}
+
 /** The executions of a run, as statements of the parsed source. */
 export class Trace {
   readonly run: RecordedRun;
@@ -104,6 +109,11 @@ export class Trace {
     const stmts = this.#paths.get(step.ran) ?? this.code.ranIn(step).map(({ statement }) => this.stmtOf(statement));
     this.#paths.set(step.ran, stmts);
     return stmts;
+  }
+
+  /** The statements that have changed a variable in a step. */
+  writersIn({ changes }: RecordedStep): ReadonlySet<Stmt | undefined> {
+    return new Set(changes?.map(([, , site]) => this.stmtOf(this.code.statementAt(site))));
   }
 
   /** A statement goes on after each of its calls, and counts once. */
