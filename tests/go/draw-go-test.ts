@@ -33,7 +33,13 @@ const STATEMENTS = [
 ];
 const MAINS = ['m.Run()', 'os.Exit(m.Run())', 'm.Run(); os.Exit(3)', 'm.Run(); os.Exit(0)', 'os.Exit(0)', 'os.Exit(1)'];
 /** Files with which a package does not build, or does not start. */
-const FLAWS = ['var x int = ""', 'func init() { panic(1) }', 'import _ "m/absent"', 'func ('];
+const FLAWS = [
+  'var x int = ""',
+  'func init() { panic(1) }',
+  'import _ "m/absent"',
+  'func (',
+  'var _ = string(len(""))',
+];
 
 function drawBody(random: RandomStream, depth: number): string {
   const subtest = (name: string) => `t.Run("${name}", func(t *testing.T) { ${drawBody(random, depth + 1)} })`;
@@ -43,7 +49,7 @@ function drawBody(random: RandomStream, depth: number): string {
 
 function drawPackage(random: RandomStream): Record<string, string> {
   const files: Record<string, string> = { 'p.go': 'package p' };
-  if (random.chance(0.15)) return files;
+  if (random.chance(0.15)) return { 'p.go': `package p\n${random.pick(['', ...FLAWS])}` };
   for (const [at, name] of NAMES.entries()) {
     if (random.chance(0.3)) continue;
     const head = `${random.pick(CONSTRAINTS).replace(/.+/, '//go:build $&\n\n')}package p${random.pick(['', '_test'])}`;
@@ -80,7 +86,7 @@ export function drawModule(random: RandomStream, foldersMax: number) {
 /** The arguments of `go test` for such a module. */
 export function drawCommand(random: RandomStream, folders: readonly string[]): string[] {
   const flag = (name: string, ...values: string[]) => {
-    const start = `${random.pick(['-', '--'])}${name === 'tags' ? '' : random.pick(['', 'test.'])}${name}`;
+    const start = `${random.pick(['-', '--'])}${['tags', 'vet'].includes(name) ? '' : random.pick(['', 'test.'])}${name}`;
     if (values.length === 0) return [start + random.pick(['', '=true', '=0'])];
     const value = random.pick(values);
     return random.chance(0.5) ? [`${start}=${value}`] : [start, value];
@@ -88,6 +94,7 @@ export function drawCommand(random: RandomStream, folders: readonly string[]): s
   const flags = [
     ...[flag('run', ...PATTERNS), flag('run', ...PATTERNS), flag('skip', ...PATTERNS), flag('short'), flag('fullpath')],
     ...[flag('tags', 'extra'), flag('parallel', '1', '4'), flag('shuffle', '7', 'off'), flag('timeout', '.5h', '0')],
+    flag('vet', 'off', 'printf'),
   ].filter(() => random.chance(0.35));
   const named = () => random.pick(folders).replace(/^\w.*/, `${random.pick(['./', 'm/'])}$&`);
   const packages = random.pick([[], ['./...'], ['m/...'], ['./...', named()], [named()], [named(), named()]]);

@@ -18,13 +18,22 @@ export interface ModuleFile {
   /** Path → path of a copy that asks for no later Go than the toolchain. */
   lowered: Readonly<Record<string, string>>;
   requires: readonly { path: string; version: string }[];
+  /** Further lines, which only `labs go test` obeys: settings of Go's runtime, and forks of modules. */
+  directives: readonly string[];
 }
 
 interface GoModJson {
   Module?: { Path: string };
   Go?: string;
   Require?: { Path: string; Version: string }[] | null;
-  Replace?: { Old: { Path: string } }[] | null;
+  Replace?: { Old: ModuleVersion; New: ModuleVersion }[] | null;
+  GoDebug?: { Key: string; Value: string }[] | null;
+}
+
+/** A folder has no version. */
+interface ModuleVersion {
+  Path: string;
+  Version?: string;
 }
 
 /** Since then a loop's variable is a new one in every turn: code for it means something else to older versions. */
@@ -54,7 +63,15 @@ export function readModuleFile(
   const installed = minorVersion(toolchain.version);
   if (!existsSync(path)) {
     const language = `1.${Math.min(installed, NEW_LOOPS_MINOR - 1)}`;
-    return { name: OWN_NAME, prefix: OWN_NAME, language, wantedGo: language, lowered: {}, requires: [] };
+    return {
+      name: OWN_NAME,
+      prefix: OWN_NAME,
+      language,
+      wantedGo: language,
+      lowered: {},
+      requires: [],
+      directives: [],
+    };
   }
   const wantedGo = GO_LINE.exec(readFileSync(path, 'utf8'))?.[2] ?? '1.16';
   if (minorVersion(wantedGo) > installed && installed < NEW_LOOPS_MINOR) {
@@ -96,7 +113,16 @@ export function readModuleFile(
     wantedGo,
     lowered,
     requires: [...(content.Require ?? []), ...local].map(({ Path, Version }) => ({ path: Path, version: Version })),
+    directives: standalone?.goTest === undefined ? [] : directivesOf(content),
   };
+}
+
+function directivesOf({ GoDebug, Replace }: GoModJson): string[] {
+  const named = ({ Path, Version = '' }: ModuleVersion) => `${JSON.stringify(Path)} ${Version}`;
+  return [
+    ...(GoDebug ?? []).map(({ Key, Value }) => `godebug ${Key}=${Value}`),
+    ...(Replace ?? []).flatMap(({ Old, New }) => (New.Version ? `replace ${named(Old)} => ${named(New)}` : [])),
+  ];
 }
 
 /** The latest answer of Go: few edits change `go.mod`. */
@@ -150,6 +176,7 @@ export function writeModuleFile(
     ...Object.entries(standalone?.localModules ?? {}).map(
       (pair) => `replace ${pair.map((text) => JSON.stringify(text)).join(' => ')}`,
     ),
+    ...module.directives,
   ];
   writeFileSync(path, `${lines.join('\n')}\n`);
   const sums = join(moduleFolder, 'go.sum');

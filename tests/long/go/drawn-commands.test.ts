@@ -30,7 +30,7 @@ test.skipIf(!hasGo()).each(Array.from({ length: MODULES }, (_, index) => FIRST_S
     for (let count = 0; count < COMMANDS; count++) {
       const args = drawCommand(random, folders);
       const env = findToolchain().environment;
-      const real = spawnSync('go', ['test', '-vet=off', '-p=1', ...args], { cwd, env, encoding: 'utf8' });
+      const real = spawnSync('go', ['test', '-p=1', ...args], { cwd, env, encoding: 'utf8' });
       const { stdout, stderr, exitCode } = await labs(['go', 'test', '-jobs=1', ...args], { cwd });
       expect.soft({ exitCode, ...resultsOf(stdout) }, `${args.join(' ')}\n${stderr}`).toEqual({
         exitCode: real.status,

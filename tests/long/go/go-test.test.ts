@@ -1,8 +1,9 @@
 import { spawnSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
+import { minorVersion } from '../../../src/submission/go/go-versions.ts';
 import { findToolchain } from '../../../src/submission/go/toolchain.ts';
 import { folderWith, labs } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
@@ -117,6 +118,84 @@ func TestB(t *testing.T) {}`;
     expect((await labs(['go', 'test'], { cwd })).exitCode).toBe(1);
   });
 
+  test('a changed file behind a link is compiled again, and so is a package', async () => {
+    const top = folderWith({
+      'a/go.mod': 'module a\n\ngo 1.19\n',
+      'a/a_test.go': 'package a\nimport ("testing"; "a/b")\nfunc TestA(t *testing.T) { t.Fatal(A, b.B) }',
+      'a.go': 'package a\nconst A = 1',
+      'b/b.go': 'package b\nconst B = 1',
+    });
+    for (const name of ['a.go', 'b']) symlinkSync(join(top, name), join(top, 'a', name));
+    const logged = async () =>
+      /a_test\.go:3: (.*)/.exec((await labs(['go', 'test'], { cwd: join(top, 'a') })).stdout)?.[1];
+    expect(await logged()).toBe('1 1');
+    writeFileSync(join(top, 'a.go'), 'package a\nconst A = 2');
+    expect(await logged()).toBe('2 1');
+    writeFileSync(join(top, 'b', 'b.go'), 'package b\nconst B = 2');
+    expect(await logged()).toBe('2 2');
+  });
+
+  test('a package has the files for the user’s system, or else those for WebAssembly and a line about it', async () => {
+    const own = '//go:build linux || darwin\n\npackage a\n';
+    const cwd = folderWith({
+      'go.mod': 'module a\n\ngo 1.19\n',
+      'a_test.go': 'package a\nimport "testing"\nfunc TestA(t *testing.T) { t.Fatal(system) }',
+      'own.go': `${own}const system = "own"`,
+      'other.go': '//go:build !linux && !darwin\n\npackage a\nconst system = "other"',
+    });
+    expect((await labs(['go', 'test'], { cwd })).stdout).toContain('a_test.go:3: own\n');
+    writeFileSync(join(cwd, 'own.go'), `${own}const system = mistyped`);
+    expect((await labs(['go', 'test'], { cwd })).stderr).toContain('own.go:4:16: undefined: mistyped');
+    writeFileSync(join(cwd, 'own.go'), `${own}import "syscall"\nvar system = syscall.Flock(-1, 0)`);
+    expect((await labs(['go', 'test'], { cwd })).stdout).toMatch(/a_test\.go:3: other\n.*\nlabs: own\.go is left out/);
+  });
+
+  test.skipIf(!hasGo() || minorVersion(findToolchain().version) < 23)('go.mod’s godebug line is obeyed', async () => {
+    const cwd = folderWith({
+      'go.mod': 'module a\n\ngo 1.23\n\ngodebug panicnil=1\n',
+      'a_test.go':
+        'package a\nimport "testing"\nfunc TestA(t *testing.T) { defer func() { t.Log(recover()) }(); panic(nil) }',
+    });
+    expect((await labs(['go', 'test', '-v'], { cwd })).stdout).toContain('a_test.go:3: <nil>\n');
+  });
+
+  describe('go vet', () => {
+    const cwd = folderWith({
+      'go.mod': 'module m\n\ngo 1.19\n',
+      'verb/a_test.go': 'package a\nimport "testing"\nfunc TestA(t *testing.T) { t.Logf("%d", "text") }',
+      'lock/a_test.go': 'package a\nimport ("sync"; "testing")\nfunc f(sync.Mutex) {}\nfunc TestA(*testing.T) {}',
+      'untested/a.go': 'package a\nvar x int = ""',
+    });
+
+    test.each([
+      ['./verb', 1, /verb\/a_test\.go:3:\d+: .*format %d has arg "text" of wrong type string\nhint: .*-vet=off/],
+      ['./verb -vet=off', 0, /^/],
+      ['./verb -vet=atomic', 0, /^/],
+      ['./lock', 0, /^/],
+      ['./lock -vet=all', 1, /passes lock by value/],
+      ['./untested', 1, /untested\/a\.go:2:13: cannot use/],
+      ['./untested -vet=off', 1, /untested\/a\.go:2:13: cannot use/],
+    ])('%s has the exit code of go test, %i', async (line, code, message) => {
+      const args = line.split(' ');
+      const real = spawnSync('go', ['test', '-count=1', ...args], { cwd, env: findToolchain().environment });
+      const { stderr, exitCode } = await labs(['go', 'test', '-jobs=1', ...args], { cwd });
+      expect([exitCode, real.status]).toEqual([code, code]);
+      expect(stderr).toMatch(message);
+    });
+
+    test('a package that Go cannot load still runs, with a note if -vet was given', async () => {
+      const { stderr, exitCode } = await labs(['go', 'test', '-vet=all'], {
+        cwd: join(
+          folderWith({ 'src/a/a_test.go': 'package a\nimport "testing"\nfunc TestA(*testing.T) {}' }),
+          'src',
+          'a',
+        ),
+      });
+      expect(stderr).toContain('note: go vet has not run: ');
+      expect(exitCode).toBe(0);
+    });
+  });
+
   test.skipIf(process.platform !== 'linux')(
     'of the tests for one system, only those that need its calls are left out',
     async () => {
@@ -218,6 +297,7 @@ func TestB(t *testing.T) {}`;
     ['plain', '-timeout 5', /-timeout expects a duration such as 90s or 10m, but got '5'/],
     ['plain', '-test.benchmem', /does not have the flag -benchmem/],
     ['plain', '-seed x', /-seed expects a whole number or random, but got 'x'/],
+    ['plain', '-vet=printf,nope', /-vet expects off, all or a list of analyzers, but got 'nope'/],
     ['plain', '-cover', /does not have the flag -cover/],
     ['plain', '-nmae Ada', /do not start:\nflag provided but not defined: -nmae\nhint/],
     ['plain', '-run (', /invalid regexp/],

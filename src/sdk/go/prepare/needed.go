@@ -18,6 +18,12 @@ var notPrepared = map[string]bool{
 func (p *preparation) prepareNeeded() {
 	folders := map[string][]host.Entry{}
 	names := p.findFolders("", folders)
+	// A package may also be behind a link, or in a folder such as testdata.
+	for _, file := range p.Chosen {
+		if name := filepath.Dir(file); name != "." && folders[name] == nil {
+			names, folders[name] = append(names, name), host.ReadFolder(name)
+		}
+	}
 	needed := append([]string{}, p.Imported...)
 	for _, part := range p.Parts {
 		needed = append(needed, part)

@@ -14,23 +14,14 @@ var webAssembly = [2]string{"js", "wasm"}
 
 // isWanted tells whether a file of the module is compiled, whatever Go would choose for WebAssembly.
 func (p *preparation) isWanted(path string) bool {
-	if strings.HasSuffix(path, "_test.go") {
-		for _, name := range p.TestFiles {
-			if filepath.Join(p.Parts[0], name) == path {
-				return true
-			}
-		}
-		return false
+	if p.isChosen[filepath.Dir(path)] || strings.HasSuffix(path, "_test.go") {
+		return p.isChosen[path]
 	}
-	system, tags := webAssembly, p.Tags
+	system := webAssembly
 	if p.TakesSystemFiles {
 		system = p.of(filepath.Dir(path)).system
 	}
-	if p.IsRace {
-		// The compiler does not get this tag: Go's library would call its own detector.
-		tags = append([]string{"race"}, tags...)
-	}
-	return isFor(system, path, tags...)
+	return isFor(system, path, p.Tags...)
 }
 
 // systemOf finds the system for which a package has files that Go leaves out for WebAssembly.

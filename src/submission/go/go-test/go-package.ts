@@ -1,8 +1,7 @@
-import { accessSync, constants, existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { accessSync, constants, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, posix, relative, resolve, sep } from 'node:path';
 import { LabsError } from '../../../base/errors.ts';
 import { folderWith, localModules, moduleName } from '../../glomers/go-module.ts';
-import type { HandOut } from '../hand-out.ts';
 import { goFiles } from '../overlay.ts';
 import { goList, type ListedPackage } from './go-list.ts';
 import { packageWord } from './package-word.ts';
@@ -142,28 +141,4 @@ function rootOf(folder: string): string {
   for (let at = folder; at !== dirname(at); at = dirname(at)) if (basename(at) === 'src') return at;
   const hasNeighbours = goFiles(folder).some((file) => readFileSync(join(folder, file), 'utf8').includes('"../'));
   return hasNeighbours ? dirname(folder) : folder;
-}
-
-/**
- * A package's tests or a program, in the form in which the compiler takes hand-outs.
- *
- * @param main a folder, or the one file of a program.
- * @param testFiles undefined for a program.
- */
-export function asHandOut(
-  root: string,
-  main: string,
-  { tags, isRace }: Constraints,
-  testFiles?: readonly string[],
-): HandOut {
-  const goTest = testFiles === undefined ? ('program' as const) : ('tests' as const);
-  const modules = existsSync(join(root, 'go.mod')) ? localModules(root, undefined) : {};
-  const standalone = {
-    main: relative(root, main) || '.',
-    otherMains: [],
-    localModules: modules,
-    goTest,
-    files: { tags, isRace, testFiles },
-  };
-  return { root, moduleFolder: root, raft: 'raft', controller: 'shardctrler', standalone };
 }

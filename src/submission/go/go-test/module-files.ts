@@ -1,0 +1,92 @@
+import { existsSync } from 'node:fs';
+import { basename, join, relative } from 'node:path';
+import type { LabsError } from '../../../base/errors.ts';
+import { localModules } from '../../glomers/go-module.ts';
+import type { HandOut } from '../hand-out.ts';
+import { goList, listFiles, SYSTEMS, type System } from './go-list.ts';
+import { type Constraints, type GoPackage, packageOf, tagsFlag } from './go-package.ts';
+
+const LACKS_SYSTEM_CALL = /([^\s/\\]+):\d+:\d+: undefined: (?:syscall|unix|windows)\./g;
+/** Compile errors that are about system calls or assembly. Any other is the user's to fix. */
+const NEEDS_SYSTEM = /\b(syscall|unix|windows)\b|missing function body/;
+
+/**
+ * The files from which a package's tests are built: those that `go test` takes on the user's system, except for the ones
+ * that turn out not to compile to WebAssembly. Paths are absolute.
+ */
+export class ModuleFiles {
+  tests: readonly string[];
+  readonly leftOut: string[] = [];
+  readonly #package: GoPackage;
+  readonly #constraints: Constraints;
+  readonly #modules: Readonly<Record<string, string>>;
+  readonly #ofOtherModules: readonly string[];
+  #listed: ReturnType<typeof listFiles>;
+
+  constructor(goPackage: GoPackage, constraints: Constraints) {
+    const { root, folder, testFiles } = goPackage;
+    this.#package = goPackage;
+    this.#constraints = constraints;
+    this.tests = testFiles.map((name) => join(folder, name));
+    this.#listed = this.#list('own');
+    this.#modules = existsSync(join(root, 'go.mod')) ? localModules(root, undefined) : {};
+    // The compiler chooses the files of other modules itself.
+    this.#ofOtherModules = Object.values(this.#modules).flatMap((top) =>
+      Object.values(listFiles(top, `-tags=${constraints.tags}`, 'wasm')).flat(),
+    );
+  }
+
+  /**
+   * The tests, in the form in which the compiler takes handouts.
+   *
+   * @param program a folder, or the one file of a program, to build instead.
+   */
+  asHandOut(program?: string): HandOut {
+    const { root, folder } = this.#package;
+    const { sources, embedded } = this.#listed;
+    const standalone = {
+      main: relative(root, program ?? folder) || '.',
+      otherMains: [],
+      localModules: this.#modules,
+      goTest: program === undefined ? ('tests' as const) : ('program' as const),
+      files: {
+        tags: this.#constraints.tags,
+        chosen: [...sources, ...(program === undefined ? this.tests : [])],
+        others: [...embedded, ...this.#ofOtherModules],
+      },
+    };
+    return { root, moduleFolder: root, raft: 'raft', controller: 'shardctrler', standalone };
+  }
+
+  /** Gives up files of the user's system after a build has failed. Returns false if none could be the reason. */
+  leaveOutAfter(error: LabsError): boolean {
+    return this.#leaveOutTests(error) || this.#takeFilesForWebAssembly(error);
+  }
+
+  #leaveOutTests({ message }: LabsError): boolean {
+    const lacking = [...message.matchAll(LACKS_SYSTEM_CALL)].map(([, name]) => name);
+    if (lacking.length === 0) return false;
+    const { root, folder } = this.#package;
+    const [listed = {}] = goList(root, ['-find', tagsFlag(this.#constraints), folder], SYSTEMS.wasm);
+    const portable = packageOf(root, listed).testFiles;
+    const kept = this.tests.filter((path) => portable.includes(basename(path)) || !lacking.includes(basename(path)));
+    if (kept.length === 0 || kept.length === this.tests.length) return false;
+    this.leftOut.push(...this.tests.filter((path) => !kept.includes(path)));
+    this.tests = kept;
+    return true;
+  }
+
+  #takeFilesForWebAssembly({ code, message }: LabsError): boolean {
+    if (code === 'build-error' && !NEEDS_SYSTEM.test(message)) return false;
+    const listed = this.#list('wasm');
+    const lost = this.#listed.sources.filter((path) => !listed.sources.includes(path));
+    if (lost.length === 0) return false;
+    this.leftOut.push(...lost);
+    this.#listed = listed;
+    return true;
+  }
+
+  #list(system: System): ReturnType<typeof listFiles> {
+    return listFiles(this.#package.root, tagsFlag(this.#constraints), system);
+  }
+}
