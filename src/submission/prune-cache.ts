@@ -39,6 +39,21 @@ function removeExcess(folder: string, nowMs: number, bytesMax: number): void {
   }
 }
 
+/**
+ * Ends this command's use of files, so that they go at once if the cache is too large. A class fills it within minutes.
+ *
+ * @param nowMs real time.
+ */
+export function releaseFiles(
+  folder: string,
+  paths: Iterable<string>,
+  nowMs: number,
+  bytesMax: number = FILES_BYTES_MAX,
+): void {
+  for (const path of paths) setUsedAt([path], new Date(nowMs - IN_USE_MS - 1_000));
+  removeExcess(folder, nowMs, bytesMax);
+}
+
 /** Of the files whose names begin alike, keeps so many: those that were used last. */
 export function removeOlder(folder: string, prefix: string, kept: number): void {
   const files = readdirSync(folder)
@@ -51,9 +66,12 @@ export function removeOlder(folder: string, prefix: string, kept: number): void 
 
 /** Tells {@link pruneCache} that files or folders are still needed. */
 export function markUsed(...paths: string[]): void {
-  const now = new Date();
+  setUsedAt(paths, new Date());
+}
+
+function setUsedAt(paths: readonly string[], time: Date): void {
   try {
-    for (const path of paths) utimesSync(path, now, now);
+    for (const path of paths) utimesSync(path, time, time);
   } catch {
     // Somebody else's cache: its owner prunes it.
   }

@@ -39,6 +39,7 @@ export class LocalExecutor implements Executor {
   /** Ends what runs: nothing more is reported. */
   close(): Promise<void> {
     this.#pool.close();
+    this.#budget.release();
     return Promise.resolve();
   }
 

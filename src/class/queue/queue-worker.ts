@@ -64,6 +64,7 @@ export class QueueWorker {
   async close(): Promise<void> {
     await this.#worker.close();
     for (const worker of this.#idle.values()) worker.close();
+    this.#budget.release();
     this.#idle.clear();
   }
 

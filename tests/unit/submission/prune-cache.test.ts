@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, utimesSync, writeFileS
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { pruneCache } from '../../../src/submission/prune-cache.ts';
+import { pruneCache, releaseFiles } from '../../../src/submission/prune-cache.ts';
 
 const DAY_MS = 86_400_000;
 const NOW_MS = Date.now();
@@ -30,6 +30,15 @@ test('builds beyond the limit go, the oldest first, unless a command may still r
   expect(readdirSync(folder)).toEqual(['0.01.wasm', '0.wasm', '1.wasm', 'pruned']);
   pruneCache(folder, NOW_MS, 5);
   expect(readdirSync(folder)).toEqual(['0.01.wasm', '0.wasm', 'pruned']);
+});
+
+test('builds that a command has released go at once if they are beyond the limit, and those of others stay', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'labs-test-'));
+  const [, ...graded] = ['other', 'ann', 'bob', 'cid'].map((name) => fileOf(folder, name, 0.01, '12345'));
+  releaseFiles(folder, graded, NOW_MS, 10);
+  expect(readdirSync(folder)).toHaveLength(2);
+  releaseFiles(folder, graded, NOW_MS, 0);
+  expect(readdirSync(folder)).toEqual(['other']);
 });
 
 test('results and shared modules count towards the limit, and folders do not', () => {
