@@ -17,12 +17,16 @@ import (
 
 func init() { net.LabsDial, net.LabsListen = dial, listen }
 
-// The machine has one host. So a port alone names a socket of TCP, and a path one of Unix.
+// The machine has one host. So a path names a socket of Unix, and a port one of TCP. Only a further loopback address,
+// such as 127.0.0.2, follows the port.
 func nameOf(network, address string) (string, error) {
 	if network == "unix" {
 		return "unix " + address, nil
 	}
-	_, port, err := net.SplitHostPort(address)
+	host, port, err := net.SplitHostPort(address)
+	if strings.HasPrefix(host, "127.") && host != "127.0.0.1" && net.ParseIP(host) != nil {
+		port += " " + host
+	}
 	return "tcp " + port, err
 }
 
@@ -31,7 +35,11 @@ func addressOf(name string) net.Addr {
 	if network == "unix" {
 		return &net.UnixAddr{Net: network, Name: rest}
 	}
-	port, _ := strconv.Atoi(rest)
+	number, host, isFurther := strings.Cut(rest, " ")
+	port, _ := strconv.Atoi(number)
+	if isFurther {
+		return &net.TCPAddr{IP: net.ParseIP(host), Port: port}
+	}
 	return &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: port}
 }
 
@@ -177,6 +185,8 @@ type connection struct {
 	isClosed, isAtEnd       bool
 	// One direction has ended, and the other one goes on.
 	readsNoMore, writesNoMore bool
+	// In TCP, the first write to an end that has closed succeeds, and is answered with a reset.
+	isReset bool
 }
 
 func dial(network, address string) (net.LabsConn, error) {
@@ -202,6 +212,8 @@ func (c *connection) Read(b []byte) (int, error) {
 		switch {
 		case c.isClosed:
 			return 0, c.failure("read", net.ErrClosed)
+		case hasPassed(c.deadline):
+			return 0, c.failure("read", os.ErrDeadlineExceeded)
 		case c.unread != "":
 			synchronize()
 			count := copy(b, c.unread)
@@ -210,8 +222,6 @@ func (c *connection) Read(b []byte) (int, error) {
 			return count, nil
 		case c.isAtEnd || c.readsNoMore:
 			return 0, io.EOF
-		case hasPassed(c.deadline):
-			return 0, c.failure("read", os.ErrDeadlineExceeded)
 		}
 		c.await()
 	}
@@ -219,21 +229,41 @@ func (c *connection) Read(b []byte) (int, error) {
 
 // await releases the lock until bytes have arrived, or something else may have changed.
 func (c *connection) await() {
-	if c.more == nil {
-		c.more = node.Ask("read", c.handle, "")
-	}
-	more := c.more
+	more := c.askForMore()
 	c.mu.Unlock()
 	select {
 	case result := <-more:
 		c.mu.Lock()
-		data, ok := result.Data()
-		c.unread, c.isAtEnd, c.more = c.unread+data, !ok, nil
-		c.readsNoMore = c.readsNoMore || ok && data == ""
-		// Another reader may wait for the same result.
-		c.wakeReader()
+		c.receive(result)
 	case <-c.wake:
 		c.mu.Lock()
+	}
+}
+
+func (c *connection) askForMore() <-chan node.Result {
+	if c.more == nil {
+		c.more = node.Ask("read", c.handle, "")
+	}
+	return c.more
+}
+
+func (c *connection) receive(result node.Result) {
+	data, ok := result.Data()
+	c.unread, c.isAtEnd, c.more = c.unread+data, !ok, nil
+	c.readsNoMore = c.readsNoMore || ok && data == ""
+	// Another reader may wait for the same result.
+	c.wakeReader()
+}
+
+// lookForEnd lets a writer learn that the other end has closed, even if nobody reads.
+func (c *connection) lookForEnd() {
+	if c.isAtEnd {
+		return
+	}
+	select {
+	case result := <-c.askForMore():
+		c.receive(result)
+	default:
 	}
 }
 
@@ -253,6 +283,10 @@ func (c *connection) Write(b []byte) (int, error) {
 	}
 	if hasPassed(c.writeDeadline) {
 		return 0, c.failure("write", os.ErrDeadlineExceeded)
+	}
+	if c.lookForEnd(); c.isAtEnd && c.local.Network() == "tcp" && !c.isReset && !c.writesNoMore {
+		c.isReset = true
+		return len(b), nil
 	}
 	if c.isAtEnd || c.writesNoMore {
 		return 0, c.failure("write", os.NewSyscallError("write", syscall.EPIPE))

@@ -20,7 +20,7 @@ interface Socket {
   peer?: Socket;
 }
 
-/** The stream sockets of a machine (`src/sdk/go/sockets`). Names are `unix PATH` and `tcp PORT`. */
+/** The stream sockets of a machine (`src/sdk/go/sockets`). Names are `unix PATH`, `tcp PORT` and `tcp PORT HOST`. */
 export class Sockets {
   readonly #byHandle = new Map<number, Socket>();
   readonly #listeners = new Map<string, Socket>();
@@ -29,7 +29,7 @@ export class Sockets {
 
   /** @returns handle, 0 and name; undefined when the name is taken. */
   listen(owner: object, wanted: string): string | undefined {
-    const name = /^tcp 0?$/.test(wanted) ? `tcp ${this.#nextPort++}` : wanted;
+    const name = wanted.replace(/^tcp 0?(?= |$)/, () => `tcp ${this.#nextPort++}`);
     if (this.#listeners.has(name)) return undefined;
     const [listener, text] = this.#open(owner, name, 0);
     this.#listeners.set(name, listener);
@@ -38,7 +38,8 @@ export class Sockets {
 
   /** @returns handle, the client's port, and name; undefined when nobody listens. */
   dial(owner: object, name: string): string | undefined {
-    const listener = this.#listeners.get(name);
+    // A listener without a host has every address.
+    const listener = this.#listeners.get(name) ?? this.#listeners.get(name.replace(/^(tcp \d+) .*/, '$1'));
     if (listener === undefined) return undefined;
     const port = CLIENT_PORTS.first + (this.#nextHandle % CLIENT_PORTS.count);
     const [near, nearText] = this.#open(owner, name, port);

@@ -70,3 +70,33 @@ func TestUnix(t *testing.T) {
 	count, _ := far.Write([]byte("still open"))
 	t.Log(err, count)
 }
+
+func TestWriteToClosedEnd(t *testing.T) {
+	listener, _ := net.Listen("tcp", "127.0.0.1:0")
+	defer listener.Close()
+	near, _ := net.Dial("tcp", listener.Addr().String())
+	far, _ := listener.Accept()
+	far.Close()
+	_, err := near.Write([]byte("lost"))
+	t.Log(err)
+	for tries := 0; err == nil && tries < 1000; tries++ {
+		time.Sleep(time.Millisecond)
+		_, err = near.Write([]byte("lost"))
+	}
+	t.Log(err != nil)
+}
+
+func TestLoopbackAddresses(t *testing.T) {
+	second, err := net.Listen("tcp", "127.0.0.2:0")
+	if err != nil {
+		t.Skip("this system has one loopback address")
+	}
+	defer second.Close()
+	_, port, _ := net.SplitHostPort(second.Addr().String())
+	third, err := net.Listen("tcp", "127.0.0.3:"+port)
+	t.Log(err)
+	defer third.Close()
+	near, _ := net.Dial("tcp", "127.0.0.3:"+port)
+	far, _ := third.Accept()
+	t.Log(near.RemoteAddr().(*net.TCPAddr).IP, far.LocalAddr().(*net.TCPAddr).IP)
+}
