@@ -113,6 +113,11 @@ describe.skipIf(!hasGo())('what students’ Go code does', () => {
     expect(lines).toEqual(['10 ms true <nil> <nil> 0.log 6 00:00:00.010']);
   });
 
+  test('it may ask for its home, its program and a time zone', async () => {
+    const { lines } = await run('ask for the home, the program and a time zone');
+    expect(lines).toEqual(['10 ms /var/tmp <nil> <nil> <nil> 8']);
+  });
+
   test('a log is written whatever its folder and its length, but a long one cannot be read back', async () => {
     const { lines } = await run("write a long log into a folder of the student's machine");
     expect(lines).toEqual(['10 ms <nil> read /elsewhere/logs/0.log: I/O error']);
