@@ -90,6 +90,23 @@ it.skipIf(OTHER_ROOTS.length === 0)(
   },
 );
 
+it.skipIf(OTHER_ROOTS.length === 0)('the oldest and the newest Go vet a package, and find its data race', async () => {
+  const cwd = folderWith({
+    'go.mod': 'module m\n\ngo 1.19\n',
+    'verb/a_test.go': 'package a\nimport "testing"\nfunc TestA(t *testing.T) { t.Logf("%d", "text") }',
+    'race/a_test.go': `package a
+import "testing"
+func TestSend(*testing.T) { n, c := 0, make(chan int); go func() { c <- n }(); n++; <-c }
+func TestOrdered(*testing.T) { n, c := 0, make(chan int); go func() { c <- n }(); <-c; n++ }`,
+  });
+  for (const root of OTHER_ROOTS) {
+    const env = { ...withPath(join(root, 'bin')), GOROOT: root };
+    const { stdout, stderr } = await labs(['go', 'test', '-race', '-v', '-jobs=1', './...'], { cwd, env });
+    expect(stdout, root).toMatch(/DATA RACE.*--- FAIL: TestSend.*--- PASS: TestOrdered.*m\/verb \[build failed\]/s);
+    expect(stderr, root).toContain('format %d has arg "text" of wrong type string');
+  }
+});
+
 describe.skipIf(!hasGo())('a Go that labs does not work with', () => {
   it.skipIf(!HAS_JAIL).each([
     [
