@@ -1,4 +1,4 @@
-import { execFile } from 'node:child_process';
+import { execFile, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { LabsError } from '../../../base/errors.ts';
 import { EXIT } from '../../../base/exit-code.ts';
@@ -19,13 +19,12 @@ export interface Vetted {
 }
 
 const PLACE = /\.go:\d+(:\d+)?: /;
-const UNKNOWN_FLAG = /^flag provided but not defined: -(.*)/m;
+/** The beginning of a compile error, as opposed to a finding. */
+const NOT_COMPILED = /^vet: /gm;
 
 /**
  * Does what `go test` does beside building the tests, with the user's own files and for the user's system: it runs
  * `go vet`, and compiles a package without tests.
- *
- * @throws LabsError for an analyzer that Go does not have.
  */
 export async function goVet(goPackage: GoPackage, constraints: Constraints, analyzers: Analyzers): Promise<Vetted> {
   if (analyzers === 'off' && goPackage.testFiles.length > 0) return {};
@@ -34,17 +33,26 @@ export async function goVet(goPackage: GoPackage, constraints: Constraints, anal
     ? go('list', '-export')
     : go('vet', ...(analyzers ?? usualAnalyzers()).map((name) => `-${name}`)));
   if (findings === undefined) return {};
-  const [, unknown] = UNKNOWN_FLAG.exec(findings) ?? [];
-  if (unknown !== undefined) throw unknownAnalyzer(unknown);
   const unloadable = PLACE.test(findings) ? await go('list', '-test', '-deps') : findings;
   if (unloadable !== undefined) return { unloadable };
-  const message = `go test would reject ${goPackage.importPath}\n${findings.replaceAll(/^#.*\n/gm, '')}`;
-  const hint = `fix these lines${analyzers === 'off' ? '' : '; -vet=off ignores the findings of go vet'}`;
+  const lines = findings.replaceAll(/^#.*\n/gm, '').replaceAll(NOT_COMPILED, '');
+  const message = `go test would reject ${goPackage.importPath}\n${lines}`;
+  const isFinding = analyzers !== 'off' && findings.search(NOT_COMPILED) < 0;
+  const hint = isFinding ? 'fix these findings of go vet, or run the tests with -vet=off' : 'fix the first error';
   return { failure: new LabsError('vet-error', message, { hint, exitCode: EXIT.failed }) };
 }
 
-export function unknownAnalyzer(text: string): LabsError {
-  return new LabsError('bad-option', `-vet expects off, all or a list of analyzers, but got '${text}'`, {
+/**
+ * Reads the value of `-vet`. Go judges it: any other word would reach `go vet` as a flag, and `-fix` rewrites files.
+ *
+ * @throws LabsError if Go does not accept it.
+ */
+export function parseAnalyzers(text = ''): Analyzers {
+  if (text === '') return undefined;
+  if (text === 'off' || text === 'all') return text === 'off' ? text : [];
+  const options = { cwd: findToolchain().root, env: findToolchain().environment };
+  if (spawnSync('go', ['test', '-n', `-vet=${text}`, 'unsafe'], options).status === 0) return text.split(',');
+  throw new LabsError('bad-option', `-vet expects off, all or a list of analyzers, but got '${text}'`, {
     hint: '`go tool vet help` lists the analyzers',
   });
 }
