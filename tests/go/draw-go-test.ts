@@ -94,8 +94,9 @@ export function drawCommand(random: RandomStream, folders: readonly string[]): s
   const flags = [
     ...[flag('run', ...PATTERNS), flag('run', ...PATTERNS), flag('skip', ...PATTERNS), flag('short'), flag('fullpath')],
     ...[flag('tags', 'extra'), flag('parallel', '1', '4'), flag('shuffle', '7', 'off'), flag('timeout', '.5h', '0')],
-    flag('vet', 'off', 'printf'),
   ].filter(() => random.chance(0.35));
+  // The usual analyzers reject most packages, for the name Testify.
+  flags.push(flag('vet', 'off', 'off', 'stringintconv', ''));
   const named = () => random.pick(folders).replace(/^\w.*/, `${random.pick(['./', 'm/'])}$&`);
   const packages = random.pick([[], ['./...'], ['m/...'], ['./...', named()], [named()], [named(), named()]]);
   // Go ends after the first round if no subtest has matched. Here every round has another seed.

@@ -164,6 +164,7 @@ func TestB(t *testing.T) {}`;
       'go.mod': 'module m\n\ngo 1.19\n',
       'verb/a_test.go': 'package a\nimport "testing"\nfunc TestA(t *testing.T) { t.Logf("%d", "text") }',
       'lock/a_test.go': 'package a\nimport ("sync"; "testing")\nfunc f(sync.Mutex) {}\nfunc TestA(*testing.T) {}',
+      'importer/a.go': 'package a\nimport _ "m/absent"',
       'untested/a.go': 'package a\nvar x int = ""',
     });
 
@@ -173,6 +174,7 @@ func TestB(t *testing.T) {}`;
       ['./verb -vet=atomic', 0, /^/],
       ['./lock', 0, /^/],
       ['./lock -vet=all', 1, /passes lock by value/],
+      ['./importer', 1, /importer\/a\.go:2:8: .*m\/absent/],
       ['./untested', 1, /untested\/a\.go:2:13: cannot use/],
       ['./untested -vet=off', 1, /untested\/a\.go:2:13: cannot use/],
     ])('%s has the exit code of go test, %i', async (line, code, message) => {

@@ -1,4 +1,5 @@
 import { execFile, spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabsError } from '../../../base/errors.ts';
 import { EXIT } from '../../../base/exit-code.ts';
@@ -34,12 +35,18 @@ export async function goVet(goPackage: GoPackage, constraints: Constraints, anal
     : go('vet', ...(analyzers ?? usualAnalyzers()).map((name) => `-${name}`)));
   if (findings === undefined) return {};
   const unloadable = PLACE.test(findings) ? await go('list', '-test', '-deps') : findings;
-  if (unloadable !== undefined) return { unloadable };
+  if (unloadable !== undefined && !hasBadImport(goPackage, unloadable)) return { unloadable };
   const lines = findings.replaceAll(/^#.*\n/gm, '').replaceAll(NOT_COMPILED, '');
   const message = `go test would reject ${goPackage.importPath}\n${lines}`;
-  const isFinding = analyzers !== 'off' && findings.search(NOT_COMPILED) < 0;
+  const isFinding = analyzers !== 'off' && unloadable === undefined && findings.search(NOT_COMPILED) < 0;
   const hint = isFinding ? 'fix these findings of go vet, or run the tests with -vet=off' : 'fix the first error';
   return { failure: new LabsError('vet-error', message, { hint, exitCode: EXIT.failed }) };
+}
+
+/** For a package with tests, our own build finds that out. A module that `go test` would download is no bad import. */
+function hasBadImport({ root, testFiles }: GoPackage, complaint: string): boolean {
+  const isModule = existsSync(join(root, 'go.mod'));
+  return testFiles.length === 0 && isModule && PLACE.test(complaint) && !complaint.includes('GOPROXY=off');
 }
 
 /**
