@@ -122,10 +122,12 @@ func TestB(t *testing.T) {}`;
     const top = folderWith({
       'a/go.mod': 'module a\n\ngo 1.19\n',
       'a/a_test.go': 'package a\nimport ("testing"; "a/b")\nfunc TestA(t *testing.T) { t.Fatal(A, b.B) }',
+      'a/unused/c.go': 'package c\nimport _ "example.com/absent"',
       'a.go': 'package a\nconst A = 1',
       'b/b.go': 'package b\nconst B = 1',
     });
     for (const name of ['a.go', 'b']) symlinkSync(join(top, name), join(top, 'a', name));
+    symlinkSync('nowhere', join(top, 'a', 'unused', 'dangling.go'));
     const logged = async () =>
       /a_test\.go:3: (.*)/.exec((await labs(['go', 'test'], { cwd: join(top, 'a') })).stdout)?.[1];
     expect(await logged()).toBe('1 1');
@@ -133,6 +135,17 @@ func TestB(t *testing.T) {}`;
     expect(await logged()).toBe('2 1');
     writeFileSync(join(top, 'b', 'b.go'), 'package b\nconst B = 2');
     expect(await logged()).toBe('2 2');
+  });
+
+  test('a malformed build constraint in an imported package fails the build', async () => {
+    const cwd = folderWith({
+      'go.mod': 'module a\n\ngo 1.19\n',
+      'a_test.go': 'package a\nimport ("testing"; _ "a/b")\nfunc TestA(*testing.T) {}',
+      'b/b.go': 'package b',
+      'b/malformed.go': '//go:build (\n\npackage b',
+    });
+    const { stderr, exitCode } = await labs(['go', 'test'], { cwd });
+    expect([stderr, exitCode]).toEqual([expect.stringContaining('malformed.go: parsing //go:build line'), 1]);
   });
 
   test('a package has the files for the user’s system, or else those for WebAssembly and a line about it', async () => {
