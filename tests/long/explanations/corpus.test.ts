@@ -37,9 +37,12 @@ const IN_GO: [string, BuggySolution][] = [
   ...UNTIL_2024.map(({ id, test, patches }) => [`go/${id}`, { solution: 'go', test, patches }]),
   ...SINCE_2025.map(({ id, test, patches }) => [`go/${id}`, { solution: 'go-since-2025', test, patches }]),
   ...RAFT_STYLES.flatMap((solution) =>
-    STYLE_BUGS.flatMap(({ test, bug, [solution]: patches }) =>
-      patches ? [[`${solution}/${bug.toLowerCase().replaceAll(/\W+/g, '-')}`, { solution, test, patches }]] : [],
-    ),
+    STYLE_BUGS.flatMap(({ test, bug, [solution]: patches }, at) => {
+      // Two tests may name the same bug, and each run needs a file of its own.
+      const isRepeated = STYLE_BUGS.slice(0, at).some((other) => other.bug === bug && other[solution]);
+      const name = (isRepeated ? `${bug} in ${test}` : bug).toLowerCase().replaceAll(/\W+/g, '-');
+      return patches ? [[`${solution}/${name}`, { solution, test, patches }]] : [];
+    }),
   ),
 ];
 
