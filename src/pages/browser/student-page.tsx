@@ -1,5 +1,5 @@
 import { render } from 'preact';
 import { App } from './student/app.tsx';
-import { StudentPage } from './student/student-page.ts';
+import { StudentPage } from './student/page.ts';
 
 render(<App page={new StudentPage()} />, document.getElementById('page') as HTMLElement);

@@ -3,9 +3,9 @@ import { useKeys } from '../live/use-keys.ts';
 import { Help } from './help.tsx';
 import { Home } from './home.tsx';
 import { listKeys, pageKeys } from './keys.ts';
+import type { StudentPage } from './page.ts';
 import { RunPane } from './run-pane.tsx';
 import { Sidebar } from './sidebar.tsx';
-import type { StudentPage } from './student-page.ts';
 
 export function App({ page }: { page: StudentPage }) {
   return page.server.state.value === undefined ? null : <Connected page={page} />;

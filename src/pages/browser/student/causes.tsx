@@ -1,6 +1,6 @@
 import type { CauseView } from '../../student-data.ts';
 import { capital } from '../run/format.ts';
-import type { StudentPage } from './student-page.ts';
+import type { StudentPage } from './page.ts';
 
 /** The error to fix first, in full. */
 export function FirstCause({ page, cause }: { page: StudentPage; cause: CauseView }) {

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'preact/hooks';
-import type { StudentPage } from './student-page.ts';
+import type { StudentPage } from './page.ts';
 
 const KEYS: readonly [title: string, keys: readonly [key: string, what: string][]][] = [
   [

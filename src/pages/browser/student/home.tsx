@@ -1,6 +1,6 @@
 import { Causes, FirstCause } from './causes.tsx';
+import type { StudentPage } from './page.ts';
 import { Problems } from './status.tsx';
-import type { StudentPage } from './student-page.ts';
 
 /** The causes that `labs test` would list, with the one to fix first at the top. */
 export function Home({ page }: { page: StudentPage }) {

@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { CellName, RunView } from '../../student-data.ts';
 import { titleBeside } from '../run/format.ts';
-import { isSame, keyOf, type StudentPage, type Tab, toggle } from './student-page.ts';
+import { isSame, keyOf, type StudentPage, type Tab, toggle } from './page.ts';
 import { STATE_WORDS } from './test-row.tsx';
 
 const COPIED_MS = 1_200;

@@ -6,9 +6,9 @@ import { asSentences, capital } from '../run/format.ts';
 import type { RunControl } from '../run/run-control.ts';
 import { Difference, moveTogether } from './difference.tsx';
 import { pageKeys } from './keys.ts';
+import { isSame, keyOf, type StudentPage, type Tab } from './page.ts';
 import { RunBar, Tabs } from './run-bar.tsx';
 import { isBusy, Linked, Problems } from './status.tsx';
-import { isSame, keyOf, type StudentPage, type Tab } from './student-page.ts';
 import { WhatIf } from './what-if.tsx';
 
 /** The run in view, and the one with which it is compared. Each save asks for both again. */

@@ -2,8 +2,8 @@ import { useState } from 'preact/hooks';
 import { showNumber } from '../../../base/show-number.ts';
 import type { PartView, TestView } from '../../student-data.ts';
 import { moveInList } from './keys.ts';
+import { type StudentPage, toggle } from './page.ts';
 import { StatusLine } from './status.tsx';
-import { type StudentPage, toggle } from './student-page.ts';
 import { TestRow } from './test-row.tsx';
 
 /** The parts and their tests, with a square for each seed. */

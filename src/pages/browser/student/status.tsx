@@ -1,7 +1,7 @@
 import type { Change, Problem, Status } from '../../student-data.ts';
 import { OFFLINE } from '../live/server.ts';
 import { capital, counted } from '../run/format.ts';
-import type { StudentPage } from './student-page.ts';
+import type { StudentPage } from './page.ts';
 
 /** The work that goes on, and what came of the last save. */
 export function StatusLine({ page }: { page: StudentPage }) {

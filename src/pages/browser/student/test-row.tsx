@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { SeedView, TestView } from '../../student-data.ts';
-import type { StudentPage } from './student-page.ts';
+import type { StudentPage } from './page.ts';
 
 /** Number of squares that fit beside a name. More stand below it. */
 const SQUARES_MAX = 9;

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { FaultView, RunRequest, RunView } from '../../student-data.ts';
 import { counted, formatMoment } from '../run/format.ts';
-import { keyOf, type StudentPage } from './student-page.ts';
+import { keyOf, type StudentPage } from './page.ts';
 
 const SERVERS = [3, 5, 7];
 const SLOWNESS = [1, 5, 20];
