@@ -2,7 +2,7 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { testsCalled } from '../dist/execution/plan.js';
+import { testsCalled } from '../dist/config/names.js';
 import { WAYS } from '../dist/execution/search/search.js';
 import { fuzz } from '../dist/failures/fuzz/fuzz.js';
 import { findCourse, UNNAMED_COURSE } from '../dist/labs/courses/registry.js';

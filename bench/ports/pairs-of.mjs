@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { testsCalled } from '../../dist/execution/plan.js';
+import { testsCalled } from '../../dist/config/names.js';
 import { findCourse } from '../../dist/labs/courses/registry.js';
 import { goNames } from '../../dist/labs/lab-test/lab-test.js';
 import { courseOf } from '../../dist/submission/go/course-of.js';

@@ -6,7 +6,7 @@ import { GO_BUGS } from '../../reference/planted-bugs/go/index.ts';
 import { LAB_BUGS } from '../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../src/base/assert.ts';
 import { packagePath } from '../../src/base/package-path.ts';
-import { expandParts, findTest } from '../../src/execution/plan.ts';
+import { expandParts, findTest } from '../../src/config/names.ts';
 import { testsOf } from '../../src/labs/courses/course.ts';
 import { findCourse } from '../../src/labs/courses/registry.ts';
 import { partOf } from '../../src/labs/lab-test/lab-test.ts';

@@ -1,6 +1,6 @@
+import { findTest } from '../../config/names.ts';
 import type { CellRun } from '../../execution/cell-run.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
-import { findTest } from '../../execution/plan.ts';
 import { type TaskGroup, WorkerPool } from '../../execution/worker-pool.ts';
 import { courseOfSpec, type GradeSpec } from '../record/grade-spec.ts';
 import type { Unit } from '../record/units.ts';

@@ -1,7 +1,7 @@
 import type { Job, Worker } from 'bullmq';
 import type { Redis } from 'ioredis';
+import { findTest } from '../../config/names.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
-import { findTest } from '../../execution/plan.ts';
 import { BuildBudget } from '../executors/build-budget.ts';
 import { asResult } from '../executors/executor.ts';
 import { LabCode } from '../executors/lab-code.ts';

@@ -2,7 +2,7 @@ import { LabsError } from '../../base/errors.ts';
 import { labsVersion } from '../../base/labs-version.ts';
 import { type Assignment, singlePolicy } from '../../config/assignments.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
-import { expandParts } from '../../execution/plan.ts';
+import { expandParts } from '../../config/names.ts';
 import { EDITION } from '../../harness/variation.ts';
 import { type GradedPart, gradedPart, type ScoringRule } from '../../report/points.ts';
 import { type CourseSecret, requireSecret } from './course-secret.ts';

@@ -1,7 +1,8 @@
 import { LabsError } from '../../base/errors.ts';
 import { firstNames } from '../../base/first-names.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
-import { type Cell, namesOneTest, testsCalled } from '../../execution/plan.ts';
+import { namesOneTest, testsCalled } from '../../config/names.ts';
+import type { Cell } from '../../execution/plan.ts';
 import { isSearch, type LabTest, partOf } from '../../labs/lab-test/lab-test.ts';
 import type { ReportDocument } from '../../report/document.ts';
 import { printNotes } from '../grade/print-notes.ts';

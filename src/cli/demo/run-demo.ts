@@ -10,7 +10,7 @@ import { packagePath } from '../../base/package-path.ts';
 import { referencePath } from '../../base/reference-path.ts';
 import { suggest } from '../../base/suggest.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
-import { findTest } from '../../execution/plan.ts';
+import { findTest } from '../../config/names.ts';
 import { tokenOf } from '../../execution/token.ts';
 import { COURSES, findCourse } from '../../labs/courses/registry.ts';
 import { bugsOf } from '../../selfcheck/load-lab-bugs.ts';

@@ -14,7 +14,7 @@ import {
 import { writeFiles } from '../../class/autograders/write-files.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
 import { loadConfig } from '../../config/load-config.ts';
-import { expandParts } from '../../execution/plan.ts';
+import { expandParts } from '../../config/names.ts';
 import { isTested, NEWEST_GO } from '../../submission/go/go-versions.ts';
 import { findToolchain } from '../../submission/go/toolchain.ts';
 import { packTool } from '../pack-tool.ts';

@@ -1,8 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
-import { goNamesIn } from '../../execution/go-names-in.ts';
-import { expandParts, partsCalled, testsCalled, testsOfPackage } from '../../execution/plan.ts';
+import { expandParts, goNamesIn, partsCalled, testsCalled, testsOfPackage } from '../../config/names.ts';
 import type { Course } from '../../labs/courses/course.ts';
 import { type LabTest, partOf } from '../../labs/lab-test/lab-test.ts';
 import type { Submission } from '../../submission/submission.ts';

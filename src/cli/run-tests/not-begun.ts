@@ -1,5 +1,6 @@
 import { shownPath } from '../../base/shown-path.ts';
-import { type Cell, namesOneTest } from '../../execution/plan.ts';
+import { namesOneTest } from '../../config/names.ts';
+import type { Cell } from '../../execution/plan.ts';
 import type { LabEntry } from '../../labs/lab-test/lab-entry.ts';
 import { partOf } from '../../labs/lab-test/lab-test.ts';
 import type { NextStep } from '../../report/closing-lines.ts';

@@ -4,7 +4,7 @@ import type { GradedClass } from '../../class/grades/mark-changes.ts';
 import type { GradeSpec } from '../../class/record/grade-spec.ts';
 import { assignmentsOf } from '../../config/assignments.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
-import { partsCalled } from '../../execution/plan.ts';
+import { partsCalled } from '../../config/names.ts';
 import { gradedPart } from '../../report/points.ts';
 
 const TOLD_MAX = 3;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { C02 } from '../../../reference/planted-bugs/labs/shardctrler/C02-ctrl-not-minimal.ts';
 import { C14 } from '../../../reference/planted-bugs/labs/shardctrler/C14-ctrl-move-rebalances.ts';
-import { findTest } from '../../../src/execution/plan.ts';
+import { findTest } from '../../../src/config/names.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 import type { LabBug } from '../../../src/selfcheck/planted-bug.ts';
 import { runReference } from '../services/run-scenario.ts';

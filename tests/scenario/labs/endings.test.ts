@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { R65 } from '../../../reference/planted-bugs/labs/raft/R65-half-of-the-votes.ts';
 import { R66 } from '../../../reference/planted-bugs/labs/raft/R66-half-of-the-copies.ts';
-import { findTest } from '../../../src/execution/plan.ts';
+import { findTest } from '../../../src/config/names.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { runReference } from '../services/run-scenario.ts';

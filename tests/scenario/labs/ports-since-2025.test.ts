@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { H10 } from '../../../reference/planted-bugs/labs/shardkv1/H10-shards-block-all.ts';
 import { checkQuorum } from '../../../reference/variants/raft/check-quorum.ts';
-import { findTest } from '../../../src/execution/plan.ts';
+import { findTest } from '../../../src/config/names.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 import type { TestRun } from '../../../src/labs/lab-test/test-run.ts';
 import type { SourcePatch } from '../../../src/submission/source-patch.ts';

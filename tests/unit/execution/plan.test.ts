@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { expandParts, planCells } from '../../../src/execution/plan.ts';
+import { expandParts } from '../../../src/config/names.ts';
+import { planCells } from '../../../src/execution/plan.ts';
 import { MAX_SEED, parseToken, tokenOf } from '../../../src/execution/token.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 
