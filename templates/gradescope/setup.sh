@@ -7,7 +7,8 @@ source_folder=${LABS_AUTOGRADER:-/autograder}/source
 
 export DEBIAN_FRONTEND=noninteractive
 apt-get update
-apt-get install -y --no-install-recommends bubblewrap ca-certificates curl util-linux xz-utils
+# Node needs libatomic since version 25.
+apt-get install -y --no-install-recommends bubblewrap ca-certificates curl libatomic1 util-linux xz-utils
 
 case $(uname -m) in
   x86_64) machine=x64 go_machine=amd64 ;;
