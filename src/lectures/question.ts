@@ -17,7 +17,7 @@ export interface RuleOff {
 
 /** A question of a lecture that runs: a schedule on a system, and the answer that it must give. */
 export interface Question {
-  /** Unique within the lecture, and the name of the question's file. */
+  /** Unique within the lecture's subject. */
   id: string;
   /** The lecture's question in plain words. */
   question: string;

@@ -93,3 +93,22 @@ test('wrong names are told, and questions can be listed without their answers', 
   expect(stdout).toContain(QUESTION);
   expect(stdout).not.toMatch(/because a remote shard|Lecture 16/);
 });
+
+test('a lecture and its questions are found by its subject as well as by its number', async () => {
+  const listed = async (name: string) => (await labs(['lecture', name, '--questions'])).stdout;
+  expect(await listed('cops')).toContain(QUESTION);
+  expect(await listed('cops')).toBe(await listed('17'));
+  expect(await listed('cops/photo-and-list')).toBe(await listed('17/photo-and-list'));
+  expect((await listed('raft')).match(/^Lecture \d+/gm)).toEqual(['Lecture 5', 'Lecture 6', 'Lecture 7', 'Lecture 8']);
+  expect((await listed('raft/figure-8')).match(/\d+\/[\w-]+/g)).toEqual(['7/figure-8']);
+
+  const wrong = [];
+  for (const name of ['gsf', 'gsf/bad-disk', 'gfs/bad-disc', 'gfs/herd']) wrong.push(await labs(['lecture', name]));
+  expect(wrong.map(({ exitCode, stderr }) => `${exitCode} ${stderr.split('\n')[0]}`)).toEqual([
+    "2 error: there is no lecture or question 'gsf'",
+    "2 error: there is no lecture 'gsf'",
+    "2 error: lecture gfs has no question 'bad-disc'",
+    "2 error: lecture gfs has no question 'herd'",
+  ]);
+  expect(wrong[0]?.stderr).toContain('mapreduce, rpc, gfs, vm-ft, raft, zookeeper');
+});

@@ -49,10 +49,9 @@ async function valuesOf(kind: string | undefined, words: readonly string[]): Pro
     case 'course':
       return (await import('../../labs/courses/registry.ts')).COURSE_IDS;
     case 'question':
-      return (await import('../../lectures/registry.ts')).LECTURES.flatMap(({ number, questions }) => [
-        `${number}`,
-        ...questions.map(({ id }) => `${number}/${id}`),
-      ]);
+      return (await import('../../lectures/registry.ts')).LECTURES.flatMap(({ number, subject, questions }) =>
+        [`${number}`, subject].flatMap((name) => [name, ...questions.map(({ id }) => `${name}/${id}`)]),
+      );
     case 'model':
       return (await import('../check/subjects.ts')).SUBJECTS.map(({ id }) => id);
     case 'format of a report':

@@ -5,7 +5,7 @@ import type { LectureOptions } from './run-lecture.ts';
 export function lectureCommand(): Command {
   return new Command('lecture')
     .description('answer a lecture’s questions by running its system')
-    .argument('[question]', 'number of a lecture (17), or one question (17/photo-and-list); default: list all')
+    .argument('[question]', 'a lecture (17 or cops), or one question (cops/photo-and-list); default: list all')
     .option('--all', 'play the questions of all lectures')
     .option('--without-rule', 'switch off the rule that decides the answer, to see what the rule prevents')
     .addOption(

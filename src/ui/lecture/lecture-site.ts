@@ -48,7 +48,7 @@ async function lectureState(name: string): Promise<LectureState> {
     nameOf(lecture, known(lecture.questions[0], 'question')),
   );
   if (others.length > 0) {
-    throw new LabsError('bad-option', `several lectures have a question '${name}'`, {
+    throw new LabsError('bad-option', `'${name}' fits several lectures`, {
       hint: `name one of ${[first, ...others].join(', ')}`,
     });
   }

@@ -3,7 +3,7 @@ import { type KeyPair, keyPairOf } from '../../../reference/systems/bitcoin/keys
 import { signedTransaction, type Transaction } from '../../../reference/systems/bitcoin/transaction.ts';
 import { commitmentTo, NameTable, priceOf } from '../../../reference/systems/blockstack/names.ts';
 import { BURN_ADDRESS, type NameRecord, outputWith, recordIn } from '../../../reference/systems/blockstack/record.ts';
-import { ask, bobWrites, malloryWrites, people } from '../../../src/lectures/20/people.ts';
+import { ask, bobWrites, malloryWrites, people } from '../../../src/lectures/blockstack/people.ts';
 import { onStage, type Stage } from '../../../src/lectures/stage.ts';
 
 const [alice, bob] = [keyPairOf('alice'), keyPairOf('bob')];

@@ -7,7 +7,7 @@ import { deploymentOf } from '../../../reference/systems/ethereum/contracts.ts';
 import { signedBy } from '../../../reference/systems/ethereum/transaction.ts';
 import { LabsError } from '../../../src/base/errors.ts';
 import { bundleSystem } from '../../../src/compare/bundle-system.ts';
-import { blocks, Person, peopleWith, type View, viewOf, WEALTH } from '../../../src/lectures/21/people.ts';
+import { blocks, Person, peopleWith, type View, viewOf, WEALTH } from '../../../src/lectures/ethereum/people.ts';
 import { onStage, type Stage } from '../../../src/lectures/stage.ts';
 
 const REWARD = 2_000;

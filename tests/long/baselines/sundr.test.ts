@@ -7,8 +7,8 @@ import { historyOf, type Measured } from '../../../src/compare/measurements.ts';
 import { sundr } from '../../../src/compare/systems/sundr.ts';
 import { rack } from '../../../src/compare/topologies/rack.ts';
 import type { SimNode } from '../../../src/harness/nodes/sim-node.ts';
-import { begin, change, programmers, strawman, takeOver } from '../../../src/lectures/18/programmers.ts';
 import { onStage, type Stage } from '../../../src/lectures/stage.ts';
+import { begin, change, programmers, strawman, takeOver } from '../../../src/lectures/sundr/programmers.ts';
 import type { Step } from '../../../src/sdk/baseline.ts';
 
 const ATTACKS = ['old-state', 'hidden-update', 'fork', 'join', 'mixed-files', 'missing-file', 'forged-entry'];

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { gradientOf, minus, type Point, sum } from '../../../reference/systems/spark/logistic-regression.ts';
 import { spark } from '../../../src/compare/systems/spark.ts';
 import { datacenter } from '../../../src/compare/topologies/datacenter.ts';
-import { linksIn, pointsIn, run } from '../../../src/lectures/15/cluster.ts';
+import { linksIn, pointsIn, run } from '../../../src/lectures/spark/cluster.ts';
 import { onStage } from '../../../src/lectures/stage.ts';
 
 test('the lecture’s PageRank prints the digits of the original, with Spark and as a series of MapReduce jobs', async () => {

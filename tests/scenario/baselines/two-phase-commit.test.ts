@@ -3,8 +3,8 @@ import { victimOf } from '../../../reference/systems/two-phase-commit/deadlock.t
 import { twoPhaseCommit } from '../../../src/compare/systems/two-phase-commit.ts';
 import { datacenter } from '../../../src/compare/topologies/datacenter.ts';
 import type { CrashableEffect } from '../../../src/harness/step-effects.ts';
-import { audit, openAccounts, transferWithoutEnd } from '../../../src/lectures/11/cast.ts';
 import { onStage } from '../../../src/lectures/stage.ts';
+import { audit, openAccounts, transferWithoutEnd } from '../../../src/lectures/transactions/cast.ts';
 
 const RESTARTED_MS = 100;
 const SETTLED_MS = 3_000;

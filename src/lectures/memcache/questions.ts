@@ -1,0 +1,467 @@
+import { memcache, memcacheWith } from '../../compare/systems/memcache.ts';
+import { threeRegions } from '../../compare/topologies/three-regions.ts';
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import type { Question } from '../question.ts';
+import { countersOf, nameEurope, nameParties, queriesOf, storeV1, valueOfK, webServersAt } from './cast.ts';
+
+export const MEMCACHE_QUESTIONS: readonly Question[] = [
+  {
+    id: 'stale-set',
+    question:
+      'k is not in the cache. C1 misses, and reads v1 from the database. C2 writes v2, and deletes k from the cache. Only now does C1 set k to v1. What do others read from then on?',
+    system: memcache,
+    topology: threeRegions,
+    async play(stage) {
+      const { one, two, database } = await storeV1(stage);
+      stage.delay(database, one, 50);
+      const slow = valueOfK(stage, one);
+      await stage.sleep(10);
+      await stage.write(two, 'k', 'v2');
+      await slow;
+      await stage.sleep(1_000);
+      return `they read ${await valueOfK(stage, two)}`;
+    },
+    answer: 'they read v2',
+    ruleOff: 'MC01',
+    anomaly: 'they read v1',
+  },
+
+  {
+    id: 'stale-set-elsewhere',
+    question:
+      'C1, in cluster 1, misses k and reads v1 from the database. C2 writes v2, but deletes k only in its own cluster 2. Only now does C1 set k to v1. What is read in cluster 1 from then on?',
+    system: memcacheWith({ clusters: 2 }),
+    topology: threeRegions,
+    async play(stage) {
+      const { one, two, database } = await storeV1(stage);
+      stage.delay(database, one, 50);
+      const slow = valueOfK(stage, one);
+      await stage.sleep(10);
+      await stage.write(two, 'k', 'v2');
+      await slow;
+      return `C1 reads ${await valueOfK(stage, one)}`;
+    },
+    answer: 'C1 reads v2',
+    ruleOff: 'MC02',
+    anomaly: 'C1 reads v1',
+  },
+
+  {
+    id: 'cold-cluster',
+    question:
+      'Cluster 2 is new, and copies values from cluster 1, which has k = v1. C2, in cluster 2, writes v2, and reads k before cluster 1 has heard of that. What does C2 read, and what three seconds later?',
+    system: memcacheWith({ clusters: 2, coldCluster: 1 }),
+    topology: threeRegions,
+    async play(stage) {
+      const { one, two, database, cache } = await storeV1(stage);
+      await valueOfK(stage, one);
+      stage.begin();
+      stage.delay(database, cache, 500);
+      await stage.write(two, 'k', 'v2');
+      const first = await valueOfK(stage, two);
+      await stage.sleep(3_000);
+      return `C2 reads ${first}, and then ${await valueOfK(stage, two)}`;
+    },
+    answer: 'C2 reads v2, and then v2',
+    ruleOff: {
+      rule: 'after a delete, a cold cluster ignores set()s for two seconds (lecture 16, race 2)',
+      bug: 'A cold cluster takes values at any time.',
+      patches: [{ file: 'memcache/cache-server.ts', find: ' || nowMs < entry.ignoresUntilMs', replace: '' }],
+    },
+    anomaly: 'C2 reads v1, and then v1',
+  },
+
+  {
+    id: 'remote-write',
+    question:
+      'k is v1. C1 in Europe writes v2 to the primary region, in America, and reads k. The write has not been replicated to Europe yet. What does C1 see?',
+    system: memcache,
+    topology: threeRegions,
+    async play(stage) {
+      await storeV1(stage);
+      nameEurope(stage);
+      const [c1] = webServersAt(stage, 'eu') as [SimNode];
+      stage.delay(stage.node('us-east database 0'), stage.node('eu database 0'), 2_000);
+      await stage.write(c1, 'k', 'v2');
+      return `C1 reads ${await valueOfK(stage, c1)}`;
+    },
+    answer: 'C1 reads v2',
+    ruleOff: 'MC03',
+    anomaly: 'C1 reads v1',
+  },
+
+  {
+    id: 'two-remote-writes',
+    question:
+      'In memcache, key k has one remote marker, which any replicated write of k clears. C1 and then C2 write k from Europe. Only C1’s write has been replicated to Europe when C2 reads k. Does C2 see its own write?',
+    whatIf: true,
+    system: memcache,
+    topology: threeRegions,
+    async play(stage) {
+      await storeV1(stage);
+      nameEurope(stage);
+      const [c1, c2] = webServersAt(stage, 'eu') as [SimNode, SimNode];
+      const first = stage.write(c1, 'k', 'v2');
+      await stage.sleep(20);
+      await stage.write(c2, 'k', 'v3');
+      await first;
+      await stage.sleep(10);
+      return (await valueOfK(stage, c2)) === 'v3' ? 'yes: C2 reads its own value' : 'no: C2 reads an older value';
+    },
+    answer: 'yes: C2 reads its own value',
+    ruleOff: {
+      rule: 'each write has a mark of its own, which only that write clears (stricter than lecture 16, race 3)',
+      bug: 'The first write that arrives clears the marks of later ones.',
+      patches: [{ file: 'memcache/cache-server.ts', find: '.remote.delete(write);', replace: '.remote.clear();' }],
+    },
+    anomaly: 'no: C2 reads an older value',
+  },
+
+  {
+    id: 'own-write',
+    question: 'k is v1. C1 writes v2, and reads k at once. The database has not told the caches yet. What does C1 see?',
+    system: memcache,
+    topology: threeRegions,
+    async play(stage) {
+      const { one, database, cache } = await storeV1(stage);
+      await valueOfK(stage, one);
+      stage.begin();
+      stage.delay(database, cache, 500);
+      await stage.write(one, 'k', 'v2');
+      return `C1 reads ${await valueOfK(stage, one)}`;
+    },
+    answer: 'C1 reads v2',
+    ruleOff: 'MC04',
+    anomaly: 'C1 reads v1',
+  },
+
+  {
+    id: 'missed-delete',
+    question:
+      'k is v1. C1 writes v2 to the database, and crashes before it can delete k from the cache. For how long do others read v1?',
+    system: memcache,
+    topology: threeRegions,
+    async play(stage) {
+      const { one, two } = await storeV1(stage);
+      await valueOfK(stage, two);
+      stage.begin();
+      stage.faults.inject({ kind: 'crash-point', node: one.id, after: 'send', skip: 0 });
+      void stage.call(one, 'request', { id: 'unfinished', steps: [{ op: 'write', key: 'k', value: 'v2' }] });
+      await stage.sleep(10);
+      if ((await valueOfK(stage, two)) === 'v2') return 'for some milliseconds';
+      await stage.sleep(10_000);
+      return (await valueOfK(stage, two)) === 'v2' ? 'for some seconds' : 'until k is written again';
+    },
+    answer: 'for some milliseconds',
+    ruleOff: 'MC02',
+    anomaly: 'until k is written again',
+  },
+
+  {
+    id: 'lost-invalidation',
+    question:
+      'Cluster 1 has cached k = v1. C2, in cluster 2, writes v2, and the database’s delete for cluster 1 gets lost. What does C1 read in cluster 1, a second later?',
+    system: memcacheWith({ clusters: 2 }),
+    topology: threeRegions,
+    async play(stage) {
+      const { one, two, database, cache } = await storeV1(stage);
+      await valueOfK(stage, one);
+      stage.begin();
+      const deletes = { kind: 'cut', from: [database.id], to: [cache.id] } as const;
+      stage.faults.inject({ ...deletes, isCut: true });
+      await stage.write(two, 'k', 'v2');
+      stage.faults.inject({ ...deletes, isCut: false });
+      await stage.sleep(1_000);
+      return `C1 reads ${await valueOfK(stage, one)}`;
+    },
+    answer: 'C1 reads v2',
+    ruleOff: {
+      rule: 'deletes are sent from the database’s log until they arrive, since a missed one means unbounded staleness (lecture 16)',
+      bug: 'The database sends each delete once.',
+      patches: [
+        {
+          file: 'memcache/database.ts',
+          find: 'callUntilAnswered(this.#runtime, cache,',
+          replace: 'this.#runtime.rpc(cache,',
+        },
+      ],
+    },
+    anomaly: 'C1 reads v1',
+  },
+
+  {
+    id: 'delete-first',
+    question:
+      'k is v1. What if a writer deleted k from the cache before it writes to the database? C1 writes v2, and C2 reads k meanwhile. What does C1 read, before the database’s own delete arrives?',
+    whatIf: true,
+    system: memcache,
+    topology: threeRegions,
+    async play(stage) {
+      const { one, two, database, cache } = await storeV1(stage);
+      stage.delay(one, database, 50);
+      stage.delay(database, cache, 500);
+      const written = stage.write(one, 'k', 'v2');
+      await stage.sleep(10);
+      await valueOfK(stage, two);
+      await written;
+      return `C1 reads ${await valueOfK(stage, one)}`;
+    },
+    answer: 'C1 reads v2',
+    ruleOff: {
+      rule: 'the delete comes after the write, so it also removes what others have cached meanwhile (lecture 16, Figure 1)',
+      bug: 'A client deletes the key, and then writes.',
+      patches: [
+        {
+          file: 'memcache/web-server.ts',
+          find: '    if (databases[0] !== primary[0])',
+          replace: '    await cache.delete({ key });\n    if (databases[0] !== primary[0])',
+        },
+        {
+          file: 'memcache/web-server.ts',
+          find: "'Write', args);\n    await cache.delete({ key });",
+          replace: "'Write', args);",
+        },
+      ],
+    },
+    anomaly: 'C1 reads v1',
+  },
+
+  {
+    id: 'set-on-write',
+    question:
+      'What if a writer set k in the cache, and did not delete it? C1 writes v2, and then C2 writes v3, but C1’s message to the cache comes last. What do others read from then on?',
+    whatIf: true,
+    system: memcache,
+    topology: threeRegions,
+    async play(stage) {
+      const { one, two, cache } = await storeV1(stage);
+      stage.delay(one, cache, 100);
+      const first = stage.write(one, 'k', 'v2');
+      await stage.sleep(10);
+      await stage.write(two, 'k', 'v3');
+      await first;
+      await stage.sleep(5_000);
+      return `they read ${await valueOfK(stage, two)}`;
+    },
+    answer: 'they read v3',
+    ruleOff: {
+      rule: 'writers delete, because deletes have the same effect in any order, and sets do not (lecture 16, Figure 1)',
+      bug: 'A writer sets the new value in the cache.',
+      patches: [
+        {
+          file: 'memcache/web-server.ts',
+          find: "'Write', args);\n    await cache.delete({ key });",
+          replace: "'Write', args);\n    await cache.set({ key, value, lease: 'of a writer' });",
+        },
+        {
+          file: 'memcache/cache-server.ts',
+          find: 'entry.lease?.id !== lease ||',
+          replace: "(entry.lease?.id !== lease && lease !== 'of a writer') ||",
+        },
+      ],
+    },
+    anomaly: 'they read v2',
+  },
+
+  {
+    id: 'herd',
+    question:
+      'k is popular, and somebody has just deleted it from the cache. Thirty requests miss at the same time. How many read the database?',
+    system: memcache,
+    topology: threeRegions,
+    async play(stage) {
+      const { one, two } = await storeV1(stage);
+      const before = await queriesOf(stage);
+      await Promise.all(Array.from({ length: 30 }, (_, i) => valueOfK(stage, i % 2 === 0 ? one : two)));
+      return `${(await queriesOf(stage)) - before} of the 30 requests`;
+    },
+    answer: '1 of the 30 requests',
+    ruleOff: {
+      rule: 'mc gives just the first missing client a lease, and tells others to try again (lecture 16)',
+      bug: 'Everybody who misses gets a lease.',
+      patches: [
+        {
+          file: 'memcache/cache-server.ts',
+          find: 'isPeek || (entry.lease !== undefined && nowMs < entry.lease.untilMs)',
+          replace: 'isPeek',
+        },
+      ],
+    },
+    anomaly: '30 of the 30 requests',
+  },
+
+  {
+    id: 'lease-holder-dies',
+    question: 'C1 holds the lease to refresh k, and crashes. Can anybody else ever read k?',
+    system: memcache,
+    topology: threeRegions,
+    async play(stage) {
+      const { one, two } = await storeV1(stage);
+      stage.faults.inject({ kind: 'crash-point', node: one.id, after: 'send', skip: 1 });
+      void stage.call(one, 'request', { id: 'unfinished', steps: [{ op: 'read', key: 'k' }] });
+      await stage.sleep(10);
+      const startMs = stage.world.nowMs;
+      const read = valueOfK(stage, two).then(
+        (value) => `yes, after ${Math.round((stage.world.nowMs - startMs) / 1_000)} s: ${value}`,
+      );
+      return Promise.race([read, stage.sleep(5_000).then(() => 'no, everybody waits for C1')]);
+    },
+    answer: 'yes, after 1 s: v1',
+    ruleOff: {
+      rule: 'a lease expires (paper, section 3.2.1)',
+      bug: 'A lease lasts until its client has set the value.',
+      patches: [
+        {
+          file: 'memcache/cache-server.ts',
+          find: 'entry.lease !== undefined && nowMs < entry.lease.untilMs',
+          replace: 'entry.lease !== undefined',
+        },
+      ],
+    },
+    anomaly: 'no, everybody waits for C1',
+  },
+
+  {
+    id: 'failed-server',
+    question: 'The cache server of k fails, and k is read a hundred times. How many of these reads reach the database?',
+    system: memcache,
+    topology: threeRegions,
+    async play(stage) {
+      const { one, two, cache } = await storeV1(stage);
+      stage.crash(cache);
+      const before = await queriesOf(stage);
+      for (let i = 0; i < 50; i++) await Promise.all([valueOfK(stage, one), valueOfK(stage, two)]);
+      const queries = (await queriesOf(stage)) - before;
+      return `${queries} of the 100 reads`;
+    },
+    answer: '1 of the 100 reads',
+    ruleOff: {
+      rule: 'Gutter: idle servers that clients use after a server has failed (lecture 16)',
+      bug: 'There is no Gutter.',
+      playedOn: memcacheWith({ gutter: 0 }),
+    },
+    anomaly: '100 of the 100 reads',
+  },
+
+  {
+    id: 'gutter-is-not-told',
+    question:
+      'The cache server of k has failed, and Gutter has k = v1. Deletes are not sent to Gutter. A client writes v2. What do others read?',
+    system: memcache,
+    topology: threeRegions,
+    async play(stage) {
+      const { one, two, cache } = await storeV1(stage);
+      stage.crash(cache);
+      await valueOfK(stage, two);
+      await stage.write(one, 'k', 'v2');
+      const first = await valueOfK(stage, two);
+      await stage.sleep(1_000);
+      const later = await valueOfK(stage, two);
+      return `they read ${first} at first, and ${later} a second later`;
+    },
+    answer: 'they read v1 at first, and v2 a second later',
+    ruleOff: {
+      rule: 'values in Gutter expire quickly, so that it needs no deletes (paper, section 3.3; lecture 16, The Question)',
+      bug: 'Gutter keeps values like other caches.',
+      patches: [{ file: 'memcache/cache-server.ts', find: 'this.#options.expiryMs ?? Infinity', replace: 'Infinity' }],
+    },
+    anomaly: 'they read v1 at first, and v1 a second later',
+  },
+
+  {
+    id: 'new-cluster',
+    question:
+      'A region gets a second cluster, with empty caches. Its clients ask for 50 keys that the first cluster has. How many queries does the database get?',
+    system: memcacheWith({ clusters: 2, coldCluster: 1 }),
+    topology: threeRegions,
+    async play(stage) {
+      nameParties(stage);
+      const [old, fresh] = webServersAt(stage, 'us-east') as [SimNode, SimNode];
+      const keys = Array.from({ length: 50 }, (_, i) => `key ${i}`);
+      await stage.read(old, ...keys);
+      stage.begin();
+      const before = await queriesOf(stage);
+      await stage.read(fresh, ...keys);
+      return `it gets ${(await queriesOf(stage)) - before} queries`;
+    },
+    answer: 'it gets 0 queries',
+    ruleOff: {
+      rule: 'clients of a new cluster first get() from an existing one (lecture 16)',
+      bug: 'The new cluster is used like any other.',
+      playedOn: memcacheWith({ clusters: 2 }),
+    },
+    anomaly: 'it gets 50 queries',
+  },
+
+  {
+    id: 'popular-key',
+    question:
+      'One key is so popular that its cache server cannot keep up. The region doubles its cache servers, as a second cluster. How many of 60 gets does the busiest server have then?',
+    system: memcacheWith({ clusters: 2 }),
+    topology: threeRegions,
+    async play(stage) {
+      const { one, two } = await storeV1(stage);
+      await valueOfK(stage, one);
+      await valueOfK(stage, two);
+      stage.begin();
+      const before = await countersOf(stage);
+      for (let i = 0; i < 30; i++) await Promise.all([valueOfK(stage, one), valueOfK(stage, two)]);
+      const gets = (await countersOf(stage)).map((after, i) => after.gets - (before[i]?.gets ?? 0));
+      return `${Math.max(...gets)} of the 60 gets`;
+    },
+    answer: '30 of the 60 gets',
+    ruleOff: {
+      rule: 'adding mc servers to a cluster does not help single popular keys, replicating does (lecture 16)',
+      bug: 'The same cluster has twice as many servers.',
+      playedOn: { ...memcache, deploy: (deployment, clients) => memcache.deploy(deployment, clients, 4) },
+    },
+    anomaly: '60 of the 60 gets',
+  },
+
+  {
+    id: 'in-cast',
+    question:
+      'A page needs 40 keys, and fetches them in parallel. What if the region’s eight cache servers were one cluster, and not four clusters of two?',
+    whatIf: true,
+    system: memcacheWith({ clusters: 4 }),
+    topology: threeRegions,
+    async play(stage) {
+      const { one } = await storeV1(stage);
+      const repliers = new Set<SimNode>();
+      stage.world.observers.add({ onReply: ({ method, to }) => void (method === 'Get' && repliers.add(to)) });
+      await stage.read(one, ...Array.from({ length: 40 }, (_, i) => `key ${i}`));
+      return `${repliers.size} servers answer the web server at the same moment`;
+    },
+    answer: '2 servers answer the web server at the same moment',
+    ruleOff: {
+      rule: 'small clusters limit in-cast: a request talks to the servers of one cluster only (lecture 16)',
+      bug: 'The keys are partitioned over all eight servers.',
+      playedOn: { ...memcache, deploy: (deployment, clients) => memcache.deploy(deployment, clients, 8) },
+    },
+    anomaly: '8 servers answer the web server at the same moment',
+  },
+
+  {
+    id: 'regional-pool',
+    question:
+      'A region has two clusters and a regional pool. Clients of both clusters look at the same 20 photos, which are rarely requested. How many copies are in memory?',
+    system: memcacheWith({ clusters: 2 }),
+    topology: threeRegions,
+    async play(stage) {
+      nameParties(stage);
+      stage.name({ pool: stage.system.servers.filter(({ spec }) => spec.name.startsWith('us-east regional')) });
+      const [one, two] = webServersAt(stage, 'us-east') as [SimNode, SimNode];
+      const photos = Array.from({ length: 20 }, (_, i) => `photo ${i}`);
+      await stage.read(one, ...photos);
+      await stage.read(two, ...photos);
+      return `there are ${(await countersOf(stage)).reduce((sum, { values }) => sum + values, 0)} copies`;
+    },
+    answer: 'there are 20 copies',
+    ruleOff: {
+      rule: 'a regional pool is shared by all clusters, for objects that do not need many copies (lecture 16)',
+      bug: 'Every cluster caches everything.',
+      playedOn: memcacheWith({ clusters: 2, regionalPool: 0 }),
+    },
+    anomaly: 'there are 40 copies',
+  },
+];

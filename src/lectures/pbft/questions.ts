@@ -1,0 +1,202 @@
+import { pbft } from '../../compare/systems/pbft.ts';
+import { rack } from '../../compare/topologies/rack.ts';
+import { within } from '../../labs/lab-test/within.ts';
+import { lose } from '../chain-replication/cast.ts';
+import type { Question } from '../question.ts';
+import { castOf, corrupt, inspect, SUSPECTED_MS, tellTwoStories } from './cast.ts';
+
+export const PBFT_QUESTIONS: readonly Question[] = [
+  {
+    id: 'one-reply',
+    question: 'C1 has written x = 1, and reads it. The quickest replica lies. What if C1 believed the first reply?',
+    whatIf: true,
+    system: pbft,
+    topology: rack,
+    async play(stage) {
+      const { R0, R1, R2, last, C1 } = castOf(stage);
+      await stage.write(C1, 'x', '1');
+      await stage.sleep(1);
+      stage.begin();
+      stage.leaveOut(/^(pre|commit|messages)|executed$/);
+      await corrupt(stage, R0, 'wrong results');
+      for (const honest of [R1, R2, last]) stage.delay(honest, C1, 1);
+      return `C1 reads ${(await stage.read(C1, 'x')).x}`;
+    },
+    answer: 'C1 reads 1',
+    ruleOff: 'PB01',
+    anomaly: 'C1 reads a lie',
+  },
+
+  {
+    id: 'forged-request',
+    question: 'C1 writes x = 1. The primary passes the request on with another value. What does C1 read afterwards?',
+    system: pbft,
+    topology: rack,
+    async play(stage) {
+      const { R0, C1 } = castOf(stage);
+      stage.leaveOut(/^(prepare|commit|reply|request|view-change|asks|in view)|read x$|executed$/);
+      await corrupt(stage, R0, 'forged writes');
+      await stage.write(C1, 'x', '1');
+      return `C1 reads ${(await stage.read(C1, 'x')).x}`;
+    },
+    answer: 'C1 reads 1',
+    ruleOff: 'PB02',
+    anomaly: 'C1 reads a forgery',
+  },
+
+  {
+    id: 'two-stories',
+    question:
+      'The primary tells R1 and R2 that sequence number 1 is a write, and R3 that it is empty. What if backups did as they are told, as in Raft?',
+    whatIf: true,
+    system: pbft,
+    topology: rack,
+    play: tellTwoStories,
+    answer: 'only one story is executed',
+    ruleOff: {
+      rule: 'backups compare what they were told: a request needs 2f matching prepares (PBFT, section 4.2)',
+      bug: 'A replica executes a request as soon as it has the pre-prepare.',
+      patches: [
+        { file: 'pbft/replica.ts', find: 'commits.length < this.#group.quorum || ', replace: '' },
+        { file: 'pbft/replica.ts', find: 'if (prepares.length < this.#group.quorum - 1) return;', replace: '' },
+      ],
+    },
+    anomaly: 'honest replicas execute different things as number 1',
+  },
+
+  {
+    id: 'three-replicas',
+    question:
+      'Raft needs three replicas for one failure. What if PBFT had three, waited for two, and its primary sent each backup a different request?',
+    whatIf: true,
+    system: pbft,
+    topology: rack,
+    play: tellTwoStories,
+    answer: 'only one story is executed',
+    ruleOff: {
+      rule: 'tolerating f Byzantine replicas takes 3f + 1, so that any two quorums share an honest one (PBFT, section 3)',
+      bug: 'There are three replicas, so two quorums may share only the liar.',
+      playedOn: { ...pbft, deploy: (deployment, clients) => pbft.deploy(deployment, clients, 3) },
+    },
+    anomaly: 'honest replicas execute different things as number 1',
+  },
+
+  {
+    id: 'silent-primary',
+    question:
+      'The primary answers all messages, but assigns no sequence number to the request of C1. Is the request ever executed?',
+    system: pbft,
+    topology: rack,
+    async play(stage) {
+      const { R0, R1, C1 } = castOf(stage);
+      stage.leaveOut(/^(prepare|commit|reply|view-change)|executed$/);
+      await corrupt(stage, R0, 'no pre-prepares');
+      const done = await within(stage.world, 2 * SUSPECTED_MS, stage.write(C1, 'x', '1'));
+      return done === undefined
+        ? 'no: the backups never hear of it'
+        : `yes, in view ${(await inspect(stage, R1)).view}`;
+    },
+    answer: 'yes, in view 1',
+    ruleOff: {
+      rule: 'a client that waits tells all replicas, and they replace a primary that does nothing (PBFT, section 4.1)',
+      bug: 'A client asks the primary alone.',
+      patches: [{ file: 'pbft/client.ts', find: '; asked = replicas)', replace: '; )' }],
+    },
+    anomaly: 'no: the backups never hear of it',
+  },
+
+  {
+    id: 'lone-accuser',
+    question: 'The primary is honest. R3 is Byzantine, and asks for a view change. Do the others follow?',
+    system: pbft,
+    topology: rack,
+    async play(stage) {
+      const { R1, last } = castOf(stage);
+      await stage.call(last, 'accuse');
+      await stage.sleep(10);
+      const { view } = await inspect(stage, R1);
+      return view === 0 ? 'no: they stay in view 0' : 'yes: one liar can depose a primary';
+    },
+    answer: 'no: they stay in view 0',
+    ruleOff: {
+      rule: 'a replica joins a view change only when f + 1 others ask for it (PBFT, section 4.5.2)',
+      bug: 'A replica joins any view change.',
+      patches: [{ file: 'pbft/replica.ts', find: 'later.length > this.#group.f', replace: 'later.length > 0' }],
+    },
+    anomaly: 'yes: one liar can depose a primary',
+  },
+
+  {
+    id: 'third-phase',
+    question:
+      'Only R3 gets enough prepares for x = A and then x = B. The others change the view without R3, and choose the other order. What if R3 executed what is prepared, without commits?',
+    whatIf: true,
+    system: pbft,
+    topology: rack,
+    async play(stage) {
+      const { R0, R1, R2, last: R3, C1, C2 } = castOf(stage);
+      stage.name({ C2 });
+      const others = [R0, R1, R2];
+      for (const from of [...others, R3]) lose(stage, from, from === R0 ? [R1] : others);
+      lose(stage, C1, [R1]);
+      stage.leaveOut(/^(messages|pre|commit|reply|request|view-change|asks|in view)/);
+      stage.note('R0 proposes #1: x = A and #2: x = B; prepares reach R3 alone');
+      const first = stage.write(C1, 'x', 'A');
+      await stage.sleep(10);
+      const second = stage.write(C2, 'x', 'B');
+      await stage.sleep(10);
+      stage.cutOff(R3);
+      await stage.sleep(SUSPECTED_MS);
+      for (const from of others) lose(stage, from, others, false);
+      await Promise.all([first, second]);
+      lose(stage, R3, others, false);
+      stage.heal();
+      await stage.sleep(1_000);
+      const { x } = (await inspect(stage, R3)).registers;
+      return `R1 ends with x = ${(await inspect(stage, R1)).registers.x}, and R3 with x = ${x}`;
+    },
+    answer: 'R1 ends with x = A, and R3 with x = A',
+    ruleOff: {
+      rule: 'a replica executes only after 2f + 1 commits, so that every view change hears of the request (PBFT, section 4.2)',
+      bug: 'A replica executes a request as soon as it is prepared.',
+      patches: [{ file: 'pbft/replica.ts', find: 'commits.length < this.#group.quorum || ', replace: '' }],
+    },
+    anomaly: 'R1 ends with x = A, and R3 with x = B',
+  },
+
+  {
+    id: 'lying-successor',
+    question:
+      'C1 has written x = 1 while R3 was away. The view changes, and the new primary R1 says that nothing was prepared. Does R3 get the write?',
+    system: pbft,
+    topology: rack,
+    async play(stage) {
+      const { R0, R1, last: R3, C1 } = castOf(stage);
+      stage.leaveOut(/^(pre|commit|reply|request|view-change|asks|in view|y =)|executed$/);
+      await corrupt(stage, R1, 'empty new view');
+      stage.cutOff(R3);
+      await stage.write(C1, 'x', '1');
+      stage.cutOff(R0, R3);
+      const next = stage.write(C1, 'y', '2');
+      await stage.sleep(SUSPECTED_MS);
+      stage.heal();
+      await next;
+      await stage.sleep(1_000);
+      const { view, registers } = await inspect(stage, R3);
+      return registers.x === '1' ? `yes, in view ${view}` : 'no: R3 goes on without it';
+    },
+    answer: 'yes, in view 2',
+    ruleOff: {
+      rule: 'backups compute from the signed view changes what a new view must contain (PBFT, section 4.4)',
+      bug: 'Backups believe the list of the new primary.',
+      patches: [
+        {
+          file: 'pbft/group.ts',
+          find: 'if (digestOf(offered) !== digestOf(carriedOver(viewChanges))) return false;',
+          replace: '',
+        },
+      ],
+    },
+    anomaly: 'no: R3 goes on without it',
+  },
+];

@@ -1,0 +1,170 @@
+import { ray } from '../../compare/systems/ray.ts';
+import { rack } from '../../compare/topologies/rack.ts';
+import { within } from '../../labs/lab-test/within.ts';
+import type { Question } from '../question.ts';
+import { countStored, drive } from './cast.ts';
+
+export const RAY_QUESTIONS: readonly Question[] = [
+  {
+    id: 'by-reference',
+    question:
+      'The driver calls x = load(), y = double(x) and length(y), on three workers. Does the data pass through the driver?',
+    system: ray,
+    topology: rack,
+    async play(stage) {
+      const driver = stage.node('driver');
+      let longest = 0;
+      stage.world.observers.add({
+        onReply({ from }, value) {
+          if (from === driver) longest = Math.max(longest, value.length);
+        },
+      });
+      await drive(stage, 'pipeline');
+      return longest < 1_000
+        ? 'no: the driver only hears where it is'
+        : 'yes: the driver gets each result, and sends it on';
+    },
+    answer: 'no: the driver only hears where it is',
+    ruleOff: {
+      rule: 'large results stay in the object store, and tasks get them by reference (Wang et al., Ownership)',
+      bug: 'Every result goes back to the caller, as with RPC.',
+      patches: [{ file: 'ray/worker.ts', find: 'INLINE_BYTES = 32', replace: 'INLINE_BYTES = Infinity' }],
+    },
+    anomaly: 'yes: the driver gets each result, and sends it on',
+  },
+
+  {
+    id: 'reclaim',
+    question: 'A program has made two large objects on two workers, and ends. How many objects are left in the stores?',
+    system: ray,
+    topology: rack,
+    async play(stage) {
+      await drive(stage, 'pipeline');
+      await stage.sleep(1_500);
+      return `${await countStored(stage)} objects`;
+    },
+    answer: '0 objects',
+    ruleOff: {
+      rule: 'the owner frees a value when no function, task or borrower refers to it (Wang et al., Ownership)',
+      bug: 'Nobody counts references.',
+      patches: [{ file: 'ray/ownership-table.ts', find: 'if (--future.references > 0) return;', replace: 'return;' }],
+    },
+    anomaly: '2 objects',
+  },
+
+  {
+    id: 'borrower',
+    question:
+      'The driver lends x to a task on W2, and deletes its own reference. The task passes x on to W3, and returns. W3 reads x later. Is x still there?',
+    system: ray,
+    topology: rack,
+    async play(stage) {
+      let isGone = false;
+      stage.world.observers.add({
+        onReply({ method }, value) {
+          isGone ||= method === 'Locate' && value.includes('error');
+        },
+      });
+      const length = await within(stage.world, 500, drive(stage, 'lend'));
+      return length === 1_000 && !isGone ? 'yes: W3 reads it' : 'no: W3 has a dangling reference';
+    },
+    answer: 'yes: W3 reads it',
+    ruleOff: {
+      rule: 'a task tells its caller which futures it goes on borrowing (Wang et al., Ownership)',
+      bug: 'The owner counts only the tasks that it has submitted itself.',
+      patches: [{ file: 'ray/ownership-table.ts', find: 'if (!borrowed.includes(id))', replace: 'if (true)' }],
+    },
+    anomaly: 'no: W3 has a dangling reference',
+  },
+
+  {
+    id: 'lineage',
+    question:
+      'The driver has called x = load() and y = double(x), and has deleted x. W2 crashes with the only copy of y. Can the driver still use y?',
+    system: ray,
+    topology: rack,
+    async play(stage) {
+      stage.leaveOut(/^(fetch|stores)|bytes$/);
+      return (await drive(stage, 'pipeline', [2])) === 2_000
+        ? 'yes: it runs both tasks again'
+        : 'no: the program fails';
+    },
+    answer: 'yes: it runs both tasks again',
+    ruleOff: {
+      rule: 'the owner keeps the tasks that made a value, and runs them again (Wang et al., Ownership)',
+      bug: 'The owner keeps no lineage.',
+      patches: [
+        {
+          file: 'ray/ownership-table.ts',
+          find: 'if (future.place === known) future.place = undefined;',
+          replace: "return { error: 'lost' };",
+        },
+      ],
+    },
+    anomaly: 'no: the program fails',
+  },
+
+  {
+    id: 'owner-dies',
+    question:
+      'The driver calls a task on W1. That task owns x, and lends it to W3. W1 crashes with the only record of x. Does the driver get its result?',
+    system: ray,
+    topology: rack,
+    async play(stage) {
+      return (await drive(stage, 'nested', [1])) === 1_000
+        ? 'yes: it runs its task again, with a new x'
+        : 'no: the program fails';
+    },
+    answer: 'yes: it runs its task again, with a new x',
+    ruleOff: {
+      rule: 'tasks share the fate of their owner, and the owner’s owner runs everything again (Wang et al., Ownership)',
+      bug: 'An owner does not repeat a task whose worker has died.',
+      patches: [{ file: 'ray/ownership-table.ts', find: 'ATTEMPTS = 6', replace: 'ATTEMPTS = 1' }],
+    },
+    anomaly: 'no: the program fails',
+  },
+
+  {
+    id: 'orphan',
+    question: 'W2 stores an object. Its owner W1 crashes, and can never say that it is free. Does the object stay?',
+    system: ray,
+    topology: rack,
+    async play(stage) {
+      stage.leaveOut(/^(fetch|where|object|lengthLater)|bytes$/);
+      await drive(stage, 'nested', [1]);
+      await stage.sleep(2_000);
+      return (await countStored(stage)) === 0 ? 'no: W2 drops it' : 'yes: the memory leaks';
+    },
+    answer: 'no: W2 drops it',
+    ruleOff: {
+      rule: 'objects share the fate of their owner (Wang et al., Ownership)',
+      bug: 'A store frees only what it is told to.',
+      patches: [{ file: 'ray/worker.ts', find: 'isOwned !== true', replace: 'isOwned === false' }],
+    },
+    anomaly: 'yes: the memory leaks',
+  },
+
+  {
+    id: 'actor',
+    question: 'An actor on W1 has counted to 2. W1 crashes. What does the next increment return?',
+    system: ray,
+    topology: rack,
+    async play(stage) {
+      const count = await drive(stage, 'countToThree', [1]);
+      return count === undefined ? 'an error' : `it returns ${count}`;
+    },
+    answer: 'it returns 1',
+    ruleOff: {
+      rule: 'the owner restarts a lost actor; restoring its state is left to the application (Wang et al., Ownership)',
+      bug: 'The owner goes on calling the dead actor.',
+      patches: [
+        {
+          file: 'ray/ownership-table.ts',
+          find: 'if (actor !== undefined) await this.locate(actor, worker);',
+          replace: '',
+        },
+      ],
+    },
+    anomaly: 'an error',
+  },
+];

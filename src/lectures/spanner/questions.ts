@@ -1,0 +1,408 @@
+import { known } from '../../base/assert.ts';
+import { spanner, spannerWith } from '../../compare/systems/spanner.ts';
+import { rack } from '../../compare/topologies/rack.ts';
+import { threeRegions } from '../../compare/topologies/three-regions.ts';
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { ManualTransaction } from '../manual-transaction.ts';
+import type { Question } from '../question.ts';
+import type { Stage } from '../stage.ts';
+import { leaderOf, nameParties, replicasOf } from './groups.ts';
+
+const WRITES_IN_TURN = 20;
+
+/** Tells whether all clients read each write as soon as it is confirmed. The clients write in turn. */
+async function seesEveryWrite(stage: Stage, clients: readonly SimNode[]): Promise<boolean> {
+  nameParties(stage, Object.fromEntries(clients.map((client, i) => [`C${i + 1}`, client])));
+  for (let i = 0; i < WRITES_IN_TURN; i++) {
+    stage.begin();
+    await stage.write(known(clients[i % clients.length], 'client'), 'x', String(i));
+    const seen = await Promise.all(clients.map((client) => stage.read(client, 'x')));
+    if (seen.some(({ x }) => x !== String(i))) return false;
+  }
+  return true;
+}
+
+/** Moves money from x to y, and lets a client in another region read both all the time. @returns false for half a transfer. */
+async function transfersAddUp(stage: Stage, transfers = 15): Promise<boolean> {
+  const [writer, reader] = [stage.clientAt('us-east'), stage.clientAt('eu')];
+  nameParties(stage, { writer, reader });
+  let isOver = false;
+  const moving = (async () => {
+    for (let i = 0; i < transfers && !isOver; i++) {
+      stage.begin();
+      await stage.request(writer, { op: 'add', key: 'x', amount: -1 }, { op: 'add', key: 'y', amount: 1 });
+    }
+    isOver = true;
+  })();
+  let sum = 0;
+  while (!isOver) {
+    const { x, y } = await stage.read(reader, 'x', 'y');
+    sum = Number.parseInt(x ?? '0', 10) + Number.parseInt(y ?? '0', 10);
+    isOver ||= sum !== 0;
+    if (sum !== 0) stage.note(`the reader’s x and y add up to ${sum}, not to 0`);
+    await stage.sleep(2);
+  }
+  await moving;
+  return sum === 0;
+}
+
+const CLOCK_BEHIND_MS = 10_000;
+
+export const SPANNER_QUESTIONS: readonly Question[] = [
+  {
+    id: 'write-skew',
+    question:
+      'Two doctors are on call, x and y. In one transaction, each checks whether the other is on call, and if so goes home. Both do it at the same time. Who is left?',
+    system: spanner,
+    topology: threeRegions,
+    async play(stage) {
+      const [one, two] = [stage.clientAt('us-east'), stage.clientAt('eu')];
+      await stage.request(
+        one,
+        { op: 'write', key: 'x', value: 'on call' },
+        { op: 'write', key: 'y', value: 'on call' },
+      );
+      const [t1, t2] = [new ManualTransaction(stage, one), new ManualTransaction(stage, two)];
+      nameParties(stage, { 'doctor x': one, 'doctor y': two });
+      stage.begin();
+      const seen = await Promise.all([t1.read('y'), t2.read('x')]);
+      if (seen[0] === 'on call') await t1.write('x', 'at home');
+      if (seen[1] === 'on call') await t2.write('y', 'at home');
+      await Promise.all([t1.commit(), t2.commit()]);
+      const { x, y } = await stage.read(one, 'x', 'y');
+      return x === 'at home' && y === 'at home' ? 'nobody is left' : 'at least one doctor stays';
+    },
+    answer: 'at least one doctor stays',
+    ruleOff: {
+      rule: 'each shard first acquires a lock on the record, also to read it (lecture 13: two-phase locking ensures serializability)',
+      bug: 'Writers do not wait for those who have read.',
+      patches: [
+        {
+          file: 'spanner/lock-table.ts',
+          find: "(mode === 'write' || other.held.get(key) === 'write')",
+          replace: "other.held.get(key) === 'write'",
+        },
+      ],
+    },
+    anomaly: 'nobody is left',
+  },
+
+  {
+    id: 'lost-read-locks',
+    question:
+      'x is 0, and T1 has read it, to add 1. The leader with the read lock crashes, and T2 does x = x + 1 at the next leader. Now T1 wants to commit. How many commit, and what is x?',
+    system: spanner,
+    topology: threeRegions,
+    async play(stage) {
+      const [one, two] = [stage.clientAt('us-east'), stage.clientAt('us-west')];
+      const [t1, t2] = [new ManualTransaction(stage, one), new ManualTransaction(stage, two)];
+      nameParties(stage, { T1: one, T2: two });
+      const increment = async (hand: ManualTransaction) =>
+        hand.write('x', String(Number((await hand.read('x')) ?? 0) + 1));
+      await increment(t1);
+      stage.crash(await leaderOf(stage, 'x'));
+      await increment(t2);
+      const committed = [await t2.commit(), await t1.commit()].filter(Boolean).length;
+      return `${committed} committed, x = ${(await stage.read(two, 'x')).x}`;
+    },
+    answer: '1 committed, x = 1',
+    ruleOff: 'T07',
+    anomaly: '2 committed, x = 1',
+  },
+
+  {
+    id: 'coordinator-crashes',
+    question:
+      'The coordinator tells the client that x = 1 and y = 1 are committed, and crashes before it can tell the group of y. Is half of the transaction lost?',
+    system: spanner,
+    topology: threeRegions,
+    async play(stage) {
+      const coordinator = await leaderOf(stage, 'x');
+      const client = stage.clientAt(stage.deployment.siteOf(coordinator));
+      nameParties(stage, { client });
+      const cut = (isCut: boolean) => {
+        const to = replicasOf(stage, 'y').map(({ id }) => id);
+        stage.faults.inject({ kind: 'cut', from: [coordinator.id], to, isCut });
+      };
+      // The group of y can vote, but hears nothing.
+      cut(true);
+      await stage.request(client, { op: 'write', key: 'x', value: '1' }, { op: 'write', key: 'y', value: '1' });
+      stage.crash(coordinator);
+      cut(false);
+      await stage.sleep(10_000);
+      const { x, y } = await stage.read(client, 'x', 'y');
+      const found = `x = ${x ?? 0}, y = ${y ?? 0}`;
+      return found === 'x = 1, y = 1' ? `no: ${found}` : `yes: ${found}`;
+    },
+    answer: 'no: x = 1, y = 1',
+    ruleOff: {
+      rule: 'the coordinator logs its decision via Paxos, and the next leader tells it (lecture 13: replicating the TC solves this problem)',
+      bug: 'Only the leader that decided knows the outcome; the next one treats the transaction as undecided, and aborts it.',
+      patches: [
+        {
+          file: 'spanner/group-state.ts',
+          find: 'if (decision !== undefined) return decision.outcome;\n    if (!this.isOver(tid)) return undefined;',
+          replace: 'if (decision !== undefined || !this.isOver(tid)) return undefined;',
+        },
+        {
+          file: 'spanner/coordinator.ts',
+          find: 'for (const tid of this.#leader.state.decisions.keys()) void this.#publish(tid);',
+          replace: '',
+        },
+      ],
+    },
+    anomaly: 'yes: x = 1, y = 0',
+  },
+
+  {
+    id: 'reads-without-locks',
+    question:
+      'A transaction has read x, and its user thinks about what to write. Meanwhile somebody on another continent only reads x. How long does that take?',
+    system: spanner,
+    topology: threeRegions,
+    async play(stage) {
+      const [writer, reader] = [stage.clientAt('us-east'), stage.clientAt('eu')];
+      nameParties(stage, { writer, reader });
+      await stage.write(writer, 'x', 'value');
+      await new ManualTransaction(stage, writer).read('x');
+      await stage.sleep(1_000);
+      stage.begin();
+      const beganMs = stage.world.nowMs;
+      await stage.read(reader, 'x');
+      return stage.world.nowMs - beganMs < 2 ? 'less than two milliseconds' : 'some round trips over the ocean';
+    },
+    answer: 'less than two milliseconds',
+    ruleOff: {
+      rule: 'read-only transactions read at the local replica, without locks and two-phase commit (lecture 13)',
+      bug: 'A transaction that only reads goes to the leaders and takes locks, like any other.',
+      patches: [
+        {
+          file: 'spanner/client.ts',
+          find: "return request.steps.every(({ op }) => op === 'read') ? this.#readOnly(request) : this.#readWrite(request);",
+          replace: 'return request.steps.length === 0 ? this.#readOnly(request) : this.#readWrite(request);',
+        },
+      ],
+    },
+    anomaly: 'some round trips over the ocean',
+  },
+
+  {
+    id: 'snapshot',
+    question:
+      'What if read-only transactions just read the latest committed values? A reader keeps reading x and y while transfers between them go on.',
+    whatIf: true,
+    system: spanner,
+    topology: threeRegions,
+    async play(stage) {
+      return (await transfersAddUp(stage)) ? 'x and y always add up' : 'the reader sees half a transfer';
+    },
+    answer: 'x and y always add up',
+    ruleOff: 'T09',
+    anomaly: 'the reader sees half a transfer',
+  },
+
+  {
+    id: 'stale-replica',
+    question:
+      'A reader’s local Spanner replica was not in the Paxos majority, and has not seen the last write. What does the reader get?',
+    system: spanner,
+    topology: threeRegions,
+    async play(stage) {
+      const { deployment } = stage;
+      const leader = await leaderOf(stage, 'x');
+      const replica = replicasOf(stage, 'x').find((each) => each !== leader) ?? leader;
+      const writer = stage.clientAt(deployment.siteOf(leader));
+      await stage.write(writer, 'x', 'old');
+      await stage.sleep(1_000);
+      stage.name({
+        writer,
+        majority: replicasOf(stage, 'x'),
+        'local replica': replica,
+        reader: stage.clientAt(deployment.siteOf(replica)),
+      });
+      stage.begin();
+      stage.faults.inject({ kind: 'isolate', node: replica.id, from: stage.system.servers.map(({ id }) => id) });
+      await stage.write(writer, 'x', 'new');
+      const { x } = await stage.read(stage.clientAt(deployment.siteOf(replica)), 'x');
+      return x === 'new' ? 'the reader gets the new value all the same' : 'the reader gets the old value';
+    },
+    answer: 'the reader gets the new value all the same',
+    ruleOff: 'T03',
+    anomaly: 'the reader gets the old value',
+  },
+
+  {
+    id: 'prepared',
+    question:
+      'A replica has seen all writes up to a reader’s timestamp, but a transfer between x and y is prepared and not yet decided. What if the replica answered at once?',
+    whatIf: true,
+    system: spanner,
+    topology: threeRegions,
+    async play(stage) {
+      return (await transfersAddUp(stage)) ? 'x and y always add up' : 'the reader sees half a transfer';
+    },
+    answer: 'x and y always add up',
+    ruleOff: 'T04',
+    anomaly: 'the reader sees half a transfer',
+  },
+
+  {
+    id: 'commit-timestamp',
+    question:
+      'Transfers between x and y write two groups, and each group proposes a timestamp when it prepares. What if a transfer got the lower one? A reader keeps reading x and y.',
+    whatIf: true,
+    system: spanner,
+    topology: threeRegions,
+    async play(stage) {
+      return (await transfersAddUp(stage)) ? 'x and y always add up' : 'the reader sees half a transfer';
+    },
+    answer: 'x and y always add up',
+    ruleOff: {
+      rule: 'the commit timestamp is not below any prepare timestamp (paper, section 4.2.1)',
+      bug: 'The coordinator chooses the least of the prepare timestamps, up to which a group may have answered readers already.',
+      patches: [
+        {
+          file: 'spanner/coordinator.ts',
+          find: 'decide(Math.max(...(known as number[])))',
+          replace: 'decide(Math.min(...(known as number[])))',
+        },
+      ],
+    },
+    anomaly: 'the reader sees half a transfer',
+  },
+
+  {
+    id: 'start-rule',
+    question:
+      'What if a read-only transaction took TT.now().earliest as its timestamp, and not latest? It begins just after a write has committed.',
+    whatIf: true,
+    system: spanner,
+    topology: rack,
+    async play(stage) {
+      return (await seesEveryWrite(stage, stage.system.clients))
+        ? 'every reader sees the write'
+        : 'a reader misses the committed write';
+    },
+    answer: 'every reader sees the write',
+    ruleOff: 'T02',
+    anomaly: 'a reader misses the committed write',
+  },
+
+  {
+    id: 'commit-wait',
+    question:
+      'A client is told that its write has committed. Does everybody who begins to read after that see it, with clocks that differ?',
+    system: spanner,
+    topology: threeRegions,
+    async play(stage) {
+      const clients = stage.deployment.sites.map((site) => stage.clientAt(site));
+      return (await seesEveryWrite(stage, clients))
+        ? 'yes: everybody reads the new value'
+        : 'no: somebody reads an old value';
+    },
+    answer: 'yes: everybody reads the new value',
+    ruleOff: 'T01',
+    anomaly: 'no: somebody reads an old value',
+  },
+
+  {
+    id: 'seen-too-early',
+    question:
+      'A replica has a new value whose timestamp is a few milliseconds in the future. Readers whose clocks differ ask for it in turn. Can one see the new value, and the next one the old?',
+    system: spanner,
+    topology: threeRegions,
+    async play(stage) {
+      const { deployment, system } = stage;
+      const readers = system.clients.filter((client) => deployment.siteOf(client) === 'us-west');
+      const writer = stage.clientAt('us-east');
+      nameParties(stage, { writer, ...Object.fromEntries(readers.map((reader, i) => [`reader ${i + 1}`, reader])) });
+      for (let i = 0; i < 10; i++) {
+        stage.begin();
+        void stage.write(writer, 'x', String(i));
+        for (let isSeen = false; !isSeen; ) {
+          for (const reader of readers) {
+            const isNew = (await stage.read(reader, 'x')).x === String(i);
+            if (isSeen && !isNew) return 'yes: a later reader sees the older value';
+            isSeen ||= isNew;
+          }
+          await stage.sleep(0.5);
+        }
+      }
+      return 'no: later readers see the new value, too';
+    },
+    answer: 'no: later readers see the new value, too',
+    ruleOff: {
+      rule: 'nobody sees a value before its timestamp has certainly passed (lecture 13, commit wait)',
+      bug: 'A replica shows a version as soon as it has it.',
+      patches: [
+        {
+          file: 'spanner/snapshot-reader.ts',
+          find: 'await this.#trueTime.untilAfter(Math.max(...versions.map((version) => version?.ts ?? 0)));',
+          replace: '',
+        },
+      ],
+    },
+    anomaly: 'yes: a later reader sees the older value',
+  },
+
+  {
+    id: 'slow-leader-clock',
+    question:
+      'x = 1 is committed, and its leader crashes. The clock of the next leader is ten seconds slow. It writes x = 2. What is x when both timestamps have long passed?',
+    system: spanner,
+    topology: threeRegions,
+    async play(stage) {
+      const client = stage.clientAt('us-east');
+      nameParties(stage, { client });
+      await stage.write(client, 'x', '1');
+      stage.begin();
+      const leader = await leaderOf(stage, 'x');
+      for (const { id } of replicasOf(stage, 'x')) {
+        stage.faults.inject({ kind: 'clock', node: id, rate: 1, jumpMs: -CLOCK_BEHIND_MS });
+      }
+      stage.crash(leader);
+      await stage.write(client, 'x', '2');
+      await stage.sleep(2 * CLOCK_BEHIND_MS);
+      return `x = ${(await stage.read(client, 'x')).x}`;
+    },
+    answer: 'x = 2',
+    ruleOff: {
+      rule: 'leaders send writes in timestamp order, also after those of earlier leaders (lecture 13, safe time)',
+      bug: 'A new leader chooses timestamps by its clock alone, and not above those in its log.',
+      patches: [
+        {
+          file: 'spanner/leader.ts',
+          find: 'Math.max(atLeast, this.#lastTs + STEP_MS, this.state.lastTs + STEP_MS)',
+          replace: 'Math.max(atLeast, this.#lastTs + STEP_MS)',
+        },
+      ],
+    },
+    anomaly: 'x = 1',
+  },
+
+  {
+    id: 'clock-interval',
+    question:
+      'In one rack, with clocks that are accurate to 1 ms, a Spanner write takes 20 ms. What if Google had no GPS and atomic clocks, so that a clock may be wrong by 100 ms?',
+    whatIf: true,
+    system: spannerWith({ uncertaintyMs: 1 }),
+    topology: rack,
+    async play(stage) {
+      const [client] = stage.system.clients;
+      if (client === undefined) throw new Error('there is no client');
+      nameParties(stage, { client });
+      const beganMs = stage.world.nowMs;
+      const WRITES_IN_TURN = 10;
+      for (let i = 0; i < WRITES_IN_TURN; i++) await stage.write(client, 'x', String(i));
+      const eachMs = (stage.world.nowMs - beganMs) / WRITES_IN_TURN;
+      return `a write takes ${Math.round(eachMs)} ms`;
+    },
+    answer: 'a write takes 20 ms',
+    ruleOff: {
+      rule: 'accurate (small interval) time minimizes the delays of commit wait (lecture 13)',
+      bug: 'Clocks are set over the internet, and may be wrong by 100 ms.',
+      playedOn: spannerWith({ uncertaintyMs: 100 }),
+    },
+    anomaly: 'a write takes 211 ms',
+  },
+];
