@@ -3,7 +3,7 @@ import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, type TestContext, test } from 'vitest';
 import { GO_BUGS } from '../../reference/planted-bugs/go/index.ts';
-import { LAB_BUGS } from '../../reference/planted-bugs/labs/index.ts';
+import { labBug } from '../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../src/base/assert.ts';
 import { packagePath } from '../../src/base/package-path.ts';
 import { expandParts, findTest } from '../../src/config/names.ts';
@@ -150,16 +150,7 @@ describe('labs grade and labs test agree in TypeScript', () => {
     ['KA01', '2024'],
     ['P01', '2026'],
     ['L01', '2026'],
-  ])('the bug %s fails in the same way in %s', (id, year) =>
-    expectSameFailure(
-      known(
-        LAB_BUGS.find((bug) => bug.id === id),
-        id,
-      ),
-      year,
-      'labs',
-    ),
-  );
+  ])('the bug %s fails in the same way in %s', (id, year) => expectSameFailure(labBug(id), year, 'labs'));
 });
 
 describe.skipIf(!hasGo())('labs grade and labs test agree in Go (skipped without Go)', () => {

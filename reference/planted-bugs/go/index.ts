@@ -1,10 +1,90 @@
 import type { LabBug } from '../../../src/selfcheck/planted-bug.ts';
-import { G01 } from './raft/G01-vote-no-persist.ts';
-import { G02 } from './raft/G02-timer-reset-by-stale-leader.ts';
-import { G03 } from './raft/G03-match-from-last-index.ts';
-import { G04 } from './raft/G04-success-without-storing.ts';
-import { G05 } from './raft/G05-lock-during-call.ts';
-import { G06 } from './raft/G06-start-checks-then-acts.ts';
+import { labBug } from '../labs/index.ts';
 
 /** Bugs that students who write Go really have, planted in `reference/go`. */
-export const GO_BUGS: readonly LabBug[] = [G01, G02, G03, G04, G05, G06];
+export const GO_BUGS: readonly LabBug[] = [
+  {
+    ...labBug('R02'),
+    id: 'G01',
+    patches: [
+      {
+        file: 'src/raft/election.go',
+        find: '\t\trf.votedFor = args.CandidateId\n\t\trf.persist()\n',
+        replace: '\t\trf.votedFor = args.CandidateId\n',
+      },
+    ],
+  },
+  {
+    ...labBug('R12'),
+    id: 'G02',
+    patches: [
+      {
+        file: 'src/raft/replication.go',
+        find: '\tif term < rf.currentTerm {\n\t\treturn false\n\t}\n\trf.becomeFollower(term)\n\trf.resetElectionTimer()\n',
+        replace:
+          '\trf.resetElectionTimer()\n\tif term < rf.currentTerm {\n\t\treturn false\n\t}\n\trf.becomeFollower(term)\n',
+      },
+    ],
+  },
+  {
+    ...labBug('R22'),
+    id: 'G03',
+    patches: [
+      {
+        file: 'src/raft/replication.go',
+        find: '\t\trf.recordMatch(peer, args.PrevLogIndex+len(args.Entries))\n',
+        replace: '\t\trf.recordMatch(peer, rf.log.lastIndex())\n',
+      },
+    ],
+  },
+  {
+    id: 'G04',
+    name: 'success-without-storing',
+    part: 'raft/log',
+    bug: 'If a follower’s log is long enough, the follower confirms new entries without comparing them.',
+    rule: 'Figure 2, AppendEntries, receiver 3 and 4: an entry is there only if index and term agree',
+    scenario: 'raft/log/longer-tail',
+    expected: ['state machine safety', 'leader completeness', 'apply order'],
+    patches: [
+      {
+        file: 'src/raft/replication.go',
+        find: '\tfor i, entry := range entries {\n',
+        replace:
+          '\tif index+len(entries)-1 <= rf.log.lastIndex() {\n\t\treturn\n\t}\n\tfor i, entry := range entries {\n',
+      },
+    ],
+  },
+  {
+    id: 'G05',
+    name: 'lock-during-call',
+    part: 'raft/election',
+    bug: 'The mutex is held while a server waits for the reply to AppendEntries.',
+    rule: '§5.1: servers issue RPCs in parallel',
+    scenario: 'raft/election/re-election',
+    expected: ['leader election'],
+    patches: [
+      {
+        file: 'src/raft/replication.go',
+        find: '\tok := rf.peers[peer].Call("Raft.AppendEntries", args, reply)\n\trf.mu.Lock()\n\tdefer rf.mu.Unlock()\n',
+        replace:
+          '\trf.mu.Lock()\n\tdefer rf.mu.Unlock()\n\tok := rf.peers[peer].Call("Raft.AppendEntries", args, reply)\n',
+      },
+    ],
+  },
+  {
+    id: 'G06',
+    name: 'start-checks-then-acts',
+    part: 'raft/log',
+    bug: 'Start asks GetState whether it leads, and takes the mutex again to append.',
+    rule: '§5.3: only the leader of a term creates entries of that term',
+    scenario: 'raft/log/leader-again',
+    expected: ['state machine safety'],
+    patches: [
+      {
+        file: 'src/raft/raft.go',
+        find: '\trf.mu.Lock()\n\tdefer rf.mu.Unlock()\n\tif rf.role != leader ||',
+        replace: '\t_, isLeader := rf.GetState()\n\trf.mu.Lock()\n\tdefer rf.mu.Unlock()\n\tif !isLeader ||',
+      },
+    ],
+  },
+];

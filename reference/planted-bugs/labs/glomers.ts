@@ -1,38 +1,198 @@
 import type { LabBug } from '../../../src/selfcheck/planted-bug.ts';
-import { GG01 } from './glomers/GG01-echo-of-nothing.ts';
-import { GG02 } from './glomers/GG02-id-without-node.ts';
-import { GG03 } from './glomers/GG03-id-from-clock.ts';
-import { GG04 } from './glomers/GG04-request-sent-back.ts';
-import { GG05 } from './glomers/GG05-not-passed-on.ts';
-import { GG06 } from './glomers/GG06-sent-once.ts';
-import { GG07 } from './glomers/GG07-gives-up.ts';
-import { GG08 } from './glomers/GG08-slow-batches.ts';
-import { GG09 } from './glomers/GG09-no-batches.ts';
-import { GG10 } from './glomers/GG10-addition-overwritten.ts';
-import { GG11 } from './glomers/GG11-poll-behind-offset.ts';
-import { GG12 } from './glomers/GG12-offset-given-twice.ts';
-import { GG13 } from './glomers/GG13-end-taken-for-commit.ts';
-import { GG14 } from './glomers/GG14-own-write-unseen.ts';
-import { GG15 } from './glomers/GG15-writes-stay-home.ts';
-import { GG16 } from './glomers/GG16-first-write-stays.ts';
-import { GG17 } from './glomers/GG17-stale-reads.ts';
 
 export const GLOMERS_BUGS: readonly LabBug[] = [
-  GG01,
-  GG02,
-  GG03,
-  GG04,
-  GG05,
-  GG06,
-  GG07,
-  GG08,
-  GG09,
-  GG10,
-  GG11,
-  GG12,
-  GG13,
-  GG14,
-  GG15,
-  GG16,
-  GG17,
+  {
+    id: 'GG01',
+    name: 'echo-of-nothing',
+    part: 'echo',
+    bug: 'The reply has a fixed text.',
+    rule: 'a node answers echo with the text of the request (Gossip Glomers)',
+    scenario: 'echo/echo',
+    expected: ['same echo'],
+    patches: [{ file: 'glomers/echo.ts', find: '({ echo }))', replace: '({ echo: echo.slice(0, 11) }))' }],
+  },
+  {
+    id: 'GG02',
+    name: 'id-without-node',
+    part: 'unique-ids',
+    bug: 'Every node counts its ids from 1.',
+    rule: 'ids differ between nodes (Gossip Glomers)',
+    scenario: 'unique-ids/rush',
+    expected: ['unique ids'],
+    patches: [{ file: 'glomers/unique-ids.ts', find: '[node.id, ++count]', replace: '[++count]' }],
+  },
+  {
+    id: 'GG03',
+    name: 'id-from-clock',
+    part: 'unique-ids',
+    bug: 'An id is the name of the node and the time in milliseconds.',
+    rule: 'ids differ between the requests to one node (Gossip Glomers)',
+    scenario: 'unique-ids/rush',
+    expected: ['unique ids'],
+    patches: [{ file: 'glomers/unique-ids.ts', find: '++count', replace: 'Date.now()' }],
+  },
+  {
+    id: 'GG04',
+    name: 'request-sent-back',
+    part: 'broadcast/single-node',
+    bug: 'The reply to broadcast keeps the field message of the request.',
+    rule: 'a reply has exactly the fields of its type (Gossip Glomers)',
+    scenario: 'broadcast/single-node/read',
+    expected: ['well-formed messages'],
+    patches: [{ file: 'glomers/broadcast.ts', find: '  return {};', replace: '  return { message };' }],
+  },
+  {
+    id: 'GG05',
+    name: 'not-passed-on',
+    part: 'broadcast/multi-node',
+    bug: 'A node passes on only the messages of its own clients.',
+    rule: 'a message reaches nodes that are no neighbours of the first one (Gossip Glomers)',
+    scenario: 'broadcast/multi-node/spread',
+    expected: ['eventual delivery'],
+    patches: [{ file: 'glomers/gossip.ts', find: '      spread(item, from);\n', replace: '' }],
+  },
+  {
+    id: 'GG06',
+    name: 'sent-once',
+    part: 'broadcast/fault-tolerant',
+    bug: 'A message to another node is sent only once.',
+    rule: 'a message reaches every node after a partition (Gossip Glomers)',
+    scenario: 'broadcast/fault-tolerant/long-partition',
+    expected: ['eventual delivery'],
+    patches: [{ file: 'glomers/gossip.ts', find: 'if (reply !== undefined) return;', replace: 'return;' }],
+  },
+  {
+    id: 'GG07',
+    name: 'gives-up',
+    part: 'broadcast/fault-tolerant',
+    bug: 'A node gives up after ten attempts.',
+    rule: 'a message reaches every node after a partition of any length (Gossip Glomers)',
+    scenario: 'broadcast/fault-tolerant/long-partition',
+    expected: ['eventual delivery'],
+    patches: [{ file: 'glomers/gossip.ts', find: 'for (;;)', replace: 'for (let left = 10; left > 0; left--)' }],
+  },
+  {
+    id: 'GG08',
+    name: 'slow-batches',
+    part: 'broadcast/fast',
+    bug: 'Every hop waits 300 ms for its batch.',
+    rule: 'the latency stays below the target (Gossip Glomers)',
+    scenario: 'broadcast/fast/targets',
+    expected: ['efficient broadcast'],
+    patches: [{ file: 'glomers/gossip.ts', find: 'BATCH_MS = 50', replace: 'BATCH_MS = 300' }],
+  },
+  {
+    id: 'GG09',
+    name: 'no-batches',
+    part: 'broadcast/frugal',
+    bug: 'Every value has a message of its own.',
+    rule: 'the messages per operation stay below the target (Gossip Glomers)',
+    scenario: 'broadcast/frugal/targets',
+    expected: ['efficient broadcast'],
+    patches: [
+      {
+        file: 'glomers/gossip.ts',
+        find: 'setTimeout(() => deliver(to), BATCH_MS)',
+        replace: 'queueMicrotask(() => deliver(to))',
+      },
+    ],
+  },
+  {
+    id: 'GG10',
+    name: 'addition-overwritten',
+    part: 'counter',
+    bug: 'An addition reads the sum, and writes the new one without a check.',
+    rule: 'additions at the same time all count (Gossip Glomers)',
+    scenario: 'counter/rush',
+    expected: ['counter converges'],
+    patches: [
+      {
+        file: 'glomers/counter.ts',
+        find: 'await sum.update((value) => value + delta);',
+        replace: "await call('seq-kv', { type: 'write', key: 'sum', value: (await sum.read()) + delta });",
+      },
+    ],
+  },
+  {
+    id: 'GG11',
+    name: 'poll-behind-offset',
+    part: 'kafka/single-node',
+    bug: 'A poll begins behind the offset that it asks for.',
+    rule: 'a poll returns the messages from its offset on, without gaps (Gossip Glomers)',
+    scenario: 'kafka/single-node/logs',
+    expected: ['one log for each key'],
+    patches: [{ file: 'glomers/kafka.ts', find: 'slice(offsets[key])', replace: 'slice(offsets[key] + 1)' }],
+  },
+  {
+    id: 'GG12',
+    name: 'offset-given-twice',
+    part: 'kafka/multi-node',
+    bug: 'A node takes a failed compare-and-swap for a success.',
+    rule: 'each offset of a log has one message (Gossip Glomers)',
+    scenario: 'kafka/multi-node/logs',
+    expected: ['one log for each key'],
+    patches: [{ file: 'glomers/store.ts', find: ".type === 'cas_ok'", replace: '.type !== undefined' }],
+  },
+  {
+    id: 'GG13',
+    name: 'end-taken-for-commit',
+    part: 'kafka/efficient',
+    bug: 'To save messages, a node lists the end of a log as its committed offset.',
+    rule: 'only clients commit offsets (Gossip Glomers)',
+    scenario: 'kafka/efficient/logs',
+    expected: ['one log for each key'],
+    patches: [
+      {
+        file: 'glomers/kafka.ts',
+        find: '(key) => committedOf(key).read()',
+        replace: 'async (key) => (await logOf(key).read()).length',
+      },
+    ],
+  },
+  {
+    id: 'GG14',
+    name: 'own-write-unseen',
+    part: 'txn/single-node',
+    bug: 'Reads do not look at the writes of their own transaction.',
+    rule: 'the steps of a transaction run in order (Gossip Glomers)',
+    scenario: 'txn/single-node/one-client',
+    expected: ['isolation'],
+    patches: [{ file: 'glomers/txn.ts', find: 'own.get(key) ?? ', replace: '' }],
+  },
+  {
+    id: 'GG15',
+    name: 'writes-stay-home',
+    part: 'txn/read-uncommitted',
+    bug: 'Writes never leave their node.',
+    rule: 'writes are replicated to all nodes (Gossip Glomers)',
+    scenario: 'txn/read-uncommitted/replication',
+    expected: ['eventual delivery'],
+    patches: [{ file: 'glomers/txn.ts', find: '  if (own.size > 0) spread(commit);\n', replace: '' }],
+  },
+  {
+    id: 'GG16',
+    name: 'first-write-stays',
+    part: 'txn/read-committed',
+    bug: 'Of two writes of a key in one transaction, others see the first.',
+    rule: 'nobody reads an intermediate write (Adya 1999, G1b)',
+    scenario: 'txn/read-committed/replication',
+    expected: ['isolation'],
+    patches: [
+      {
+        file: 'glomers/txn.ts',
+        find: 'writes: [...own]',
+        replace: "writes: txn.filter(([kind]) => kind === 'w').map((step) => step.slice(1))",
+      },
+    ],
+  },
+  {
+    id: 'GG17',
+    name: 'stale-reads',
+    part: 'maelstrom',
+    bug: 'The keys are kept in a store that may show old values.',
+    rule: 'a read shows every write that was confirmed before it (Herlihy & Wing 1990)',
+    scenario: 'maelstrom/lin-kv',
+    expected: ['linearizable keys'],
+    patches: [{ file: 'glomers/lin-kv.ts', find: "call('lin-kv'", replace: "call('seq-kv'" }],
+  },
 ];

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
+import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { VmHost } from '../../../src/harness/nodes/vm-host.ts';
 import { RunRecorder } from '../../../src/labs/lab-test/observed-run/run-recorder.ts';
@@ -41,7 +41,7 @@ const FOLDER = packagePath('reference', 'labs');
 
 /** Runs a planted bug in its directed test. */
 async function explainedRun(id: string): Promise<ExplainedRun> {
-  const { scenario, patches } = LAB_BUGS.find((bug) => bug.id === id)!;
+  const { scenario, patches } = labBug(id);
   const { entry, title, ...labTest } = definedTest(scenario);
   const entryPath = join(FOLDER, `${entry.name}.ts`);
   const bundle = await bundleSubmission({ entry, entryPath, root: FOLDER, replacements: {}, patches });

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { C02 } from '../../../reference/planted-bugs/labs/shardctrler/C02-ctrl-not-minimal.ts';
-import { C14 } from '../../../reference/planted-bugs/labs/shardctrler/C14-ctrl-move-rebalances.ts';
+import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { findTest } from '../../../src/config/names.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 import type { LabBug } from '../../../src/selfcheck/planted-bug.ts';
@@ -41,8 +40,8 @@ async function verdicts(year: string, name: string, patches: Patches): Promise<s
 }
 
 test.each([
-  ['a move that rebalances', '2022', 'shardctrler/move', C14.patches, 'exact placement'],
-  ['needless moves', '2022', 'shardctrler/minimal-transfers-after-joins', C02.patches, 'minimal transfer'],
+  ['a move that rebalances', '2022', 'shardctrler/move', labBug('C14').patches, 'exact placement'],
+  ['needless moves', '2022', 'shardctrler/minimal-transfers-after-joins', labBug('C02').patches, 'minimal transfer'],
   ['a coordinator that never exits', '2022', 'mapreduce/wc', NEVER_DONE, 'job completion'],
   ['a log that is never trimmed', '2022', 'kvraft/snapshots/snapshot-rpc', NO_SNAPSHOTS, 'the log is trimmed'],
   ['a put that takes 35 s', '2022', 'shardkv/join-leave', lateClerk(35_000), 'progress'],
@@ -51,7 +50,7 @@ test.each([
 });
 
 test.each([
-  ['needless moves', '2024', 'shardctrler/minimal-transfers-after-joins', C02.patches, 'minimal transfer'],
+  ['needless moves', '2024', 'shardctrler/minimal-transfers-after-joins', labBug('C02').patches, 'minimal transfer'],
   ['a coordinator that never exits', '2026', 'mapreduce/wc', NEVER_DONE, 'job completion'],
   ['a job of more than 45 s', '2024', 'mapreduce/wc', SLOW_WORKERS, 'job completion'],
   ['an output file mr-out-10', '2026', 'mapreduce/wc', NUMBERED_FROM_1, 'clean output'],

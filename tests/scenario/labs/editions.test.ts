@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { R19 } from '../../../reference/planted-bugs/labs/raft/R19-truncate-always.ts';
+import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { parseToken, tokenOf } from '../../../src/execution/token.ts';
 import { EDITION } from '../../../src/harness/variation.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
@@ -222,7 +222,9 @@ test('a token or a run file of a later edition is refused', async () => {
 });
 
 test('the failure of a changed test is replayed by its token, and by its shrunk run', async () => {
-  const cwd = buggyReference(...R19.patches.map(({ file, find, replace }) => ({ file, from: find, to: replace })));
+  const cwd = buggyReference(
+    ...labBug('R19').patches.map(({ file, find, replace }) => ({ file, from: find, to: replace })),
+  );
   const runOf = async (...args: string[]) =>
     JSON.parse((await labs([...args, '--course', '2026', '--reporter', 'json'], { cwd })).stdout).parts[0].tests[0];
   const failed = await runOf('test', '3B/overtaken-append', '--seeds', '1');

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { R65 } from '../../../reference/planted-bugs/labs/raft/R65-half-of-the-votes.ts';
-import { R66 } from '../../../reference/planted-bugs/labs/raft/R66-half-of-the-copies.ts';
+import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { findTest } from '../../../src/config/names.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
@@ -15,7 +14,7 @@ test.each([
 });
 
 test('a failure in an ending says what happened there', async () => {
-  const { failure } = await runReference(definedTest(R65.scenario), R65.patches);
+  const { failure } = await runReference(definedTest(labBug('R65').scenario), labBug('R65').patches);
   expect(failure?.actual).toMatch(
     /\nafter the test’s main scenario, starting at [\d.]+ s: the test starts a fresh cluster of four servers/,
   );
@@ -58,8 +57,12 @@ test('a run in which too little happened has no verdict', async () => {
 
 test('with delayed messages an invariant gives a verdict, and a conclusion of the test does not', async () => {
   const strategy = { name: 'priorities', salt: 1 } as const;
-  expect((await runReference(definedTest(R65.scenario), R65.patches, { strategy })).status).toBe('failed');
-  expect((await runReference(definedTest(R66.scenario), R66.patches, { strategy })).status).toBe('inconclusive');
+  expect((await runReference(definedTest(labBug('R65').scenario), labBug('R65').patches, { strategy })).status).toBe(
+    'failed',
+  );
+  expect((await runReference(definedTest(labBug('R66').scenario), labBug('R66').patches, { strategy })).status).toBe(
+    'inconclusive',
+  );
 });
 
 test('backup counts the steps back, however many heartbeats there are, and however slow the steps are', async () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { H10 } from '../../../reference/planted-bugs/labs/shardkv1/H10-shards-block-all.ts';
+import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { checkQuorum } from '../../../reference/variants/raft/check-quorum.ts';
 import { findTest } from '../../../src/config/names.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
@@ -82,7 +82,7 @@ describe('what the original does not check is a further check', () => {
       [inFile('kvsrv/clerk.ts')('{ key, value, version }', "{ key, value: value || '?', version }")],
     ],
     ['4C/speed', 'a log that is never trimmed', [server('    ...env,', '    ...env,\n    maxRaftState: -1,')]],
-    ['5A/progress-join', 'a group that serves nothing while a shard moves', H10.patches],
+    ['5A/progress-join', 'a group that serves nothing while a shard moves', labBug('H10').patches],
     [
       '5C/concurrent-reliable',
       'controllers that change nothing once there are several',

@@ -1,4 +1,4 @@
-import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
+import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
@@ -82,9 +82,6 @@ export async function mistakeWith(name: string, patches: readonly SourcePatch[])
 
 /** The same for a planted bug, in its directed test. */
 export function mistakeOf(id: string): Promise<KeyEvent | undefined> {
-  const { scenario, patches } = known(
-    LAB_BUGS.find((bug) => bug.id === id),
-    `bug ${id}`,
-  );
+  const { scenario, patches } = labBug(id);
   return mistakeWith(scenario, patches);
 }

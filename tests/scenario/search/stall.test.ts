@@ -1,6 +1,6 @@
 import { cpSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
+import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { formatSuspects } from '../../../src/cli/explain/format-suspects.ts';
@@ -40,10 +40,7 @@ async function stallWith(name: string, ...patches: readonly SourcePatch[]) {
 }
 
 function stallOf(id: string) {
-  const { scenario, patches } = known(
-    LAB_BUGS.find((bug) => bug.id === id),
-    `bug ${id}`,
-  );
+  const { scenario, patches } = labBug(id);
   return stallWith(scenario, ...patches);
 }
 

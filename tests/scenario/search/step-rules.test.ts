@@ -1,6 +1,6 @@
 import { cpSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
+import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { noOps } from '../../../reference/variants/raft/no-ops.ts';
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
@@ -100,10 +100,7 @@ test('a leader that has skipped entries is blamed for that, not for how it backs
 });
 
 test('a miscounted vote is shown with the checks of the function that got the reply', async () => {
-  const { scenario, patches } = known(
-    LAB_BUGS.find(({ id }) => id === 'R40'),
-    'bug',
-  );
+  const { scenario, patches } = labBug('R40');
   expect(await wrongStep(scenario, 'safety', ...patches)).toMatchInlineSnapshot(`
     [
       "count-voters: server 4 counts the vote of server 3 twice in term 3",

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
+import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../../src/base/assert.ts';
 import { openWorkspace } from '../../../src/cli/code-options.ts';
 import { planFor } from '../../../src/cli/run-tests/run-tests.ts';
@@ -102,9 +102,8 @@ test('election timeouts below the round trip are named, and no voter is blamed f
 
 test('a follower that always truncates fails the search of 3B, also if entries travel only with heartbeats', async () => {
   const leader = inFile('raft/leader.ts');
-  const truncates = LAB_BUGS.find(({ id }) => id === 'R19');
   const patches = [
-    ...known(truncates, 'bug').patches,
+    ...labBug('R19').patches,
     leader('if (pacing.isWaiting) return;', 'if (peer >= 0) return;'),
     leader(
       'of server.others) void appendEntries(server, peer, []);',

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
-import { known } from '../../../src/base/assert.ts';
+import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { Story } from '../../../src/failures/explain/story.ts';
 import { brokenOnTrail } from '../../../src/failures/obligations/proofs.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
@@ -87,10 +86,7 @@ describe('the story of a service follows its key', () => {
 
 describe('a write that is lost or repeated leads to the step that has made it so', () => {
   async function keyEventsOf(id: string): Promise<string> {
-    const { scenario, patches } = known(
-      LAB_BUGS.find((bug) => bug.id === id),
-      id,
-    );
+    const { scenario, patches } = labBug(id);
     const bugs = patches.map(({ file, find, replace }) => ({ file, from: find, to: replace }));
     const { story } = await explained(scenario, bugs);
     return story.keyEvents.map(({ role, isCause, text }) => `${isCause ? 'cause' : role}: ${text}`).join('\n');

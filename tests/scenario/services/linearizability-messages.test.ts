@@ -1,13 +1,11 @@
 import { expect, test } from 'vitest';
-import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
+import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { worded } from '../../../src/labs/lab-test/worded.ts';
 import { runScenario } from './run-scenario.ts';
 
 /** The failure of a planted bug as a student reads it. */
 async function failureOf(id: string) {
-  const bug = LAB_BUGS.find((candidate) => candidate.id === id);
-  if (bug === undefined) throw new Error(`there is no planted bug ${id}`);
-  const { failure } = await runScenario(bug);
+  const { failure } = await runScenario(labBug(id));
   const { message, expected, actual, hint } = worded(failure);
   return { message, expected, actual, hint };
 }
