@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { rmSync } from 'node:fs';
+import { closeSync, openSync, readdirSync, rmSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { childEnvironment } from '../../base/child-environment.ts';
@@ -42,7 +42,8 @@ export class BackgroundWorkers implements WorkerSource {
   async #connect(): Promise<Socket | undefined> {
     const socket = await tryConnecting(this.#path);
     if (socket !== undefined) return socket;
-    await (this.#started ??= start(this.#path));
+    // Whatever keeps it from starting, the command has workers of its own.
+    await (this.#started ??= start(this.#path).catch(() => {}));
     const second = await tryConnecting(this.#path);
     this.#hasFailed ||= second === undefined;
     return second;
@@ -82,12 +83,16 @@ export class BackgroundWorkers implements WorkerSource {
 /** Starts a background process, and waits until it listens or has had its time. */
 async function start(path: string): Promise<void> {
   const script = packagePath('dist', 'program', 'execution', 'background', 'background-main.cjs');
+  // A child inherits every descriptor that this process has inherited, such as a script's lock, unless it gets another one.
+  const open = new Set(readdirSync('/dev/fd').map(Number));
+  const nothing = openSync('/dev/null', 'r+');
   const child = spawn(process.execPath, [script, path], {
     cwd: '/',
     env: childEnvironment(),
     detached: true,
-    stdio: 'ignore',
+    stdio: Array.from({ length: Math.max(...open) + 1 }, (_, fd) => (open.has(fd) ? nothing : 'ignore')),
   });
+  closeSync(nothing);
   child.on('error', () => {}).unref();
   for (let tries = 0; tries < TRIES && child.pid !== undefined && child.exitCode === null; tries++) {
     await sleep(PAUSE_MS);

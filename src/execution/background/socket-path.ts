@@ -1,20 +1,57 @@
+import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { lstatSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { lstatSync, mkdirSync, readdirSync, readFileSync, readlinkSync, rmSync } from 'node:fs';
+import { getPriority, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { buildId } from '../../base/build-id.ts';
+import { childEnvironment } from '../../base/child-environment.ts';
 import { packagePath } from '../../base/package-path.ts';
 
 /** On macOS the path of a socket has at most so many bytes. */
 const PATH_BYTES_MAX = 103;
 
-/** The socket of the background process of this user and this build; undefined where others could reach one. */
+const GROUP_LIMITS = ['cpu.max', 'cpu.weight', 'memory.max', 'memory.high', 'pids.max'];
+
+/** The socket of the background process of this user, this build and these limits; undefined where others could reach one. */
 export function socketPath(): string | undefined {
   const folder = privateFolder();
   if (folder === undefined) return undefined;
-  const name = createHash('sha256').update(`${buildId()} ${process.execPath} ${packagePath()}`).digest('hex');
+  const name = createHash('sha256')
+    .update(JSON.stringify([buildId(), process.execPath, packagePath(), inheritance()]))
+    .digest('hex');
   const path = join(folder, `${name.slice(0, 16)}.sock`);
   return Buffer.byteLength(path) <= PATH_BYTES_MAX ? path : undefined;
+}
+
+/**
+ * Everything that a process passes on to its children, and that they cannot shed. A command shares its background process only
+ * with those that have the same, so `nice labs test` slows down no later command.
+ */
+function inheritance(): unknown[] {
+  const ofShell = spawnSync('sh', ['-c', 'ulimit -a; ulimit -H -a; umask; ionice'], {
+    encoding: 'utf8',
+    env: childEnvironment(),
+  });
+  // Each window of a terminal may have a control group of its own, so its limits count and not its name.
+  const group = /^0::(.*)/m.exec(ofLinux('/proc/self/cgroup'))?.[1];
+  return [
+    ofShell.stdout,
+    getPriority(),
+    ofLinux('/proc/self/status').match(/^(Gid|Groups|CapEff|NoNewPrivs|Seccomp|Cpus_allowed|Mems_allowed):.*/gm),
+    // The policy of the scheduler, which `chrt` sets.
+    ofLinux('/proc/self/stat').split(') ').at(-1)?.split(' ').slice(37, 39),
+    ofLinux('/proc/self/oom_score_adj'),
+    ['mnt', 'net', 'user'].map((kind) => ofLinux(`/proc/self/ns/${kind}`, readlinkSync)),
+    GROUP_LIMITS.map((name) => ofLinux(`/sys/fs/cgroup${group}/${name}`)),
+  ];
+}
+
+function ofLinux(path: string, read: (path: string, encoding: 'utf8') => string = readFileSync): string {
+  try {
+    return read(path, 'utf8');
+  } catch {
+    return '';
+  }
 }
 
 /** Removes the sockets of all builds. A background process ends when its socket is gone. */
