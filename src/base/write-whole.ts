@@ -13,6 +13,7 @@ export function writeWhole(path: string, text: string | Buffer, mode = 0o666): v
     renameSync(temporary, path);
   } catch (error) {
     rmSync(temporary, { force: true });
-    throw error;
+    // The error of a write names no file.
+    throw Object.assign(error as Error, { path });
   }
 }

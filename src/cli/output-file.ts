@@ -36,7 +36,7 @@ export function writeOutput(path: string, text: string): void {
 function cannotWrite(path: string, cause: unknown): LabsError {
   return new LabsError('bad-output', `cannot write ${path}: ${(cause as Error).message}`, {
     hint: 'name a file in a folder that exists and may be written',
-    cause,
+    cause: Object.assign(cause as Error, { path }),
   });
 }
 

@@ -1,7 +1,7 @@
-import { readFileSync } from 'node:fs';
 import { relative, sep } from 'node:path';
 import { LabsError } from '../base/errors.ts';
 import { labsVersion } from '../base/labs-version.ts';
+import { readJsonText } from '../base/read-input.ts';
 import type { ReportDocument } from '../report/document.ts';
 import type { ReportFacts } from '../report/facts.ts';
 import type { ReportFormat } from '../report/format.ts';
@@ -70,7 +70,7 @@ function checkNeeds({ name, needs = [] }: ReportFormat): void {
 
 function readMetadata(path: string): ReportFacts['metadata'] {
   try {
-    return parseSubmissionMetadata(JSON.parse(readFileSync(path, 'utf8')));
+    return parseSubmissionMetadata(JSON.parse(readJsonText('file of metadata', path)));
   } catch (cause) {
     throw new LabsError('bad-metadata', `cannot read ${path}: ${(cause as Error).message}`, {
       hint: '--metadata expects the JSON file of the grading system, with created_at and assignment',

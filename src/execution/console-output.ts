@@ -4,7 +4,7 @@ const PAUSE_MS = 5;
 
 /**
  * Writes the output of nodes at once, so that nothing is lost when the process is ended. A reader may be slow or stop
- * early (`labs test --verbose | less`), which must not change the result of a test.
+ * early (`labs test --verbose | less`), or the disk may be full, which must not change the result of a test.
  */
 export class ConsoleOutput {
   readonly #fd: number;
@@ -27,11 +27,9 @@ export class ConsoleOutput {
     try {
       return writeSync(this.#fd, bytes, from);
     } catch (error) {
-      const { code } = error as NodeJS.ErrnoException;
-      if (code === 'EPIPE') this.#isRead = false;
       // The command that started this process has made the pipe non-blocking.
-      else if (code === 'EAGAIN') Atomics.wait(this.#never, 0, 0, PAUSE_MS);
-      else throw error;
+      if ((error as NodeJS.ErrnoException).code === 'EAGAIN') Atomics.wait(this.#never, 0, 0, PAUSE_MS);
+      else this.#isRead = false;
       this.#onWait();
       return 0;
     }

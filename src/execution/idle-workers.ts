@@ -1,3 +1,5 @@
+import type { Answer as ScriptAnswer } from '../jail/jailed-script.ts';
+import type { FromWorker } from './messages.ts';
 import { type Exchange, type Worker, WorkerProcess } from './worker-process.ts';
 
 /** The worker that somebody needs. */
@@ -25,6 +27,13 @@ const GIVEN_BACK = {
   death: { report: undefined, isOutOfMemory: false, description: 'the worker process was given back' },
 } as const;
 
+/** True if a worker has answered with an error of its own, which earlier work may have caused. It is not used again. */
+export function hasFailedItself(outcome: Exchange<unknown>): boolean {
+  if ('death' in outcome) return false;
+  const answer = outcome.message as FromWorker | ScriptAnswer;
+  return 'error' in answer || ('run' in answer && answer.run.status === 'harness-error');
+}
+
 interface Idle {
   process: WorkerProcess;
   request: WorkerRequest;
@@ -48,7 +57,7 @@ export class IdleWorkers implements WorkerSource {
     const process = this.#takeIdle(request) ?? new WorkerProcess({ ...request, consoleFd: undefined });
     this.#all.add(process);
     if (this.#isClosed) process.close();
-    let last: Promise<unknown> = Promise.resolve();
+    let last: Promise<Exchange<unknown>> = Promise.resolve(GIVEN_BACK);
     let isLent = true;
     return {
       exchange: <Answer>(message: object): Promise<Exchange<Answer>> => {
@@ -61,9 +70,10 @@ export class IdleWorkers implements WorkerSource {
         if (!isLent) return;
         isLent = false;
         const impatience = setTimeout(() => process.close(), GRACE_MS);
-        void last.then(() => {
+        void last.then((outcome) => {
           clearTimeout(impatience);
-          this.#keep(process, request);
+          if (hasFailedItself(outcome)) this.#end(process);
+          else this.#keep(process, request);
         });
       },
     };

@@ -1,3 +1,5 @@
+import { EXIT } from '../base/exit-code.ts';
+import { MachineTrouble, scarceAddresses, troubleIn } from '../base/machine-trouble.ts';
 import type { CellRun } from './cell-run.ts';
 
 /**
@@ -11,12 +13,24 @@ export function blameHarness(run: CellRun): CellRun {
   return failure.cause === 'not-started' ? atFault(run, 'this machine could not start the servers’ process') : run;
 }
 
-export const MACHINE_HINT =
+const MACHINE_HINT =
   'try again with fewer --jobs, or on a machine that is less busy; if that does not help, please report it';
 
+/** Under `ulimit -v`, a lack of memory or the end of the servers' process says nothing about the submission. */
+export function blameLimit(run: CellRun): CellRun {
+  const trouble = run.status === 'oom' || run.failure?.cause === 'exited' ? scarceAddresses() : undefined;
+  return trouble === undefined ? run : atFault(run, trouble.message, trouble.hint);
+}
+
+/** The error for a jailed process that has ended before it got any code. @param description ends with its last words. */
+export function notStarted(description: string): MachineTrouble {
+  const message = `this machine could not start the servers’ process: ${description}`;
+  return troubleIn(description) ?? new MachineTrouble({ message, hint: MACHINE_HINT, exitCode: EXIT.harness });
+}
+
 /** A run as a fault of the harness. */
-export function atFault(run: CellRun, message: string): CellRun {
+export function atFault(run: CellRun, message: string, hint = MACHINE_HINT): CellRun {
   if (run.failure === null) return run;
   const { cause: _, ...failure } = run.failure;
-  return { ...run, status: 'harness-error', failure: { ...failure, kind: 'harness', message, hint: MACHINE_HINT } };
+  return { ...run, status: 'harness-error', failure: { ...failure, kind: 'harness', message, hint } };
 }

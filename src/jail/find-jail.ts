@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { machineTrouble, troubleIn } from '../base/machine-trouble.ts';
 import { packagePath } from '../base/package-path.ts';
 import { type ChildLimits, childCommand, type Jail, type JailParts } from './jail.ts';
 import { READY } from './ready.ts';
@@ -54,7 +55,7 @@ function lookForJail(): FoundJail {
   return { jail: { ...parts, main, libraries }, missing };
 }
 
-/** The reason why no child starts in this jail; undefined when one does. */
+/** The reason why no child starts in this jail; undefined when one does. @throws MachineTrouble */
 function attempt(jail: Jail): string | undefined {
   const { file, args, env } = childCommand(jail, TRIAL_LIMITS);
   const { error, status, signal, stdout, stderr } = spawnSync(file, args, {
@@ -63,6 +64,9 @@ function attempt(jail: Jail): string | undefined {
     timeout: TRIAL_MS,
     killSignal: 'SIGKILL',
   });
+  // Bubblewrap has the same words for a limit on namespaces.
+  const trouble = machineTrouble(error) ?? (jail.hasBubblewrap ? undefined : troubleIn(String(stderr)));
+  if (trouble !== undefined) throw trouble;
   if (error !== undefined) {
     return (error as NodeJS.ErrnoException).code === 'ENOENT' ? NOT_INSTALLED : error.message;
   }

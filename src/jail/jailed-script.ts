@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { ZodType } from 'zod';
 import { FIXED_LOCALE } from '../base/child-environment.ts';
 import { LabsError } from '../base/errors.ts';
+import { MachineTrouble, machineTrouble, type Trouble } from '../base/machine-trouble.ts';
 import { packagePath } from '../base/package-path.ts';
 import type { Jail, Mount, ProgramLimits } from './jail.ts';
 import { ProgramFailed, runProgram } from './run-program.ts';
@@ -31,7 +32,7 @@ const REAL_MS = 90_000;
 export type Answer =
   | { result: unknown }
   | { refusal: { code: string; message: string; hint?: string } }
-  | { error: string };
+  | { error: string; trouble?: Trouble | undefined };
 
 /**
  * Has a script work on a request, in the jail. Somebody may have taken the script over, so its answer is checked.
@@ -68,7 +69,7 @@ export async function askScript<Result>(
 
 /** @throws the error that the script has met. */
 export function resultOf(answer: Answer): unknown {
-  if ('error' in answer) throw new Error(answer.error);
+  if ('error' in answer) throw answer.trouble ? new MachineTrouble(answer.trouble) : new Error(answer.error);
   if (!('refusal' in answer)) return answer.result;
   const { code, message, hint } = answer.refusal;
   throw new LabsError(code, message, hint === undefined ? {} : { hint });
@@ -99,8 +100,9 @@ export function answerOf(work: Promise<unknown>): Promise<Answer> {
 }
 
 function refusalOf(error: unknown): Answer {
-  if (!(error instanceof LabsError))
-    return { error: error instanceof Error ? (error.stack ?? error.message) : String(error) };
+  const trouble = machineTrouble(error)?.toJSON();
+  if (trouble !== undefined || !(error instanceof LabsError))
+    return { error: error instanceof Error ? (error.stack ?? error.message) : String(error), trouble };
   const { code, message, hint } = error;
   return { refusal: { code, message, ...(hint === undefined ? {} : { hint }) } };
 }

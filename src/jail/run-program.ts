@@ -1,4 +1,7 @@
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { troubleIn } from '../base/machine-trouble.ts';
+import { watchProcess } from '../base/process-tree.ts';
 import { type Jail, type JailedProgram, programCommand, signalBehind } from './jail.ts';
 
 /** Beside the limits of its processes. */
@@ -20,14 +23,12 @@ export class ProgramFailed extends Error {
   override name = 'ProgramFailed';
   readonly fault: ProgramFault;
 
-  constructor(fault: ProgramFault, message: string) {
-    super(message);
+  constructor(fault: ProgramFault, message: string, cause?: unknown) {
+    super(message, { cause });
     this.fault = fault;
   }
 }
 
-/** The words of Node and the C library when the machine has no thread or disk left. */
-const EXHAUSTED = /thread_create|Resource temporarily unavailable|ENOSPC/;
 const SAID_CHARS_MAX = 600;
 const TIME_CHECKS = 10;
 
@@ -43,6 +44,13 @@ export function runProgram(jail: Jail, program: JailedProgram & RunLimits, input
   const { file, args, env } = programCommand(jail, program);
   // A group of its own, so that whatever it has started ends with it.
   const child = spawn(file, args, { env: { PATH: process.env.PATH, ...env }, detached: true });
+  // A program that has not started may have no pipes.
+  if (child.pid === undefined) {
+    return once(child, 'error').then(([error]: Error[]) => {
+      throw new ProgramFailed('not-started', `does not start: ${error?.message}`, error);
+    });
+  }
+  watchProcess(child);
   let reason: ProgramFailed | undefined;
   const end = (fault: ProgramFault, why: string) => {
     reason ??= new ProgramFailed(fault, why);
@@ -69,11 +77,8 @@ export function runProgram(jail: Jail, program: JailedProgram & RunLimits, input
     if (++checks === TIME_CHECKS) end('stopped', `took longer than ${realMs / 1_000} s`);
   }, realMs / TIME_CHECKS);
   return new Promise((resolve, reject) => {
-    const fail = (fault: ProgramFault, message: string) => reject(new ProgramFailed(fault, message));
-    child.once('error', (error) => {
-      clearInterval(patience);
-      fail('not-started', `does not start: ${error.message}`);
-    });
+    const fail = (fault: ProgramFault, message: string, cause?: unknown) =>
+      reject(new ProgramFailed(fault, message, cause));
     child.once('close', (code, signal) => {
       clearInterval(patience);
       if (reason === undefined && code === 0) return resolve(Buffer.concat(output));
@@ -81,8 +86,9 @@ export function runProgram(jail: Jail, program: JailedProgram & RunLimits, input
       if (how === 'SIGXCPU') return fail('limit', `used more than ${limits.cpuS} s of CPU time`);
       if (/out of memory|heap limit/i.test(said)) return fail('limit', `used more than ${limits.dataMb} MB of memory`);
       if (reason !== undefined) return reject(reason);
-      const fault = how === 'SIGKILL' || EXHAUSTED.test(said) ? 'stopped' : 'limit';
-      fail(fault, `ended with ${how}${said === '' ? '' : `: ${said.trim()}`}`);
+      const trouble = troubleIn(said);
+      const fault = how === 'SIGKILL' || trouble !== undefined ? 'stopped' : 'limit';
+      fail(fault, `ended with ${how}${said === '' ? '' : `: ${said.trim()}`}`, trouble);
     });
   });
 }

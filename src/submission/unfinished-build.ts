@@ -1,4 +1,5 @@
 import { LabsError } from '../base/errors.ts';
+import { machineTrouble, scarceAddresses } from '../base/machine-trouble.ts';
 import type { ProgramFailed, ProgramFault } from '../jail/run-program.ts';
 
 /** Only `build-limit` costs points (`unbuiltStatus`). */
@@ -21,9 +22,17 @@ const NO_ROOM = 'this machine is short of processes, memory, disk space or time:
  */
 export function unfinishedBuild(
   tool: 'bundler' | 'compiler',
-  { fault, message }: Pick<ProgramFailed, 'fault' | 'message'>,
+  { fault, message, cause }: Pick<ProgramFailed, 'fault' | 'message' | 'cause'>,
   advice: string,
 ): LabsError {
+  const trouble = machineTrouble(cause) ?? (fault === 'limit' ? scarceAddresses() : undefined);
+  if (trouble !== undefined) {
+    const text = `${trouble.message}\nthe submission was not built: the ${tool} ${message}`;
+    return new LabsError(CODES[fault === 'limit' ? 'stopped' : fault], text, {
+      hint: trouble.hint,
+      exitCode: trouble.exitCode,
+    });
+  }
   const verb = tool === 'bundler' ? 'build' : 'compile';
   const [outcome, hint] = fault === 'limit' ? [`does not ${verb}`, advice] : ['was not built', NO_ROOM];
   return new LabsError(CODES[fault], `the submission ${outcome}: the ${tool} ${message}`, { hint });

@@ -3,8 +3,8 @@ import { chmodSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { machineTrouble } from '../../src/base/machine-trouble.ts';
 import { packagePath } from '../../src/base/package-path.ts';
-import { explainDisk } from '../../src/cli/grade/explain-disk.ts';
 import { Desk, GOOD, HAS_JAIL } from './desk.ts';
 
 describe.skipIf(!HAS_JAIL)('files that the grader may not use', () => {
@@ -42,7 +42,7 @@ describe.skipIf(!HAS_JAIL)('files that the grader may not use', () => {
 });
 
 test.skipIf(process.platform !== 'linux')('a full disk is no fault of labs', async () => {
-  await expect(writeFile('/dev/full', 'x').catch(explainDisk)).rejects.toMatchObject({
+  await expect(writeFile('/dev/full', 'x').catch(machineTrouble)).resolves.toMatchObject({
     exitCode: 2,
     message: expect.stringContaining('the disk is full'),
   });

@@ -1,6 +1,6 @@
 import type { Access, Operation, Value } from '../history.ts';
 import { Unexpected } from './exact-json.ts';
-import { type JsonObject, parseInterval, refuseUnknown } from './json-lines.ts';
+import { type JsonObject, type OtherMembers, parseInterval } from './json-lines.ts';
 
 const MEMBERS = [
   'client',
@@ -18,24 +18,28 @@ const MEMBERS = [
 const EXPECTED_ACCESS = '"op": "read", "write" or "append", with "key" and "value"';
 
 /** An operation of a consistency level's history: `docs/reference/check.md` describes the form. */
-export function parseAccessLine(line: JsonObject): Operation {
-  refuseUnknown(line, MEMBERS);
+export function parseAccessLine(line: JsonObject, others: OtherMembers): Operation {
+  others.note(line, MEMBERS, lacksValue(line, line));
   const { client, callAt, returnAt } = parseInterval(line);
   const aborted = parseAborted(line.aborted);
   const vector = parseVector(line.vector);
   const notified = parseNotified(line.notified);
-  return { client, accesses: parseAccesses(line), callAt, returnAt, aborted, notified, vector };
+  return { client, accesses: parseAccesses(line, others), callAt, returnAt, aborted, notified, vector };
 }
 
-function parseAccesses(line: JsonObject): Access[] {
+function parseAccesses(line: JsonObject, others: OtherMembers): Access[] {
   if (line.transaction === undefined) return [parseAccess(line)];
   if (line.op !== undefined) throw new Unexpected('"op" or "transaction", not both');
   if (!Array.isArray(line.transaction)) throw new Unexpected('"transaction": a list of reads, writes and appends');
   return line.transaction.map((member) => {
     if (typeof member !== 'object' || member === null) throw new Unexpected(`in "transaction" ${EXPECTED_ACCESS}`);
-    refuseUnknown(member, ['op', 'key', 'value', 'watch']);
+    others.note(member, ['op', 'key', 'value', 'watch'], lacksValue(member, line));
     return parseAccess(member as JsonObject);
   });
+}
+
+function lacksValue({ op, value }: JsonObject, line: JsonObject): boolean {
+  return op === 'read' && value === undefined && typeof line.return === 'number' && line.aborted !== true;
 }
 
 function parseAccess({ op, key, value, watch }: JsonObject): Access {

@@ -1,10 +1,11 @@
+import { NESTING_MAX } from '../../base/read-input.ts';
+import { SHALLOW_VALUE, Unexpected } from './exact-json.ts';
+
 /** A set of EDN. Its elements stand in the order of the text, which means nothing. */
 export class EdnSet extends Array<unknown> {
   static override readonly [Symbol.species] = Array;
 }
 
-/** Collections within each other. Deeper ones would overflow the stack. */
-const DEPTH_MAX = 500;
 /** Keywords that are kept, so that each of them takes memory once. */
 const KEYWORDS_MAX = 10_000;
 
@@ -31,7 +32,7 @@ const keywords = new Map<string, string>();
  * Vectors and lists become arrays, and maps become objects. A tag is dropped. Keywords, symbols, characters and numbers
  * that JavaScript would round become their text: a keyword keeps its colon, unless it is the key of a map.
  *
- * @throws SyntaxError for any other text.
+ * @throws SyntaxError for any other text, and Unexpected for too deep a value.
  * @see https://github.com/edn-format/edn
  */
 export function parseEdn(text: string): unknown {
@@ -93,7 +94,7 @@ class EdnReader {
   }
 
   #value(): unknown {
-    if (++this.#depth > DEPTH_MAX) throw new SyntaxError('too deeply nested');
+    if (++this.#depth > NESTING_MAX) throw new Unexpected(SHALLOW_VALUE);
     const value = this.#valueFrom(this.#peek());
     this.#depth--;
     return value;

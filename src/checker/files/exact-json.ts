@@ -1,7 +1,11 @@
+import { NESTING_MAX, tooDeepAt } from '../../base/read-input.ts';
+
 /** A member of an object that is not what it should be; the message says what was expected. */
 export class Unexpected extends Error {
   override readonly name = 'Unexpected';
 }
+
+export const SHALLOW_VALUE = `a value whose brackets are nested at most ${NESTING_MAX} deep`;
 
 /** Finds every number that JavaScript may round to another whole number, and some texts. */
 const MAY_BE_LONG = /\d{16}|\d[eE]\+?\d/;
@@ -11,9 +15,10 @@ const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|(-?\d+)(?:\.(\d+))?(?:[eE]([+
  * Reads JSON. A whole number beyond 2^53 becomes the string of its digits, as in EDN: JavaScript would round it, and so make
  * different values equal. Any smaller number is the nearest double (RFC 8259 §6).
  *
- * @throws SyntaxError for a text that is no JSON, and Unexpected for a number that is neither of these.
+ * @throws SyntaxError for a text that is no JSON, and Unexpected for a number that is neither of these, or too deep a value.
  */
 export function parseExactJson(text: string): unknown {
+  if (text.length > NESTING_MAX && tooDeepAt(text) !== undefined) throw new Unexpected(SHALLOW_VALUE);
   const value: unknown = JSON.parse(text);
   return MAY_BE_LONG.test(text) ? JSON.parse(text.replaceAll(STRING_OR_NUMBER, exactToken)) : value;
 }

@@ -1,3 +1,4 @@
+import leven from 'leven';
 import { LineReader, ParseError } from 'porcupine-ts';
 import { parseExactJson, Unexpected } from './exact-json.ts';
 import { TimeLine } from './time-line.ts';
@@ -79,8 +80,38 @@ export function parseInterval(line: JsonObject): Interval {
   return { client, callAt: call, returnAt: returned };
 }
 
-/** @throws Unexpected for a member that is none of the known ones. */
-export function refuseUnknown(line: JsonObject, known: readonly string[]): void {
-  const unknown = Object.keys(line).find((name) => !known.includes(name));
-  if (unknown !== undefined) throw new Unexpected(`no member ${JSON.stringify(unknown)} (known: ${known.join(', ')})`);
+/**
+ * The members of a file's objects that mean nothing to labs, such as a recorder's `node`. They are ignored, unless they may
+ * stand for a member that is absent: an operation without its `return` or its result fits nearly every order.
+ */
+export class OtherMembers {
+  readonly names = new Set<string>();
+  readonly #seen = new Set<string>();
+
+  /**
+   * @param lacksResult true for a read that has returned without a value.
+   * @throws Unexpected for a member that seems to be a known one.
+   */
+  note(object: JsonObject, known: readonly string[], lacksResult = false): void {
+    for (const name of Object.keys(object)) {
+      if (known.includes(name)) this.#seen.add(name);
+      else if (lacksResult || known.some((meant) => !(meant in object) && isMisspelt(name, meant)))
+        throw new Unexpected(`no member ${JSON.stringify(name)} (known: ${known.join(', ')})`);
+      else if (this.names.size < OTHER_NAMES_MAX) this.names.add(name);
+    }
+  }
+
+  /** Those of the given members that no object has, if others may stand for them. */
+  replaced(wanted: readonly string[]): string[] {
+    return this.names.size === 0 ? [] : wanted.filter((name) => !this.#seen.has(name));
+  }
+}
+
+const OTHER_NAMES_MAX = 10;
+
+function isMisspelt(name: string, meant: string): boolean {
+  const lower = name.toLowerCase();
+  if (lower === meant) return true;
+  if (meant.length < 4 || Math.abs(lower.length - meant.length) > 2) return false;
+  return leven(lower, meant) <= (meant.length > 5 ? 2 : 1) || [...lower].sort().join() === [...meant].sort().join();
 }

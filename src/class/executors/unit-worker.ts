@@ -1,4 +1,5 @@
 import { LabsError } from '../../base/errors.ts';
+import { machineTrouble } from '../../base/machine-trouble.ts';
 import type { CellRun } from '../../execution/cell-run.ts';
 import { CellRunner } from '../../execution/cell-runner.ts';
 import { atFault } from '../../execution/machine-fault.ts';
@@ -64,11 +65,12 @@ function isAtLimitOfMachine({ status, failure }: CellRun): boolean {
 }
 
 /** Code that cannot be loaded has failed every test; that we could not load it costs no points. */
-function verdictOnLoading(error: unknown, code: LabCode): CellRun {
+function verdictOnLoading(thrown: unknown, code: LabCode): CellRun {
+  const error = machineTrouble(thrown) ?? thrown;
   if (error instanceof LabsError) {
     const reason = code.withoutPlace(error.message);
     const status = unbuiltStatus(error);
-    return { ...unbuiltRun(status === 'inconclusive' ? reason.replace(/:?$/m, `: ${error.hint}`) : reason), status };
+    return { ...unbuiltRun(status === 'build-error' ? reason : reason.replace(/:?$/m, `: ${error.hint}`)), status };
   }
   const message = error instanceof Error ? (error.stack ?? error.message) : String(error);
   return atFault(unbuiltRun(message), 'the harness could not load the submission');

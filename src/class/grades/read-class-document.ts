@@ -1,6 +1,7 @@
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
+import { readJsonText } from '../../base/read-input.ts';
 import { refuseNewer } from '../../base/refuse-newer.ts';
 import { type ClassDocument, classSchema } from './class-document.ts';
 
@@ -38,7 +39,7 @@ export function readClassDocument(run: string): ClassDocument {
 
 function read(path: string): string {
   try {
-    return readFileSync(path, 'utf8');
+    return readJsonText('file of a class run', path);
   } catch (cause) {
     throw new LabsError('no-grades', `cannot read ${path}: ${(cause as Error).message}`, {
       hint: `name the folder with the results of \`labs grade\`, or the ${GRADES_NAME} in it`,

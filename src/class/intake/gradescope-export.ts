@@ -1,9 +1,9 @@
-import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod';
 import { encodingOf } from '../../base/encoding-of.ts';
 import { LabsError } from '../../base/errors.ts';
+import { readInput } from '../../base/read-input.ts';
 import { asSubmission, type FoundSubmission, type Place } from './found-submission.ts';
 import { GRADESCOPE_LIST } from './platform-name.ts';
 
@@ -49,7 +49,7 @@ export async function gradescopeSubmissions(folder: string, places: readonly Pla
 async function readList(path: string): Promise<Map<string, Listed>> {
   const { parseAllDocuments } = await import('yaml');
   try {
-    const bytes = readFileSync(path);
+    const bytes = readInput('file of metadata', path);
     // Every value stays text, so that ids keep their zeros.
     const documents = parseAllDocuments(bytes.toString(encodingOf(bytes)), { schema: 'failsafe', logLevel: 'error' });
     const list = new Map<string, Listed>();

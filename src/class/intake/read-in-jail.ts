@@ -46,6 +46,7 @@ export async function readInJail(upload: Upload, jail: Jail): Promise<Submission
       `the submission cannot be read: the program that reads it ${error.message}`,
       {
         hint: 'submit a folder or an archive of plain source files',
+        cause: error,
       },
     );
   }
@@ -77,6 +78,7 @@ export async function unpackInJail(download: Download, jail: Jail): Promise<[str
       `${download.path} cannot be unpacked: the program that reads it ${error.message}`,
       {
         hint: 'unpack it yourself, and name the folder',
+        cause: error,
       },
     );
   }

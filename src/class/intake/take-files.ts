@@ -2,6 +2,7 @@ import { accessSync, constants, cpSync, existsSync, rmSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
+import { machineTrouble } from '../../base/machine-trouble.ts';
 import type { Jail } from '../../jail/jail.ts';
 import { SIGNS } from '../../submission/find-submission.ts';
 import type { Sign } from '../../submission/submission.ts';
@@ -54,6 +55,8 @@ export async function takeFiles(
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENAMETOOLONG') return { question: unreadable(error).message };
     if (!(error instanceof LabsError)) throw error;
+    const trouble = machineTrouble(error);
+    if (trouble !== undefined) return { question: `${trouble.message}: ${trouble.hint}` };
     return { question: error.message.replaceAll(path, basename(path)) };
   } finally {
     rmSync(joined, { recursive: true, force: true });

@@ -34,12 +34,9 @@ export function writePages(pages: ReadonlyMap<string, string>, folder: string): 
     }
     replace(target, report, join(fresh, 'old'));
   } catch (cause) {
-    const isFull = ['ENOSPC', 'EDQUOT'].includes((cause as NodeJS.ErrnoException).code ?? '');
     throw new LabsError('bad-output', `cannot write the report to ${folder}: ${(cause as Error).message}`, {
-      hint: isFull
-        ? 'free some disk space, and repeat the command'
-        : 'name a folder that you may write to with --out DIR',
-      cause,
+      hint: 'name a folder that you may write to with --out DIR',
+      cause: Object.assign(cause as Error, { path: folder }),
     });
   } finally {
     if (fresh !== undefined) rmSync(fresh, { recursive: true, force: true });

@@ -1,6 +1,6 @@
 import { createHmac } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { LabsError } from '../../base/errors.ts';
+import { readInput } from '../../base/read-input.ts';
 import { OPEN_SEED_MAX } from '../../harness/simulation/hidden-seed.ts';
 
 export const SECRET_VARIABLE = 'LABS_COURSE_SECRET';
@@ -82,7 +82,7 @@ export function requireSecret(secret: CourseSecret | undefined, purpose: string)
 
 function readSecret(file: string): string {
   try {
-    return readFileSync(file, 'utf8');
+    return readInput('secret', file).toString();
   } catch (cause) {
     throw new LabsError('no-secret', `cannot read the secret in ${file}: ${(cause as Error).message}`, {
       hint: '--secret-file expects a file that holds only the secret',

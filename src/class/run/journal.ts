@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
 import { LabsError } from '../../base/errors.ts';
+import { readInput } from '../../base/read-input.ts';
 import { checkRecord, type JournalRecord } from '../record/journal-record.ts';
 import { migratedFailure } from '../record/migrated-failure.ts';
 
@@ -38,7 +39,7 @@ const RECORD_KEY = ',"record":';
  * file.
  */
 export function readJournal(path: string): JournalContents {
-  const bytes = readFileSync(path);
+  const bytes = readInput('journal', path);
   const records: JournalRecord[] = [];
   let head = GENESIS;
   let start = 0;

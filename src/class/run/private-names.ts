@@ -1,7 +1,8 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { LabsError } from '../../base/errors.ts';
+import { readJsonText } from '../../base/read-input.ts';
 import type { Person } from '../people/keys.ts';
 import { Pseudonyms } from '../people/pseudonyms.ts';
 import { type CourseSecret, requireSecret } from '../record/course-secret.ts';
@@ -50,7 +51,7 @@ export function withNames<P extends Person>(entries: readonly P[], folder: strin
 export function readNames(folder: string): Pseudonyms['people'] {
   const path = join(folder, PEOPLE_FILE);
   try {
-    return existsSync(path) ? peopleSchema.parse(JSON.parse(readFileSync(path, 'utf8'))) : {};
+    return existsSync(path) ? peopleSchema.parse(JSON.parse(readJsonText('file of a class run', path))) : {};
   } catch (cause) {
     throw new LabsError('broken-run', `cannot read the students' names in ${path}: ${(cause as Error).message}`, {
       hint: 'restore the file from a copy, or delete it to continue with pseudonyms in place of the students’ names',

@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs';
 import * as z from 'zod';
 import { LabsError } from '../../base/errors.ts';
+import { readJsonText } from '../../base/read-input.ts';
 import { refuseNewer } from '../../base/refuse-newer.ts';
 import type { JournalRecord } from '../record/journal-record.ts';
 import type { Unit } from '../record/units.ts';
@@ -24,7 +24,7 @@ export const NO_TIMINGS: Timings = { version: 1, testMs: {} };
 export function readTimings(path: string): Timings {
   let value: unknown;
   try {
-    value = JSON.parse(readFileSync(path, 'utf8'));
+    value = JSON.parse(readJsonText('file of a class run', path));
   } catch (cause) {
     throw new LabsError('bad-timings', `cannot read the test durations in ${path}: ${(cause as Error).message}`, {
       hint: '--timings expects the timings.json of an earlier run folder',

@@ -1,6 +1,7 @@
-import { readFileSync } from 'node:fs';
 import { type CsvError, parse } from 'csv-parse/sync';
 import { LabsError } from '../../base/errors.ts';
+import { readInput } from '../../base/read-input.ts';
+import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { AUTOLAB_HEADER, isOfAutolab, type Meaning, meaningOf, recognize, type TableKind } from './columns.ts';
 import { decodeTable } from './decode-table.ts';
@@ -17,6 +18,8 @@ export interface Row {
 const SEPARATORS = [',', ';', '\t', '|'] as const;
 /** Number of lines among which the header is looked for. */
 const TITLE_LINES_MAX = 20;
+/** Each line takes hundreds of bytes of memory, however short it is. */
+export const TABLE_LINES_MAX = 500_000;
 /** The first cell of a spreadsheet's sums, or the end of a block that was copied from Markdown. */
 const FOOTER = /^(totals?|average|summe|合计|```):?$/i;
 
@@ -38,7 +41,7 @@ export class Table {
   static read(file: string): Table {
     let bytes: Buffer;
     try {
-      bytes = readFileSync(file);
+      bytes = readInput('table', file);
     } catch (cause) {
       throw new LabsError('bad-table', `cannot read ${file}: ${(cause as Error).message}`, {
         hint: 'name a CSV file',
@@ -55,7 +58,16 @@ export class Table {
   /** @throws LabsError with the line that is no row of a table. */
   constructor(file: string, text: string) {
     this.file = file;
-    const lines = text.replace(/^\ufeff/, '').split(/(?<=\n|\r(?!\n))/);
+    const lines = text.replace(/^\ufeff/, '').split(/(?<=\n|\r(?!\n))/, TABLE_LINES_MAX + 1);
+    if (lines.length > TABLE_LINES_MAX) {
+      throw new LabsError(
+        'bad-table',
+        `${file} has more than ${showNumber(TABLE_LINES_MAX)} lines, which is the most that a table may have`,
+        {
+          hint: 'name a CSV file with one row for each student, and remove empty rows at its end',
+        },
+      );
+    }
     const { skipped, separator } = findHeader(lines);
     const body = lines.slice(skipped).join('');
     this.#title = text.slice(0, text.length - body.length);
@@ -198,8 +210,10 @@ function cleaned(cell: string): string {
 
 /** A number that is not negative, with a decimal point or comma; undefined for any other text. */
 export function numberIn(cell: string): number | undefined {
-  // `1,000.00` has both signs, and `1,000` could mean either.
-  const text = cell.replace(/^(\d{1,3})[.,](\d{3}[.,]\d+)$/, '$1$2');
+  // Keyboards for Chinese and Japanese write digits in full width. `1,000.00` has both signs, and `1,000` could mean either.
+  const text = cell
+    .replace(/[！-～]/g, (wide) => wide.normalize('NFKC'))
+    .replace(/^(\d{1,3})[.,](\d{3}[.,]\d+)$/, '$1$2');
   return /^\+?\d*[.,]?\d+(E[+-]\d\d)?$/i.test(text) && !/^[1-9]\d*,\d{3}$/.test(text)
     ? Number(text.replace(',', '.'))
     : undefined;

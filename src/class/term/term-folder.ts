@@ -1,7 +1,8 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, renameSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { makeFolder } from '../../base/make-folder.ts';
+import { readJsonText } from '../../base/read-input.ts';
 import { refuseNewer } from '../../base/refuse-newer.ts';
 import { RunFolder } from '../run/run-folder.ts';
 import { type TermDocument, termSchema } from './term-document.ts';
@@ -63,7 +64,7 @@ export class TermFolder {
     const hint = `\`labs term\` counts the late days and rebuilds the file: labs term ${this.path}`;
     let document: TermDocument;
     try {
-      const value: unknown = JSON.parse(readFileSync(path, 'utf8'));
+      const value: unknown = JSON.parse(readJsonText('file of a class run', path));
       refuseNewer(path, value, 1);
       document = termSchema.parse(value);
     } catch (cause) {

@@ -1,16 +1,12 @@
-/** The thread of `check-in-thread.ts`. */
-import { parentPort, workerData } from 'node:worker_threads';
-import { LabsError } from '../../base/errors.ts';
-import type { ThreadAnswer, ThreadQuestion } from './check-in-thread.ts';
+/** The process of `check-apart.ts`. Its result is null if an allocation fails. */
+import { known } from '../../base/assert.ts';
+import { isFailedAllocation } from '../../base/machine-trouble.ts';
+import { answerOf } from '../../jail/jailed-script.ts';
+import type { CheckQuestion } from './check-apart.ts';
 import { reportOn } from './run-check.ts';
 
-async function answer({ file, options }: ThreadQuestion): Promise<ThreadAnswer> {
-  try {
-    return { report: await reportOn(file, options) };
-  } catch (error) {
-    if (!(error instanceof LabsError)) throw error;
-    return { refusal: { code: error.code, message: error.message, hint: error.hint } };
-  }
-}
-
-parentPort?.postMessage(await answer(workerData));
+const { file, options } = JSON.parse(known(process.argv[2], 'question')) as CheckQuestion;
+const report = reportOn(file, options).catch((error: unknown) =>
+  isFailedAllocation(error) ? null : Promise.reject(error),
+);
+process.send?.(await answerOf(report), () => process.exit());

@@ -10,7 +10,7 @@ import {
 import { LabsError } from '../../base/errors.ts';
 import { describeOperation } from '../../checker/describe.ts';
 import { parseAccessLine } from '../../checker/files/access-lines.ts';
-import type { Lined } from '../../checker/files/json-lines.ts';
+import { type JsonObject, type Lined, OtherMembers } from '../../checker/files/json-lines.ts';
 import { objectLineParser } from '../../checker/files/object-lines.ts';
 import { type Operation as Accesses, HistoryError } from '../../checker/history.ts';
 import type { Level } from '../../checker/level.ts';
@@ -41,15 +41,56 @@ export interface CheckedFile {
 
 /** Judges a file in any format but `edn`. @throws LabsError when the format does not match the question. */
 export async function checkSubject(file: OpenedFile, subject: Subject, budgets: CheckOptions): Promise<CheckedFile> {
+  const others = new OtherMembers();
+  const checked = await checkLines(file, subject, budgets, others);
+  if (others.names.size === 0) return checked;
+  const remark = `labs has ignored the members that it does not know: ${quoted(others.names)}`;
+  return { ...checked, reason: checked.reason === undefined ? remark : `${checked.reason}\n${remark}` };
+}
+
+/** @param wanted members without which a history says nearly nothing. */
+async function readMembers<Operation>(
+  file: OpenedFile,
+  parse: (line: JsonObject) => Operation,
+  others: OtherMembers,
+  wanted: readonly string[],
+): Promise<Lined<Operation>[]> {
+  const lined = await readJsonLines(file, parse);
+  const absent = others.replaced(wanted);
+  if (absent.length === 0) return lined;
+  throw new LabsError(
+    'bad-history',
+    `no operation in ${file.name} has ${quoted(absent)}, but some have ${quoted(others.names)}, which labs does not know`,
+    {
+      hint: 'rename or remove these members: docs/reference/check.md describes the known ones',
+    },
+  );
+}
+
+function quoted(names: Iterable<string>): string {
+  return [...names].map((name) => JSON.stringify(name)).join(', ');
+}
+
+async function checkLines(
+  file: OpenedFile,
+  subject: Subject,
+  budgets: CheckOptions,
+  others: OtherMembers,
+): Promise<CheckedFile> {
   if (isSharedObject(subject)) {
     const lined =
       file.format === 'jsonl'
-        ? await readJsonLines(file, objectLineParser(subject))
+        ? await readMembers(file, objectLineParser(subject, others), others, ['return', 'output'])
         : (await readOperations(file)).map((operation) => ({ line: operation.callAt, operation }));
     return checkObject(file, subject.model, lined, budgets);
   }
   if (isLevel(subject) && file.format === 'jsonl') {
-    return checkLevel(file, subject, await readJsonLines(file, parseAccessLine), budgets);
+    return checkLevel(
+      file,
+      subject,
+      await readMembers(file, (line) => parseAccessLine(line, others), others, ['return']),
+      budgets,
+    );
   }
   const needed = isLevel(subject) ? 'reads, writes and appends in JSON lines' : 'Jepsen or Maelstrom';
   throw new LabsError('wrong-format', `${subject.id} needs a history of ${needed}`, {

@@ -4,6 +4,7 @@ import { StringDecoder } from 'node:string_decoder';
 import { type HistoryParser, jepsenEtcdParser, porcupineKvParser } from 'porcupine-ts';
 import { encodingOf } from '../../base/encoding-of.ts';
 import { LabsError } from '../../base/errors.ts';
+import { INPUT_BYTES_MAX } from '../../base/read-input.ts';
 import { showNumber } from '../../base/show-number.ts';
 import { suggest } from '../../base/suggest.ts';
 import { type JepsenHistory, JepsenParser } from '../../checker/files/jepsen.ts';
@@ -12,8 +13,7 @@ import { JsonLinesParser, type JsonObject, type Lined, lineParser } from '../../
 import { OuterMaps } from '../../checker/files/outer-maps.ts';
 
 const CHUNK_BYTES = 2 ** 20;
-/** The largest history. Its check takes several times as much memory. */
-const BYTES_MAX = 1_200_000_000;
+const BYTES_MAX = INPUT_BYTES_MAX.history;
 
 /** The known formats of files. A format may be fixed to the history of one kind of object. */
 export const FORMATS = {

@@ -15,7 +15,9 @@ export interface CheckFileOptions {
   maxMemory?: string;
 }
 
-/** The result of a check as plain data. */
-export interface Report extends Omit<CheckedFile, 'draw'>, Pick<OpenedFile, 'name' | 'format'> {
-  model: string;
+/** The result of a check as plain data. A check that runs out of memory knows neither format, model nor operations. */
+export interface Report extends Omit<CheckedFile, 'draw' | 'operations'>, Pick<OpenedFile, 'name'> {
+  format?: OpenedFile['format'];
+  model?: string;
+  operations?: number;
 }

@@ -2,6 +2,7 @@ import chalk from 'chalk';
 import { ParseError } from 'porcupine-ts';
 import { LabsError } from '../../base/errors.ts';
 import { EXIT } from '../../base/exit-code.ts';
+import { scarceAddresses } from '../../base/machine-trouble.ts';
 import { ERROR_MAX, shownText } from '../../base/shown-text.ts';
 import { suggest } from '../../base/suggest.ts';
 import { wrapText } from '../../base/wrap-text.ts';
@@ -13,7 +14,7 @@ import type { CheckOptions } from '../../checker/verdict.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
 import { parseCount } from '../parse-count.ts';
 import { windowColumns } from '../window-columns.ts';
-import { checkInThread } from './check-in-thread.ts';
+import { checkApart } from './check-apart.ts';
 import { type CheckRequest, checkJepsen } from './check-jepsen.ts';
 import { type CheckedFile, checkSubject } from './check-subject.ts';
 import { bytesAt, FORMATS, type OpenedFile, openHistory } from './read-history.ts';
@@ -21,7 +22,7 @@ import type { CheckFileOptions, Report } from './report.ts';
 import { findSubject, isSharedObject, type Subject } from './subjects.ts';
 
 /** A smaller history fits into any heap. */
-const THREAD_BYTES_MIN = 8 * 2 ** 20;
+const APART_BYTES_MIN = 8 * 2 ** 20;
 
 const EXIT_OF = { ok: EXIT.passed, illegal: EXIT.failed, unknown: EXIT.inconclusive } as const;
 
@@ -42,7 +43,8 @@ export async function runCheck(file: string | undefined, options: CheckFileOptio
     });
   }
   if (options.html !== undefined) checkOutput(options.html);
-  const report = await (bytesAt(file) < THREAD_BYTES_MIN ? reportOn(file, options) : checkInThread({ file, options }));
+  const fits = bytesAt(file) < APART_BYTES_MIN && scarceAddresses() === undefined;
+  const report = await (fits ? reportOn(file, options) : checkApart({ file, options }));
   process.stdout.write(options.reporter === 'json' ? asJson(report) : asText(report));
   return EXIT_OF[report.outcome];
 }
@@ -137,10 +139,11 @@ function writePicture(path: string, { name }: OpenedFile, subject: Subject, { dr
 }
 
 function asText({ name, model, outcome, anomaly, reason, witness, operations }: Report): string {
+  const colour = { ok: chalk.green, illegal: chalk.red, unknown: chalk.yellow }[outcome];
+  if (model === undefined) return `${colour(outcome)}  ${name}\n${indented('reason', [reason ?? ''])}\n`;
   const subject = findSubject(model);
   const size = `${operations} operation${operations === 1 ? '' : 's'}`;
   const promise = isSharedObject(subject) ? `linearizability of a ${subject.id}` : subject.id;
-  const colour = { ok: chalk.green, illegal: chalk.red, unknown: chalk.yellow }[outcome];
   const lines = [`${colour(outcome)}  ${promise}${anomaly === undefined ? '' : ` (${anomaly})`}: ${name}, ${size}`];
   if (reason !== undefined) lines.push(indented('reason', reason.split('\n')));
   if (witness.length > 0) {
@@ -155,7 +158,16 @@ function indented(title: string, lines: readonly string[]): string {
 }
 
 function asJson(report: Report): string {
-  const { name, format, model, outcome, operations, anomaly = null, reason = null, witness } = report;
+  const {
+    name,
+    format = null,
+    model = null,
+    outcome,
+    operations = null,
+    anomaly = null,
+    reason = null,
+    witness,
+  } = report;
   const document = {
     version: 1,
     tool: 'labs',

@@ -1,6 +1,5 @@
 import { Command, Option } from 'commander';
 import { addConfigOptions, addSuiteOptions } from '../config-options.ts';
-import { explainDisk } from './explain-disk.ts';
 import type { GradeOptions } from './grade-options.ts';
 
 /** Adds the options of all commands that run a class. */
@@ -34,7 +33,7 @@ export function gradeCommand(): Command {
     .option('--no-anonymous', 'bring the names of an anonymous run back');
   return addGradeOptions(command).action(async (paths: string[], options: GradeOptions) => {
     const { runGrade } = await import('./run-grade.ts');
-    process.exitCode = await runGrade(paths, options).catch(explainDisk);
+    process.exitCode = await runGrade(paths, options);
   });
 }
 

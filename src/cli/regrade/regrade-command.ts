@@ -1,5 +1,4 @@
 import { Command, Option } from 'commander';
-import { explainDisk } from '../grade/explain-disk.ts';
 import { addGradeOptions } from '../grade/grade-command.ts';
 import type { RegradeOptions } from './regrade-options.ts';
 
@@ -22,6 +21,6 @@ export function regradeCommand(): Command {
     .option('--where <condition>', 'only students to whom this applies: score<max, status=incomplete, …');
   return addGradeOptions(command).action(async (run: string, options: RegradeOptions) => {
     const { runRegrade } = await import('./run-regrade.ts');
-    process.exitCode = await runRegrade(run, options).catch(explainDisk);
+    process.exitCode = await runRegrade(run, options);
   });
 }

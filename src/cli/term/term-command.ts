@@ -1,6 +1,5 @@
 import { Command, Option } from 'commander';
 import { addConfigOptions } from '../config-options.ts';
-import { explainDisk } from '../grade/explain-disk.ts';
 import type { TermOptions } from './run-term.ts';
 
 /** `labs term [folder]` */
@@ -11,6 +10,6 @@ export function termCommand(): Command {
     .addOption(new Option('--reporter <name>', 'output format').choices(['text', 'json']).default('text'));
   return addConfigOptions(command).action(async (folder: string, options: TermOptions) => {
     const { runTerm } = await import('./run-term.ts');
-    process.exitCode = await runTerm(folder, options).catch(explainDisk);
+    process.exitCode = await runTerm(folder, options);
   });
 }

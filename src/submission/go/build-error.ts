@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
+import { troubleIn } from '../../base/machine-trouble.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { BREAKS_COMPILERS, unfinishedBuild } from '../unfinished-build.ts';
 import { howToGetGo, minorVersion, unsupportedGo } from './go-versions.ts';
@@ -28,16 +29,10 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-/** Go's words for a machine without threads or disk. A line that names a Go file may quote the submission. */
-const EXHAUSTED =
-  /^(?!\s|.*\.go:\d).*(failed to create new OS thread|resource temporarily unavailable|no space left on device)/im;
-
-/** The error for an output of the `go` command that shows a machine without threads or disk. */
+/** The error for an output of the `go` command that shows a shortage of the machine. */
 export function exhaustedMachine(output: string): LabsError | undefined {
-  const lack = EXHAUSTED.exec(output)?.[0];
-  if (lack === undefined) return undefined;
-  const message = `does not start or finish: ${lack}`;
-  return unfinishedBuild('compiler', { fault: 'not-started', message }, BREAKS_COMPILERS);
+  // A line that is indented or names a place in a Go file may quote the submission.
+  return troubleIn(output.match(/^(?!\s|.*\.go:\d).*/gm)?.join('\n') ?? '');
 }
 
 export interface FailedBuild {

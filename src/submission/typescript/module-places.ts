@@ -1,5 +1,6 @@
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
+import { readJsonText } from '../../base/read-input.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
 import { parseJson } from '../../config/parse-json.ts';
 
@@ -29,7 +30,7 @@ export function modulePlaces(folder: string, courseEntries: Readonly<Record<stri
 
 function readOwnConfig(path: string): { submission?: unknown; entries?: object } {
   try {
-    const { submission, entries } = parseJson(readFileSync(path, 'utf8')) as {
+    const { submission, entries } = parseJson(readJsonText('config', path)) as {
       submission?: unknown;
       entries?: unknown;
     };

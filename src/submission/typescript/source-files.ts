@@ -1,10 +1,10 @@
 import { readFileSync, statSync } from 'node:fs';
 import { extname, join, relative } from 'node:path';
 import type { Loader, OnLoadResult, Plugin } from 'esbuild';
+import { INPUT_BYTES_MAX, TOO_DEEP, tooDeepAt } from '../../base/read-input.ts';
 import { applyPatches, type SourcePatch } from '../source-patch.ts';
 
-/** More of one module than anybody writes, bytes. */
-const SOURCE_BYTES_MAX = 5_000_000;
+const SOURCE_BYTES_MAX = INPUT_BYTES_MAX['source file'];
 
 const LOADERS: Readonly<Record<string, Loader>> = {
   '.ts': 'ts',
@@ -51,6 +51,12 @@ export function sourceFiles(root: string, patches: readonly SourcePatch[]): Plug
           );
         }
         const source = readFileSync(path, 'utf8').replace(MAP_COMMENT, '$1 ');
+        // The brackets in the regular expressions of a large package may add up.
+        const deep = loader === 'text' || path.includes('node_modules') ? undefined : tooDeepAt(source);
+        if (deep !== undefined) {
+          const location = { file: relative(root, path), line: deep.line, column: deep.column - 1 };
+          return { errors: [{ text: TOO_DEEP, location }] };
+        }
         const file = patched.get(path);
         return { contents: file === undefined ? source : applyPatches(source, file, patches), loader };
       });

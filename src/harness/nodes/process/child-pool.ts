@@ -23,6 +23,8 @@ export class ChildPool {
   /** The children that have been given back at least once. */
   readonly #served = new WeakSet<Child>();
   #hasUsedDied = false;
+  /** Number of children that were killed from outside since a run has last ended without a repetition. */
+  #killed = 0;
 
   constructor({ spares, isReusing, ...options }: ChildPoolOptions) {
     this.#options = { ...options, pipes: new PipeMaker() };
@@ -55,15 +57,19 @@ export class ChildPool {
   }
 
   /** See {@link Child.death}. */
-  death(child: Child, cause: BrokenChannel): Promise<Death> {
+  async death(child: Child, cause: BrokenChannel): Promise<Death> {
     if (this.#served.has(child)) this.#hasUsedDied = true;
-    return child.death(cause);
+    const death = await child.death(cause);
+    // A system that is out of memory may kill any process. Only a second time points to the submission.
+    if (child.wasKilled && this.#killed++ === 0) this.#hasUsedDied = true;
+    return death;
   }
 
-  /** Has a child died that had served before? Says so once. */
+  /** Has a child died that had served before, or that the system has killed? Says so once. */
   hasUsedDied(): boolean {
     const hasUsedDied = this.#hasUsedDied;
     this.#hasUsedDied = false;
+    if (!hasUsedDied) this.#killed = 0;
     return hasUsedDied;
   }
 

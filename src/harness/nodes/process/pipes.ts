@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { known } from '../../../base/assert.ts';
 import { LabsError } from '../../../base/errors.ts';
+import { troubleIn } from '../../../base/machine-trouble.ts';
 
 /** A pipe whose both ends block: Node's own are asynchronous on the side of the parent. */
 export interface Pipe {
@@ -38,11 +39,11 @@ function makePipes(): Pipe[] {
   const folder = mkdtempSync(join(tmpdir(), 'labs-pipes-'));
   try {
     const names = Array.from({ length: BATCH }, (_, i) => join(folder, `${i}`));
-    const { status, error } = spawnSync('mkfifo', ['-m', '600', ...names], { stdio: 'ignore' });
+    const { status, error, stderr } = spawnSync('mkfifo', ['-m', '600', ...names]);
     if (status !== 0) {
       throw new LabsError('no-pipes', `cannot make named pipes in ${folder}`, {
         hint: 'the process host needs the command mkfifo and a folder for temporary files (TMPDIR) that may be written',
-        cause: error,
+        cause: error ?? troubleIn(String(stderr)),
       });
     }
     return names.map(openBothEnds);

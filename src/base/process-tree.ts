@@ -1,0 +1,89 @@
+import { type ChildProcess, spawnSync } from 'node:child_process';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+
+/** The unit of /proc: `getconf CLK_TCK` is 100 on every Linux that Node runs on. */
+const MS_PER_TICK = 10;
+const NS_PER_MS = 1e6;
+
+const CHECK_MS = 500;
+/** A process counts as stopped after so many checks in a row. A clock would go on after Ctrl-Z, which stops the checks too. */
+const STOPPED_CHECKS = 4;
+
+/**
+ * CPU time used so far by a process and by the processes that it has started, ms. Where /proc does not tell, some or
+ * all of these processes are missing from the sum.
+ */
+export function cpuTimeMs(pid: number): number {
+  return sumOf(pid, (each) => {
+    // The 12th and 13th fields are user and system time.
+    const fields = statOf(each);
+    return (Number(fields[11]) + Number(fields[12])) * MS_PER_TICK;
+  });
+}
+
+/**
+ * Time so far in which the main threads of these processes could have run, but others had the processor, ms. 0 where
+ * /proc does not tell.
+ */
+export function queuedTimeMs(pid: number): number {
+  return sumOf(pid, (each) => Number(readFileSync(`/proc/${each}/schedstat`, 'utf8').split(' ')[1]) / NS_PER_MS);
+}
+
+/**
+ * Looks after a child until it ends: whatever a signal such as SIGSTOP has stopped in it is continued. The state of a
+ * process decides, and never its speed, so a busy machine changes nothing.
+ *
+ * @param onStopped is called instead, if the child itself is stopped.
+ */
+export function watchProcess(child: ChildProcess, onStopped: () => void = () => child.kill('SIGCONT')): void {
+  const { pid } = child;
+  if (pid === undefined || process.platform === 'win32') return;
+  let [checks, cpuMs] = [0, 0];
+  const timer = setInterval(() => {
+    for (const each of treeOf(pid).slice(1)) if (isStopped(each)) resume(each);
+    // A tool such as cpulimit stops a process again and again, and lets it work in between.
+    const cpuMsBefore = cpuMs;
+    cpuMs = cpuTimeMs(pid);
+    checks = isStopped(pid) && cpuMs === cpuMsBefore ? checks + 1 : 0;
+    if (checks >= STOPPED_CHECKS) onStopped();
+  }, CHECK_MS).unref();
+  child.once('exit', () => clearInterval(timer));
+}
+
+function isStopped(pid: number): boolean {
+  if (!existsSync('/proc/self/stat'))
+    return /^\s*T/.test(spawnSync('ps', ['-o', 'stat=', '-p', String(pid)], { encoding: 'utf8' }).stdout ?? '');
+  return unlessGone(() => statOf(pid)[0] === 'T', false);
+}
+
+function resume(pid: number): void {
+  unlessGone(() => process.kill(pid, 'SIGCONT'), false);
+}
+
+/** The fields after the name, which may hold any character: state, parent … */
+function statOf(pid: number): string[] {
+  const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
+  return stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+}
+
+/** A figure of a process and of the processes that it has started, summed up. */
+function sumOf(pid: number, figure: (pid: number) => number): number {
+  return treeOf(pid).reduce((sum, each) => sum + unlessGone(() => figure(each), 0), 0);
+}
+
+/** A process, followed by all that its threads have started. */
+function treeOf(pid: number): number[] {
+  const childrenOf = (thread: string) =>
+    readFileSync(`/proc/${pid}/task/${thread}/children`, 'utf8').match(/\d+/g) ?? [];
+  const threads = unlessGone(() => readdirSync(`/proc/${pid}/task`), []);
+  const children = threads.flatMap((thread) => unlessGone(() => childrenOf(thread), []));
+  return [pid, ...children.map(Number).flatMap(treeOf)];
+}
+
+function unlessGone<Value>(look: () => Value, otherwise: Value): Value {
+  try {
+    return look();
+  } catch {
+    return otherwise;
+  }
+}
