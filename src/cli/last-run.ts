@@ -1,15 +1,11 @@
-import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import * as z from 'zod';
-import { writeWhole } from '../base/write-whole.ts';
 import { joinToken } from '../execution/token.ts';
 import { FINDING_REASONS } from '../labs/lab-test/finding.ts';
 import { SUITES } from '../labs/lab-test/policy.ts';
 import type { Cause } from '../report/causes.ts';
 import type { ReportDocument } from '../report/document.ts';
 import { outcomesOf } from '../report/test-outcome.ts';
-import { OWN, writableFolder } from '../submission/cache.ts';
+import { digestOf, readCachedJson, writeCached } from '../submission/cache.ts';
 import type { CodeOptions } from './code-options.ts';
 
 const lastRunSchema = z.object({
@@ -39,11 +35,7 @@ export interface Changes {
 }
 
 export function readLastRun(folder: string): LastRun | undefined {
-  try {
-    return lastRunSchema.parse(JSON.parse(readFileSync(pathFor(folder), 'utf8')));
-  } catch {
-    return undefined;
-  }
+  return lastRunSchema.safeParse(readCachedJson(nameFor(folder))).data;
 }
 
 /** Stores a report as the last one of a folder, and returns how it differs from the one before. */
@@ -76,14 +68,10 @@ export function noteLastRun(
     token: joinToken(run),
     ...(severity === 'warning' && { finding: failure.key, reason: failure.reason }),
   }));
-  try {
-    writeWhole(pathFor(folder), JSON.stringify({ options, causes, tests: Object.fromEntries(tests) }), OWN);
-  } catch {
-    // A full disk costs no verdict. Tokens work without this file.
-  }
+  writeCached(nameFor(folder), JSON.stringify({ options, causes, tests: Object.fromEntries(tests) }));
   return changes;
 }
 
-function pathFor(folder: string): string {
-  return join(writableFolder(), `last-run-${createHash('sha256').update(folder).digest('hex').slice(0, 32)}`);
+function nameFor(folder: string): string {
+  return `last-run-${digestOf(folder)}`;
 }

@@ -1,5 +1,5 @@
 import { type Answer, resultOf } from '../jail/jailed-script.ts';
-import { type CompileRequest, compileGo } from '../submission/go/compile.ts';
+import { type Compiled, type CompileRequest, compileGo } from '../submission/go/compile.ts';
 import type { WorkerSource } from './idle-workers.ts';
 
 export interface CompileMessage {
@@ -10,12 +10,12 @@ export interface CompileMessage {
 const MEMORY_MB = 1_024;
 
 /** Does the work of {@link compileGo} in a borrowed worker, or in this process if that worker fails. */
-export async function compileInWorker(workers: WorkerSource, request: CompileRequest): Promise<Buffer> {
+export async function compileInWorker(workers: WorkerSource, request: CompileRequest): Promise<Compiled> {
   // A worker remembers the patched library of its toolchain.
   const key = `${request.toolchain.identity} ${request.libraryStem}`;
   const worker = workers.take({ memoryMb: MEMORY_MB, script: 'compile-worker.cjs', key, code: '' });
   const outcome = await worker.exchange<Answer>({ request, folder: process.cwd() } satisfies CompileMessage);
   worker.close();
   if ('death' in outcome || 'error' in outcome.message) return compileGo(request);
-  return Buffer.from(String(resultOf(outcome.message)), 'base64');
+  return resultOf(outcome.message) as Compiled;
 }

@@ -7,7 +7,7 @@ process.on('message', async ({ request, folder }: CompileMessage) => {
   const compile = async () => {
     // Messages name files as seen from there.
     process.chdir(folder);
-    return (await compileGo(request)).toString('base64');
+    return compileGo(request);
   };
   const answer = await answerOf(compile());
   process.chdir('/');

@@ -21,7 +21,7 @@ const OF_ONE_LAB = ['newer-go', 'unknown-go', 'no-go-lab', 'no-download', 'build
 const SET_UP = new Set(['no-go', 'old-go', 'bad-go-setting', ...OF_ONE_LAB]);
 
 /** Codes of the errors of a machine without processes, threads, memory, disk or time. A submission cannot raise them. */
-const EXHAUSTED = new Set(['machine-exhausted', 'build-stopped']);
+const EXHAUSTED = new Set(['machine-exhausted', 'build-stopped', 'damaged-cache']);
 
 const REASON_CHARS_MAX = 4_000;
 

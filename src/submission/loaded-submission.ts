@@ -16,6 +16,8 @@ export interface BundleFiles {
 export interface LabBundle extends BundleFiles {
   /** Every file that went into it, absolute. */
   inputs: readonly string[];
+  /** The source map of a bundle in JavaScript, as JSON. */
+  map?: string;
   /** Reads what leads from its stacks to the submission's files. */
   readMap(): StackMap;
   /**
@@ -73,6 +75,11 @@ export class LoadedSubmission {
   /** Every file of the submission that is part of a bundle. */
   get inputs(): string[] {
     return [...new Set([...this.#bundles.values()].flatMap(({ inputs }) => inputs))];
+  }
+
+  /** The source map that a debugger needs, as JSON. */
+  mapText(entry: string): string {
+    return known(this.#bundles.get(entry)?.map, `source map for '${entry}'`);
   }
 
   sourceMap(entry: string): StackMap {

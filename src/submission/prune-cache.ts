@@ -17,13 +17,17 @@ const IN_USE_MS = 3_600_000;
  * @param nowMs real time.
  */
 export function pruneCache(folder: string, nowMs: number, bytesMax: number = FILES_BYTES_MAX): void {
-  removeExcess(folder, nowMs, bytesMax);
-  const mark = join(folder, MARK);
-  if (nowMs - usedAtMs(mark) < DAY_MS) return;
-  writeFileSync(mark, '');
-  for (const name of readdirSync(folder)) {
-    const path = join(folder, name);
-    if (nowMs - usedAtMs(path) > UNUSED_MS) rmSync(path, { recursive: true, force: true });
+  try {
+    removeExcess(folder, nowMs, bytesMax);
+    const mark = join(folder, MARK);
+    if (nowMs - usedAtMs(mark) < DAY_MS) return;
+    writeFileSync(mark, '');
+    for (const name of readdirSync(folder)) {
+      const path = join(folder, name);
+      if (nowMs - usedAtMs(path) > UNUSED_MS) rmSync(path, { recursive: true, force: true });
+    }
+  } catch {
+    // A cache that is read-only stays as it is.
   }
 }
 

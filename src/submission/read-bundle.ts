@@ -1,9 +1,9 @@
-import { readFileSync } from 'node:fs';
 import type { Bundle } from '../harness/nodes/vm-host.ts';
+import { readCached } from './cache.ts';
 import type { BundleFiles } from './loaded-submission.ts';
 import { BUNDLE_NAME } from './typescript/bundle-source-map.ts';
 
-/** Reads a bundle for a host. A module in WebAssembly is bytes, one for each character. */
+/** Reads a bundle for a host. A module in WebAssembly is bytes, one for each character. @throws LabsError as {@link readCached} does. */
 export function readBundle({ codePath }: BundleFiles): Bundle {
-  return { code: readFileSync(codePath, codePath.endsWith('.wasm') ? 'latin1' : 'utf8'), fileName: BUNDLE_NAME };
+  return { code: readCached(codePath).toString(codePath.endsWith('.wasm') ? 'latin1' : 'utf8'), fileName: BUNDLE_NAME };
 }

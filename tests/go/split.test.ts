@@ -28,7 +28,7 @@ const EDIT: Changes = {
 /** @param cache the folder of the rewritten libraries. */
 async function moduleOf(changes: Changes, cache: string): Promise<Buffer> {
   const toolchain = findToolchain();
-  return compileGo({
+  const { code } = await compileGo({
     handOut: known(findHandOut(changedReference(changes)), 'hand-out'),
     entry: 'raft',
     toolchain,
@@ -38,6 +38,7 @@ async function moduleOf(changes: Changes, cache: string): Promise<Buffer> {
     isInstrumented: true,
     libraryStem: join(cache, 'library-'),
   });
+  return Buffer.from(code, 'base64');
 }
 
 describe.skipIf(!hasGo())('a split module', () => {

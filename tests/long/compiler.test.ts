@@ -9,6 +9,7 @@ import { minorVersion } from '../../src/submission/go/go-versions.ts';
 import { findHandOut, type HandOut } from '../../src/submission/go/hand-out.ts';
 import { loadGo } from '../../src/submission/go/load-go.ts';
 import { preparationTool } from '../../src/submission/go/preparation-tool.ts';
+import { standardPackages } from '../../src/submission/go/standard-packages.ts';
 import { findToolchain } from '../../src/submission/go/toolchain.ts';
 import { folderWith } from '../cli/labs.ts';
 import { hasGo } from '../go/has-go.ts';
@@ -132,6 +133,7 @@ it.skipIf(!HAS_JAIL || !hasGo())('code that keeps the compiler busy for ever doe
     entry: 'raft',
     toolchain,
     preparationTool: await preparationTool(toolchain, false),
+    packages: await standardPackages(toolchain, false),
     isRewritten: true,
     commonModules: commonModulesFolder(),
   };

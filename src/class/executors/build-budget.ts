@@ -1,7 +1,4 @@
 import { LabsError } from '../../base/errors.ts';
-import { writableFolder } from '../../submission/cache.ts';
-import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
-import { releaseFiles } from '../../submission/prune-cache.ts';
 
 /** Codes of the errors of a build that used up the time or memory of its compiler, or crashed it. */
 const RUNAWAYS = new Set(['build-limit', 'build-stopped']);
@@ -16,7 +13,6 @@ const REMEMBERED_MS = 600_000;
  */
 export class BuildBudget {
   #runaways: { folder: string; atMs: number }[] = [];
-  readonly #built = new Set<string>();
 
   /** Builds a lab of the submission in a folder. @throws LabsError when it does not build, or the budget is spent. */
   async spend<T>(folder: string, build: () => Promise<T>): Promise<T> {
@@ -35,16 +31,5 @@ export class BuildBudget {
         this.#runaways.push({ folder, atMs: performance.now() });
       throw error;
     }
-  }
-
-  /** Notes a build, whose files are in use until {@link release}. */
-  use({ bundleFiles }: LoadedSubmission): void {
-    for (const { codePath } of Object.values(bundleFiles)) this.#built.add(codePath);
-  }
-
-  /** Leaves the builds to the cache's bound, when none of them runs any more. */
-  release(): void {
-    if (this.#built.size > 0) releaseFiles(writableFolder(), this.#built, Date.now());
-    this.#built.clear();
   }
 }

@@ -2,6 +2,7 @@ import { findTest } from '../../config/names.ts';
 import type { CellRun } from '../../execution/cell-run.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import { type TaskGroup, WorkerPool } from '../../execution/worker-pool.ts';
+import { releaseCache } from '../../submission/cache.ts';
 import { courseOfSpec, type GradeSpec } from '../record/grade-spec.ts';
 import type { Unit } from '../record/units.ts';
 import { BuildBudget } from './build-budget.ts';
@@ -39,7 +40,7 @@ export class LocalExecutor implements Executor {
   /** Ends what runs: nothing more is reported. */
   close(): Promise<void> {
     this.#pool.close();
-    this.#budget.release();
+    releaseCache();
     return Promise.resolve();
   }
 

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { LabsError } from '../../base/errors.ts';
 import { machineTrouble } from '../../base/machine-trouble.ts';
 import type { CellRun } from '../../execution/cell-run.ts';
@@ -7,6 +8,7 @@ import type { ProcessIsolation } from '../../execution/messages.ts';
 import { unbuiltRun, unbuiltStatus } from '../../execution/submission-fault.ts';
 import { withHint } from '../../failures/explain/add-causes.ts';
 import { STEPS_END } from '../../labs/lab-test/failure.ts';
+import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import { cellOfSpec, type GradeSpec } from '../record/grade-spec.ts';
 import type { Unit } from '../record/units.ts';
 import type { LabCode } from './lab-code.ts';
@@ -20,6 +22,8 @@ export class UnitWorker {
   readonly #limits: GradeSpec['limits'];
   readonly #isolation: ProcessIsolation | undefined;
   #runner: CellRunner | undefined;
+  /** The build that the runner has. */
+  #built: LoadedSubmission | undefined;
   #isClosed = false;
 
   constructor(code: LabCode, limits: GradeSpec['limits'], isolation: ProcessIsolation | undefined) {
@@ -28,17 +32,21 @@ export class UnitWorker {
     this.#isolation = isolation;
   }
 
-  async run({ testId, seed }: Unit): Promise<CellRun> {
+  async run(unit: Unit): Promise<CellRun> {
     const code = this.#code;
     if (code.failure !== undefined) return code.failure;
+    const jail = this.#isolation?.jail;
     try {
-      this.#runner ??= await this.#start();
-      const cell = cellOfSpec(code.spec, { testId, seed });
-      let { run } = await this.#runner.grade(cell);
-      // The race detector takes time and memory, and its findings must not cost points.
-      if (cell.seeksRaces && isAtLimitOfMachine(run))
-        ({ run } = await this.#runner.grade({ ...cell, seeksRaces: false }));
-      return run.events <= HINTED_EVENTS_MAX ? await withHint({ cell, run }, this.#runner) : run;
+      return await this.#grade(unit, code.load(jail)).catch(async (error: unknown) => {
+        if (!mayComeFromCache(error)) throw error;
+        const built = this.#built;
+        const anew = await code.loadAnew(jail);
+        // The same program would fail to load in the same way.
+        if (error.code === 'load-error' && isDeepStrictEqual(anew.bundleFiles, built?.bundleFiles)) throw error;
+        this.#runner?.close();
+        this.#runner = undefined;
+        return this.#grade(unit, anew);
+      });
     } catch (error) {
       code.failure = verdictOnLoading(error, code);
       return code.failure;
@@ -51,13 +59,29 @@ export class UnitWorker {
     this.#runner?.close();
   }
 
-  async #start(): Promise<CellRunner> {
-    const submission = await this.#code.load(this.#isolation?.jail);
+  async #grade({ testId, seed }: Unit, loading: Promise<LoadedSubmission> | LoadedSubmission): Promise<CellRun> {
+    this.#runner ??= this.#start(await loading);
+    const cell = cellOfSpec(this.#code.spec, { testId, seed });
+    let { run } = await this.#runner.grade(cell);
+    // The race detector takes time and memory, and its findings must not cost points.
+    if (cell.seeksRaces && isAtLimitOfMachine(run))
+      ({ run } = await this.#runner.grade({ ...cell, seeksRaces: false }));
+    return run.events <= HINTED_EVENTS_MAX ? await withHint({ cell, run }, this.#runner) : run;
+  }
+
+  #start(submission: LoadedSubmission): CellRunner {
+    this.#built = submission;
     const limits = this.#limits;
     const runner = new CellRunner({ submission, limits, consoleFd: undefined, isolation: this.#isolation });
     if (this.#isClosed) runner.close();
     return runner;
   }
+}
+
+/** True for an error that only a build without the cache can confirm. A build that has run into its limits is not repeated. */
+function mayComeFromCache(error: unknown): error is LabsError {
+  if (!(error instanceof LabsError) || error.code === 'build-limit') return false;
+  return error.code === 'damaged-cache' || unbuiltStatus(error) === 'build-error';
 }
 
 function isAtLimitOfMachine({ status, failure }: CellRun): boolean {

@@ -2,6 +2,7 @@ import type { Job, Worker } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { findTest } from '../../config/names.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
+import { releaseCache } from '../../submission/cache.ts';
 import { BuildBudget } from '../executors/build-budget.ts';
 import { asResult } from '../executors/executor.ts';
 import { LabCode } from '../executors/lab-code.ts';
@@ -64,7 +65,7 @@ export class QueueWorker {
   async close(): Promise<void> {
     await this.#worker.close();
     for (const worker of this.#idle.values()) worker.close();
-    this.#budget.release();
+    releaseCache();
     this.#idle.clear();
   }
 

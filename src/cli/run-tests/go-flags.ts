@@ -17,7 +17,7 @@ const COUNT = /^--?count(=|$)/;
 export function fromGoTest(words: readonly string[]): string[] {
   return words
     .flatMap((word) => (word.startsWith('RUN=') ? wordsOf(word.slice('RUN='.length)) : [word]))
-    .flatMap((word) => (COUNT.test(word) ? ['--no-cache', word] : [word]))
+    .flatMap((word) => (COUNT.test(word) ? ['--no-cached-results', word] : [word]))
     .filter((word) => word !== './...')
     .map((word) => word.replace(/^--?(\w+)(?==|$)/, (flag, name) => OPTIONS.get(name) ?? flag));
 }

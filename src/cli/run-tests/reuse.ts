@@ -32,7 +32,7 @@ export async function withReuse<Result>(
   const own = new IdleWorkers(parseJobs(options.jobs));
   const path = isPlain && options.background ? socketPath() : undefined;
   try {
-    const usesCache = isPlain && options.cache === true;
+    const usesCache = isPlain && options.cache === true && options.cachedResults === true;
     if (path === undefined) return await task({ workers: own, usesCache });
     const workers = new BackgroundWorkers(path, own);
     return await task({ workers, usesCache, compile: (request) => compileInWorker(workers, request) });

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import inspector from 'node:inspector';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
@@ -7,6 +6,7 @@ import type { CellResult } from '../../execution/run-cells.ts';
 import { VmHost } from '../../harness/nodes/vm-host.ts';
 import { runTest } from '../../labs/lab-test/run-test.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
+import { readBundle } from '../../submission/read-bundle.ts';
 import { BUNDLE_NAME } from '../../submission/typescript/bundle-source-map.ts';
 
 export interface InspectedRun {
@@ -39,11 +39,11 @@ export async function runInspected({ cells, submission, address, onResult }: Ins
 
 /** The bundle with an inline source map, which debuggers need to find the source. */
 function debuggableCode(submission: LoadedSubmission, entry: string): string {
-  const path = known(submission.bundleFiles[entry], `bundle for '${entry}'`).codePath;
-  const map = JSON.parse(readFileSync(`${path}.map`, 'utf8')) as { sources: string[] };
+  const { code } = readBundle(known(submission.bundleFiles[entry], `bundle for '${entry}'`));
+  const map = JSON.parse(submission.mapText(entry)) as { sources: string[] };
   map.sources = map.sources.map((source) => `file://${source}`);
   const encoded = Buffer.from(JSON.stringify(map)).toString('base64');
-  return `${readFileSync(path, 'utf8')}\n//# sourceMappingURL=data:application/json;base64,${encoded}\n`;
+  return `${code}\n//# sourceMappingURL=data:application/json;base64,${encoded}\n`;
 }
 
 function parseAddress(address: string | true): { host: string; port: number } {

@@ -56,7 +56,8 @@ export function testCommand(): Command {
     .option('--check-determinism', 'run each test twice, and show the first event that differs')
     .option('--html <dir>', 'write a web page about each failure into this folder')
     .option('--watch', 'rerun the tests whenever you save a file')
-    .addOption(new Option('--no-cache', 'run the tests again, even if the code is unchanged').env('LABS_NO_CACHE'))
+    .option('--no-cache', 'build the code and run the tests again, even if the code is unchanged')
+    .addOption(new Option('--no-cached-results', 'run the tests again, but keep the build').env('LABS_NO_CACHE'))
     .addOption(new Option('--no-background', 'start and use no background process').env('LABS_NO_BACKGROUND'));
   return addIdleGoFlags(addRunOptions(command)).action(async (parts: string[], options: TestOptions) => {
     const { runTests } = await import('./run-tests.ts');

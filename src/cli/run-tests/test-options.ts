@@ -13,8 +13,8 @@ export interface TestOptions extends CodeOptions, ReportOptions {
   seeds?: string;
   jobs?: string;
   bail?: boolean;
-  /** True unless `--no-cache` and `--no-background` are given; only `labs test` has them. */
-  cache?: boolean;
+  /** True unless `--no-cached-results` and `--no-background` are given; only `labs test` has them. */
+  cachedResults?: boolean;
   background?: boolean;
   watch?: boolean;
   checkDeterminism?: boolean;

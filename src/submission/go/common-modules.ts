@@ -1,11 +1,11 @@
 import { execFile } from 'node:child_process';
-import { lstatSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { lstatSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { LabsError } from '../../base/errors.ts';
-import { writableFolder } from '../cache.ts';
-import { markUsed } from '../prune-cache.ts';
+import { addToCachedFolder, openCachedFolder } from '../cache.ts';
 import { minorVersion } from './go-versions.ts';
 import type { HandOut } from './hand-out.ts';
 import { type Toolchain, withoutAddresses } from './toolchain.ts';
@@ -38,18 +38,16 @@ const COMMON = new Set([
 const REQUIREMENT = /^(?:require)?[ \t]*(\S+)[ \t]+(v\d+\.\d+\.\d+[\w.+-]{0,60})\s/gm;
 /** Since then Go reads only the part of the graph of modules that a build needs. */
 const PRUNES_MINOR = 17;
+const DOWNLOADS = 'go-downloads';
 const DOWNLOAD_MS = 120_000;
 
 export function isCommonModule(path: string): boolean {
   return COMMON.has(path);
 }
 
-/** The module cache that holds what `labs` has downloaded, and nothing else of this machine. Jails read it. */
+/** A folder for `GOPROXY` with what `labs` has downloaded, and nothing else of this machine. Jails read it. */
 export function commonModulesFolder(): string {
-  const folder = join(writableFolder(), 'go-modules');
-  mkdirSync(folder, { recursive: true });
-  markUsed(folder);
-  return folder;
+  return openCachedFolder(DOWNLOADS).path;
 }
 
 /**
@@ -68,9 +66,9 @@ export async function fetchCommonModules({ moduleFolder }: HandOut, toolchain: T
   const minor = Math.min(minorVersion(/^go +(\S+)/m.exec(text)?.[1] ?? '1.16'), PRUNES_MINOR);
   const lines = ['module common', `go 1.${minor}`, ...[...versions].map((pair) => `require ${pair.join(' ')}`)];
   const { environment, proxies } = toolchain;
-  const sources = { GOPROXY: proxies.join(), GONOPROXY: 'none' };
-  const env = { ...process.env, ...environment, ...sources, GOMODCACHE: commonModulesFolder() };
+  const sources = { GOPROXY: [pathToFileURL(commonModulesFolder()).href, ...proxies].join(), GONOPROXY: 'none' };
   const cwd = mkdtempSync(join(tmpdir(), 'labs-go-'));
+  const env = { ...process.env, ...environment, ...sources, GOMODCACHE: join(cwd, '_modules') };
   const go = (...args: string[]) =>
     promisify(execFile)('go', [...args, '-modcacherw', ...versions.keys()], { cwd, env, timeout: DOWNLOAD_MS });
   try {
@@ -78,8 +76,10 @@ export async function fetchCommonModules({ moduleFolder }: HandOut, toolchain: T
     await go('mod', 'download');
     // An older go.mod does not name what its modules need.
     await go('list', '-mod=mod', '-e', '-deps');
+    addToCachedFolder(DOWNLOADS, join(env.GOMODCACHE, 'cache', 'download'));
     return true;
   } catch (cause) {
+    if (!Object.hasOwn(cause as Error, 'stderr')) throw cause;
     const said = (cause as { stderr?: string }).stderr?.trim() || 'the proxy does not answer';
     throw new LabsError(
       'no-download',

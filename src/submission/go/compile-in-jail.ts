@@ -6,9 +6,8 @@ import type { Jail, Mount, ProgramLimits } from '../../jail/jail.ts';
 import { askScript } from '../../jail/jailed-script.ts';
 import { ProgramFailed } from '../../jail/run-program.ts';
 import { BREAKS_COMPILERS, unfinishedBuild } from '../unfinished-build.ts';
-import type { CompileRequest } from './compile.ts';
-import { GO_SOURCES, usesFiles } from './overlay.ts';
-import { standardPackages } from './standard-packages.ts';
+import type { Compiled, CompileRequest } from './compile.ts';
+import { GO_SOURCES } from './overlay.ts';
 
 /** The name in `dist` of the script that compiles. */
 export const COMPILE_SCRIPT = 'jailed-compile.cjs';
@@ -18,6 +17,8 @@ const ANSWER_BYTES_MAX = 100_000_000;
 export const LIMITS: ProgramLimits = { dataMb: 2_048, cpuS: 60, fileBytes: 100_000_000, openFiles: 1_024 };
 const REAL_MS = 180_000;
 
+const compiledSchema = z.object({ code: z.string(), inputs: z.array(z.string()), tried: z.array(z.string()) });
+
 /**
  * Compiles a submission as {@link compileGo} does, where nothing of this machine is in reach but the submission, our
  * sources and the toolchain. What the compiler keeps for its next run is gone with the jail.
@@ -25,12 +26,11 @@ const REAL_MS = 180_000;
  * @throws LabsError when it does not compile, also when it makes the compiler work for ever.
  */
 export async function compileInJail(
-  request: Omit<CompileRequest, 'packages'>,
+  request: CompileRequest & { packages: string },
   jail: Jail,
   limits: ProgramLimits = LIMITS,
-): Promise<Buffer> {
-  const { toolchain, handOut, preparationTool, commonModules } = request;
-  const packages = await standardPackages(toolchain, usesFiles(handOut, request.entry));
+): Promise<Compiled> {
+  const { toolchain, handOut, preparationTool, commonModules, packages } = request;
   // Debian keeps the sources elsewhere, behind links.
   const sources = dirname(realpathSync(join(toolchain.root, 'src')));
   const readable = [
@@ -58,10 +58,7 @@ export async function compileInJail(
     realMs: REAL_MS,
   } as const;
   try {
-    return Buffer.from(
-      await askScript(jail, script, { ...request, toolchain: { ...toolchain, proxies: [] }, packages }, z.string()),
-      'base64',
-    );
+    return await askScript(jail, script, { ...request, toolchain: { ...toolchain, proxies: [] } }, compiledSchema);
   } catch (error) {
     if (!(error instanceof ProgramFailed)) throw error;
     throw unfinishedBuild('compiler', error, BREAKS_COMPILERS);

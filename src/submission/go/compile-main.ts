@@ -5,5 +5,5 @@ import { type CompileRequest, compileGo } from './compile.ts';
 
 void answerRequest(async (request: CompileRequest) => {
   requireOrdinaryFiles(request.handOut.root);
-  return (await compileGo(request)).toString('base64');
+  return compileGo(request);
 });

@@ -9,6 +9,7 @@ import { GoTimers } from '../../harness/nodes/go/go-timers.ts';
 import { JS_GLOBAL } from '../../harness/nodes/go/js-global.ts';
 import { type JsTable, type JsValue, JsValues, table } from '../../harness/nodes/go/js-values.ts';
 import { compileModule, type WasmModule } from '../../harness/nodes/go/web-assembly.ts';
+import { readCached } from '../cache.ts';
 import { BREAKS_COMPILERS, unfinishedBuild } from '../unfinished-build.ts';
 import { isTested, unsupportedGo } from './go-versions.ts';
 import type { Toolchain } from './toolchain.ts';
@@ -40,7 +41,7 @@ export function runTool(path: string, toolchain: Toolchain, root: string, reques
     answer: (...row) => void rows.push(row.map(bytesOf)),
   });
   const { exitCode, output } = withoutOptimising(() => {
-    if (latest?.path !== path) latest = { path, module: compileModule(readFileSync(path)) };
+    if (latest?.path !== path) latest = { path, module: compileModule(readCached(path)) };
     return runProgram(latest.module, table({ ...JS_GLOBAL, host }));
   });
   if (exitCode !== 0) throw toolFailure(output, toolchain);

@@ -2,12 +2,12 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** The files below a folder that a build may read, in order. */
-export function* sourceFiles(folder: string, withTests = false): Generator<string> {
+export function* sourceFiles(folder: string): Generator<string> {
   for (const entry of readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1))) {
     const path = join(folder, entry.name);
     if (entry.name.startsWith('.')) continue;
-    if (entry.isDirectory()) yield* sourceFiles(path, withTests);
-    else if (entry.isFile() && (isSource(entry.name) || (withTests && entry.name.endsWith('.go')))) yield path;
+    if (entry.isDirectory()) yield* sourceFiles(path);
+    else if (entry.isFile() && isSource(entry.name)) yield path;
   }
 }
 

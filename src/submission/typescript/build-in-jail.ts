@@ -1,6 +1,6 @@
 import { existsSync, lstatSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import * as z from 'zod';
 import { packagePath } from '../../base/package-path.ts';
 import type { Jail, Mount } from '../../jail/jail.ts';
@@ -8,7 +8,7 @@ import { askScript } from '../../jail/jailed-script.ts';
 import { ProgramFailed } from '../../jail/run-program.ts';
 import { unfinishedBuild } from '../unfinished-build.ts';
 import type { BuildRequest } from './build.ts';
-import { BREAKS_BUNDLERS, type BuiltBundle } from './bundle.ts';
+import { BREAKS_BUNDLERS, type BuiltBundle, foldersAbove } from './bundle.ts';
 
 /** A bundle and its source map, as JSON. */
 const ANSWER_BYTES_MAX = 100_000_000;
@@ -16,7 +16,12 @@ const ANSWER_BYTES_MAX = 100_000_000;
 /** Packages that no submission may look into: this tool, and the solutions of its labs. */
 const OUR_PACKAGES = ['labs-6824', 'labs-reference'];
 
-const bundleSchema = z.object({ code: z.string(), map: z.string(), inputs: z.array(z.string()) });
+const bundleSchema = z.object({
+  code: z.string(),
+  map: z.string(),
+  inputs: z.array(z.string()),
+  tried: z.array(z.string()),
+});
 
 /**
  * Builds a lab's module of a submission where nothing of this machine is in reach but the submission, the packages that
@@ -43,7 +48,7 @@ export async function buildInJail(request: BuildRequest, jail: Jail): Promise<Bu
 /** Everything that a build may see: the folders with code, and the packages beside and above them. */
 function mountsOf({ folder, substitutes }: BuildRequest): Mount[] {
   const folders = [folder, ...substitutes.map(([, other]) => other)];
-  const packages = [...new Set(folders.flatMap(above))]
+  const packages = [...new Set(folders.flatMap(foldersAbove))]
     .map((each) => join(each, 'node_modules'))
     .filter((path) => existsSync(path))
     .sort((a, b) => a.length - b.length);
@@ -55,11 +60,6 @@ function mountsOf({ folder, substitutes }: BuildRequest): Mount[] {
     ...readable(...folders),
     ...hidden(own),
   ];
-}
-
-function above(folder: string): string[] {
-  const parent = dirname(folder);
-  return parent === folder ? [] : [parent, ...above(parent)];
 }
 
 function readable(...paths: string[]): Mount[] {

@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { CONFIG_NAME } from '../../config/config-name.ts';
 import type { LabEntry } from '../../labs/lab-test/lab-entry.ts';
 import type { SourcePatch } from '../source-patch.ts';
@@ -47,7 +47,10 @@ export async function buildSubmission(request: BuildRequest): Promise<BuiltBundl
   const raftPath = companionPaths.raft;
   const bundle = { entry, entryPath, root: folder, replacements, raftPath, companionPaths, patches };
   const built = await bundleSubmission(bundle);
-  return { ...built, inputs: [...new Set([...built.inputs, ...decisive(request, folder)])] };
+  const choices = decisive(request, folder);
+  // The letter case of a module's name does not count, so any new name in these folders could win.
+  const tried = [...built.tried, ...new Set(choices.map((path) => dirname(path)))];
+  return { ...built, inputs: [...new Set([...built.inputs, ...choices])], tried };
 }
 
 /** The paths that have decided which modules are taken, by being there or not. */

@@ -1,11 +1,14 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
+import { buildId } from '../../base/build-id.ts';
 import { packagePath } from '../../base/package-path.ts';
 import type { LabEntry } from '../../labs/lab-test/lab-entry.ts';
+import { cachedBuild } from '../cached-build.ts';
 import { LAB_ENTRIES } from '../lab-entries.ts';
 import { type LabBundle, LoadedSubmission } from '../loaded-submission.ts';
 import type { LoadOptions, Places, Sign, Stub, Submission, SubmissionKind } from '../submission.ts';
+import { buildSubmission } from './build.ts';
+import { buildInJail } from './build-in-jail.ts';
 import { BundleSourceMap } from './bundle-source-map.ts';
-import { cachedBundle } from './cached-bundle.ts';
 import { conventionalModule, usualPlaces } from './locate.ts';
 
 export const TYPESCRIPT: SubmissionKind = {
@@ -54,15 +57,17 @@ export class TypeScriptSubmission implements Submission {
 
   async load(
     labs: readonly LabEntry[],
-    { substitutes = new Map(), patches = [], showFrom = process.cwd(), jail }: LoadOptions = {},
+    { substitutes = new Map(), patches = [], showFrom = process.cwd(), jail, isAnew = false }: LoadOptions = {},
   ): Promise<LoadedSubmission> {
     const { entries = {}, isHandedIn = false } = this.#places;
     const bundles = new Map<string, LabBundle>();
     for (const entry of labs) {
       const request = { folder: this.folder, entry, entries, isHandedIn, substitutes: [...substitutes], patches };
-      const bundle = await cachedBundle(request, jail);
-      const readMap = () => new BundleSourceMap(readFileSync(bundle.mapPath, 'utf8'), showFrom);
-      bundles.set(entry.name, { ...bundle, readMap });
+      const settings = [buildId(), packagePath(), request, jail !== undefined];
+      const bundle = await cachedBuild({ family: 'bundle', extension: '.js', settings }, isAnew, () =>
+        jail === undefined ? buildSubmission(request) : buildInJail(request, jail),
+      );
+      bundles.set(entry.name, { ...bundle, readMap: () => new BundleSourceMap(bundle.map, showFrom) });
     }
     return new LoadedSubmission(this.folder, labs, bundles);
   }

@@ -1,5 +1,5 @@
-import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import { codeDigest } from '../../submission/cached-build.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import { keyOf } from '../lru-cache.ts';
 
@@ -15,10 +15,6 @@ export interface LabBuild {
 }
 
 export function labBuild(submission: LoadedSubmission): LabBuild {
-  const hash = createHash('sha256');
-  for (const [entry, { codePath }] of Object.entries(submission.bundleFiles)) {
-    hash.update(`${entry}\0`).update(readFileSync(codePath));
-  }
   const texts = new Map<string, string>();
   for (const path of submission.inputs) {
     try {
@@ -27,6 +23,8 @@ export function labBuild(submission: LoadedSubmission): LabBuild {
       // The file has been deleted since the build, so the next build is on its way.
     }
   }
-  const code = hash.digest('base64url');
+  const code = keyOf(
+    Object.entries(submission.bundleFiles).map(([entry, { codePath }]) => [entry, codeDigest(codePath)]),
+  );
   return { submission, code, id: keyOf(code, [...texts]), texts };
 }

@@ -43,7 +43,7 @@ export class ModuleFiles {
    */
   asHandOut(program?: string): HandOut {
     const { root, folder } = this.#package;
-    const { sources, embedded } = this.#listed;
+    const { sources, others } = this.#listed;
     const standalone = {
       main: relative(root, program ?? folder) || '.',
       otherMains: [],
@@ -52,7 +52,7 @@ export class ModuleFiles {
       files: {
         tags: this.#constraints.tags,
         chosen: [...sources, ...(program === undefined ? this.tests : [])],
-        others: [...embedded, ...this.#ofOtherModules],
+        others: [...others, ...this.#ofOtherModules],
       },
     };
     return { root, moduleFolder: root, raft: 'raft', controller: 'shardctrler', standalone };
