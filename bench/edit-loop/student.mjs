@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { appendFileSync, cpSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { shellWord } from '../../dist/cli/shell-word.js';
+import { shellWord } from '../../dist/base/shell-word.js';
 import { ownCpuSeconds, peakBytes, processesWith, processTree } from '../process-tree.mjs';
 
 const SAMPLE_MS = 500;

@@ -1,7 +1,7 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, delimiter, dirname, join, resolve } from 'node:path';
 import { packagePath } from '../base/package-path.ts';
-import { shellWord } from './shell-word.ts';
+import { shellWord } from '../base/shell-word.ts';
 
 /**
  * The words that start this very `labs` in a folder. They are `npx labs` only where npm has it installed: anywhere else

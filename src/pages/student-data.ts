@@ -16,8 +16,6 @@ export interface FolderView {
   course: string;
   language: string;
   hasReference: boolean;
-  /** The options with which `labs replay` runs the same code. */
-  replayOptions: readonly string[];
 }
 
 export interface PartView {
@@ -38,8 +36,6 @@ export interface TestView {
   isExtra: boolean;
   /** The name in the course's Go suite. */
   goName: string | undefined;
-  /** The edition that the test's replay tokens name. */
-  edition: number | undefined;
   /** True if the test fails, although the course's tester would pass it. */
   isFurtherFailure: boolean;
   points: number;
@@ -56,8 +52,6 @@ export interface TestView {
 /** One seed of a test: a small square on the page. */
 export interface SeedView {
   seed: number;
-  /** The replay token; absent if it consists of test, seed and edition. */
-  token?: string;
   /** Present for a run in which goroutines are held. */
   hasHolds?: true;
   /** `open`: it has never run. */
@@ -142,6 +136,8 @@ export interface FaultView {
 export interface RunView {
   /** Path of the run's page; undefined when its process was ended, which leaves no record. */
   page: string | undefined;
+  /** The command that has the run again; undefined for one with other code or other conditions. */
+  replay: string | undefined;
   state: Verdict;
   failure: { message: string; actual: string; hint: string; stack: Problem['details'] } | undefined;
   peers: number;

@@ -41,5 +41,5 @@ export function luckText({ id, goName, luck }: TestReport, paint: ChalkInstance,
 /** A command as it is typed in this terminal. The version of Go matters only on another machine. */
 export function asTyped(command: string, terminal: Terminal | undefined): string {
   if (terminal === undefined) return command;
-  return command.replace(/^labs/, () => terminal.labs).replace(/ --go \S+(?=( --\w+)*$)/, '');
+  return command.replace(/^labs/, () => terminal.labs).replace(/ --go \S+$/, '');
 }

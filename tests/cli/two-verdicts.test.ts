@@ -71,13 +71,13 @@ describe('the course’s verdict', () => {
     ]);
   });
 
-  it('leaves out the ending with --suite course, in the replay line too', async () => {
+  it('leaves out the ending with --suite course, and the replay line of its finding is strict', async () => {
     const folder = buggyReference({ ...votesTwice, to: 'return true;' });
     const all = await report(packagePath('reference', 'labs'), '3B/leader-failure');
     const course = await report(packagePath('reference', 'labs'), '3B/leader-failure', '--suite', 'course');
     expect(course.runs[0].events).toBeLessThan(all.runs[0].events);
     const { runs } = await report(folder, '3A/many-elections', '--suite', 'course');
-    expect(runs[0].findings[0].replay).toMatch(/ --suite course --strict$/);
+    expect(runs[0].findings[0].replay).toMatch(/ --course 2026 --strict$/);
   });
 
   it('gives the chance to pass the course’s grader after many seeds', async () => {
@@ -99,7 +99,7 @@ describe('the course’s verdict', () => {
     );
     expect((await labs(replay.split(' '))).stdout).toContain('The course’s tests: 0 of 1.');
     const strict = await labs(['test', '2A/initial-election', '--jobs', '1', '--submission', silent, '--strict']);
-    expect(strict.stdout).toMatch(/passed by luck: .*\n +replay .* --suite course --no-strict --submission \S+\n/);
+    expect(strict.stdout).toMatch(/passed by luck: .*\n +replay .* --submission \S+ --suite course --no-strict\n/);
   });
 
   it('refuses a test that is not in the suite', async () => {

@@ -1,6 +1,7 @@
-import { join } from 'node:path';
+import { isAbsolute, join } from 'node:path';
 import { exitCodeOf } from '../../base/exit-code.ts';
 import { makeFolder } from '../../base/make-folder.ts';
+import { shownPath } from '../../base/shown-path.ts';
 import { findAssignment } from '../../config/assignments.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { describeMissing, findIsolation } from '../../execution/isolation.ts';
@@ -10,7 +11,7 @@ import type { CellResult } from '../../execution/run-cells.ts';
 import { isSearch } from '../../labs/lab-test/lab-test.ts';
 import { makeDocument, type ReportDocument, statusesOf } from '../../report/document.ts';
 import { distrustWorkingDirectory } from '../../submission/go/toolchain.ts';
-import { loadCode, openWorkspace, replayOptions, type Workspace } from '../code-options.ts';
+import { loadCode, openWorkspace, replayContext, type Workspace } from '../code-options.ts';
 import { checkFiles, planReports, printReport, reportFacts, styleOf, writeReports } from '../reports.ts';
 import { requiredParts } from '../required-parts.ts';
 import { isExpected } from '../run-tests/choose-tests.ts';
@@ -58,9 +59,10 @@ export async function runCi(parts: readonly string[], options: CiOptions): Promi
   const startedAtMs = Date.now();
   const isText = styleOf(reports.reporter.name) !== undefined;
   const home = process.cwd();
+  const folder = options.submission && folderBelow(given.submission.folder);
   // Reports name files as seen from the working directory, and the place of a copy means nothing to their readers.
   if (copy !== undefined) process.chdir(copy);
-  const document = await withoutCommands(isText, () => grade(cells, options, workspace, isText));
+  const document = await withoutCommands(isText, () => grade(cells, options, workspace, { isText, folder }));
   if (copy !== undefined) process.chdir(home);
   const facts = reportFacts(startedAtMs, config.title, reports);
   printReport(document, reports, facts);
@@ -69,6 +71,12 @@ export async function runCi(parts: readonly string[], options: CiOptions): Promi
   const gated = gate.countingPart(document);
   reportToGithub({ document, gated }, facts, { isLog: isText });
   return exitCodeOf(statusesOf(gated));
+}
+
+/** The path of a folder from the working directory; undefined for that directory itself, and for a folder outside of it. */
+function folderBelow(folder: string): string | undefined {
+  const path = shownPath(folder);
+  return path === '.' || isAbsolute(path) ? undefined : path;
 }
 
 function standardReports({ reports }: CiOptions): string[] {
@@ -83,15 +91,11 @@ async function grade(
   cells: readonly Cell[],
   options: CiOptions,
   workspace: Workspace,
-  isText: boolean,
+  { isText, folder }: { isText: boolean; folder: string | undefined },
 ): Promise<ReportDocument> {
-  const { suite, strict, race } = workspace.config;
   // The readers of the reports have the submission, but not this machine's folders and files.
-  const replay = replayOptions(
-    { with: options.with ?? [], suite, strict: strict || undefined, race },
-    workspace.submission,
-  );
-  const context = { ...runContext(options, workspace), replayOptions: replay };
+  const replay = replayContext({ with: options.with ?? [], ...(folder && { submission: folder }) }, workspace, true);
+  const context = { ...runContext(options, workspace), replay };
   const isolation = await jailOrNone(options, workspace.config);
   // Some systems end a job whose log is silent for long.
   const progress = await createProgress({ cells, context, style: isText ? 'list' : undefined });

@@ -8,6 +8,7 @@ import { EXIT } from '../../base/exit-code.ts';
 import { makeEmptyFolder } from '../../base/make-folder.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { referencePath } from '../../base/reference-path.ts';
+import { shellWord } from '../../base/shell-word.ts';
 import { suggest } from '../../base/suggest.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
 import { findTest } from '../../config/names.ts';
@@ -21,7 +22,6 @@ import { labsCommand } from '../labs-command.ts';
 import { openBrowser } from '../open-browser.ts';
 import { checkOutput } from '../output-file.ts';
 import { runTests } from '../run-tests/run-tests.ts';
-import { shellWord } from '../shell-word.ts';
 
 /** A correct program, a bug for it, and the test that finds the bug. */
 interface Demo {

@@ -1,6 +1,7 @@
 import { basename } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { firstNames } from '../../base/first-names.ts';
+import { shellWord } from '../../base/shell-word.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import type { Cell } from '../../execution/plan.ts';
 import { partOf } from '../../labs/lab-test/lab-test.ts';
@@ -9,7 +10,6 @@ import { packageWord } from '../../submission/go/go-test/package-word.ts';
 import { findHandOut, type HandOut } from '../../submission/go/hand-out.ts';
 import { unknownLayout, unknownPackages, unknownTests } from '../../submission/go/unknown-tests.ts';
 import type { Workspace } from '../code-options.ts';
-import { shellWord } from '../shell-word.ts';
 
 /** A command names so many tests one by one. For more it names the package. */
 const NAMED_MAX = 3;

@@ -4,13 +4,13 @@ import { LabsError } from '../../base/errors.ts';
 import { makeEmptyFolder } from '../../base/make-folder.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { referencePath } from '../../base/reference-path.ts';
+import { shellWord } from '../../base/shell-word.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
 import type { Course } from '../../labs/courses/course.ts';
 import { findCourse, UNNAMED_COURSE } from '../../labs/courses/registry.ts';
 import { examplesText } from '../help/add-examples.ts';
 import { labsCommand } from '../labs-command.ts';
 import { packTool } from '../pack-tool.ts';
-import { shellWord } from '../shell-word.ts';
 
 /** Types of the SDK that are copied into a workspace, so that an editor can check the code without any installation. */
 const SDK_TYPES = [

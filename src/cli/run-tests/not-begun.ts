@@ -5,7 +5,7 @@ import type { LabEntry } from '../../labs/lab-test/lab-entry.ts';
 import { partOf } from '../../labs/lab-test/lab-test.ts';
 import type { NextStep } from '../../report/closing-lines.ts';
 import type { Submission } from '../../submission/submission.ts';
-import { replayOptions, type Workspace } from '../code-options.ts';
+import { sameCodeOptions, type Workspace } from '../code-options.ts';
 import { styleOf } from '../reports.ts';
 import type { TestOptions } from './test-options.ts';
 
@@ -53,7 +53,7 @@ export function notBegun(
     const id = own[0]?.test.id ?? '';
     return [{ own, id, note: `Lab ${partOf(id)} (${entry.name}) is not begun: ${start}.` }];
   });
-  const sameCode = replayOptions(options, { goVersion: undefined });
+  const sameCode = sameCodeOptions(options);
   return {
     cells: stubs.flatMap(({ own }) => own),
     notes: stubs.map(({ note }) => note),

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { makeFolder } from '../../base/make-folder.ts';
 import { CellRunner, type CellRunnerOptions } from '../../execution/cell-runner.ts';
+import { type ReplayContext, replayLine } from '../../execution/replay-line.ts';
 import type { CellResult } from '../../execution/run-cells.ts';
 import { tokenOf } from '../../execution/token.ts';
 import { renderRunPage } from '../../pages/render-run-page.ts';
@@ -15,7 +16,7 @@ import { writeOutput } from '../output-file.ts';
 export async function writeRunPages(
   results: readonly CellResult[],
   folder: string,
-  options: Omit<CellRunnerOptions, 'consoleFd'>,
+  { replay, ...options }: Omit<CellRunnerOptions, 'consoleFd'> & { replay: ReplayContext },
 ): Promise<string[]> {
   const failed = results.filter(({ run }) => run.failure !== null && run.events > 0);
   const first = failed.filter(
@@ -35,7 +36,8 @@ export async function writeRunPages(
       const token = tokenOf(cell);
       const path = join(folder, `${token.replaceAll('/', '-')}.html`);
       const map = submission.sourceMap(entry.name);
-      writeOutput(path, renderRunPage({ token, title, failure, record, submission, map }));
+      const command = replayLine(cell, replay, 'explain');
+      writeOutput(path, renderRunPage({ token, command, title, failure, record, submission, map }));
       paths.push(path);
     }
   } finally {

@@ -5,7 +5,7 @@ import { shownPath } from '../../base/shown-path.ts';
 import { partOf } from '../../labs/lab-test/lab-test.ts';
 import { findHandOut } from '../../submission/go/hand-out.ts';
 import type { Project } from '../../ui/student/project.ts';
-import { type CodeOptions, loadCode, openWorkspace, replayOptions, type Workspace } from '../code-options.ts';
+import { type CodeOptions, loadCode, openWorkspace, replayContext, type Workspace } from '../code-options.ts';
 import { parseJobs } from '../parse-count.ts';
 import { whereToStart } from '../run-tests/not-begun.ts';
 import { planFor } from '../run-tests/run-tests.ts';
@@ -42,7 +42,7 @@ export function openProject(names: readonly string[], options: ProjectOptions): 
     parts: names.length === 0 ? undefined : [...parts],
     jobs: jobs === undefined ? jobsBesideEditor(workspace) : parseJobs(jobs),
     editor,
-    replayOptions: replayOptions(options, workspace.submission),
+    replay: replayContext(options, workspace),
     whereToStart: (lab) =>
       options.with !== undefined || (names.length > 0 && named.some(({ test }) => test.entry === lab))
         ? undefined

@@ -11,8 +11,7 @@ import { type Unit, UnitKeys, unitsOf } from '../../class/record/units.ts';
 import { withNames } from '../../class/run/private-names.ts';
 import type { RunFolder } from '../../class/run/run-folder.ts';
 import { shownTime, timeOfEntry } from '../../class/tables/stated-time.ts';
-import { tokenOf } from '../../execution/token.ts';
-import { shellWord } from '../shell-word.ts';
+import { ANY_CONFIG, replayLine } from '../../execution/replay-line.ts';
 
 /**
  * The reasons for one student's score, and for each test that cost points the first run that did not pass.
@@ -28,6 +27,7 @@ export function studentCase(folder: RunFolder, results: ClassResults, who: strin
     keys: new UnitKeys(spec),
   });
   const code = shownPath(join(folder.codeFolder, entry.digest));
+  const replay = { submission: code, course: courseOfSpec(spec).id, host: 'process', overrides: ANY_CONFIG } as const;
   const failed = unitsOf(spec, [entry]).filter(({ key }) => results.verdictOf(key)?.failure);
   const lost = tests.filter((test) => test.earned < test.points);
   const units = lost.flatMap(({ id }) => failed.find(({ testId }) => testId === id) ?? []);
@@ -50,7 +50,7 @@ export function studentCase(folder: RunFolder, results: ClassResults, who: strin
       `${testId}: ${test.earned} of ${test.points}, passed with ${test.passed} of ${test.runs} seeds`,
       `  ${shownLine(results.verdictOf(key)?.failure?.message ?? '')}`,
       ...(isHeldOut ? ['  this seed is held out: do not pass the next line on'] : []),
-      `  labs replay ${tokenOf(cellOfSpec(spec, { testId, seed }))} --course ${courseOfSpec(spec).id} --host process --submission ${shellWord(code)}`,
+      `  ${replayLine(cellOfSpec(spec, { testId, seed }), replay)}`,
     ];
   });
   return { lines: [...facts.flatMap((line) => (line ? [shownText(line)] : [])), ...runs], units };

@@ -1,5 +1,6 @@
 import type { LoadedConfig } from '../../config/load-config.ts';
 import type { Cell } from '../../execution/plan.ts';
+import type { ReplayContext } from '../../execution/replay-line.ts';
 import type { LabEntry } from '../../labs/lab-test/lab-entry.ts';
 import type { LabTest } from '../../labs/lab-test/lab-test.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
@@ -17,7 +18,7 @@ export interface Project {
   jobs: number;
   /** The scheme of the addresses that open a file in the editor: `vscode`. */
   editor: string;
-  replayOptions: readonly string[];
+  replay: ReplayContext;
   /** The place to start in a lab that is still a stub, in words; undefined for any other, and for one that was named. */
   whereToStart?(lab: LabEntry): string | undefined;
   /** Is the first function for a test's part still empty? */

@@ -1,6 +1,5 @@
 import { basename, dirname } from 'node:path';
 import { findReference } from '../../base/reference-path.ts';
-import { markedEdition, tokenOf } from '../../execution/token.ts';
 import type { Problem, SeedView, Status, StudentState, TestView } from '../../pages/student-data.ts';
 import { earnedShare, roundPoints, VERDICTS } from '../../report/points.ts';
 import { searchedRuns } from './idle-search.ts';
@@ -12,7 +11,7 @@ import type { Tester } from './tester.ts';
 /** Everything that the student's page shows. @param problems besides those of the labs. */
 export function studentState(tester: Tester, problems: readonly Problem[]): StudentState {
   const { grid, project } = tester;
-  const { config, language, replayOptions } = project;
+  const { config, language } = project;
   const waits = grid.waits();
   const parts = config.course.parts.flatMap(({ id, title }) => {
     const rows = grid.rows.filter(({ part }) => part === id);
@@ -26,7 +25,7 @@ export function studentState(tester: Tester, problems: readonly Problem[]): Stud
   });
   const hasReference = findReference('labs') !== undefined;
   return {
-    folder: { name: nameOf(project.folder), course: config.title, language, hasReference, replayOptions },
+    folder: { name: nameOf(project.folder), course: config.title, language, hasReference },
     parts,
     status: statusOf(tester, problems),
     ...Object.fromEntries(grid.rows.map((row) => [`test ${row.test.id}`, testView(row, tester)])),
@@ -72,7 +71,6 @@ function testView(row: Row, { project: { config }, running, grid, building }: Te
     const { seed, variation } = slot;
     return {
       seed,
-      ...(variation && { token: tokenOf({ test, seed, variation }) }),
       ...(variation && { hasHolds: true }),
       state: isLimited && !isCurrent(slot) ? 'skipped' : last,
       isOld: isOld(slot),
@@ -86,7 +84,6 @@ function testView(row: Row, { project: { config }, running, grid, building }: Te
     title: test.title,
     isExtra: test.isExtra,
     goName: test.courseName,
-    edition: markedEdition({ test, seed: 0 }),
     isFurtherFailure:
       failed !== undefined && slots.filter(hasFailed).every(({ run }) => run?.courseStatus === 'passed'),
     points,

@@ -13,7 +13,7 @@ import { cellOf, type Row } from './result-grid.ts';
 
 /** The two verdicts and the causes of some tests, as `labs test` would report them. */
 export function studentVerdicts(rows: readonly Row[], project: Project): Pick<Status, 'verdicts' | 'causes' | 'next'> {
-  const { config, replayOptions } = project;
+  const { config, replay } = project;
   const results = rows
     .filter(({ lab }) => lab.problem === undefined)
     .flatMap(({ slots }) =>
@@ -32,7 +32,7 @@ export function studentVerdicts(rows: readonly Row[], project: Project): Pick<St
       hasVerdicts: hasExtraTests(config.course),
     },
     submission: '',
-    replayOptions,
+    replay,
   });
   const causes = causesOf(document).map((cause) => viewOf(cause, project.editor));
   return {

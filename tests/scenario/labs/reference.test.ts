@@ -42,7 +42,7 @@ test.each(REGISTERED.map(({ name }) => name))('the reference passes %s', async (
   // A run of the search may have nothing at stake, which a report counts as no failure.
   const { run } = await (isSearch(labTest) ? runner.grade(cell) : runner.run(cell));
   if (run.status !== 'passed') {
-    const options = { course: course.id };
+    const options = { course: course.id, reporter: 'list' };
     const document = makeDocument([{ cell, run }], runContext(options, openWorkspace(options)));
     expect.fail(closingText(document, chalk));
   }

@@ -11,14 +11,14 @@ interface BarProps {
   page: StudentPage;
   cell: CellName;
   title: string;
+  /** Undefined until the server has told it. */
+  replay: string | undefined;
   children: ComponentChildren;
 }
 
 /** The name of the run in view, and what can be done with it. */
-export function RunBar({ page, cell: { test, seed }, title, children }: BarProps) {
-  const { seeds = [], edition } = page.state[`test ${test}`] ?? {};
-  const plain = `${test}@${seed}${edition === undefined ? '' : `v${edition}`}`;
-  const { token = plain, hasHolds } = seeds.find((each) => each.seed === seed) ?? {};
+export function RunBar({ page, cell: { test, seed }, title, replay, children }: BarProps) {
+  const hasHolds = page.test(test)?.seeds.find((each) => each.seed === seed)?.hasHolds;
   return (
     <div class="bar">
       <button
@@ -46,7 +46,7 @@ export function RunBar({ page, cell: { test, seed }, title, children }: BarProps
         {titleBeside(test, title)}
       </span>
       <span class="acts">
-        <Copy text={[`labs replay ${token}`, ...page.state.folder.replayOptions].join(' ')} />
+        {replay === undefined ? null : <Copy text={replay} />}
         {page.counterpart === undefined ? null : (
           <button type="button" aria-pressed={page.beside !== undefined} onClick={() => page.compare()}>
             Compare <kbd>c</kbd>

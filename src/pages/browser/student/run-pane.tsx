@@ -43,7 +43,7 @@ export function RunPane({ page, cell, test: { build, title } }: { page: StudentP
   const { caveat, failure } = own.answer ?? {};
   return (
     <main class="pane">
-      <RunBar page={page} cell={cell} title={title}>
+      <RunBar page={page} cell={cell} title={title} replay={views[keyOf(cell)]?.replay}>
         <Tabs page={page} views={{ ...views }} />
       </RunBar>
       {build === undefined ? <Problems problems={status.problems} /> : null}

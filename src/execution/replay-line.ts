@@ -1,0 +1,52 @@
+import { shellWord } from '../base/shell-word.ts';
+import type { Policy } from '../harness/variation.ts';
+import type { Presets } from '../labs/lab-test/policy.ts';
+import type { Cell } from './plan.ts';
+import { tokenOf } from './token.ts';
+
+/** The things that a replay line names beside its run, under the names of their options. */
+export interface ReplayContext {
+  submission?: string | undefined;
+  config?: string | undefined;
+  course?: string | undefined;
+  host?: 'process' | undefined;
+  with?: readonly string[] | undefined;
+  /** The version of Go. */
+  go?: string | undefined;
+  /** The keys that a config may set where the line is typed. The line names them even if they have their usual values. */
+  overrides: readonly (keyof Presets)[];
+}
+
+/** The overrides of a line that is read elsewhere, beside a config of which nothing is known. */
+export const ANY_CONFIG: ReplayContext['overrides'] = ['suite', 'strict', 'race'];
+
+/** The command that has a cell's run again: the same test, seed and edition, under the same policy. */
+export function replayLine(
+  cell: Cell,
+  context: ReplayContext,
+  command: 'replay' | 'explain' | 'shrink' = 'replay',
+): string {
+  const options = replayOptions({ ...cell.test.variation, ...cell.variation }, context);
+  return ['labs', command, shellWord(cell.file ?? tokenOf(cell)), ...options].join(' ');
+}
+
+/** The options with which a command runs the same code under a policy. */
+export function replayOptions({ checks, races }: Policy, context: ReplayContext): string[] {
+  const { submission, config, course, host, with: substitutes = [], go, overrides } = context;
+  const option = (name: string, value: string | undefined) => (value === undefined ? [] : [name, shellWord(value)]);
+  const flag = (key: 'strict' | 'race', isOn: boolean) =>
+    isOn ? [`--${key}`] : overrides.includes(key) ? [`--no-${key}`] : [];
+  // A strict run is the same in every suite.
+  const suite = checks === 'course' ? checks : checks === undefined && overrides.includes('suite') ? 'all' : undefined;
+  return [
+    ...option('--submission', submission),
+    ...option('--config', config),
+    ...option('--course', course),
+    ...option('--suite', suite),
+    ...flag('strict', checks === 'strict'),
+    ...flag('race', races === 'failure'),
+    ...option('--host', host),
+    ...substitutes.flatMap((substitute) => option('--with', substitute)),
+    ...option('--go', go),
+  ];
+}

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { ANY_CONFIG, replayLine } from '../../../src/execution/replay-line.ts';
+import { parseToken } from '../../../src/execution/token.ts';
+import type { Policy } from '../../../src/harness/variation.ts';
+import { findCourse } from '../../../src/labs/courses/registry.ts';
+
+const COURSE = findCourse('2022');
+
+test.each<[Policy, string, string]>([
+  [{}, '', ' --suite all --no-strict --no-race'],
+  [{ checks: 'course' }, ' --suite course', ' --suite course --no-strict --no-race'],
+  [{ checks: 'strict', races: 'failure' }, ' --strict --race', ' --strict --race'],
+])('a line names the policy %j, and overrides what a config may say', (variation, alone, besideConfig) => {
+  const cell = { ...parseToken(COURSE, '2B/backup@1'), variation };
+  expect(replayLine(cell, { overrides: [] })).toBe(`labs replay 2B/backup@1${alone}`);
+  expect(replayLine(cell, { overrides: ANY_CONFIG })).toBe(`labs replay 2B/backup@1${besideConfig}`);
+});
+
+test.each(['2B/backup@1v1', '2B/backup@1v2', '2B/backup@1~delays.3~without.2.9-31'])('%s stays as it is', (token) => {
+  expect(replayLine(parseToken(COURSE, token), { overrides: [] })).toBe(`labs replay ${token}`);
+});
+
+test('a line quotes what a shell would split or expand', () => {
+  const cell = { ...parseToken(COURSE, '2B/backup@1'), file: 'my run.json' };
+  expect(replayLine(cell, { submission: '~a', with: ['raft=~/b'], overrides: [] }, 'explain')).toBe(
+    "labs explain 'my run.json' --submission '~a' --with 'raft=~/b'",
+  );
+});
