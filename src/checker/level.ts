@@ -1,4 +1,4 @@
-import type { History } from './history.ts';
+import { type History, HistoryError } from './history.ts';
 import type { CheckOptions, Verdict } from './verdict.ts';
 
 /** The kinds of operations that a level may understand. */
@@ -16,4 +16,19 @@ export interface Level {
   readonly takes: readonly Vocabulary[];
   /** @throws HistoryError for a history that the level cannot judge. */
   check(history: History, options?: CheckOptions): Verdict;
+}
+
+/** @throws HistoryError when something is appended, or a list is read. */
+export function refuseLists(history: History, level: string): History {
+  for (const [place, { accesses }] of history.entries()) {
+    for (const access of accesses) {
+      const isList = access.op === 'append' || (access.op === 'read' && Array.isArray(access.value));
+      if (isList)
+        throw new HistoryError(
+          place,
+          `it uses ${access.key} as a list, but the check of ${level} supports only registers`,
+        );
+    }
+  }
+  return history;
 }

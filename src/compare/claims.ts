@@ -4,12 +4,17 @@ import type { Vocabulary } from '../checker/level.ts';
 import { OBJECTS } from '../checker/objects.ts';
 import { LEVELS } from '../checker/registry.ts';
 import type { Verdict } from '../checker/verdict.ts';
-import { CONVERGENCE, checkConvergence } from './convergence.ts';
-import { callsOf, historyOf } from './measurements.ts';
+import { callsOf, historyOf, type Measured } from './measurements.ts';
 import type { SystemRun } from './run-system.ts';
 import { checkSettled, SETTLES } from './staleness.ts';
 import type { System } from './system.ts';
 import type { Workload } from './workload.ts';
+
+/**
+ * The promise of eventual consistency. Convergence is not a consistency level, because it says nothing about reads
+ * before the end.
+ */
+const CONVERGENCE = 'convergence';
 
 /** The promises of a system that say something about the requests of a workload. */
 export function claimsAbout({ claims }: System, workload: Workload): string[] {
@@ -50,4 +55,30 @@ function levelOf(claim: string) {
   const level = LEVELS.find(({ id }) => id === claim);
   assert(level !== undefined, `there is no level or object '${claim}'`);
   return level;
+}
+
+/**
+ * Checks that all clients read the same after writes have ended for long enough (lecture 17).
+ */
+function checkConvergence(finalReads: readonly Measured[]): Verdict {
+  const first = new Map<string, { client: number; value: unknown }>();
+  for (const { client, outcome } of finalReads) {
+    if (outcome?.status !== 'done') continue;
+    for (const access of outcome.accesses) {
+      if (access.op !== 'read') continue;
+      const { key, value } = access;
+      const seen = first.get(key);
+      if (seen === undefined) first.set(key, { client, value });
+      else if (JSON.stringify(seen.value) !== JSON.stringify(value)) {
+        const reason = `after all writes have ended, client ${seen.client} reads ${shown(seen.value)} from ${key}, and client ${client} reads ${shown(value)}`;
+        return { outcome: 'illegal', anomaly: 'divergence', reason, culprits: [], witness: [] };
+      }
+    }
+  }
+  return { outcome: 'ok' };
+}
+
+function shown(value: unknown): string {
+  const text = JSON.stringify(value) ?? 'nothing';
+  return text.length > 24 ? `${text.slice(0, 20)}…"` : text;
 }

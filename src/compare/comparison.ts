@@ -1,4 +1,3 @@
-import { type AnswersOverTime, answersOverTime } from './answers-over-time.ts';
 import { wordsOf } from './claims.ts';
 import { type Judgement, judgeRun } from './judgement.ts';
 import { historyOf, type Latencies, latenciesOf, type Measured } from './measurements.ts';
@@ -42,6 +41,20 @@ export interface ComparedSystem extends Judgement {
   answersOverTime: AnswersOverTime | null;
   digest: string;
 }
+
+/**
+ * Answers in equal stretches of time, beginning with the first request. Times are divided by the system's time scale, so
+ * that the fault is at the same place for all systems.
+ */
+interface AnswersOverTime {
+  stretchS: number;
+  /** Answers of each stretch over the requests that come in on average; more than 1 when a system catches up. */
+  shares: readonly number[];
+  /** Beginning and end of the fault, s. */
+  faultS: readonly [number, number];
+}
+
+const STRETCHES = 60;
 
 export function compareSystem(
   system: System,
@@ -108,4 +121,25 @@ function recoveryMs({ faultPeriodMs, measured, endMs }: SystemRun, done: readonl
     last = atMs;
   }
   return longest;
+}
+
+/** @returns null without a fault, because the chart would show nothing. */
+function answersOverTime(
+  { measured, startMs, durationMs, faultPeriodMs }: SystemRun,
+  timeScale: number,
+): AnswersOverTime | null {
+  if (faultPeriodMs === null) return null;
+  const stretchMs = durationMs / STRETCHES;
+  const counts = new Array<number>(STRETCHES).fill(0);
+  for (const { returnAtMs, outcome } of measured) {
+    if (returnAtMs === undefined || outcome?.status !== 'done') continue;
+    const stretch = Math.min(STRETCHES - 1, Math.floor((returnAtMs - startMs) / stretchMs));
+    counts[stretch] = (counts[stretch] ?? 0) + 1;
+  }
+  const [fromS, toS] = faultPeriodMs.map((ms) => (ms - startMs) / 1_000 / timeScale) as [number, number];
+  return {
+    stretchS: stretchMs / 1_000 / timeScale,
+    shares: counts.map((count) => count / (measured.length / STRETCHES)),
+    faultS: [fromS, toS],
+  };
 }

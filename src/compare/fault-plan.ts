@@ -1,8 +1,7 @@
 import type { FaultInjector } from '../harness/faults/injector.ts';
 import type { SimNode } from '../harness/nodes/sim-node.ts';
 import type { Deployment } from './deployment.ts';
-import type { FaultClass } from './fault-class.ts';
-import type { DeployedSystem } from './system.ts';
+import type { DeployedSystem, FaultClass } from './system.ts';
 
 export interface FaultContext {
   deployment: Deployment;

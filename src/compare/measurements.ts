@@ -2,7 +2,7 @@ import type { Operation as ObjectOperation } from 'porcupine-ts';
 import { known } from '../base/assert.ts';
 import type { Access, Operation } from '../checker/history.ts';
 import { authorOf, type DoneAccess, type Outcome, type Request, type Step } from '../sdk/baseline.ts';
-import { withoutPadding } from './padding.ts';
+import { withoutPadding } from './workload.ts';
 
 /**
  * One request, from the moment at which it was due to its answer. Without an outcome, nobody knows whether the request

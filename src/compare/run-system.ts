@@ -2,6 +2,7 @@ import { known } from '../base/assert.ts';
 import { FaultInjector, type InjectedFault } from '../harness/faults/injector.ts';
 import type { Host } from '../harness/nodes/host.ts';
 import type { SimNode } from '../harness/nodes/sim-node.ts';
+import { VmHost } from '../harness/nodes/vm-host.ts';
 import { BudgetExceeded } from '../harness/simulation/budget.ts';
 import { World } from '../harness/world.ts';
 import type { Request } from '../sdk/baseline.ts';
@@ -11,6 +12,7 @@ import { isChange, type Measured } from './measurements.ts';
 import type { RunPlan } from './run-plan.ts';
 import { SpinGuard } from './spin-guard.ts';
 import type { DeployedSystem, System } from './system.ts';
+import type { Topology } from './topology.ts';
 
 export interface SystemRun {
   /** Requests before the measured ones. They are part of the history, not of the figures. */
@@ -260,4 +262,14 @@ function writtenKeys(measured: readonly Measured[]): string[] {
   return [
     ...new Set(measured.flatMap(({ request }) => request.steps.flatMap((step) => (isChange(step) ? [step.key] : [])))),
   ];
+}
+
+/** The names of a system's roles. Only a deployed system has them, so this deploys it in a world that never runs. */
+export function rolesOf(system: System, topology: Topology): string[] {
+  const host = new VmHost({ code: '', fileName: '' });
+  try {
+    return Object.keys(system.deploy(new Deployment(new World({ seed: 0, host }), topology), 1).roles);
+  } finally {
+    host.close();
+  }
 }

@@ -1,3 +1,4 @@
+import { loadReference } from '../selfcheck/load-reference.ts';
 import type { PlantedBug } from '../selfcheck/planted-bug.ts';
 
 /**
@@ -31,4 +32,14 @@ export interface ShowingPlan {
   readonly clients?: number;
   readonly requests?: number;
   readonly ratePerS?: number;
+}
+
+/** All planted bugs of systems, loaded from `reference/planted-bugs/systems`. */
+export async function loadSystemBugs(): Promise<readonly SystemBug[]> {
+  const { SYSTEM_BUGS } = await loadReference<{ SYSTEM_BUGS: readonly SystemBug[] }>(
+    'planted-bugs',
+    'systems',
+    'index.ts',
+  );
+  return SYSTEM_BUGS;
 }

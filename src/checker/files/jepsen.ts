@@ -3,9 +3,8 @@ import { describeValue } from '../describe.ts';
 import type { ClientId } from '../history.ts';
 import { nameOf } from './edn.ts';
 import { refuseForeignEvent } from './foreign-workloads.ts';
-import { isAnswer } from './is-answer.ts';
 import { type JepsenEvent, jepsenEvents, type TextSink } from './jepsen-events.ts';
-import { asValue, isPair, isTransaction } from './jepsen-values.ts';
+import { asValue, isPair, isReadStep, isSequence, isTransaction, type Step } from './jepsen-values.ts';
 
 /** A client's operation in a test of Jepsen: an event of type `invoke`, and the one that ended it. */
 export interface JepsenOperation extends Omit<JepsenEvent, 'type' | 'process'> {
@@ -26,6 +25,11 @@ export type JepsenHistory = readonly JepsenOperation[];
 
 /** Operations whose value may be a pair although it has no key. */
 const TAKE_PAIRS = ['write', 'add', 'enqueue'];
+
+/** Operations whose value is all input, so that the completion repeats it. */
+const ECHOED_OPERATIONS = new Set(['write', 'cas', 'add', 'broadcast', 'enqueue', 'transfer']);
+
+type Event = Pick<JepsenEvent, 'f' | 'value'>;
 
 /** Reads the clients' operations from any text that Jepsen writes, piece by piece. */
 export class JepsenParser {
@@ -153,4 +157,42 @@ function takeKey(operation: JepsenOperation): void {
   if (!isPair(value)) throw new ParseError(line, '[key value], as the invocations have it', JSON.stringify(value));
   operation.key = String(nameOf(asValue(value[0])));
   operation.value = value[1];
+}
+
+/** True if a completion may belong to an invocation: it has the same operation, keys and written values. */
+function isAnswer(invocation: Event, { type, f, value }: JepsenEvent): boolean {
+  const asked = invocation.value;
+  if (f !== invocation.f) return false;
+  if (type !== 'ok' && isRemark(asked, value)) return true;
+  const hasLostKey = f === 'read' && isPair(asked) && asked[1] === null && !Array.isArray(value);
+  return !hasLostKey && fits(f, asked, value);
+}
+
+/** A failure may have a remark in place of its value, such as `:timed-out`. Its key may stand before that. */
+function isRemark(asked: unknown, value: unknown): boolean {
+  if (isPair(asked) && isPair(value) && asked[0] === value[0]) return isRemark(asked[1], value[1]);
+  if (value === null || typeof value === 'string') return true;
+  return typeof value !== typeof asked || Array.isArray(value) !== Array.isArray(asked);
+}
+
+function fits(f: string, asked: unknown, value: unknown): boolean {
+  if (asked === null) return true;
+  if (isTransaction(asked) && (f === 'txn' || asked.length > 0)) {
+    return isTransaction(value) && value.length === asked.length && asked.every((step, at) => isSame(step, value[at]!));
+  }
+  if (ECHOED_OPERATIONS.has(f) && !(isPair(asked) && hasSteps(asked[1]))) {
+    return value === null || asValue(value) === asValue(asked);
+  }
+  // The rest has a key in front, or nothing to compare.
+  if (!isPair(asked) || !isPair(value) || (asked[1] !== null && !hasSteps(asked[1]))) return true;
+  return asValue(value[0]) === asValue(asked[0]) && fits(f, asked[1], value[1]);
+}
+
+function hasSteps(value: unknown): boolean {
+  return isSequence(value) && value.length > 0 && isTransaction(value);
+}
+
+function isSame(asked: Step, step: Step): boolean {
+  if (step[0] !== asked[0] || asValue(step[1]) !== asValue(asked[1])) return false;
+  return isReadStep(asked) || asValue(step[2]) === asValue(asked[2]);
 }

@@ -1,6 +1,6 @@
 import type { Level } from '../level.ts';
+import { refuseLists } from '../level.ts';
 import { decideCausal } from '../order/decide-causal.ts';
-import { refuseLists } from '../refuse.ts';
 
 export const causalPlus: Level = {
   id: 'causal-plus',

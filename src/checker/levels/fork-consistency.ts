@@ -1,8 +1,8 @@
 import { describeOperation, describeValue } from '../describe.ts';
 import { type History, HistoryError, isCompleted, type Operation, type Value } from '../history.ts';
 import type { Level } from '../level.ts';
+import { refuseLists } from '../level.ts';
 import { successors } from '../order/session-order.ts';
-import { refuseLists } from '../refuse.ts';
 import type { Illegal, Verdict } from '../verdict.ts';
 
 export const forkConsistency: Level = {

@@ -5,9 +5,8 @@ import { EDGE, Graph } from '../graph/graph.ts';
 import { PathFinder } from '../graph/shortest-path.ts';
 import type { History } from '../history.ts';
 import { budgetsOf, type CheckOptions, type Illegal, type Verdict } from '../verdict.ts';
-import { ambiguousRead } from './ambiguous-read.ts';
 import { CausalPast, directPast, ThreadWrites } from './causal-past.ts';
-import { isVerdict, type Observations, observe } from './observations.ts';
+import { ambiguousRead, isVerdict, type Observations, observe } from './observations.ts';
 import { NONE } from './versions.ts';
 
 /**

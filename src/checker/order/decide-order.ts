@@ -1,3 +1,4 @@
+import { describeValue, labels } from '../describe.ts';
 import { components } from '../graph/components.ts';
 import type { History, Operation } from '../history.ts';
 import { budgetsOf, type CheckOptions, type Illegal, type Verdict } from '../verdict.ts';
@@ -5,9 +6,9 @@ import { cycleAnomaly } from './cycle-anomaly.ts';
 import type { DependencyGraph, Rules } from './dependency-graph.ts';
 import { forceWrites } from './force-writes.ts';
 import { knownDependencies } from './known-dependencies.ts';
-import { lostUpdate } from './lost-update.ts';
 import { isVerdict, type Observations, observe } from './observations.ts';
 import { findSchedule } from './schedule.ts';
+import { AMBIGUOUS } from './versions.ts';
 
 /** The budget of the quick search, which comes before anything is inferred. */
 const QUICK_STEPS_PER_OPERATION = 50;
@@ -93,4 +94,33 @@ function isWithoutOrder(history: History, rules: Rules, options: CheckOptions): 
   const dependencies = knownDependencies(observed, rules, budgetsOf(options).maxMemoryBytes);
   if (components(dependencies.graph).sizeOf.some((size) => size > 1)) return true;
   return findSchedule(dependencies, budgetsOf(options)).outcome === 'impossible';
+}
+
+/**
+ * Two operations that read one version of a key and both replace it: of the two that write, the second should have begun
+ * after the first had committed, and seen its write.
+ *
+ * @see Berenson et al. 1995, "A critique of ANSI SQL isolation levels", P4
+ */
+function lostUpdate({ observed, readersOf }: DependencyGraph): Illegal | undefined {
+  const { versions, writes, history } = observed;
+  for (const [version, readers] of readersOf.entries()) {
+    const key = versions.keyOf[version]!;
+    if (versions.writerOf[version] === AMBIGUOUS) continue;
+    const writers = readers.filter((place) => writes[place]!.some((made) => versions.keyOf[made] === key));
+    if (writers.length < 2) continue;
+    const culprits = writers.slice(0, 2);
+    const [first, second] = culprits.map(labels(history));
+    const isInitial = version < versions.keys.length;
+    const what = isInitial ? 'before any write' : `= ${describeValue(versions.valueAt[version])}`;
+    const reason = `${first} and ${second} both read ${versions.keys[key]} ${what} and both overwrote it: one of the updates is lost`;
+    return {
+      outcome: 'illegal',
+      anomaly: 'lost-update',
+      reason,
+      culprits,
+      witness: [...culprits].sort((a, b) => a - b),
+    };
+  }
+  return undefined;
 }

@@ -1,8 +1,7 @@
 import { labels } from '../describe.ts';
 import { type History, isCompleted, sessionsOf } from '../history.ts';
 import type { Illegal, Verdict } from '../verdict.ts';
-import { ambiguousRead } from './ambiguous-read.ts';
-import { isVerdict, type Observations, observe } from './observations.ts';
+import { ambiguousRead, isVerdict, type Observations, observe } from './observations.ts';
 import { VersionOrder } from './version-order.ts';
 import { keyNamed, NONE, versionOf } from './versions.ts';
 

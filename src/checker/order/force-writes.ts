@@ -1,7 +1,6 @@
-import { components } from '../graph/components.ts';
-import { EDGE } from '../graph/graph.ts';
+import { type Components, components } from '../graph/components.ts';
+import { EDGE, type Graph } from '../graph/graph.ts';
 import type { DependencyGraph } from './dependency-graph.ts';
-import { Reachability } from './reachability.ts';
 
 /** Pairs of writes to one key that are looked at, over all rounds. */
 const PAIRS_MAX = 50_000_000;
@@ -64,4 +63,35 @@ function forcePair(dependencies: DependencyGraph, reachable: Reachability, versi
     (place) => place !== rival && reachable.has(dependencies.commit(rival), dependencies.begin(place)),
   );
   if (reader !== undefined) dependencies.addDependency(rival, writer, EDGE.forced, version, reader);
+}
+
+/** Tells which of the first nodes of an acyclic graph each node reaches, in a bit for each pair. */
+class Reachability {
+  readonly #words: number;
+  readonly #bits: Uint32Array;
+
+  static bytesFor(graph: Graph, columns: number): number {
+    return graph.nodes * Math.ceil(columns / 32) * 4;
+  }
+
+  /** @param columns the number of nodes, from 0 on, that `has` will be asked about. */
+  constructor(graph: Graph, { componentOf }: Components, columns: number) {
+    this.#words = Math.ceil(columns / 32);
+    this.#bits = new Uint32Array(graph.nodes * this.#words);
+    const { offsets, edges } = graph.outgoing();
+    const sinksFirst = Array.from(componentOf.keys()).sort((a, b) => componentOf[a]! - componentOf[b]!);
+    for (const node of sinksFirst) {
+      const row = node * this.#words;
+      for (let slot = offsets[node]!; slot < offsets[node + 1]!; slot++) {
+        const target = graph.to[edges[slot]!]!;
+        const other = target * this.#words;
+        for (let word = 0; word < this.#words; word++) this.#bits[row + word]! |= this.#bits[other + word]!;
+        if (target < columns) this.#bits[row + (target >> 5)]! |= 1 << (target & 31);
+      }
+    }
+  }
+
+  has(from: number, to: number): boolean {
+    return (this.#bits[from * this.#words + (to >> 5)]! & (1 << (to & 31))) !== 0;
+  }
 }

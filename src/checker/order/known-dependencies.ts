@@ -1,10 +1,10 @@
 import { EDGE } from '../graph/graph.ts';
-import { DependencyGraph, type Rules } from './dependency-graph.ts';
+import { isUpdate } from '../history.ts';
+import { CausalPast, ThreadWrites } from './causal-past.ts';
+import { DependencyGraph, type RegisterVersions, type Rules } from './dependency-graph.ts';
 import type { Observations } from './observations.ts';
-import { addRealTime } from './real-time.ts';
 import { addSessionOrder } from './session-order.ts';
 import { NONE } from './versions.ts';
-import { addWritesByCause } from './writes-by-cause.ts';
 import { addWritesInTime } from './writes-in-time.ts';
 
 /** Readers times writers beyond which a node in between saves edges. */
@@ -135,4 +135,65 @@ function unobservedVersions({ versions, isEffective, nextOf, lastSeenOf }: Obser
     if (writer >= 0 && isEffective[writer] && !isPlaced) result[key]!.push(version);
   }
   return result;
+}
+
+/**
+ * Orders operations by time: a node for every moment of return, in a line; an operation leads to the moment at which it
+ * returns, and the last moment before a call leads to the operation. That takes three edges per operation.
+ */
+function addRealTime(dependencies: DependencyGraph, which: 'updates' | 'all'): void {
+  const { graph, observed } = dependencies;
+  const { history, isEffective } = observed;
+  const counts = (place: number) => isEffective[place] && (which === 'all' || isUpdate(history[place]!));
+  const places = [...history.keys()].filter(counts);
+  const returned = places.filter((place) => history[place]!.returnAt !== undefined);
+  returned.sort((a, b) => history[a]!.returnAt! - history[b]!.returnAt!);
+  const called = [...places].sort((a, b) => history[a]!.callAt - history[b]!.callAt);
+  let next = 0;
+  let moment = -1;
+  for (const place of called) {
+    for (; next < returned.length && history[returned[next]!]!.returnAt! < history[place]!.callAt; next++) {
+      const node = graph.addNode();
+      if (moment !== -1) graph.addEdge(moment, node, EDGE.pass);
+      graph.addEdge(dependencies.commit(returned[next]!), node, EDGE.pass);
+      moment = node;
+    }
+    if (moment !== -1) graph.addEdge(moment, dependencies.begin(place), EDGE.realtime);
+  }
+}
+
+/**
+ * Adds what clients' orders and reads say about two writes of one register: a write in a reader's past comes before
+ * the write that was read, and a write with a version in its past comes after the version's readers.
+ *
+ * Left out where it would take too much memory: what it adds follows from the rest, it only saves a search.
+ */
+function addWritesByCause(
+  dependencies: DependencyGraph,
+  registers: readonly RegisterVersions[],
+  maxMemoryBytes: number,
+): void {
+  const { observed, readersOf } = dependencies;
+  if (CausalPast.bytesFor(observed) > maxMemoryBytes) return;
+  const past = new CausalPast(observed);
+  const writes = new ThreadWrites(observed, past);
+  for (const { key, versions } of registers) {
+    const madeBy = new Map(versions.map((version) => [observed.versions.writerOf[version]!, version]));
+    for (const version of versions) {
+      const writer = observed.versions.writerOf[version]!;
+      const readers = readersOf[version]!;
+      if (readers.length === 0) continue;
+      for (const later of writes.firstAfter(writer, key)) {
+        const made = madeBy.get(later);
+        if (made === undefined) continue;
+        for (const reader of readers) dependencies.addAntiDependency(reader, later, version, made);
+      }
+      for (const reader of readers) {
+        for (const earlier of writes.lastBefore(reader, key)) {
+          if (earlier === writer || past.isBefore(earlier, writer) || !madeBy.has(earlier)) continue;
+          dependencies.addDependency(earlier, writer, EDGE.forced, version, reader);
+        }
+      }
+    }
+  }
 }

@@ -1,8 +1,8 @@
-import { describeValue, labels } from '../describe.ts';
+import { describeOperation, describeValue, labels } from '../describe.ts';
 import { type Access, type History, isCompleted } from '../history.ts';
 import type { Illegal, Unknown } from '../verdict.ts';
 import { ReadResolver, type Visibility } from './resolve-reads.ts';
-import { keyNamed, type Versions, versionOf, versionsOf } from './versions.ts';
+import { AMBIGUOUS, keyNamed, type Versions, versionOf, versionsOf } from './versions.ts';
 
 /**
  * The versions that the operations of a history read and wrote, as far as the history tells.
@@ -84,4 +84,16 @@ function finalWrites(accesses: readonly Access[], versions: Versions): number[] 
     last.set(key, versionOf(versions, key, access.value));
   }
   return [...last.values()];
+}
+
+/** The verdict when nobody can tell whose write a read shows, for levels that must know. */
+export function ambiguousRead({ history, reads, versions }: Observations): Unknown | undefined {
+  for (const [place, seen] of reads.entries()) {
+    const version = seen.find((candidate) => versions.writerOf[candidate] === AMBIGUOUS);
+    if (version === undefined) continue;
+    const what = `${versions.keys[versions.keyOf[version]!]} = ${describeValue(versions.valueAt[version])}`;
+    const reason = `${describeOperation(history[place]!)} read ${what}, which several operations write: give every write a value of its own`;
+    return { outcome: 'unknown', reason };
+  }
+  return undefined;
 }

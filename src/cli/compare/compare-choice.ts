@@ -1,9 +1,8 @@
 import { LabsError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
-import { ALL_FAULTS } from '../../compare/all-faults.ts';
-import { FAULT_PLANS } from '../../compare/faults/registry.ts';
-import { rolesOf } from '../../compare/roles-of.ts';
+import { ALL_FAULTS, FAULT_PLANS } from '../../compare/faults/registry.ts';
 import type { RunPlan } from '../../compare/run-plan.ts';
+import { rolesOf } from '../../compare/run-system.ts';
 import { SEVERAL_STEPS, type SeveralSteps, type System } from '../../compare/system.ts';
 import { SYSTEMS } from '../../compare/systems/registry.ts';
 import { TOPOLOGIES } from '../../compare/topologies/registry.ts';

@@ -1,9 +1,9 @@
 import { LabsError } from '../../base/errors.ts';
 import { findReference } from '../../base/reference-path.ts';
 import type { ComparedSystem } from '../../compare/comparison.ts';
-import { loadSystemBugs } from '../../compare/load-system-bugs.ts';
 import { planOf, type RunPlan } from '../../compare/run-plan.ts';
 import type { SystemBug } from '../../compare/system-bug.ts';
+import { loadSystemBugs } from '../../compare/system-bug.ts';
 import { SYSTEMS } from '../../compare/systems/registry.ts';
 import { loadLabBugs } from '../../selfcheck/load-lab-bugs.ts';
 import { find, findConditions } from './compare-choice.ts';

@@ -2,7 +2,7 @@ import chalk from 'chalk';
 import { LabsError } from '../../base/errors.ts';
 import { EXIT } from '../../base/exit-code.ts';
 import { leaveOut } from '../../compare/bundle-system.ts';
-import { loadSystemBugs } from '../../compare/load-system-bugs.ts';
+import { loadSystemBugs } from '../../compare/system-bug.ts';
 import { type Lecture, nameOf } from '../../lectures/lecture.ts';
 import { pageOf } from '../../lectures/page/page-of.ts';
 import { type Slide, slidesPage } from '../../lectures/page/slides-page.ts';

@@ -5,7 +5,7 @@ import { EXIT } from '../../base/exit-code.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { referencePath } from '../../base/reference-path.ts';
 import { suggest } from '../../base/suggest.ts';
-import { loadSystemBugs } from '../../compare/load-system-bugs.ts';
+import { loadSystemBugs } from '../../compare/system-bug.ts';
 import { type LoadedConfig, loadConfig } from '../../config/load-config.ts';
 import { partsCalled } from '../../config/names.ts';
 import { type Cell, planCells } from '../../execution/plan.ts';

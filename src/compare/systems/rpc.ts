@@ -1,6 +1,5 @@
 import { SERVER } from '../../harness/machine/machine.ts';
-import type { FaultClass } from '../fault-class.ts';
-import type { System } from '../system.ts';
+import type { FaultClass, System } from '../system.ts';
 
 interface Variant {
   id: string;

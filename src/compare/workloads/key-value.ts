@@ -1,5 +1,5 @@
-import { padded } from '../padding.ts';
 import type { Workload } from '../workload.ts';
+import { padded } from '../workload.ts';
 import { scrambledZipf } from './zipf.ts';
 
 const KEYS = 1_000;

@@ -1,6 +1,6 @@
 import type { Step } from '../../sdk/baseline.ts';
-import { padded } from '../padding.ts';
 import type { Workload } from '../workload.ts';
+import { padded } from '../workload.ts';
 
 const ALBUMS = 20;
 const PHOTO_BYTES = 1_000;

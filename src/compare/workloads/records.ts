@@ -1,5 +1,5 @@
-import { padded } from '../padding.ts';
 import type { Workload } from '../workload.ts';
+import { padded } from '../workload.ts';
 
 const FILES = 100;
 const RECORD_BYTES = 100;

@@ -1,7 +1,7 @@
 import { known } from '../../base/assert.ts';
 import { describeHold } from '../../execution/blame-hold.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
-import { describeStep } from '../record/describe-step.ts';
+import { describeStep, nameOf } from '../record/describe-step.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Repetition } from '../record/repetitions.ts';
 import { isPassedOn, originsOn } from '../trail/origins.ts';
@@ -9,11 +9,10 @@ import { isOwnFault } from '../trail/own-fault.ts';
 import { touchesOf } from '../trail/touches.ts';
 import type { Trail } from '../trail/trail.ts';
 import type { KeyEvent } from './key-event.ts';
-import { asConsequence, consequence, type ToldFailure } from './obligation.ts';
+import { asConsequence, cause, consequence, firstOf, type ToldFailure } from './obligation.ts';
 import { brokenInRaft, brokenOnTrail } from './proofs.ts';
 import { focusEvidence } from './raft/focus-evidence.ts';
 import { anyRule } from './raft/step-rules.ts';
-import { readOfUnsent } from './unsent-field.ts';
 
 interface Found {
   repetition: Repetition | undefined;
@@ -145,4 +144,25 @@ function keyEvent(run: RecordedRun, event: number, role: KeyEvent['role']): KeyE
   const step = run.step(event)!;
   const text = `${run.name(step.node)} ${describeStep(run, step).text}`;
   return { event, node: step.node, role, text, isSupposed: true };
+}
+
+/**
+ * The first step that gets a message and reads a field whose value gob has left out of an RPC. Undefined if there is none: a
+ * sender may keep something for itself in such a field.
+ */
+function readOfUnsent(
+  run: RecordedRun,
+  { unsentField }: ToldFailure,
+  code: ParsedCode | undefined,
+): KeyEvent | undefined {
+  if (unsentField === undefined || code === undefined) return undefined;
+  const readers = code.readersOf(unsentField);
+  return firstOf(run.record.steps, (step) => {
+    const message = run.messageOf(step);
+    const read = message && code.ranIn(step).find(({ statement }) => readers.includes(statement));
+    if (message === undefined || read === undefined) return undefined;
+    const gets = `gets ${step.told === 'rpc' ? '' : 'the reply to '}${nameOf(message)}`;
+    const what = `${gets}, and reads the unexported field ${unsentField}, which RPCs do not send`;
+    return { ...cause(run, step.event, what, { site: code.siteOf(read.statement) }), isMain: true };
+  });
 }

@@ -36,9 +36,8 @@ import {
   skipsItself,
   waitsBetweenElections,
 } from './progress/elections.ts';
-import { laggardsGetSnapshot } from './progress/laggards.ts';
 import { entriesProgress } from './progress/replication.ts';
-import { snapshotTrimsLog } from './progress/trimmed-log.ts';
+import { laggardsGetSnapshot, snapshotTrimsLog } from './progress/snapshots.ts';
 import { STATE } from './raft/state.ts';
 import {
   appendsOnlyCommands,

@@ -1,6 +1,6 @@
 import type { RecordedStep, TextId } from '../../labs/lab-test/observed-run/run-record.ts';
-import { oncePerRun } from './once-per-run.ts';
 import type { RecordedRun } from './recorded-run.ts';
+import { oncePerRun } from './recorded-run.ts';
 
 /** A request of a node to the shared files of MapReduce. */
 export interface FileOperation {

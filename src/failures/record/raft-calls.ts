@@ -2,9 +2,9 @@ import type { RecordedMessage } from '../../labs/lab-test/observed-run/run-recor
 import { parseMessage } from '../../labs/servers/rules/parse-message.ts';
 import { type Answer, answerTo, type Call } from '../../labs/servers/rules/vocabulary.ts';
 import { field } from './describe-step.ts';
-import { oncePerRun } from './once-per-run.ts';
 import { raftStepsOf } from './raft-steps.ts';
 import type { Json, RecordedRun } from './recorded-run.ts';
+import { oncePerRun } from './recorded-run.ts';
 
 /** An RPC of the paper's Figures 2 and 13. */
 export type RaftCall = RecordedMessage & Call & Answer;

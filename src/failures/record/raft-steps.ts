@@ -1,8 +1,8 @@
 import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
 import { groupByNames, type Message, type Step } from '../../labs/servers/rules/step.ts';
 import { Vocabulary } from '../../labs/servers/rules/vocabulary.ts';
-import { oncePerRun } from './once-per-run.ts';
 import type { RecordedRun } from './recorded-run.ts';
+import { oncePerRun } from './recorded-run.ts';
 
 /** The steps of a Raft group as the rules for single steps take them, and what the whole run teaches about its messages. */
 export interface RaftSteps {

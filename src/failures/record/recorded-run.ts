@@ -202,3 +202,13 @@ function lastPosition<Item>(items: readonly Item[], test: (item: Item) => boolea
 export function isFirstBoot({ told, isRestart }: RecordedStep): boolean {
   return told === 'boot' && !isRestart;
 }
+
+/** A question about a run whose answer is kept as long as the run is. */
+export function oncePerRun<Answer extends object>(ask: (run: RecordedRun) => Answer): (run: RecordedRun) => Answer {
+  const answers = new WeakMap<RecordedRun, Answer>();
+  return (run) => {
+    const answer = answers.get(run) ?? ask(run);
+    answers.set(run, answer);
+    return answer;
+  };
+}

@@ -2,8 +2,8 @@ import { groupBy } from '../../base/group-by.ts';
 import type { RecordedMessage, RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
 import { field, shorten } from './describe-step.ts';
 import { type FileOperation, fileOperationsOf } from './file-operations.ts';
-import { oncePerRun } from './once-per-run.ts';
 import type { RecordedRun } from './recorded-run.ts';
+import { oncePerRun } from './recorded-run.ts';
 
 /** The work of a MapReduce worker on a task that a reply of the coordinator has given it. */
 export interface TaskAttempt {

@@ -4,9 +4,8 @@ import { field as fieldOf } from '../record/describe-step.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import { RESULTS } from '../source/effects.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
-import { accessOf, type Func, isOperation, type Stmt } from '../source/syntax.ts';
-import { sourcesOfChance } from './chance.ts';
-import { resultOf } from './evaluate.ts';
+import { accessOf, exprsOf, type Func, isOperation, operandsOf, type Stmt } from '../source/syntax.ts';
+import { evaluate, resultOf } from './evaluate.ts';
 import type { Criterion } from './focus.ts';
 import { replierOf, senderOf, sendIn } from './messages.ts';
 import { notAssigned, notDecoded } from './omissions.ts';
@@ -338,4 +337,19 @@ function isOfService({ program }: Trace, { persists }: RecordedStep, stmt: Stmt)
   return (
     !isOfRaft(stmt.func) && !measures(stmt) && !called.some(({ body }) => body.length === 1 && body.some(measures))
   );
+}
+
+/** The statements of a service's step whose result differs between replicas: random numbers, and in Go loops over a map. */
+function sourcesOfChance(sources: Sources, step: RecordedStep): Lead[] {
+  const { trace } = sources;
+  const own = trace.executionsIn(step).filter(({ stmt }) => !isOfRaft(stmt.func));
+  return lastOfEach(own).flatMap((execution) => {
+    const { stmt } = execution;
+    if (trace.program.effectsOf(stmt).includes('chance')) return [blame(1.5, execution, 'is random')];
+    const [over] = exprsOf(stmt).flatMap((expr) => (isOperation(expr, 'range', 'keys') ? operandsOf(expr) : []));
+    if (over === undefined || !stmt.func.file.endsWith('.go')) return [];
+    const text = evaluate(sources, execution, over)?.text;
+    if (text === undefined) return [blame(0.8, execution)];
+    return text.startsWith('{') ? [blame(1.2, execution, 'goes through a map in random order')] : [];
+  });
 }

@@ -1,5 +1,5 @@
-import { changePoints } from './change-points.ts';
 import type { Strategy } from './strategy.ts';
+import { changePoints } from './strategy.ts';
 
 const DELAYS = 12;
 const LAST_DELAY = 20_000;

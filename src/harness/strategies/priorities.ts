@@ -1,5 +1,5 @@
-import { changePoints } from './change-points.ts';
 import type { Strategy } from './strategy.ts';
+import { changePoints } from './strategy.ts';
 
 /** Messages of the lowest priority wait this long. */
 const WAIT_MS = 30;

@@ -3,10 +3,37 @@ import { rack } from '../../compare/topologies/rack.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { ManualTransaction } from '../manual-transaction.ts';
 import type { Question } from '../question.ts';
-import { crashWithMessages, KEY, namePrimaries, nameReplicas, replicasOf } from './memory.ts';
+import type { Stage } from '../stage.ts';
 
 /** Time after which LOCK is in the primary's log, and the coordinator does not know it yet, ms. */
 const LOCKED_MS = 0.006;
+
+/** A key whose region has machine 3 for its primary, and machines 4 and 5 for its backups. */
+const KEY = 'x';
+
+/** The replicas of {@link KEY}, the primary first. */
+function replicasOf({ system }: Stage): [primary: SimNode, ...backups: SimNode[]] {
+  return system.servers.slice(3, 6) as [SimNode, ...SimNode[]];
+}
+
+/** Lets nodes crash, and with them all messages that they have just sent. */
+function crashWithMessages(stage: Stage, ...nodes: readonly SimNode[]): void {
+  stage.cutOff(...nodes);
+  stage.crash(...nodes);
+}
+
+/** Names the clients, and the replicas of x with the configuration manager CM. */
+function nameReplicas(stage: Stage, clients: Readonly<Record<string, SimNode>>): void {
+  const [primary, ...backups] = replicasOf(stage);
+  stage.name({ ...clients, primary, backups, CM: stage.node('manager') });
+}
+
+/** Names the clients, and the primaries of x and y. */
+function namePrimaries(stage: Stage, clients: Readonly<Record<string, SimNode>>): void {
+  stage.name({ ...clients, 'x’s primary': stage.node('machine 3'), 'y’s primary': stage.node('machine 4') });
+  // The primary of y is a backup of x, too. The lecture leaves replication aside at this point.
+  stage.leaveOut(/^(COMMIT-BACKUP|TRUNCATE)/);
+}
 
 export const FARM_QUESTIONS: readonly Question[] = [
   {

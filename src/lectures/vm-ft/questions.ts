@@ -1,11 +1,36 @@
 import { guestOnVmFt, vmFt } from '../../compare/systems/vm-ft.ts';
 import { rack } from '../../compare/topologies/rack.ts';
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Question } from '../question.ts';
 import { recordsIn } from '../rpc/records-in.ts';
-import { endsWithin, LIVE_MS, machinesOf } from './machines.ts';
+import type { Stage } from '../stage.ts';
 
 /** Time from the boot of the submission server to midnight, ms. */
 const MIDNIGHT_MS = 1_000;
+
+/** The machines, of which the first one is the primary; and two clients. */
+interface Machines {
+  primary: SimNode;
+  backup: SimNode;
+  one: SimNode;
+  two: SimNode;
+}
+
+function machinesOf(stage: Stage): Machines {
+  const { system } = stage;
+  const [primary, backup] = system.servers as [SimNode, SimNode];
+  const [one, two] = system.clients as [SimNode, SimNode];
+  stage.name({ C1: one, primary, backup, 'shared disk': stage.node('disk server'), C2: two });
+  return { primary, backup, one, two };
+}
+
+/** Time in which the other machine notices a failure and goes live, ms. */
+const LIVE_MS = 1_000;
+
+/** Tells whether something ends within a time. */
+async function endsWithin(stage: Stage, ms: number, work: Promise<unknown>): Promise<boolean> {
+  return await Promise.race([work.then(() => true), stage.sleep(ms).then(() => false)]);
+}
 
 /** The lecture's example: a guest that enforces a deadline, and gives out receipts. */
 const submissionServer = guestOnVmFt('homework', { midnightMs: MIDNIGHT_MS });

@@ -1,5 +1,101 @@
 import { render } from 'preact';
-import { App } from './grading/app.tsx';
-import { Server } from './live/server.ts';
+import { useState } from 'preact/hooks';
+import { showNumber } from '../../base/show-number.ts';
+import type { StudentView } from '../grading-data.ts';
+import { Overview } from './grading/overview.tsx';
+import { type GradingServer, Student } from './grading/student.tsx';
+import { OFFLINE, Server } from './live/server.ts';
+import { useAddress } from './live/use-address.ts';
+import { useKeys } from './live/use-keys.ts';
+import { counted } from './run/format.ts';
 
 render(<App server={new Server()} />, document.getElementById('page') as HTMLElement);
+
+/** The students at the left. At the right is what needs a look, or the student whom the address names. */
+function App({ server }: { server: GradingServer }) {
+  const [address, go] = useAddress();
+  const [filter, setFilter] = useState('');
+  const [isByScore, setByScore] = useState(false);
+  const state = server.state.value;
+  const students = state?.overview?.students.flatMap((key) => state[`student ${key}`] ?? []) ?? [];
+  const listed = students.filter(
+    ({ label, status, failures }) =>
+      `${label} ${status}`.toLowerCase().includes(filter.toLowerCase()) || failures.some(({ test }) => test === filter),
+  );
+  if (isByScore) listed.sort((a, b) => (a.score ?? -1) - (b.score ?? -1));
+  const open = students.find(({ key }) => key === address);
+  const move = (by: number) => go(listed[listed.findIndex(({ key }) => key === address) + by]?.key ?? address);
+  const keys = { n: () => move(1), N: () => move(-1), Escape: () => go('') };
+  useKeys({ ...keys, '/': () => document.querySelector('input')?.focus() });
+  if (!state?.overview) return <p class="message">{state?.error}</p>;
+  const { course, run, unfinished } = state.overview;
+  const problem = server.isOffline.value ? OFFLINE : state.error;
+  return (
+    <div class={`class ${open === undefined ? '' : 'is-open'}`}>
+      <div class="side">
+        <header>
+          <h1>
+            {course} <span>{run}</span>
+          </h1>
+          <p role="status">
+            {counted(students.length, 'student')},{' '}
+            {unfinished === 0 ? 'all runs are over' : `${unfinished} not graded yet`}
+          </p>
+          {unfinished === 0 ? null : (
+            <progress aria-label="Graded" max={students.length} value={students.length - unfinished} />
+          )}
+          {problem === null ? null : (
+            <p class="warning" role="alert">
+              {problem}
+            </p>
+          )}
+          <div class="tools">
+            <input
+              type="search"
+              aria-label="Filter the students"
+              placeholder="Filter  /"
+              value={filter}
+              onInput={({ currentTarget }) => setFilter(currentTarget.value)}
+            />
+            <button type="button" aria-pressed={isByScore} onClick={() => setByScore(!isByScore)}>
+              Lowest first
+            </button>
+          </div>
+        </header>
+        <nav aria-label="Students">
+          {listed.map((student) => (
+            <Line key={student.key} student={student} isOpen={student === open} />
+          ))}
+          {listed.length === 0 ? <p class="message">No student matches.</p> : null}
+        </nav>
+      </div>
+      {open === undefined ? (
+        <Overview overview={state.overview} students={students} test={filter} onTest={setFilter} />
+      ) : (
+        <Student key={open.key} server={server} student={open} test={filter} keys={keys} />
+      )}
+    </div>
+  );
+}
+
+function Line({
+  student: { key, label, status, score, points, failures },
+  isOpen,
+}: {
+  student: StudentView;
+  isOpen: boolean;
+}) {
+  return (
+    <a href={`#${key}`} aria-current={isOpen}>
+      <bdi>{label}</bdi>
+      {failures.length === 0 ? null : <small>{failures.length} failed</small>}
+      {score === null ? (
+        <span class={`status ${status}`}>{status}</span>
+      ) : (
+        <span class={`mark ${score >= points ? 'passed' : score > 0 ? 'partly' : 'failed'}`}>
+          {showNumber(score, 2)} / {showNumber(points, 2)}
+        </span>
+      )}
+    </a>
+  );
+}

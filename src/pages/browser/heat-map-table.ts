@@ -2,7 +2,6 @@ import { known } from '../../base/assert.ts';
 import type { CellCode, HeatMapData, HeatMapRow, HeatMapTest } from '../heat-map-data.ts';
 import { element } from './element.ts';
 import { moveByArrows } from './grid-keys.ts';
-import { columnOrders, rowOrders } from './heat-map-orders.ts';
 
 /** Code → class and meaning. The letter of the code makes a cell readable without colour. */
 export const CELLS: Readonly<Record<CellCode, readonly [name: string, words: string]>> = {
@@ -189,4 +188,31 @@ function legend(rows: readonly HeatMapRow[]): HTMLElement {
     list.append(element('li', {}, swatch, ` ${words} (${count.toLocaleString('en-US')})`));
   }
   return list;
+}
+
+/** The orders in which columns can be shown. */
+const columnOrders = {
+  course: (tests: readonly HeatMapTest[]): number[] => tests.map((_, column) => column),
+  hardest: (tests: readonly HeatMapTest[]): number[] =>
+    columnOrders.course(tests).sort((a, b) => (tests[a]?.hardness ?? 0) - (tests[b]?.hardness ?? 0)),
+};
+
+/** The codes of cells from worst to best. */
+const CODES = 'CMTLF~?-·';
+
+const NAME_ORDER = new Intl.Collator('en', { numeric: true });
+
+const rowOrders = {
+  /** Incomplete submissions first, since somebody has to look at them; missing ones last. */
+  id: (a: HeatMapRow, b: HeatMapRow): number => urgency(a) - urgency(b) || NAME_ORDER.compare(a.id, b.id),
+  /** Submissions without a score first. */
+  score: (a: HeatMapRow, b: HeatMapRow): number => (a.score ?? -1) - (b.score ?? -1),
+  test: (column: number, a: HeatMapRow, b: HeatMapRow): number =>
+    CODES.indexOf(a.cells[column] ?? '-') - CODES.indexOf(b.cells[column] ?? '-'),
+};
+
+const URGENCY: Readonly<Record<HeatMapRow['status'], number>> = { incomplete: 0, graded: 1, missing: 2 };
+
+function urgency({ status }: HeatMapRow): number {
+  return URGENCY[status];
 }

@@ -1,8 +1,17 @@
 import { render } from 'preact';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { RunPageData } from '../run-page-data.ts';
-import { App } from './run/app.tsx';
+import { KeyEvents } from './run/key-events.tsx';
+import { onKey } from './run/keys.ts';
+import { Lanes } from './run/lanes.tsx';
+import { Overview } from './run/overview.tsx';
 import { PageState } from './run/page-state.ts';
+import { Panel } from './run/panel.tsx';
 import { offerControl } from './run/run-control.ts';
+import { Toolbar } from './run/toolbar.tsx';
+
+/** Time that an event is shown while the run plays. */
+const PLAY_MS = 700;
 
 async function readData(): Promise<RunPageData> {
   const packed = atob(document.getElementById('data')?.textContent ?? '');
@@ -19,3 +28,46 @@ void readData().then((data) => {
   render(<App page={page} />, root);
   offerControl(page);
 });
+
+function App({ page }: { page: PageState }) {
+  useLayoutEffect(() => {
+    const listen = (event: KeyboardEvent) => onKey(page, event);
+    addEventListener('keydown', listen);
+    return () => removeEventListener('keydown', listen);
+  }, [page]);
+  const isPlaying = page.isPlaying.value;
+  useEffect(() => {
+    if (!isPlaying) return undefined;
+    const timer = setInterval(() => page.move(1), PLAY_MS);
+    return () => clearInterval(timer);
+  }, [isPlaying, page]);
+  const deck = useDeckHeight();
+  return (
+    <div class="app">
+      <main>
+        <KeyEvents page={page} />
+        <div class="deck" ref={deck}>
+          <Overview page={page} />
+          <Toolbar page={page} />
+        </div>
+        <Lanes page={page} />
+      </main>
+      <Panel page={page} />
+    </div>
+  );
+}
+
+/** Tells the style the height of the part that always stays in view. */
+function useDeckHeight() {
+  const ref = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const deck = ref.current;
+    if (deck === null) return undefined;
+    const observer = new ResizeObserver(() => {
+      document.documentElement.style.setProperty('--deck', `${deck.offsetHeight}px`);
+    });
+    observer.observe(deck);
+    return () => observer.disconnect();
+  }, []);
+  return ref;
+}

@@ -1,5 +1,38 @@
 import { render } from 'preact';
-import { App } from './student/app.tsx';
+import { useEffect } from 'preact/hooks';
+import { useKeys } from './live/use-keys.ts';
+import { Help } from './student/help.tsx';
+import { Home } from './student/home.tsx';
+import { listKeys, pageKeys } from './student/keys.ts';
 import { StudentPage } from './student/page.ts';
+import { RunPane } from './student/run-pane.tsx';
+import { Sidebar } from './student/sidebar.tsx';
 
 render(<App page={new StudentPage()} />, document.getElementById('page') as HTMLElement);
+
+function App({ page }: { page: StudentPage }) {
+  return page.server.state.value === undefined ? null : <Connected page={page} />;
+}
+
+function Connected({ page }: { page: StudentPage }) {
+  useKeys({ ...pageKeys(page), ...listKeys(page) });
+  const cell = page.cell.value;
+  const test = page.test(cell?.test);
+  page.server.useAnswer('focus', cell ?? null);
+  const failing = page.tests.filter(({ failure }) => failure !== undefined).length;
+  const title = `${failing === 0 ? '' : `${failing} failing · `}${page.state.folder.name} · labs`;
+  useEffect(() => {
+    document.title = title;
+  }, [title]);
+  return (
+    <div class={`ui ${test === undefined ? '' : page.isWide.value ? 'is-open is-wide' : 'is-open'}`}>
+      <Sidebar page={page} />
+      {cell === undefined || test === undefined ? (
+        <Home page={page} />
+      ) : (
+        <RunPane page={page} cell={cell} test={test} />
+      )}
+      {page.isHelping.value ? <Help page={page} /> : null}
+    </div>
+  );
+}

@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
-import { loadSystemBugs } from '../../compare/load-system-bugs.ts';
+import { loadSystemBugs } from '../../compare/system-bug.ts';
 import { nameOf } from '../../lectures/lecture.ts';
 import { ruleOffOf } from '../../lectures/play-question.ts';
 import type { Question, RuleOff } from '../../lectures/question.ts';

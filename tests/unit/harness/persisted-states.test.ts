@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { commonPrefixLength } from '../../../src/harness/nodes/prelude/common-prefix.ts';
+import { commonPrefixLength } from '../../../src/harness/nodes/prelude/persister.ts';
 import { StepEffects } from '../../../src/harness/step-effects.ts';
 import { checkProperty } from '../../property.ts';
 import { simulate } from './small-world.ts';

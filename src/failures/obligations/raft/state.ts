@@ -1,19 +1,21 @@
+import { showPath } from '../../../harness/nodes/variables/value.ts';
 import { durability } from '../../../labs/raft/properties.ts';
-import { groupOf, raftGroups } from '../../record/raft-calls.ts';
+import { asValue, variableAt } from '../../own-code/variable.ts';
+import { groupOf, raftCalls, raftGroups } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
+import { isSameField } from '../../slice/sources.ts';
 import type { KeyEvent } from '../key-event.ts';
-import type { Facts, Obligation } from '../obligation.ts';
-import { asConsequence, firstOf, type ToldFailure } from '../obligation.ts';
+import { asConsequence, type Facts, firstOf, mistake, type Obligation, seen, type ToldFailure } from '../obligation.ts';
 import type { RuleName } from '../rules.ts';
 import { sliceOf } from './causal-past.ts';
-import type { Damage } from './damage.ts';
+import { type Damage, damageBy } from './damage.ts';
 import { misplacedEntries } from './entry-indices.ts';
-import { droppedEntries } from './kept-entries.ts';
 import { wrongAppends } from './log-matching.ts';
+import { hasSnapshots, numberAt, raftVariables, snapshotTakenIn, withVariables } from './raft-variables.ts';
 import { wrongRestores } from './restarts.ts';
-import { wrongSnapshotTerms } from './snapshot-terms.ts';
 import { wrongSnapshots } from './snapshots.ts';
 import { OF_ELECTIONS } from './step-rules.ts';
+import { modelOf } from './suspicions.ts';
 
 /** The rules that a server seems to break when it acts on damaged state. */
 const SYMPTOMS: Record<Damage['of'], readonly RuleName[]> = {
@@ -90,4 +92,73 @@ function firstDamage(
   if (first === undefined) return undefined;
   const later = found.filter(({ event, role }) => event > first.event && role !== 'before');
   return [...later.map(asConsequence), ...first.keyEvents];
+}
+
+/** The steps that take the last entry out of a server's log, although no leader has asked for it and no snapshot covers it. */
+function* droppedEntries(run: RecordedRun): Generator<Damage> {
+  const { log, snapshotIndex } = raftVariables(run);
+  const isTrimmed = hasSnapshots(run);
+  if (log === undefined || (snapshotIndex === undefined && isTrimmed)) return;
+  const ends = new Map<number, { last: number; end: string | undefined }>();
+  let head: number | undefined;
+  for (const [step, variables] of withVariables(run)) {
+    const list = variableAt(variables, log);
+    if (list?.parts === undefined || (list.writer.event !== step.event && step.told !== 'boot')) continue;
+    head ??= list.parts.size;
+    const before = ends.get(step.node);
+    const last = (numberAt(variables, snapshotIndex) || 0) + list.parts.size - head;
+    const entry = list.parts.get(`[${list.parts.size - 1}]`);
+    const end = entry && JSON.stringify(asValue(entry));
+    ends.set(step.node, { last, end });
+    // An RPC may have truncated the log in the same step.
+    if (step.told === 'rpc' || step.told === 'boot' || before === undefined) continue;
+    if (!(last < before.last && end !== before.end)) continue;
+    const index = snapshotTakenIn(run, step)?.index;
+    const drops = `drops the entries up to index ${before.last} from ${showPath(log.slice(1))}`;
+    const { site } = list.writer;
+    if (index !== undefined && index < before.last)
+      yield damageBy({
+        ...mistake(run, step.event, `takes a snapshot up to index ${index}, and ${drops}`, 'trim-at-index'),
+        site,
+      });
+    else if (run.statusAt(step.node, step.event).isLeader && !isTrimmed)
+      yield damageBy({ ...mistake(run, step.event, `${drops} while it is the leader`, 'leader-append-only'), site });
+  }
+}
+
+/** The steps that keep another term for a snapshot than that of its last entry, if their server sends it or rejects the true one. */
+function* wrongSnapshotTerms(run: RecordedRun): Generator<Damage> {
+  const { snapshotIndex, snapshotTerm, log = [] } = raftVariables(run);
+  const { entryTerm } = raftCalls(run).findLast(({ entries }) => entries.length > 0)?.names ?? {};
+  for (const [{ node, event, told }, variables] of snapshotIndex === undefined ? [] : withVariables(run)) {
+    const written = variableAt(variables, snapshotIndex ?? [])?.writer;
+    if (written?.event !== event || told === 'boot') continue;
+    const head = [...(variableAt(variables, [...log, '[0]'])?.parts?.keys() ?? [])].find((name) =>
+      isSameField(name, `.${entryTerm}`),
+    );
+    const path = [snapshotTerm, head && [...log, '[0]', head]].find((each) => each && variableAt(variables, each));
+    const model = modelOf(run, node);
+    if (!path || model === undefined) continue;
+    const [index, kept] = [numberAt(variables, snapshotIndex), numberAt(variables, path)];
+    const term = model.termAt(model.committed.term, index);
+    if (!(index > 0 && Math.abs(term - kept) > 0) || index > model.committed.index) continue;
+    const call = raftCalls(run).find(
+      ({ kind, from, to, sent, arrived = 0, isAccepted, replyTerm, ...call }) =>
+        call.index === index &&
+        (from === node
+          ? sent >= event && call.logTerm === kept
+          : to === node && arrived > event && kind === 'append' && isAccepted === false && replyTerm === call.term),
+    );
+    // A follower is right to believe an InstallSnapshot.
+    const isTold = raftCalls(run).some(
+      (each) => each.arrived === event && each.kind === 'snapshot' && each.logTerm === kept,
+    );
+    if (call === undefined || isTold) continue;
+    const { writer = written } = variableAt(variables, path) ?? {};
+    const what = `trims its log up to index ${index} with ${showPath(path.slice(1))} ${kept}, although that entry has term ${term}`;
+    const [at, does] = call.from === node ? [call.sent, 'sends'] : [call.arrived ?? event, 'rejects'];
+    const use = seen(run, at, `${does} ${call.name} with ${call.names.logTerm} ${call.logTerm} for index ${index}`);
+    const { site } = writer.event === event ? writer : written;
+    yield damageBy({ ...mistake(run, event, what, 'snapshot-term'), site }, [{ ...use, role: 'consequence' }]);
+  }
 }

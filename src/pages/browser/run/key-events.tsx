@@ -1,20 +1,31 @@
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { showNumber } from '../../../base/show-number.ts';
 import { summarise } from '../../../failures/explain/summarise.ts';
 import type { KeyEvent } from '../../../failures/obligations/key-event.ts';
 import { describeStep, field, nameOf } from '../../../failures/record/describe-step.ts';
-import { stateAt } from '../../../failures/record/saved-state.ts';
+import type { RecordedRun } from '../../../failures/record/recorded-run.ts';
+import type { Repetition } from '../../../failures/record/repetitions.ts';
+import { type LogEntry, stateAt } from '../../../failures/record/saved-state.ts';
+import type { Suspect } from '../../../failures/slice/suspect.ts';
 import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import type { RunPageData } from '../../run-page-data.ts';
 import { Certainty } from './certainty.tsx';
-import { Clamped } from './clamped.tsx';
-import { Findings } from './findings.tsx';
-import { capital, formatMoment, formatSpan, letterOf, titleBeside } from './format.ts';
-import { LogStrip } from './log-strip.tsx';
+import { capital, formatMoment, formatSpan, letterOf, termClass, titleBeside } from './format.ts';
 import type { PageState } from './page-state.ts';
-import { RepetitionRate } from './repetition-rate.tsx';
 import { fieldsAround } from './server-state.ts';
+import { Coloured, Place } from './source-line.tsx';
+import { useWidth } from './use-width.ts';
 
 /** Length above which a headline has smaller letters. */
 const LONG_CHARS = 100;
+
+const ENTRIES_SHOWN = 4;
+
+const RATE_BARS = 48;
+const RATE_HEIGHT = 26;
+
+/** So many lines are quoted at once. The others are a click away. */
+const FINDINGS_SHOWN = 3;
 
 /** The head of the page: the sentence that says what went wrong, and the steps that prove it. */
 export function KeyEvents({ page }: { page: PageState }) {
@@ -155,5 +166,126 @@ function Figure({ page: { run }, step, named }: { page: PageState; step: Recorde
         ? logs.map(({ server, log }) => <LogStrip key={server} name={run.name(server)} log={log} index={index} />)
         : null}
     </span>
+  );
+}
+
+/** A text of any length. A long one ends in an ellipsis, and a button shows the rest. */
+function Clamped({ text }: { text: string }) {
+  const { ref, width } = useWidth<HTMLSpanElement>();
+  const [isCut, setCut] = useState(false);
+  const [isOpen, setOpen] = useState(false);
+  useLayoutEffect(() => {
+    const { scrollHeight = 0, clientHeight = 0 } = ref.current ?? {};
+    // Tall letters reach a few pixels beyond their line.
+    setCut(scrollHeight > clientHeight + 8);
+  }, [width]);
+  return (
+    <>
+      <span ref={ref} class={isOpen ? '' : 'clamped'}>
+        {text}
+      </span>
+      {isCut || isOpen ? (
+        <button type="button" class="all" onClick={() => setOpen(!isOpen)}>
+          {isOpen ? 'Show less' : 'Show all'}
+        </button>
+      ) : null}
+    </>
+  );
+}
+
+/** The terms of a few entries of a log, around an index or at its end. The entry at the index is outlined, or missing. */
+function LogStrip({ name, log, index }: { name: string; log: readonly LogEntry[]; index: number | undefined }) {
+  const last = log.at(-1)?.index ?? 0;
+  // What is gone from the log is in a snapshot.
+  const first = Math.max(log[0]?.index ?? 1, (index ?? last) - ENTRIES_SHOWN + 2);
+  const shown = Array.from({ length: ENTRIES_SHOWN }, (_, place) => first + place).filter(
+    (position) => position <= Math.max(last, index ?? 0),
+  );
+  return (
+    <span class="strip">
+      <span class="who">{name}</span>
+      {first > 1 ? <span class="cell none">…</span> : null}
+      {shown.map((position) => {
+        const entry = log.find((candidate) => candidate.index === position);
+        const isAsked = position === index ? 'asked' : '';
+        return (
+          <span key={position} class={`cell ${entry === undefined ? 'none' : termClass(entry.term)} ${isAsked}`}>
+            <small>{position}</small>
+            {entry === undefined ? '–' : `t${entry.term}`}
+          </span>
+        );
+      })}
+      {log.length === 0 && shown.length === 0 ? <span class="cell none">empty</span> : null}
+    </span>
+  );
+}
+
+/** Shows how often something was repeated, over the whole run. */
+function RepetitionRate({ run, repetition }: { run: RecordedRun; repetition: Repetition }) {
+  const counts = Array.from({ length: RATE_BARS }, () => 0);
+  for (const event of repetition.events) {
+    const share = (run.step(event)?.atMs ?? 0) / Math.max(1, run.record.endMs);
+    counts[Math.min(RATE_BARS - 1, Math.floor(share * RATE_BARS))]! += 1;
+  }
+  const most = Math.max(...counts);
+  return (
+    <span class="figure">
+      <svg
+        class="rate"
+        viewBox={`0 0 ${RATE_BARS * 4} ${RATE_HEIGHT}`}
+        role="img"
+        aria-label={`${repetition.events.length} times`}
+      >
+        {counts.map((count, place) => {
+          const height = 1 + (count / most) * (RATE_HEIGHT - 2);
+          return <rect key={place} x={place * 4} width={3} y={RATE_HEIGHT - height} height={height} />;
+        })}
+      </svg>
+    </span>
+  );
+}
+
+/** The lines behind a failure, and the waits of a run that hangs. */
+function Findings({ data }: { data: RunPageData }) {
+  const { suspects, waits } = data;
+  const quote = (suspect: Suspect) => <Quote key={`${suspect.file}:${suspect.line}`} {...{ suspect, data }} />;
+  return (
+    <>
+      {waits.length === 0 ? null : (
+        <section class="findings waits" aria-labelledby="waits">
+          <h2 id="waits">Still waiting at the end</h2>
+          {waits.map((text, position) => (
+            <p key={position}>{capital(text)}</p>
+          ))}
+        </section>
+      )}
+      {suspects.length === 0 ? null : (
+        <section class="findings suspects" aria-labelledby="suspects">
+          <h2 id="suspects">The lines behind it, the likeliest first</h2>
+          {suspects.slice(0, FINDINGS_SHOWN).map(quote)}
+          {suspects.length <= FINDINGS_SHOWN ? null : (
+            <details>
+              <summary>{suspects.length - FINDINGS_SHOWN} more</summary>
+              {suspects.slice(FINDINGS_SHOWN).map(quote)}
+            </details>
+          )}
+        </section>
+      )}
+    </>
+  );
+}
+
+function Quote({ suspect, data }: { suspect: Suspect; data: RunPageData }) {
+  const { file, line, text, note, values } = suspect;
+  return (
+    <p class="quoted">
+      <code>
+        <span class="faint">
+          <Place {...{ file, line, data }} />
+        </span>{' '}
+        <Coloured text={text} /> {note && <b>→ {note}</b>}
+      </code>
+      {values.length > 0 && <small>{values.join(', ')}</small>}
+    </p>
   );
 }
