@@ -2,7 +2,7 @@
 // vm host, with one exchange with the child per event. The time is CPU time of parent and child together. The start of
 // a child is measured as well, and compared with that of Node alone.
 import { spawnSync } from 'node:child_process';
-import { cpuTimeMs } from '../dist/base/process-tree.js';
+import { cpuTimeMs } from '../dist/jail/process-tree.js';
 import { ChildPool } from '../dist/harness/nodes/process/child-pool.js';
 import { ProcessHost } from '../dist/harness/nodes/process/process-host.js';
 import { REQUEST as ASK } from '../dist/harness/nodes/process/request.js';

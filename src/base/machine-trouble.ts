@@ -1,6 +1,8 @@
+import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, readFileSync, statfsSync, statSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { dirname, join, resolve, sep } from 'node:path';
+import { childEnvironment } from './child-environment.ts';
 import { LabsError } from './errors.ts';
 import { EXIT } from './exit-code.ts';
 
@@ -13,6 +15,8 @@ export interface Trouble {
 
 /** A disk with less free space may have been the one that a write has filled. */
 const NEARLY_FULL_BYTES = 100_000_000;
+
+const PROBED_PROCESSES = 24;
 
 /** V8 gives its failed allocations no code. */
 const FAILED_ALLOCATION = /allocation failed|could not allocate memory|cannot allocate wasm memory|out of memory/i;
@@ -75,6 +79,18 @@ export function scarceAddresses(): Trouble | undefined {
 
 export function isFailedAllocation(error: unknown): boolean {
   return error instanceof RangeError && FAILED_ALLOCATION.test(String(error));
+}
+
+/** The shortage that may be behind a crash without last words; undefined if the machine has enough addresses and processes. */
+export function scarcity(): Trouble | undefined {
+  return scarceAddresses() ?? (lacksProcesses() ? ofProcesses() : undefined);
+}
+
+/** Tries to start as many processes as Node and a compiler have threads. Any of several limits may stand in the way. */
+export function lacksProcesses(): boolean {
+  const pipeline = Array(PROBED_PROCESSES).fill('sleep 0.1').join(' | ');
+  const { error, stderr } = spawnSync('sh', ['-c', pipeline], { encoding: 'utf8', env: childEnvironment() });
+  return error === undefined ? /fork/i.test(stderr) : (error as NodeJS.ErrnoException).code === 'EAGAIN';
 }
 
 function addressLimit(): string | undefined {

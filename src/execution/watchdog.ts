@@ -13,7 +13,7 @@
 import { writeSync } from 'node:fs';
 import { Session } from 'node:inspector/promises';
 import { workerData } from 'node:worker_threads';
-import { cpuTimeMs, queuedTimeMs } from '../base/process-tree.ts';
+import { cpuTimeMs, queuedTimeMs } from '../jail/process-tree.ts';
 import { PROGRESS, type Profile, REAL_TIME_FACTOR, SAMPLER, WATCHDOG_FD, type WatchdogReport } from './messages.ts';
 
 const { progress, stepCpuMs, cpuS, isIsolated, parentPid } = workerData as {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { ZodType } from 'zod';
 import { FIXED_LOCALE } from '../base/child-environment.ts';
 import { LabsError } from '../base/errors.ts';
-import { MachineTrouble, machineTrouble, type Trouble } from '../base/machine-trouble.ts';
+import { MachineTrouble, machineTrouble, scarcity, type Trouble } from '../base/machine-trouble.ts';
 import { packagePath } from '../base/package-path.ts';
 import type { Jail, Mount, ProgramLimits } from './jail.ts';
 import { ProgramFailed, runProgram } from './run-program.ts';
@@ -62,6 +62,9 @@ export async function askScript<Result>(
     outputBytes: script.answerBytes,
   } as const;
   const answer = parseAnswer((await runProgram(jail, program, JSON.stringify(request))).toString('utf8'));
+  // A script cannot see the machine from its jail, so it blames any crash of its tool on the submission.
+  const trouble = 'refusal' in answer && answer.refusal.code === 'build-limit' ? scarcity() : undefined;
+  if (trouble !== undefined) throw new MachineTrouble(trouble);
   const { data, success } = schema.safeParse(resultOf(answer));
   if (!success) throw malformed();
   return data;

@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { troubleIn } from '../base/machine-trouble.ts';
-import { watchProcess } from '../base/process-tree.ts';
 import { type Jail, type JailedProgram, programCommand, signalBehind } from './jail.ts';
+import { watchProcess } from './process-tree.ts';
 
 /** Beside the limits of its processes. */
 export interface RunLimits {

@@ -1,5 +1,5 @@
 import { LabsError } from '../base/errors.ts';
-import { machineTrouble, scarceAddresses } from '../base/machine-trouble.ts';
+import { machineTrouble, scarcity } from '../base/machine-trouble.ts';
 import type { ProgramFailed, ProgramFault } from '../jail/run-program.ts';
 
 /** Only `build-limit` costs points (`unbuiltStatus`). */
@@ -25,7 +25,7 @@ export function unfinishedBuild(
   { fault, message, cause }: Pick<ProgramFailed, 'fault' | 'message' | 'cause'>,
   advice: string,
 ): LabsError {
-  const trouble = machineTrouble(cause) ?? (fault === 'limit' ? scarceAddresses() : undefined);
+  const trouble = machineTrouble(cause) ?? (fault === 'limit' ? scarcity() : undefined);
   if (trouble !== undefined) {
     const text = `${trouble.message}\nthe submission was not built: the ${tool} ${message}`;
     return new LabsError(CODES[fault === 'limit' ? 'stopped' : fault], text, {

@@ -13,7 +13,7 @@ import { SOURCE_KINDS, unusable } from './source-kinds.ts';
 import { inOrder, readSubmission, type SubmissionFiles, TOLD_MAX } from './submission-files.ts';
 
 /** Archives in archives are opened up to this depth. */
-const NESTED_MAX = 3;
+export const NESTED_MAX = 3;
 
 /** Files that hold no code, and lead to none. */
 const PROSE = /(\.(md|txt|pdf|tex|docx?|odt|png|jpe?g)|(^|\/)(README|\.[^/]*))$/i;
@@ -84,7 +84,10 @@ async function findCode(
   const archives = [...all.files].filter(([name]) => archiveEnding(name) !== undefined);
   const opened = new Map<string, SubmissionFiles>();
   for (const [place, [name, content]] of archives.entries()) {
-    if (depth === NESTED_MAX) break;
+    if (depth === NESTED_MAX) {
+      leftOut.push(`${name} (archives within archives are opened only ${NESTED_MAX} deep)`);
+      continue;
+    }
     const inner = join(scratch, String(place));
     mkdirSync(inner);
     const copy = join(inner, `archive${archiveEnding(name)}`);

@@ -1,10 +1,10 @@
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { totalmem } from 'node:os';
-import { scarceAddresses, troubleIn } from '../../base/machine-trouble.ts';
+import { lacksProcesses, MachineTrouble, scarceAddresses, scarcity, troubleIn } from '../../base/machine-trouble.ts';
 import { packagePath } from '../../base/package-path.ts';
-import { watchProcess } from '../../base/process-tree.ts';
 import { type Answer, resultOf } from '../../jail/jailed-script.ts';
+import { watchProcess } from '../../jail/process-tree.ts';
 import type { CheckFileOptions, Report } from './report.ts';
 
 export interface CheckQuestion {
@@ -57,12 +57,13 @@ export async function checkApart(question: CheckQuestion): Promise<Report> {
     answer === undefined
       ? signal === 'SIGKILL' || (signal !== null && limit !== undefined) || /out of memory|bad_alloc/i.test(said)
       : 'result' in answer && answer.result === null;
-  if (isShort) {
+  if (isShort && !lacksProcesses()) {
     const remedy = limit === undefined ? 'use a larger machine' : `${limit.message}; lift that limit`;
     const reason = `the history does not fit into the memory: a check takes up to ten times the size of the file\n${remedy}, or record a shorter test`;
     const name = question.file === '-' ? 'standard input' : question.file;
     return { name, outcome: 'unknown', anomaly: undefined, reason, witness: [] };
   }
-  if (answer !== undefined) return resultOf(answer) as Report;
-  throw troubleIn(said) ?? new Error(`the process that checks the history has ended: ${said}`);
+  if (answer !== undefined && !isShort) return resultOf(answer) as Report;
+  const trouble = troubleIn(said)?.toJSON() ?? scarcity();
+  throw trouble ? new MachineTrouble(trouble) : new Error(`the process that checks the history has ended: ${said}`);
 }

@@ -94,3 +94,13 @@ export interface Effects<Result> {
   /** Nobody caught an error. */
   error(description: string): Result;
 }
+
+/** Output of one step beyond so many characters is left out: a loop that prints would use up the memory. */
+export const PRINTED_CHARS_MAX = 20_000_000;
+
+/** The part of a printed text that is kept, if the step has printed so many characters before; undefined for none. */
+export function keptOutput(text: string, charsBefore: number): string | undefined {
+  const room = PRINTED_CHARS_MAX - charsBefore;
+  if (room <= 0) return undefined;
+  return text.length < room ? text : `${text.slice(0, room)} … (further output of this step is left out)`;
+}

@@ -1,5 +1,5 @@
 import { withoutHostFrames } from '../prelude/stack.ts';
-import { EFFECT, type Effects, NOTE } from './format.ts';
+import { EFFECT, type Effects, keptOutput, NOTE } from './format.ts';
 
 const { stringify } = JSON;
 
@@ -92,7 +92,8 @@ export class Outbox implements Omit<Effects<void>, 'persist'> {
   }
 
   log(level: string, text: string): void {
-    this.#notes += `${NOTE.log}${this.#text.length}\t${level}\t${stringify(text)}\n`;
+    const kept = keptOutput(text, this.#notes.length);
+    if (kept !== undefined) this.#notes += `${NOTE.log}${this.#text.length}\t${level}\t${stringify(kept)}\n`;
   }
 
   error(description: string): void {

@@ -1,5 +1,6 @@
 import { type ChildProcess, spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { lacksProcesses } from '../base/machine-trouble.ts';
 
 /** The unit of /proc: `getconf CLK_TCK` is 100 on every Linux that Node runs on. */
 const MS_PER_TICK = 10;
@@ -8,6 +9,8 @@ const NS_PER_MS = 1e6;
 const CHECK_MS = 500;
 /** A process counts as stopped after so many checks in a row. A clock would go on after Ctrl-Z, which stops the checks too. */
 const STOPPED_CHECKS = 4;
+/** Node waits for ever, and has used less CPU time than this, if it cannot start its threads. */
+const START_CPU_MS = 50;
 
 /**
  * CPU time used so far by a process and by the processes that it has started, ms. Where /proc does not tell, some or
@@ -31,14 +34,14 @@ export function queuedTimeMs(pid: number): number {
 
 /**
  * Looks after a child until it ends: whatever a signal such as SIGSTOP has stopped in it is continued. The state of a
- * process decides, and never its speed, so a busy machine changes nothing.
+ * process decides, and never its speed, so a busy machine changes nothing. A child that cannot get its threads is killed.
  *
  * @param onStopped is called instead, if the child itself is stopped.
  */
 export function watchProcess(child: ChildProcess, onStopped: () => void = () => child.kill('SIGCONT')): void {
   const { pid } = child;
   if (pid === undefined || process.platform === 'win32') return;
-  let [checks, cpuMs] = [0, 0];
+  let [checks, sleeps, cpuMs] = [0, 0, 0];
   const timer = setInterval(() => {
     for (const each of treeOf(pid).slice(1)) if (isStopped(each)) resume(each);
     // A tool such as cpulimit stops a process again and again, and lets it work in between.
@@ -46,6 +49,8 @@ export function watchProcess(child: ChildProcess, onStopped: () => void = () => 
     cpuMs = cpuTimeMs(pid);
     checks = isStopped(pid) && cpuMs === cpuMsBefore ? checks + 1 : 0;
     if (checks >= STOPPED_CHECKS) onStopped();
+    sleeps = cpuMs < START_CPU_MS && stateOf(pid) === 'S' ? sleeps + 1 : 0;
+    if (sleeps === STOPPED_CHECKS && lacksProcesses()) child.kill('SIGKILL');
   }, CHECK_MS).unref();
   child.once('exit', () => clearInterval(timer));
 }
@@ -53,7 +58,11 @@ export function watchProcess(child: ChildProcess, onStopped: () => void = () => 
 function isStopped(pid: number): boolean {
   if (!existsSync('/proc/self/stat'))
     return /^\s*T/.test(spawnSync('ps', ['-o', 'stat=', '-p', String(pid)], { encoding: 'utf8' }).stdout ?? '');
-  return unlessGone(() => statOf(pid)[0] === 'T', false);
+  return stateOf(pid) === 'T';
+}
+
+function stateOf(pid: number): string | undefined {
+  return unlessGone(() => statOf(pid)[0], undefined);
 }
 
 function resume(pid: number): void {
