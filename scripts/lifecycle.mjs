@@ -46,6 +46,7 @@ async function removeScripts() {
 /**
  * To get the development packages of a git address, npm runs `npm install` in a temporary clone. Up to npm 11 that inherits
  * `--global`, and links the clone where the package belongs. The package would be deleted with the clone.
+ * The dependencies are safe only because npm unpacks a package with `bundleDependencies` before them.
  */
 function removeGlobalLink() {
   const folder = join(env.npm_config_global_prefix ?? '', process.platform === 'win32' ? '' : 'lib', 'node_modules');

@@ -14,12 +14,16 @@ import { addressOf, PATIENT } from '../ui/start-ui.ts';
 
 const NODE_24 = packagePath('tests', 'node-24', 'node_modules', 'node', 'bin', 'node');
 const ARCHIVE = `labs-6824-${labsVersion()}.tgz`;
+const [FILES_MAX, INSTALLED_BYTES_MAX] = [1_500, 65_000_000];
 const NOT_BEGUN = /^1: .*\dA \(raft\) is not begun: start in raft\.ts/s;
 const NO_LEADER = /^1: .*FAIL \dA\/initial-election \(costs 2 points\): no leader was elected/s;
+
+const hasJail = findJail().missing.length === 0;
 
 /** The user's folder, and the one into which npm installs globally. */
 const home = folderWith({ 'store/latest/history.txt': '0\t:invoke\t:read\tnil\n0\t:ok\t:read\tnil\n' });
 const prefix = folderWith({});
+const installed = join(prefix, 'lib', 'node_modules', 'labs-6824');
 /** The workspace on a machine without a global installation. */
 const checkout = folderWith({});
 
@@ -29,7 +33,7 @@ function type(line: string, cwd = home, path = `${join(prefix, 'bin')}:${process
   const env = {
     ...process.env,
     ...Object.fromEntries(Object.entries(settings).map(([name, value]) => [`npm_config_${name}`, value])),
-    ...(line.startsWith('npm') ? { NODE_EXTRA_CA_CERTS: process.env.NPM_EXTRA_CA_CERTS } : {}),
+    ...(/^(npm|pnpm|yarn|bun) /.test(line) ? { NODE_EXTRA_CA_CERTS: process.env.NPM_EXTRA_CA_CERTS } : {}),
     PATH: path,
     NO_COLOR: '1',
     GITHUB_ACTIONS: '',
@@ -69,7 +73,6 @@ function filesIn(archive: string): string[] {
 
 describe('the package, installed as the README says', () => {
   const workspace = join(home, 'my-labs');
-  const hasJail = findJail().missing.length === 0;
   let init = '';
 
   beforeAll(() => {
@@ -107,6 +110,31 @@ describe('the package, installed as the README says', () => {
     ).toEqual([]);
   });
 
+  it('stays small, also with its dependencies', () => {
+    expect(filesIn(ARCHIVE).length).toBeLessThanOrEqual(FILES_MAX);
+    expect(Number.parseInt(succeed(`du -sk ${installed}`), 10) * 1024).toBeLessThanOrEqual(INSTALLED_BYTES_MAX);
+  });
+
+  it('has every built file that the source names', () => {
+    const calls = succeed(`git grep -ohE "packagePath\\('dist'(, '[^']+')+" src`, packagePath());
+    const paths = calls
+      .trim()
+      .split('\n')
+      .map((call) => join(...call.split("'").filter((_, index) => index % 2 === 1)));
+    expect(paths.length).toBeGreaterThan(5);
+    expect(paths.filter((path) => !existsSync(join(installed, path)))).toEqual([]);
+  });
+
+  it('has the licence of each package that it bundles, and installs none of them for itself', () => {
+    const notices = readFileSync(join(installed, 'dist', 'NOTICES.txt'), 'utf8');
+    const textOf = (name: string) => notices.split(/^== /m).find((notice) => notice.startsWith(`${name} `));
+    for (const name of ['zod', 'chart.js', 'preact', '@vscode/tree-sitter-wasm', 'acorn', 'porcupine-ts']) {
+      expect(textOf(name), name).toMatch(/copyright.*permission is hereby granted/is);
+      expect(existsSync(join(installed, 'node_modules', name)), name).toBe(false);
+    }
+    expect(textOf('seedrandom')).toMatch(/David Bau.*Johannes Baagøe/s);
+  });
+
   it('leads a student from one printed command to the next', () => {
     expect(printedBy(init)).toMatch(/^ {2}cd my-labs\n {2}labs test 3A /);
     const stub = type(documented('cd my-labs'));
@@ -126,6 +154,7 @@ describe('the package, installed as the README says', () => {
   it('has what is nobody’s homework: lectures, a demonstration, the checker', () => {
     expect(succeed(documented('labs lecture'))).toContain('the head says old, then the tail says old');
     expect(succeed('labs lecture 7/figure-8')).toContain('S1 executes that of term 2');
+    expect(succeed('labs lecture 21/try-catch')).toContain('the other two are paid');
     expect(succeed(documented('labs demo'))).toMatch(/^\S*lin-kv\.js:\d+:\d+: error: .*^✗ [^\n]*lin-kv\.js:\d+/ms);
     expect(readFileSync(join(home, 'labs-demo.html'), 'utf8')).toContain('are not linearizable');
     expect(succeed(documented('labs check'))).toMatch(/^ok /);
@@ -162,6 +191,26 @@ describe('the package, installed as the README says', () => {
     const { scripts } = JSON.parse(readFileSync(join(checkout, 'node_modules', 'labs-6824', 'package.json'), 'utf8'));
     expect(scripts).not.toHaveProperty('prepare');
   });
+
+  it('exports the types of Raft', () => {
+    const source = "import type { Raft } from 'labs-6824/raft';\nexport const start: keyof Raft = 'start';\n";
+    writeFileSync(join(checkout, 'typed.mts'), source);
+    const compiler = packagePath('node_modules', 'typescript-7', 'bin', 'tsc');
+    succeed(`node ${compiler} --ignoreConfig --noEmit --strict --module nodenext typed.mts`, checkout);
+    succeed(`node --input-type=module -e "import 'labs-6824/raft'"`, checkout);
+  });
+
+  if (!IS_GATE) {
+    it.each(['pnpm@10', 'yarn@1', 'bun@1'])('installs with %s', (release) => {
+      const [tools, project] = [folderWith({ 'package.json': '{}' }), folderWith({ 'package.json': '{}' })];
+      succeed(`npm install --prefix . ${release}`, tools);
+      const path = [tools, project].map((folder) => join(folder, 'node_modules', '.bin')).join(':');
+      const inProject = (line: string) => succeed(line, project, `${path}:${process.env.PATH}`);
+      inProject(`${release.replace(/@.*/, '')} add ${join(home, ARCHIVE)}`);
+      expect(inProject(documented('labs demo'))).toMatch(/^✗ [^\n]*lin-kv\.js:\d+/m);
+      expect(inProject('labs lecture 21/try-catch')).toContain('the other two are paid');
+    });
+  }
 
   it('gives away porcupine-ts, whose first example prints what its README says', () => {
     const page = 'packages/porcupine-ts/README.md';
@@ -214,10 +263,12 @@ if (!IS_GATE) {
     const address = pathToFileURL(packagePath()).href;
     const output = succeed(`${command.replaceAll('ADDRESS', address)} --loglevel=warn`);
     expect(output).not.toMatch(/install-scripts.*labs-6824@/);
-    const installed = join(prefix, 'lib', 'node_modules', 'labs-6824');
     expect(existsSync(join(installed, 'reference', 'labs'))).toBe(false);
     expect(JSON.parse(readFileSync(join(installed, 'package.json'), 'utf8')).scripts).not.toHaveProperty('prepare');
     expect(type('labs test -run Initial', join(home, 'my-labs'))).toMatch(NO_LEADER);
+    expect(succeed(documented('labs demo'))).toMatch(/^✗ [^\n]*lin-kv\.js:\d+/m);
+    expect(succeed(documented('labs lecture'))).toContain('the tail says old');
+    if (hasJail) expect(succeed(documented('labs grade').replace(/#.*/, '--out from-git'))).toContain('student');
   });
 }
 

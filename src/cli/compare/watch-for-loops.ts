@@ -21,7 +21,8 @@ export async function watchForLoops<T>(
 ): Promise<T> {
   const progress = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
   const workerData: LoopWatch = { ...watch, progress };
-  const thread = new Worker(packagePath('dist', 'cli', 'compare', 'watchdog-main.js'), { workerData, execArgv: [] });
+  const script = packagePath('dist', 'program', 'cli', 'compare', 'watchdog-main.cjs');
+  const thread = new Worker(script, { workerData, execArgv: [] });
   try {
     return await run(() => void Atomics.add(progress, 0, 1));
   } finally {
