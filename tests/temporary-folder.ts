@@ -16,8 +16,7 @@ export function setup(): void {
   // A test that repeats a command means a second run, and leaves no process behind.
   process.env.LABS_NO_CACHE = '1';
   process.env.LABS_NO_BACKGROUND = '1';
-  // Tests of verdicts read the row of each test. Those of the default report and of the manual unset it.
-  process.env.LABS_REPORTER = 'list';
+  delete process.env.LABS_REPORTER;
   process.env.XDG_CACHE_HOME = join(folder, 'cache');
   mkdirSync(join(folder, 'cache', 'labs'), { recursive: true });
   symlinkSync(packages, join(folder, 'cache', 'labs', 'go-packages'));

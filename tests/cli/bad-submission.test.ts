@@ -1,7 +1,8 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { labs } from './in-process.ts';
-import { folderWith, IDLE_RAFT, raftModule, stable } from './labs.ts';
+import { folderWith, IDLE_RAFT, raftModule, reportedRuns, stable } from './labs.ts';
 
 /** A config with a short limit for code that does not return. */
 const IMPATIENT = join(
@@ -25,6 +26,14 @@ async function testRaft(source: string, ...options: string[]) {
   return { exitCode, stdout: stable(stdout, folder).replaceAll(IMPATIENT, 'CONFIG'), stderr: stable(stderr, folder) };
 }
 
+/** The report of a test that fails, with its run as JSON gives it. */
+async function failingRaft(source: string, ...options: string[]) {
+  const path = join(folderWith({}), 'report.json');
+  const { exitCode, stdout } = await testRaft(source, '--report', `json=${path}`, ...options);
+  expect(exitCode).toBe(1);
+  return { stdout, ...JSON.parse(readFileSync(path, 'utf8')).parts[0].tests[0] };
+}
+
 describe('a submission that cannot be loaded is bad input: exit 2', () => {
   it('says where a syntax error is', async () => {
     expect(await testRaft('export function makeRaft(env) {\n  return { rpc: {, };\n}\n')).toMatchInlineSnapshot(`
@@ -46,11 +55,13 @@ describe('a submission that cannot be loaded is bad input: exit 2', () => {
   it('runs the labs that build, and tells once why another one does not', async () => {
     const folder = folderWith({ 'raft.ts': raftModule(`return ${IDLE_RAFT};`), 'kvraft.ts': 'export const x = ;\n' });
     const args = ['test', '2A/initial-election', '3A/basic', '3A/speed', '--submission', folder, '--seeds', '1'];
-    const { exitCode, stdout, stderr } = await labs(args);
-    expect([exitCode, stderr]).toEqual([1, '']);
-    expect(stdout).toMatch(/^ {2}FAIL +course +TestInitialElection2A +initial election /m);
-    expect(stdout.match(/^ {2}BUILD .*/gm)).toHaveLength(2);
-    expect(stdout.match(/Unexpected ";"/g)).toHaveLength(1);
+    const path = join(folderWith({}), 'report.json');
+    const { exitCode, stdout, stderr } = await labs([...args, '--report', `json=${path}`]);
+    expect([exitCode, stderr]).toEqual([1, expect.stringMatching(/^first failure: TestInitialElection2A: .*\n$/)]);
+    const runs = reportedRuns({ stdout: readFileSync(path, 'utf8'), stderr });
+    expect(runs.map(({ status }) => status)).toEqual(['failed', 'build-error', 'build-error']);
+    expect(stdout.match(/does not build.*fails 2 tests/g)).toHaveLength(1);
+    expect((await labs([...args, '--reporter', 'list'])).stdout.match(/Unexpected ";"/g)).toHaveLength(1);
   });
 
   it('names the export that is missing', async () => {
@@ -167,24 +178,18 @@ describe('a submission that misbehaves while it runs fails its test, with the re
     const source = raftModule(
       `setTimeout(() => {\n    throw new RangeError('too far');\n  }, 5);\n  return ${IDLE_RAFT};`,
     );
-    const { exitCode, stdout } = await testRaft(source);
-    expect(exitCode).toBe(1);
+    const { stdout, status, failure } = await failingRaft(source);
+    expect([status, failure]).toMatchObject(['crashed', { property: 'no uncaught error', event: 4, atMs: 5 }]);
     expect(stdout).toMatchInlineSnapshot(`
-      "2A  Raft: leader election
-        CRASH    course  TestInitialElection2A             initial election                                          labs replay 2A/initial-election@1 --submission DIR
+      "2A  Raft: leader election   0 of 2 points
+        ✗ the course’s tests: 0 of 1 pass
 
-      CRASH 2A/initial-election (costs 2 points): server 0 crashed: RangeError: too far
-        property   no uncaught error (crash): a server’s code never throws and never rejects a promise that nobody handles
-        expected   no error
-        actual     RangeError: too far
-        where      at DIR/raft.ts:4:11
-        noticed    event 4, at 5 ms of virtual time
-        replay     labs replay 2A/initial-election@1 --submission DIR
-        seeds      6 of 6 fail: 1, 2, 3, 4, 5, 6
+      DIR/raft.ts:4:5: error: server 0 crashed: RangeError: too far
+              4 │ throw new RangeError('too far');
+        actual    RangeError: too far
+        fails     TestInitialElection2A; costs 2 points
 
-      next: labs explain 2A/initial-election@1 --submission DIR   # shows what led to the failure
-
-      The course’s tests: 0 of 1.
+      next: labs explain --submission DIR   # shows what led to this error
       0 passed, 1 failed   0 of 2 points   N s"
     `);
   });
@@ -193,10 +198,10 @@ describe('a submission that misbehaves while it runs fails its test, with the re
     const source = raftModule(
       `setTimeout(async () => {\n    throw new Error('lost');\n  }, 5);\n  return ${IDLE_RAFT};`,
     );
-    const { exitCode, stdout } = await testRaft(source);
-    expect(exitCode).toBe(1);
-    expect(stdout).toMatch(/CRASH 2A\/initial-election .*server 0 crashed: Error: lost/);
-    expect(stdout).toMatch(/where .*raft\.ts:4:11/);
+    const { stdout, status, failure } = await failingRaft(source);
+    expect([status, failure.message]).toEqual(['crashed', 'server 0 crashed: Error: lost']);
+    expect(failure.stack[0]).toContain('raft.ts:4:11');
+    expect(stdout).toContain('raft.ts:4:5: error: ');
   });
 
   it('returns garbage from its API', async () => {
@@ -205,26 +210,23 @@ describe('a submission that misbehaves while it runs fails its test, with the re
   });
 
   it('never returns from a loop', async () => {
-    const { exitCode, stdout } = await testRaft(
+    const { stdout, status, failure } = await failingRaft(
       raftModule(`setTimeout(() => {\n    for (;;) ;\n  }, 5);\n  return ${IDLE_RAFT};`),
       '--config',
       IMPATIENT,
     );
-    expect(exitCode).toBe(1);
+    expect([status, failure.property]).toEqual(['livelock', 'steps end']);
     expect(stdout).toMatchInlineSnapshot(`
-      "2A  Raft: leader election
-        LIVELOCK course  TestInitialElection2A             initial election                                          labs replay 2A/initial-election@1 --submission DIR --config CONFIG
+      "2A  Raft: leader election   0 of 2 points
+        ✗ the course’s tests: 0 of 1 pass
 
-      LIVELOCK 2A/initial-election (costs 2 points): a server’s code did not return within 0.5 s of CPU time
-        property   steps end (liveness): a server’s code finishes handling every timer, RPC and call
-        expected   each timer, RPC or call is handled in a few milliseconds
-        actual     the code kept running until it was killed; virtual time stood still meanwhile
-                   the step of server 0 began at 5 ms, with a timer
-        where      at DIR/raft.ts:4:5
-        replay     labs replay 2A/initial-election@1 --submission DIR --config CONFIG
-        hint       look for a loop that never awaits, or awaits something already settled: wait with setTimeout or a promise that an event resolves
+      DIR/raft.ts:4:5: error: a server’s code did not return within 0.5 s of CPU time
+              4 │ for (;;) ;
+        actual    the code kept running until it was killed; virtual time stood still meanwhile
+                  the step of server 0 began at 5 ms, with a timer
+        hint      look for a loop that never awaits, or awaits something already settled: wait with setTimeout or a promise that an event resolves
+        fails     TestInitialElection2A; costs 2 points
 
-      The course’s tests: 0 of 1.
       0 passed, 1 failed   0 of 2 points   N s"
     `);
   });
@@ -232,25 +234,25 @@ describe('a submission that misbehaves while it runs fails its test, with the re
   it('never returns from its microtasks', async () => {
     const spin = 'async function spin() {\n  for (;;) await null;\n}';
     const source = raftModule(`setTimeout(spin, 5);\n  return ${IDLE_RAFT};`, spin);
-    const { exitCode, stdout } = await testRaft(source, '--config', IMPATIENT);
-    expect(exitCode).toBe(1);
-    expect(stdout).toMatch(/LIVELOCK/);
-    expect(stdout).toMatch(/where .*spin \(DIR\/raft\.ts:\d+:\d+\)/);
+    const { status, failure } = await failingRaft(source, '--config', IMPATIENT);
+    expect(status).toBe('livelock');
+    expect(failure.stack[0]).toMatch(/spin \(.*\/raft\.ts:\d+:\d+\)/);
   });
 
   it('spins in virtual time', async () => {
-    const { stdout } = await testRaft(
+    const { stdout, status } = await failingRaft(
       raftModule(`(function again() { setImmediate(again); })();\n  return ${IDLE_RAFT};`),
     );
-    expect(stdout).toMatch(/LIVELOCK .*more than 50000 events within one virtual millisecond/);
+    expect(status).toBe('livelock');
+    expect(stdout).toContain('more than 50000 events within one virtual millisecond');
   });
 
   it('uses up its memory', async () => {
     const hoard =
       'const hoard = [];\n  setTimeout(() => { for (;;) hoard.push(new Array(1e5).fill(hoard.length + 0.5)); }, 5);';
-    const { exitCode, stdout } = await testRaft(raftModule(`${hoard}\n  return ${IDLE_RAFT};`));
-    expect(exitCode).toBe(1);
-    expect(stdout).toMatch(/MEMORY 2A\/initial-election .*the servers ran out of memory/);
+    const { stdout, status } = await failingRaft(raftModule(`${hoard}\n  return ${IDLE_RAFT};`));
+    expect(status).toBe('oom');
+    expect(stdout).toContain('the servers ran out of memory');
   });
 
   it('leaves the other tests alone', async () => {

@@ -18,7 +18,7 @@ const reduceThrows = {
 };
 
 async function report(cwd, ...words) {
-  const { stdout, stderr } = await labs(['test', ...words, '--seeds', '1', '--reporter', 'text'], { cwd });
+  const { stdout, stderr } = await labs(['test', ...words, '--seeds', '1'], { cwd });
   return { text: stable(stdout).replaceAll(labsCommand(cwd), 'labs'), stderr };
 }
 
@@ -107,7 +107,7 @@ test('a report for programs leaves the numbers of the last report as they are', 
 });
 
 test('Ctrl-C prints what has been found, and ends the command by its signal', async () => {
-  const words = ['test', '2A/two-candidates', '2C', '--seeds', '500', '--jobs', '1', '--reporter', 'text'];
+  const words = ['test', '2A/two-candidates', '2C', '--seeds', '500', '--jobs', '1'];
   const child = startLabs(words, { cwd: buggyReference(votesTwice) });
   let stdout = '';
   child.stdout.on('data', (text) => {

@@ -92,6 +92,14 @@ test('one mistake is told once, with one next step', async () => {
   const cwd = folderWith({ 'raft.ts': raftModule(`return ${IDLE_RAFT};`) });
   const { stdout, stderr } = await labs(['test', '2A', '-race', '-count=1', '-parallel', '1'], { cwd });
   expect(stderr).toMatch(/^note: -race has no effect/);
+  expect(stdout.match(/error: /g)).toHaveLength(1);
+  expect(stdout).toMatch(/fails +TestInitialElection2A and \d+ more tests; costs \d+ points/);
+  expect(stdout).toMatch(/\nnext: labs explain .*\n0 passed, .*\n$/);
+});
+
+test('the list, too, tells one mistake once', async () => {
+  const cwd = folderWith({ 'raft.ts': raftModule(`return ${IDLE_RAFT};`) });
+  const { stdout } = await labs(['test', '2A', '--seeds', '1', '--jobs', '1', '--reporter', 'list'], { cwd });
   expect(stdout.match(/^FAIL /gm)).toHaveLength(1);
   expect(stdout).toMatch(/same in +\d+ more tests fail in this way \(costs \d+ points in all\): 2A\/re-election, /);
   expect(stdout).toMatch(/\nnext: labs explain 2A\/initial-election@1 .*\n\nThe course’s tests: .*\n0 passed, .*\n$/);

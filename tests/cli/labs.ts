@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { packagePath } from '../../src/base/package-path.ts';
+import type { ReportDocument, TestReport } from '../../src/report/document.ts';
 
 export interface CliRun {
   exitCode: number | null;
@@ -42,6 +43,12 @@ export function labs(args: readonly string[], options: StartOptions = {}): Promi
   return new Promise((resolve) => {
     child.on('close', (exitCode) => resolve({ exitCode, stdout, stderr }));
   });
+}
+
+/** The runs in the output of a command with `--reporter json`. */
+export function reportedRuns({ stdout, stderr }: Omit<CliRun, 'exitCode'>): TestReport[] {
+  if (stdout === '') throw new Error(`the command has printed no report:\n${stderr}`);
+  return (JSON.parse(stdout) as ReportDocument).parts.flatMap(({ tests }) => tests);
 }
 
 /** Makes a folder with the given files, relative path → content. */

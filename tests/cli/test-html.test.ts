@@ -11,7 +11,10 @@ test('labs test --html writes a page for each test that failed, once', async () 
   const args = ['test', ...tests, '--seeds', '2', '--submission', buggyReference(votesTwice), '--html', folder];
   const { exitCode, stderr } = await labs(args);
   expect(exitCode, stderr).toBe(1);
-  expect(stderr.trim()).toBe(`see it fail: ${join(folder, '2A-two-candidates@1.html')}`);
+  expect(stderr.trim().split('\n')).toEqual([
+    expect.stringMatching(/^first failure: 2A\/two-candidates: /),
+    `see it fail: ${join(folder, '2A-two-candidates@1.html')}`,
+  ]);
   expect(readdirSync(folder)).toEqual(['2A-two-candidates@1.html']);
   expect(readFileSync(join(folder, '2A-two-candidates@1.html'), 'utf8')).toContain('voted for two candidates');
 });

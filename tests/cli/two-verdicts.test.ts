@@ -36,11 +36,12 @@ async function report(folder, ...args) {
 }
 
 describe('the course’s verdict', () => {
-  it('passes a test that only a further check fails, which still costs its points', async () => {
+  it('has a row of its own in the list for a test that only a further check fails, which still costs its points', async () => {
     const { stdout, exitCode } = await test(
       buggyReference(followerDoesNotPersist),
       '3C/unreliable-agree',
       '3B/slow-service',
+      '--reporter=list',
     );
     expect(exitCode).toBe(1);
     expect(stdout).toMatch(
@@ -93,7 +94,7 @@ describe('the course’s verdict', () => {
       timer('MAX_MS = 800', 'MAX_MS = 150'),
     );
     const { stdout } = await labs(['test', '2A/initial-election', '--jobs', '1', '--submission', silent]);
-    expect(stdout).toContain('The course’s tests: 1 of 1.');
+    expect(stdout).toContain('the course’s tests: 0 of 1 pass; 1 fails only our stricter checks');
     const [, replay] = /TestInitialElection2A passed by luck: .* of \d+ further seeds\n +replay +labs (.*)/.exec(
       stdout,
     );
@@ -280,23 +281,24 @@ describe('the first hour', () => {
     const { stdout, exitCode } = await labs(['test', '3B'], { cwd });
     expect(exitCode).toBe(1);
     expect(stable(stdout)).toMatchInlineSnapshot(`
-      "
+      "3B  Raft: log   0 of 23 points
+        – the course’s tests: 0 of 10 pass; 10 skipped
+        – stricter tests: 0 of 11 pass; 11 skipped
+
       Lab 3B (raft) is not begun: start in raft.ts, which is still the stub.
 
       next: labs test 3B/basic-agree   # runs the first test anyway
-
-      The course’s tests: 0 of 10. Further checks: 0 of 11.
       0 passed, 0 failed, 21 skipped   0 of 23 points   N s"
     `);
-    expect((await labs(['test', '3B/basic-agree'], { cwd })).stdout).toContain('FAIL 3B/basic-agree');
+    expect((await labs(['test', '3B/basic-agree'], { cwd })).stdout).toMatch(/^ {2}fails +TestBasicAgree3B;/m);
   });
 
-  it('begins with the lab that was changed last, and skips the stubs', async () => {
+  it('begins its list with the lab that was changed last, and skips the stubs', async () => {
     const cwd = await workspace();
     for (const name of ['kvsrv', 'kvsrv.ts', 'mapreduce', 'mapreduce.ts', 'rsm'])
       cpSync(packagePath('reference', 'labs', name), join(cwd, name), { recursive: true });
     utimesSync(join(cwd, 'mapreduce.ts'), 0, 0);
-    const { stdout } = await labs(['test', '--test', 'c', '--suite', 'course', '--seeds', '1'], { cwd });
+    const { stdout } = await labs('test --test c --suite course --seeds 1 --reporter list'.split(' '), { cwd });
     expect(stdout.match(/^\d\w? {2}.*/gm)).toEqual(['2  Key/value server and lock', '1  MapReduce']);
   });
 

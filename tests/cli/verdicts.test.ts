@@ -25,9 +25,10 @@ describe('labs test', () => {
     expect(digests(second.stdout)).toEqual(digests(first.stdout));
   });
 
-  it('names the rule, the servers and the term when the vote rule is missing, and replays it', async () => {
+  it('lists the rule, the servers and the term when the vote rule is missing, as its replay does', async () => {
     const folder = buggyReference({ ...votesTwice, to: 'return true;' });
-    const run = await labs(['test', '2A', '--seeds', '2', '--bail', '--jobs', '1', '--submission', folder]);
+    const options = ['--seeds', '2', '--bail', '--jobs', '1', '--reporter', 'list'];
+    const run = await labs(['test', '2A', ...options, '--submission', folder]);
     expect(run.exitCode).toBe(1);
     const failure = run.stdout.slice(run.stdout.indexOf('\nFAIL') + 1, run.stdout.lastIndexOf('\n\nnext:') + 1);
     const [, replay = ''] = /replay +labs (.+)/.exec(failure) ?? [];

@@ -20,7 +20,7 @@ test('--watch waits when the first build fails, runs when it is put right, and e
   expect(output).toContain('error: the submission does not build');
   output = '';
   writeFileSync(join(folder, 'raft.ts'), raftModule(`return ${IDLE_RAFT};`));
-  await seen('FAIL 2A/initial-election');
+  await seen('0 passed, 1 failed');
   await seen('waiting for a change');
   watching.kill('SIGINT');
   expect(await new Promise((resolve) => watching.on('close', resolve))).toBe(1);

@@ -50,25 +50,18 @@ describe('labs init', () => {
     const { exitCode, stdout } = await labs(['test', '2A', '--test', 'initial'], { cwd: workspace });
     expect(exitCode).toBe(1);
     expect(stable(stdout, workspace)).toMatchInlineSnapshot(`
-      "2A  Raft: leader election
-        FAIL     course  TestInitialElection2A             initial election                                          labs replay 2A/initial-election@1
+      "2A  Raft: leader election   0 of 2 points
+        ✗ the course’s tests: 0 of 1 pass
 
-      FAIL 2A/initial-election (costs 2 points): no leader was elected
-        property   leader election (liveness): a connected majority elects a leader within about five election timeouts (Raft §5.2)
-        expected   one of server 0, server 1, server 2 becomes leader within 5 s
-        actual     none of them claims to be leader; terms: server 0: 0, server 1: 0, server 2: 0
-        where      raft.ts:32: this.env = env;
-                   raft.ts:6: return new MyRaft(env);
-                   raft.ts:47: return { term: this.currentTerm, isLeader: this.isLeader };
-        noticed    event 36, at 4,835 ms of virtual time
-        replay     labs replay 2A/initial-election@1
-        hint       at 0 ms, server 0 starts and never sends an RPC
-                   a follower or candidate starts an election whenever its election timeout elapses without hearing from a leader (Figure 2, Followers and Candidates)
-        seeds      6 of 6 fail: 1, 2, 3, 4, 5, 6
+      raft.ts:32:5: error: server 0 starts and never sends an RPC
+              6 │ return new MyRaft(env);
+      >      32 │ this.env = env;
+             47 │ return { term: this.currentTerm, isLeader: this.isLeader };
+        result    no leader was elected
+        hint      a follower or candidate starts an election whenever its election timeout elapses without hearing from a leader (Figure 2, Followers and Candidates)
+        fails     TestInitialElection2A; costs 2 points
 
-      next: labs explain 2A/initial-election@1   # shows what led to the failure
-
-      The course’s tests: 0 of 1.
+      next: labs explain   # shows what led to this error
       0 passed, 1 failed   0 of 2 points   N s"
     `);
   });
@@ -90,7 +83,7 @@ describe('labs init', () => {
     const { exitCode, stdout: report } = await labs(['test', '2', '--test', 'reliable-put', '--seeds', '1'], {
       cwd: workspace,
     });
-    expect([exitCode, report]).toEqual([1, expect.stringContaining('2/reliable-put')]);
+    expect([exitCode, report]).toEqual([1, expect.stringMatching(/fails +TestReliablePut;/)]);
   });
 
   it('writes a workspace in Go, with all that its packages import', async () => {

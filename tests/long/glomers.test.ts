@@ -3,7 +3,7 @@ import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../src/base/package-path.ts';
-import { folderWith, labs } from '../cli/labs.ts';
+import { folderWith, labs, reportedRuns } from '../cli/labs.ts';
 import { hasGo } from '../go/has-go.ts';
 import { HAS_JAIL } from '../hostile/grade-hostile.ts';
 
@@ -31,11 +31,12 @@ describe.skipIf(!hasGo())('Gossip Glomers in Go', () => {
     const bin = join(folderWith({}), 'maelstrom-broadcast');
     execFileSync('go', ['build', '-buildvcs=false', '-o', bin, '.'], { cwd });
     const flags = '-w broadcast --node-count 5 --time-limit 20 --rate 10 –-nemesis partition'.split(' ');
-    const { stdout, exitCode } = await labs(['maelstrom', 'test', '--bin', bin, ...flags], { cwd });
-    expect(stdout).toMatch(/message \d+ was lost on its way to n\d, and n\d sent it only once/);
-    expect(exitCode).toBe(1);
+    const run = await labs(['maelstrom', 'test', '--bin', bin, '--reporter', 'json', ...flags], { cwd });
+    const failure = reportedRuns(run).find(({ failure }) => failure !== null)?.failure;
+    expect(JSON.stringify(failure)).toMatch(/message \d+ was lost on its way to n\d, and n\d sent it only once/);
+    expect(run.exitCode).toBe(1);
 
-    const replay = /labs replay (.*)/.exec(stdout)?.[1]?.replaceAll("'", '').split(' ') ?? [];
+    const replay = failure?.replay.replaceAll("'", '').split(' ').slice(2) ?? [];
     const story = (await labs(['explain', ...replay], { cwd })).stdout;
     expect(story).toMatch(/^✗ .* sends gossip \(message \d+\) to n\d; it is lost.*main\.go:\d+/m);
     expect(story).toMatch(/first:\n {2}main\.go:\d+: if .* → yes\n {2}main\.go:\d+: send\(node\.\(string\)/);
@@ -56,7 +57,7 @@ describe.skipIf(!hasGo())('Gossip Glomers in Go', () => {
   });
 
   test.each([
-    ['one message without end is told where', 'for id := 0; ; id++', '0', /by the thousand.*main\.go:\d+/s],
+    ['one message without end is told where', 'for id := 0; ; id++', '0', /^(?=.*by the thousand).*main\.go:\d+/s],
     ['thousands of different messages passes', 'for id := 0; id < 2000; id++', 'id', /1 passed/],
   ])('a program that sends %s', async (_what, loop, value, expected) => {
     const sends = `${loop} { send(self, fields{"type": "gossip", "msg_id": id, "message": ${value}}) }`;

@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest';
-import { labs } from '../cli/labs.ts';
+import { labs, reportedRuns } from '../cli/labs.ts';
 import { buggyReference, commitsOldTerms } from '../scenario/search/buggy.ts';
 
-const hintOf = (text: string) => /^ {2}hint +([\s\S]*?)\n\n/m.exec(text)?.[1]?.replaceAll(/\n +/g, '\n');
-
 test('a failure names the broken rule and the shortest test that shows it, as far as the course wants it', async () => {
-  const args = ['test', '2C', '--seeds', '1', '--submission', buggyReference(commitsOldTerms), '--hints'];
-  const [off, rule, scenario] = await Promise.all(['off', 'rule', 'scenario'].map((level) => labs([...args, level])));
-  expect(off?.stdout).toContain('FAIL 2C/figure-8-commit');
-  expect(hintOf(off?.stdout ?? '')).toBeUndefined();
-  expect(hintOf(rule?.stdout ?? '')).toMatch(
+  const args = ['test', '2C', '--seeds', '1', '--submission', buggyReference(commitsOldTerms), '--reporter', 'json'];
+  const firstFailed = async (level: string) =>
+    reportedRuns(await labs([...args, '--hints', level])).find(({ failure }) => failure !== null);
+  const [off, rule, scenario] = await Promise.all(['off', 'rule', 'scenario'].map(firstFailed));
+  expect(off).toMatchObject({ id: '2C/figure-8-commit', status: 'failed' });
+  expect(off?.failure?.hint).toBeUndefined();
+  expect(rule?.failure?.hint).toMatch(
     /^at [\d,.]+ ms, server \d applies index \d+, an entry from term \d+, as leader of term \d+\na leader commits by counting replicas only for entries from its current term: .*$/,
   );
-  expect(hintOf(scenario?.stdout ?? '')).toBe(
+  expect(scenario?.failure?.hint).toBe(
     [
-      hintOf(rule?.stdout ?? ''),
+      rule?.failure?.hint,
       'the shortest test that violates this property: 2C/figure-8-commit, an entry from an earlier term is not committed by counting replicas (Figure 8)',
     ].join('\n'),
   );

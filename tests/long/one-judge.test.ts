@@ -125,10 +125,10 @@ test('a run that only its delayed messages make too slow has no verdict in any c
   await expectSameForToken(cwd, token, 4);
 });
 
-test('the printed costs add up to the points that are lost', async () => {
+test('the costs in the list add up to the points that are lost', async () => {
   const options = ['--seeds', '1', '--jobs', '1', '--course', '2022', '--submission', buggyReference(votesTwice)];
   for (const more of [[], ['--bail']]) {
-    const { stdout } = await labs(['test', '2A', ...options, ...more]);
+    const { stdout } = await labs(['test', '2A', '--reporter', 'list', ...options, ...more]);
     const printed = [...stdout.matchAll(/(?:costs|leave) ([\d.]+) points?/g)].map(([, points]) => Number(points));
     const [, earned, points] = /([\d.]+) of ([\d.]+) points/.exec(stdout.trimEnd().split('\n').at(-1));
     expect(printed.length).toBeGreaterThan(1);

@@ -16,7 +16,7 @@ const NODE_24 = packagePath('tests', 'node-24', 'node_modules', 'node', 'bin', '
 const ARCHIVE = `labs-6824-${labsVersion()}.tgz`;
 const [FILES_MAX, INSTALLED_BYTES_MAX] = [1_500, 65_000_000];
 const NOT_BEGUN = /^1: .*\dA \(raft\) is not begun: start in raft\.ts/s;
-const NO_LEADER = /^1: .*FAIL \dA\/initial-election \(costs 2 points\): no leader was elected/s;
+const NO_LEADER = /^1: .*no leader was elected.*\n0 passed, \d+ failed /s;
 
 const hasJail = findJail().missing.length === 0;
 
@@ -128,7 +128,7 @@ describe('the package, installed as the README says', () => {
   it('has the licence of each package that it bundles, and installs none of them for itself', () => {
     const notices = readFileSync(join(installed, 'dist', 'NOTICES.txt'), 'utf8');
     const textOf = (name: string) => notices.split(/^== /m).find((notice) => notice.startsWith(`${name} `));
-    for (const name of ['zod', 'chart.js', 'preact', '@vscode/tree-sitter-wasm', 'acorn', 'porcupine-ts']) {
+    for (const name of ['zod', 'chart.js', 'preact', '@vscode/tree-sitter-wasm', 'acorn']) {
       expect(textOf(name), name).toMatch(/copyright.*permission is hereby granted/is);
       expect(existsSync(join(installed, 'node_modules', name)), name).toBe(false);
     }

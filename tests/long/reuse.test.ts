@@ -94,15 +94,22 @@ function machine({ source, file, place, edits }) {
       for (const pid of backgrounds()) seen.add(pid);
       for (const pid of backgrounds().flatMap(choose)) signal(pid, name);
     },
-    start: (...words) => startLabs([...COMMAND, ...words], options()),
-    /** Everything that a command says, but for real times and the word about the cache. */
+    /** The list prints its first row while other tests still run. */
+    start: (...words) => startLabs([...COMMAND, '--reporter', 'list', ...words], options()),
+    /** Everything that a command says, but for real times, the word about the cache and the changes since the last one. */
     async report(words = [], env = {}) {
       const path = join(home, 'report.json');
       rmSync(path, { force: true });
       const { exitCode, stdout, stderr } = await labs([...COMMAND, '--report', `json=${path}`, ...words], options(env));
       const json = JSON.parse(readFileSync(path, 'utf8'), (key, value) => (key === 'durationMs' ? 0 : value));
-      const shown = stdout.replace(/\n\(cached: .*\n/, '').replace(/[\d.]+ s\n$/, '');
-      return { isCached: stdout.includes('(cached: '), said: { exitCode, shown, stderr, json } };
+      const shown = stdout
+        .replace(/\n\(cached: .*\n/, '')
+        .replaceAll(/^(fixed|new): .*\n/gm, '')
+        .replace(/[\d.]+ s\n$/, '');
+      return {
+        isCached: stdout.includes('(cached: '),
+        said: { exitCode, shown, stderr: stderr.replace(/^first failure: .*\n/, ''), json },
+      };
     },
   };
 }

@@ -17,7 +17,6 @@ function inTerminal(command: string, { columns = 80, cwd = packagePath(), env = 
     cwd,
     env: {
       PATH: `${folderWithLabs()}:${process.env.PATH}`,
-      LABS_REPORTER: process.env.LABS_REPORTER,
       HOME: folderWith({}),
       TERM: 'xterm',
       LABS_NO_BACKGROUND: '1',
@@ -50,19 +49,24 @@ function inTerminal(command: string, { columns = 80, cwd = packagePath(), env = 
 }
 
 describe.skipIf(process.platform !== 'linux' || pathOf('script') === '')('in a terminal', () => {
-  test('the first failure is shown before its test has a row', async () => {
-    const lines = await inTerminal('labs test 3A --seeds 2 --jobs 1', { cwd: stub() }).screen();
+  test('the first failure is shown before its test has a row in the list', async () => {
+    const lines = await inTerminal('labs test 3A --seeds 2 --jobs 1 --reporter list', { cwd: stub() }).screen();
     expect(lines[0]).toMatch(/^first failure: 3A\/initial-election@1: \w/);
   });
 
-  test.each([60, 80])('a failure fits into %i columns', async (columns) => {
-    const lines = await inTerminal('labs test 3A --seeds 1 --jobs 1', { columns, cwd: stub() }).screen();
-    expect(lines).toContain('  replay     labs replay 3A/initial-election@1');
-    expect(lines.filter(({ length }) => length > columns)).toEqual([]);
+  test.each([60, 80])('a failure fits into %i columns, also in the list', async (columns) => {
+    const screenOf = (options: string) =>
+      inTerminal(`labs test 3A --seeds 1 --jobs 1 ${options}`, { columns, cwd: stub() }).screen();
+    const [text, list] = [await screenOf(''), await screenOf('--reporter list')];
+    expect(text).toContainEqual(expect.stringMatching(/^ {2}fails +TestInitialElection3A/));
+    expect(list).toContain('  replay     labs replay 3A/initial-election@1');
+    expect([...text, ...list].filter(({ length }) => length > columns)).toEqual([]);
   });
 
-  test('a wide window has whole titles, and a green part is followed by the next', async () => {
-    const text = (await inTerminal('labs test 2A --seeds 1 --jobs 1', { columns: 220 }).screen()).join('\n');
+  test('in a wide window the list has whole titles, and a green part is followed by the next', async () => {
+    const text = (await inTerminal('labs test 2A --seeds 1 --jobs 1 --reporter list', { columns: 220 }).screen()).join(
+      '\n',
+    );
     expect(text).toMatch(/ok +course +TestInitialElection2A +initial election/);
     expect(text).not.toContain('…');
     expect(text).toMatch(/next: labs fuzz 2A .*\nor: +labs test 2B /);

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { EXIT } from '../../src/base/exit-code.ts';
 import { packagePath } from '../../src/base/package-path.ts';
 import { labsCommand } from '../../src/cli/labs-command.ts';
@@ -63,8 +63,6 @@ async function follow(terminal: Terminal, language: string, block: string): Prom
 }
 
 test('the commands of the tutorial print what it shows; `npm run manual` updates it', async () => {
-  vi.stubEnv('LABS_REPORTER', undefined);
-  onTestFinished(() => void vi.unstubAllEnvs());
   const path = packagePath('docs', 'tutorial.md');
   const terminal = new Terminal();
   let page = '';
@@ -107,7 +105,7 @@ test.skipIf(!hasGo())(
     const cwd = changedReference({
       'raft/replication.go': ['if n > rf.commitIndex && rf.log.term(n) == rf.currentTerm {', faulty],
     });
-    const { stdout } = await labs(['test', '2C/figure-8-commit', '--seeds', '1', '--reporter', 'text'], { cwd });
+    const { stdout } = await labs(['test', '2C/figure-8-commit', '--seeds', '1'], { cwd });
     const report = asQuoted(stdout, cwd).split('\n\n').slice(-2).join('\n\n').trimEnd();
     expect(report).toContain(`│ ${faulty}`);
     for (const page of ['README.md', 'README.zh.md']) await expectQuotes(page, { report });
