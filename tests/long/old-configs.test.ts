@@ -9,7 +9,7 @@ import { addressOf } from '../ui/start-ui.ts';
 const TOKEN = '2A/initial-election@1';
 const FAILS = /^1: .*no Raft yet/s;
 
-// `list` is in tests/cli/old-data.test.ts, `grade` and `regrade` are in old-runs.test.ts. No other command reads a config.
+// `list` is in tests/long/cli/old-data.test.ts, `grade` and `regrade` are in old-runs.test.ts. No other command reads a config.
 describe.each([
   ['ff4e6b4', 12],
   ['40df7da', 13],

@@ -1,0 +1,278 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { labs } from '../../cli/in-process.ts';
+import { folderWith, IDLE_RAFT, raftModule, reportedRuns, stable } from '../../cli/labs.ts';
+
+/** A config with a short limit for code that does not return. */
+const IMPATIENT = join(
+  folderWith({ 'grading.config.json': JSON.stringify({ version: 1, limits: { stepCpuMs: 500 } }) }),
+  'grading.config.json',
+);
+
+async function testRaft(source: string, ...options: string[]) {
+  const folder = folderWith({ 'raft.ts': source });
+  const { exitCode, stdout, stderr } = await labs([
+    'test',
+    '2A',
+    '--test',
+    'initial',
+    '--jobs',
+    '1',
+    '--submission',
+    folder,
+    ...options,
+  ]);
+  return { exitCode, stdout: stable(stdout, folder).replaceAll(IMPATIENT, 'CONFIG'), stderr: stable(stderr, folder) };
+}
+
+/** The report of a test that fails, with its run as JSON gives it. */
+async function failingRaft(source: string, ...options: string[]) {
+  const path = join(folderWith({}), 'report.json');
+  const { exitCode, stdout } = await testRaft(source, '--report', `json=${path}`, ...options);
+  expect(exitCode).toBe(1);
+  return { stdout, ...JSON.parse(readFileSync(path, 'utf8')).parts[0].tests[0] };
+}
+
+describe('a submission that cannot be loaded is bad input: exit 2', () => {
+  it('says where a syntax error is', async () => {
+    expect(await testRaft('export function makeRaft(env) {\n  return { rpc: {, };\n}\n')).toMatchInlineSnapshot(`
+      {
+        "exitCode": 2,
+        "stderr": "error: the submission does not build
+
+      ✘ [ERROR] Expected identifier but found ","
+
+          raft.ts:2:17:
+            2 │   return { rpc: {, };
+              ╵                  ^
+      hint:  fix the first error; the others may follow from it",
+        "stdout": "",
+      }
+    `);
+  });
+
+  it('runs the labs that build, and tells once why another one does not', async () => {
+    const folder = folderWith({ 'raft.ts': raftModule(`return ${IDLE_RAFT};`), 'kvraft.ts': 'export const x = ;\n' });
+    const args = ['test', '2A/initial-election', '3A/basic', '3A/speed', '--submission', folder, '--seeds', '1'];
+    const path = join(folderWith({}), 'report.json');
+    const { exitCode, stdout, stderr } = await labs([...args, '--report', `json=${path}`]);
+    expect([exitCode, stderr]).toEqual([1, expect.stringMatching(/^first failure: TestInitialElection2A: .*\n$/)]);
+    const runs = reportedRuns({ stdout: readFileSync(path, 'utf8'), stderr });
+    expect(runs.map(({ status }) => status)).toEqual(['failed', 'build-error', 'build-error']);
+    expect(stdout.match(/does not build.*fails 2 tests/g)).toHaveLength(1);
+    expect((await labs([...args, '--reporter', 'list'])).stdout.match(/Unexpected ";"/g)).toHaveLength(1);
+  });
+
+  it('names the export that is missing', async () => {
+    expect(await testRaft('export const makeraft = 1;\n')).toMatchInlineSnapshot(`
+      {
+        "exitCode": 2,
+        "stderr": "error: DIR/raft.ts does not export makeRaft
+      hint:  lab 'raft' needs: export function makeRaft(env) { … }",
+        "stdout": "",
+      }
+    `);
+  });
+
+  it('names what is exported as something else than a function', async () => {
+    expect(await testRaft('export const makeRaft = 1;\n')).toMatchInlineSnapshot(`
+      {
+        "exitCode": 2,
+        "stderr": "error: loading the submission's module for 'raft' failed: TypeError: the export makeRaft is not a function but number
+      hint:  code at the top level of a module must end quickly, and must not throw",
+        "stdout": "",
+      }
+    `);
+  });
+
+  it('shows the error that a module throws while it is loaded, with its line', async () => {
+    expect(await testRaft(raftModule(`return ${IDLE_RAFT};`, 'const x = null;\nx.y = 1;'))).toMatchInlineSnapshot(`
+      {
+        "exitCode": 2,
+        "stderr": "error: loading the submission's module for 'raft' failed: TypeError: Cannot set properties of null (setting 'y')
+          at DIR/raft.ts:2:3
+      hint:  code at the top level of a module must end quickly, and must not throw",
+        "stdout": "",
+      }
+    `);
+  });
+
+  it('explains why a built-in of Node is refused', async () => {
+    expect(
+      await testRaft(raftModule('return readFileSync;', "import { readFileSync } from 'fs';")),
+    ).toMatchInlineSnapshot(`
+      {
+        "exitCode": 2,
+        "stderr": "error: the submission does not build
+
+      ✘ [ERROR] 'fs' is part of Node, which a simulated server does not have [plugin labs-import-rules]
+
+          raft.ts:1:29:
+            1 │ import { readFileSync } from 'fs';
+              ╵                              ~~~~
+
+        timers, Math.random, crypto, console, URL and TextEncoder are global; disk and network are provided by the lab
+      hint:  fix the first error; the others may follow from it",
+        "stdout": "",
+      }
+    `);
+  });
+
+  it('explains why import() is refused, with a literal and without', async () => {
+    expect((await testRaft(raftModule("return import('./x.js');"))).stderr).toMatchInlineSnapshot(`
+      "error: the submission does not build
+
+      ✘ [ERROR] import() of './x.js' is not possible in a submission [plugin labs-import-rules]
+
+          raft.ts:3:16:
+            3 │   return import('./x.js');
+              ╵                 ~~~~~~~~
+
+        use an import statement at the top of the file
+      hint:  fix the first error; the others may follow from it"
+    `);
+    expect((await testRaft(raftModule('return import(env.me);'))).stderr).toMatchInlineSnapshot(`
+      "error: the submission does not build
+
+      ✘ [ERROR] This "import" expression will not be bundled because the argument is not a string literal [unsupported-dynamic-import]
+
+          raft.ts:3:9:
+            3 │   return import(env.me);
+              ╵          ~~~~~~
+
+        import() is not possible in a submission: use an import statement at the top of the file
+      hint:  fix the first error; the others may follow from it"
+    `);
+  });
+
+  it('refuses files outside the submission', async () => {
+    const { exitCode, stderr } = await testRaft(raftModule('return x;', "import x from '/etc/hostname.json';"));
+    expect(exitCode).toBe(2);
+    expect(stderr).toContain('hostname.json');
+    const other = folderWith({ 'secret.ts': 'export const secret = 1;' });
+    const stolen = await testRaft(raftModule('return secret;', `import { secret } from '${other}/secret.ts';`));
+    expect(stolen.exitCode).toBe(2);
+    expect(stolen.stderr).toContain("lies outside the submission's folder");
+  });
+
+  it('ends a module that never finishes loading', async () => {
+    const { exitCode, stderr } = await testRaft(
+      raftModule(`return ${IDLE_RAFT};`, 'for (;;) ;'),
+      '--config',
+      IMPATIENT,
+    );
+    expect({ exitCode, stderr }).toMatchInlineSnapshot(`
+      {
+        "exitCode": 2,
+        "stderr": "error: loading the submission's module for 'raft' failed: its top level did not return within 0.5 s
+          at DIR/raft.ts:1:1
+      hint:  code at the top level of a module must end quickly, and must not throw",
+      }
+    `);
+  });
+});
+
+describe('a submission that misbehaves while it runs fails its test, with the reason and the line', () => {
+  it('throws in a timer', async () => {
+    const source = raftModule(
+      `setTimeout(() => {\n    throw new RangeError('too far');\n  }, 5);\n  return ${IDLE_RAFT};`,
+    );
+    const { stdout, status, failure } = await failingRaft(source);
+    expect([status, failure]).toMatchObject(['crashed', { property: 'no uncaught error', event: 4, atMs: 5 }]);
+    expect(stdout).toMatchInlineSnapshot(`
+      "2A  Raft: leader election   0 of 2 points
+        ✗ the course’s tests: 0 of 1 pass
+
+      DIR/raft.ts:4:5: error: server 0 crashed: RangeError: too far
+              4 │ throw new RangeError('too far');
+        actual    RangeError: too far
+        fails     TestInitialElection2A; costs 2 points
+
+      next: labs explain --submission DIR   # shows what led to this error
+      0 passed, 1 failed   0 of 2 points   N s"
+    `);
+  });
+
+  it('rejects a promise that nobody handles', async () => {
+    const source = raftModule(
+      `setTimeout(async () => {\n    throw new Error('lost');\n  }, 5);\n  return ${IDLE_RAFT};`,
+    );
+    const { stdout, status, failure } = await failingRaft(source);
+    expect([status, failure.message]).toEqual(['crashed', 'server 0 crashed: Error: lost']);
+    expect(failure.stack[0]).toContain('raft.ts:4:11');
+    expect(stdout).toContain('raft.ts:4:5: error: ');
+  });
+
+  it('returns garbage from its API', async () => {
+    const { stdout } = await testRaft(raftModule(`return { ...${IDLE_RAFT}, getState: () => 'leader' };`));
+    expect(stdout).toContain('server 0 crashed: getState() returned "leader", not { term, isLeader }');
+  });
+
+  it('never returns from a loop', async () => {
+    const { stdout, status, failure } = await failingRaft(
+      raftModule(`setTimeout(() => {\n    for (;;) ;\n  }, 5);\n  return ${IDLE_RAFT};`),
+      '--config',
+      IMPATIENT,
+    );
+    expect([status, failure.property]).toEqual(['livelock', 'steps end']);
+    expect(stdout).toMatchInlineSnapshot(`
+      "2A  Raft: leader election   0 of 2 points
+        ✗ the course’s tests: 0 of 1 pass
+
+      DIR/raft.ts:4:5: error: a server’s code did not return within 0.5 s of CPU time
+              4 │ for (;;) ;
+        actual    the code kept running until it was killed; virtual time stood still meanwhile
+                  the step of server 0 began at 5 ms, with a timer
+        hint      look for a loop that never awaits, or awaits something already settled: wait with setTimeout or a promise that an event resolves
+        fails     TestInitialElection2A; costs 2 points
+
+      0 passed, 1 failed   0 of 2 points   N s"
+    `);
+  });
+
+  it('never returns from its microtasks', async () => {
+    const spin = 'async function spin() {\n  for (;;) await null;\n}';
+    const source = raftModule(`setTimeout(spin, 5);\n  return ${IDLE_RAFT};`, spin);
+    const { status, failure } = await failingRaft(source, '--config', IMPATIENT);
+    expect(status).toBe('livelock');
+    expect(failure.stack[0]).toMatch(/spin \(.*\/raft\.ts:\d+:\d+\)/);
+  });
+
+  it('spins in virtual time', async () => {
+    const { stdout, status } = await failingRaft(
+      raftModule(`(function again() { setImmediate(again); })();\n  return ${IDLE_RAFT};`),
+    );
+    expect(status).toBe('livelock');
+    expect(stdout).toContain('more than 50000 events within one virtual millisecond');
+  });
+
+  it('uses up its memory', async () => {
+    const hoard =
+      'const hoard = [];\n  setTimeout(() => { for (;;) hoard.push(new Array(1e5).fill(hoard.length + 0.5)); }, 5);';
+    const { stdout, status } = await failingRaft(raftModule(`${hoard}\n  return ${IDLE_RAFT};`));
+    expect(status).toBe('oom');
+    expect(stdout).toContain('the servers ran out of memory');
+  });
+
+  it('leaves the other tests alone', async () => {
+    const folder = folderWith({
+      'raft.ts': raftModule(`if (env.peers.length === 7) setTimeout(() => { for (;;) ; }, 5);\n  return ${IDLE_RAFT};`),
+    });
+    const options = ['--jobs', '1', '--reporter', 'json', '--config', IMPATIENT, '--submission', folder];
+    const { stdout } = await labs(['test', '2A', '--seeds', '1', ...options]);
+    const { parts } = JSON.parse(stdout);
+    expect(parts[0].tests.map(({ id, status }: { id: string; status: string }) => `${id} ${status}`)).toEqual([
+      '2A/initial-election failed',
+      '2A/re-election failed',
+      '2A/many-elections livelock',
+      '2A/split-votes failed',
+      '2A/two-candidates failed',
+      '2A/stale-leader failed',
+      '2A/later-term failed',
+      '2A/late-requests failed',
+      '2A/one-voter failed',
+      '2A/swarm failed',
+    ]);
+  });
+});

@@ -1,0 +1,43 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { folderWith, labs } from '../../cli/labs.ts';
+
+test('labs demo plants a bug in a program that passes, and the explanation names the planted line', async () => {
+  const cwd = folderWith({});
+  const original = ['--course', 'maelstrom', '--submission', packagePath('templates', 'demo')];
+  expect((await labs(['test', 'maelstrom/lin-kv', ...original], { cwd })).exitCode).toBe(0);
+  const { exitCode, stdout, stderr } = await labs(['demo'], { cwd });
+  expect(exitCode, stderr).toBe(0);
+  expect(stdout).toMatch(/: error: .*\n(.*\n)* {2}fails +maelstrom\/lin-kv; costs 1 point/);
+  expect(stdout).toMatch(
+    /likeliest first:\n {2}lin-kv\.js:\d+: if .*request\.type === 'read'.*\n(.*\n)*✓ .* write .*\n(.*\n)*✗ .* answers read .*lin-kv\.js:\d+/,
+  );
+  expect(readFileSync(join(cwd, 'labs-demo.html'), 'utf8')).toContain('are not linearizable');
+});
+
+test('labs demo plants a bug in the reference, finds it, explains it, and writes the page', async () => {
+  const cwd = folderWith({});
+  const { exitCode, stdout, stderr } = await labs(['demo', 'R01'], { cwd });
+  expect(exitCode, stderr).toBe(0);
+  expect(stdout).toContain('- return server.votedFor === null || server.votedFor === candidateId;');
+  expect(stdout).toMatch(/request-vote\.ts:\d+:\d+: error: .*\n(.*\n)* {2}fails +3A\/two-candidates; costs 1 point/);
+  expect(readFileSync(join(cwd, 'labs-demo.html'), 'utf8')).toContain(
+    '<h1>server 2 voted for two candidates in term 2',
+  );
+});
+
+test('the README’s first command says that it tests the bundled solution', async () => {
+  const { exitCode, stdout } = await labs(['test', '2B/basic-agree', '--seeds', '1']);
+  expect([exitCode, stdout.split('\n')[0]]).toEqual([
+    0,
+    'Testing the bundled solution in reference/labs (TypeScript), for 6.824 (2022)',
+  ]);
+});
+
+test('a bug that nobody has planted is refused', async () => {
+  const { exitCode, stderr } = await labs(['demo', 'R1'], { cwd: folderWith({}) });
+  expect(exitCode).toBe(2);
+  expect(stderr).toContain("there is no planted bug 'R1'");
+});

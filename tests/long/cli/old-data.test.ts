@@ -1,0 +1,116 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Command } from 'commander';
+import { describe, expect, test } from 'vitest';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { makeProgram } from '../../../src/cli/main.ts';
+import { labs } from '../../cli/in-process.ts';
+import { oldData } from '../../old-data.ts';
+
+const REFERENCE = packagePath('reference', 'labs');
+
+const VERIFY = ['--jobs', '1', '--allow-weaker-jail'];
+
+const folder = oldData();
+
+async function run(cwd: string, ...args: string[]): Promise<string> {
+  const { exitCode, stdout, stderr } = await labs(args, { cwd: join(folder, cwd) });
+  return `${exitCode}: ${stdout}${stderr}`;
+}
+
+describe.each([
+  ['ff4e6b4', '2A'],
+  ['40df7da', '2A'],
+  ['ac786471', '3A'],
+])('what %s wrote', (version, part) => {
+  test('a class run has its grades, pages and gradebook', async () => {
+    expect(await run(version, 'diff', 'run', 'run')).toMatch(/^0: 0 lowered, 0 raised, 4 unchanged/);
+    expect(await run(version, 'report', 'run')).toMatch(/^0: .*the class, with 4 pages of submissions/);
+    expect(await run(version, 'export', 'csv', 'run')).toMatch(
+      new RegExp(`^0: .*"${part}","alice","Alice Ames".*"graded"`, 's'),
+    );
+  });
+
+  test('the config means the same course', async () => {
+    expect(await run(version, 'list', part)).toMatch(new RegExp(`^0: ${part} {2}Raft: leader election`));
+  });
+});
+
+test('a journal of 0.1.0 is what its grades, code and runs say', async () => {
+  expect(await run('40df7da', 'verify', 'run', '--cells', '4', '--seed', '1', ...VERIFY)).toMatch(/^0: ✓ journal/);
+});
+
+test('tokens, a corpus and a recorded run mean the runs that they meant', async () => {
+  const code = ['--submission', REFERENCE];
+  expect(await run('ff4e6b4', 'fuzz', '2A', '--events', '1', '--corpus', 'fuzz.jsonl', ...code)).toContain(
+    'known  2A/one-voter@60093~priorities.2572  passes now',
+  );
+  expect(await run('ff4e6b4', 'replay', 'shrunk-run.json', ...code)).toContain('2A/many-elections');
+});
+
+describe('0.2.0', () => {
+  const cwd = join(folder, 'ac786471');
+  const BOB = ['--submission', 'run/code/3bf8966a1800c8d9ccd1009a5cee23051fd1ef89a83275e4d2752ce3f78c197e'];
+  const runsOf = (report: string) =>
+    JSON.parse(report).parts[0].tests.map(({ id, seed, status, digest }) => ({ id, seed, status, digest }));
+
+  test('its class run is verified', async () => {
+    const { exitCode, stdout, stderr } = await labs(['verify', 'run', '--student', 'bob', ...VERIFY], { cwd });
+    expect(exitCode, stdout + stderr).toBe(0);
+  });
+
+  test('its corpus and its recorded run fail as they did', async () => {
+    expect((await labs(['fuzz', '3A', '--events', '1', '--corpus', 'fuzz.jsonl', ...BOB], { cwd })).stdout).toContain(
+      'known  3A/re-election@362285  still fails',
+    );
+    expect((await labs(['replay', 'shrunk-run.json', ...BOB], { cwd })).stdout).toMatch(
+      /FAIL 3A\/re-election.*event 123, at 5,304 ms/s,
+    );
+  });
+
+  test('its report has the runs of today', async () => {
+    const args = ['test', '3A/initial-election', '3A/re-election', '--seeds', '2', '--jobs', '1', '--reporter', 'json'];
+    const { stdout } = await labs([...args, ...BOB], { cwd });
+    expect(runsOf(stdout)).toEqual(runsOf(readFileSync(join(cwd, 'report.json'), 'utf8')));
+  });
+});
+
+describe('0.3.0', () => {
+  test('its term has the same grades when it is reported again', async () => {
+    const grades = () => readFileSync(join(folder, 'ef122b86', 'term', 'grades.csv'), 'utf8');
+    const before = grades();
+    expect(await run('ef122b86', 'report', 'term')).toMatch(/^0: /);
+    expect(grades()).toBe(before);
+  });
+
+  test('a run with a test that has changed since is verified, and keeps its digests', async () => {
+    const verified = await run('ef122b86', 'verify', 'term/lab3a', '--student', 'alice', ...VERIFY);
+    expect(verified).toMatch(/^0: /);
+    expect(verified).not.toContain('with labs 0.3.0');
+  });
+});
+
+test.each(['ac786471', 'ef122b86'])('the commands, options and choices of %s are still there', (version) => {
+  const lines = readFileSync(join(folder, version, 'surface.txt'), 'utf8').match(/^labs .*/gm) ?? [];
+  expect(lines.length).toBeGreaterThan(250);
+  const program = makeProgram();
+  expect(lines.filter((line) => !accepts(program, line.split(' ').slice(1)))).toEqual([]);
+});
+
+/** @param words a line of `surface.txt`, such as `ci --hints <level> {off,rule,scenario}`. */
+function accepts(command: Command, [word = '', ...rest]: readonly string[]): boolean {
+  if (/^\w/.test(word)) {
+    const inner = command.commands.find((each) => [each.name(), ...each.aliases()].includes(word));
+    return inner !== undefined && accepts(inner, rest);
+  }
+  if (!word.startsWith('-')) return word === '' || command.registeredArguments.length > 0;
+  const flags = [word, ...rest].filter((each) => /^-[\w-]+,?$/.test(each)).map((flag) => flag.replace(',', ''));
+  const choices = /\{(.*)\}/.exec(rest.join(' '))?.[1]?.split(',') ?? [];
+  const options = [...command.options, ...command.createHelp().visibleOptions(command)];
+  return flags.every((flag) =>
+    options.some(
+      ({ short, long, argChoices = choices }) =>
+        [short, long].includes(flag) && choices.every((choice) => argChoices.includes(choice)),
+    ),
+  );
+}

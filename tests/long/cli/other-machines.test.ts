@@ -1,0 +1,40 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { findJail } from '../../../src/jail/find-jail.ts';
+import { folderWith } from '../../cli/labs.ts';
+
+const { jail } = findJail();
+
+/** Runs `labs` where there is nothing but Node and the package: no shell, no other program, no `/proc`, no network. */
+function labsAlone(folder: string, ...args: string[]): string {
+  const readable = [...jail.libraries, process.execPath, packagePath()];
+  const sandbox = [
+    // A process that is left behind must not keep the sandbox open.
+    '--die-with-parent',
+    ...['--unshare-pid', '--unshare-net', '--dev', '/dev', '--clearenv', '--setenv', 'TMPDIR', folder],
+    ...readable.flatMap((path) => ['--ro-bind', path, path]),
+    ...['--bind', folder, folder, '--chdir', folder],
+  ];
+  try {
+    const command = [process.execPath, packagePath('bin', 'labs.js'), ...args];
+    return execFileSync('bwrap', [...sandbox, ...command], { encoding: 'utf8' });
+  } catch (error) {
+    return (error as { stdout: string }).stdout;
+  }
+}
+
+test.skipIf(!jail.hasBubblewrap)('from init to explain, nothing needs another program, a shell or /proc', () => {
+  const folder = folderWith({});
+  expect(labsAlone(folder, 'init', '.')).toContain('labs.js test 2A');
+  const token = '2A/initial-election@1';
+  expect(labsAlone(folder, 'test', '2A/initial-election', '--reporter', 'list')).toContain(`labs replay ${token}`);
+  expect(labsAlone(folder, 'explain', token)).toContain('no leader was elected');
+  const raft = join(folder, 'raft.ts');
+  const endless = 'setTimeout(() => { for (;;); }, 1);';
+  writeFileSync(raft, readFileSync(raft, 'utf8').replace(/(function makeRaft[^{]*\{)/, `$1 ${endless}`));
+  writeFileSync(join(folder, 'grading.config.json'), JSON.stringify({ version: 1, limits: { stepCpuMs: 500 } }));
+  expect(labsAlone(folder, 'replay', token)).toMatch(/raft\.ts:\d+/);
+});

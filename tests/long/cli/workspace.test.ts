@@ -1,0 +1,136 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { labs } from '../../cli/in-process.ts';
+import { folderWith, folderWithLabs, stable } from '../../cli/labs.ts';
+
+function freshFolder(): string {
+  return mkdtempSync(join(tmpdir(), 'labs-test-'));
+}
+
+describe('labs init', () => {
+  it('writes a workspace whose stubs type-check and fail usefully', async () => {
+    const workspace = join(freshFolder(), 'my-labs');
+    const init = await labs(['init', workspace]);
+    expect(init.exitCode).toBe(0);
+    expect(readdirSync(workspace).sort()).toMatchInlineSnapshot(`
+      [
+        ".github",
+        ".gitignore",
+        ".labs",
+        "README.md",
+        "grading.config.json",
+        "kvraft.ts",
+        "mapreduce.ts",
+        "package.json",
+        "raft.ts",
+        "shardctrler.ts",
+        "shardkv.ts",
+        "tsconfig.json",
+        "types",
+      ]
+    `);
+
+    writeFileSync(
+      join(workspace, 'pauses.ts'),
+      `export async function pause(): Promise<void> {
+        await new Promise((resolve) => setTimeout(resolve, 50));
+        await new Promise<void>((resolve) => setImmediate(resolve));
+        setTimeout((text: string, count: number) => text.repeat(count), 5, 'x', 2);
+      }`,
+    );
+    const { devDependencies } = JSON.parse(readFileSync(join(workspace, 'package.json'), 'utf8'));
+    const { name } = JSON.parse(readFileSync(packagePath('package.json'), 'utf8'));
+    expect(devDependencies).toEqual({ [name]: 'file:.labs/labs.tgz' });
+    execFileSync(process.execPath, [packagePath('node_modules', 'typescript', 'bin', 'tsc'), '-p', workspace]);
+
+    const { exitCode, stdout } = await labs(['test', '2A', '--test', 'initial'], { cwd: workspace });
+    expect(exitCode).toBe(1);
+    expect(stable(stdout, workspace)).toMatchInlineSnapshot(`
+      "2A  Raft: leader election   0 of 2 points
+        ✗ the course’s tests: 0 of 1 pass
+
+      raft.ts:32:5: error: server 0 starts and never sends an RPC
+              6 │ return new MyRaft(env);
+      >      32 │ this.env = env;
+             47 │ return { term: this.currentTerm, isLeader: this.isLeader };
+        result    no leader was elected
+        hint      a follower or candidate starts an election whenever its election timeout elapses without hearing from a leader (Figure 2, Followers and Candidates)
+        fails     TestInitialElection2A; costs 2 points
+
+      next: labs explain   # shows what led to this error
+      0 passed, 1 failed   0 of 2 points   N s"
+    `);
+  });
+
+  it('writes the stubs and the numbers of another course', async () => {
+    const workspace = join(freshFolder(), 'my-labs');
+    const { stdout } = await labs(['init', '--course', '2026', workspace]);
+    expect(stdout).toContain(' test 3A  # shows where to start');
+    expect(readdirSync(workspace).filter((name) => name.endsWith('.ts'))).toEqual([
+      'kvraft1.ts',
+      'kvsrv.ts',
+      'lock.ts',
+      'mapreduce.ts',
+      'raft.ts',
+      'rsm.ts',
+      'shardkv1.ts',
+    ]);
+    execFileSync(process.execPath, [packagePath('node_modules', 'typescript', 'bin', 'tsc'), '-p', workspace]);
+    const { exitCode, stdout: report } = await labs(['test', '2', '--test', 'reliable-put', '--seeds', '1'], {
+      cwd: workspace,
+    });
+    expect([exitCode, report]).toEqual([1, expect.stringMatching(/fails +TestReliablePut;/)]);
+  });
+
+  it('writes a workspace in Go, with all that its packages import', async () => {
+    const workspace = join(freshFolder(), 'my-labs');
+    const { stdout } = await labs(['init', '--go', workspace], { env: { PATH: folderWithLabs() } });
+    expect(stable(stdout, workspace)).toMatchInlineSnapshot(`
+      "Wrote a workspace to DIR: a package for every lab.
+
+        cd DIR
+        labs test 2A  # shows where to start in src/raft/raft.go, which is a stub
+        labs list 2A  # what each test checks"
+    `);
+
+    const source = join(workspace, 'src');
+    expect(readdirSync(source).sort()).toMatchInlineSnapshot(`
+      [
+        "go.mod",
+        "kvraft",
+        "labgob",
+        "labrpc",
+        "mr",
+        "raft",
+        "shardctrler",
+        "shardkv",
+      ]
+    `);
+    const files = readdirSync(source, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.go'));
+    const imported = files.flatMap((name) =>
+      [...readFileSync(join(source, name), 'utf8').matchAll(/^\s*(?:import )?"6\.824\/(\w+)"$/gm)].map(
+        ([, name]) => name,
+      ),
+    );
+    for (const name of new Set(imported)) expect(readdirSync(join(source, name as string))).not.toEqual([]);
+  });
+
+  it('never overwrites anything', async () => {
+    const folder = folderWith({ 'raft.ts': 'mine' });
+    const { exitCode, stderr } = await labs(['init', folder]);
+    expect(exitCode).toBe(2);
+    expect(stderr).toContain('exists and is not an empty folder');
+    expect(readdirSync(folder)).toEqual(['raft.ts']);
+  });
+
+  it('is found from a folder below the workspace', async () => {
+    const folder = folderWith({ 'grading.config.json': '{"version": 1, "submission": "code"}', 'notes/x.txt': '' });
+    const { stderr } = await labs(['test', '2A'], { cwd: join(folder, 'notes') });
+    expect(stderr).toContain('there is no folder');
+    expect(stderr).toContain(join(folder, 'code'));
+  });
+});

@@ -1,0 +1,94 @@
+import { describe, expect, test } from 'vitest';
+import type { Bug } from '../../scenario/search/buggy.ts';
+import { explained } from '../../scenario/search/explained.ts';
+
+const bug = (file: string, from: string, to: string): Bug => ({ file: `${file}.ts`, from, to });
+
+/** The wrong steps, each with the first three lines behind the failure. */
+async function causesOf(name: string, ...bugs: Bug[]): Promise<string> {
+  const { story, suspects } = await explained(name, bugs);
+  const quoted = suspects.slice(0, 3).map(({ text }) => text);
+  return story.keyEvents
+    .filter(({ role, isCause }) => role === 'mistake' || isCause)
+    .map(({ role, text }) => `${role === 'mistake' ? '✗ ' : ''}${text} | ${quoted.join(' | ')}`)
+    .join('\n');
+}
+
+describe('a wrong output leads', () => {
+  test('to the rename that has given a file its wrong name', async () => {
+    const named = bug('mapreduce/run-reduce', 'outputName(number)', "outputName(number) + '-' + env.pid");
+    expect(await causesOf('mapreduce/wc', named)).toMatch(
+      /^✗ worker \d renames \S+ to mr-out-\d-\d+ \| .*'-' \+ env\.pid/,
+    );
+  });
+
+  test('to the map task that has put the key into another partition', async () => {
+    const shifted = bug('mapreduce/run-map', 'ihash(pair.key) %', '(ihash(pair.key) + number) %');
+    expect(await causesOf('mapreduce/wc', shifted)).toMatch(
+      /^worker \d puts "\w+" into mr-\d-\d, but the map of .* \| .*ihash/,
+    );
+  });
+
+  test('to the reduce task that has left a file out', async () => {
+    const short = bug('mapreduce/run-reduce', 'map < nMap;', 'map < nMap - 1;');
+    expect(await causesOf('mapreduce/wc', short)).toMatch(
+      /^worker \d reads mr-6-(\d), but never reads mr-7-\1 \| .*files\.read/,
+    );
+  });
+
+  test('to the late report that the coordinator has counted', async () => {
+    const phase = bug('mapreduce/coordinator', "phase === 'map' ? maps : reduces", 'maps.isCompleted ? reduces : maps');
+    expect(await causesOf('mapreduce/late-report', phase)).toMatch(
+      /^coordinator gets a second report of the map of .*reduces\./,
+    );
+  });
+});
+
+test('a task that runs twice leads to the timeout', async () => {
+  const short = bug('mapreduce/task-table', '10_000', '1_000');
+  expect(await causesOf('mapreduce/job-count', short)).toMatch(
+    /✗ coordinator gives worker .* after it gave the same task.*TASK_TIMEOUT_MS/,
+  );
+});
+
+describe('a wrong configuration leads', () => {
+  test('to the step that has computed it, and not to the query', async () => {
+    const greedy = bug(
+      'shardctrler/rebalance',
+      'Math.floor(shards.length / gids.length)',
+      'Math.max(1, Math.floor(shards.length / gids.length))',
+    );
+    expect(await causesOf('shardctrler/more-groups-than-shards', greedy)).toMatch(
+      /^controller \d applies (join|leave)\(.*, and makes configuration \d+ \| \S/,
+    );
+  });
+
+  test('to the step that has changed it later', async () => {
+    const shared = bug(
+      'shardctrler/configurations',
+      'isPossible ? config.shards.with(change.shard, change.gid) : [...config.shards];',
+      'config.shards; shards[change.shard] = change.gid;',
+    );
+    expect(await causesOf('shardctrler/move', shared)).toMatch(
+      /^✗ controller \d applies move\(.*changes the existing configuration.* \| .*shards\[change\.shard\] =/,
+    );
+  });
+});
+
+test('a lock that stays taken leads to the release that has not freed it', async () => {
+  const stale = bug(
+    'lock/lock',
+    'await clerk.put(name, FREE, version);',
+    'await clerk.put(name, FREE, version - 1);\nreturn;',
+  );
+  expect(await causesOf('kvsrv/many-clients-reliable', stale)).toMatch(
+    /^✗ client \d+ returns from release\(\) although its Put.* has not freed the lock/,
+  );
+});
+
+test('a server that keeps too much leads to the write to its largest table', async () => {
+  const keeps = bug('kvappend', "op === 'append' ? old : '';", 'old;');
+  expect(await causesOf('kvappend/mem-put', keeps)).toMatch(
+    /^server writes to \S+, which has 2 elements and about 257 kB at the end \| .*\.set\(/,
+  );
+});

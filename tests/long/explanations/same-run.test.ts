@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { CellRunner } from '../../../src/execution/cell-runner.ts';
+import { findIsolation } from '../../../src/execution/isolation.ts';
+import { parseToken } from '../../../src/execution/token.ts';
+import { findCourse } from '../../../src/labs/courses/registry.ts';
+import { findSubmission } from '../../../src/submission/find-submission.ts';
+import { hasGo } from '../../go/has-go.ts';
+
+const limits = { memoryMb: 1_024, stepCpuMs: 60_000, cpuS: 600 };
+const TOKENS = ['1/wc@1', '2C/persist-1@1', '3B/snapshot-rpc@1'];
+
+/** The runs that somebody looks at have their nodes in a jail, so what they note crosses its pipes. */
+async function expectSameRuns(folder: string, roots: readonly string[][]): Promise<void> {
+  const cells = TOKENS.map((token) => parseToken(findCourse('2022'), token));
+  const entries = cells.map(({ test: { entry } }) => entry);
+  const runnerOf = async (looks: boolean) =>
+    new CellRunner({
+      submission: await findSubmission(packagePath('reference', folder)).load(entries, { isInstrumented: looks }),
+      limits,
+      consoleFd: undefined,
+      isolation: looks ? findIsolation({ limits, isStrict: false }).isolation : undefined,
+    });
+  const [plain, looking] = [await runnerOf(false), await runnerOf(true)];
+  try {
+    for (const [position, cell] of cells.entries()) {
+      const { run, observations } = await looking.run(cell, 'steps');
+      expect([run.status, run.digest]).toEqual(['passed', (await plain.run(cell)).run.digest]);
+      const names = observations.record?.steps.flatMap(({ changes = [] }) =>
+        changes.map(([[root = '']]) => root.slice(1)),
+      );
+      expect(names).toEqual(expect.arrayContaining(roots[position] ?? []));
+    }
+  } finally {
+    plain.close();
+    looking.close();
+  }
+}
+
+test('looking at statements and variables changes no run in TypeScript', () =>
+  expectSameRuns('labs', [['maps'], ['server'], ['server', 'replica']]));
+
+test.skipIf(!hasGo())('looking at statements and variables changes no run in Go', () =>
+  expectSameRuns('go', [['c'], ['rf'], ['rf', 'kv', 'ck']]),
+);

@@ -1,0 +1,235 @@
+import { cpSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
+import { noOps } from '../../../reference/variants/raft/no-ops.ts';
+import { known } from '../../../src/base/assert.ts';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { loadConfig } from '../../../src/config/load-config.ts';
+import { explainRun } from '../../../src/failures/explain/explain-run.ts';
+import { modelsOf } from '../../../src/failures/obligations/raft/suspicions.ts';
+import { raftCalls } from '../../../src/failures/record/raft-calls.ts';
+import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
+import { hostFor } from '../../../src/harness/nodes/host-for.ts';
+import type { World } from '../../../src/harness/world.ts';
+import type { LabTest } from '../../../src/labs/lab-test/lab-test.ts';
+import { observedRun } from '../../../src/labs/lab-test/observed-run/observed-run.ts';
+import { definedTest } from '../../../src/labs/registry.ts';
+import { RuleWatch, ruleWatchOf } from '../../../src/labs/servers/rules/rule-watch.ts';
+import type { Suspicion } from '../../../src/labs/servers/rules/suspicion.ts';
+import { findSubmission } from '../../../src/submission/find-submission.ts';
+import { readBundle } from '../../../src/submission/read-bundle.ts';
+import { type SourcePatch, writePatched } from '../../../src/submission/source-patch.ts';
+import { folderWith } from '../../cli/labs.ts';
+import { recordedRun } from '../../scenario/search/broken-rules.ts';
+
+const inFile = (file: string) => (find: string, replace: string) => ({ file, find, replace });
+const [candidate, leader] = [inFile('raft/candidate.ts'), inFile('raft/leader.ts')];
+const follower = inFile('raft/append-entries.ts');
+const CUTS = follower('  if (reconcile(', '  log.truncateFrom(args.prevLogIndex + 1);\n  if (reconcile(');
+const NEVER_SAVES = inFile('raft/server.ts')('persist(): void {', 'persist(): void {}\n  unused(): void {');
+
+/** A test on a solution in `reference` with changes. */
+async function prepared(name: string | LabTest, patches: readonly SourcePatch[], solution = 'labs') {
+  const folder = folderWith({});
+  cpSync(packagePath('reference', solution), folder, { recursive: true });
+  writePatched(folder, patches);
+  const lab = typeof name === 'string' ? definedTest(name) : name;
+  const submission = await findSubmission(folder, { ...loadConfig(packagePath()), entries: {} }).load([lab.entry], {});
+  const bundle = readBundle(known(submission.bundleFiles[lab.entry.name], 'bundle'));
+  return {
+    play: (seed: number, aspect?: 'steps', onWorld?: (world: World) => void) =>
+      observedRun(lab, aspect, () => ({ seed, host: hostFor(bundle), ...(onWorld && { onWorld }) })),
+    sources: { submission, map: submission.sourceMap(lab.entry.name) },
+  };
+}
+
+/** The first wrong step of the first seed that fails in this way: its rule, its words, and the first three lines behind it. */
+async function wrongStep(name: string | LabTest, kind: string, ...patches: readonly SourcePatch[]): Promise<string[]> {
+  const { play, sources } = await prepared(name, patches);
+  let { run, observations } = await play(1, 'steps');
+  for (let seed = 2; seed < 20 && run.failure?.kind !== kind; seed++)
+    ({ run, observations } = await play(seed, 'steps'));
+  const failure = known(run.failure ?? undefined, 'failure');
+  const { story, suspects } = known(explainRun(known(observations.record, 'record'), failure, sources), 'explanation');
+  const mistake = known(
+    story.keyEvents.find(({ role }) => role === 'mistake'),
+    'mistake',
+  );
+  return [`${mistake.rule}: ${mistake.text}`, ...suspects.slice(0, 3).map(({ text }) => text)];
+}
+
+test('a false lastLogTerm is blamed on the candidate, not on the voter that believes it', async () => {
+  const lies = candidate('lastLogTerm: server.log.lastTerm', 'lastLogTerm: server.currentTerm');
+  expect(await wrongStep('raft/log/rejoin', 'safety', lies)).toMatchInlineSnapshot(`
+    [
+      "true-vote-request: server 1 asks for votes with lastLogIndex 1 and lastLogTerm 2, although it has acknowledged index 1 of term 1",
+      "const election: Election = { args, answers: new Set(), votes: new Set() };",
+      "server.currentTerm += 1;",
+      "lastLogTerm: server.currentTerm,",
+    ]
+  `);
+});
+
+test('a matchIndex beyond what was sent is blamed where it is written', async () => {
+  const overcounts = leader('args.prevLogIndex + args.entries.length);', 'server.log.lastIndex);');
+  expect(await wrongStep('raft/log/start-in-flight', 'safety', overcounts)).toMatchInlineSnapshot(`
+    [
+      "match-sent: server 2 sets matchIndex[0] to 3, although server 0 has acknowledged only index 1 in term 1",
+      "server.matchIndex[peer] = Math.max(server.matchIndex[peer]!, index);",
+      "recordMatch(server, peer, server.log.lastIndex);",
+      "if (reply.success) {",
+    ]
+  `);
+});
+
+test('a leader that has skipped entries is blamed for that, not for how it backs up', async () => {
+  const skips = leader('args.prevLogIndex + args.entries.length);', 'server.log.lastIndex);');
+  const clamps = leader(
+    'nextIndexAfterConflict(server, args, reply);',
+    'Math.max(server.matchIndex[peer]! + 1, nextIndexAfterConflict(server, args, reply));',
+  );
+  const waits = leader('  }\n  catchUp(server, peer);', '    return;\n  }\n  catchUp(server, peer);');
+  expect(await wrongStep('raft/log/fail-agree', 'liveness', skips, clamps, waits)).toMatchInlineSnapshot(`
+    [
+      "match-sent: server 1 sets matchIndex[0] to 6, although server 0 has acknowledged only index 1 in term 4",
+      "server.matchIndex[peer] = Math.max(server.matchIndex[peer]!, index);",
+      "recordMatch(server, peer, server.log.lastIndex);",
+      "if (reply.success) {",
+    ]
+  `);
+});
+
+test('a miscounted vote is shown with the checks of the function that got the reply', async () => {
+  const { scenario, patches } = labBug('R40');
+  expect(await wrongStep(scenario, 'safety', ...patches)).toMatchInlineSnapshot(`
+    [
+      "count-voters: server 4 counts the vote of server 3 twice in term 3",
+      "if (server.role !== 'candidate') throw new Error(\`a \${server.role} does not become leader\`);",
+      "else if (reply.voteGranted && isStillCandidate(server, election)) countVote(server, election, peer);",
+      "if (reply.term > server.currentTerm) becomeFollower(server, reply.term);",
+    ]
+  `);
+});
+
+test('a commit by half of an even group is told as such', async () => {
+  const half = leader('server.hasMajority(holders.length + 1)', '(holders.length + 1) * 2 >= server.peers.length');
+  expect(await wrongStep('raft/log/one-follower', 'safety', half)).toMatchInlineSnapshot(`
+    [
+      "more-than-half: new server 0 applies index 2, although only 2 of 4 servers have acknowledged it",
+      "server.commitIndex = n;",
+      "while (n > server.commitIndex && !isOnMajority(server, n)) n -= 1;",
+      "if (n === server.commitIndex || !mayCommitByCounting(server, n)) return;",
+    ]
+  `);
+});
+
+test('a crash is traced to the delayed AppendEntries that shortened a log which is never saved', async () => {
+  const reads = follower(
+    '  advanceCommitIndex(server, args',
+    '  log.termAt(server.commitIndex);\n  advanceCommitIndex(server, args',
+  );
+  // In the run of edition 3, the delayed request has no entries. If it has some, their append is shown instead.
+  const overtaken = { ...definedTest('raft/log/overtaken-append'), edition: 3 };
+  expect(await wrongStep(overtaken, 'crash', CUTS, NEVER_SAVES, reads)).toMatchInlineSnapshot(`
+    [
+      "truncate-on-conflict: server 0 removes index 5 from its log because of an AppendEntries that ends at index 2, although no entry conflicts",
+      "log.truncateFrom(args.prevLogIndex + 1);",
+      "this.entries.length = index - this.lastIncludedIndex - 1;",
+      "return index <= this.lastIndex && this.termAt(index) === term;",
+    ]
+  `);
+});
+
+test('the meanings of fields are learned without their names, in any order', async () => {
+  const { run } = await recordedRun('raft/snapshots/longer-tail', []);
+  const names = new Map<string, string>();
+  const disguise = (_key: string, value: unknown) => {
+    if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+    const fields = Object.entries(value).reverse();
+    for (const [name] of fields) if (!names.has(name)) names.set(name, `f${names.size}`);
+    return Object.fromEntries(fields.map(([name, field]) => [names.get(name), field]));
+  };
+  const disguised = new RecordedRun({
+    ...run.record,
+    texts: run.record.texts.map((text) => (text.startsWith('{') ? JSON.stringify(JSON.parse(text), disguise) : text)),
+    messages: run.record.messages.map((message) => ({ ...message, method: 'Call' })),
+  });
+  const valuesIn = (each: RecordedRun) =>
+    raftCalls(each).map(({ kind, term, index, logTerm, lastIndex, leaderCommit, replyTerm, isAccepted }) =>
+      [kind, term, index, logTerm, lastIndex, leaderCommit, replyTerm, isAccepted].join(),
+    );
+  expect(raftCalls(run)).toHaveLength(run.record.messages.length);
+  expect(raftCalls(run).find(({ kind }) => kind === 'snapshot')?.names.index).toBe('lastIncludedIndex');
+  expect(valuesIn(disguised)).toEqual(valuesIn(run));
+  expect(modelsOf(disguised).flatMap(({ suspicions }) => suspicions.filter(({ isSure }) => isSure))).toEqual([]);
+});
+
+test('watching a run does not change it', async () => {
+  const { play } = await prepared('raft/log/overtaken-append', [CUTS]);
+  let watch: RuleWatch | undefined;
+  const watched = await play(1, undefined, (world) => {
+    watch = new RuleWatch(world);
+  });
+  expect(watch?.suspicions[0]).toMatchObject({ rule: 'truncate-on-conflict', isSure: true });
+  expect(watched.run.digest).toBe((await play(1)).run.digest);
+});
+
+/** The notes of the first runs of a search that pass. */
+async function notesIn(name: string, runs: number, patches: readonly SourcePatch[], solution?: string) {
+  const { play } = await prepared(name, patches, solution);
+  const notes = [];
+  for (let seed = 1; seed <= runs; seed++) notes.push(...((await play(seed)).run.findings ?? []));
+  return notes;
+}
+
+test('a search that passes has a note about a wrong step that did no harm', async () => {
+  const [note] = await notesIn('raft/log/search', 2, [inFile('raft.ts')('  server.persist();\n', '')]);
+  expect(note).toMatchObject({
+    reason: 'suspicion',
+    key: 'suspicion persist',
+    actual: expect.stringMatching(/^judging by .* counts itself among the .* but has not persisted it$/),
+  });
+});
+
+test('a snapshot that is older than its index is noticed', async () => {
+  const machine = inFile('rsm/replicated-state-machine.ts');
+  const patches = [
+    machine(
+      '    const result = this.machine',
+      '    this.before = this.machine.encode();\n    const result = this.machine',
+    ),
+    machine('this.lastApplied, this.machine.encode());', 'this.lastApplied, this.before);'),
+    machine('  private pendingSnapshot', "  private before = '';\n  private pendingSnapshot"),
+  ];
+  const { play } = await prepared('kvraft/snapshots/search', patches);
+  let found: Suspicion | undefined;
+  for (let seed = 1; seed < 20 && found === undefined; seed++) {
+    let world!: World;
+    await play(seed, undefined, (made) => {
+      world = made;
+    });
+    found = ruleWatchOf(world)?.suspicions.find(({ isSure }) => isSure);
+  }
+  expect(found).toMatchObject({ rule: 'snapshot-of-index' });
+});
+
+test.each(['labs', 'second-raft'])('the search has no note about the correct Raft in %s', async (solution) => {
+  expect(await notesIn('raft/snapshots/search', 4, [], solution)).toEqual([]);
+});
+
+test('the search has no note about the no-op of a leader that crashes as it wins', async () => {
+  const { play } = await prepared('raft/snapshots/search', noOps.patches);
+  let world!: World;
+  await play(10052, undefined, (made) => {
+    world = made;
+  });
+  expect(ruleWatchOf(world)?.findings).toEqual([]);
+});
+
+test('the search has no note about a leaderCommit that is the first index which is not committed', async () => {
+  const patches = [
+    leader('leaderCommit: commitIndex,', 'leaderCommit: commitIndex + 1,'),
+    follower('(server, args.leaderCommit,', '(server, args.leaderCommit - 1,'),
+  ];
+  expect(await notesIn('raft/log/search', 4, patches)).toEqual([]);
+});

@@ -1,0 +1,167 @@
+import { expect, test } from 'vitest';
+import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
+import { known } from '../../../src/base/assert.ts';
+import { openWorkspace } from '../../../src/cli/code-options.ts';
+import { planFor } from '../../../src/cli/run-tests/run-tests.ts';
+import { runCells } from '../../../src/execution/run-cells.ts';
+import { addCauses } from '../../../src/failures/explain/add-causes.ts';
+import { hintFromStory } from '../../../src/failures/explain/hint-from-story.ts';
+import { Story } from '../../../src/failures/explain/story.ts';
+import { describeStep } from '../../../src/failures/record/describe-step.ts';
+import { isSearch } from '../../../src/labs/lab-test/lab-test.ts';
+import { definedTest } from '../../../src/labs/registry.ts';
+import { aimOf } from '../../../src/labs/search/counterexamples/aim-of.ts';
+import type { SourcePatch } from '../../../src/submission/source-patch.ts';
+import { recordedRun } from '../../scenario/search/broken-rules.ts';
+import { runReference } from '../../scenario/services/run-scenario.ts';
+
+const inFile = (file: string) => (find: string, replace: string) => ({ file, find, replace });
+const [files, reduce, worker] = ['files', 'run-reduce', 'worker'].map((name) => inFile(`mapreduce/${name}.ts`));
+const [table, controller] = [inFile('shardkv1/shard-table.ts'), inFile('shardkv1/controller.ts')];
+const [timer, store] = [inFile('raft/election-timer.ts'), inFile('kvsrv/versioned-store.ts')];
+
+/** The failure of a test on the reference with changes, with the hint that `labs test` prints. */
+async function failureWith(name: string, ...patches: SourcePatch[]) {
+  const recorded = await recordedRun(name, patches);
+  const failure = known(recorded.failure ?? undefined, `failure of ${name}`);
+  return { ...failure, hint: hintFromStory(new Story(recorded.run, failure), failure) };
+}
+
+test('a worker that reports before it renames hears nothing about idle tasks', async () => {
+  const { hint } = await failureWith(
+    'mapreduce/wc',
+    files(
+      'await files.rename(temporary, name);',
+      "setTimeout(() => files.rename(temporary, name), name.includes('out') ? 0 : 60);",
+    ),
+    reduce('(intermediateName(map, reduce))', "(intermediateName(map, reduce)).catch(() => '[]')"),
+  );
+  expect(hint).toMatch(/renam|reported before/);
+  expect(hint).not.toContain('idle');
+});
+
+test('a worker that never reports an empty reduce task is not asked for timeouts', async () => {
+  const { hint } = await failureWith(
+    'mapreduce/map-parallelism',
+    reduce("let output = '';", "if (values.size === 0) return 'empty' as never;\nlet output = '';"),
+    worker('await runReduce(env, assignment);', 'if ((await runReduce(env, assignment)) !== undefined) continue;'),
+  );
+  expect(hint).toContain('report');
+  expect(hint).not.toMatch(/ten seconds|time-?out/);
+});
+
+test('a group that rejects a repeated InstallShard is among the usual causes of its failure', async () => {
+  const { hint } = await failureWith(
+    'shardkv1/groups/many-join-leave-unreliable',
+    table(
+      'if (num > this.shards[place]!.num) {',
+      "if (num === this.shards[place]!.num) return { err: 'ErrOutdated' };\nif (num > this.shards[place]!.num) {",
+    ),
+    controller(
+      "await to.callUntilAnswered('InstallShard', { shard, num, entries });",
+      "if ((await to.callUntilAnswered<FreezeReply>('InstallShard', { shard, num, entries })).err !== 'OK') await new Promise(() => {});",
+    ),
+  );
+  expect(hint).toMatch(/repeat|duplicate|retr|again/);
+});
+
+test('a stale reply to FreezeShard gets no hint from the sharded lab of earlier years', async () => {
+  const { hint } = await failureWith(
+    'shardkv1/groups/many-concurrent-clerk-reliable',
+    inFile('shardkv1/group-server.ts')(
+      "FreezeShard: handler('freeze'),",
+      `FreezeShard: async (args: { shard: number }) => {
+        const entries = JSON.parse(table.encode())[args.shard].entries;
+        await new Promise((resolve) => setTimeout(resolve, 200));
+        return { ...((await handler('freeze')(args)) as object), entries };
+      },`,
+    ),
+  );
+  expect(hint).toContain('FreezeShard');
+  expect(hint).not.toContain('adopts');
+});
+
+test('a controller that takes ErrMaybe for a lost race hears of ErrMaybe', async () => {
+  const put = 'await configs.put(PLANNED, JSON.stringify(config), planned.version)';
+  const { hint } = await failureWith(
+    'shardkv1/groups/late-steps',
+    controller(`${put};`, `if ((${put}) !== 'OK') return { ...config, num: -1 };`),
+  );
+  expect(hint).toContain('ErrMaybe');
+});
+
+test('election timeouts below the round trip are named, and no voter is blamed for its rejections', async () => {
+  const { hint } = await failureWith(
+    'raft/election/split-votes',
+    timer('MIN_MS = 400', 'MIN_MS = 10'),
+    timer('MAX_MS = 800', 'MAX_MS = 20'),
+  );
+  expect(hint).toContain('election timeout');
+  expect(hint).not.toMatch(/(rejects|refuses) RequestVote/);
+});
+
+test('a follower that always truncates fails the search of 3B, also if entries travel only with heartbeats', async () => {
+  const leader = inFile('raft/leader.ts');
+  const patches = [
+    ...labBug('R19').patches,
+    leader('if (pacing.isWaiting) return;', 'if (peer >= 0) return;'),
+    leader(
+      'of server.others) void appendEntries(server, peer, []);',
+      'of server.others) void appendEntries(server, peer, server.log.entriesFrom(server.nextIndex[peer]!, ENTRIES_MAX));',
+    ),
+  ];
+  const workspace = openWorkspace({ course: '2026' });
+  const cells = planFor(['3B'], { reporter: 'json' }, workspace).filter(
+    ({ test }) => isSearch(test) || test.name === 'raft/log/basic-agree',
+  );
+  const submission = await workspace.submission.load([cells[0].test.entry], { patches });
+  const code = { submission, limits: workspace.config.limits, consoleFd: undefined };
+  const results = await runCells({ ...code, cells, jobs: 1, bail: true, judges: true });
+  const found = (await addCauses(results, code)).find(({ isFind }) => isFind)?.run;
+  expect(found?.failure?.kind).toBe('safety');
+  expect(found?.rules?.broken?.rule).toBe('truncate-on-conflict');
+  expect(JSON.stringify(found?.failure?.rootCause)).toMatch(/removes index \d+.* although no entry conflicts/);
+});
+
+test('a stub whose start() returns index -1 as leader fails, and is not said to crash', async () => {
+  const stub = inFile('raft.ts')('index: server.log.lastIndex,', 'index: -1,');
+  const { status, failure } = await runReference(definedTest('raft/log/basic-agree'), [stub]);
+  expect(status).toBe('failed');
+  expect(failure?.actual).toContain('index -1');
+  expect(`${failure?.message} ${failure?.hint}`).not.toMatch(/crash|stack/);
+});
+
+test.each([
+  [
+    'put',
+    store('if (version !== current)', "if (version === 2) return { err: 'ErrNoKey' };\nif (version !== current)"),
+  ],
+  ['get', store('return entry === undefined ?', 'return entry === undefined || entry.version === 2 ?')],
+])('a %s that finds no key is not said to have returned a stale value', async (op, forgets) => {
+  const { message, actual } = await failureWith('kvsrv/put-concurrent-reliable', forgets);
+  expect(actual).toMatch(/ErrNoKey|found no key/);
+  expect(message).toBe(`a ${op} did not find a key that an earlier put had created`);
+});
+
+test('a follower that gets InstallSnapshot is said to install it, not merely to save a snapshot', async () => {
+  const { run } = await recordedRun('raft/snapshots/vote-after-snapshot', []);
+  const step = run.record.steps.find(
+    (each) => each.told === 'rpc' && run.messageOf(each)?.method === 'InstallSnapshot' && each.persists,
+  );
+  expect(describeStep(run, known(step, 'step')).text).toMatch(/installs the snapshot of server \d up to index \d+/);
+});
+
+test('a leader that sends a lost entry again only with the next command fails the search', async () => {
+  const search = definedTest('raft/log/search');
+  const givesUp = inFile('raft/leader.ts')(
+    'args, reply);\n  }\n  catchUp(server, peer);',
+    'args, reply);\n  }\n  if (args.entries.length > 0 || !reply.success || server.commitIndex === server.log.lastIndex) catchUp(server, peer);',
+  );
+  const seeds = Array.from({ length: 200 }, (_, seed) => seed).filter(
+    (seed) => aimOf(seed, search.premises) === 'lost-entry',
+  );
+  const messages: (string | undefined)[] = [];
+  for (const seed of seeds.slice(0, 3))
+    messages.push((await runReference(search, [givesUp], { edition: 4 }, seed)).failure?.message);
+  expect(messages.join()).toContain('does not commit a command that it has accepted');
+});

@@ -1,0 +1,222 @@
+import { describe, expect, test } from 'vitest';
+import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
+import { Story } from '../../../src/failures/explain/story.ts';
+import { brokenOnTrail } from '../../../src/failures/obligations/proofs.ts';
+import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
+import { attemptsOf } from '../../../src/failures/record/requests.ts';
+import { taskAttemptsOf } from '../../../src/failures/record/task-attempts.ts';
+import { trailOf } from '../../../src/failures/trail/trail.ts';
+import type { Evidence } from '../../../src/labs/lab-test/evidence.ts';
+import { forgetsSessions, inFile } from '../../scenario/search/buggy.ts';
+import { explained, firstScreenOf, screenOf } from '../../scenario/search/explained.ts';
+
+const WRONG = { kind: 'safety', property: 'linearizability', event: 0, expected: '', actual: '' } as const;
+const [files, reduce, worker] = ['files', 'run-reduce', 'worker'].map((name) => inFile(`mapreduce/${name}.ts`));
+const [table, controller] = [inFile('shardkv1/shard-table.ts'), inFile('shardkv1/controller.ts')];
+const skipsMissing = reduce(
+  'await files.read(intermediateName(map, reduce))',
+  "await files.read(intermediateName(map, reduce)).catch(() => '[]')",
+);
+
+describe('the story of a job follows its task and its files', () => {
+  test('a worker reports before it has renamed its file', async () => {
+    const late = files(
+      'await files.rename(temporary, name);',
+      "setTimeout(() => files.rename(temporary, name), name.includes('out') ? 0 : 60);",
+    );
+    const screen = await screenOf('mapreduce/wc', [late, skipsMissing]);
+    expect(screen).toMatch(
+      /✗ .* calls CompleteTask before it has renamed tmp-\S+ to (mr-\d-\d)[^→]*→[^✗]*tries to read \1, which does not exist/s,
+    );
+  });
+
+  test('a reduce task removes its input, and its worker crashes', async () => {
+    const removes = reduce(
+      'for (const { key, value } of pairs) {',
+      'await files.remove(intermediateName(map, reduce));\nfor (const { key, value } of pairs) {',
+    );
+    const screen = await screenOf('mapreduce/crash-in-write', [removes, skipsMissing]);
+    expect(screen).toMatch(/✗ .* removes mr-\d-\d, which another attempt of the task needs/);
+    expect(screen).toContain('await files.remove(intermediateName(map, reduce));');
+    expect(screen).toMatch(/crash worker \d/);
+  });
+
+  test('an empty reduce task is never reported', async () => {
+    const screen = await screenOf('mapreduce/map-parallelism', [
+      reduce("let output = '';", "if (values.size === 0) return 'empty' as never;\nlet output = '';"),
+      worker('await runReduce(env, assignment);', 'if ((await runReduce(env, assignment)) !== undefined) continue;'),
+    ]);
+    expect(screen).toMatch(/✗ .* calls GetTask null without having reported its task/);
+    expect(screen).toContain("if (values.size === 0) return 'empty' as never; → yes");
+  });
+
+  test('a reduce task that begins too early leads to the coordinator, and the worker is not accused', async () => {
+    const early = inFile('mapreduce/task-table.ts')(
+      'this.completed === this.tasks.length',
+      "this.tasks.every(({ state }) => state !== 'idle')",
+    );
+    const screen = await screenOf('mapreduce/straggler', [early, skipsMissing]);
+    expect(screen).toMatch(/coordinator gives worker \d \{task: "reduce".*state !== 'idle'/s);
+    expect(screen).not.toContain('✗');
+  });
+});
+
+describe('the story of a service follows its key', () => {
+  test('to the restore that drops the version', async () => {
+    const resets = inFile('kvsrv/versioned-store.ts')(
+      'new Map(encoded)',
+      'new Map(encoded.map(([key, entry]) => [key, { ...entry, version: 1 }]))',
+    );
+    const screen = await screenOf('kvraft1/snapshots/snapshot-recover', [resets]);
+    expect(screen).toMatch(
+      /✗ .* restarts from a snapshot; at index \d+, store\.entries\["k0"\] is .*version: 1\} instead of/,
+    );
+    expect(screen).toContain('{ ...entry, version: 1 }');
+    expect(screen).toMatch(/crash server/);
+  });
+
+  test('to the snapshot that lacks the duplicate table, with none of the lines of Raft', async () => {
+    const screen = await screenOf('kvraft/snapshots/retry-after-restore', [forgetsSessions]);
+    expect(screen).toMatch(
+      /sessions: \{\} \}.*✗ .* saves a snapshot without \S+sessions\.latest.*data\["k"\] "x start yx once y" → "x start yx once yx once y"/s,
+    );
+    expect(screen).not.toMatch(/\braft\//);
+  });
+});
+
+describe('a write that is lost or repeated leads to the step that has made it so', () => {
+  async function keyEventsOf(id: string): Promise<string> {
+    const { scenario, patches } = labBug(id);
+    const bugs = patches.map(({ file, find, replace }) => ({ file, from: find, to: replace }));
+    const { story } = await explained(scenario, bugs);
+    return story.keyEvents.map(({ role, isCause, text }) => `${isCause ? 'cause' : role}: ${text}`).join('\n');
+  }
+
+  test.each([
+    ['K26', /mistake: .* installs a snapshot; at index \d+, \S+sessions\.latest is \{\} instead of/],
+    ['K08', /mistake: clerk 0 retries its append with seq \d+ instead of \d+/],
+    ['C01', /mistake: .* applies join.*makes another configuration 1 than controller/],
+    ['S13', /mistake: .* replaces the value of "\w+" by an older one/],
+    ['H08', /cause: controller.* stores configuration \d+, although .* has not confirmed/],
+  ])('%s', async (id, expected) => expect(await keyEventsOf(id)).toMatch(expected));
+});
+
+describe('the story of a sharded service follows the shard', () => {
+  test('a group that refuses a repeated InstallShard is shown, and nobody is accused', async () => {
+    const screen = await screenOf('shardkv1/groups/many-join-leave-unreliable', [
+      table(
+        'if (num > this.shards[place]!.num) {',
+        "if (num === this.shards[place]!.num) return { err: 'ErrOutdated' };\nif (num > this.shards[place]!.num) {",
+      ),
+      controller(
+        "await to.callUntilAnswered('InstallShard', { shard, num, entries });",
+        "if ((await to.callUntilAnswered<FreezeReply>('InstallShard', { shard, num, entries })).err !== 'OK') await new Promise(() => {});",
+      ),
+    ]);
+    expect(screen).toMatch(
+      /return \{ err: 'ErrOutdated' \}; → yes.*replies ErrOutdated to InstallShard\(shard \d+, num \d+\) from controller/s,
+    );
+    expect(screen).not.toContain('✗');
+  });
+
+  test('FreezeShard replies with a copy from before the log', async () => {
+    const copies = inFile('shardkv1/group-server.ts')(
+      "FreezeShard: handler('freeze'),",
+      `FreezeShard: async (args: { shard: number }) => {
+        const entries = JSON.parse(table.encode())[args.shard].entries;
+        await new Promise((resolve) => setTimeout(resolve, 200));
+        return { ...((await handler('freeze')(args)) as object), entries };
+      },`,
+    );
+    const name = 'shardkv1/groups/many-concurrent-clerk-reliable';
+    const mistake = /✗ .* answers FreezeShard\(shard \d+, num \d+\) without "clerk \d+ \d+", the value of "k\d+"/;
+    // In the port all clients write one key. In our own scenario they write many.
+    expect(await screenOf(name, [copies])).toMatch(mistake);
+    const screen = await screenOf(name, [copies], 1, { edition: 3 });
+    expect(screen).toMatch(mistake);
+    expect(screen).toContain('const entries = JSON.parse(table.encode())[args.shard].entries;');
+  });
+
+  test('the calls of a clerk to a group that has left are folded', async () => {
+    const stays = inFile('shardkv1/clerk.ts')(
+      '      config = undefined;',
+      'if (reply !== undefined) config = undefined;',
+    );
+    const screen = await screenOf('shardkv1/groups/join-leave-basic', [stays]);
+    expect(screen).toMatch(/clerk \d+ sends Get\("k\d+"\) to server-\d-\d, which is down \(\d+ times since/);
+    expect(screen).toMatch(/crash server-/);
+    expect(screen).not.toContain('✗');
+  });
+
+  test('two controllers move a shard to different groups under one number', () => {
+    const names = ['controller 0', 'controller 1', 'server-2-0', 'server-3-0', 'config server'];
+    const run = new RecordedRun({
+      endMs: 2,
+      nodes: names.map((name) => ({ name, kind: 'server' })),
+      steps: [0, 1].map((node) => ({ event: node + 1, atMs: node, node, told: 'timer', sends: [node] })),
+      messages: [0, 1].map((from) => ({ from, to: from + 2, method: 'InstallShard', args: 0, sent: from + 1 })),
+      texts: ['{"shard":4,"num":2}'],
+      faults: [],
+      stops: [],
+      stacks: [],
+    });
+    expect(new Story(run, { ...WRONG, evidence: [] }).keyEvents.map(({ role, text }) => `${role}: ${text}`)).toEqual([
+      'before: controller 0 sends InstallShard(shard 4, num 2) to server-2-0',
+      'mistake: controller 1 sends InstallShard(shard 4, num 2) to server-3-0: two configurations have the number 2',
+    ]);
+  });
+});
+
+test('a crash names the last writer of the variable that its line uses', async () => {
+  const drops = inFile('mapreduce/task-table.ts')('this.completed++;', 'this.tasks = null as never;');
+  expect(await screenOf('mapreduce/wc', [drops])).toMatch(
+    /fails here\n this\.tasks = null(.*\n){1,3} mapreduce\/task-table\.ts:\d+: this\.tasks = null as never;\n.*tasks .* → null/,
+  );
+});
+
+test('of many submissions, the one that got OK is marked, with the fault that it needed', async () => {
+  const anyEntry = inFile('rsm/replicated-state-machine.ts')(
+    'isItsOwn(waiter, command) ? result : undefined',
+    'result',
+  );
+  const screen = await screenOf('rsm/index-reuse', [anyEntry]);
+  expect(screen).toMatch(/✗ .* returns OK for a submitted request, although another entry has taken index 2/);
+  expect(screen).toContain('this.answer(msg.commandIndex, result); → yes');
+  expect(screen).toContain('partition');
+});
+
+test('the mistake and its line come before the story', async () => {
+  const screen = await firstScreenOf('kvraft/snapshots/retry-after-restore', [forgetsSessions]);
+  expect(screen).toMatch(/saves a snapshot without.*sessions: \{\}.*In the order of time/s);
+});
+
+const ACCUSATIONS_MAX = 20;
+
+/** Evidence that accuses each of some operations and tasks of a run. */
+function accusations(run: RecordedRun): Evidence[][] {
+  const ended = attemptsOf(run).filter(({ end }) => end !== undefined);
+  const ofOperations = ended.map(({ end = 0, node }, place): Evidence[] => {
+    const before = ended.slice(0, place).findLast((other) => other.method !== 'get' && (other.end ?? 0) < end);
+    const missed: Evidence[] = before ? [{ event: before.end ?? 0, node: before.node, role: 'before', text: '' }] : [];
+    return [...missed, { event: end, node, role: 'consequence', text: '' }];
+  });
+  const ofTasks = taskAttemptsOf(run).map(({ node, given }): Evidence[] => [
+    { event: given.returned ?? 0, node, role: 'before', text: '' },
+  ]);
+  const all = [...ofOperations, ...ofTasks];
+  return all.filter((_, place) => place % Math.ceil(all.length / ACCUSATIONS_MAX) === 0);
+}
+
+test.each(['mapreduce/crash-in-write', 'kvraft/snapshots/search', 'shardkv1/groups/join-leave-basic'])(
+  'correct code is accused of nothing in %s, whatever is said to have failed',
+  async (name) => {
+    const { story, code, failure } = await explained(name, []);
+    expect(failure).toBeNull();
+    const all = accusations(story.run);
+    expect(all).not.toHaveLength(0);
+    for (const evidence of all) {
+      const trail = trailOf(story.run, { ...WRONG, evidence }, code);
+      expect(trail && (brokenOnTrail(trail) ?? 'nothing')).toBe('nothing');
+    }
+  },
+);

@@ -1,0 +1,74 @@
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { hasGo } from '../../go/has-go.ts';
+
+/** The message of `labs test 2A` for the reference after a change of one of its files. */
+function messageAfter(file: string, change: (text: string) => string): string {
+  const root = mkdtempSync(join(tmpdir(), 'labs-go-'));
+  cpSync(packagePath('reference', 'go'), root, { recursive: true });
+  const path = join(root, 'src', file);
+  writeFileSync(path, change(readFileSync(path, 'utf8')));
+  const command = [packagePath('bin', 'labs.js'), 'test', '2A'];
+  const { status, stderr } = spawnSync(process.execPath, command, { cwd: join(root, 'src'), encoding: 'utf8' });
+  expect(status).toBe(2);
+  return stderr
+    .replace(/^note: .*\n/, '')
+    .replaceAll(root, 'DIR')
+    .replace(/Go 1\.\d[\w.]*/g, 'Go 1.x');
+}
+
+describe.skipIf(!hasGo())('a submission in Go that cannot be built', () => {
+  test('is told why in one message, with what to do', () => {
+    expect({
+      'another module name': messageAfter('go.mod', (text) => text.replace('6.824', 'my-labs')),
+      'a malformed go.mod': messageAfter('go.mod', (text) => `${text}\nrequire what`),
+      'a replaced module': messageAfter('go.mod', (text) => `${text}\nreplace example.org/log => ../log\n`),
+      'a module that is not here': messageAfter('raft/log.go', (text) =>
+        text.replace('package raft', 'package raft\n\nimport _ "example.org/log"'),
+      ),
+      'a mistake': messageAfter('raft/log.go', (text) => `${text}\nfunc f() int { return "one" }\n`),
+      'a missing function': messageAfter('raft/raft.go', (text) => text.replace('func Make(', 'func start(')),
+      'another signature': messageAfter('raft/raft.go', (text) =>
+        text
+          .replace(') GetState()', ') state()')
+          .concat('func (rf *Raft) GetState() (term int, err error) { term, _ = rf.state(); return term, nil }\n'),
+      ),
+    }).toMatchInlineSnapshot(`
+      {
+        "a malformed go.mod": "error: Go 1.x cannot read DIR/src/go.mod:
+      DIR/src/go.mod:5: usage: require module/path v1.2.3
+      hint:  correct go.mod, or install the version of Go that wrote it
+      ",
+        "a missing function": "error: the package 'raft' differs from MIT’s handouts of 2020 to 2026:
+        expected  func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg) *Raft
+        found     no function Make
+      hint:  if your handout is newer than labs, or from another course, run its own tests: \`labs go test ./raft\`. If you have changed a name, a parameter or a result yourself, change it back
+      ",
+        "a mistake": "error: the submission does not compile
+
+      raft/log.go:117:23: cannot use "one" (untyped string constant) as int value in return statement
+      hint:  fix the first error; the others may follow from it
+      ",
+        "a module that is not here": "error: the package example.org/log is not on this machine
+      hint:  run \`go mod download\` in the folder '.'; before you submit, run \`go mod vendor -e\`, which copies the package into your code
+      ",
+        "a replaced module": "error: DIR/src/go.mod replaces the module example.org/log
+      hint:  remove the replace line: a submission is compiled from its own folder alone
+      ",
+        "another module name": "error: '6.824/labgob' is imported, but go.mod calls the module 'my-labs'
+      hint:  write \`module 6.824\` into go.mod, or 'my-labs/labgob' into the imports
+      ",
+        "another signature": "error: the package 'raft' differs from MIT’s handouts of 2020 to 2026:
+        expected  func (rf *Raft) GetState() (int, bool)
+        found     func (rf *Raft) GetState() (term int, err error)
+        at        raft/raft.go:174
+      hint:  if your handout is newer than labs, or from another course, run its own tests: \`labs go test ./raft\`. If you have changed a name, a parameter or a result yourself, change it back
+      ",
+      }
+    `);
+  });
+});

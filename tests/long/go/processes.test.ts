@@ -1,0 +1,66 @@
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { GoHost } from '../../../src/harness/nodes/go/go-host.ts';
+import { SharedFiles } from '../../../src/harness/storage/shared-files.ts';
+import { World } from '../../../src/harness/world.ts';
+import { findHandOut, type HandOut } from '../../../src/submission/go/hand-out.ts';
+import { loadGo } from '../../../src/submission/go/load-go.ts';
+import { readBundle } from '../../../src/submission/read-bundle.ts';
+import { hasGo } from '../../go/has-go.ts';
+
+describe.skipIf(!hasGo())('processes of a MapReduce job in Go', () => {
+  test('use files, RPCs and exit codes as on a Unix machine', async () => {
+    const handOut = findHandOut(packagePath('tests', 'go', 'habits', 'src', 'mr')) as HandOut;
+    const host = new GoHost(readBundle(await loadGo(handOut, 'mapreduce')));
+    const lines: string[] = [];
+    const world = new World({ seed: 1, host, onLog: ({ text }) => lines.push(text) });
+    const files = new SharedFiles(world);
+    world.observers.add(files);
+    world.observers.add({ onExit: (_node, exitCode) => lines.push(`exit code ${exitCode}`) });
+    const coordinator = world.addNode({
+      name: 'coordinator',
+      program: 'coordinator',
+      options: { files: [], nReduce: 1 },
+    });
+    const options = { coordinator: coordinator.id, pid: 7, application: 'wc', holds: [] };
+    const worker = world.addNode({ name: 'worker', program: 'worker', options });
+    world.boot(coordinator);
+    await world.run(async () => {
+      await world.sleep(1_000);
+      world.boot(worker);
+      await world.sleep(1_000);
+    });
+    host.close();
+    expect(lines).toMatchInlineSnapshot(`
+        [
+          "rename <nil>",
+          "read "é\\xff\\u2028" <nil>",
+          "append and seek "two"",
+          "folder <nil> <nil>",
+          "read folder [d maps/] <nil>",
+          "glob [mr-0-0] <nil>",
+          "missing true true",
+          "there already true",
+          "call hello worker <nil>",
+          "call  greet whom?",
+          "call  rpc: can't find method Coordinator.Leave",
+          "call  rpc: can't find method Coordinator.Leave",
+          "call for <nil> <nil>",
+          "call for {} reading body gob: attempt to decode into a non-pointer",
+          "go hello later <nil>",
+          "call back process 7 here <nil>",
+          "call back  dial unix /var/tmp/nobody: connect: connection refused",
+          "exit code 3",
+        ]
+      `);
+    expect(files.names()).toMatchInlineSnapshot(`
+        [
+          "log",
+          "mr-0-0",
+          "out:maps:a",
+          "var:tmp:824-mr-0-7",
+        ]
+      `);
+  });
+});

@@ -1,0 +1,156 @@
+import { once } from 'node:events';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, describe, expect, test } from 'vitest';
+import { openProject } from '../../../src/cli/ui/open-project.ts';
+import { EMPTY_RUN } from '../../../src/execution/cell-run.ts';
+import { unbuiltRun } from '../../../src/execution/submission-fault.ts';
+import type { Status } from '../../../src/pages/student-data.ts';
+import { caveatOf } from '../../../src/ui/student/caveat.ts';
+import { ResultGrid } from '../../../src/ui/student/result-grid.ts';
+import { studentState } from '../../../src/ui/student/student-state.ts';
+import { Tester } from '../../../src/ui/student/tester.ts';
+import { folderWith } from '../../cli/labs.ts';
+import { buggyReference, votesTwice } from '../../scenario/search/buggy.ts';
+
+const OPTIONS = { submission: buggyReference(), course: '2022', seeds: '2', jobs: '1', editor: 'zed' };
+const PASSED = { ...EMPTY_RUN, status: 'passed', failure: null } as const;
+
+describe('after a save', () => {
+  const tester = new Tester(openProject(['2A/initial-election', '2A/two-candidates'], OPTIONS));
+  const file = join(tester.project.folder, votesTwice.file);
+  const correct = readFileSync(file, 'utf8');
+  const broken = correct.replace(votesTwice.from, votesTwice.to);
+  afterAll(() => tester.close());
+
+  /** Saves, and waits until the page is up to date. */
+  async function save(text: string): Promise<Status & { runs: string[] }> {
+    const runs = new Set<string>();
+    const note = () => {
+      for (const { row, seed } of tester.running.keys()) runs.add(`${row.test.id.slice(3)}@${seed}`);
+    };
+    writeFileSync(file, text);
+    tester.on('change', note).onSave(file, Date.now());
+    for (;;) {
+      const { status } = studentState(tester, []);
+      if (status.building === undefined && status.done === status.total && !status.seeksCauses)
+        return { ...status, runs: [...runs] };
+      await once(tester, 'change');
+    }
+  }
+
+  test('one seed of each test runs before the other seeds', async () => {
+    expect(await save(broken)).toMatchObject({
+      runs: ['initial-election@1', 'two-candidates@1', 'initial-election@2', 'two-candidates@2'],
+      next: { test: '2A/two-candidates' },
+    });
+  });
+
+  test('two failed runs are one cause, with a line that opens in the editor', () => {
+    const { causes } = studentState(tester, []).status;
+    expect(causes.filter(({ label }) => label === 'error')).toMatchObject([
+      { sentence: expect.stringMatching(/vote.* candidate/), reach: 'fails 1 test' },
+    ]);
+    expect(causes[0]?.lines[0]?.link).toContain(`zed://file${file}:`);
+  });
+
+  test('the run in view comes first, then what failed, then the rest', async () => {
+    tester.grid.focus = { test: '2A/initial-election', seed: 2 };
+    expect(await save(correct)).toMatchObject({
+      runs: ['initial-election@2', 'two-candidates@1', 'two-candidates@2', 'initial-election@1'],
+      next: undefined,
+    });
+  });
+
+  test('a comment needs no run, and neither does an undone change', async () => {
+    expect(await save(`// a comment\n${correct}`)).toMatchObject({ runs: [], change: { hasEffect: false } });
+    expect(await save(broken)).toMatchObject({
+      runs: [],
+      change: { restored: 4 },
+      next: { test: '2A/two-candidates' },
+    });
+  });
+
+  test('of two quick saves, the second counts', async () => {
+    writeFileSync(file, `${broken}console.log(1);`);
+    tester.onSave(file, Date.now());
+    expect(await save(correct)).toMatchObject({ runs: [], done: 4, next: undefined });
+  });
+
+  test('questions that wait for the same build all get it', async () => {
+    tester.onSave(file, Date.now());
+    const row = tester.grid.rows[0]!;
+    const builds = await Promise.all([1, 2].map(() => tester.buildOf(row, new AbortController().signal)));
+    expect(builds.map((build) => build === row.lab.build)).toEqual([true, true]);
+  });
+
+  test.each(['const = 1;', 'throw new Error("at the top");'])('the error %s leads to its line', async (line) => {
+    const { problems, done } = await save(`\n${line}\n${correct}`);
+    expect(done).toBe(0);
+    expect(problems.flatMap(({ details }) => details.flatMap(({ link }) => link ?? []))).toContain(
+      `zed://file${file}:2:${line.startsWith('const') ? 6 : 7}`,
+    );
+    expect(await save(correct)).toMatchObject({ problems: [], done: 4 });
+  });
+});
+
+test('a part waits until a test of the parts below it passes, unless the student switches it on', () => {
+  const grid = new ResultGrid(openProject([], OPTIONS).cells, undefined);
+  const active = () => [...new Set(grid.activeRows().map(({ part }) => part))];
+  expect(active()).toEqual(['1', '2A']);
+  grid.find('2A/re-election')!.slots[0]!.run = PASSED;
+  grid.watch('3B', true);
+  grid.watch('1', false);
+  expect(active()).toEqual(['2A', '2B', '3B']);
+});
+
+test('a part that is not begun stays off until the student switches it on', () => {
+  const grid = new ResultGrid(openProject([], OPTIONS).cells, undefined);
+  const row = grid.find('2A/re-election')!;
+  row.slots[0]!.run = PASSED;
+  row.lab.notBegun = new Set(['2B']);
+  expect(grid.waits().get('2B')).toBe('not begun');
+  grid.watch('2B', true);
+  expect(grid.waits().has('2B')).toBe(false);
+});
+
+test('a varied run that fails counts against the code only if the reference does better', async () => {
+  const failed = unbuiltRun('any failure');
+  expect(await caveatOf(failed, { slowness: 5 }, async () => PASSED)).toBeUndefined();
+  expect(await caveatOf(failed, { slowness: 5 }, async () => failed)).toMatchObject({ isVoid: true });
+  expect((await caveatOf(failed, { slowness: 5 }, async () => undefined))?.text).toMatch(/may say nothing/);
+});
+
+test('a folder without code and a wrong editor are refused', () => {
+  expect(() => openProject([], { ...OPTIONS, submission: folderWith({}) })).toThrow(/there is no code for a lab/);
+  expect(() => openProject([], { ...OPTIONS, editor: 'code -g' })).toThrow(/but got 'code -g'/);
+});
+
+describe('while nothing is due', () => {
+  const tester = new Tester(openProject(['2A/search'], { ...OPTIONS, submission: buggyReference() }));
+  const file = join(tester.project.folder, votesTwice.file);
+  afterAll(() => tester.close());
+
+  async function until(holds) {
+    while (!holds(studentState(tester, []))) await once(tester, 'change');
+    return studentState(tester, []);
+  }
+
+  test('the search goes on, and counts its runs without giving them squares', async () => {
+    tester.update();
+    const state = await until(({ status }) => status.searched === 3);
+    expect(state.status).toMatchObject({ done: 1, total: 1 });
+    expect(state['test 2A/search'].seeds).toHaveLength(1);
+  });
+
+  test('a change begins the count anew, and a find gets a square', async () => {
+    writeFileSync(file, readFileSync(file, 'utf8').replace(votesTwice.from, votesTwice.to));
+    tester.onSave(file, Date.now());
+    await until(({ status }) => status.searched === 0);
+    const { status } = await until((state) => state.status.next !== undefined);
+    expect(status.next.test).toBe('2A/search');
+    // The search goes on, and further failures of a known cause get no square.
+    const later = await until((state) => state.status.searched >= 8);
+    expect(later['test 2A/search'].seeds.length).toBeLessThan(4);
+  });
+});
