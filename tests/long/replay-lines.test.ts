@@ -69,7 +69,7 @@ describe('each replay line gives the status and the digest of its run', () => {
     const outcome = await outcomeOf(['replay', '3B/backup@1', ...chosen], cwd);
     expect(outcome.status).toBe('failed');
     for (const command of [
-      ['test', '3B/backup', ...ONE, '--html', 'pages'],
+      ['test', '3B/backup', ...ONE, '--html', 'pages', '--reporter', 'list'],
       ['replay', '3B/backup@1'],
     ]) {
       await expectLinesToGive(outcome, (await labs([...command, ...chosen], { cwd })).stdout, cwd);
