@@ -14,6 +14,7 @@ interface Step {
   if?: string;
   env?: Record<string, string>;
   shell?: string;
+  'continue-on-error'?: boolean;
   with?: Record<string, string>;
 }
 
@@ -57,6 +58,7 @@ describe('action.yml', () => {
       ...Object.fromEntries(Object.entries(ACTION.inputs).map(([name, input]) => [name, input.default])),
     };
     inputs.seeds = '2';
+    inputs.arguments = '--reports elsewhere';
     const env = Object.fromEntries(
       Object.entries(step.env ?? {}).map(([name, value]) => [
         name,
@@ -84,12 +86,24 @@ describe('action.yml', () => {
     expect(stdout).toContain(
       '::error file=raft.ts,line=3,col=9,title=2A/initial-election [TestInitialElection2A] and 9 more tests (costs 13 points)::',
     );
-    expect(readFileSync(join(workspace, 'output'), 'utf8')).toMatch(/^earned=0\npoints=13\n/);
+    const lines = readFileSync(join(workspace, 'output'), 'utf8').trimEnd().split('\n');
+    const outputs = Object.fromEntries(lines.map((line) => line.split('=')));
+    const filled = (text = '') =>
+      text.replaceAll(/\$\{\{ (?:inputs\.(\w+)|steps\.labs\.outputs\.(\w+)) \}\}/g, (_, input, output) =>
+        input ? inputs[input] : outputs[output],
+      );
+    const handedOn = Object.entries(ACTION.outputs).map(([name, { value }]) => [name, filled(value)]);
+    expect(Object.fromEntries(handedOn)).toMatchObject({ earned: '0', points: '13', passed: '0', failed: '10' });
     expect(readFileSync(join(workspace, 'summary'), 'utf8')).toContain('## labs: 0 of 13 points');
-    const kept = ACTION.runs.steps.at(-1) as Step;
-    const path = `${kept.with?.path}`.replace(/\$\{\{ inputs\.folder \}\}/, inputs.folder as string);
-    expect(existsSync(join(workspace, path, 'junit.xml'))).toBe(true);
-    expect(kept.if).toContain('always()');
+    const [kept, spare] = ACTION.runs.steps.slice(-2) as [Step, Step];
+    for (const upload of [kept, spare]) {
+      expect(existsSync(join(filled(upload.with?.path), 'junit.xml'))).toBe(true);
+      expect(upload.if).toContain('always()');
+    }
+    // A second use in a workflow finds the name taken.
+    expect([filled(kept.with?.name), kept['continue-on-error']]).toEqual(['labs-report', true]);
+    expect(spare.if).toContain(`steps.${kept.id}.outcome == 'failure'`);
+    expect(filled(spare.with?.name)).toMatch(/^labs-report-[\da-f]{8}$/);
   });
 });
 

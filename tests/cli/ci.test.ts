@@ -63,7 +63,9 @@ describe('labs ci', () => {
     expect(readFileSync(env.GITHUB_STEP_SUMMARY, 'utf8')).toBe(
       readFileSync(join(cwd, 'labs-report', 'summary.md'), 'utf8'),
     );
-    expect(readFileSync(env.GITHUB_OUTPUT, 'utf8')).toBe('earned=0\npoints=13\npassed=0\nfailed=10\n');
+    expect(readFileSync(env.GITHUB_OUTPUT, 'utf8')).toMatch(
+      /^earned=0\npoints=13\npassed=0\nfailed=10\nreports=\/.*labs-report\n$/,
+    );
   });
 
   it('annotates the line that broke a safety property', async () => {

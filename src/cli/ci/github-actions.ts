@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { appendFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import type { ReportDocument } from '../../report/document.ts';
 import type { ReportFacts } from '../../report/facts.ts';
 import { github } from '../../report/formats/github.ts';
@@ -36,7 +37,7 @@ export async function withoutCommands<T>(isLog: boolean, work: () => Promise<T>)
 export function reportToGithub(
   { document, gated }: { document: ReportDocument; gated: ReportDocument },
   facts: ReportFacts,
-  { isLog }: { isLog: boolean },
+  { isLog, reportsFolder }: { isLog: boolean; reportsFolder: string },
 ): void {
   if (!isOnGithub()) return;
   if (isLog) process.stdout.write(renderReport(github, gated, facts));
@@ -47,6 +48,7 @@ export function reportToGithub(
   const verdicts = countVerdicts(outcomesOf(gated));
   const failed = verdicts.failed + verdicts.undecided;
   if (GITHUB_OUTPUT) {
-    appendFileSync(GITHUB_OUTPUT, `earned=${earned}\npoints=${points}\npassed=${passed}\nfailed=${failed}\n`);
+    const outputs = Object.entries({ earned, points, passed, failed, reports: resolve(reportsFolder) });
+    appendFileSync(GITHUB_OUTPUT, outputs.map(([name, value]) => `${name}=${value}\n`).join(''));
   }
 }

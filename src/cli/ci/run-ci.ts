@@ -69,7 +69,7 @@ export async function runCi(parts: readonly string[], options: CiOptions): Promi
   writeReports(document, reports, facts);
   if (isText) console.log(`reports: ${reports.files.map(({ path }) => path).join(', ')}`);
   const gated = gate.countingPart(document);
-  reportToGithub({ document, gated }, facts, { isLog: isText });
+  reportToGithub({ document, gated }, facts, { isLog: isText, reportsFolder: options.reports });
   return exitCodeOf(statusesOf(gated));
 }
 
