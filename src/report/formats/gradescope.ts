@@ -71,7 +71,7 @@ export const gradescope: ReportFormat = {
 
 /**
  * The lateness of the submission, by the time at which it was made, so that a rerun by the staff gives the same result.
- * The cost of lateness is a setting of the course in Gradescope. Undefined when no due date is known.
+ * It changes no points. Undefined when no due date is known.
  */
 function lateness({ metadata }: ReportFacts): { byMs: number; isTooLate: boolean; text: string } | undefined {
   if (metadata === undefined || metadata.createdAtMs === null || metadata.dueAtMs === null) return undefined;

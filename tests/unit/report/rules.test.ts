@@ -217,6 +217,18 @@ describe('gradescope', () => {
     expect(parsed('gradescope', NASTY, rerun)).toEqual(results);
   });
 
+  it.each([
+    ['an extension', [{ assignment: { due_date: '2026-11-23T00:00:00Z' } }], 'submitted on time'],
+    ['a short extension', [{ assignment: { due_date: '2026-11-22T19:00:00Z' } }], '0 h 30 min after the due date'],
+    ['an earlier section', [{ assignment: { due_date: '2026-11-22T16:00:00Z' } }], '3 h 30 min after the due date'],
+    ['a partner with an extension', [{}, { assignment: { due_date: '2026-11-23T00:00:00Z' } }], 'submitted on time'],
+    ['no dates of their own', [{ assignment: null }], '2 h 30 min after the due date, and after the late due date'],
+  ])('tells lateness by the dates of a student with %s', (_, users, text) => {
+    const assignment = { due_date: '2026-11-22T17:00:00Z', late_due_date: '2026-11-22T19:00:00Z' };
+    const metadata = parseSubmissionMetadata({ created_at: '2026-11-22T19:30:00Z', assignment, users });
+    expect(parsed('gradescope', NASTY, { ...FACTS, metadata }).output).toMatch(new RegExp(`${text}$`, 'm'));
+  });
+
   it('says nothing of lateness where there is no due date', () => {
     for (const metadata of [{}, { created_at: 'soon', assignment: { due_date: null } }, { assignment: {} }]) {
       const facts = { ...FACTS, metadata: parseSubmissionMetadata(metadata) };
