@@ -1,11 +1,11 @@
 import { spawn } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../src/base/package-path.ts';
 import { folderWith, IDLE_RAFT, raftModule } from './labs.ts';
 
-test('--watch waits when the first build fails, runs when it is put right, and ends with Ctrl-C', async () => {
+test('--watch waits when the first build fails, runs when it is put right, also by a new file, and ends with Ctrl-C', async () => {
   const folder = folderWith({ 'raft.ts': 'export function makeRaft( {' });
   const args = ['test', '2A', '--test', 'initial', '--watch', '--submission', folder];
   const watching = spawn(process.execPath, [packagePath('bin', 'labs.js'), ...args]);
@@ -21,6 +21,15 @@ test('--watch waits when the first build fails, runs when it is put right, and e
   output = '';
   writeFileSync(join(folder, 'raft.ts'), raftModule(`return ${IDLE_RAFT};`));
   await seen('0 passed, 1 failed');
+  await seen('waiting for a change');
+  output = '';
+  writeFileSync(join(folder, 'raft.ts'), raftModule('return idle;', "import { idle } from './新/idle.ts';"));
+  await seen('Could not resolve');
+  await seen('waiting for a change');
+  output = '';
+  mkdirSync(join(folder, '新'));
+  writeFileSync(join(folder, '新', 'idle.ts'), `export const idle = ${IDLE_RAFT};`);
+  await seen('FAIL 2A/initial-election');
   await seen('waiting for a change');
   watching.kill('SIGINT');
   expect(await new Promise((resolve) => watching.on('close', resolve))).toBe(1);

@@ -1,15 +1,17 @@
-import { statSync } from 'node:fs';
+import { EventEmitter } from 'node:events';
+import { existsSync, statSync } from 'node:fs';
+import { join } from 'node:path';
 import chalk from 'chalk';
-import { watch as watchFiles } from 'chokidar';
 import { shownPath } from '../../base/shown-path.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { concernsOneLab } from '../../execution/submission-fault.ts';
+import { watchFolder } from '../../ui/student/watch-folder.ts';
 import { printError } from '../print-error.ts';
 
 /** A run that `labs test --watch` may repeat. */
 export interface PlannedRun {
   exitCode: number;
-  /** The files that are watched for changes. */
+  /** The files that went into the build. */
   inputs: string[];
   /** Ids of the tests that did not pass. */
   failed: string[];
@@ -32,31 +34,42 @@ const KEYS: Readonly<Record<string, Wish>> = {
 const QUIET_MS = 80;
 
 /**
- * Repeats a run whenever an input changes, until interrupted.
+ * Repeats a run whenever an input changes, or a source file is saved, created or deleted, until interrupted.
  *
- * @param folder the folder to watch while the inputs are unknown, because nothing has been built yet.
+ * @param folder the folder with all of the code.
  * @param run runs the tests with the given ids, or all tests if there are none.
  */
 export async function watch(folder: string, run: (only: readonly string[]) => Promise<PlannedRun>): Promise<number> {
-  let last: PlannedRun = { exitCode: 0, inputs: [folder], failed: [] };
+  let last: PlannedRun = { exitCode: 0, inputs: [], failed: [] };
   let isFailedOnly = false;
   for (;;) {
     const startMs = Date.now();
+    let isBuilt = true;
     try {
       last = await run(isFailedOnly ? last.failed : []);
     } catch (error) {
       if (!concernsOneLab(error)) throw error;
       last = { ...last, exitCode: printError(error) };
+      isBuilt = false;
     }
-    const wish = await nextWish(last.inputs, startMs);
+    const wish = await nextWish(folder, { inputs: last.inputs, isBuilt }, startMs);
     if (wish === 'quit') return last.exitCode;
     if (wish !== 'again') isFailedOnly = wish === 'failed';
   }
 }
 
 /** Waits for a change, a key or an interrupt. Keys are read only meanwhile, so that Ctrl-C stays a signal during a run. */
-async function nextWish(inputs: readonly string[], sinceMs: number): Promise<Wish> {
-  const watcher = watchFiles([...inputs], { ignoreInitial: true, ignored: (path) => path.endsWith('node_modules') });
+async function nextWish(
+  folder: string,
+  { inputs, isBuilt }: { inputs: readonly string[]; isBuilt: boolean },
+  sinceMs: number,
+): Promise<Wish> {
+  // Reports are JSON, too. One that the run has written must not start the next run.
+  const isCode = (path: string) => !path.endsWith('.json') || inputs.includes(path);
+  const saves = new EventEmitter<{ save: [path: string] }>();
+  const watcher = watchFolder([folder, ...inputs.filter(existsSync)], (path) => {
+    if (isCode(path) || !isBuilt) saves.emit('save', path);
+  });
   const keyboard = process.stdin.isTTY && process.stdout.isTTY ? process.stdin : undefined;
   const keys = keyboard === undefined ? 'Ctrl-C ends' : 'f runs only the failed tests, a runs all, q ends';
   let stopListening = () => {};
@@ -76,9 +89,12 @@ async function nextWish(inputs: readonly string[], sinceMs: number): Promise<Wis
       console.log(chalk.dim(`\n${shownLine(shownPath(path))} has changed\n`));
       setTimeout(() => resolve('again'), QUIET_MS);
     };
-    watcher.once('all', (_, path) => onChange(path));
+    saves.once('save', onChange);
     watcher.once('ready', () => {
-      const missed = inputs.find((path) => isSavedSince(path, sinceMs));
+      const files = Object.entries(watcher.getWatched()).flatMap(([parent, names]) =>
+        names.map((name) => join(parent, name)),
+      );
+      const missed = files.find((path) => isCode(path) && isSavedSince(path, sinceMs));
       if (missed === undefined) console.log(chalk.dim(`\nwaiting for a change; ${keys}`));
       else onChange(missed);
     });

@@ -1,11 +1,15 @@
-import { existsSync, realpathSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { LabsError } from '../../base/errors.ts';
-import { shownPath } from '../../base/shown-path.ts';
 import { partOf } from '../../labs/lab-test/lab-test.ts';
-import { findHandOut } from '../../submission/go/hand-out.ts';
 import type { Project } from '../../ui/student/project.ts';
-import { type CodeOptions, loadCode, openWorkspace, replayContext, type Workspace } from '../code-options.ts';
+import {
+  type CodeOptions,
+  codeFolderOf,
+  loadCode,
+  openWorkspace,
+  replayContext,
+  type Workspace,
+} from '../code-options.ts';
 import { parseJobs } from '../parse-count.ts';
 import { whereToStart } from '../run-tests/not-begun.ts';
 import { planFor } from '../run-tests/run-tests.ts';
@@ -25,7 +29,7 @@ export function openProject(names: readonly string[], options: ProjectOptions): 
     });
   }
   const workspace = openWorkspace(options);
-  const folder = folderOf(workspace);
+  const folder = codeFolderOf(workspace);
   const plan = (wanted: readonly string[]) => planFor(wanted, { ...options, reporter: 'text' }, workspace);
   // Without names, the tests that `labs test` would run come first.
   const named = plan(names);
@@ -55,13 +59,4 @@ export function openProject(names: readonly string[], options: ProjectOptions): 
 /** The page stays open all day. A worker process takes about 150 MB, and twice as much with servers in Go. */
 function jobsBesideEditor({ submission }: Workspace): number {
   return submission.goVersion === undefined ? Math.min(2, availableParallelism()) : 1;
-}
-
-/** The folder to watch. A student who stands in one package of a hand-out edits the others, too. */
-function folderOf({ submission: { folder, courseId } }: Workspace): string {
-  if (!existsSync(folder))
-    throw new LabsError('no-submission', `there is no folder ${shownPath(folder)}`, {
-      hint: 'name the folder with your code: --submission DIR',
-    });
-  return realpathSync.native((courseId === undefined ? undefined : findHandOut(folder)?.moduleFolder) ?? folder);
 }

@@ -5,7 +5,7 @@ import { type FSWatcher, watch } from 'chokidar';
 const QUIET_MS = 20;
 /** Time after which the files are looked at once more. Chokidar drops a change that follows another within 50 ms. */
 const SETTLED_MS = 120;
-const SOURCE = /(?<!_test)\.(?:m?[tj]s|json|go|mod|sum)$/;
+const SOURCE = /(?<!_test)\.(?:[cm]?[tj]sx?|json|go|mod|sum|work)$/;
 const FOREIGN = /[/\\](?:node_modules|\.[^/\\]+)$/;
 
 /** Calls back when a source file at or below one of the paths has been saved, created or deleted. */
