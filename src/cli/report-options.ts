@@ -1,4 +1,6 @@
 import { type Command, Option } from 'commander';
+import { noteIdleOptions } from './idle-options.ts';
+import type { ReportOptions } from './reports.ts';
 
 /**
  * The names in `report/registry.ts`. Importing that file would load every format for `labs --help`, so a test compares
@@ -24,6 +26,11 @@ export const REPORTERS = [
 
 /** Adds the options for the format and the destination of reports. */
 export function addReportOptions(command: Command): Command {
+  noteIdleOptions<ReportOptions>(command, ({ reporter, report = [] }) => ({
+    metadata:
+      ![reporter, ...report].some((each) => /^gradescope(=|$)/.test(each)) &&
+      'only the reporter gradescope shows lateness',
+  }));
   return command
     .addOption(
       new Option('--reporter <name>', `output format: ${REPORTERS.join(', ')}`).default('text').env('LABS_REPORTER'),

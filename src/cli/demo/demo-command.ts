@@ -1,9 +1,10 @@
 import { Command } from 'commander';
+import { noteIdleOptions } from '../idle-options.ts';
 import type { DemoOptions } from './run-demo.ts';
 
 /** `labs demo` */
 export function demoCommand(): Command {
-  return new Command('demo')
+  const command = new Command('demo')
     .description('plant a bug in a small program, and watch labs find it')
     .argument(
       '[bug]',
@@ -11,9 +12,12 @@ export function demoCommand(): Command {
     )
     .option('--exercise <dir>', 'only write the broken program into a new folder, for you to debug')
     .option('--html <file>', 'file for the page of the run', 'labs-demo.html')
-    .option('--no-open', 'do not start a browser')
-    .action(async (bug: string | undefined, options: DemoOptions) => {
-      const { runDemo } = await import('./run-demo.ts');
-      process.exitCode = await runDemo(bug, options);
-    });
+    .option('--no-open', 'do not start a browser');
+  noteIdleOptions<DemoOptions>(command, ({ exercise }) => ({
+    html: exercise !== undefined && '--exercise runs nothing, and writes no page',
+  }));
+  return command.action(async (bug: string | undefined, options: DemoOptions) => {
+    const { runDemo } = await import('./run-demo.ts');
+    process.exitCode = await runDemo(bug, options);
+  });
 }

@@ -1,6 +1,7 @@
 import { Command } from 'commander';
-import { addCodeOptions } from '../run-tests/test-command.ts';
-import type { ExplainOptions } from './explain-options.ts';
+import { noteIdleOptions } from '../idle-options.ts';
+import { addCodeOptions, idleSuite } from '../run-tests/test-command.ts';
+import { type ExplainOptions, hasQuestion } from './explain-options.ts';
 
 /** `labs explain TOKEN|FILE`, and `labs explain PART --coverage` */
 export function explainCommand(): Command {
@@ -19,10 +20,19 @@ export function explainCommand(): Command {
     .option('--lcov <file>', 'like --coverage, and write the result in the format of lcov')
     .option('--coverprofile <file>', 'like --coverage, and write a profile for `go tool cover`')
     .option('--jobs <n>', 'number of tests that run at the same time for --coverage (default: one per core)');
+  noteIdleOptions<ExplainOptions>(command, (options) => ({
+    ...(!isCoverage(options) && { ...idleSuite(options), jobs: 'only --coverage runs several tests' }),
+    lines:
+      (isCoverage(options) || hasQuestion(options)) &&
+      '--coverage, --at, --var and --line quote no lines behind a failure',
+  }));
   return addCodeOptions(command).action(async (token: string | undefined, options: ExplainOptions) => {
-    const isCoverage = options.coverage || options.lcov !== undefined || options.coverprofile !== undefined;
-    if (!isCoverage) process.exitCode = await (await import('./run-explain.ts')).runExplain(token, options);
+    if (!isCoverage(options)) process.exitCode = await (await import('./run-explain.ts')).runExplain(token, options);
     else if (token === undefined) command.error('error: --coverage needs a part, such as 3B');
     else process.exitCode = await (await import('./run-coverage.ts')).runCoverage(token, options);
   });
+}
+
+function isCoverage({ coverage, lcov, coverprofile }: ExplainOptions): boolean {
+  return (coverage ?? lcov ?? coverprofile) !== undefined;
 }

@@ -1,5 +1,6 @@
 import { Command } from 'commander';
-import { addCodeOptions } from '../run-tests/test-command.ts';
+import { noteIdleOptions } from '../idle-options.ts';
+import { addCodeOptions, idleSuite } from '../run-tests/test-command.ts';
 import type { FuzzCommandOptions } from './run-fuzz.ts';
 
 /** `labs fuzz PART…` */
@@ -15,6 +16,7 @@ export function fuzzCommand(): Command {
     )
     .option('--jobs <j>', 'worker processes (default: one per core)')
     .option('--corpus <file>', 'file of known failures, which are replayed first', 'fuzz.jsonl');
+  noteIdleOptions(command, idleSuite);
   return addCodeOptions(command).action(async (parts: string[], options: FuzzCommandOptions) => {
     const { runFuzz } = await import('./run-fuzz.ts');
     process.exitCode = await runFuzz(parts, options);

@@ -1,5 +1,6 @@
 import { Command } from 'commander';
 import { addConfigOptions, addSuiteOptions } from '../config-options.ts';
+import { allIdle, noteIdleOptions } from '../idle-options.ts';
 import type { ListOptions } from './run-list.ts';
 
 /** `labs list [part]` */
@@ -8,6 +9,9 @@ export function listCommand(): Command {
     .description('list the tests, their points, and what they check')
     .argument('[part...]', 'parts to list (default: all)')
     .option('--json', 'print JSON');
+  noteIdleOptions(command, () =>
+    allIdle(['strict', 'race'], 'the tests and their points are the same with and without it'),
+  );
   return addSuiteOptions(addConfigOptions(command)).action(async (parts: string[], options: ListOptions) => {
     const { runList } = await import('./run-list.ts');
     process.stdout.write(runList(parts, options));

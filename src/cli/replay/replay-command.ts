@@ -1,5 +1,6 @@
 import { Command } from 'commander';
-import { addRunOptions } from '../run-tests/test-command.ts';
+import { noteIdleOptions } from '../idle-options.ts';
+import { addRunOptions, idleSuite } from '../run-tests/test-command.ts';
 import type { TestOptions } from '../run-tests/test-options.ts';
 
 /** `labs replay TOKEN|FILE` */
@@ -10,6 +11,7 @@ export function replayCommand(): Command {
       '[token]',
       'number of an error or warning of the last labs test (default: 1), name of a test, replay token, or file from labs shrink',
     );
+  noteIdleOptions(command, idleSuite);
   return addRunOptions(command).action(async (token: string | undefined, options: TestOptions) => {
     const { replay } = await import('../run-tests/run-tests.ts');
     process.exitCode = await replay(token, options);

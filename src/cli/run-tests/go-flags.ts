@@ -1,5 +1,3 @@
-import { type Command, Option } from 'commander';
-
 /** Flags of `go test`, which have one dash → the options that mean the same here. */
 const OPTIONS: ReadonlyMap<string, string> = new Map([
   ['run', '--run'],
@@ -25,11 +23,4 @@ export function fromGoTest(words: readonly string[]): string[] {
 /** The words of a variable of make, without the quotes that its shell would remove. */
 function wordsOf(text: string): string[] {
   return text.replaceAll(/['"]/g, '').match(/\S+/g) ?? [];
-}
-
-/** Adds the flag of `go test` that cannot have an effect here. It says so, and the tests run. */
-export function addIdleGoFlags(command: Command): Command {
-  return command.addOption(new Option('--timeout <duration>').hideHelp()).on('option:timeout', () => {
-    console.error('note: -timeout has no effect: each test has its own limit in virtual time');
-  });
 }

@@ -1,8 +1,8 @@
 import { Command, Option } from 'commander';
 import type { HintLevel } from '../../failures/explain/hint-for.ts';
-import { addConfigOptions, addSuiteOptions } from '../config-options.ts';
+import { addConfigOptions, addSuiteOptions, type ConfigOptions } from '../config-options.ts';
+import { allIdle, noteIdleOptions } from '../idle-options.ts';
 import { addReportOptions } from '../report-options.ts';
-import { addIdleGoFlags } from './go-flags.ts';
 import type { TestOptions } from './test-options.ts';
 
 const HINT_LEVELS: HintLevel[] = ['off', 'rule', 'scenario'];
@@ -15,8 +15,17 @@ export function addCodeOptions(command: Command): Command {
     .addOption(new Option('--go <version>', 'Go version of the original run, from its replay line').hideHelp());
 }
 
+/** The reason why `--suite extra` has no effect on a command that does not choose its tests by suite. */
+export function idleSuite({ suite }: ConfigOptions): { suite: string | false } {
+  return { suite: suite === 'extra' && 'this command runs what you name, with the same checks as in the suite all' };
+}
+
 /** Adds the options of all commands that run tests and report. */
 export function addExecutionOptions(command: Command): Command {
+  noteIdleOptions<TestOptions>(command, ({ verbose, inspect, jobs }) => ({
+    ...allIdle(['verbose', 'bail'], inspect !== undefined && 'with --inspect, the debugger controls the run'),
+    jobs: (verbose || inspect !== undefined) && jobs !== '1' && 'with --verbose or --inspect, one test runs at a time',
+  }));
   return addReportOptions(addCodeOptions(command))
     .addOption(
       new Option('--hints <level>', 'how much a failure reveals (default: from the config)').choices(HINT_LEVELS),
@@ -59,7 +68,9 @@ export function testCommand(): Command {
     .option('--no-cache', 'build the code and run the tests again, even if the code is unchanged')
     .addOption(new Option('--no-cached-results', 'run the tests again, but keep the build').env('LABS_NO_CACHE'))
     .addOption(new Option('--no-background', 'start and use no background process').env('LABS_NO_BACKGROUND'));
-  return addIdleGoFlags(addRunOptions(command)).action(async (parts: string[], options: TestOptions) => {
+  command.addOption(new Option('--timeout <duration>').hideHelp());
+  noteIdleOptions(command, () => ({ timeout: 'each test has its own limit in virtual time' }));
+  return addRunOptions(command).action(async (parts: string[], options: TestOptions) => {
     const { runTests } = await import('./run-tests.ts');
     process.exitCode = await runTests(parts, options);
   });

@@ -1,6 +1,7 @@
 import { Command } from 'commander';
 import { SHRINK_LIMITS } from '../../failures/shrink/limits.ts';
-import { addCodeOptions } from '../run-tests/test-command.ts';
+import { noteIdleOptions } from '../idle-options.ts';
+import { addCodeOptions, idleSuite } from '../run-tests/test-command.ts';
 import type { ShrinkCommandOptions } from './run-shrink.ts';
 
 /** `labs shrink TOKEN|FILE` */
@@ -14,6 +15,7 @@ export function shrinkCommand(): Command {
     .option('--runs <n>', 'maximum number of runs to try', String(SHRINK_LIMITS.maxRuns))
     .option('--events <n>', 'maximum number of events in total', String(SHRINK_LIMITS.maxEvents))
     .option('--output <file>', 'file for the smaller run (default: named after test and seed)');
+  noteIdleOptions(command, idleSuite);
   return addCodeOptions(command).action(async (token: string | undefined, options: ShrinkCommandOptions) => {
     const { runShrink } = await import('./run-shrink.ts');
     process.exitCode = await runShrink(token, options);

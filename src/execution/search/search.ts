@@ -37,6 +37,23 @@ export interface SearchOptions {
   ways?: readonly Way[];
 }
 
+/** The reason why a strategy does not apply to any of these runs; undefined if it does. */
+export function whyIdle(
+  way: Way,
+  { scenarios, tests = [] }: Pick<SearchOptions, 'scenarios' | 'tests'>,
+): string | undefined {
+  if (scenarios.length > 0) return undefined;
+  if (way === 'guided')
+    return 'it guides only the search of a whole part, so other tests get priorities and delays instead';
+  return suitedFor(way, tests).length === 0
+    ? 'none of these tests allows holds, so they get plain runs instead'
+    : undefined;
+}
+
+function suitedFor(way: Way, tests: readonly LabTest[]): readonly LabTest[] {
+  return way === 'holds' ? tests.filter(({ name }) => HOLD_RUNS.has(name)) : tests;
+}
+
 /**
  * Chooses the runs of every search: that of `labs test`, of `labs ui` and of `labs fuzz`. These differ in their budgets, which
  * say how many places are used. The run at a place follows from the results at earlier places, and so not from the number of
@@ -112,7 +129,7 @@ export class Search {
         ? searchCell(test, seed, holds)
         : { test, seed, ...salted(instead) };
     }
-    const suited = way === 'holds' ? tests.filter(({ name }) => HOLD_RUNS.has(name)) : tests;
+    const suited = suitedFor(way, tests);
     const cell = { test: random.pick(suited.length > 0 ? suited : tests), seed: random.int(0, LAST_SEED) };
     if (way === 'plain' || suited.length === 0) return cell;
     return { ...cell, ...salted(way === 'guided' ? random.pick(ORDERS) : way) };
