@@ -6,13 +6,11 @@ import type { Reporter } from 'vitest/node';
 const runs = (program: string, ...args: string[]) => spawnSync(program, args).status === 0;
 const isInstalled = (part: string) => existsSync(join(import.meta.dirname, part, 'node_modules'));
 
-/** Tools that some tests need, and how to tell that they are there. */
+/** Tools that some long tests need, and how to tell that they are there. */
 const TOOLS: Readonly<Record<string, () => boolean>> = {
   Go: () => runs('go', 'version'),
   'Chromium (CHROMIUM_PATH names it)': () => existsSync(process.env.CHROMIUM_PATH ?? '/usr/bin/chromium'),
   'bubblewrap that may make namespaces': () => runs('bwrap', '--unshare-all', '--ro-bind', '/', '/', 'true'),
-};
-const TOOLS_OF_LONG_TESTS: typeof TOOLS = {
   ...Object.fromEntries(['redis-server', 'make', 'zsh', 'fish'].map((name) => [name, () => runs(name, '--version')])),
   'Node 24 (npm ci --prefix tests/node-24)': () => isInstalled('node-24'),
   'the Solidity compiler (npm ci --prefix tests/solc)': () => isInstalled('solc'),
@@ -26,8 +24,7 @@ export const missingTools: Reporter = {
       .filter(({ children }) => [...children.allTests('skipped')].length > 0)
       .map(({ relativeModuleId }) => relativeModuleId);
     if (files.length === 0) return;
-    const tools = { ...TOOLS, ...(files.some((file) => file.startsWith('tests/long/')) ? TOOLS_OF_LONG_TESTS : {}) };
-    const missing = Object.keys(tools).filter((name) => !tools[name]?.());
+    const missing = Object.keys(TOOLS).filter((name) => !TOOLS[name]?.());
     if (missing.length === 0) return;
     console.log(`Tests were skipped in:\n  ${files.sort().join('\n  ')}`);
     console.log(`This machine lacks:\n  ${missing.join('\n  ')}`);

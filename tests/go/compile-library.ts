@@ -8,14 +8,12 @@ const ROOT = join(import.meta.dirname, '..', '..');
 
 /**
  * Compiles Go's library before the workers start, which would otherwise each do that at the same time. Jails have a
- * library of their own, and only long tests compile in them. A failure is left for the tests to report.
+ * library of their own. A failure is left for the tests to report.
  */
 export function setup({ vitest }: TestProject): void {
   const files = vitest.state.getPaths().filter((path) => readFileSync(path, 'utf8').includes('has-go.ts'));
-  const compiling = files.filter((path) => /\/tests\/(go|long)\//.test(path));
-  if (compiling.length < 2 || !hasGo()) return;
-  const hosts = compiling.some((path) => path.includes('/tests/long/')) ? ['vm', 'process'] : ['vm'];
-  for (const host of hosts) {
+  if (files.length < 2 || !hasGo()) return;
+  for (const host of ['vm', 'process']) {
     const command = ['test', '1/wc', '2A/initial-election', '--course', '2022', '--seeds', '1', '--jobs', '1'];
     spawnSync(process.execPath, [join(ROOT, 'bin', 'labs.js'), ...command, '--host', host], {
       cwd: join(ROOT, 'reference', 'go'),
