@@ -1,7 +1,7 @@
 import { packagePath } from '../dist/base/package-path.js';
 import { loadConfig } from '../dist/config/load-config.js';
 import { CellRunner } from '../dist/execution/cell-runner.js';
-import { loadLabBugs } from '../dist/selfcheck/load-lab-bugs.js';
+import { loadLabBugs } from '../dist/selfcheck/planted-bug.js';
 import { findSubmission } from '../dist/submission/find-submission.js';
 
 const config = { ...loadConfig(packagePath()), entries: {} };

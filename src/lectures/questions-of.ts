@@ -1,6 +1,6 @@
 import { LabsError } from '../base/errors.ts';
 import { suggest } from '../base/suggest.ts';
-import type { Lecture } from './lecture.ts';
+import type { Lecture } from './question.ts';
 import { LECTURES } from './registry.ts';
 
 /**

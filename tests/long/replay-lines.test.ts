@@ -6,7 +6,7 @@ import { referencePath } from '../../src/base/reference-path.ts';
 import { openProject } from '../../src/cli/ui/open-project.ts';
 import { findCourse } from '../../src/labs/courses/registry.ts';
 import type { ReportDocument } from '../../src/report/document.ts';
-import { bugsOf } from '../../src/selfcheck/load-lab-bugs.ts';
+import { bugsOf } from '../../src/selfcheck/planted-bug.ts';
 import { writePatched } from '../../src/submission/source-patch.ts';
 import { RunQueries } from '../../src/ui/student/run-queries.ts';
 import { Tester } from '../../src/ui/student/tester.ts';

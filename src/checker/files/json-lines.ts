@@ -1,13 +1,19 @@
 import leven from 'leven';
-import { LineReader, ParseError } from 'porcupine-ts';
+import { LineReader, type Operation, ParseError } from 'porcupine-ts';
+import type { SharedObject } from '../objects.ts';
 import { parseExactJson, Unexpected } from './exact-json.ts';
-import { TimeLine } from './time-line.ts';
 
 /** One operation of a file, and the line that tells it (from 1). */
 export interface Lined<Operation> {
   readonly line: number;
   readonly operation: Operation;
 }
+
+/** Times count from a multiple of this, so that they keep their last digits. */
+const ORIGIN_STEP = 10n ** 15n;
+const LONG_INTEGER = /^-?\d{16,}$/;
+
+const OBJECT_LINE_MEMBERS = ['client', 'call', 'return', 'input', 'output'];
 
 /**
  * Reads a file of JSON objects, one per line, piece by piece. Empty lines, and those that begin with `#`, are skipped.
@@ -114,4 +120,48 @@ function isMisspelt(name: string, meant: string): boolean {
   if (lower === meant) return true;
   if (meant.length < 4 || Math.abs(lower.length - meant.length) > 2) return false;
   return leven(lower, meant) <= (meant.length > 5 ? 2 : 1) || [...lower].sort().join() === [...meant].sort().join();
+}
+
+/**
+ * Makes numbers of the times in a history, and keeps their order. Nanoseconds since 1970 have 19 digits, which a JavaScript
+ * number would round: operations that follow each other would seem to overlap.
+ */
+class TimeLine {
+  /** The first time decides it. */
+  #origin: bigint | undefined;
+  /** The times that were rounded all the same, such as the largest int64 in place of "never", by their numbers. */
+  readonly #rounded = new Map<number, bigint>();
+
+  /**
+   * @param time as `parseExactJson` gives it. Anything but a number is returned as it is.
+   * @throws Unexpected for a time that cannot be told from another one.
+   */
+  numberOf(time: unknown): unknown {
+    const isLong = typeof time === 'string' && LONG_INTEGER.test(time);
+    if (!isLong && typeof time !== 'number') return time;
+    this.#origin ??= isLong ? (BigInt(time) / ORIGIN_STEP) * ORIGIN_STEP : 0n;
+    if (!isLong && this.#origin === 0n) return time;
+    if (!isLong && !Number.isInteger(time))
+      throw new Unexpected(`a whole number as the time, like the first one, in place of ${time}`);
+    const exact = BigInt(time) - this.#origin;
+    const number = Number(exact);
+    if (Number.isSafeInteger(number)) return number;
+    if ((this.#rounded.get(number) ?? exact) !== exact)
+      throw new Unexpected(`a time within 2^53 of the first one, in place of ${time}`);
+    this.#rounded.set(number, exact);
+    return number;
+  }
+}
+
+/** An operation on a shared object: `docs/reference/check.md` describes the form. */
+export function objectLineParser({ id, input, output, example }: SharedObject, others: OtherMembers) {
+  return (line: JsonObject): Operation<unknown, unknown> => {
+    others.note(line, OBJECT_LINE_MEMBERS);
+    const { client, callAt, returnAt } = parseInterval(line);
+    const called = input.safeParse(line.input);
+    if (!called.success) throw new Unexpected(`"input" and "output" of a ${id}: ${example}`);
+    const returned = output.safeParse(line.output);
+    if (!returned.success) throw new Unexpected(`"output" of a ${id}: ${example}`);
+    return { clientId: client, input: called.data, output: returned.data, callAt, returnAt };
+  };
 }

@@ -10,8 +10,7 @@ import {
 import { LabsError } from '../../base/errors.ts';
 import { describeOperation } from '../../checker/describe.ts';
 import { parseAccessLine } from '../../checker/files/access-lines.ts';
-import { type JsonObject, type Lined, OtherMembers } from '../../checker/files/json-lines.ts';
-import { objectLineParser } from '../../checker/files/object-lines.ts';
+import { type JsonObject, type Lined, OtherMembers, objectLineParser } from '../../checker/files/json-lines.ts';
 import { type Operation as Accesses, HistoryError } from '../../checker/history.ts';
 import type { Level } from '../../checker/level.ts';
 import { accessModel, asModelOperations, linearizability } from '../../checker/levels/linearizability.ts';

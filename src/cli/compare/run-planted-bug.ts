@@ -5,7 +5,7 @@ import { planOf, type RunPlan } from '../../compare/run-plan.ts';
 import type { SystemBug } from '../../compare/system-bug.ts';
 import { loadSystemBugs } from '../../compare/system-bug.ts';
 import { SYSTEMS } from '../../compare/systems/registry.ts';
-import { loadLabBugs } from '../../selfcheck/load-lab-bugs.ts';
+import { loadLabBugs } from '../../selfcheck/planted-bug.ts';
 import { find, findConditions } from './compare-choice.ts';
 import { type ComparisonOptions, runOnSeeds } from './compare-systems.ts';
 
