@@ -1,4 +1,4 @@
-import { findNodeAtLocation, type ParseError, parse, parseTree, printParseErrorCode } from 'jsonc-parser';
+import { findNodeAtLocation, type ParseError, parse, parseTree, printParseErrorCode, visit } from 'jsonc-parser';
 
 /**
  * Reads JSON as people save it: with comments, a comma behind the last entry, or a byte order mark.
@@ -26,6 +26,21 @@ export function lineAt(text: string, path: readonly PropertyKey[]): number | und
       path.map((key) => (typeof key === 'number' ? key : String(key))),
     );
   return node === undefined || !text.trim().includes('\n') ? undefined : text.slice(0, node.offset).split('\n').length;
+}
+
+/** The paths of the keys that an object has more than once. */
+export function repeatedKeys(text: string): (string | number)[][] {
+  const objects: Set<string>[] = [];
+  const repeated: (string | number)[][] = [];
+  visit(text.replace(/^\uFEFF/, ''), {
+    onObjectBegin: () => void objects.push(new Set()),
+    onObjectEnd: () => void objects.pop(),
+    onObjectProperty(key, _offset, _length, _line, _column, pathOf) {
+      if (objects.at(-1)?.has(key)) repeated.push([...pathOf(), key]);
+      objects.at(-1)?.add(key);
+    },
+  });
+  return repeated;
 }
 
 /** `CommaExpected` → `comma expected`. */

@@ -92,8 +92,9 @@ describe('bad input gets a clear error and exit 2', () => {
     expect(
       await withConfig('{"version": 1, "parts": {"2A": {"points": 5, "tests": {"2A/re-election": 4}}}}'),
     ).toMatchInlineSnapshot(`
-      "error: grading.config.json: parts.2A.points is 5, but its tests add up to 4
-      hint:  change the points of the part or of its tests, so that they agree"
+      "error: grading.config.json is not a valid config:
+        parts.2A.points: the part has 5 points, but its tests add up to 4
+      hint:  correct these keys, or remove them: as they are, scores would be wrong"
     `);
   });
 

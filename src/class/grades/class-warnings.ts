@@ -1,5 +1,7 @@
 import { firstNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
+import { partOf } from '../../labs/lab-test/lab-test.ts';
+import { sumPoints } from '../../report/points.ts';
 import type { ClassDocument } from './class-document.ts';
 
 const TOLD_MAX = 5;
@@ -26,7 +28,23 @@ export function classWarnings({ run, submissions }: Pick<ClassDocument, 'run' | 
       `no submission could be run for ${run.parts.join(', ')} of ${run.course}: check --course and --parts`,
     );
   }
-  return [...warnings, ...setUpWarnings(submissions)];
+  const { parts = [], tests = [] } = submissions[0] ?? {};
+  const graded = parts.map((part) => ({ ...part, tests: tests.filter(({ id }) => partOf(id) === part.id) }));
+  return [...warnings, ...recountWarnings({ ...run, parts: graded }), ...setUpWarnings(submissions)];
+}
+
+/** A warning for each part with points that no test gives. Up to 0.4.0, a wrong test id in the config had that effect. */
+export function recountWarnings({ parts, assignment }: {
+  parts: readonly { id: string; points: number; tests: readonly { points: number; isOptional?: boolean }[] }[];
+  assignment?: string;
+}): string[] {
+  return parts.flatMap(({ id, points, tests }) => {
+    const reachable = sumPoints(tests.map((test) => (test.isOptional ? 0 : test.points)));
+    // Each of the two sums may have been rounded.
+    if (points - reachable < 0.015 || tests.length === 0) return [];
+    const run = assignment === undefined ? 'RUN' : `TERM/${assignment}`;
+    return `the tests of part ${id} give only ${reachable} of its ${points} points, because the config had a wrong test id; the scores need a recount: correct the config, and run \`labs regrade ${run} --recount\``;
+  });
 }
 
 /** The whole reasons for which code could not be built through no fault of its own, such as a Go that does not work. */

@@ -38,7 +38,7 @@ export async function runCi(parts: readonly string[], options: CiOptions): Promi
   distrustWorkingDirectory();
   const given = openWorkspace(options);
   const copy = options.findCode ? await (await import('./find-code.ts')).findCode(given) : undefined;
-  const workspace = copy === undefined ? given : openWorkspace({ ...options, submission: copy });
+  const workspace = copy === undefined ? given : openWorkspace({ ...options, submission: copy }, given.config.warnings);
   const { config } = workspace;
   const named = [
     ...parts,

@@ -35,7 +35,7 @@ export async function runDoctor(options: { json?: boolean }): Promise<{ text: st
     }),
     attempt('cache', openCache),
     await bundler(),
-    attempt('config', () => loadConfig(process.cwd()).path ?? 'no grading.config.json here: default settings'),
+    config(),
     jail(),
     await go(),
     machine(),
@@ -118,6 +118,16 @@ function jail(): Check {
 function machine(): Check {
   const gigabytes = (totalmem() / 2 ** 30).toFixed(0);
   return { name: 'machine', state: 'good', detail: `${availableParallelism()} cores, ${gigabytes} GB of memory` };
+}
+
+function config(): Check {
+  let warnings: string[] = [];
+  const check = attempt('config', () => {
+    const loaded = loadConfig(process.cwd());
+    warnings = loaded.warnings;
+    return loaded.path ?? 'no grading.config.json here: default settings';
+  });
+  return warnings.length === 0 ? check : { ...check, state: 'poor', detail: warnings.join('\n') };
 }
 
 function attempt(name: string, check: () => string): Check {

@@ -17,6 +17,7 @@ import { loadConfig } from '../../config/load-config.ts';
 import { expandParts } from '../../config/names.ts';
 import { isTested, NEWEST_GO } from '../../submission/go/go-versions.ts';
 import { findToolchain } from '../../submission/go/toolchain.ts';
+import { printNotes } from '../grade/print-notes.ts';
 import { packTool } from '../pack-tool.ts';
 import { requiredParts } from '../required-parts.ts';
 
@@ -57,6 +58,7 @@ export async function exportAutolab(parts: readonly string[], options: Autograde
 
 function autograderParts(names: readonly string[], options: AutograderOptions): AutograderParts {
   const config = loadConfig(process.cwd(), { path: options.config });
+  printNotes('warning', config.warnings);
   const parts = expandParts(config.course, requiredParts(names, config));
   return {
     config: readFileSync(config.path ?? packagePath(CONFIG_NAME), 'utf8'),

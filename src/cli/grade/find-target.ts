@@ -28,6 +28,7 @@ export function findTarget(options: GradeOptions): Target {
       path: options.config,
       course: options.course,
       courseOf: () => run && courseOfSpec(run.spec).id,
+      names: 'lenient',
     });
   const planned = configFor();
   const named = options.assignment === undefined ? undefined : findAssignment(planned, options.assignment).id;

@@ -40,7 +40,7 @@ export async function runMergeReports(paths: readonly string[], options: MergeRe
 
 function termFor(run: RunFolder | undefined, options: MergeReportsOptions): Term | undefined {
   if (run?.spec.assignment === undefined) return undefined;
-  const config = loadConfig(process.cwd(), { path: options.config, course: courseOfSpec(run.spec).id });
+  const config = loadConfig(process.cwd(), { path: options.config, course: courseOfSpec(run.spec).id, names: 'lenient' });
   findAssignment(config, run.spec.assignment);
   return { folder: TermFolder.prepare(options.out), config };
 }

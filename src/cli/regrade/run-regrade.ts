@@ -109,7 +109,7 @@ async function regrade(
         ? await concludeRun(folder, { before: graded, after, term })
         : await replaceInTerm(folder, { term, after, isComplete, graded });
     // The term has its own warnings about the config.
-    const told = [...(term === undefined ? warnings : []), ...timeWarnings(run.entries, spec.latePolicy)];
+    const told = [...(term === undefined ? [...config.warnings, ...warnings] : []), ...timeWarnings(run.entries, spec.latePolicy)];
     return end && { ...end, warnings: [...end.warnings, ...told] };
   };
   return gradeWithProgress({ ...run, folder, carried, options, conclude });

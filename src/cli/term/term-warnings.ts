@@ -1,4 +1,5 @@
 import { firstNames } from '../../base/first-names.ts';
+import { recountWarnings } from '../../class/grades/class-warnings.ts';
 import { differencesOf } from '../../class/grades/differences.ts';
 import type { GradedClass } from '../../class/grades/mark-changes.ts';
 import type { GradeSpec } from '../../class/record/grade-spec.ts';
@@ -27,6 +28,8 @@ export function termWarnings(classes: ReadonlyMap<string, GradedClass>, config: 
   });
   const isFree = config.grade.latePolicy === undefined;
   return [
+    ...config.warnings,
+    ...[...classes.values()].flatMap(({ spec }) => recountWarnings(spec)),
     ...warnings,
     ...(isFree ? ['the config has deadlines, but no grade.latePolicy, so there is no late penalty'] : []),
   ];
