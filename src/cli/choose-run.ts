@@ -37,7 +37,11 @@ export function chooseRun<Options extends CodeOptions>(
   const asReported = (token: string, counted: Presets = {}) => {
     const merged = { ...last?.options, ...counted, ...options };
     const isSame = Object.keys(merged).length === Object.keys(options).length;
-    return { tokenOrFile: token, options: merged, workspace: isSame ? workspace : openWorkspace(merged, config.warnings) };
+    return {
+      tokenOrFile: token,
+      options: merged,
+      workspace: isSame ? workspace : openWorkspace(merged, config.warnings),
+    };
   };
   if (word === undefined || /^\d+$/.test(word)) {
     const { token, finding, reason } = causeOf(last, word);

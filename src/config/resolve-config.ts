@@ -38,7 +38,9 @@ export function resolveConfig(config: Config, course: Course): ResolvedConfig {
     return tries.reduce((best, each) => (hits(each) > hits(best) ? each : best));
   }
   const { home, parts } = fitting;
-  const places = here.problems.filter(({ changesScores }) => changesScores).map(({ path }) => path.slice(0, 2).join('.'));
+  const places = here.problems
+    .filter(({ changesScores }) => changesScores)
+    .map(({ path }) => path.slice(0, 2).join('.'));
   const remedy = config.course === undefined ? `; if the former is meant, add "course": "${home.id}"` : '';
   const message = `${[...new Set(places)].join(', ')}: ids of ${home.name} that ${course.name} lacks have no effect${remedy}`;
   return {
@@ -127,12 +129,17 @@ class Names {
     const ids = attempt(() => expandParts(this.#course, [key]));
     if (ids instanceof LabsError) return this.report(path, `${ids.message}; ${ids.hint}`, true);
     const [id = ''] = ids;
-    if (ids.length > 1) return this.report(path, `'${key}' names the parts ${ids.join(', ')}; list each by itself`, true);
+    if (ids.length > 1)
+      return this.report(path, `'${key}' names the parts ${ids.join(', ')}; list each by itself`, true);
     return Object.hasOwn(earlier, id) ? this.report(path, `the part ${id} is listed twice`, true) : id;
   }
 
   /** The id of a test that can have points in a part. */
-  test(path: Path, name: string, { part, changesScores }: { part: string; changesScores: boolean }): string | undefined {
+  test(
+    path: Path,
+    name: string,
+    { part, changesScores }: { part: string; changesScores: boolean },
+  ): string | undefined {
     const course = this.#course;
     const ids = testsOf(course, part).map(({ id }) => id);
     if (ids.includes(name)) return name;
@@ -140,7 +147,9 @@ class Names {
     const test = attempt(() => findTest(course, name));
     if (test instanceof LabsError) {
       const isSection = course.tests.some(({ courseName }) => courseName === name);
-      return refuse(`${test.message}; ${isSection ? test.hint : suggest(name.includes('/') ? name : `${part}/${name}`, ids)}`);
+      return refuse(
+        `${test.message}; ${isSection ? test.hint : suggest(name.includes('/') ? name : `${part}/${name}`, ids)}`,
+      );
     }
     if (partOf(test.id) !== part) return refuse(`'${name}' is a test of part ${partOf(test.id)}; list it there`);
     if (!ids.includes(test.id)) return refuse(`'${name}' is never graded, so it cannot have points; remove it`);
@@ -156,7 +165,9 @@ class Names {
     if (labs.includes(key)) return;
     const tests = attempt(() => testsCalled(this.#course, [key]));
     const meant = tests instanceof LabsError ? [] : labsOf(tests).filter((lab) => !Object.hasOwn(entries, lab));
-    const isLeftOver = meant.length === 0 && COURSES.some(({ tests }) => tests.some(({ entry }) => entry.name === key || entry.standalone?.workload === key));
+    const isLeftOver =
+      meant.length === 0 &&
+      COURSES.some(({ tests }) => tests.some(({ entry }) => entry.name === key || entry.standalone?.workload === key));
     const hint = isLeftOver ? 'the key has no effect' : suggest(meant[0] ?? key, labs);
     this.report(['entries', key], `there is no lab '${key}' in ${this.#course.name}; ${hint}`, !isLeftOver);
   }

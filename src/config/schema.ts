@@ -7,7 +7,10 @@ const points = z.number().min(0).max(1000);
 const part = z.strictObject({
   title: z.string().optional().describe('Shown beside the id; by default the course’s own title.'),
   points: points.describe('Points of the whole part: the sum of its tests’ points, without the optional ones.'),
-  requires: z.array(z.string()).default([]).describe('Parts that this one builds on. Only for readers: it changes no score.'),
+  requires: z
+    .array(z.string())
+    .default([])
+    .describe('Parts that this one builds on. Only for readers: it changes no score.'),
   optional: z.array(z.string()).default([]).describe('Challenge tests, whose points are a bonus.'),
   tests: z.record(z.string(), points).describe('Test, by its id or another name that the command line takes → points.'),
 });
@@ -199,7 +202,10 @@ export const configSchema = z.strictObject({
     })
     .prefault({})
     .describe('Settings of `labs ci`.'),
-  parts: z.record(z.string(), part).default({}).describe('Part, by its number or name → its points; absent parts have the course’s points.'),
+  parts: z
+    .record(z.string(), part)
+    .default({})
+    .describe('Part, by its number or name → its points; absent parts have the course’s points.'),
   grade: grade.prefault({}).describe('Settings of `labs grade`.'),
   assignments: z
     .record(assignmentId, assignment, {

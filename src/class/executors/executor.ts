@@ -14,6 +14,8 @@ export interface UnitResult {
   key: string;
   /** With the submission's stacks mapped. */
   run: UnitRun;
+  /** The release of Go that built the code; undefined for other code, or if there is no Go. */
+  goVersion?: string | undefined;
 }
 
 /** A run without what depends on the machine, and what no report shows; and how long it took, ms of CPU time. */

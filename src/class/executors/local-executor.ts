@@ -7,6 +7,7 @@ import { courseOfSpec, type GradeSpec } from '../record/grade-spec.ts';
 import type { Unit } from '../record/units.ts';
 import { BuildBudget } from './build-budget.ts';
 import { asResult, type Executor } from './executor.ts';
+import { installedGo, needsGoIn } from './go-release.ts';
 import { LabCode } from './lab-code.ts';
 import { UnitWorker } from './unit-worker.ts';
 
@@ -34,7 +35,12 @@ export class LocalExecutor implements Executor {
   }
 
   run(units: readonly Unit[], onResult: Parameters<Executor['run']>[1]): Promise<void> {
-    return this.#pool.run(this.#byCode(units), (unit, run) => onResult(...asResult(unit, run)));
+    const needsGo = needsGoIn(this.#options.spec, this.#options.folderOf);
+    const goVersion = units.some(needsGo) ? installedGo() : undefined;
+    return this.#pool.run(this.#byCode(units), (unit, run) => {
+      const [result, durationMs] = asResult(unit, run);
+      return onResult({ ...result, ...(needsGo(unit) && { goVersion }) }, durationMs);
+    });
   }
 
   /** Ends what runs: nothing more is reported. */

@@ -43,6 +43,10 @@ const submission = z.object({
     .array(text)
     .exactOptional()
     .describe('The versions of labs behind the verdicts; absent: that of the run.'),
+  goVersions: z
+    .array(text)
+    .exactOptional()
+    .describe('The releases of Go behind the verdicts; absent for other code, and up to labs 0.4.0.'),
   leftOut: z
     .array(text)
     .default([])
@@ -60,6 +64,7 @@ const run = z.object({
   id: text.describe('Names the run; part of nothing that is computed.'),
   course: text,
   labsVersion: text,
+  goVersions: z.array(text).exactOptional().describe('Those of all submissions.'),
   specDigest: text.describe(
     'SHA-256 of all that decides a grade besides the code: tests, seeds, points, rule, limits.',
   ),

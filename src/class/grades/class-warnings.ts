@@ -2,7 +2,7 @@ import { firstNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { partOf } from '../../labs/lab-test/lab-test.ts';
 import { sumPoints } from '../../report/points.ts';
-import type { ClassDocument } from './class-document.ts';
+import type { ClassDocument, SubmissionGrade } from './class-document.ts';
 
 const TOLD_MAX = 5;
 /** If this many different submissions are all that there are, and none builds, the settings are the likely cause. */
@@ -12,16 +12,16 @@ const UNBUILT_MIN = 3;
 export function classWarnings({ run, submissions }: Pick<ClassDocument, 'run' | 'submissions'>): string[] {
   const warnings: string[] = [];
   const withCode = submissions.filter(({ digest }) => digest !== '');
-  const versions = [...new Set(withCode.flatMap(({ gradedBy }) => gradedBy ?? run.labsVersion))].sort();
-  if (versions.length > 1) {
-    const who = versions.map((version) => {
-      const ids = withCode.filter(({ gradedBy = [run.labsVersion] }) => gradedBy.includes(version)).map(({ id }) => id);
-      return `labs ${version} (${firstNames(ids, TOLD_MAX).join(', ')})`;
-    });
+  const labs = mixture('labs', withCode, ({ gradedBy = [run.labsVersion] }) => gradedBy);
+  if (labs !== undefined)
     warnings.push(
-      `these grades come from ${who.join(' and ')}, whose tests differ; \`labs regrade\` regrades everybody with one version`,
+      `these grades come from ${labs}, whose tests differ; \`labs regrade\` regrades everybody with one version`,
     );
-  }
+  const go = mixture('Go', withCode, ({ goVersions = [] }) => goVersions);
+  if (go !== undefined)
+    warnings.push(
+      `these grades come from ${go}, which may judge the same code differently; \`labs regrade\` regrades everybody with one release`,
+    );
   const isUnbuilt = withCode.every(({ problem, earned }) => problem !== null && earned === 0);
   if (isUnbuilt && new Set(withCode.map(({ digest }) => digest)).size >= UNBUILT_MIN) {
     warnings.push(
@@ -33,8 +33,25 @@ export function classWarnings({ run, submissions }: Pick<ClassDocument, 'run' | 
   return [...warnings, ...recountWarnings({ ...run, parts: graded }), ...setUpWarnings(submissions)];
 }
 
+/** The versions of a program that graded the class, each with its students; undefined unless there are several. */
+function mixture(
+  program: string,
+  grades: readonly SubmissionGrade[],
+  versionsOf: (grade: SubmissionGrade) => string[],
+): string | undefined {
+  const versions = [...new Set(grades.flatMap(versionsOf))].sort();
+  const who = versions.map((version) => {
+    const ids = grades.filter((grade) => versionsOf(grade).includes(version)).map(({ id }) => id);
+    return `${program} ${version} (${firstNames(ids, TOLD_MAX).join(', ')})`;
+  });
+  return versions.length > 1 ? who.join(' and ') : undefined;
+}
+
 /** A warning for each part with points that no test gives. Up to 0.4.0, a wrong test id in the config had that effect. */
-export function recountWarnings({ parts, assignment }: {
+export function recountWarnings({
+  parts,
+  assignment,
+}: {
   parts: readonly { id: string; points: number; tests: readonly { points: number; isOptional?: boolean }[] }[];
   assignment?: string;
 }): string[] {

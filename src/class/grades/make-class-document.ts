@@ -9,6 +9,7 @@ import { gradeSubmission } from './submission-grade.ts';
 export function makeClassDocument(spec: GradeSpec, results: ClassResults): ClassDocument {
   const keys = new UnitKeys(spec);
   const submissions = results.entries.map((entry) => gradeSubmission(entry, results, { spec, keys }));
+  const goVersions = [...new Set(submissions.flatMap((grade) => grade.goVersions ?? []))].sort();
   return {
     version: 1,
     tool: 'labs',
@@ -16,6 +17,7 @@ export function makeClassDocument(spec: GradeSpec, results: ClassResults): Class
       id: results.runId,
       course: spec.course,
       labsVersion: spec.labsVersion,
+      ...(goVersions.length > 0 && { goVersions }),
       specDigest: specDigest(spec),
       ...(spec.assignment !== undefined && { assignment: spec.assignment }),
       parts: spec.parts.map(({ id }) => id),

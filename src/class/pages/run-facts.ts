@@ -15,7 +15,7 @@ ${fact('Specification', digestMark(run.specDigest))}
 ${fact('Rule', ruleInWords(run.rule))}
 ${fact('Seeds', seedsInWords(run))}
 ${fact('Parts', run.parts.join(', '))}${run.assignment === undefined ? undefined : fact('Assignment', run.assignment)}
-${fact('Graded by', `labs ${run.labsVersion}, ${HOSTS[run.host]}`)}
+${fact('Graded by', `labs ${run.labsVersion}${(run.goVersions ?? []).map((release) => ` and Go ${release}`).join('')}, ${HOSTS[run.host]}`)}
 </dl>`;
 }
 

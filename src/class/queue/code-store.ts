@@ -32,15 +32,15 @@ export class CodeStore {
   }
 
   /**
-   * Fetches the code of a submission into a folder below `folder`, and returns that folder.
+   * Fetches the code of a submission into a folder below `folder`, and returns that folder; undefined if Redis has lost it.
    *
-   * @throws Error when the code is missing, or does not match its digest.
+   * @throws Error when the code does not match its digest.
    */
-  async fetch(digest: string, folder: string): Promise<string> {
+  async fetch(digest: string, folder: string): Promise<string | undefined> {
     const target = join(folder, digest);
     if (existsSync(target)) return target;
     const packed = await this.#redis.getBuffer(keyOf(digest));
-    if (packed === null) throw new Error(`the code of ${digest} is no longer in Redis`);
+    if (packed === null) return undefined;
     const text = await unpack(packed, { maxOutputLength: PACKED_BYTES_MAX });
     const texts = filesSchema.parse(JSON.parse(text.toString()));
     const files = new Map(texts.map(([path, base64]) => [path, Buffer.from(base64, 'base64')]));

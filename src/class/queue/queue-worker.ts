@@ -1,5 +1,5 @@
-import type { Job, Worker } from 'bullmq';
-import type { Redis } from 'ioredis';
+import { randomUUID } from 'node:crypto';
+import type { Worker } from 'bullmq';
 import { findTest } from '../../config/names.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import { releaseCache } from '../../submission/cache.ts';
@@ -9,19 +9,23 @@ import { LabCode } from '../executors/lab-code.ts';
 import { UnitWorker } from '../executors/unit-worker.ts';
 import { courseOfSpec } from '../record/grade-spec.ts';
 import { CodeStore } from './code-store.ts';
-import type { QueuePackages } from './connect.ts';
+import type { Connection } from './connect.ts';
 import {
+  announceWorker,
+  CHECK_MS,
   LOCK_MS,
   LOST_WORKERS_MAX,
   queueName,
   STALLED_CHECK_MS,
+  type Tools,
   type UnitJob,
+  type UnitJobAnswer,
   type UnitJobResult,
 } from './unit-job.ts';
 
 export interface QueueWorkerOptions {
-  packages: QueuePackages;
-  connection: Redis;
+  connection: Connection;
+  tools: Tools;
   /** Number of units that run at the same time. */
   jobs: number;
   /** Folder for the code of the submissions. */
@@ -40,7 +44,13 @@ const BUILDS_KEPT = 100;
 export class QueueWorker {
   readonly #options: QueueWorkerOptions;
   readonly #code: CodeStore;
-  readonly #worker: Worker<UnitJob, UnitJobResult>;
+  /** One for each queue whose jobs this machine can run. */
+  readonly #workers: Worker<UnitJob, UnitJobAnswer>[];
+  readonly #announcing: NodeJS.Timeout;
+  #isClosed = false;
+  #running = 0;
+  /** Jobs that have been taken from one queue while those of the other use all places. */
+  readonly #waiting: (() => void)[] = [];
   readonly #budget = new BuildBudget();
   /** Processes that have loaded a submission's lab and wait for more units of it, oldest first. */
   readonly #idle = new Map<string, UnitWorker>();
@@ -49,29 +59,61 @@ export class QueueWorker {
 
   constructor(options: QueueWorkerOptions) {
     this.#options = options;
-    const { packages, connection, jobs } = options;
-    this.#code = new CodeStore(connection);
-    this.#worker = new packages.bullmq.Worker<UnitJob, UnitJobResult>(queueName(), (job) => this.#process(job), {
-      connection,
+    const { connection, tools, jobs } = options;
+    const { bullmq, redis } = connection;
+    const tell = (error: Error) => connection.tell(error);
+    this.#code = new CodeStore(redis);
+    const settings = {
+      connection: redis,
       concurrency: jobs,
       lockDuration: LOCK_MS,
       stalledInterval: STALLED_CHECK_MS,
       maxStalledCount: LOST_WORKERS_MAX,
-    });
-    this.#worker.on('error', (error) => console.error(`queue: ${error.message}`));
+      runRetryDelay: CHECK_MS,
+    };
+    this.#workers = [...new Set([undefined, tools.go])].map((go) =>
+      new bullmq.Worker<UnitJob, UnitJobAnswer>(
+        queueName({ ...tools, go }),
+        ({ data }) => this.#inTurn(data),
+        settings,
+      ).on('error', tell),
+    );
+    const id = randomUUID();
+    const announce = () => {
+      if (redis.status === 'ready') announceWorker(redis, id, tools).catch(tell);
+    };
+    redis.on('ready', announce);
+    this.#announcing = setInterval(announce, CHECK_MS);
+    announce();
   }
 
-  /** Finishes the units that are running, and takes no more. */
+  /** Finishes the units that are running, if Redis is there to take their results, and takes no more. */
   async close(): Promise<void> {
-    await this.#worker.close();
+    const isLost = this.#options.connection.redis.status !== 'ready';
+    await Promise.all(this.#workers.map((worker) => worker.close(isLost)));
+    this.#isClosed = true;
+    clearInterval(this.#announcing);
     for (const worker of this.#idle.values()) worker.close();
     releaseCache();
     this.#idle.clear();
   }
 
-  async #process({ data }: Job<UnitJob, UnitJobResult>): Promise<UnitJobResult> {
+  async #inTurn(job: UnitJob): Promise<UnitJobAnswer> {
+    if (this.#running < this.#options.jobs) this.#running++;
+    else await new Promise<void>((resolve) => this.#waiting.push(resolve));
+    try {
+      return await this.#process(job);
+    } finally {
+      const next = this.#waiting.shift();
+      if (next === undefined) this.#running--;
+      else next();
+    }
+  }
+
+  async #process(data: UnitJob): Promise<UnitJobAnswer> {
     const { unit, spec } = data;
     const folder = await this.#code.fetch(unit.submissionDigest, this.#options.codeFolder);
+    if (folder === undefined) return null;
     const { entry } = findTest(courseOfSpec(spec), unit.testId);
     const name = `${unit.submissionDigest} ${entry.name} ${JSON.stringify(spec)}`;
     // A second run has to confirm a failure in a process that has not seen the first run.
@@ -85,7 +127,7 @@ export class QueueWorker {
         this.#options.isolationOf(spec),
       );
     const [result, durationMs] = asResult(unit, await worker.run(unit));
-    if (unit.attempt === 1 && !this.#idle.has(name)) this.#keep(name, worker);
+    if (unit.attempt === 1 && !this.#idle.has(name) && !this.#isClosed) this.#keep(name, worker);
     else worker.close();
     const done = { result, durationMs };
     this.#options.onDone(data, done);

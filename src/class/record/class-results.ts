@@ -30,12 +30,15 @@ export class ClassResults {
         break;
       case 'unit': {
         // Two versions may run a test differently, so one cannot confirm or contradict the other.
-        const comparable = this.recordsOf(record.key).filter(({ labsVersion }) => labsVersion === record.labsVersion);
+        const comparable = this.recordsOf(record.key).filter(
+          ({ labsVersion, goVersion = record.goVersion }) =>
+            labsVersion === record.labsVersion && goVersion === (record.goVersion ?? goVersion),
+        );
         this.#units.set(record.key, [...comparable, record]);
         break;
       }
       case 'resume':
-        if (record.version !== undefined) this.#forgetOwnFaults();
+        if (record.version !== undefined) this.forgetOwnFaults();
         break;
     }
   }
@@ -43,6 +46,11 @@ export class ClassResults {
   /** The records of all runs that count. */
   get units(): UnitRecord[] {
     return [...this.#units.values()].flat();
+  }
+
+  /** The releases of Go behind the results; empty if there is no code in Go, or no release was recorded. */
+  get goVersions(): string[] {
+    return [...new Set(this.units.flatMap(({ goVersion }) => goVersion ?? []))].sort();
   }
 
   recordsOf(key: string): readonly UnitRecord[] {
@@ -54,8 +62,8 @@ export class ClassResults {
     return this.recordsOf(key).map(({ run }) => run);
   }
 
-  /** Go may have been installed since, or the machine may be less busy. */
-  #forgetOwnFaults(): void {
+  /** Lets the units without a verdict run again. Go may have been installed since, or the machine may be less busy. */
+  forgetOwnFaults(): void {
     for (const [key, records] of this.#units) {
       const sound = records.filter(
         ({ run }) =>

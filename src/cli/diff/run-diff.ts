@@ -13,6 +13,9 @@ export function runDiff(before: string, after: string, { reporter }: { reporter:
   const [was, is] = [first.run.labsVersion, second.run.labsVersion];
   if (was !== is)
     printNotes('note', [`${before} was made by labs ${was}, and ${after} by labs ${is}, whose tests differ`]);
+  const [goWas, goIs] = [first, second].map(({ run }) => run.goVersions?.join(' and '));
+  if (goWas !== undefined && goIs !== undefined && goWas !== goIs)
+    printNotes('note', [`${before} was graded with Go ${goWas}, and ${after} with Go ${goIs}`]);
   printNotes('warning', new Set([first, second].flatMap(classWarnings)));
   console.log(
     reporter === 'json' ? JSON.stringify({ version: 1, ...comparison }, null, 2) : comparisonText(comparison),

@@ -12,11 +12,11 @@ import {
   gradescopeAutograder,
 } from '../../class/autograders/autograder.ts';
 import { writeFiles } from '../../class/autograders/write-files.ts';
+import { installedGo } from '../../class/executors/go-release.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
 import { loadConfig } from '../../config/load-config.ts';
 import { expandParts } from '../../config/names.ts';
 import { isTested, NEWEST_GO } from '../../submission/go/go-versions.ts';
-import { findToolchain } from '../../submission/go/toolchain.ts';
 import { printNotes } from '../grade/print-notes.ts';
 import { packTool } from '../pack-tool.ts';
 import { requiredParts } from '../required-parts.ts';
@@ -71,13 +71,8 @@ function autograderParts(names: readonly string[], options: AutograderOptions): 
 
 /** The installed release, so that the staff sees the same runs. The newest tested one stands in for a later Go. */
 function pinnedGo(): string | undefined {
-  try {
-    const { version } = findToolchain();
-    return isTested(version) ? version : NEWEST_GO;
-  } catch (error) {
-    if (error instanceof LabsError) return undefined;
-    throw error;
-  }
+  const version = installedGo();
+  return version === undefined || isTested(version) ? version : NEWEST_GO;
 }
 
 function makeEmptyFolder(folder: string): void {

@@ -9,10 +9,11 @@ import { whyNoMark } from '../../class/gradebooks/gradebook.ts';
 import { moodleCsv, moodleTermCsv } from '../../class/gradebooks/moodle-csv.ts';
 import { fillMoodleWorksheet } from '../../class/gradebooks/moodle-worksheet.ts';
 import { plainCsv } from '../../class/gradebooks/plain-csv.ts';
+import { recountWarnings } from '../../class/grades/class-warnings.ts';
 import { numberIn, Table } from '../../class/tables/table.ts';
 import { termCsv } from '../../class/term/term-csv.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
-import { printNotes } from '../grade/print-notes.ts';
+import { noteNoEffect, printNotes } from '../grade/print-notes.ts';
 import { writeOutput } from '../output-file.ts';
 import { readGradebook, readGradebooks } from './read-gradebooks.ts';
 
@@ -41,7 +42,9 @@ export interface CanvasOptions extends Omit<CanvasRequest, 'assignment'>, FillOp
 
 /** `labs export csv` */
 export function exportCsv(run: string, { out, bom: hasBom = false }: CsvExportOptions): void {
-  const term = TermFolder.find(run)?.readDocument();
+  const folder = TermFolder.find(run);
+  const term = folder?.readDocument();
+  printNotes('warning', folder?.runs().flatMap(({ spec }) => recountWarnings(spec)) ?? []);
   write(term === undefined ? plainCsv(readGradebook(run), { hasBom }) : termCsv(term, { hasBom }), out);
 }
 
@@ -53,6 +56,8 @@ export function exportMoodle(run: string, options: MoodleOptions): number {
   const gradebooks = readGradebooks(run);
   const gradebook = known(gradebooks[0], 'gradebook');
   if (roster !== undefined) {
+    noteNoEffect(hasBom, '--bom', 'on a worksheet, which keeps the form that Moodle gave it');
+    noteNoEffect(by === 'id', '--by', 'on a worksheet, whose students are found by all their ids');
     const table = Table.read(roster);
     return deliver(fillMoodleWorksheet(table, gradebook, options), table, options);
   }
@@ -115,6 +120,7 @@ function deliver(
   { out, dryRun }: FillOptions,
 ): number {
   const changed = changes.filter(({ before, after }) => numberIn(before) !== numberIn(after));
+  noteNoEffect(dryRun && out, '--out', 'with --dry-run');
   if (dryRun) {
     for (const { student, before, after } of changed)
       console.log(`${shownLine(student)}: ${shownLine(before) || 'blank'} → ${after}`);

@@ -49,7 +49,11 @@ export async function concludeRun(
   if (term === undefined)
     return { folder, document: after.document, changes: before && markChanges(before, after), warnings: [] };
   // The hand-outs may have decided the course in the meantime.
-  const config = loadConfig(process.cwd(), { path: term.config.path, course: courseOfSpec(folder.spec).id, names: 'lenient' });
+  const config = loadConfig(process.cwd(), {
+    path: term.config.path,
+    course: courseOfSpec(folder.spec).id,
+    names: 'lenient',
+  });
   const { classes, changes } = await settleTerm(term.folder, config);
   const { assignment = '' } = folder.spec;
   const settled = known(classes.get(assignment), `class of ${assignment}`);

@@ -9,7 +9,11 @@ import type { ClassDocument } from '../../class/grades/class-document.ts';
 import { classText } from '../../class/grades/class-text.ts';
 import { classWarnings, recountWarnings } from '../../class/grades/class-warnings.ts';
 import { changesText, type GradedClass } from '../../class/grades/mark-changes.ts';
+import { lookAtCode } from '../../class/intake/class-code.ts';
+import { Connection } from '../../class/queue/connect.ts';
+import { QueueExecutor } from '../../class/queue/queue-executor.ts';
 import type { GradeSpec } from '../../class/record/grade-spec.ts';
+import type { ClassEntry } from '../../class/record/journal-record.ts';
 import { type ClassRun, type ClassRunStart, gradeIntoFolder } from '../../class/run/grade-into-folder.ts';
 import { gradedClass } from '../../class/run/graded-class.ts';
 import type { RunFolder } from '../../class/run/run-folder.ts';
@@ -21,7 +25,7 @@ import { parseJobs } from '../parse-count.ts';
 import { terminalSpinner } from '../spinner.ts';
 import type { Conclusion } from './conclude-run.ts';
 import { createGradeProgress, type GradeProgress } from './grade-progress.ts';
-import { printNotes } from './print-notes.ts';
+import { noteNoEffect, printNotes } from './print-notes.ts';
 
 /** Options of the commands that run a class, as commander delivers them. */
 export interface ClassOptions extends ConfigOptions {
@@ -48,13 +52,18 @@ export async function gradeWithProgress({
   folder,
   options,
   conclude,
+  goVersion,
   ...run
 }: Pick<ClassRun, 'folder' | 'entries' | 'carried' | 'scrub' | 'timings'> & {
   options: ClassOptions;
+  /** The release of Go that the workers of a queue need; absent for a run that has none yet. */
+  goVersion?: string | undefined;
   /** Called with the grades, also those of an interrupted run. Undefined: the run is dropped. */
   conclude: (after: GradedClass, isComplete: boolean) => Promise<Conclusion | undefined>;
 }): Promise<number> {
-  const executor = await executorFor(folder, options);
+  const executor = await executorFor(folder, options, goVersion);
+  const isInGo = (entry: ClassEntry) => lookAtCode(entry, folder.codeFolder, ({ language }) => language === 'Go');
+  noteNoEffect(options.race && !run.entries.some(isInGo), '--race', 'without a submission in Go');
   const onInterrupt = () => void executor.close();
   process.once('SIGINT', onInterrupt);
   const spinner = await terminalSpinner();
@@ -96,14 +105,17 @@ export function isolationFor({ limits }: Pick<GradeSpec, 'limits'>, options: Cla
 }
 
 /** The executor of a class run: processes of this machine, or the workers of a queue. */
-async function executorFor(folder: RunFolder, options: ClassOptions): Promise<Executor> {
+async function executorFor(folder: RunFolder, options: ClassOptions, goVersion: string | undefined): Promise<Executor> {
+  const folderOf = (digest: string) => join(folder.codeFolder, digest);
   if (options.redis !== undefined) {
-    const { queueExecutorFor } = await import('./queue-executor-for.ts');
-    return queueExecutorFor(folder, options.redis);
+    const connection = await Connection.open(options.redis);
+    noteNoEffect(options.jobs, '--jobs', 'with --redis: give it to `labs worker`');
+    noteNoEffect(options.allowWeakerJail, '--allow-weaker-sandbox', 'with --redis: give it to `labs worker`');
+    const onWaiting = (reason: string) => console.error(reason);
+    return new QueueExecutor({ connection, spec: folder.spec, folderOf, runPath: folder.path, goVersion, onWaiting });
   }
   const isolation = isolationFor(folder.spec, options);
   const jobs = parseJobs(options.jobs);
-  const folderOf = (digest: string) => join(folder.codeFolder, digest);
   return new LocalExecutor({ spec: folder.spec, folderOf, jobs, isolation });
 }
 

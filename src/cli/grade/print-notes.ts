@@ -4,3 +4,8 @@ import { ERROR_MAX, shownLine } from '../../base/shown-text.ts';
 export function printNotes(kind: 'note' | 'warning', notes: Iterable<string>): void {
   for (const note of notes) console.error(`${kind}: ${shownLine(note, ERROR_MAX)}`);
 }
+
+/** Says that an option has no effect, if the condition holds. @param reason begins with its conjunction or preposition. */
+export function noteNoEffect(condition: unknown, option: string, reason: string): void {
+  if (condition) printNotes('note', [`${option} has no effect ${reason}`]);
+}

@@ -11,6 +11,7 @@ import { findAssignment } from '../../config/assignments.ts';
 import { loadConfig } from '../../config/load-config.ts';
 import { concludeRun, inTerm, type Term } from '../grade/conclude-run.ts';
 import { printEnd } from '../grade/grade-with-progress.ts';
+import { noteNoEffect } from '../grade/print-notes.ts';
 
 export interface MergeReportsOptions {
   out: string;
@@ -24,6 +25,7 @@ export async function runMergeReports(paths: readonly string[], options: MergeRe
   const { allowMissing = false } = options;
   const runs = paths.map((path) => RunFolder.open(path));
   const term = termFor(runs[0], options);
+  noteNoEffect(options.config && term === undefined, '--config', 'on runs that are no assignment of a term');
   const out = join(options.out, runs[0]?.spec.assignment ?? '');
   return inTerm(term, async () => {
     const { folder, records, missing, contradictions } = await mergeRuns({ paths, out, allowMissing });
@@ -40,7 +42,11 @@ export async function runMergeReports(paths: readonly string[], options: MergeRe
 
 function termFor(run: RunFolder | undefined, options: MergeReportsOptions): Term | undefined {
   if (run?.spec.assignment === undefined) return undefined;
-  const config = loadConfig(process.cwd(), { path: options.config, course: courseOfSpec(run.spec).id, names: 'lenient' });
+  const config = loadConfig(process.cwd(), {
+    path: options.config,
+    course: courseOfSpec(run.spec).id,
+    names: 'lenient',
+  });
   findAssignment(config, run.spec.assignment);
   return { folder: TermFolder.prepare(options.out), config };
 }

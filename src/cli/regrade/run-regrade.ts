@@ -1,6 +1,7 @@
 import { cpSync, rmSync } from 'node:fs';
 import { LabsError } from '../../base/errors.ts';
 import { shownPath } from '../../base/shown-path.ts';
+import { installedGo } from '../../class/executors/go-release.ts';
 import type { GradedClass } from '../../class/grades/mark-changes.ts';
 import { selectGrades } from '../../class/grades/select-grades.ts';
 import { timeWarnings } from '../../class/grades/time-warnings.ts';
@@ -20,7 +21,7 @@ import { expandParts } from '../../config/names.ts';
 import { partOf } from '../../labs/lab-test/lab-test.ts';
 import { type Conclusion, concludeRun, inTerm, type Term } from '../grade/conclude-run.ts';
 import { gradeWithProgress, hostOf } from '../grade/grade-with-progress.ts';
-import { printNotes } from '../grade/print-notes.ts';
+import { noteNoEffect, printNotes } from '../grade/print-notes.ts';
 import type { RegradeOptions } from './regrade-options.ts';
 import { regradeSpec } from './regrade-spec.ts';
 
@@ -61,6 +62,16 @@ async function regrade(
   const isRecount = options.recount && (options.only ?? options.students ?? options.where) === undefined;
   const selected = isRecount ? [] : selectGrades(grades, { students, where: options.where });
   const wantedParts = options.only === undefined ? parts : expandParts(config.course, [options.only]);
+  noteNoEffect(
+    !wantedParts.some((part) => parts.includes(part)),
+    `--only ${options.only}`,
+    `on a run of ${parts.join(', ')}`,
+  );
+  noteNoEffect(
+    options.latePolicy && !old.spec.latePolicy && !today.latePolicy,
+    '--late-policy',
+    'if neither the run nor the config has one',
+  );
   const wantedCode = new Set(selected.map(({ digest }) => digest));
   const isWanted = (record: Pick<UnitRecord, 'submissionDigest' | 'testId'>) =>
     wantedCode.has(record.submissionDigest) && wantedParts.includes(partOf(record.testId));
@@ -101,6 +112,15 @@ async function regrade(
       `the run is of labs ${old.spec.labsVersion}; labs ${spec.labsVersion} may judge the same code differently`,
     ]);
   }
+  // The workers of a queue keep to the Go of the results that stay.
+  const goVersion = carried.find((record) => record.goVersion !== undefined)?.goVersion;
+  const { goVersions } = results;
+  const go = goVersions.length === 0 ? undefined : (options.redis && goVersion) || installedGo();
+  if (go !== undefined && !goVersions.includes(go) && selected.length > 0) {
+    printNotes('note', [
+      `the run was graded with Go ${goVersions.join(' and ')}; Go ${go} may judge the same code differently`,
+    ]);
+  }
   const named = withNames(entries, old.path);
   const run = named === undefined ? { entries } : makeAnonymous(named, folder, secret);
   const conclude = async (after: GradedClass, isComplete: boolean) => {
@@ -109,10 +129,13 @@ async function regrade(
         ? await concludeRun(folder, { before: graded, after, term })
         : await replaceInTerm(folder, { term, after, isComplete, graded });
     // The term has its own warnings about the config.
-    const told = [...(term === undefined ? [...config.warnings, ...warnings] : []), ...timeWarnings(run.entries, spec.latePolicy)];
+    const told = [
+      ...(term === undefined ? [...config.warnings, ...warnings] : []),
+      ...timeWarnings(run.entries, spec.latePolicy),
+    ];
     return end && { ...end, warnings: [...end.warnings, ...told] };
   };
-  return gradeWithProgress({ ...run, folder, carried, options, conclude });
+  return gradeWithProgress({ ...run, folder, carried, options, conclude, goVersion });
 }
 
 /** Puts a complete run in the place of its assignment's, and drops any other. */

@@ -1,6 +1,6 @@
 import { dirname, join, relative, sep } from 'node:path';
 import { EXIT } from '../../base/exit-code.ts';
-import { classWarnings } from '../../class/grades/class-warnings.ts';
+import { classWarnings, recountWarnings } from '../../class/grades/class-warnings.ts';
 import { findGrades, readClassDocument } from '../../class/grades/read-class-document.ts';
 import { classPages } from '../../class/pages/class-pages.ts';
 import { writePages } from '../../class/pages/write-pages.ts';
@@ -16,6 +16,10 @@ export function runReport(run: string, options: { out?: string }): number {
     const href = relative(folder, term.path).split(sep).map(encodeURIComponent).join('/');
     writePages(new Map([['index.html', termPage(term.readDocument(), href)]]), folder);
     console.log(`${join(folder, 'index.html')}: the term`);
+    printNotes(
+      'warning',
+      term.runs().flatMap(({ spec }) => recountWarnings(spec)),
+    );
     return EXIT.passed;
   }
   const document = readClassDocument(run);

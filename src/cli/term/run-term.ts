@@ -25,7 +25,12 @@ export async function runTerm(path: string, options: TermOptions): Promise<numbe
     });
   }
   const courseOf = () => folder.runs().map(({ spec }) => courseOfSpec(spec).id)[0];
-  const config = loadConfig(process.cwd(), { path: options.config, course: options.course, courseOf, names: 'lenient' });
+  const config = loadConfig(process.cwd(), {
+    path: options.config,
+    course: options.course,
+    courseOf,
+    names: 'lenient',
+  });
   if (assignmentsOf(config).length === 0) {
     throw new LabsError('bad-config', `${config.path ?? 'the default config'} has no assignments`, {
       hint: 'name the term’s config with --config',

@@ -7,7 +7,7 @@ export function verifyCommand(): Command {
     .description('audit a run folder, or one student’s score')
     .argument('<run>', 'folder of the run')
     .option('--student <who>', 'show how one student’s score came about, and repeat the runs that cost points')
-    .option('--runs, --cells <n>', 'number of random runs to repeat; 0: none', '20')
+    .option('--runs, --cells <n>', 'number of random runs to repeat; 0: none (default: 20)')
     .option('--seed <n>', 'seed for choosing them (default: a new one each time)')
     .option('--jobs <j>', 'worker processes (default: one per core)')
     .option('--allow-weaker-sandbox, --allow-weaker-jail', 'run code even if the sandbox is incomplete (`labs doctor`)')

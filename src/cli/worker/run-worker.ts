@@ -1,7 +1,8 @@
 import { EXIT } from '../../base/exit-code.ts';
 import { labsVersion } from '../../base/labs-version.ts';
 import { temporaryFolder } from '../../base/temporary-folder.ts';
-import { connect, loadQueuePackages, withoutPassword } from '../../class/queue/connect.ts';
+import { installedGo } from '../../class/executors/go-release.ts';
+import { Connection } from '../../class/queue/connect.ts';
 import { QueueWorker } from '../../class/queue/queue-worker.ts';
 import type { UnitJob, UnitJobResult } from '../../class/queue/unit-job.ts';
 import { findIsolation, requireIsolation } from '../../execution/isolation.ts';
@@ -16,21 +17,21 @@ export interface WorkerCommandOptions {
 /** `labs worker` takes work from the queue until it is stopped. Returns the exit code. */
 export async function runWorker({ redis, jobs, allowWeakerJail }: WorkerCommandOptions): Promise<number> {
   const atATime = parseJobs(jobs);
-  const shown = withoutPassword(redis);
   const isolationOf = isolations(allowWeakerJail ?? false);
-  const packages = await loadQueuePackages();
-  const connection = await connect(packages, redis);
+  const tools = { labs: labsVersion(), go: installedGo() };
+  const connection = await Connection.open(redis);
   const codeFolder = temporaryFolder('labs-worker-');
-  const worker = new QueueWorker({ packages, connection, jobs: atATime, codeFolder, isolationOf, onDone: tell });
+  const worker = new QueueWorker({ connection, tools, jobs: atATime, codeFolder, isolationOf, onDone: tell });
   try {
-    console.log(`labs ${labsVersion()} works for ${shown}, ${atATime} at a time; Ctrl-C stops it`);
+    const go = tools.go === undefined ? 'without Go' : `with Go ${tools.go}`;
+    console.log(`labs ${tools.labs} ${go} works for ${connection.shown}, ${atATime} at a time; Ctrl-C stops it`);
     await new Promise<void>((resolve) => {
       for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, resolve);
     });
     console.log('finishing the running tests');
     await worker.close();
   } finally {
-    connection.disconnect();
+    connection.redis.disconnect();
   }
   return EXIT.passed;
 }

@@ -1,0 +1,43 @@
+import { LabsError } from '../../base/errors.ts';
+import { findTest } from '../../config/names.ts';
+import { findSubmission } from '../../submission/find-submission.ts';
+import { findToolchain } from '../../submission/go/toolchain.ts';
+import type { Places } from '../../submission/submission.ts';
+import { courseOfSpec, type GradeSpec } from '../record/grade-spec.ts';
+import type { Unit } from '../record/units.ts';
+
+/** The release of Go with which this machine builds; undefined if it has none that works. */
+export function installedGo(): string | undefined {
+  try {
+    return findToolchain().version;
+  } catch (error) {
+    if (error instanceof LabsError) return undefined;
+    throw error;
+  }
+}
+
+/** Makes a function that tells whether a unit's code is in Go, so that its verdict depends on the release of Go. */
+export function needsGoIn(
+  spec: Pick<GradeSpec, 'courseId' | 'entries'>,
+  folderOf: (submissionDigest: string) => string,
+): (unit: Unit) => boolean {
+  const answers = new Map<string, boolean>();
+  return ({ submissionDigest, testId }) => {
+    const { entry } = findTest(courseOfSpec(spec), testId);
+    const name = `${submissionDigest} ${entry.name}`;
+    const places = { entries: spec.entries, labs: [entry], isHandedIn: true };
+    const answer = answers.get(name) ?? isInGo(folderOf(submissionDigest), places);
+    answers.set(name, answer);
+    return answer;
+  };
+}
+
+function isInGo(folder: string, places: Places): boolean {
+  try {
+    return findSubmission(folder, places).language === 'Go';
+  } catch (error) {
+    // The build will report what is wrong with the submission.
+    if (error instanceof LabsError || (error as NodeJS.ErrnoException).syscall !== undefined) return false;
+    throw error;
+  }
+}

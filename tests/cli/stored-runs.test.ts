@@ -1,0 +1,121 @@
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import type { Executor } from '../../src/class/executors/executor.ts';
+import { makeSpec } from '../../src/class/record/make-spec.ts';
+import { unitsOf } from '../../src/class/record/units.ts';
+import { gradeIntoFolder } from '../../src/class/run/grade-into-folder.ts';
+import { RunFolder } from '../../src/class/run/run-folder.ts';
+import { replayUnits } from '../../src/class/run/verify-run.ts';
+import { loadConfig } from '../../src/config/load-config.ts';
+import { run } from '../unit/class/grades/small-class.ts';
+import { labs } from './in-process.ts';
+import { folderWith } from './labs.ts';
+
+const TESTS = { '2A/initial-election': 4, '2A/re-election': 3 };
+
+function course(parts: object = { '2A': { points: 7, tests: TESTS } }): string {
+  const config = { version: 1, course: '2022', seeds: 1, grade: { parts: ['2A'] }, parts };
+  return folderWith({ 'grading.config.json': JSON.stringify(config) });
+}
+
+/** A machine on which every run has the same status. */
+function machine(goVersion?: string, status: 'passed' | 'build-error' = 'passed'): Executor {
+  return {
+    async run(units, onResult) {
+      for (const { key } of units) await onResult({ key, run: run(status), goVersion }, 1);
+    },
+    close: async () => {},
+  };
+}
+
+/** Writes the run of one student, with the config read as 0.4.0 read it. */
+async function store(cwd: string, name: string, executor: Executor, index?: number): Promise<RunFolder> {
+  const config = loadConfig(cwd, { names: 'literal' });
+  const spec = makeSpec({ config, parts: [], host: 'process', secret: undefined });
+  const folder = RunFolder.prepare(join(cwd, name), spec, index === undefined ? {} : { shard: { index, count: 2 } });
+  const facts = { student: {}, problem: null, isMissing: false, leftOut: [], submittedAtMs: null, extension: null };
+  const entries = [{ id: 'ann', digest: 'a'.repeat(64), ...facts }];
+  await gradeIntoFolder({ folder, entries, executor, onStart() {}, onResult() {} });
+  return folder;
+}
+
+async function told(cwd: string, command: string): Promise<string> {
+  const { exitCode, stderr } = await labs(command.split(' '), { cwd });
+  return `${exitCode}: ${stderr.replaceAll(`${cwd}/`, '')}`;
+}
+
+test.each(['2A/reelection', '2A/re-electon'])(
+  'a run that was graded with the id %s opens, and asks for a recount',
+  async (id) => {
+    const cwd = course({ '2A': { points: 7, tests: { '2A/initial-election': 4, [id]: 3 } } });
+    await store(cwd, 'run', machine());
+    for (const command of ['report run', 'export csv run', 'diff run run', 'grade --out run --allow-weaker-jail'])
+      expect(await told(cwd, command), command).toMatch(/^0: .*give only 4 of its 7 points.*need a recount/s);
+    expect(await told(cwd, 'verify run --runs 0')).toContain('need a recount');
+  },
+);
+
+test('a run that has passed over the name of a part goes on, and asks for a recount', async () => {
+  const cwd = course({ 'raft/election': { points: 7, tests: TESTS } });
+  await store(cwd, 'run', machine());
+  expect(await told(cwd, 'grade --out run --parts 2A --allow-weaker-jail')).toMatch(/^0: .*need a recount/s);
+});
+
+test('shards of different releases of Go are not merged, and a run names its release', async () => {
+  const cwd = course();
+  await store(cwd, 'one', machine('1.26.8'), 1);
+  await store(cwd, 'two', machine('1.26.8'), 2);
+  await store(cwd, 'newer', machine('1.27.3'), 2);
+  await store(cwd, 'unrecorded', machine(), 2);
+  expect(await told(cwd, 'merge-reports one newer')).toMatchInlineSnapshot(`
+    "2: error: the folders were graded with different releases of Go, which may judge the same code differently:
+      one: Go 1.26.8
+      newer: Go 1.27.3
+    hint:  grade those that differ again, into new folders; GOTOOLCHAIN=goRELEASE chooses the release of Go
+    "
+  `);
+  expect(await told(cwd, 'merge-reports one unrecorded --out old')).toBe('0: ');
+  expect(await told(cwd, 'merge-reports one two --out all')).toBe('0: ');
+  expect(RunFolder.open(join(cwd, 'all')).readGrades().run.goVersions).toEqual(['1.26.8']);
+});
+
+test('verify and diff name another release of Go', async () => {
+  const cwd = course();
+  const folder = await store(cwd, 'run', machine('1.27.3'));
+  const { results } = folder.readJournal();
+  const units = unitsOf(folder.spec, results.entries).slice(0, 1);
+  const finding = await replayUnits(units, { results, spec: folder.spec }, machine('1.26.8', 'build-error'));
+  expect(finding.isRight).toBe(false);
+  expect(finding.detail.replace(/labs [\d.]+/, 'labs N')).toMatchInlineSnapshot(`
+    "0 runs give the same digests again
+    the run was graded with Go 1.27.3, and this machine has Go 1.26.8; GOTOOLCHAIN=go1.27.3 chooses that release
+    only the release of Go that graded these can check them:
+    2A/initial-election@1 of ann: passed with labs N and Go 1.27.3, now build-error"
+  `);
+  await store(cwd, 'older', machine('1.26.8'));
+  expect(await told(cwd, 'diff older run')).toContain('older was graded with Go 1.26.8, and run with Go 1.27.3');
+});
+
+test('an option of the staff that has no effect says so', async () => {
+  const cwd = course();
+  await store(cwd, 'run', machine());
+  const commands = [
+    'grade --out run --timings run/timings.json --keep-time ann --allow-weaker-jail',
+    'regrade run --only 2B --late-policy config --allow-weaker-jail',
+    'verify run --student ann --runs 5 --seed 1',
+    'merge-reports run --config grading.config.json',
+  ];
+  const notes = [];
+  for (const command of commands) notes.push(...((await told(cwd, command)).match(/note: .*no effect.*/g) ?? []));
+  expect(notes).toMatchInlineSnapshot(`
+    [
+      "note: --timings has no effect without --shard",
+      "note: --keep-time has no effect without new code",
+      "note: --only 2B has no effect on a run of 2A",
+      "note: --late-policy has no effect if neither the run nor the config has one",
+      "note: --runs has no effect with --student, which repeats the runs that cost points",
+      "note: --seed has no effect without a sample of runs",
+      "note: --config has no effect on runs that are no assignment of a term",
+    ]
+  `);
+});
