@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, readFileSync, statfsSync, statSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
-import { dirname, join, resolve, sep } from 'node:path';
+import { dirname, join, relative, resolve, sep } from 'node:path';
 import { childEnvironment } from './child-environment.ts';
 import { LabsError } from './errors.ts';
 import { EXIT } from './exit-code.ts';
@@ -101,8 +101,10 @@ function addressLimit(): string | undefined {
   }
 }
 
-function troubleOf(error: NodeJS.ErrnoException): Trouble | undefined {
-  const { code, path, syscall } = error;
+function troubleOf(error: NodeJS.ErrnoException & { dest?: string }): Trouble | undefined {
+  const { code, syscall } = error;
+  // A copy has two paths.
+  const path = error.dest ?? error.path;
   switch (code) {
     case 'ENOSPC':
       if (syscall !== 'watch') return ofDisk('the disk is full', path);
@@ -156,7 +158,7 @@ function ofDisk(reason: string, path: string | undefined, remedy?: string): Trou
   const alternative =
     folder === undefined || isIn(cacheHome(), folder)
       ? ' (`labs cache --clear` empties the cache)'
-      : isIn(tmpdir(), folder)
+      : /^($|labs-)/.test(relative(tmpdir(), folder))
         ? ', or set TMPDIR to a folder on another disk'
         : '';
   return {

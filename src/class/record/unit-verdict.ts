@@ -33,7 +33,9 @@ export function unitVerdict(runs: readonly UnitRun[]): UnitRun | undefined {
   if (verdict === undefined) {
     const first = known(sorted[0], 'run');
     const different = sorted.find((other) => !agree(first, other));
-    return different === undefined ? first : nondeterministic(first, different);
+    if (different === undefined) return first;
+    // An error of the harness names its cause, such as a disk that was full for one run.
+    return sorted.find(({ status }) => status === 'harness-error') ?? nondeterministic(first, different);
   }
   const different = sorted.find((other) => isDecided(VERDICTS[other.status]) && !agree(verdict, other));
   return different === undefined ? verdict : unsteady(verdict, different);

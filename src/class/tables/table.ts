@@ -1,6 +1,6 @@
 import { type CsvError, parse } from 'csv-parse/sync';
 import { LabsError } from '../../base/errors.ts';
-import { readInput } from '../../base/read-input.ts';
+import { BeyondLimit, readInput } from '../../base/read-input.ts';
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { AUTOLAB_HEADER, isOfAutolab, type Meaning, meaningOf, recognize, type TableKind } from './columns.ts';
@@ -18,8 +18,8 @@ export interface Row {
 const SEPARATORS = [',', ';', '\t', '|'] as const;
 /** Number of lines among which the header is looked for. */
 const TITLE_LINES_MAX = 20;
-/** Each line takes hundreds of bytes of memory, however short it is. */
-export const TABLE_LINES_MAX = 500_000;
+/** Excel may save all of its 1,048,576 rows or 16,384 columns, though nearly all are empty. */
+export const [TABLE_LINES_MAX, TABLE_COLUMNS_MAX] = [1_100_000, 100_000];
 /** The first cell of a spreadsheet's sums, or the end of a block that was copied from Markdown. */
 const FOOTER = /^(totals?|average|summe|合计|```):?$/i;
 
@@ -59,15 +59,7 @@ export class Table {
   constructor(file: string, text: string) {
     this.file = file;
     const lines = text.replace(/^\ufeff/, '').split(/(?<=\n|\r(?!\n))/, TABLE_LINES_MAX + 1);
-    if (lines.length > TABLE_LINES_MAX) {
-      throw new LabsError(
-        'bad-table',
-        `${file} has more than ${showNumber(TABLE_LINES_MAX)} lines, which is the most that a table may have`,
-        {
-          hint: 'name a CSV file with one row for each student, and remove empty rows at its end',
-        },
-      );
-    }
+    refuseHuge(file, lines);
     const { skipped, separator } = findHeader(lines);
     const body = lines.slice(skipped).join('');
     this.#title = text.slice(0, text.length - body.length);
@@ -182,6 +174,21 @@ export class Table {
     }
     return rows;
   }
+}
+
+/** Each line and each cell takes time and memory, however short it is. */
+function refuseHuge(file: string, lines: readonly string[]): void {
+  const isWide = (line: string) =>
+    line.length >= TABLE_COLUMNS_MAX &&
+    SEPARATORS.some((separator) => line.split(separator, TABLE_COLUMNS_MAX + 1).length > TABLE_COLUMNS_MAX);
+  const [count, unit] =
+    lines.length > TABLE_LINES_MAX
+      ? [TABLE_LINES_MAX, 'lines']
+      : lines.some(isWide)
+        ? [TABLE_COLUMNS_MAX, 'columns']
+        : [];
+  if (count !== undefined)
+    throw new BeyondLimit(file, `a table may have at most ${showNumber(count)} ${unit}, and it has more`);
 }
 
 /** The header is the line in which some separator shows the most known columns. Autolab's first row is the last resort. */

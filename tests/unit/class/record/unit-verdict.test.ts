@@ -62,7 +62,7 @@ describe('the second run', () => {
   });
 
   it('blames the harness where no run failed, and they differ', () => {
-    expect(unitVerdict([run('harness-error', 'a'), run('passed', 'b')])?.status).toBe('harness-error');
+    expect(unitVerdict([run('harness-error', 'a'), run('passed', 'b')])).toEqual(run('harness-error', 'a'));
     expect(unitVerdict([run('passed', 'a'), run('passed', 'b')])?.failure?.message).toMatchInlineSnapshot(
       `"the same code ran differently with the same seed: in one run, passed after 0 events (digest a); in another, passed after 0 events (digest b)"`,
     );
