@@ -191,7 +191,7 @@ export class Tester extends EventEmitter {
     const stop = new AbortController();
     this.running.set(slot, stop);
     try {
-      const { run } = await this.workers.grade({ build, cell: cellOf(slot), signal: stop.signal });
+      const { run } = await this.workers.use(build, stop.signal, (runner) => runner.grade(cellOf(slot)));
       this.grid.note(slot, build, run);
       noteSearched(slot, this.grid, this.project.folder);
     } catch (error) {
