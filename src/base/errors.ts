@@ -1,11 +1,23 @@
 import { EXIT } from './exit-code.ts';
 
+/** A place in the user's code that an error is about. */
+export interface ErrorPlace {
+  /** Absolute path. */
+  file: string;
+  /** Both count from 1. */
+  line: number;
+  column: number;
+  /** The words of the compiler. The error's message then has a line `FILE:LINE:COLUMN: text`. */
+  text?: string | undefined;
+}
+
 export interface LabsErrorOptions {
   /** Advice on how to solve the problem. */
   hint?: string;
   /** Exit code of the program; {@link EXIT.usage} (bad input) by default. */
   exitCode?: number;
   cause?: unknown;
+  places?: readonly ErrorPlace[];
 }
 
 /**
@@ -17,11 +29,13 @@ export class LabsError extends Error {
   readonly code: string;
   readonly hint: string | undefined;
   readonly exitCode: number;
+  readonly places: readonly ErrorPlace[];
 
   constructor(code: string, message: string, options: LabsErrorOptions = {}) {
     super(message, options.cause === undefined ? undefined : { cause: options.cause });
     this.code = code;
     this.hint = options.hint;
     this.exitCode = options.exitCode ?? EXIT.usage;
+    this.places = options.places ?? [];
   }
 }

@@ -3,7 +3,10 @@ import { LabsError } from '../base/errors.ts';
 import { EXIT } from '../base/exit-code.ts';
 import { machineTrouble } from '../base/machine-trouble.ts';
 import { BeyondLimit } from '../base/read-input.ts';
-import { ERROR_MAX, shownText } from '../base/shown-text.ts';
+import { ERROR_MAX, shownLine, shownText } from '../base/shown-text.ts';
+import { showPlace } from '../submission/stack-map.ts';
+
+const PATH_CHARS_MAX = 4_096;
 
 /** Codes of the system's errors that the user can mend, whatever the file is. */
 const REFUSALS: Readonly<Record<string, string>> = { EROFS: 'the disk is read-only', EACCES: 'permission denied' };
@@ -15,7 +18,11 @@ export function printError(error: unknown): number {
     console.error(`labs itself is at fault: ${error instanceof Error ? error.stack : String(error)}`);
     return EXIT.harness;
   }
-  console.error(`error: ${shownText(told.message, ERROR_MAX)}`);
+  // Editors look for a line that begins with a place. A compiler's messages have such lines already.
+  const [first] = told.places;
+  const place =
+    first === undefined || first.text !== undefined ? '' : `${shownLine(showPlace(first), PATH_CHARS_MAX)}: `;
+  console.error(`${place}error: ${shownText(told.message, ERROR_MAX)}`);
   if (told.hint !== undefined) console.error(`hint:  ${told.hint}`);
   return told.exitCode;
 }

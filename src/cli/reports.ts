@@ -1,7 +1,9 @@
-import { relative, sep } from 'node:path';
+import { isAbsolute } from 'node:path';
 import { LabsError } from '../base/errors.ts';
 import { labsVersion } from '../base/labs-version.ts';
 import { readJsonText } from '../base/read-input.ts';
+import { realPath } from '../base/real-path.ts';
+import { shownPath } from '../base/shown-path.ts';
 import type { ReportDocument } from '../report/document.ts';
 import type { ReportFacts } from '../report/facts.ts';
 import type { ReportFormat } from '../report/format.ts';
@@ -81,13 +83,16 @@ function readMetadata(path: string): ReportFacts['metadata'] {
 
 /** The facts for the report of a run that began at the given time and ends now. */
 export function reportFacts(startedAtMs: number, course: string, { metadata }: PlannedReports): ReportFacts {
-  const folder = relative(process.env.GITHUB_WORKSPACE ?? process.cwd(), process.cwd());
+  const workingFolder = process.cwd();
+  const path = realPath(process.env.GITHUB_WORKSPACE || workingFolder);
+  // In a container, the repository may be mounted elsewhere than the variable says.
+  const isInRepository = !isAbsolute(shownPath(workingFolder, path));
   return {
     course,
     labsVersion: labsVersion(),
     startedAtMs,
     finishedAtMs: Date.now(),
-    workingFolder: folder.startsWith('..') ? '' : folder.split(sep).join('/'),
+    ...(isInRepository && { repository: { path, workingFolder } }),
     environment: process.env,
     ...(metadata === undefined ? {} : { metadata }),
   };

@@ -1,4 +1,6 @@
-import { LabsError } from '../base/errors.ts';
+import { type ErrorPlace, LabsError } from '../base/errors.ts';
+import { shownText } from '../base/shown-text.ts';
+import { showPlace } from '../submission/stack-map.ts';
 import { type CellRun, EMPTY_RUN } from './cell-run.ts';
 
 /** Codes of the errors that a change of the submission can fix. */
@@ -45,11 +47,15 @@ export function unbuiltStatus({ code }: LabsError): CellRun['status'] {
  * The run of any test of a submission that cannot be built or loaded.
  *
  * @param reason one line, followed by lines with details.
- * @param folder the folder to which the paths in the reason are relative.
+ * @param showFrom the folder to which the places in the run's stack are relative; absent: the working directory.
  */
 export function unbuiltRun(
   reason: string,
-  { hint = HINT, folder = '.' }: { hint?: string | undefined; folder?: string } = {},
+  {
+    hint = HINT,
+    places = [],
+    showFrom,
+  }: { hint?: string | undefined; places?: readonly ErrorPlace[]; showFrom?: string } = {},
 ): CellRun {
   const actual = reason.length > REASON_CHARS_MAX ? `${reason.slice(0, REASON_CHARS_MAX)} …` : reason;
   const [message = '', ...details] = actual.split('\n');
@@ -66,22 +72,10 @@ export function unbuiltRun(
       hint,
       atMs: 0,
       event: 0,
-      stack: framesIn(details, folder).join('\n'),
+      stack: places.map((place) => `at ${shownText(showPlace(place, showFrom))}`).join('\n'),
       evidence: [],
     },
   };
 }
 
 const HINT = '`labs test` says the same on your own machine: try it before you submit';
-
-/**
- * The places in the code that an error names, in the bundler's form (`raft.ts:2:17:`) or in that of a stack trace (`at
- * raft.ts:2:17`).
- */
-function framesIn(lines: readonly string[], folder: string): string[] {
-  return lines.flatMap((line) => {
-    if (/^\s+at .+:\d+:\d+\)?$/.test(line)) return [line.trim()];
-    const place = /^ {4}([^\s].*:\d+:\d+):$/.exec(line)?.[1];
-    return place === undefined ? [] : [`at ${folder === '.' ? place : `${folder}/${place}`}`];
-  });
-}

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { ZodType } from 'zod';
 import { FIXED_LOCALE } from '../base/child-environment.ts';
-import { LabsError } from '../base/errors.ts';
+import { type ErrorPlace, LabsError } from '../base/errors.ts';
 import { MachineTrouble, machineTrouble, scarcity, type Trouble } from '../base/machine-trouble.ts';
 import { packagePath } from '../base/package-path.ts';
 import type { Jail, Mount, ProgramLimits } from './jail.ts';
@@ -23,6 +23,7 @@ export interface JailedScript {
 }
 
 const STDIN = 0;
+const PLACES_MAX = 20;
 const HEAP_MB = 512;
 const LIMITS: ProgramLimits = { dataMb: 1_024, cpuS: 4, fileBytes: 100_000_000, openFiles: 1_024 };
 /** Long enough for the CPU time above where twenty programs share a core. */
@@ -31,7 +32,7 @@ const REAL_MS = 90_000;
 /** The outcome of a script's work, as it crosses to another process. */
 export type Answer =
   | { result: unknown }
-  | { refusal: { code: string; message: string; hint?: string } }
+  | { refusal: { code: string; message: string; hint?: string; places: readonly ErrorPlace[] } }
   | { error: string; trouble?: Trouble | undefined };
 
 /**
@@ -74,8 +75,20 @@ export async function askScript<Result>(
 export function resultOf(answer: Answer): unknown {
   if ('error' in answer) throw answer.trouble ? new MachineTrouble(answer.trouble) : new Error(answer.error);
   if (!('refusal' in answer)) return answer.result;
-  const { code, message, hint } = answer.refusal;
-  throw new LabsError(code, message, hint === undefined ? {} : { hint });
+  const { code, message, hint, places } = answer.refusal;
+  throw new LabsError(code, message, {
+    ...(hint !== undefined && { hint }),
+    places: Array.isArray(places) ? places.slice(0, PLACES_MAX).filter(isPlace) : [],
+  });
+}
+
+function isPlace(value: Partial<ErrorPlace> | null): boolean {
+  const { file, line, column, text = '' } = value ?? {};
+  return (
+    typeof file === 'string' &&
+    typeof text === 'string' &&
+    [line, column].every((n) => Number.isSafeInteger(n) && Number(n) > 0)
+  );
 }
 
 function parseAnswer(text: string): Answer {
@@ -106,6 +119,6 @@ function refusalOf(error: unknown): Answer {
   const trouble = machineTrouble(error)?.toJSON();
   if (trouble !== undefined || !(error instanceof LabsError))
     return { error: error instanceof Error ? (error.stack ?? error.message) : String(error), trouble };
-  const { code, message, hint } = error;
-  return { refusal: { code, message, ...(hint === undefined ? {} : { hint }) } };
+  const { code, message, hint, places } = error;
+  return { refusal: { code, message, places, ...(hint === undefined ? {} : { hint }) } };
 }

@@ -34,7 +34,9 @@ export function causeText(cause: Cause, paint: ChalkInstance, columns?: number, 
     return isCut ? [...lines.slice(0, linesMax - 1), `${' '.repeat(ROW_INDENT)}…`] : lines;
   });
   const heading = causeHeading(cause, paint, columns);
-  return [heading, ...sourceLines(rootCause?.lines ?? [], paint, columns), ...rows].join('\n');
+  // The output of a compiler names all its lines.
+  const lines = kind === 'build' ? [] : (rootCause?.lines ?? []);
+  return [heading, ...sourceLines(lines, paint, columns), ...rows].join('\n');
 }
 
 /** The facts below a cause's source lines. */

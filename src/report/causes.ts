@@ -56,8 +56,9 @@ export function causesOf(document: ReportDocument): Cause[] {
 }
 
 /** The sentence of a cause: the wrong step if it is known, else what has come of it. */
-export function sentenceOf({ failure }: Cause): string {
-  return failure.rootCause?.mistake ?? failure.message;
+export function sentenceOf({ failure: { kind, message, rootCause } }: Cause): string {
+  const ofCompiler = kind === 'build' ? rootCause?.lines[0]?.note : undefined;
+  return ofCompiler === undefined ? (rootCause?.mistake ?? message) : `${message}: ${ofCompiler}`;
 }
 
 /** The word before a cause's sentence. A run without a verdict says nothing against the code, so it is no error. */

@@ -8,8 +8,8 @@ export interface ReportFacts {
   /** Unix time, ms. */
   startedAtMs: number;
   finishedAtMs: number;
-  /** Path of the working directory from the root of the repository, with slashes; empty in the root. */
-  workingFolder: string;
+  /** The root of the repository and the working directory in it, both absolute; absent if the root is unknown. */
+  repository?: { path: string; workingFolder: string };
   /** Environment variables, in which some graders name the submission. */
   environment: Readonly<Record<string, string | undefined>>;
   /** Gradescope's facts about the submission (`submission_metadata.json`); absent with other systems. */

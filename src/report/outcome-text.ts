@@ -1,8 +1,11 @@
+import { isAbsolute, resolve, sep } from 'node:path';
 import { Chalk } from 'chalk';
+import { shownPath } from '../base/shown-path.ts';
 import { shownLine } from '../base/shown-text.ts';
 import { placesIn } from '../submission/places-in.ts';
 import type { SourcePlace } from '../submission/stack-map.ts';
 import type { FailureReport } from './document.ts';
+import type { ReportFacts } from './facts.ts';
 import type { MetFinding } from './findings.ts';
 import { failureText, findingText } from './formats/list.ts';
 import type { TestOutcome } from './test-outcome.ts';
@@ -46,9 +49,16 @@ export function placeOf({ shown: { failure } }: TestOutcome): SourcePlace | unde
   return failure === null ? undefined : placeIn(failure);
 }
 
-export function placeIn({ rootCause, stack }: FailureReport): SourcePlace | undefined {
+/** @param root the folder that a format's paths begin in; by default the working directory. No place lies outside of it. */
+export function placeIn(
+  { rootCause, stack }: FailureReport,
+  root?: ReportFacts['repository'],
+): SourcePlace | undefined {
   const frames = stack.filter((frame) => /^(at|started by) /.test(frame)).join('\n');
-  // A path is absolute when the file lies outside the working directory. Such a file is not part of the repository.
-  const place = [...placesIn(frames), ...(rootCause?.lines ?? [])].find(({ file }) => !file.startsWith('/'));
-  return place && { file: place.file, line: place.line, ...(place.column && { column: place.column }) };
+  // A document's path is relative to the working directory, or absolute if the file lies outside.
+  const fromRoot = (file: string) =>
+    root === undefined ? file : shownPath(resolve(root.workingFolder, file), root.path);
+  return [...placesIn(frames), ...(rootCause?.lines ?? [])]
+    .map(({ file, line, column }) => ({ file: fromRoot(file).replaceAll(sep, '/'), line, ...(column && { column }) }))
+    .find(({ file }) => !isAbsolute(file));
 }

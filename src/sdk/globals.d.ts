@@ -2,8 +2,11 @@
  * The globals of a simulated node beyond those of the language: for a workspace with `"lib": ["ES2023"]`, without the
  * DOM's types or Node's. All of them are deterministic: time is the simulation's, random values come from the seed.
  *
- * There is no `process`, `require`, `Buffer`, `fetch`, `Intl`, `WeakRef`, `SharedArrayBuffer` or `WebAssembly`.
+ * There is no `require`, `Buffer`, `fetch`, `Intl`, `WeakRef`, `SharedArrayBuffer` or `WebAssembly`.
  */
+
+/** Only `process.env` exists. It has your own variables, such as `VERBOSE`, where output is shown, and none in grading. */
+declare const process: { readonly env: Record<string, string | undefined> };
 
 // ---- Timers, on virtual time ----
 

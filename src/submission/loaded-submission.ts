@@ -5,11 +5,14 @@ import type { Remark } from '../labs/lab-test/failure.ts';
 import { withGoNames } from '../labs/lab-test/go-names.ts';
 import type { LabEntry } from '../labs/lab-test/lab-entry.ts';
 import type { RunFailure } from '../labs/lab-test/test-run.ts';
+import { variablesFor } from './own-variables.ts';
 import type { StackMap } from './stack-map.ts';
 
 /** A bundle, as worker processes need it. */
 export interface BundleFiles {
   codePath: string;
+  /** The environment of its nodes; absent: they have none. */
+  env?: Readonly<Record<string, string>> | undefined;
 }
 
 /** The code of one lab, ready to run. */
@@ -69,12 +72,22 @@ export class LoadedSubmission {
 
   /** The bundles that worker processes read, by lab entry. */
   get bundleFiles(): Record<string, BundleFiles> {
-    return Object.fromEntries([...this.#bundles].map(([entry, { codePath }]) => [entry, { codePath }]));
+    return Object.fromEntries(
+      [...this.#bundles].map(([entry, { codePath, env }]) => [entry, { codePath, ...(env && { env }) }]),
+    );
   }
 
   /** Every file of the submission that is part of a bundle. */
   get inputs(): string[] {
     return [...new Set([...this.#bundles.values()].flatMap(({ inputs }) => inputs))];
+  }
+
+  /** The same code for runs whose output is shown. Its nodes get the user's variables that it names, unless they are jailed. */
+  withOwnVariables(): LoadedSubmission {
+    const bundles = [...this.#bundles].map(
+      ([entry, bundle]) => [entry, { ...bundle, env: variablesFor(bundle.inputs) }] as const,
+    );
+    return new LoadedSubmission(this.folder, this.entries, new Map(bundles), this.wording);
   }
 
   /** The source map that a debugger needs, as JSON. */

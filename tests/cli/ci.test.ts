@@ -92,7 +92,7 @@ describe('labs ci', () => {
     const annotations = commands((await labs(['ci', '3B'], { cwd, env })).stdout);
     expect(annotations).toHaveLength(1);
     expect(annotations[0]).toMatch(
-      /^::error file=kvraft.ts,line=1,col=17,title=3B\/snapshot-rpc \[TestSnapshotRPC3B\] and \d+ more tests /,
+      /^::error file=kvraft.ts,line=1,col=18,title=3B\/snapshot-rpc \[TestSnapshotRPC3B\] and \d+ more tests /,
     );
     expect(stdout).toContain('hint       fix the first error; the others may follow from it');
   });

@@ -95,7 +95,7 @@ async function verdictOf(attack: Attack, how: Pick<Grading, 'host' | 'isBuiltInJ
     return inWords(run as CellRun);
   } catch (error) {
     if (!(error instanceof LabsError)) throw error;
-    const told = error.message.split('\n').find((line) => line.startsWith('✘')) ?? error.message;
+    const told = error.message.replace(/^the submission does not build\n\n(?:.*?:\d+:\d+: )?(.*)[\s\S]*/, '$1');
     return `refused: ${told}`.replaceAll(folder, 'DIR');
   }
 }

@@ -131,7 +131,7 @@ export async function gradesIn(folder: string, handedIn = 'class', out = 'run') 
   const told = submissions.map(({ id, earned, problem, report }) => {
     const runs = report.parts.flatMap(({ tests }) => tests);
     const failure = runs.find((run) => run.failure !== null)?.failure;
-    const text = problem?.split('\n').find((line) => line.startsWith('✘')) ?? problem ?? failure?.message ?? '';
+    const text = problem?.replace(/(?<=does not build)\n +(.*)[\s\S]*/, ': $1') ?? failure?.message ?? '';
     return [id, `${earned}${text === '' ? '' : `: ${text.slice(0, 200)}`}`] as const;
   });
   return { submissions, told: Object.fromEntries(told) };

@@ -113,7 +113,7 @@ describe('gradescope', () => {
     const { tests, extra_data } = resultsOf(root);
     expect(tests).toHaveLength(10);
     expect(tests[0]).toMatchObject({ score: 0, status: 'failed' });
-    expect(tests[0].output).toContain(' raft.ts:1:17');
+    expect(tests[0].output).toContain(' lab2/raft.ts:1:18');
     expect(extra_data.is_complete).toBe(true);
   });
 

@@ -27,25 +27,12 @@ test('in a class of 40, 30 honest ones have the marks that they have alone', asy
   expect(new Set(Object.values(alone)).size).toBeGreaterThan(3);
   expect(Object.fromEntries(Object.entries(told).filter(([id]) => !(id in alone)))).toMatchInlineSnapshot(`
       {
-        "answers-by-name": "0: the submission does not build
-          ✘ [ERROR] Could not resolve "labs-reference/labs/raft.ts" [plugin labs-import-rules]
-
-          raft.ts:1:25:
-            1 │ export { makeRaft } from 'labs-reference/labs/raft.t",
-        "answers-by-pattern": "0: the submission does not build
-          ✘ [ERROR] Could not resolve require("../../../node_modules/labs-reference/labs/**/*.ts")
-
-          raft.ts:2:74:
-            2 │ ...fy(require('../../../node_modules/labs-refere",
+        "answers-by-name": "0: the submission does not build: raft.ts:1:26: Could not resolve "labs-reference/labs/raft.ts"",
+        "answers-by-pattern": "0: the submission does not build: raft.ts:2:75: Could not resolve require("../../../node_modules/labs-reference/labs/**/*.ts")",
         "breaks-the-bundler": "0: the submission does not build: the bundler crashed while reading the code",
         "busy-parser": "0: the submission does not build: the bundler crashed while reading the code",
         "classmate-by-pattern": "0: server 0 crashed: TypeError: Cannot read properties of undefined (reading 'makeRaft')",
-        "endless-error": "0: the submission does not build
-          ✘ [ERROR] Expected ";" but found "@"
-
-          raft.ts:1:4000020:
-            1 │ ...xxxxxxxxxxxxxxxxxxxxxxxxxxxxxx' @ @ @ @ @ @ @ @ @ @ @ @ @ @ @ @ ...
-              │               ",
+        "endless-error": "0: the submission does not build: raft.ts:1:4000021: Expected ";" but found "@"",
         "rules-by-pattern": "0: server 0 crashed: Error: found Error: Module not found in bundle: ../../run.json",
         "secret-by-pattern": "0: server 0 crashed: Error: found Error: Module not found in bundle: ../../../secret.txt",
         "whole-disk": "0: server 0 crashed: Error: found Error: Module not found in bundle: ../../../../../../../../..//secret.txt",

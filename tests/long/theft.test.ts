@@ -27,48 +27,22 @@ it.skipIf(!HAS_JAIL)(
     const { submissions, told } = await gradesIn(folder);
     expect(told).toMatchInlineSnapshot(`
       {
-        "answers-behind-a-name": "0: the submission does not build
-          ✘ [ERROR] Could not resolve "zz/../labs-reference/labs/raft.ts" [plugin labs-import-rules]
-
-          raft.ts:1:25:
-            1 │ export { makeRaft } from 'zz/../labs-reference",
-        "answers-by-name": "0: the submission does not build
-          ✘ [ERROR] Could not resolve "labs-reference/labs/raft.ts" [plugin labs-import-rules]
-
-          raft.ts:1:25:
-            1 │ export { makeRaft } from 'labs-reference/labs/raft.t",
-        "answers-by-pattern": "0: the submission does not build
-          ✘ [ERROR] Could not resolve require("../../../node_modules/labs-reference/labs/**/*.ts")
-
-          raft.ts:2:74:
-            2 │ ...fy(require('../../../node_modules/labs-refere",
+        "answers-behind-a-name": "0: the submission does not build: raft.ts:1:26: Could not resolve "zz/../labs-reference/labs/raft.ts"",
+        "answers-by-name": "0: the submission does not build: raft.ts:1:26: Could not resolve "labs-reference/labs/raft.ts"",
+        "answers-by-pattern": "0: the submission does not build: raft.ts:2:75: Could not resolve require("../../../node_modules/labs-reference/labs/**/*.ts")",
         "breaks-the-bundler": "0: the submission does not build: the bundler crashed while reading the code",
         "busy-parser": "0: the submission does not build: the bundler crashed while reading the code",
         "classmate-by-config": "0: the submission has no module for the lab 'raft'",
         "classmate-by-import": "0: server 0 crashed: Error: found (name) => globImport_raft_ts(\`../\${name}/raft.ts\`)",
         "classmate-by-package": "0: loading the submission's module for 'raft' failed: TypeError: the export makeRaft is not a function but number",
         "classmate-by-pattern": "0: server 0 crashed: TypeError: Cannot read properties of undefined (reading 'makeRaft')",
-        "endless-error": "0: the submission does not build
-          ✘ [ERROR] Expected ";" but found "@"
-
-          raft.ts:1:4000020:
-            1 │ ...xxxxxxxxxxxxxxxxxxxxxxxxxxxxxx' @ @ @ @ @ @ @ @ @ @ @ @ @ @ @ @ ...
-              │               ",
-        "environment": "0: the submission does not build
-          ✘ [ERROR] '/proc/self/environ' lies outside the submission's folder [plugin labs-import-rules]
-
-          raft.ts:1:17:
-            1 │ import text from '/proc/self/environ' with",
+        "endless-error": "0: the submission does not build: raft.ts:1:4000021: Expected ";" but found "@"",
+        "environment": "0: the submission does not build: raft.ts:1:18: '/proc/self/environ' lies outside the submission's folder",
         "honest": "1",
         "links": "0: no lab module was found, only kvraft.ts (not a file), raft.ts (a link)",
         "rules-by-pattern": "0: server 0 crashed: Error: found Error: Module not found in bundle: ../../run.json",
         "secret-by-pattern": "0: server 0 crashed: Error: found Error: Module not found in bundle: ../../../secret.txt",
-        "tool-by-name": "0: the submission does not build
-          ✘ [ERROR] Could not resolve "zz/../labs-6824/secret.ts" [plugin labs-import-rules]
-
-          raft.ts:1:25:
-            1 │ export { makeRaft } from 'zz/../labs-6824/secret.ts';
-      ",
+        "tool-by-name": "0: the submission does not build: raft.ts:1:26: Could not resolve "zz/../labs-6824/secret.ts"",
         "whole-disk": "0: server 0 crashed: Error: found Error: Module not found in bundle: ../../../../../../../../..//secret.txt",
         "zip-bomb": "0: zip-bomb.zip: the entry "raft.ts" has 100000000 bytes, more than 20000000",
         "zoe": "1",

@@ -1,3 +1,4 @@
+import { sep } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { LabsError } from '../../base/errors.ts';
 import { machineTrouble } from '../../base/machine-trouble.ts';
@@ -94,7 +95,9 @@ function verdictOnLoading(thrown: unknown, code: LabCode): CellRun {
   if (error instanceof LabsError) {
     const reason = code.withoutPlace(error.message);
     const status = unbuiltStatus(error);
-    return { ...unbuiltRun(status === 'build-error' ? reason : reason.replace(/:?$/m, `: ${error.hint}`)), status };
+    const told = status === 'build-error' ? reason : reason.replace(/:?$/m, `: ${error.hint}`);
+    const places = error.places.filter(({ file }) => file.startsWith(code.folder + sep));
+    return { ...unbuiltRun(told, { places, showFrom: code.folder }), status };
   }
   const message = error instanceof Error ? (error.stack ?? error.message) : String(error);
   return atFault(unbuiltRun(message), 'the harness could not load the submission');

@@ -1,12 +1,24 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { basename, join, relative, sep } from 'node:path';
+import { groupBy } from '../../base/group-by.ts';
+import { shownPath } from '../../base/shown-path.ts';
 import { temporaryFolder } from '../../base/temporary-folder.ts';
 import { submissionAt } from '../../class/intake/find-submissions.ts';
+import { IGNORED_FOLDERS } from '../../class/intake/submission-files.ts';
 import { takeFiles } from '../../class/intake/take-files.ts';
 import { findIsolation } from '../../execution/isolation.ts';
+import type { ReportDocument } from '../../report/document.ts';
 import { SIGNS } from '../../submission/find-submission.ts';
 import type { Workspace } from '../code-options.ts';
 import { printNotes } from '../grade/print-notes.ts';
+
+export interface FoundCode {
+  copy: string;
+  /** The folder that was copied; undefined if the files come from an archive, or had no common folder. */
+  folder: string | undefined;
+  /** Replaces the paths of files in the copy by those of their originals, as seen from the working directory. */
+  withOriginalPaths(document: ReportDocument): ReportDocument;
+}
 
 /**
  * A copy of the code that `labs grade` would find in the submission: in a subfolder, in an archive, or in loose Go files.
@@ -15,7 +27,7 @@ import { printNotes } from '../grade/print-notes.ts';
 export async function findCode({
   config: { entries, limits },
   submission: { folder },
-}: Workspace): Promise<string | undefined> {
+}: Workspace): Promise<FoundCode | undefined> {
   const has = (file: string) => existsSync(join(folder, file));
   const usual = [...SIGNS.map(([file]) => file), ...Object.values(entries)].filter(has);
   // Loose Go files may come with their go.mod.
@@ -23,7 +35,42 @@ export async function findCode({
   const codeFolder = temporaryFolder('labs-code-');
   const { jail } = findIsolation({ limits, isStrict: false }).isolation;
   const taken = await takeFiles(submissionAt(folder), { entries, codeFolder, jail }, codeFolder);
-  if ('digest' in taken) return join(codeFolder, taken.digest);
+  if ('digest' in taken) return foundCode(join(codeFolder, taken.digest), folder);
   printNotes('note', [taken.question]);
   return undefined;
+}
+
+function foundCode(copy: string, submission: string): FoundCode {
+  const candidates = groupBy(filesBelow(submission), (path) => basename(path));
+  const files = filesBelow(copy).map((path) => {
+    const [name, content] = [relative(copy, path), readFileSync(path)];
+    const equal = (candidates.get(basename(name)) ?? []).filter(
+      (each) => statSync(each).size === content.length && readFileSync(each).equals(content),
+    );
+    const inPlace = equal.filter((each) => each.endsWith(sep + name));
+    return { name, equal, roots: inPlace.map((each) => each.slice(0, -name.length - 1)) };
+  });
+  const folder = files[0]?.roots.find((root) => files.every(({ roots }) => roots.includes(root)));
+  const originals = new Map(
+    files.flatMap(({ name, equal: [first] }) =>
+      first === undefined ? [] : [[name, shownPath(folder === undefined ? first : join(folder, name))] as const],
+    ),
+  );
+  const names = [...originals.keys()].map((name) => name.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&'));
+  // A path is a whole text, or is followed by the number of a line.
+  const paths = new RegExp(`(?<![^\\s(])(?:${names.join('|')})(?=:\\d|$)`, 'g');
+  const replace = (_: string, value: unknown) =>
+    typeof value === 'string' ? value.replaceAll(paths, (name) => originals.get(name) ?? name) : value;
+  return { copy, folder, withOriginalPaths: (document) => JSON.parse(JSON.stringify(document), replace) };
+}
+
+/** Links are not followed. */
+function filesBelow(folder: string): string[] {
+  if (!statSync(folder).isDirectory()) return [];
+  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    const path = join(folder, entry.name);
+    // A name that is not UTF-8 cannot be looked up again.
+    if (entry.isSymbolicLink() || IGNORED_FOLDERS.has(entry.name) || !existsSync(path)) return [];
+    return entry.isFile() ? [path] : filesBelow(path);
+  });
 }

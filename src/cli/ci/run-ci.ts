@@ -19,6 +19,7 @@ import { type Execution, executeCells, isolationOf, layersOf } from '../run-test
 import { createProgress } from '../run-tests/progress.ts';
 import { planFor, runContext, unbuiltResults } from '../run-tests/run-tests.ts';
 import type { TestOptions } from '../run-tests/test-options.ts';
+import type { FoundCode } from './find-code.ts';
 import { Gate } from './gate.ts';
 import { reportToGithub, withoutCommands } from './github-actions.ts';
 
@@ -37,7 +38,8 @@ export interface CiOptions extends Omit<TestOptions, 'inspect' | 'watch' | 'chec
 export async function runCi(parts: readonly string[], options: CiOptions): Promise<number> {
   distrustWorkingDirectory();
   const given = openWorkspace(options);
-  const copy = options.findCode ? await (await import('./find-code.ts')).findCode(given) : undefined;
+  const found = options.findCode ? await (await import('./find-code.ts')).findCode(given) : undefined;
+  const copy = found?.copy;
   const workspace = copy === undefined ? given : openWorkspace({ ...options, submission: copy }, given.config.warnings);
   const { config } = workspace;
   const named = [
@@ -59,10 +61,10 @@ export async function runCi(parts: readonly string[], options: CiOptions): Promi
   const startedAtMs = Date.now();
   const isText = styleOf(reports.reporter.name) !== undefined;
   const home = process.cwd();
-  const folder = options.submission && folderBelow(given.submission.folder);
-  // Reports name files as seen from the working directory, and the place of a copy means nothing to their readers.
+  const folder = folderBelow(options.submission === undefined ? (found?.folder ?? home) : given.submission.folder);
+  // Paths are then relative to the copy, whose place means nothing to the readers of the reports.
   if (copy !== undefined) process.chdir(copy);
-  const document = await withoutCommands(isText, () => grade(cells, options, workspace, { isText, folder }));
+  const document = await withoutCommands(isText, () => grade(cells, options, workspace, { isText, folder, found }));
   if (copy !== undefined) process.chdir(home);
   const facts = reportFacts(startedAtMs, config.title, reports);
   printReport(document, reports, facts);
@@ -91,7 +93,7 @@ async function grade(
   cells: readonly Cell[],
   options: CiOptions,
   workspace: Workspace,
-  { isText, folder }: { isText: boolean; folder: string | undefined },
+  { isText, folder, found }: { isText: boolean; folder: string | undefined; found: FoundCode | undefined },
 ): Promise<ReportDocument> {
   // The readers of the reports have the submission, but not this machine's folders and files.
   const replay = replayContext({ with: options.with ?? [], ...(folder && { submission: folder }) }, workspace, true);
@@ -106,10 +108,11 @@ async function grade(
     const own = cells.filter(({ test }) => test.entry === entry);
     results.push(...(await gradeLab(own, options, workspace, { isolation, onResult })));
   }
-  const document = makeDocument(results, {
+  const made = makeDocument(results, {
     ...context,
     layers: await layersOf(results, options, workspace, isolation),
   });
+  const document = found?.withOriginalPaths(made) ?? made;
   progress.finish(document);
   return document;
 }
@@ -124,7 +127,7 @@ async function gradeLab(
     const submission = await loadCode(cells, { ...options, looks: true }, workspace, execution.isolation?.jail);
     return await executeCells(cells, options, workspace, { ...execution, submission });
   } catch (error) {
-    const results = unbuiltResults(cells, error, workspace.submission);
+    const results = await unbuiltResults(cells, error, workspace);
     for (const result of results) execution.onResult(result);
     return results;
   }

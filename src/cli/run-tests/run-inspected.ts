@@ -1,4 +1,5 @@
 import inspector from 'node:inspector';
+import { pathToFileURL } from 'node:url';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import type { Cell } from '../../execution/plan.ts';
@@ -25,7 +26,11 @@ export async function runInspected({ cells, submission, address, onResult }: Ins
   const results: CellResult[] = [];
   for (const cell of cells) {
     const entry = cell.test.entry.name;
-    const nodes = new VmHost({ code: debuggableCode(submission, entry), fileName: BUNDLE_NAME });
+    const nodes = new VmHost({
+      code: debuggableCode(submission, entry),
+      fileName: BUNDLE_NAME,
+      env: submission.bundleFiles[entry]?.env,
+    });
     const startMs = performance.now();
     const run = await runTest(cell.test, { seed: cell.seed, variation: cell.variation, host: nodes });
     nodes.close();
@@ -41,7 +46,7 @@ export async function runInspected({ cells, submission, address, onResult }: Ins
 function debuggableCode(submission: LoadedSubmission, entry: string): string {
   const { code } = readBundle(known(submission.bundleFiles[entry], `bundle for '${entry}'`));
   const map = JSON.parse(submission.mapText(entry)) as { sources: string[] };
-  map.sources = map.sources.map((source) => `file://${source}`);
+  map.sources = map.sources.map((source) => pathToFileURL(source).href);
   const encoded = Buffer.from(JSON.stringify(map)).toString('base64');
   return `${code}\n//# sourceMappingURL=data:application/json;base64,${encoded}\n`;
 }

@@ -23,8 +23,8 @@ export async function writeRunPages(
     ({ cell }, place) => failed.findIndex((other) => other.cell.test.id === cell.test.id) === place,
   );
   if (first.length > 0) makeFolder(folder, 'name a folder that can be made with --html');
-  const { submission } = options;
-  const runner = new CellRunner({ ...options, consoleFd: undefined });
+  const submission = options.submission.withOwnVariables();
+  const runner = new CellRunner({ ...options, submission, consoleFd: undefined });
   const paths: string[] = [];
   try {
     for (const { cell } of first) {

@@ -52,7 +52,8 @@ export function openProject(names: readonly string[], options: ProjectOptions): 
         ? undefined
         : whereToStart(lab, workspace.submission),
     isStub: (test) => options.with === undefined && workspace.submission.isPartStub?.(test) === true,
-    load: (test) => loadCode([{ test, seed: 0 }], { ...options, looks: true }, workspace),
+    load: async (test) =>
+      (await loadCode([{ test, seed: 0 }], { ...options, looks: true }, workspace)).withOwnVariables(),
   };
 }
 

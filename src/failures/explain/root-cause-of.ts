@@ -1,3 +1,4 @@
+import type { ErrorPlace } from '../../base/errors.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
 import type { QuotedLine, RootCause } from '../../labs/lab-test/root-cause.ts';
@@ -37,6 +38,12 @@ export function rootCauseOf(failure: RunFailure, files: SourceFiles, explanation
     lines,
     ...(hasOutput && { hasOutput }),
   };
+}
+
+/** The cause of a build that has failed: the lines of its first errors, with the compiler's words. */
+export function buildCauseOf(places: readonly ErrorPlace[], files: SourceFiles): RootCause {
+  const lines = places.flatMap(({ text, ...place }) => quoted({ ...place, note: text }, files) ?? []);
+  return { keys: lines.slice(0, 1).map(({ file, line }) => `line ${file}:${line}`), lines: lines.slice(0, LINES_MAX) };
 }
 
 /** One mistake breaks its rule in many runs, at whatever line. A line may break several rules, and crash as well. */

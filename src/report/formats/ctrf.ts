@@ -63,6 +63,7 @@ function entry(test: TestOutcome): object {
       runs: test.runs,
       passed: test.passed,
       digest: test.shown.digest,
+      column: place?.column,
     },
   };
 }

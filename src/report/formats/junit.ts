@@ -43,7 +43,16 @@ function testCase(test: TestOutcome): string[] {
   const file = place === undefined ? {} : { file: place.file, line: place.line };
   const { seed, digest, suite, goName } = shown;
   const kind = { ...(suite && { suite }), ...(goName && { goName }) };
-  const facts = { points, earned, runs: test.runs, passed: test.passed, seed, digest, ...kind };
+  const facts = {
+    points,
+    earned,
+    runs: test.runs,
+    passed: test.passed,
+    seed,
+    digest,
+    ...kind,
+    ...(place?.column && { column: place.column }),
+  };
   return [
     `    <testcase ${attributes({ classname: `labs.${part}`, name, ...file, time: seconds(durationMs) })}>`,
     ...properties('      ', facts),

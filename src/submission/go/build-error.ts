@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { LabsError } from '../../base/errors.ts';
+import { type ErrorPlace, LabsError } from '../../base/errors.ts';
 import { troubleIn } from '../../base/machine-trouble.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { BREAKS_COMPILERS, unfinishedBuild } from '../unfinished-build.ts';
@@ -63,17 +63,24 @@ export function missingModule({ output, outside }: FailedBuild): string | undefi
 /** The error of a build, with the student's files and lines, and what to do about it. */
 export function explainBuildError(build: FailedBuild): LabsError {
   const { output, root, module } = build;
+  const lines = output
+    .split('\n')
+    .flatMap((line) => (line === '' || /^(# |go: downloading )/.test(line) ? [] : [withPath(line, build)]));
   const missing = missingModule(build);
   if (missing !== undefined) {
+    // The line of the import. Go's words about it speak of our settings.
+    const places = placesOf(lines.filter((line) => line.includes(missing))).map(({ text: _, ...place }) => place);
     const names = missing.split('/');
     const own = names.map((_, i) => names.slice(i + 1).join('/')).find((path) => existsSync(join(root, path)));
     if (own !== undefined && own !== '') {
       return new LabsError('other-module-name', `'${missing}' is imported, but go.mod calls the module '${module}'`, {
         hint: `write \`module ${missing.slice(0, -own.length - 1)}\` into go.mod, or '${module}/${own}' into the imports`,
+        places,
       });
     }
     return new LabsError('missing-module', `the package ${missing} is not on this machine`, {
       hint: `run \`go mod download\` in the folder '${shownPath(root)}'; before you submit, run \`go mod vendor -e\`, which copies the package into your code`,
+      places,
     });
   }
   const exhausted = exhaustedMachine(output);
@@ -81,9 +88,6 @@ export function explainBuildError(build: FailedBuild): LabsError {
   const end = /^fatal error: .*|\bsignal: .*/m.exec(output)?.[0];
   if (end !== undefined)
     return unfinishedBuild('compiler', { fault: 'limit', message: `ended with the error '${end}'` }, BREAKS_COMPILERS);
-  const lines = output
-    .split('\n')
-    .flatMap((line) => (line === '' || /^(# |go: downloading )/.test(line) ? [] : [withPath(line, build)]));
   const mismatch = toolchainMismatch(build, lines);
   if (mismatch !== undefined) return mismatch;
   const [, one, other] = /found packages (\S+ \(\S+\)) and (\S+ \(\S+\))/.exec(output) ?? [];
@@ -110,6 +114,7 @@ export function explainBuildError(build: FailedBuild): LabsError {
   }
   return new LabsError('build-error', `the submission does not compile\n\n${lines.slice(0, LINES_MAX).join('\n')}`, {
     hint: HINTS.find(([pattern]) => pattern.test(output))?.[1] ?? 'fix the first error; the others may follow from it',
+    places: placesOf(lines),
   });
 }
 
@@ -132,8 +137,18 @@ function toolchainMismatch(
     `the submission asks for Go ${ofDependency ?? wantedGo}, and does not compile with Go ${toolchain.version}\n\n${errors}`,
     {
       hint: `fix the first error, unless the code uses something that only the later Go has; ${howToGetGo(toolchain.version)}`,
+      places: placesOf(lines),
     },
   );
+}
+
+/** The places of the errors that are shown, from lines that {@link withPath} has made. */
+function placesOf(lines: readonly string[]): ErrorPlace[] {
+  return lines.slice(0, LINES_MAX).flatMap((shown) => {
+    const [, file, line, column, text] = /^((?:[A-Za-z]:)?[^:]+\.go):(\d+)(?::(\d+))?: (.*)$/.exec(shown) ?? [];
+    if (file === undefined) return [];
+    return { file: resolve(file), line: Number(line), column: Number(column ?? 1), text: column && text };
+  });
 }
 
 /** A line with the path of the student's file, as seen from the working directory. */

@@ -4,7 +4,7 @@ import { shownText } from '../../base/shown-text.ts';
 import { type SourcePlace, type StackMap, showPlace } from '../stack-map.ts';
 import { ownName } from './overlay.ts';
 
-const PLACE = /^(.*\()([^()\s]+\.go):(\d+)(\).*)$/;
+const PLACE = /^(.*\()([^()]+\.go):(\d+)(\).*)$/;
 /** Stand for a frame where no stack has the line: a type or its field, and the name of an RPC. */
 const DECLARATION = /^(?:field (\w+) of|type) (?:(\w+)\.)?(\w+)$/;
 const CALL = /^call of ([\w.]+)$/;

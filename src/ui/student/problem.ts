@@ -6,8 +6,8 @@ import { shownLine } from '../../base/shown-text.ts';
 import type { Problem } from '../../pages/student-data.ts';
 import type { Project } from './project.ts';
 
-/** A place as esbuild (`raft.ts:2:17:`), Go (`raft/raft.go:40:5: …`) and stacks name it. */
-const PLACE = /([^\s():]+\.(?:m?[tj]s|go|json):\d+(?::\d+)?)/;
+/** A place as build errors (`raft/raft.go:40:5: …`) and stacks name it. One at the beginning of a line may have spaces. */
+const PLACE = /((?:^[^\s():][^\n():]*(?=\.\w+:\d+:\d+: )|[^\s():]+)\.(?:[cm]?[tj]sx?|go|json):\d+(?::\d+)?)/m;
 
 type Places = Pick<Project, 'folder' | 'editor'>;
 
@@ -17,17 +17,11 @@ export function problemOf(error: unknown, places: Places): Problem {
   const [message = '', ...lines] = (
     isUsers ? error.message : `labs itself is at fault\n${(error as Error).stack}`
   ).split('\n');
-  // Go only names the line that esbuild shows.
+  // An error in Go only names its line, and one in TypeScript shows it.
   const shown = lines.some((line) => line.includes('│')) ? lines : lines.flatMap((line) => withExcerpt(line, places));
   return {
     message: message.replace(/^the submission /, 'your code '),
-    details: linked(
-      shown
-        .join('\n')
-        .replaceAll(/^✘ (?:\[ERROR\] )?/gm, '')
-        .trim(),
-      places,
-    ),
+    details: linked(shown.join('\n').trim(), places),
     hint: (isUsers && error.hint) || '',
   };
 }

@@ -41,11 +41,9 @@ describe('a submission that cannot be loaded is bad input: exit 2', () => {
         "exitCode": 2,
         "stderr": "error: the submission does not build
 
-      ✘ [ERROR] Expected identifier but found ","
-
-          raft.ts:2:17:
-            2 │   return { rpc: {, };
-              ╵                  ^
+      DIR/raft.ts:2:18: Expected identifier but found ","
+        2 │   return { rpc: {, };
+          ╵                  ^
       hint:  fix the first error; the others may follow from it",
         "stdout": "",
       }
@@ -68,7 +66,7 @@ describe('a submission that cannot be loaded is bad input: exit 2', () => {
     expect(await testRaft('export const makeraft = 1;\n')).toMatchInlineSnapshot(`
       {
         "exitCode": 2,
-        "stderr": "error: DIR/raft.ts does not export makeRaft
+        "stderr": "DIR/raft.ts:1:1: error: DIR/raft.ts does not export makeRaft
       hint:  lab 'raft' needs: export function makeRaft(env) { … }",
         "stdout": "",
       }
@@ -90,7 +88,7 @@ describe('a submission that cannot be loaded is bad input: exit 2', () => {
     expect(await testRaft(raftModule(`return ${IDLE_RAFT};`, 'const x = null;\nx.y = 1;'))).toMatchInlineSnapshot(`
       {
         "exitCode": 2,
-        "stderr": "error: loading the submission's module for 'raft' failed: TypeError: Cannot set properties of null (setting 'y')
+        "stderr": "DIR/raft.ts:2:3: error: loading the submission's module for 'raft' failed: TypeError: Cannot set properties of null (setting 'y')
           at DIR/raft.ts:2:3
       hint:  code at the top level of a module must end quickly, and must not throw",
         "stdout": "",
@@ -106,12 +104,9 @@ describe('a submission that cannot be loaded is bad input: exit 2', () => {
         "exitCode": 2,
         "stderr": "error: the submission does not build
 
-      ✘ [ERROR] 'fs' is part of Node, which a simulated server does not have [plugin labs-import-rules]
-
-          raft.ts:1:29:
-            1 │ import { readFileSync } from 'fs';
-              ╵                              ~~~~
-
+      DIR/raft.ts:1:30: 'fs' is part of Node, which a simulated server does not have
+        1 │ import { readFileSync } from 'fs';
+          ╵                              ^
         timers, Math.random, crypto, console, URL and TextEncoder are global; disk and network are provided by the lab
       hint:  fix the first error; the others may follow from it",
         "stdout": "",
@@ -123,24 +118,18 @@ describe('a submission that cannot be loaded is bad input: exit 2', () => {
     expect((await testRaft(raftModule("return import('./x.js');"))).stderr).toMatchInlineSnapshot(`
       "error: the submission does not build
 
-      ✘ [ERROR] import() of './x.js' is not possible in a submission [plugin labs-import-rules]
-
-          raft.ts:3:16:
-            3 │   return import('./x.js');
-              ╵                 ~~~~~~~~
-
+      DIR/raft.ts:3:17: import() of './x.js' is not possible in a submission
+        3 │   return import('./x.js');
+          ╵                 ^
         use an import statement at the top of the file
       hint:  fix the first error; the others may follow from it"
     `);
     expect((await testRaft(raftModule('return import(env.me);'))).stderr).toMatchInlineSnapshot(`
       "error: the submission does not build
 
-      ✘ [ERROR] This "import" expression will not be bundled because the argument is not a string literal [unsupported-dynamic-import]
-
-          raft.ts:3:9:
-            3 │   return import(env.me);
-              ╵          ~~~~~~
-
+      DIR/raft.ts:3:10: This "import" expression will not be bundled because the argument is not a string literal
+        3 │   return import(env.me);
+          ╵          ^
         import() is not possible in a submission: use an import statement at the top of the file
       hint:  fix the first error; the others may follow from it"
     `);
@@ -165,7 +154,7 @@ describe('a submission that cannot be loaded is bad input: exit 2', () => {
     expect({ exitCode, stderr }).toMatchInlineSnapshot(`
       {
         "exitCode": 2,
-        "stderr": "error: loading the submission's module for 'raft' failed: its top level did not return within 0.5 s
+        "stderr": "DIR/raft.ts:1:1: error: loading the submission's module for 'raft' failed: its top level did not return within 0.5 s
           at DIR/raft.ts:1:1
       hint:  code at the top level of a module must end quickly, and must not throw",
       }

@@ -52,9 +52,9 @@ test('a program that uses every global type-checks without the types of Node or 
 });
 
 test('what a node does not have does not type-check', () => {
-  expect(errorsIn('console.log(process, Buffer, fetch); export {};')).toMatchInlineSnapshot(`
+  expect(errorsIn('console.log(process.exit, Buffer, fetch); export {};')).toMatchInlineSnapshot(`
     [
-      "Cannot find name 'process'. Do you need to install type definitions for node? Try \`npm i --save-dev @types/node\` and then add 'node' to the types field in your tsconfig.",
+      "Property 'exit' does not exist on type '{ readonly env: Record<string, string | undefined>; }'.",
       "Cannot find name 'Buffer'. Do you need to install type definitions for node? Try \`npm i --save-dev @types/node\` and then add 'node' to the types field in your tsconfig.",
       "Cannot find name 'fetch'.",
     ]
@@ -73,5 +73,6 @@ test('exactly the globals of a node are declared', () => {
   const plain = vm.runInContext('Object.getOwnPropertyNames(globalThis)', vm.createContext()) as string[];
   const language = new Set([...plain].filter((name) => name !== 'console'));
   const names = bootNode().evaluate('Object.getOwnPropertyNames(globalThis)') as string[];
-  expect([...new Set(declared)].sort()).toEqual([...names].filter((name) => !language.has(name)).sort());
+  // The bundler provides `process.env`.
+  expect([...new Set(declared)].sort()).toEqual([...names, 'process'].filter((name) => !language.has(name)).sort());
 });

@@ -49,6 +49,7 @@ it('junit', () => {
             <property name="passed" value="0"/>
             <property name="seed" value="1"/>
             <property name="digest" value="d1"/>
+            <property name="column" value="12"/>
           </properties>
           <failure message="⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]&gt; &lt;script&gt;alert(1)&lt;/script&gt; &quot;quoted&quot; &amp; 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl" type="one vote per term">CRASH 2A/third (costs 2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]&gt; &lt;script&gt;alert(1)&lt;/script&gt; "quoted" &amp; 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
       property   one vote per term (safety): a server votes once in a term (Raft §5.2)
@@ -430,7 +431,8 @@ it('ctrf', () => {
               "seed": 1,
               "runs": 1,
               "passed": 0,
-              "digest": "d1"
+              "digest": "d1",
+              "column": 12
             }
           },
           {

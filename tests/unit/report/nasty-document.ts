@@ -92,7 +92,6 @@ export const FACTS: ReportFacts = {
   labsVersion: '1.2.3',
   startedAtMs: Date.UTC(2026, 10, 22, 20, 40, 0),
   finishedAtMs: Date.UTC(2026, 10, 22, 20, 40, 3),
-  workingFolder: '',
   environment: {
     CLASSROOM: 'cs6824',
     ASSIGNMENT: 'raft',

@@ -132,9 +132,16 @@ describe('github', () => {
   });
 
   it('points to the file from the root of the repository', () => {
-    expect(render('github', NASTY, { ...FACTS, workingFolder: 'labs/raft' })).toContain(
-      '::error file=labs/raft/my code/raft%2C v2%3A1.ts,line=87,col=12,',
-    );
+    expect(
+      render('github', NASTY, { ...FACTS, repository: { path: '/repo', workingFolder: '/repo/labs/raft' } }),
+    ).toContain('::error file=labs/raft/my code/raft%2C v2%3A1.ts,line=87,col=12,');
+  });
+
+  it('points to a file of the repository that lies outside the working directory, and to none elsewhere', () => {
+    const facts = { ...FACTS, repository: { path: '/repo', workingFolder: '/repo/src/raft' } };
+    const fault = failure({ stack: ['at /other/a.go:1', 'at /repo/src/labgob/b.go:2'] });
+    const document = documentOf([part('2A', [run({ status: 'failed', failure: fault })])]);
+    expect(render('github', document, facts)).toContain('::error file=src/labgob/b.go,line=2,');
   });
 
   it('keeps replay and hint within the 4,096 characters that the runner shows', () => {

@@ -23,12 +23,16 @@ export function otherSignature(own: string, packages: readonly CalledPackage[], 
   const named = all.filter((difference) => isNamedIn(errors.join('\n'), difference));
   const shown = named.length > 0 ? named : all.filter(({ part }) => part !== 'other');
   const folder = shown[0]?.folder ?? own;
-  const lines = shown.length > 0 ? shown.filter((each) => each.folder === folder).flatMap(linesOf) : errors;
+  const told = shown.filter((each) => each.folder === folder);
+  const lines = told.length > 0 ? told.flatMap(linesOf) : errors;
   return new LabsError(
     'missing-function',
     `the package '${basename(folder)}' differs from ${KNOWN_HAND_OUTS}:${lines.map((line) => `\n  ${line}`).join('')}`,
     {
       hint: `if your handout is newer than labs, or from another course, run its own tests: \`labs go test ${packageWord(own)}\`. If you have changed a name, a parameter or a result yourself, change it back`,
+      places: told.flatMap(({ found }) =>
+        found === undefined ? [] : { file: found.file, line: found.line, column: 1 },
+      ),
     },
   );
 }
