@@ -23,14 +23,15 @@ export function classWarnings({ run, submissions }: Pick<ClassDocument, 'run' | 
       `these grades come from ${go}, which may judge the same code differently; \`labs regrade\` regrades everybody with one release`,
     );
   const isUnbuilt = withCode.every(({ problem, earned }) => problem !== null && earned === 0);
-  if (isUnbuilt && new Set(withCode.map(({ digest }) => digest)).size >= UNBUILT_MIN) {
+  const blocked = setUpWarnings(submissions);
+  if (isUnbuilt && blocked.length === 0 && new Set(withCode.map(({ digest }) => digest)).size >= UNBUILT_MIN) {
     warnings.push(
       `no submission could be run for ${run.parts.join(', ')} of ${run.course}: check --course and --parts`,
     );
   }
   const { parts = [], tests = [] } = submissions[0] ?? {};
   const graded = parts.map((part) => ({ ...part, tests: tests.filter(({ id }) => partOf(id) === part.id) }));
-  return [...warnings, ...recountWarnings({ ...run, parts: graded }), ...setUpWarnings(submissions)];
+  return [...warnings, ...recountWarnings({ ...run, parts: graded }), ...blocked];
 }
 
 /** The versions of a program that graded the class, each with its students; undefined unless there are several. */
@@ -64,14 +65,16 @@ export function recountWarnings({
   });
 }
 
-/** The whole reasons for which code could not be built through no fault of its own, such as a Go that does not work. */
+/** The whole reasons for which code has no verdict through no fault of its own, such as a full disk or a Go that does not work. */
 function setUpWarnings(submissions: ClassDocument['submissions']): string[] {
   const blocked = submissions.flatMap(({ id, report }) => {
     const tests = report.parts.flatMap((part) => part.tests);
     const failure = tests.find(
-      ({ status, failure }) => status === 'inconclusive' && failure?.kind === 'build',
+      ({ status, failure }) => status === 'harness-error' || (status === 'inconclusive' && failure?.kind === 'build'),
     )?.failure;
-    return failure ? [{ id, reason: [...new Set([failure.message, failure.actual])].join('\n') }] : [];
+    if (!failure) return [];
+    const detail = failure.kind === 'build' ? failure.actual : failure.hint;
+    return [{ id, reason: [...new Set([failure.message, detail].filter(Boolean))].join('\n') }];
   });
   return [...groupBy(blocked, ({ reason }) => reason)].slice(0, TOLD_MAX).map(([reason, all]) => {
     const ids = firstNames(
