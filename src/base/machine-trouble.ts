@@ -118,7 +118,7 @@ function troubleOf(error: NodeJS.ErrnoException & { dest?: string }): Trouble | 
     case 'EACCES':
     case 'EPERM':
     case 'EROFS':
-      return path !== undefined && isIn(tmpdir(), String(path)) ? ofTemporaryFolder() : undefined;
+      return path !== undefined && isTemporary(String(path)) ? ofTemporaryFolder() : undefined;
     case 'EMFILE':
     case 'ENFILE':
       return ofResources('too many files are open', 'raise the limit with `ulimit -n`, or use fewer --jobs');
@@ -158,7 +158,7 @@ function ofDisk(reason: string, path: string | undefined, remedy?: string): Trou
   const alternative =
     folder === undefined || isIn(cacheHome(), folder)
       ? ' (`labs cache --clear` empties the cache)'
-      : /^($|labs-)/.test(relative(tmpdir(), folder))
+      : isTemporary(folder)
         ? ', or set TMPDIR to a folder on another disk'
         : '';
   return {
@@ -210,6 +210,11 @@ function folderOf(path: string): string {
 
 function cacheHome(): string {
   return join(process.env.XDG_CACHE_HOME || join(process.env.HOME ?? homedir(), '.cache'), 'labs');
+}
+
+/** True for the folder for temporary files, and for what labs makes in it. */
+function isTemporary(path: string): boolean {
+  return /^($|labs-)/.test(relative(tmpdir(), path));
 }
 
 function isIn(folder: string, path: string): boolean {

@@ -84,7 +84,10 @@ export function runProgram(jail: Jail, program: JailedProgram & RunLimits, input
       if (reason === undefined && code === 0) return resolve(Buffer.concat(output));
       const how = signal ?? signalBehind(code) ?? `exit code ${code}`;
       if (how === 'SIGXCPU') return fail('limit', `used more than ${limits.cpuS} s of CPU time`);
-      if (/out of memory|heap limit/i.test(said)) return fail('limit', `used more than ${limits.dataMb} MB of memory`);
+      if (said.startsWith('prlimit: '))
+        return fail('not-started', `cannot get its limits, since ulimit is lower: ${said.trim()}`);
+      if (/out of memory|heap limit|bad_alloc|cannot allocate memory/i.test(said))
+        return fail('limit', `used more than ${limits.dataMb} MB of memory`);
       if (reason !== undefined) return reject(reason);
       const trouble = troubleIn(said);
       const fault = how === 'SIGKILL' || trouble !== undefined ? 'stopped' : 'limit';

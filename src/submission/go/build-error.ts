@@ -31,8 +31,8 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
 
 /** The error for an output of the `go` command that shows a shortage of the machine. */
 export function exhaustedMachine(output: string): LabsError | undefined {
-  // A line that is indented or names a place in a Go file may quote the submission.
-  return troubleIn(output.match(/^(?!\s|.*\.go:\d).*/gm)?.join('\n') ?? '');
+  // A line that is indented or names a place in a Go file may quote the submission. A fatal error may come of its size.
+  return troubleIn(output.match(/^(?!\s|fatal error:|.*\.go:\d).*/gm)?.join('\n') ?? '');
 }
 
 export interface FailedBuild {
