@@ -129,8 +129,8 @@ hint:  name a file in a folder that exists and may be written
     const attempts = [
       ['init', below],
       ['ci', '--reports', below],
-      ['grade', join(home, 'class'), '--out', below],
-      ['grade', join(home, 'class'), '--out', join(home, 'file')],
+      ['grade', join(home, 'class'), '--out', below, '--allow-weaker-jail'],
+      ['grade', join(home, 'class'), '--out', join(home, 'file'), '--allow-weaker-jail'],
       ['export', 'gradescope', '--out', below],
     ];
     const refused = await Promise.all(attempts.map((args) => refusal(...args)));

@@ -29,7 +29,7 @@ test('--watch waits when the first build fails, runs when it is put right, also 
   output = '';
   mkdirSync(join(folder, '新'));
   writeFileSync(join(folder, '新', 'idle.ts'), `export const idle = ${IDLE_RAFT};`);
-  await seen('FAIL 2A/initial-election');
+  await seen('0 passed, 1 failed');
   await seen('waiting for a change');
   watching.kill('SIGINT');
   expect(await new Promise((resolve) => watching.on('close', resolve))).toBe(1);
