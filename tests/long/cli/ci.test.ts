@@ -2,9 +2,10 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { XMLValidator } from 'fast-xml-parser';
 import { describe, expect, it } from 'vitest';
-import { reportSchema } from '../../src/report/schema.ts';
-import { buggyReference, votesTwice } from '../scenario/search/buggy.ts';
-import { folderWith, IDLE_RAFT, labs, raftModule } from './labs.ts';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { reportSchema } from '../../../src/report/schema.ts';
+import { folderWith, IDLE_RAFT, labs, raftModule } from '../../cli/labs.ts';
+import { buggyReference, votesTwice } from '../../scenario/search/buggy.ts';
 
 /** Fails every test at once. */
 const BROKEN = raftModule('throw new Error(`no Raft yet`);');
@@ -99,14 +100,7 @@ describe('labs ci', () => {
 
   it('passes with exit 0, and prints nothing but the report for a program', async () => {
     const { cwd, env } = step({});
-    const args = [
-      'ci',
-      '2A',
-      '--seeds',
-      '1',
-      '--submission',
-      join(import.meta.dirname, '..', '..', 'reference', 'labs'),
-    ];
+    const args = ['ci', '2A', '--seeds', '1', '--submission', packagePath('reference', 'labs')];
     const { exitCode, stdout } = await labs([...args, '--reporter', 'json'], { cwd, env });
     expect(exitCode).toBe(0);
     expect(reportSchema.parse(JSON.parse(stdout)).summary).toMatchObject({ passed: 10, earned: 13 });

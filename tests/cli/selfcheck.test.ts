@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { labs } from '../../cli/in-process.ts';
-import { folderWith } from '../../cli/labs.ts';
+import { labs } from './in-process.ts';
+import { folderWith } from './labs.ts';
 
 const FEW = ['--seeds', '1', '--reference-seeds', '0'];
 

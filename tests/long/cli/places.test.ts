@@ -1,8 +1,8 @@
 import { readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { labs } from './in-process.ts';
-import { folderWith, IDLE_RAFT, raftModule } from './labs.ts';
+import { labs } from '../../cli/in-process.ts';
+import { folderWith, IDLE_RAFT, raftModule } from '../../cli/labs.ts';
 
 const ONE = ['2A/initial-election', '--course', '2022', '--seeds', '1', '--jobs', '1'];
 const FORMATS = ['text', 'json', 'github', 'junit', 'ctrf'];

@@ -3,8 +3,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { packagePath } from '../../src/base/package-path.ts';
-import { folderWith, raftModule } from './labs.ts';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { folderWith, raftModule } from '../../cli/labs.ts';
 
 interface Step {
   id?: string;

@@ -2,11 +2,11 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { drawMutants } from '../../../bench/bugs/draw-mutants.mjs';
-import { ownFiles } from '../../../bench/bugs/own-files.mjs';
-import { readSubjects } from '../../../bench/bugs/read-subjects.mjs';
-import { ResultsFile } from '../../../bench/bugs/results-file.mjs';
-import { changeFiles } from '../../../bench/change-files.mjs';
+import { drawMutants } from '../../bench/bugs/draw-mutants.mjs';
+import { ownFiles } from '../../bench/bugs/own-files.mjs';
+import { readSubjects } from '../../bench/bugs/read-subjects.mjs';
+import { ResultsFile } from '../../bench/bugs/results-file.mjs';
+import { changeFiles } from '../../bench/change-files.mjs';
 
 function folderWith(files: Record<string, string>): string {
   const folder = mkdtempSync(join(tmpdir(), 'subject-'));
