@@ -81,8 +81,7 @@ test('a program that was handed in gets no module from outside its folder', () =
     'go.work': 'use ./bob',
   });
   symlinkSync(join(folder, 'bob'), join(folder, 'ann/link'));
-  const modules = (top?: string) =>
-    Object.keys(moduleOf(join(folder, 'ann/echo/main.go'), top).standalone?.localModules ?? {});
+  const modules = (top?: string) => Object.keys(moduleOf(join(folder, 'ann/echo/main.go'), top).localModules ?? {});
   expect(modules()).toEqual(['bob', 'a', 'b', 'c']);
   expect(modules(join(folder, 'ann'))).toEqual(['a']);
 });

@@ -2,19 +2,22 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
+import { known } from '../../src/base/assert.ts';
 import { packagePath } from '../../src/base/package-path.ts';
+import { findSubmission } from '../../src/submission/find-submission.ts';
 import { commonModulesFolder } from '../../src/submission/go/common-modules.ts';
 import { compileInJail, LIMITS } from '../../src/submission/go/compile-in-jail.ts';
 import { minorVersion } from '../../src/submission/go/go-versions.ts';
 import { findHandOut, type HandOut } from '../../src/submission/go/hand-out.ts';
-import { loadGo } from '../../src/submission/go/load-go.ts';
 import { preparationTool } from '../../src/submission/go/preparation-tool.ts';
 import { standardPackages } from '../../src/submission/go/standard-packages.ts';
 import { findToolchain } from '../../src/submission/go/toolchain.ts';
+import { LAB_ENTRIES } from '../../src/submission/lab-entries.ts';
 import { folderWith } from '../cli/labs.ts';
 import { hasGo } from '../go/has-go.ts';
 import { HAS_JAIL, JAIL } from '../hostile/grade-hostile.ts';
 
+const RAFT = LAB_ENTRIES.filter(({ name }) => name === 'raft');
 const CANARY = 'canary-77c0';
 
 /** Another student's work, and a program that leaves a mark when it runs. */
@@ -147,7 +150,11 @@ it.skipIf(!HAS_JAIL || !hasGo())('the compiler reads nothing of others, runs not
   for (const [name, attack] of Object.entries(ATTACKS)) {
     const handOut = handOutOf(attack);
     try {
-      const { codePath } = await loadGo(handOut, 'raft', JAIL);
+      const { codePath } = known(
+        (await findSubmission(handOut.root, { labs: RAFT, isHandedIn: true }).load(RAFT, { jail: JAIL })).bundleFiles
+          .raft,
+        'bundle',
+      );
       told[name] = readFileSync(codePath, 'latin1').includes(CANARY) ? 'reads the canary' : 'compiles';
     } catch (error) {
       const { message } = error as Error;
@@ -164,7 +171,7 @@ it.skipIf(!HAS_JAIL || !hasGo())('the compiler reads nothing of others, runs not
         "a file of another’s, embedded": "raft/more.go:5:1: a submission cannot embed files",
         "a folder of another’s behind a link": "the submission does not compile",
         "a module of another’s by a workspace": "the submission does not compile",
-        "a module of another’s by replace": "DIR/go.mod replaces the module other",
+        "a module of another’s by replace": "the folder of the module other is not in the submission",
         "a toolchain and flags of its own": "compiles",
         "code in C": "raft/more.go:4:8: a submission cannot use C",
         "code in C in a package of the course": "the submission does not compile",

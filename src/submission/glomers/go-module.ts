@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import type { HandOut } from '../go/hand-out.ts';
 import { GO_MAIN, readSource } from './find-programs.ts';
 
@@ -15,8 +15,15 @@ export function moduleOf(file: string, top: string | undefined): HandOut {
   const otherMains = readdirSync(folder)
     .filter((name) => name.endsWith('.go') && name !== basename(file) && GO_MAIN.test(readSource(join(folder, name))))
     .map((name) => relative(root, join(folder, name)));
-  const standalone = { main: relative(root, folder) || '.', otherMains, localModules: localModules(root, top) };
-  return { root, moduleFolder: root, raft: 'raft', controller: 'shardctrler', standalone };
+  const standalone = { main: relative(root, folder) || '.', otherMains };
+  return {
+    root,
+    moduleFolder: root,
+    raft: 'raft',
+    controller: 'shardctrler',
+    localModules: localModules(root, top),
+    standalone,
+  };
 }
 
 /** The nearest folder from `start` upwards that has a file. */
@@ -29,21 +36,48 @@ export function moduleName(folder: string): string | undefined {
   return /^module[ \t]+"?([^\s"]+)/m.exec(readSource(join(folder, 'go.mod')))?.[1];
 }
 
-/** Name → folder of the modules that `go.work` uses, and of those that `go.mod` replaces by a folder. */
+/** The words after a verb in `go.mod` or `go.work`, for each line of it, also within its blocks. */
+export function directivesIn(path: string, verb: 'use' | 'replace' | 'require'): string[][] {
+  let block: string | undefined;
+  return readSource(path)
+    .split('\n')
+    .flatMap((line) => {
+      const tokens = line.match(/"(?:\\.|[^"\\])*"|`[^`]*`|\/\/.*|[()]|(?:(?!\/\/)[^\s()])+/g) ?? [];
+      const words = tokens.filter((token) => !token.startsWith('//'));
+      if (words.at(-1) === '(' || words[0] === ')') {
+        block = words[0] === ')' ? undefined : words[0];
+        return [];
+      }
+      const [first, ...rest] = block === undefined ? words : [block, ...words];
+      const unquoted = (word: string) => (/^["`]/.test(word) ? word.slice(1, -1).replaceAll('\\\\', '\\') : word);
+      return first === verb && rest.length > 0 ? [rest.map(unquoted)] : [];
+    });
+}
+
+/**
+ * Name → folder of the modules that `go.work` uses, and of those that it or `go.mod` replaces by a folder.
+ *
+ * @param top the folder outside of which no module is taken, wherever links lead; undefined: there is no such limit.
+ */
 export function localModules(root: string, top: string | undefined): Record<string, string> {
   const workspace = folderWith('go.work', root, top) ?? root;
-  const used = [...readSource(join(workspace, 'go.work')).matchAll(/^(?:use)?[ \t]+([\w.][\w./-]*)/gm)];
-  const replaced = [...readSource(join(root, 'go.mod')).matchAll(/^(?:replace)?[ \t]+(\S+)(?: v\S+)? => ([./]\S*)/gm)];
+  const replacedIn = (folder: string, file: string) =>
+    directivesIn(join(folder, file), 'replace').flatMap((words) =>
+      // Only a folder has no version after it.
+      words.at(-2) === '=>' ? { name: words[0], path: resolve(folder, words.at(-1) ?? '') } : [],
+    );
+  const used = directivesIn(join(workspace, 'go.work'), 'use');
   const named = [
-    ...used.map(([, way = '']) => ({ name: undefined, path: resolve(workspace, way) })),
-    ...replaced.map(([, name, way = '']) => ({ name, path: resolve(root, way) })),
+    ...used.map(([way = '']) => ({ name: undefined, path: resolve(workspace, way) })),
+    ...replacedIn(root, 'go.mod'),
+    ...replacedIn(workspace, 'go.work'),
   ];
   return Object.fromEntries(
     named.flatMap(({ name, path }) => {
-      const folder = existsSync(path) ? realpathSync.native(path) : root;
+      const folder = existsSync(path + sep) ? realpathSync.native(path) : root;
       if (folder === root || (top !== undefined && relative(top, folder).startsWith('..'))) return [];
       const module = name ?? moduleName(folder);
-      return module === undefined ? [] : [[module, folder]];
+      return module === undefined || module === moduleName(root) ? [] : [[module, folder]];
     }),
   );
 }

@@ -1,11 +1,13 @@
 import { execFile } from 'node:child_process';
-import { lstatSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { LabsError } from '../../base/errors.ts';
 import { addToCachedFolder, openCachedFolder } from '../cache.ts';
+import { readSource } from '../glomers/find-programs.ts';
+import { directivesIn } from '../glomers/go-module.ts';
 import { minorVersion } from './go-versions.ts';
 import type { HandOut } from './hand-out.ts';
 import { type Toolchain, withoutAddresses } from './toolchain.ts';
@@ -35,7 +37,7 @@ const COMMON = new Set([
   'golang.org/x/sys',
 ]);
 
-const REQUIREMENT = /^(?:require)?[ \t]*(\S+)[ \t]+(v\d+\.\d+\.\d+[\w.+-]{0,60})\s/gm;
+const VERSION = /^v\d+\.\d+\.\d+[\w.+-]{0,60}$/;
 /** Since then Go reads only the part of the graph of modules that a build needs. */
 const PRUNES_MINOR = 17;
 const DOWNLOADS = 'go-downloads';
@@ -57,25 +59,40 @@ export function commonModulesFolder(): string {
  * @returns false when the hand-out requires none.
  * @throws LabsError when one cannot be had.
  */
-export async function fetchCommonModules({ moduleFolder }: HandOut, toolchain: Toolchain): Promise<boolean> {
-  const path = join(moduleFolder, 'go.mod');
-  const text = lstatSync(path, { throwIfNoEntry: false })?.isFile() ? `${readFileSync(path, 'utf8')}\n` : '';
-  const required = [...text.matchAll(REQUIREMENT)].map(([, name = '', version]) => [name, version] as const);
-  const versions = new Map(required.filter(([name]) => COMMON.has(name)));
-  if (versions.size === 0) return false;
-  const minor = Math.min(minorVersion(/^go +(\S+)/m.exec(text)?.[1] ?? '1.16'), PRUNES_MINOR);
-  const lines = ['module common', `go 1.${minor}`, ...[...versions].map((pair) => `require ${pair.join(' ')}`)];
+export async function fetchCommonModules(handOut: HandOut, toolchain: Toolchain): Promise<boolean> {
+  const path = join(handOut.moduleFolder, 'go.mod');
+  const ofOthers = Object.values(handOut.localModules ?? {}).map((folder) => join(folder, 'go.mod'));
+  // Go reads the go.mod of every version that is required. A replace line stands for all of them.
+  const pinned = directivesIn(path, 'replace').map((words) => words.slice(-2));
+  const replaced = new Set([...pinned.map(([name]) => name), ...Object.keys(handOut.localModules ?? {})]);
+  const required = [path, ...ofOthers].flatMap((each) => directivesIn(each, 'require'));
+  const versions = [...pinned, ...required.filter(([name]) => !replaced.has(name))].flatMap(
+    ([name = '', version = '']) => (COMMON.has(name) && VERSION.test(version) ? { name, version } : []),
+  );
+  if (versions.length === 0) return false;
+  const minor = Math.min(minorVersion(/^go +(\S+)/m.exec(readSource(path))?.[1] ?? '1.16'), PRUNES_MINOR);
+  const lines = [
+    'module common',
+    `go 1.${minor}`,
+    ...versions.map(({ name, version }) => `require ${name} ${version}`),
+  ];
   const { environment, proxies } = toolchain;
   const sources = { GOPROXY: [pathToFileURL(commonModulesFolder()).href, ...proxies].join(), GONOPROXY: 'none' };
   const cwd = mkdtempSync(join(tmpdir(), 'labs-go-'));
   const env = { ...process.env, ...environment, ...sources, GOMODCACHE: join(cwd, '_modules') };
-  const go = (...args: string[]) =>
-    promisify(execFile)('go', [...args, '-modcacherw', ...versions.keys()], { cwd, env, timeout: DOWNLOAD_MS });
+  const go = (verb: readonly string[], names: readonly string[]) =>
+    promisify(execFile)('go', [...verb, '-modcacherw', ...new Set(names)], { cwd, env, timeout: DOWNLOAD_MS });
   try {
     writeFileSync(join(cwd, 'go.mod'), `${lines.join('\n')}\n`);
-    await go('mod', 'download');
+    await go(
+      ['mod', 'download'],
+      versions.map(({ name, version }) => `${name}@${version}`),
+    );
     // An older go.mod does not name what its modules need.
-    await go('list', '-mod=mod', '-e', '-deps');
+    await go(
+      ['list', '-mod=mod', '-e', '-deps'],
+      versions.map(({ name }) => name),
+    );
     addToCachedFolder(DOWNLOADS, join(env.GOMODCACHE, 'cache', 'download'));
     return true;
   } catch (cause) {

@@ -41,8 +41,8 @@ export async function compileInJail(
     packages,
     commonModules,
     handOut.moduleFolder,
+    ...Object.values(handOut.localModules ?? {}),
   ];
-  if (handOut.standalone) readable.push(...Object.values(handOut.standalone.localModules));
   const script = {
     name: COMPILE_SCRIPT,
     // Everything else over the folder for temporary files: it may be in there.

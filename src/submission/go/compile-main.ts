@@ -4,6 +4,7 @@ import { requireOrdinaryFiles } from '../ordinary-files.ts';
 import { type CompileRequest, compileGo } from './compile.ts';
 
 void answerRequest(async (request: CompileRequest) => {
-  requireOrdinaryFiles(request.handOut.root);
+  const { root, localModules = {} } = request.handOut;
+  for (const folder of [root, ...Object.values(localModules)]) requireOrdinaryFiles(folder);
   return compileGo(request);
 });

@@ -1,9 +1,12 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { join, posix, relative } from 'node:path';
+import { join, posix, relative, sep } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
+import { readSource } from '../glomers/find-programs.ts';
+import { directivesIn } from '../glomers/go-module.ts';
 import { howToGetGo, isLater, minorVersion } from './go-versions.ts';
 import type { HandOut } from './hand-out.ts';
+import { goFiles } from './overlay.ts';
 import type { Toolchain } from './toolchain.ts';
 
 /** The part of a `go.mod` that matters for the build. */
@@ -18,8 +21,12 @@ export interface ModuleFile {
   /** Path → path of a copy that asks for no later Go than the toolchain. */
   lowered: Readonly<Record<string, string>>;
   requires: readonly { path: string; version: string }[];
-  /** Further lines, which only `labs go test` obeys: settings of Go's runtime, and forks of modules. */
-  directives: readonly string[];
+  /** The modules that are replaced by other modules or versions, each with its line. */
+  forks: readonly { path: string; line: string }[];
+  /** The modules that are replaced by a folder which the build cannot have. */
+  unreachable: readonly string[];
+  /** Lines with settings of Go's runtime, which only `labs go test` obeys. */
+  settings: readonly string[];
 }
 
 interface GoModJson {
@@ -46,16 +53,19 @@ const GO_LINE = /^([ \t]*go[ \t]+|## .*\bgo )(1\.\d\w*(?:\.\d+)?)/m;
 /** Directives that an older Go may not know, and that no build needs. */
 const LATER_DIRECTIVES = /^(toolchain|tool|ignore|godebug)[ \t]*(\([^)]*\)|[ \t].*)/gm;
 
+const COMMENT = /\/\/.*|\/\*[\s\S]*?\*\//g;
+const IMPORTS = /^import\b[ \t]*(\([^)]*\)|.*)/gm;
+
 /** The module that a hand-out until 2020 becomes. */
 const OWN_NAME = '6.824';
 
 /**
  * Reads a module's `go.mod` as Go does.
  *
- * @throws LabsError when it is malformed, wants a newer language than there is, or replaces modules.
+ * @throws LabsError when it is malformed, or wants a newer language than there is.
  */
 export function readModuleFile(
-  { root, moduleFolder, standalone }: HandOut,
+  { root, moduleFolder, localModules = {}, outsideModules = [], standalone }: HandOut,
   toolchain: Toolchain,
   workFolder: string,
 ): ModuleFile {
@@ -70,7 +80,9 @@ export function readModuleFile(
       wantedGo: language,
       lowered: {},
       requires: [],
-      directives: [],
+      forks: [],
+      unreachable: [],
+      settings: [],
     };
   }
   const wantedGo = GO_LINE.exec(readFileSync(path, 'utf8'))?.[2] ?? '1.16';
@@ -79,9 +91,7 @@ export function readModuleFile(
       hint: howToGetGo(toolchain.version),
     });
   }
-  const files = [moduleFolder, ...Object.values(standalone?.localModules ?? {})].map((folder) =>
-    join(folder, 'go.mod'),
-  );
+  const files = [moduleFolder, ...Object.values(localModules)].map((folder) => join(folder, 'go.mod'));
   const lowered = loweredFiles([...files, join(moduleFolder, 'vendor', 'modules.txt')], toolchain, workFolder);
   let content: GoModJson;
   try {
@@ -95,17 +105,17 @@ export function readModuleFile(
     });
   }
   // In a workspace, go.mod need not name the other modules.
-  const local = Object.keys(standalone?.localModules ?? {})
+  const local = Object.keys(localModules)
     .filter((path) => !content.Require?.some(({ Path }) => Path === path))
-    .map((Path) => ({ Path, Version: 'v0.0.0' }));
+    .map((Path) => ({ Path, Version: `v${/\/v([1-9]\d*)$/.exec(Path)?.[1] ?? 0}.0.0` }));
   const name = content.Module?.Path ?? '';
   // Go ignores a line that replaces the module itself.
-  const replaced = content.Replace?.find(({ Old }) => Old.Path !== name);
-  if (replaced !== undefined && standalone === undefined) {
-    throw new LabsError('refused-replace', `${path} replaces the module ${replaced.Old.Path}`, {
-      hint: 'remove the replace line: a submission is compiled from its own folder alone',
-    });
-  }
+  const replaced = (content.Replace ?? []).filter(({ Old }) => Old.Path !== name);
+  const named = ({ Path, Version = '' }: ModuleVersion) => `${JSON.stringify(Path)} ${Version}`;
+  const forks = replaced.flatMap(({ Old, New }) =>
+    New.Version ? { path: Old.Path, line: `replace ${named(Old)} => ${named(New)}` } : [],
+  );
+  const inFolders = replaced.flatMap(({ Old, New }) => (New.Version ? [] : Old.Path));
   return {
     name,
     prefix: posix.join(name, relative(moduleFolder, root)),
@@ -113,16 +123,16 @@ export function readModuleFile(
     wantedGo,
     lowered,
     requires: [...(content.Require ?? []), ...local].map(({ Path, Version }) => ({ path: Path, version: Version })),
-    directives: standalone?.goTest === undefined ? [] : directivesOf(content),
+    forks: standalone !== undefined && standalone.goTest === undefined ? [] : forks,
+    unreachable:
+      standalone === undefined
+        ? [...inFolders, ...outsideModules].filter((each) => !Object.hasOwn(localModules, each))
+        : [],
+    settings:
+      standalone?.goTest === undefined
+        ? []
+        : (content.GoDebug ?? []).map(({ Key, Value }) => `godebug ${Key}=${Value}`),
   };
-}
-
-function directivesOf({ GoDebug, Replace }: GoModJson): string[] {
-  const named = ({ Path, Version = '' }: ModuleVersion) => `${JSON.stringify(Path)} ${Version}`;
-  return [
-    ...(GoDebug ?? []).map(({ Key, Value }) => `godebug ${Key}=${Value}`),
-    ...(Replace ?? []).flatMap(({ Old, New }) => (New.Version ? `replace ${named(Old)} => ${named(New)}` : [])),
-  ];
 }
 
 /** The latest answer of Go: few edits change `go.mod`. */
@@ -157,26 +167,67 @@ function loweredFiles(paths: readonly string[], { version }: Toolchain, workFold
   );
 }
 
+/** Tells whether an import path belongs to a module. */
+export function isIn(module: string, name: string): boolean {
+  return `${name}/`.startsWith(`${module}/`);
+}
+
+/** The packages that a program imports from outside its module, together with those that its local modules import. */
+export function withLocalImports({ localModules = {} }: HandOut, outside: readonly string[]): string[] {
+  const modules = Object.entries(localModules).sort(([a], [b]) => b.length - a.length);
+  const names = new Set(outside);
+  for (const name of names) {
+    const [module, top] = modules.find(([each]) => isIn(each, name)) ?? [];
+    if (module === undefined || top === undefined) continue;
+    const folder = join(top, name.slice(module.length));
+    const files = existsSync(folder + sep) ? goFiles(folder) : [];
+    const texts = files.filter((file) => !file.endsWith('_test.go')).map((file) => readSource(join(folder, file)));
+    const imports = texts.flatMap((text) => text.replaceAll(COMMENT, '').match(IMPORTS) ?? []).join('\n');
+    for (const [, path = ''] of imports.matchAll(/["`]([\w][^"`\s]*)["`]/g)) {
+      if (/^[^/]*\./.test(path) || modules.some(([each]) => isIn(each, path))) names.add(path);
+    }
+  }
+  return [...names];
+}
+
+/** The names of the modules that the local modules of a hand-out require. */
+export function requiredByLocalModules({ localModules = {} }: HandOut): string[] {
+  return Object.values(localModules).flatMap((top) =>
+    directivesIn(join(top, 'go.mod'), 'require').map(([name = '']) => name),
+  );
+}
+
 /**
- * Writes a `go.mod` for the build, with its `go.sum` beside it, and returns its path. Modules that only the course's
- * tester imports are left out, so that nobody has to fetch them.
+ * Writes a `go.mod` for the build, with its `go.sum` beside it, and returns its path. A lab's has no requirement on a folder
+ * that the lab does not import, and none at all if only the course's tester has any, so that nobody has to fetch them.
+ *
+ * @throws LabsError if the program imports a module from a folder that it cannot have.
  */
 export function writeModuleFile(
   folder: string,
-  { moduleFolder, standalone }: HandOut,
+  { moduleFolder, localModules = {}, standalone }: HandOut,
   module: ModuleFile,
   outside: readonly string[],
 ): string {
+  const isImported = (path: string) => outside.some((name) => isIn(path, name));
+  const refused = module.unreachable.find(isImported);
+  if (refused !== undefined) {
+    throw new LabsError('refused-replace', `the folder of the module ${refused} is not in the submission`, {
+      hint: 'move it into the submission, and correct its path in go.mod or go.work',
+    });
+  }
+  const isInFolder = (path: string) => Object.hasOwn(localModules, path) || module.unreachable.includes(path);
+  const requires = module.requires.filter(
+    ({ path }) => standalone !== undefined || (isInFolder(path) ? isImported(path) : outside.length > 0),
+  );
   const path = join(folder, 'labs.mod');
-  const requires = outside.length === 0 && standalone === undefined ? [] : module.requires;
   const lines = [
     `module ${JSON.stringify(module.name)}`,
     `go ${module.language}`,
     ...requires.map(({ path: name, version }) => `require ${JSON.stringify(name)} ${version}`),
-    ...Object.entries(standalone?.localModules ?? {}).map(
-      (pair) => `replace ${pair.map((text) => JSON.stringify(text)).join(' => ')}`,
-    ),
-    ...module.directives,
+    ...Object.entries(localModules).map((pair) => `replace ${pair.map((text) => JSON.stringify(text)).join(' => ')}`),
+    ...module.forks.flatMap(({ path: name, line }) => (Object.hasOwn(localModules, name) ? [] : line)),
+    ...module.settings,
   ];
   writeFileSync(path, `${lines.join('\n')}\n`);
   const sums = join(moduleFolder, 'go.sum');

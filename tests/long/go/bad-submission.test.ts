@@ -26,7 +26,6 @@ describe.skipIf(!hasGo())('a submission in Go that cannot be built', () => {
     expect({
       'another module name': messageAfter('go.mod', (text) => text.replace('6.824', 'my-labs')),
       'a malformed go.mod': messageAfter('go.mod', (text) => `${text}\nrequire what`),
-      'a replaced module': messageAfter('go.mod', (text) => `${text}\nreplace example.org/log => ../log\n`),
       'a module that is not here': messageAfter('raft/log.go', (text) =>
         text.replace('package raft', 'package raft\n\nimport _ "example.org/log"'),
       ),
@@ -55,9 +54,6 @@ describe.skipIf(!hasGo())('a submission in Go that cannot be built', () => {
       ",
         "a module that is not here": "error: the package example.org/log is not on this machine
       hint:  run \`go mod download\` in the folder '.'; before you submit, run \`go mod vendor -e\`, which copies the package into your code
-      ",
-        "a replaced module": "error: DIR/src/go.mod replaces the module example.org/log
-      hint:  remove the replace line: a submission is compiled from its own folder alone
       ",
         "another module name": "error: '6.824/labgob' is imported, but go.mod calls the module 'my-labs'
       hint:  write \`module 6.824\` into go.mod, or 'my-labs/labgob' into the imports

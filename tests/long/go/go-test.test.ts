@@ -159,7 +159,9 @@ func TestB(t *testing.T) {}`;
     expect((await labs(['go', 'test'], { cwd })).stdout).toContain('a_test.go:3: own\n');
     writeFileSync(join(cwd, 'own.go'), `${own}const system = mistyped`);
     expect((await labs(['go', 'test'], { cwd })).stderr).toContain('own.go:4:16: undefined: mistyped');
-    writeFileSync(join(cwd, 'own.go'), `${own}import "syscall"\nvar system = syscall.Flock(-1, 0)`);
+    writeFileSync(join(cwd, 'own.go'), `${own}import "syscall"\nvar system = syscall.Mistyped`);
+    expect((await labs(['go', 'test', '-vet=off'], { cwd })).stderr).toContain('undefined: syscall.Mistyped');
+    writeFileSync(join(cwd, 'own.go'), `${own}import sys "syscall"\nvar system = sys.Flock(-1, 0)`);
     expect((await labs(['go', 'test'], { cwd })).stdout).toMatch(/a_test\.go:3: other\n.*\nlabs: own\.go is left out/);
   });
 
@@ -170,6 +172,25 @@ func TestB(t *testing.T) {}`;
         'package a\nimport "testing"\nfunc TestA(t *testing.T) { defer func() { t.Log(recover()) }(); panic(nil) }',
     });
     expect((await labs(['go', 'test', '-v'], { cwd })).stdout).toContain('a_test.go:3: <nil>\n');
+  });
+
+  test('the machine has a home and time zones, however a file imports and uses them', async () => {
+    const test = (name: string, imports: string, body: string) =>
+      `package a\nimport ("testing"; ${imports})\nfunc Test${name}(t *testing.T) { ${body} }`;
+    const cwd = folderWith({
+      'go.mod': 'module a\n\ngo 1.19\n',
+      'a_test.go': test(
+        'A',
+        'sys "os"; clock "time"',
+        't.Log(sys.UserHomeDir()); t.Log(clock.LoadLocation("Asia/Tokyo"))',
+      ),
+      'b_test.go': test('B', '. "os"', 'find := UserCacheDir; t.Log(find())'),
+      'c_test.go': test('C', '"os"', 'find := os.UserConfigDir; t.Log(find())'),
+    });
+    const { stdout } = await labs(['go', 'test', '-v', '-jobs=1', '-vet=off'], { cwd });
+    expect(stdout.match(/(?<=_test\.go:3: ).*/g)).toEqual(
+      ['/var/tmp', 'Asia/Tokyo', '/var/tmp/.cache', '/var/tmp/.config'].map((answer) => `${answer} <nil>`),
+    );
   });
 
   describe('go vet', () => {

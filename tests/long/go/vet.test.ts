@@ -74,7 +74,7 @@ describe.skipIf(!hasGo())('go vet', () => {
     ['go-test', standalone],
   ])('finds nothing in the program of %s (%$)', async (entry, write) => {
     const root = write();
-    const program = { main: 'echo', otherMains: [], localModules: {}, ...(entry === 'go-test' && { goTest: 'tests' }) };
+    const program = { main: 'echo', otherMains: [], ...(entry === 'go-test' && { goTest: 'tests' }) };
     const handOut = findHandOut(root) ?? { root, moduleFolder: root, standalone: program };
     const [toolchain, workFolder] = [findToolchain(), folderWith({})];
     const request = { handOut, entry, toolchain, workFolder, module: '6.824', extras: [] };

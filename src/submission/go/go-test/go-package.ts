@@ -3,7 +3,7 @@ import { basename, dirname, join, posix, relative, resolve, sep } from 'node:pat
 import { LabsError } from '../../../base/errors.ts';
 import { folderWith, localModules, moduleName } from '../../glomers/go-module.ts';
 import { goFiles } from '../overlay.ts';
-import { goList, type ListedPackage } from './go-list.ts';
+import { goList, type ListedPackage, type ModuleLister, moduleLister } from './go-list.ts';
 import { packageWord } from './package-word.ts';
 
 /** A folder of Go files, in a module or in a tree from before modules. */
@@ -18,6 +18,8 @@ export interface GoPackage {
   testFiles: readonly string[];
   /** Present if Go cannot make a package of the folder. */
   error?: string;
+  /** Shared by the packages of one command. */
+  listModule: ModuleLister;
 }
 
 /** The flags that decide which files a build has. */
@@ -60,14 +62,15 @@ export function findPackages(
     const where = wildcard === undefined || wildcard === '...' ? top : join(top, wildcard);
     throw new LabsError('no-go-files', `there are no Go files in ${where}`, { hint: suggestPackages(top) });
   });
-  return [...new Map(found.map((each) => [each.folder, each])).values()];
+  const listModule = moduleLister();
+  return [...new Map(found.map((each) => [each.folder, { ...each, listModule }])).values()];
 }
 
 export function tagsFlag({ tags, isRace }: Constraints): string {
   return `-tags=${[...tags, ...(isRace ? ['race'] : [])]}`;
 }
 
-export function packageOf(root: string, listed: ListedPackage): GoPackage {
+export function packageOf(root: string, listed: ListedPackage): Omit<GoPackage, 'listModule'> {
   const { Dir: folder = root, TestGoFiles = [], XTestGoFiles = [], Error: failure } = listed;
   const importPath = posix.join(moduleName(root) ?? '', relative(root, folder).replaceAll(sep, '/'));
   const error = failure && { error: [failure.Pos, failure.Err].filter(Boolean).join(': ') };

@@ -3,12 +3,11 @@ import { basename, join, relative } from 'node:path';
 import type { LabsError } from '../../../base/errors.ts';
 import { localModules } from '../../glomers/go-module.ts';
 import type { HandOut } from '../hand-out.ts';
-import { goList, listFiles, SYSTEMS, type System } from './go-list.ts';
+import { goList, type ModuleListing, SYSTEMS, type System } from './go-list.ts';
 import { type Constraints, type GoPackage, packageOf, tagsFlag } from './go-package.ts';
+import { compilesNatively } from './go-vet.ts';
 
 const LACKS_SYSTEM_CALL = /([^\s/\\]+):\d+:\d+: undefined: (?:syscall|unix|windows)\./g;
-/** Compile errors that are about system calls or assembly. Any other is the user's to fix. */
-const NEEDS_SYSTEM = /\b(syscall|unix|windows)\b|missing function body/;
 
 /**
  * The files from which a package's tests are built: those that `go test` takes on the user's system, except for the ones
@@ -21,7 +20,7 @@ export class ModuleFiles {
   readonly #constraints: Constraints;
   readonly #modules: Readonly<Record<string, string>>;
   readonly #ofOtherModules: readonly string[];
-  #listed: ReturnType<typeof listFiles>;
+  #listed: ModuleListing;
 
   constructor(goPackage: GoPackage, constraints: Constraints) {
     const { root, folder, testFiles } = goPackage;
@@ -31,9 +30,10 @@ export class ModuleFiles {
     this.#listed = this.#list('own');
     this.#modules = existsSync(join(root, 'go.mod')) ? localModules(root, undefined) : {};
     // The compiler chooses the files of other modules itself.
-    this.#ofOtherModules = Object.values(this.#modules).flatMap((top) =>
-      Object.values(listFiles(top, `-tags=${constraints.tags}`, 'wasm')).flat(),
-    );
+    this.#ofOtherModules = Object.values(this.#modules).flatMap((top) => {
+      const { sources, others } = goPackage.listModule(top, `-tags=${constraints.tags}`, 'wasm');
+      return [...sources, ...others];
+    });
   }
 
   /**
@@ -47,7 +47,6 @@ export class ModuleFiles {
     const standalone = {
       main: relative(root, program ?? folder) || '.',
       otherMains: [],
-      localModules: this.#modules,
       goTest: program === undefined ? ('tests' as const) : ('program' as const),
       files: {
         tags: this.#constraints.tags,
@@ -55,11 +54,18 @@ export class ModuleFiles {
         others: [...others, ...this.#ofOtherModules],
       },
     };
-    return { root, moduleFolder: root, raft: 'raft', controller: 'shardctrler', standalone };
+    return {
+      root,
+      moduleFolder: root,
+      raft: 'raft',
+      controller: 'shardctrler',
+      localModules: this.#modules,
+      standalone,
+    };
   }
 
   /** Gives up files of the user's system after a build has failed. Returns false if none could be the reason. */
-  leaveOutAfter(error: LabsError): boolean {
+  async leaveOutAfter(error: LabsError): Promise<boolean> {
     return this.#leaveOutTests(error) || this.#takeFilesForWebAssembly(error);
   }
 
@@ -76,17 +82,21 @@ export class ModuleFiles {
     return true;
   }
 
-  #takeFilesForWebAssembly({ code, message }: LabsError): boolean {
-    if (code === 'build-error' && !NEEDS_SYSTEM.test(message)) return false;
+  async #takeFilesForWebAssembly({ code }: LabsError): Promise<boolean> {
     const listed = this.#list('wasm');
     const lost = this.#listed.sources.filter((path) => !listed.sources.includes(path));
     if (lost.length === 0) return false;
+    if (code === 'build-error') {
+      // An error that the user's system has, too, is the user's to fix.
+      const compiles = await compilesNatively(this.#package, this.#constraints);
+      if (!(compiles ?? lost.some((path) => this.#listed.ofSystem.includes(path)))) return false;
+    }
     this.leftOut.push(...lost);
     this.#listed = listed;
     return true;
   }
 
-  #list(system: System): ReturnType<typeof listFiles> {
-    return listFiles(this.#package.root, tagsFlag(this.#constraints), system);
+  #list(system: System): ModuleListing {
+    return this.#package.listModule(this.#package.root, tagsFlag(this.#constraints), system);
   }
 }

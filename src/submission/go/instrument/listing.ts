@@ -28,8 +28,11 @@ const HEAD = ' STEXT ';
 const INSTRUCTION = /\n\t0x\w+ (\d+) \((.*?)(?::(\d+))?\)\t(?!(?:Get|Set|Tee|NOP|TEXT|FUNCDATA|PCDATA)\b)(\S+)\t?(.*)/g;
 
 /** The flags with which the compiler lists the student's packages. Every build has them: they are a part of the program. */
-export function listingFlags(module: string): string[] {
-  return [`-gcflags=${module}/...=-S`, ...UNLISTED.map((name) => `-gcflags=${module}/${name}=`)];
+export function listingFlags(module: string, other?: string): string[] {
+  return [
+    `-gcflags=${module}/...=-S${other === undefined ? '' : ` ${other}`}`,
+    ...UNLISTED.map((name) => `-gcflags=${module}/${name}=`),
+  ];
 }
 
 /**
