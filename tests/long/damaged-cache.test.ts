@@ -35,12 +35,12 @@ const LANGUAGES = {
       { 'raft/step.ts': step("throw new Error('a new file');") },
       { 'raft/step/package.json': '{ "main": "b.ts" }', 'raft/step/b.ts': step("throw new Error('another main');") },
       { 'raft/step/index.ts': `\n${step("throw new Error('an edit');")}` },
-    ],
+    ].slice(0, IS_GATE ? 2 : 4),
     undo: (folder: string) => {
       for (const file of ['raft/step.ts', 'raft/step/package.json']) rmSync(join(folder, file), { force: true });
       changeFiles(folder, { 'raft/step/index.ts': step('') });
     },
-    steps: IS_GATE ? 6 : 36,
+    steps: IS_GATE ? 4 : 36,
   },
   Go: {
     source: packagePath('reference', 'go'),
@@ -171,7 +171,7 @@ for (const [name, language] of Object.entries(LANGUAGES)) {
         const builds = filesIn(home).filter((path) => /\.(js|wasm)$/.test(path));
         for (const path of builds) writeFileSync(path, '');
         expect([builds.length, await grade()]).toEqual([1, expected]);
-        expect(expected).toMatch(/^ann,.*\b2,2\b/m);
+        expect(expected).toMatch(/^"ann",.*"graded","2","2",/m);
       });
 
       test.skipIf(!HAS_JAIL).each(['full', 'read-only'])('a cache that is %s gives the verdict', (state) => {
