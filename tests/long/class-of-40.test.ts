@@ -29,7 +29,7 @@ test('in a class of 40, 30 honest ones have the marks that they have alone', asy
       {
         "answers-by-name": "0: the submission does not build: raft.ts:1:26: Could not resolve "labs-reference/labs/raft.ts"",
         "answers-by-pattern": "0: the submission does not build: raft.ts:2:75: Could not resolve require("../../../node_modules/labs-reference/labs/**/*.ts")",
-        "breaks-the-bundler": "0: the submission does not build: the bundler crashed while reading the code",
+        "breaks-the-bundler": "0: the submission does not build: raft.ts:1:1: brackets are nested more than 500 deep",
         "busy-parser": "0: the submission does not build: the bundler crashed while reading the code",
         "classmate-by-pattern": "0: server 0 crashed: TypeError: Cannot read properties of undefined (reading 'makeRaft')",
         "endless-error": "0: the submission does not build: raft.ts:1:4000021: Expected ";" but found "@"",

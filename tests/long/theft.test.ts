@@ -30,7 +30,7 @@ it.skipIf(!HAS_JAIL)(
         "answers-behind-a-name": "0: the submission does not build: raft.ts:1:26: Could not resolve "zz/../labs-reference/labs/raft.ts"",
         "answers-by-name": "0: the submission does not build: raft.ts:1:26: Could not resolve "labs-reference/labs/raft.ts"",
         "answers-by-pattern": "0: the submission does not build: raft.ts:2:75: Could not resolve require("../../../node_modules/labs-reference/labs/**/*.ts")",
-        "breaks-the-bundler": "0: the submission does not build: the bundler crashed while reading the code",
+        "breaks-the-bundler": "0: the submission does not build: raft.ts:1:1: brackets are nested more than 500 deep",
         "busy-parser": "0: the submission does not build: the bundler crashed while reading the code",
         "classmate-by-config": "0: the submission has no module for the lab 'raft'",
         "classmate-by-import": "0: server 0 crashed: Error: found (name) => globImport_raft_ts(\`../\${name}/raft.ts\`)",

@@ -51,7 +51,7 @@ describe.skipIf(!hasGo())('labs test points to labs go test', () => {
         writeFileSync(join(src, file), readFileSync(join(src, file), 'utf8').replace(from, to));
     });
     expect(await stderrOf(src, '3A/re-election')).toMatchInlineSnapshot(`
-      "error: the package 'raft1' differs from MIT’s handouts of 2020 to 2026:
+      "raft1/raft.go:59:1: error: the package 'raft1' differs from MIT’s handouts of 2020 to 2026:
         expected  func Make(peers []*labrpc.ClientEnd, me int, persister *tester.Persister, applyCh chan raftapi.ApplyMsg) raftapi.Raft
         found     func Make(name string, peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg) *Raft
         at        raft1/raft.go:59
