@@ -1,7 +1,7 @@
 import { showNumber } from '../../base/show-number.ts';
 import type { AnyFault } from '../../harness/faults/registry.ts';
 import type { Variation } from '../../harness/variation.ts';
-import { isBeforeEdition } from './edition.ts';
+import { behaviourOf } from './edition.ts';
 import type { LabEntry } from './lab-entry.ts';
 import type { FailureValues, TestRun } from './test-run.ts';
 
@@ -72,7 +72,7 @@ export function conditionsOf(run: Run, entry: LabEntry, variation: Variation = {
   }
   if (hasOvertakenCopies) {
     const text = 'a copy of a clerk’s request arrives after the clerk’s next request';
-    set('overtaken', { kind: 'overtaken-copy' }, text, !isBeforeEdition(4, variation));
+    set('overtaken', { kind: 'overtaken-copy' }, text, behaviourOf(variation).excusesOvertakenCopies);
   }
   return [...conditions.values()];
 }

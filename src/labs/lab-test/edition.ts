@@ -23,6 +23,43 @@ export function editionOf(test: Edited & { entry: Edited }, variation?: Variatio
   return Math.max(scenarioEditionOf(test, variation), scenarioEditionOf(test.entry, variation));
 }
 
+/**
+ * The switches for everything that the engine, the search and the step rules do differently in an edition. A change of a
+ * single test needs none: its old scenario is in `src/labs/released`.
+ */
+export function behaviourOf({ edition = EDITION }: Edited) {
+  return {
+    /** Clerks in Go stay in one program. */
+    sharesClerks: edition < 2,
+    hasFinalPhase: edition >= 2,
+    /** A client that hears nothing gets the answers to its other requests after a while. */
+    endsDeafness: edition >= 2,
+    /** Advice, and the checks of later parts, fail a test. */
+    countsAdvice: edition < 3,
+    /** A class run asks for the verdict of the course's tester, too. */
+    hasCourseVerdict: edition >= 3,
+    judgesWhileRunning: edition >= 3,
+    /** Nodes in Go have Go's own collector, whose moments are a part of the run. */
+    hasGoCollector: edition < 4,
+    /** A failure that needs an overtaken copy of a request is advice. */
+    excusesOvertakenCopies: edition >= 4,
+    /** Two holders of a lock fail only a further check: the course's tester sees them by what they do to a key. */
+    isSecondHolderFurtherCheck: edition >= 4,
+    /** The nemesis aims at premises, and goes on from a broken rule to its harm. */
+    aimsAtPremises: edition >= 4,
+    /** The search of Raft ends a round at a broken rule, and leaves the server that broke it in a bare majority. */
+    followsSuspects: edition < 4,
+    /** The search of Raft expects that accepted commands are committed after the faults. */
+    expectsCommitsAfterFaults: edition >= 4,
+    /** The search of the sharded service has one clerk from its beginning to its end. */
+    hasMainClerk: edition >= 4,
+    /** The step rules allow for held servers, unsent entries, unsaved snapshots, and a commit index that starts at 1. */
+    hasLenientRules: edition >= 4,
+  };
+}
+
+export type Behaviour = ReturnType<typeof behaviourOf>;
+
 /** Tells whether a run must do without a change that came with this edition. */
 export function isBeforeEdition(edition: number, variation: Variation): boolean {
   return (variation.edition ?? EDITION) < edition;

@@ -1,5 +1,5 @@
 import type { Policy, Variation } from '../../harness/variation.ts';
-import { isBeforeEdition } from './edition.ts';
+import { behaviourOf } from './edition.ts';
 import type { FindingReason } from './finding.ts';
 
 /** The course's own tests with the checks of its tester, the tests that `labs` adds, or everything. */
@@ -29,7 +29,7 @@ export function counts(reason: FindingReason, policy: Policy & Pick<Variation, '
       return checks !== 'course';
     case 'later part':
     case 'advice':
-      return checks === 'strict' || (checks !== 'course' && isBeforeEdition(3, policy));
+      return checks === 'strict' || (checks !== 'course' && behaviourOf(policy).countsAdvice);
     case 'after Kill':
       return checks === 'strict';
     case 'data race':

@@ -1,4 +1,3 @@
-import { isBeforeEdition } from '../../lab-test/edition.ts';
 import { checkApplyOrder, checkCommit, checkFollowerCommit, countReplicas } from './commit-rules.ts';
 import { checkCandidate, checkLeader, checkRole, checkVoter, countVote } from './election-rules.ts';
 import type { GroupModel } from './group-model.ts';
@@ -50,7 +49,7 @@ function committedBy(group: GroupModel, call: Call): number {
   if (
     call.leaderCommit === 1 &&
     group.committed.index === 0 &&
-    !isBeforeEdition(4, group.variation) &&
+    group.hasLenientRules &&
     isUnacknowledged()
   )
     group.commitZero = 1;

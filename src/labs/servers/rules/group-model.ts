@@ -1,5 +1,6 @@
 import { known } from '../../../base/assert.ts';
 import type { Variation } from '../../../harness/variation.ts';
+import { behaviourOf } from '../../lab-test/edition.ts';
 import type { StepRuleName } from './statements.ts';
 import type { Message, Saved, Step } from './step.ts';
 import type { Deed, Suspicion } from './suspicion.ts';
@@ -96,8 +97,8 @@ export class GroupModel {
   readonly leaderships = new Map<number, Leadership>();
   readonly arrivals = new WeakMap<Message, Arrival>();
   readonly name: (node: number) => string;
-  /** Has the edition of a search that the rules steer. Empty for a record, which is read with the latest rules. */
-  readonly variation: Variation;
+  /** False in the search of an old token, which the rules steer. A record is read with the latest rules. */
+  readonly hasLenientRules: boolean;
   /** By applied index: a mark in the command. And the other way round, the last index whose command has a mark. */
   readonly appliedMarks: (string | undefined)[] = [];
   readonly lastIndexOfMark = new Map<string, number>();
@@ -121,7 +122,7 @@ export class GroupModel {
     this.servers = new Map(group.map((node) => [node, new Server()]));
     this.#vocabulary = vocabulary;
     this.name = name;
-    this.variation = variation;
+    this.hasLenientRules = behaviourOf(variation).hasLenientRules;
   }
 
   get size(): number {

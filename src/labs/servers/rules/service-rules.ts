@@ -1,4 +1,3 @@
-import { isBeforeEdition } from '../../lab-test/edition.ts';
 import type { GroupModel } from './group-model.ts';
 import { marksIn } from './marks.ts';
 import { numberAt, parseMessage } from './parse-message.ts';
@@ -13,7 +12,7 @@ export function checkService(group: GroupModel, step: Step): void {
     group.appliedMarks[index] = marks[0];
     for (const mark of marks) group.lastIndexOfMark.set(mark, index);
   }
-  const isEarlier = step.isTakenUnsaved === true && !isBeforeEdition(4, group.variation);
+  const isEarlier = step.isTakenUnsaved === true && group.hasLenientRules;
   if (step.taken !== undefined && step.snapshot !== undefined && !isEarlier && !group.callsOthers)
     checkSnapshot(group, step, numberAt(parseMessage(step.taken), 'index'), step.snapshot);
   for (const message of step.replies) if (!group.servers.has(message.from)) checkReply(group, step, message);
