@@ -14,7 +14,6 @@ import { packagePath } from '../dist/base/package-path.js';
 import { tokenOf } from '../dist/execution/token.js';
 import { hostFor } from '../dist/harness/nodes/host-for.js';
 import { findCourse } from '../dist/labs/courses/registry.js';
-import { HOLD_RUNS } from '../dist/labs/hold-runs.js';
 import { isSearch, partOf } from '../dist/labs/lab-test/lab-test.js';
 import { runTest } from '../dist/labs/lab-test/run-test.js';
 import { findSubmission } from '../dist/submission/find-submission.js';
@@ -86,7 +85,7 @@ async function compareTimes() {
 
 /** The tests of a part that a default run gives holds, its search among them. */
 function heldTests({ tests, fuzzTests }, part) {
-  const held = [...tests.filter(({ name }) => HOLD_RUNS.has(name)), ...fuzzTests.filter(isSearch)];
+  const held = [...tests.filter(({ holdRuns }) => holdRuns !== undefined), ...fuzzTests.filter(isSearch)];
   return held.filter(({ id }) => partOf(id) === part.id);
 }
 

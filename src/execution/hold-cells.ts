@@ -1,4 +1,3 @@
-import { HOLD_RUNS } from '../labs/hold-runs.ts';
 import type { LabTest } from '../labs/lab-test/lab-test.ts';
 import type { Cell } from './plan.ts';
 
@@ -13,7 +12,7 @@ export function withHoldCells(cells: readonly Cell[], usualSeeds: (test: LabTest
     const { test, seed } = cell;
     seeds = cells[place - 1]?.test === test ? seeds + 1 : 1;
     if (cells[place + 1]?.test === test) return [cell];
-    const length = Math.ceil(((HOLD_RUNS.get(test.name) ?? 0) * seeds) / usualSeeds(test));
+    const length = Math.ceil(((test.holdRuns ?? 0) * seeds) / usualSeeds(test));
     const variation = { strategy: { name: 'holds', salt: 1 } } as const;
     return [cell, ...Array.from({ length }, (_, i) => ({ test, seed: seed + 1 + i, variation }))];
   });

@@ -8,6 +8,7 @@ import { NodeError } from '../../src/harness/nodes/node-error.ts';
 import type { SimNode } from '../../src/harness/nodes/sim-node.ts';
 import type { Bundle } from '../../src/harness/nodes/vm-host.ts';
 import { World } from '../../src/harness/world.ts';
+import { behaviourOf } from '../../src/labs/lab-test/edition.ts';
 import { GoStackMap } from '../../src/submission/go/go-stack-map.ts';
 import { findHandOut, type HandOut } from '../../src/submission/go/hand-out.ts';
 import { loadGo } from '../../src/submission/go/load-go.ts';
@@ -32,9 +33,9 @@ describe.skipIf(!hasGo())('programs in Go', () => {
     };
   });
 
-  function newScene(host: GoHost) {
+  function newScene(host: GoHost, { sharesClerks } = behaviourOf({})) {
     const lines: string[] = [];
-    const world = new World({ seed: 1, host, onLog: ({ text }) => lines.push(text) });
+    const world = new World({ seed: 1, host, sharesClerks, onLog: ({ text }) => lines.push(text) });
     const add = (program = 'clerk') => {
       const node = world.addNode({ name: `${program} ${world.nodes.length}`, program, options: { servers: [0] } });
       world.boot(node);
@@ -45,9 +46,9 @@ describe.skipIf(!hasGo())('programs in Go', () => {
     return { world, lines, add, get, server: add('kvserver') };
   }
 
-  function play<T>(driver: (scene: ReturnType<typeof newScene>) => Promise<T>): Promise<T> {
+  function play<T>(driver: (scene: ReturnType<typeof newScene>) => Promise<T>, edition?: number): Promise<T> {
     const host = new GoHost(bundle);
-    const scene = newScene(host);
+    const scene = newScene(host, behaviourOf({ edition }));
     return scene.world.run(() => driver(scene)).finally(() => host.close());
   }
 
@@ -97,10 +98,9 @@ describe.skipIf(!hasGo())('programs in Go', () => {
 
   test('clerks share their variables in the first edition, with which older classes were graded', () =>
     play(async ({ world, add, get }) => {
-      world.variation.edition = 1;
       await world.call(add(), 'put', ['k', 'v']);
       expect(await get(add(), 'k')).toBe('v');
-    }));
+    }, 1));
 
   test('escape sequences never leave a node', () =>
     play(async ({ lines, add, get }) => {

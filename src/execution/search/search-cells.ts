@@ -3,7 +3,6 @@ import { type Course, testsOf } from '../../labs/courses/course.ts';
 import { isInSuite } from '../../labs/courses/suite.ts';
 import { isSearch, type LabTest, partOf } from '../../labs/lab-test/lab-test.ts';
 import type { Suite } from '../../labs/lab-test/policy.ts';
-import { SEARCH_RUNS } from '../../labs/search/search-runs.ts';
 import type { Cell } from '../plan.ts';
 import { MAX_SEED } from '../token.ts';
 
@@ -38,7 +37,7 @@ export function withSearchCells(
     const isWhole = testsOf(course, id).every((each) => planned.has(each) || !isInSuite(each, suite));
     if (test === undefined || planned.has(test) || !isWhole) return [cell];
     const own = cells.filter((each) => each.test === cell.test && each.variation === undefined);
-    const length = own.length * known(SEARCH_RUNS[partOf(test.name)], `size of ${test.name}`)[isGo ? 1 : 0];
+    const length = own.length * known(test.searchRuns, `size of ${test.name}`)[isGo ? 'go' : 'typeScript'];
     const first = ((own[0]?.seed ?? 0) % Math.floor(MAX_SEED / SEEDS_APART / 2)) * SEEDS_APART;
     return [cell, ...Array.from({ length }, (_, i) => ({ test, seed: first + i, steered: { holds: isGo } }))];
   });

@@ -1,7 +1,6 @@
 import { known } from '../../base/assert.ts';
 import { RandomStream } from '../../base/random.ts';
 import type { StrategyName } from '../../harness/strategies/registry.ts';
-import { HOLD_RUNS } from '../../labs/hold-runs.ts';
 import type { LabTest } from '../../labs/lab-test/lab-test.ts';
 import { type CellRun, isFailure } from '../cell-run.ts';
 import type { Cell } from '../plan.ts';
@@ -51,7 +50,7 @@ export function whyIdle(
 }
 
 function suitedFor(way: Way, tests: readonly LabTest[]): readonly LabTest[] {
-  return way === 'holds' ? tests.filter(({ name }) => HOLD_RUNS.has(name)) : tests;
+  return way === 'holds' ? tests.filter(({ holdRuns }) => holdRuns !== undefined) : tests;
 }
 
 /**

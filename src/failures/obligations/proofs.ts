@@ -6,10 +6,9 @@ import {
   logCompaction,
   messageEconomy,
   startContract,
-  termStability,
 } from '../../labs/raft/properties.ts';
 import { replicasAgree } from '../../labs/rsm/properties.ts';
-import { applyOrder, stateMachineSafety } from '../../labs/servers/properties.ts';
+import { applyOrder, stateMachineSafety, termStability } from '../../labs/servers/properties.ts';
 import { followsPaper } from '../../labs/servers/rules/statements.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import type { Trail } from '../trail/trail.ts';

@@ -28,11 +28,12 @@ const STILL_TOLERANT = {
   title: 'messages still reach all 25 nodes after a partition',
   flags: { ...WIDE_AREA, ...PARTITIONS, 'time-limit': 2, rate: 10 },
   hasLastingPartition: true,
+  holdRuns: 1,
 };
 
 function replicated(flags: Flags): Challenge['tests'] {
   return {
-    replication: { title: 'a write at one of two nodes reaches the other', flags, isReplicated: true },
+    replication: { title: 'a write at one of two nodes reaches the other', flags, isReplicated: true, holdRuns: 1 },
     partition: {
       title: 'both nodes stay available during a partition, and converge after it',
       // The partition lasts longer than a client waits.
@@ -50,7 +51,7 @@ export const CHALLENGES: readonly Challenge[] = [
     title: 'Echo',
     seeds: 1,
     workload: 'echo',
-    tests: { echo: { title: 'a node echoes every string', flags: { 'node-count': 1, 'time-limit': 10 } } },
+    tests: { echo: { title: 'a node echoes every string', holdRuns: 1, flags: { 'node-count': 1, 'time-limit': 10 } } },
   },
   {
     id: '2',
@@ -65,6 +66,7 @@ export const CHALLENGES: readonly Challenge[] = [
       },
       partition: {
         title: 'partitioned nodes still generate ids',
+        holdRuns: 1,
         flags: { ...FIVE_NODES, ...PARTITIONS, 'node-count': 3, availability: 'total' },
         hasLastingPartition: true,
       },
@@ -77,7 +79,11 @@ export const CHALLENGES: readonly Challenge[] = [
     seeds: 1,
     workload: 'broadcast',
     tests: {
-      read: { title: 'a single node stores every broadcast message', flags: { ...FIVE_NODES, 'node-count': 1 } },
+      read: {
+        title: 'a single node stores every broadcast message',
+        holdRuns: 1,
+        flags: { ...FIVE_NODES, 'node-count': 1 },
+      },
     },
   },
   {
@@ -86,7 +92,7 @@ export const CHALLENGES: readonly Challenge[] = [
     title: 'Broadcast: several nodes',
     seeds: 4,
     workload: 'broadcast',
-    tests: { spread: { title: 'every message reaches all five nodes', flags: FIVE_NODES } },
+    tests: { spread: { title: 'every message reaches all five nodes', holdRuns: 1, flags: FIVE_NODES } },
   },
   {
     id: '3c',
@@ -97,6 +103,7 @@ export const CHALLENGES: readonly Challenge[] = [
     tests: {
       partitions: {
         title: 'messages reach all nodes despite short partitions',
+        holdRuns: 1,
         flags: { ...FIVE_NODES, ...PARTITIONS },
       },
       'long-partition': {
@@ -145,6 +152,7 @@ export const CHALLENGES: readonly Challenge[] = [
     tests: {
       rush: {
         title: 'the counter loses none of many concurrent additions',
+        holdRuns: 1,
         flags: { ...COUNTER, 'time-limit': 0.2, rate: 1_000 },
       },
       partition: {
@@ -160,7 +168,9 @@ export const CHALLENGES: readonly Challenge[] = [
     title: 'Kafka-style log: one node',
     seeds: 4,
     workload: 'kafka',
-    tests: { logs: { title: 'polls return every message, in order', flags: { ...BUSY, 'node-count': 1 } } },
+    tests: {
+      logs: { title: 'polls return every message, in order', holdRuns: 1, flags: { ...BUSY, 'node-count': 1 } },
+    },
   },
   {
     id: '5b',
@@ -168,7 +178,7 @@ export const CHALLENGES: readonly Challenge[] = [
     title: 'Kafka-style log: several nodes',
     seeds: 4,
     workload: 'kafka',
-    tests: { logs: { title: 'two nodes return the same messages at the same offsets', flags: BUSY } },
+    tests: { logs: { title: 'two nodes return the same messages at the same offsets', holdRuns: 1, flags: BUSY } },
   },
   {
     id: '5c',
@@ -180,6 +190,7 @@ export const CHALLENGES: readonly Challenge[] = [
       logs: { title: 'two nodes return the same messages at the same offsets', flags: BUSY },
       'one-key': {
         title: 'no message is lost when all clients send to the same log',
+        holdRuns: 1,
         flags: { ...BUSY, 'key-count': 1 },
       },
     },
@@ -197,6 +208,7 @@ export const CHALLENGES: readonly Challenge[] = [
       },
       concurrent: {
         title: 'two clients’ transactions satisfy read uncommitted',
+        holdRuns: 1,
         flags: { ...UNCOMMITTED, 'node-count': 1 },
       },
     },

@@ -1,9 +1,9 @@
 import { FaultInjector } from '../../harness/faults/injector.ts';
 import type { World } from '../../harness/world.ts';
 import { background } from '../lab-test/background.ts';
+import { defineTest } from '../lab-test/define-test.ts';
 import type { LabEntry } from '../lab-test/lab-entry.ts';
-import type { LabTest, PreparedTest } from '../lab-test/lab-test.ts';
-import { describeTest } from '../lab-test/test-definition.ts';
+import type { LabTest, PreparedTest, TestFacts } from '../lab-test/lab-test.ts';
 import { Client } from './client.ts';
 import { expectAnswers, expectEachTypeAnswered } from './expect-answers.ts';
 import type { Flags } from './flags.ts';
@@ -31,24 +31,24 @@ export function entryFor(workload: WorkloadName, challenge?: string): WorkloadEn
   return { name: challenge ?? workload, exports: [], programs: {}, standalone };
 }
 
-export interface WorkloadTest extends Demands {
-  name: string;
-  title: string;
+export interface WorkloadTest extends Demands, Pick<TestFacts, 'name' | 'title' | 'holdRuns'> {
   flags: Flags;
 }
 
 /** Makes a test of a program that speaks Maelstrom's protocol. @throws LabsError for a wrong flag. */
-export function defineWorkloadTest(entry: WorkloadEntry, { name, title, flags, ...demands }: WorkloadTest): LabTest {
+export function defineWorkloadTest(
+  entry: WorkloadEntry,
+  { name, title, flags, holdRuns, ...demands }: WorkloadTest,
+): LabTest {
   const workload = WORKLOADS[entry.standalone.workload];
   const settings = { ...readSettings(flags), ...demands };
   const { hasPartitions, latencyMs, timeLimitMs, targets } = settings;
   const faults = [...(hasPartitions ? ['partitions'] : []), ...(latencyMs > 0 ? [`delays of ${latencyMs} ms`] : [])];
-  return {
-    ...describeTest({ name, title, faults, property: targets === undefined ? workload.property : efficientBroadcast }),
-    entry,
-    limits: { virtualMs: timeLimitMs + END_MS },
-    prepare: (world) => prepare(world, workload, settings),
-  };
+  const property = targets === undefined ? workload.property : efficientBroadcast;
+  return defineTest(
+    { entry, prepare: (world) => prepare(world, workload, settings) },
+    { name, title, faults, property, limits: { virtualMs: timeLimitMs + END_MS }, ...(holdRuns && { holdRuns }) },
+  );
 }
 
 function prepare(world: World, { forms, begin }: Workload, settings: Settings): PreparedTest {

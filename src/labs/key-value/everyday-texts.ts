@@ -16,3 +16,23 @@ export const EVERYDAY_TEXTS: readonly string[] = [
   "it's $& <b>",
   'constructor',
 ];
+
+/**
+ * Ordinary strings for a key/value service. Some mean something to JavaScript's objects, to JSON or to a file system.
+ */
+export const ODD_TEXTS: readonly string[] = [
+  '',
+  ' ',
+  '0',
+  '-1',
+  '__proto__',
+  'constructor',
+  'hasOwnProperty',
+  'toString',
+  'undefined',
+  '{"key":1}',
+  'a/b\\c',
+  '"quoted"',
+  'two\nlines',
+  'ключ 🔑',
+];

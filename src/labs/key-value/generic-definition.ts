@@ -3,7 +3,6 @@ import { linearizability } from './properties.ts';
 
 /** The sizes and disturbances in which the tests of one scenario differ. */
 export interface GenericOptions {
-  name: string;
   clients: number;
   servers: number;
   isExtra?: boolean;
@@ -33,18 +32,9 @@ interface Surroundings {
 
 /** Defines a variation of a scenario, all but its `run`, under the title that the Go suite prints. */
 export function genericDefinition(options: GenericOptions, { restarts, hasRandomKeys, least }: Surroundings) {
-  const { name, clients, servers, isExtra = false, isUnreliable = false, partitions = false, maxRaftState } = options;
-  const words = [
-    ...(isUnreliable ? ['unreliable net'] : []),
-    ...restarts.map(({ title }) => title),
-    ...(partitions ? ['partitions'] : []),
-    ...(maxRaftState === undefined ? [] : ['snapshots']),
-    ...(hasRandomKeys ? ['random keys'] : []),
-    clients > 1 ? 'many clients' : 'one client',
-  ];
+  const { clients, servers, isExtra = false, isUnreliable = false, partitions = false, maxRaftState } = options;
   return {
-    name,
-    title: words.join(', '),
+    title: genericTitle(options, { restarts: restarts.map(({ title }) => title), hasRandomKeys }),
     property: linearizability,
     servers,
     isUnreliable,
@@ -63,4 +53,20 @@ export function genericDefinition(options: GenericOptions, { restarts, hasRandom
       ),
     },
   };
+}
+
+/** The title that the Go suite prints for a variation of the scenario. */
+export function genericTitle(
+  { clients, isUnreliable, partitions, maxRaftState }: GenericOptions,
+  { restarts, hasRandomKeys }: { restarts: readonly string[]; hasRandomKeys: boolean },
+): string {
+  const words = [
+    ...(isUnreliable ? ['unreliable net'] : []),
+    ...restarts,
+    ...(partitions ? ['partitions'] : []),
+    ...(maxRaftState === undefined ? [] : ['snapshots']),
+    ...(hasRandomKeys ? ['random keys'] : []),
+    clients > 1 ? 'many clients' : 'one client',
+  ];
+  return words.join(', ');
 }

@@ -1,14 +1,9 @@
-import { isBeforeEdition } from '../lab-test/edition.ts';
-import type { LabTest } from '../lab-test/lab-test.ts';
 import type { AppendClerk, KvappendCluster } from './cluster.ts';
-import { defineKvappendTest } from './define-kvappend-test.ts';
 import { memoryIsFreed } from './properties.ts';
 
-// The course has values of 10 MB, 100,000 clients and 1,000 appends. Smaller numbers show the same growth.
-const LARGE_BYTES = 256_000;
-const SMALL_BYTES = 1_000;
+export const SMALL_BYTES = 1_000;
+/** The course has 100,000 clients. Fewer show the same growth. */
 const CLIENTS = 2_000;
-const APPENDS = 100;
 /** The course's tests with many operations give a server this time to tidy up. */
 const TIDY_MS = 1_000;
 /** Those with large values measure at once. A message that is under way arrives in this time. */
@@ -25,25 +20,6 @@ export interface MemoryWork {
   work(one: AppendClerk, other: AppendClerk, cluster: KvappendCluster): Promise<void>;
 }
 
-type MemoryTest = MemoryWork & {
-  name: string;
-  title: string;
-  /** Does the course's test look at what a get returns? */
-  checksGets?: boolean;
-};
-
-function memoryTest({ name, title, checksGets, ...work }: MemoryTest): LabTest {
-  return defineKvappendTest({
-    name,
-    title,
-    property: memoryIsFreed,
-    ...(work.isAtOnce && { edition: 4 }),
-    isHistoryBeyondCourse: !checksGets,
-    minimum: { operations: 4 },
-    run: ({ cluster }) => expectGrowth(cluster, work),
-  });
-}
-
 /** @throws PropertyViolated when the server keeps too much of the work. */
 export async function expectGrowth(
   cluster: KvappendCluster,
@@ -58,8 +34,7 @@ export async function expectGrowth(
   for (const op of ['put', 'append', 'get'] as const) await one[op]('first', op);
   const before = await weigh(TIDY_MS);
   await work(one, other, cluster);
-  const growth =
-    (await weigh(isAtOnce && !isBeforeEdition(4, cluster.world.variation) ? AT_ONCE_MS : TIDY_MS)) - before;
+  const growth = (await weigh(isAtOnce ? AT_ONCE_MS : TIDY_MS)) - before;
   const most = typeof growthBytesMax === 'number' ? growthBytesMax : growthBytesMax(cluster);
   // A server that keeps nothing at all must not pass.
   await other.get('first');
@@ -72,7 +47,7 @@ export async function expectGrowth(
   });
 }
 
-function kilobytes(bytes: number): string {
+export function kilobytes(bytes: number): string {
   return `${Math.round(bytes / 1_000)} kB`;
 }
 
@@ -82,73 +57,15 @@ async function sendCrowd(cluster: KvappendCluster, op: 'get' | 'put'): Promise<v
   await cluster.soon(cluster.world.call(crowd, op, ['crowd', 'v'.repeat(SMALL_BYTES), CLIENTS]), CLIENTS * 50);
 }
 
-export const CROWD_WORK: readonly MemoryTest[] = [
-  {
-    name: 'kvappend/mem-put-many-clients',
-    title: 'memory use many put clients: the server keeps little state per client',
-    after: `${CLIENTS} clients have written one key`,
-    // The course allows 200 bytes. A hash table of another size may have twice the room for each entry.
-    growthBytesMax: 400 * CLIENTS,
-    work: (_one, _other, cluster) => sendCrowd(cluster, 'put'),
-  },
-  {
-    name: 'kvappend/mem-get-many-clients',
-    title: 'memory use many get clients: the server keeps no state for readers',
-    after: `${CLIENTS} clients have read one key`,
-    growthBytesMax: 10 * CLIENTS,
-    work: (_one, _other, cluster) => sendCrowd(cluster, 'get'),
-  },
-];
+export const crowdOfWriters: MemoryWork = {
+  after: `${CLIENTS} clients have written one key`,
+  // The course allows 200 bytes. A hash table of another size may have twice the room for each entry.
+  growthBytesMax: 400 * CLIENTS,
+  work: (_one, _other, cluster) => sendCrowd(cluster, 'put'),
+};
 
-const DEFINITIONS: readonly MemoryTest[] = [
-  {
-    name: 'kvappend/mem-get',
-    title: 'memory use get: the server keeps no copy of a value that a get returned',
-    after: `a value of ${kilobytes(LARGE_BYTES)} was read and then replaced`,
-    growthBytesMax: LARGE_BYTES / 2,
-    isAtOnce: true,
-    checksGets: true,
-    async work(one, other, { world, faults }) {
-      if (!isBeforeEdition(4, world.variation)) faults.inject({ kind: 'network-mode', isReliable: false });
-      await one.put('k', 'a'.repeat(LARGE_BYTES));
-      await one.get('k');
-      await other.get('k');
-      await one.put('k', '0');
-    },
-  },
-  {
-    name: 'kvappend/mem-put',
-    title: 'memory use put: the server frees a value that a put has replaced',
-    after: `a value of ${kilobytes(LARGE_BYTES)} was replaced`,
-    growthBytesMax: LARGE_BYTES / 2,
-    isAtOnce: true,
-    async work(one, other) {
-      await one.put('k', 'a'.repeat(LARGE_BYTES));
-      await other.put('k', '');
-    },
-  },
-  {
-    name: 'kvappend/mem-append',
-    title: 'memory use append: the server keeps few copies of appended data',
-    after: `two appends of ${kilobytes(LARGE_BYTES)}`,
-    // Two for the value, and one for the answer to the second append.
-    growthBytesMax: 3.5 * LARGE_BYTES,
-    isAtOnce: true,
-    async work(one, other) {
-      await one.append('k', 'a'.repeat(LARGE_BYTES));
-      await other.append('k', 'b'.repeat(LARGE_BYTES));
-    },
-  },
-  ...CROWD_WORK,
-  {
-    name: 'kvappend/mem-many-appends',
-    title: 'memory use many appends: the server frees its replies to earlier appends',
-    after: `${APPENDS} appends of ${kilobytes(SMALL_BYTES)} by one client`,
-    growthBytesMax: 3.5 * APPENDS * SMALL_BYTES,
-    async work(one) {
-      for (let n = 0; n < APPENDS; n++) await one.append('k', String(n).padEnd(SMALL_BYTES, '.'));
-    },
-  },
-];
-
-export const MEMORY_TESTS: readonly LabTest[] = DEFINITIONS.map(memoryTest);
+export const crowdOfReaders: MemoryWork = {
+  after: `${CLIENTS} clients have read one key`,
+  growthBytesMax: 10 * CLIENTS,
+  work: (_one, _other, cluster) => sendCrowd(cluster, 'get'),
+};

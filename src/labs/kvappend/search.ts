@@ -1,6 +1,6 @@
 import { known } from '../../base/assert.ts';
 import type { LabTest } from '../lab-test/lab-test.ts';
-import { asSearch, searchOf } from '../search/as-search.ts';
+import { defineSearch } from '../search/define-search.ts';
 import { Draws } from '../search/draws.ts';
 import { searchOneServer } from '../search/services/one-server-search.ts';
 import { Texts } from '../search/services/texts.ts';
@@ -8,8 +8,8 @@ import { appendWorkload } from '../search/services/workloads.ts';
 import type { Strike } from '../search/strike.ts';
 import { OF_MESSAGES, TO_OUTSIDERS } from '../search/strikes.ts';
 import type { KvappendCluster } from './cluster.ts';
-import { defineKvappendTest } from './define-kvappend-test.ts';
-import { CROWD_WORK, expectGrowth, type MemoryWork } from './memory.ts';
+import { KVAPPEND } from './lab.ts';
+import { crowdOfReaders, crowdOfWriters, expectGrowth, type MemoryWork } from './memory.ts';
 import { oneAtATime } from './properties.ts';
 
 /** No request is late or duplicated: a server may forget a request as soon as its clerk says that it has the answer. */
@@ -73,16 +73,16 @@ function drawWork(draws: Draws): MemoryWork {
   };
 }
 
-export const kvappendSearch: LabTest = asSearch(
-  defineKvappendTest({
-    ...searchOf('kvappend'),
-    property: oneAtATime,
-    minimum: { operations: 12 },
-    async run({ cluster }) {
-      const draws = new Draws(cluster.world);
-      await expectGrowth(cluster, drawWork(draws));
-      if (draws.random.chance(CROWD_SHARE)) await expectGrowth(cluster, draws.random.pick(CROWD_WORK));
-    },
-  }),
-  { events: 40_000 },
-);
+export const kvappendSearch: LabTest = defineSearch(KVAPPEND, {
+  part: 'kvappend',
+  runs: { typeScript: 6, go: 4 },
+  events: 40_000,
+  property: oneAtATime,
+  minimum: { operations: 12 },
+  async run({ cluster }) {
+    const draws = new Draws(cluster.world);
+    await expectGrowth(cluster, drawWork(draws));
+    if (draws.random.chance(CROWD_SHARE))
+      await expectGrowth(cluster, draws.random.pick([crowdOfWriters, crowdOfReaders]));
+  },
+});

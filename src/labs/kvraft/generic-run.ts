@@ -1,8 +1,7 @@
 import { Burst } from '../key-value/burst.ts';
-import { type BurstSize, keepBusy, splitAtRandom } from '../key-value/keep-busy.ts';
+import { type BurstSize, keepBusy } from '../key-value/keep-busy.ts';
 import { ELECTION_MS } from '../key-value/service-group.ts';
 import { expectSizes } from '../key-value/sizes.ts';
-import { isBeforeEdition } from '../lab-test/edition.ts';
 import type { KvCluster } from './cluster.ts';
 import { WorkloadClient } from './workload-client.ts';
 
@@ -16,6 +15,8 @@ export interface GenericRunOptions {
   partitions?: boolean;
   /** Is a single server restarted again and again while clients work? */
   restartsUnderLoad?: boolean;
+  /** Do the clients keep their clerks through all rounds, and never empty their keys? The course's do neither. */
+  keepsClerks?: boolean;
   burst?: BurstSize;
 }
 
@@ -31,14 +32,12 @@ export class GenericRun {
   readonly #cluster: KvCluster;
   readonly #options: GenericRunOptions;
   readonly #clients: readonly WorkloadClient[];
-  readonly #isOld: boolean;
   /** A client that found another value than it wrote. From then on the run only finds out what has happened. */
   #victim: WorkloadClient | undefined;
 
   constructor(cluster: KvCluster, options: GenericRunOptions) {
     this.#cluster = cluster;
     this.#options = options;
-    this.#isOld = isBeforeEdition(4, cluster.world.variation);
     const { hasRandomKeys = false } = options;
     const clients = cluster.world.variation.clients ?? options.clients;
     this.#clients = Array.from({ length: clients }, (_, id) => {
@@ -74,10 +73,10 @@ export class GenericRun {
 
   async #round(round: number): Promise<void> {
     const cluster = this.#cluster;
-    const { partitions, restarts, restartsUnderLoad } = this.#options;
-    if (round > 0 && !this.#isOld) for (const client of this.#clients) client.clerk = cluster.newClerk();
+    const { partitions, restarts, restartsUnderLoad, keepsClerks } = this.#options;
+    if (round > 0 && !keepsClerks) for (const client of this.#clients) client.clerk = cluster.newClerk();
     // The course begins every round with an empty value. One round tests that, and the others keep all values unique.
-    const startsEmpty = !this.#isOld && round === ROUNDS - 1;
+    const startsEmpty = !keepsClerks && round === ROUNDS - 1;
     const burst = new Burst();
     const allDone = Promise.all(
       this.#clients.map(async (client) => {
@@ -91,7 +90,7 @@ export class GenericRun {
     if (partitions) {
       await keepBusy(cluster, { ...busy, forMs: PEACE_MS });
       await keepBusy(cluster, { ...busy, forMs: ROUND_MS, disturb: () => this.#split() });
-      if (!this.#isOld) burst.end();
+      burst.end();
       cluster.heal();
       await cluster.elapse(ELECTION_MS);
     } else {
@@ -100,26 +99,22 @@ export class GenericRun {
         forMs: ROUND_MS,
         ...(restartsUnderLoad && { disturb: () => this.#restartOne() }),
       });
-      if (restarts && !this.#isOld) {
+      if (restarts) {
         // The course's clients never pause, so each has an operation under way when the servers crash.
         burst.start(Number.POSITIVE_INFINITY);
         await cluster.elapse(cluster.random.between(...LAST_BURST_MS));
       }
     }
     burst.end();
-    if (restarts && !this.#isOld) await this.#restartAll();
+    if (restarts) await this.#restartAll();
     await cluster.soon(allDone);
-    if (restarts && this.#isOld) await this.#restartAll();
   }
 
   /** The course tosses a coin for each server, so even parts are the most frequent ones. */
   #split(): void {
     const cluster = this.#cluster;
-    if (this.#isOld) splitAtRandom(cluster);
-    else {
-      const some = cluster.servers.filter(() => cluster.random.chance(0.5));
-      cluster.partition(...[some, cluster.others(...some)].filter(({ length }) => length > 0));
-    }
+    const some = cluster.servers.filter(() => cluster.random.chance(0.5));
+    cluster.partition(...[some, cluster.others(...some)].filter(({ length }) => length > 0));
   }
 
   /** Restarts the leader, which has most to forget, half of the time, and else any server. */

@@ -1,26 +1,7 @@
 import { known } from '../../base/assert.ts';
+import { ODD_TEXTS } from '../key-value/everyday-texts.ts';
 import type { KvClerk } from '../key-value/kv-clerk.ts';
 import type { KvCluster } from './cluster.ts';
-
-/**
- * Ordinary strings for a key/value service. Some mean something to JavaScript's objects, to JSON or to a file system.
- */
-export const ODD_TEXTS: readonly string[] = [
-  '',
-  ' ',
-  '0',
-  '-1',
-  '__proto__',
-  'constructor',
-  'hasOwnProperty',
-  'toString',
-  'undefined',
-  '{"key":1}',
-  'a/b\\c',
-  '"quoted"',
-  'two\nlines',
-  'ключ 🔑',
-];
 
 /** Writes every odd text once as a key and once as a value. A key that nobody has written is empty. */
 export async function writeOddTexts(cluster: KvCluster, clerk: KvClerk): Promise<void> {

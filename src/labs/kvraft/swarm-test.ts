@@ -4,10 +4,10 @@ import { linearizability } from '../key-value/properties.ts';
 import { ELECTION_MS } from '../key-value/service-group.ts';
 import { variedClients } from '../key-value/varied-clients.ts';
 import { background } from '../lab-test/background.ts';
-import type { LabTest } from '../lab-test/lab-test.ts';
+import type { TestDefinition } from '../lab-test/define-test.ts';
 import { requireMinimum } from '../lab-test/require-minimum.ts';
 import { Swarm } from '../servers/swarm.ts';
-import { defineKvTest } from './define-kv-test.ts';
+import type { KvScenario } from './lab.ts';
 import { WorkloadClient } from './workload-client.ts';
 
 const SERVERS = 5;
@@ -20,9 +20,8 @@ const BURST = 12;
 const BURST_WITH_HOLDS = 3;
 
 /** Clients that share keys, while the servers are disturbed in ways that the seed chooses. */
-export function swarmTest({ name, maxRaftState }: { name: string; maxRaftState?: number }): LabTest {
-  return defineKvTest({
-    name,
+export function swarmTest({ maxRaftState }: { maxRaftState?: number } = {}): TestDefinition<KvScenario> {
+  return {
     title: `a random mix of faults${maxRaftState === undefined ? '' : ', snapshots'}`,
     property: linearizability,
     servers: SERVERS,
@@ -57,5 +56,5 @@ export function swarmTest({ name, maxRaftState }: { name: string; maxRaftState?:
       requireMinimum(swarm.minimums(ROUNDS * STEPS));
     },
     end: variedClients,
-  });
+  };
 }

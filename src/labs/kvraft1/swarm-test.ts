@@ -2,17 +2,16 @@ import { linearizability } from '../key-value/properties.ts';
 import { variedClients } from '../key-value/varied-clients.ts';
 import { workUntil } from '../key-value/versioned/work-until.ts';
 import { background } from '../lab-test/background.ts';
-import type { LabTest } from '../lab-test/lab-test.ts';
+import type { TestDefinition } from '../lab-test/define-test.ts';
 import { requireMinimum } from '../lab-test/require-minimum.ts';
 import { Swarm } from '../servers/swarm.ts';
-import { defineKvraft1Test } from './define-kvraft1-test.ts';
+import type { Kvraft1Scenario } from './lab.ts';
 
 const SERVERS = 5;
 const CLIENTS = 6;
 const STEPS = 18;
 
 export interface SwarmTestOptions {
-  name: string;
   /** Absent: no snapshots. */
   maxRaftState?: number;
   /** The least number of operations for a verdict. */
@@ -20,9 +19,11 @@ export interface SwarmTestOptions {
 }
 
 /** Clients that share two keys, while the servers are disturbed in ways that the seed chooses. */
-export function swarmTest({ name, maxRaftState, operations = CLIENTS + 2 }: SwarmTestOptions): LabTest {
-  return defineKvraft1Test({
-    name,
+export function swarmTest({
+  maxRaftState,
+  operations = CLIENTS + 2,
+}: SwarmTestOptions = {}): TestDefinition<Kvraft1Scenario> {
+  return {
     title: `a random mix of faults${maxRaftState === undefined ? '' : ', snapshots'}`,
     property: linearizability,
     servers: SERVERS,
@@ -45,5 +46,5 @@ export function swarmTest({ name, maxRaftState, operations = CLIENTS + 2 }: Swar
       requireMinimum(disturber.minimums(STEPS));
     },
     end: variedClients,
-  });
+  };
 }

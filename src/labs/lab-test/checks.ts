@@ -1,5 +1,6 @@
 import type { Observer } from '../../harness/observer.ts';
 import type { World } from '../../harness/world.ts';
+import type { Lab } from './define-test.ts';
 import { PropertyViolated } from './failure.ts';
 import type { FindingReason } from './finding.ts';
 import { counts } from './policy.ts';
@@ -51,4 +52,41 @@ export function observingBeyondCourse<T extends Observer>(world: World, standing
     Object.assign(observer, { [hook]: (...args: unknown[]) => beyondCourse(world, standing, () => listener(...args)) });
   }
   return observer;
+}
+
+/** Waits for a step whose outcome the course's test ignores. */
+export async function asFurtherCheck(world: World, step: Promise<unknown>): Promise<void> {
+  try {
+    await step;
+  } catch (error) {
+    beyondCourse(world, 'further check', () => {
+      throw error;
+    });
+  }
+}
+
+/** The lab for tests whose `run` alone gives the course's verdict: whatever the lab checks besides is a further check. */
+export function withFurtherChecks<LabScenario extends { run(context: never): Promise<void> }>(
+  lab: Lab<LabScenario>,
+): Lab<LabScenario> {
+  return {
+    ...lab,
+    prepare(world, scenario) {
+      let hasPassed = false;
+      const run = async (context: never) => {
+        await scenario.run(context);
+        hasPassed = true;
+      };
+      const prepared = lab.prepare(world, { ...scenario, run });
+      return {
+        ...prepared,
+        run: (ending) =>
+          prepared.run(ending).catch((error: unknown) => {
+            if (!hasPassed) throw error;
+            return asFurtherCheck(world, Promise.reject(error));
+          }),
+        judge: () => beyondCourse(world, 'further check', () => prepared.judge?.()),
+      };
+    },
+  };
 }

@@ -1,11 +1,16 @@
 import { LabsError } from '../../base/errors.ts';
 import { labsVersion } from '../../base/labs-version.ts';
+import { drawsHolds } from '../../harness/holds.ts';
 import { EDITION, type Variation } from '../../harness/variation.ts';
+import type { LabTest, Release } from './lab-test.ts';
 
 /** The edition of a test that names none, and of a replay token that names none. */
 export const UNMARKED_EDITION = 3;
 
-/** A test or a lab. */
+/** The edition in which a seed last came to mean another run of the searches. */
+export const SEARCH_EDITION = 4;
+
+/** A test, a lab or a run. */
 interface Edited {
   edition?: number;
 }
@@ -21,6 +26,17 @@ export function scenarioEditionOf(test: Edited, { edition = EDITION }: Variation
 /** The edition of a run and of its token. It is later than that of the scenario if only the lab's nodes have changed. */
 export function editionOf(test: Edited & { entry: Edited }, variation?: Variation): number {
   return Math.max(scenarioEditionOf(test, variation), scenarioEditionOf(test.entry, variation));
+}
+
+/** The edition that the token of a run names; undefined if it names none. */
+export function markedEdition(test: LabTest, variation?: Variation): number | undefined {
+  const edition = editionOf(test, variation);
+  return edition === UNMARKED_EDITION ? undefined : edition;
+}
+
+/** Tells whether the test has changed since this edition. */
+export function isEarlier(edition: number, test: LabTest): boolean {
+  return edition < editionOf(test);
 }
 
 /**
@@ -58,11 +74,23 @@ export function behaviourOf({ edition = EDITION }: Edited) {
   };
 }
 
-export type Behaviour = ReturnType<typeof behaviourOf>;
+/** The test with the scenario that a run plays: a released one, that for holds, or today's. */
+export function testAt(test: LabTest, variation: Variation): LabTest {
+  const { releases = [], withHolds } = test;
+  const edition = scenarioEditionOf(test, variation);
+  const hasHolds = drawsHolds(variation);
+  const release = releases.find(
+    ({ until, holdsUntil = until }) => edition <= (hasHolds && withHolds === undefined ? holdsUntil : until),
+  );
+  const played = release?.test ?? test;
+  return hasHolds && played.withHolds ? { ...played, prepare: played.withHolds } : played;
+}
 
-/** Tells whether a run must do without a change that came with this edition. */
-export function isBeforeEdition(edition: number, variation: Variation): boolean {
-  return (variation.edition ?? EDITION) < edition;
+/** Gives a test its earlier scenarios. Its own edition is the one after theirs. */
+export function withReleases(test: LabTest, releases: readonly Release[]): LabTest {
+  if (releases.length === 0) return test;
+  const edition = Math.max(UNMARKED_EDITION, ...releases.map(({ until }) => until + 1));
+  return { ...test, edition, releases: releases.toSorted((a, b) => a.until - b.until) };
 }
 
 /** @param source the token or the file that names the edition. @throws LabsError if this version cannot play it. */

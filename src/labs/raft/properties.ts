@@ -1,12 +1,5 @@
 import type { Property } from '../lab-test/failure.ts';
 
-export const termStability: Property = {
-  name: 'term stability',
-  kind: 'liveness',
-  statement: 'without faults, the leader and the term do not change (Raft §5.2)',
-  hint: 'the heartbeat interval is not well below the election timeout; a heartbeat does not reset the election timer; a leader’s own election timer fires (Figure 2)',
-};
-
 export const agreement: Property = {
   name: 'agreement',
   kind: 'liveness',

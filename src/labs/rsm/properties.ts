@@ -7,13 +7,6 @@ export const ownResult: Property = {
     'submit() returns what doOp() returned for this very request, once it is committed (replicated state machine lab)',
 };
 
-export const submissionsReturn: Property = {
-  name: 'submissions return',
-  kind: 'liveness',
-  statement:
-    'submit() returns when its request has been executed, or can no longer commit at this server (replicated state machine lab)',
-};
-
 export const replicasAgree: Property = {
   name: 'replicas agree',
   kind: 'safety',

@@ -1,19 +1,20 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import type { World } from '../../harness/world.ts';
 import { evidence, type Sighting } from '../lab-test/evidence.ts';
-import type { LabTest } from '../lab-test/lab-test.ts';
+import type { PreparedTest } from '../lab-test/lab-test.ts';
 import { requireMinimum } from '../lab-test/require-minimum.ts';
-import { describeTest } from '../lab-test/test-definition.ts';
 import { within } from '../lab-test/within.ts';
-import { asSearch, searchOf } from '../search/as-search.ts';
+import { defineSearch } from '../search/define-search.ts';
 import { Draws } from '../search/draws.ts';
 import { Nemesis } from '../search/nemesis.ts';
 import { Calls } from '../search/services/calls.ts';
 import { playRounds, type ReplicatedLoad, SERVICE_PREMISES } from '../search/services/rounds.ts';
 import type { Trigger } from '../search/triggers.ts';
 import { lagOf } from '../servers/lag.ts';
+import { submissionsReturn } from '../servers/properties.ts';
 import { RsmCluster } from './cluster.ts';
 import { RSM_ENTRY } from './entry.ts';
-import { ownResult, submissionsReturn } from './properties.ts';
+import { ownResult } from './properties.ts';
 
 /** Elections fit in, and servers that give up waiting only after seconds. */
 const PATIENCE_MS = 30_000;
@@ -132,26 +133,24 @@ class Submitter implements ReplicatedLoad {
   }
 }
 
-export const rsmSearch: LabTest = asSearch(
-  {
-    ...describeTest({ ...searchOf('rsm'), property: ownResult }),
-    entry: RSM_ENTRY,
-    prepare(world) {
-      const draws = new Draws(world);
-      const servers = draws.servers();
-      const cluster = new RsmCluster(world, { servers, maxRaftState: -1 });
-      const load = new Submitter(cluster, draws);
-      const nemesis = new Nemesis(cluster, { groups: () => [cluster], crashes: true, premises: SERVICE_PREMISES });
-      return {
-        async run() {
-          await load.calls.during(playRounds(cluster, nemesis, { load, draws }));
-          requireMinimum([{ what: 'requests', least: 6, count: cluster.submissions.counts[1] }]);
-        },
-        judge: () => cluster.submissions.check(),
-        lag: () => lagOf(cluster),
-        stats: () => ({ peers: servers, commits: cluster.submissions.succeeded, faults: cluster.faults.schedule }),
-      };
+function prepare(world: World): PreparedTest {
+  const draws = new Draws(world);
+  const servers = draws.servers();
+  const cluster = new RsmCluster(world, { servers, maxRaftState: -1 });
+  const load = new Submitter(cluster, draws);
+  const nemesis = new Nemesis(cluster, { groups: () => [cluster], crashes: true, premises: SERVICE_PREMISES });
+  return {
+    async run() {
+      await load.calls.during(playRounds(cluster, nemesis, { load, draws }));
+      requireMinimum([{ what: 'requests', least: 6, count: cluster.submissions.counts[1] }]);
     },
-  },
-  { events: 40_000, premises: SERVICE_PREMISES },
+    judge: () => cluster.submissions.check(),
+    lag: () => lagOf(cluster),
+    stats: () => ({ peers: servers, commits: cluster.submissions.succeeded, faults: cluster.faults.schedule }),
+  };
+}
+
+export const rsmSearch = defineSearch(
+  { entry: RSM_ENTRY, prepare },
+  { part: 'rsm', property: ownResult, events: 40_000, premises: SERVICE_PREMISES, runs: { typeScript: 4, go: 7 } },
 );

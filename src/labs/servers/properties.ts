@@ -79,3 +79,17 @@ export const replication: Property = {
   statement: 'any majority of the servers can serve everything that was acknowledged (Raft §2)',
   hint: 'only the leader applies entries to its state; the clerk keeps data itself, or does not try the other servers',
 };
+
+export const termStability: Property = {
+  name: 'term stability',
+  kind: 'liveness',
+  statement: 'without faults, the leader and the term do not change (Raft §5.2)',
+  hint: 'the heartbeat interval is not well below the election timeout; a heartbeat does not reset the election timer; a leader’s own election timer fires (Figure 2)',
+};
+
+export const submissionsReturn: Property = {
+  name: 'submissions return',
+  kind: 'liveness',
+  statement:
+    'submit() returns when its request has been executed, or can no longer commit at this server (replicated state machine lab)',
+};

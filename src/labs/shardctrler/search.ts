@@ -1,10 +1,10 @@
 import { known } from '../../base/assert.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import type { World } from '../../harness/world.ts';
 import { type Config, SHARDS } from '../../sdk/shardctrler.ts';
-import type { LabTest } from '../lab-test/lab-test.ts';
+import type { PreparedTest } from '../lab-test/lab-test.ts';
 import { requireMinimum } from '../lab-test/require-minimum.ts';
-import { describeTest } from '../lab-test/test-definition.ts';
-import { asSearch, searchOf } from '../search/as-search.ts';
+import { defineSearch } from '../search/define-search.ts';
 import { Draws } from '../search/draws.ts';
 import { Nemesis } from '../search/nemesis.ts';
 import { ClientPool, type Workload } from '../search/services/client-pool.ts';
@@ -147,30 +147,34 @@ class Administrators implements Workload<CtrlerClerk>, ReplicatedLoad {
   }
 }
 
-export const shardctrlerSearch: LabTest = asSearch(
-  {
-    ...describeTest({ ...searchOf('shardctrler'), property: exactlyOnce }),
-    entry: SHARDCTRLER_ENTRY,
-    prepare(world) {
-      const draws = new Draws(world);
-      const servers = draws.servers();
-      const cluster = new CtrlerCluster(world, servers);
-      const load = new Administrators(cluster, draws);
-      const nemesis = new Nemesis(cluster, {
-        groups: () => [cluster],
-        clients: () => load.pool.nodes,
-        crashes: true,
-        premises: SERVICE_PREMISES,
-      });
-      return {
-        async run() {
-          await load.pool.calls.during(playRounds(cluster, nemesis, { load, draws }));
-          requireMinimum([{ what: 'joins, leaves and moves', least: 2, count: load.log.changes }]);
-        },
-        lag: () => lagOf(cluster),
-        stats: () => ({ peers: servers, commits: load.log.completed, faults: cluster.faults.schedule }),
-      };
+function prepare(world: World): PreparedTest {
+  const draws = new Draws(world);
+  const servers = draws.servers();
+  const cluster = new CtrlerCluster(world, servers);
+  const load = new Administrators(cluster, draws);
+  const nemesis = new Nemesis(cluster, {
+    groups: () => [cluster],
+    clients: () => load.pool.nodes,
+    crashes: true,
+    premises: SERVICE_PREMISES,
+  });
+  return {
+    async run() {
+      await load.pool.calls.during(playRounds(cluster, nemesis, { load, draws }));
+      requireMinimum([{ what: 'joins, leaves and moves', least: 2, count: load.log.changes }]);
     },
+    lag: () => lagOf(cluster),
+    stats: () => ({ peers: servers, commits: load.log.completed, faults: cluster.faults.schedule }),
+  };
+}
+
+export const shardctrlerSearch = defineSearch(
+  { entry: SHARDCTRLER_ENTRY, prepare },
+  {
+    part: 'shardctrler',
+    property: exactlyOnce,
+    events: 40_000,
+    premises: SERVICE_PREMISES,
+    runs: { typeScript: 6, go: 14 },
   },
-  { events: 40_000, premises: SERVICE_PREMISES },
 );

@@ -8,7 +8,6 @@ import type { Config } from '../../sdk/shardctrler.ts';
 import { expectSoon } from '../key-value/expect-soon.ts';
 import { KvClerk } from '../key-value/kv-clerk.ts';
 import { observingBeyondCourse } from '../lab-test/checks.ts';
-import { isBeforeEdition } from '../lab-test/edition.ts';
 import { AnswerLog } from '../servers/answer-log.ts';
 import { Cluster } from '../servers/cluster.ts';
 import { CommitCheck } from '../servers/commit-check.ts';
@@ -41,6 +40,8 @@ export interface ShardKvClusterOptions {
   isReliable: boolean;
   /** Number of operations that clients complete before a test is worth its verdict. */
   leastOperations: number;
+  /** Is there one clerk from before the first group to the end, as in the course's tests? */
+  hasMainClerk: boolean;
   /** The number of groups, and of servers in each; absent: three. */
   groups?: number;
   servers?: number;
@@ -53,8 +54,6 @@ export class ShardKvCluster extends Cluster {
   readonly history = new KvHistory();
   readonly maxRaftState: number;
   readonly leastOperations: number;
-  /** True for a run of edition 3 or earlier. */
-  readonly isOld: boolean;
   readonly #firstClerk: KvClerk | undefined;
   readonly #commits: CommitCheck;
   readonly #answers: AnswerLog;
@@ -92,8 +91,7 @@ export class ShardKvCluster extends Cluster {
     );
     for (const observer of [this.#commits, this.#answers, this.#passages, this.#owners]) world.observers.add(observer);
     this.#admin = this.ctrlers.newClerk('admin');
-    this.isOld = isBeforeEdition(4, world.variation);
-    this.#firstClerk = this.isOld ? undefined : this.newClerk();
+    this.#firstClerk = options.hasMainClerk ? this.newClerk() : undefined;
   }
 
   group(gid: Gid): ServerGroup {
@@ -123,7 +121,7 @@ export class ShardKvCluster extends Cluster {
     });
   }
 
-  /** The clerk of the test itself. In the course's tests it is there before the first group, and stays to the end. */
+  /** The clerk of the test itself: a new one, unless the cluster `hasMainClerk`. */
   mainClerk(): KvClerk {
     return this.#firstClerk ?? this.newClerk();
   }
@@ -156,13 +154,9 @@ export class ShardKvCluster extends Cluster {
     return new Set(shards.flatMap((owner, shard) => (owner === gid ? [shard] : [])));
   }
 
-  /**
-   * Gives shards time to reach their new groups, where nothing else shows that they have.
-   *
-   * @param courseMs the time that the course's test gives them.
-   */
-  migrate(courseMs = MIGRATION_MS): Promise<void> {
-    return this.elapse(this.isOld ? MIGRATION_MS : courseMs);
+  /** Gives shards time to reach their new groups, where nothing else shows that they have. */
+  migrate(): Promise<void> {
+    return this.elapse(MIGRATION_MS);
   }
 
   /**

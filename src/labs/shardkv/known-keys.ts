@@ -12,11 +12,11 @@ export class KnownKeys {
   readonly #clerk: KvClerk;
   readonly #values = new Map<string, string>();
   #writes = 0;
-  /** The course's tests append as much as they have put. */
-  #sizeBytes = 5;
+  readonly #appendBytes: number;
 
   /** The keys are '0', '1' and so on. Ten of them lie in ten different shards. */
-  constructor(cluster: ShardKvCluster, count: number) {
+  constructor(cluster: ShardKvCluster, count: number, { appendBytes = 5 } = {}) {
+    this.#appendBytes = appendBytes;
     this.#cluster = cluster;
     this.#clerk = cluster.mainClerk();
     this.keys = Array.from({ length: count }, (_, i) => String(i));
@@ -33,7 +33,6 @@ export class KnownKeys {
   }
 
   async put(sizeBytes: number, keys = this.keys, property = shardProgress): Promise<void> {
-    this.#sizeBytes = sizeBytes;
     for (const key of keys) {
       const value = this.#freshValue(sizeBytes);
       await this.#cluster.soon(this.#clerk.put(key, value), property);
@@ -49,7 +48,7 @@ export class KnownKeys {
   async checkAndAppend(keys = this.keys, property = shardProgress): Promise<void> {
     for (const key of keys) {
       await this.#check(key, property);
-      const suffix = this.#freshValue(this.#cluster.isOld ? 5 : this.#sizeBytes);
+      const suffix = this.#freshValue(this.#appendBytes);
       await this.#cluster.soon(this.#clerk.append(key, suffix), property);
       this.#values.set(key, this.#values.get(key) + suffix);
     }

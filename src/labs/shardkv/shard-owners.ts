@@ -2,7 +2,6 @@ import type { KvHistory } from '../../checker/kv-history.ts';
 import type { Rpc } from '../../harness/network/rpc.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
-
 import { key2shard } from '../../sdk/shardkv.ts';
 import { PropertyViolated } from '../lab-test/failure.ts';
 import { shardsAreSpread } from './properties.ts';

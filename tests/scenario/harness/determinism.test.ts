@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { TraceEntry } from '../../../src/harness/trace/trace.ts';
 import { partOf } from '../../../src/labs/lab-test/lab-test.ts';
-import { RAFT_TESTS } from '../../../src/labs/raft/tests.ts';
+import { TESTS } from '../../../src/labs/registry.ts';
 import { withoutDrain } from '../../unit/harness/small-world.ts';
 import { raftBundle, raftTest, runRaft } from './raft-run.ts';
 
@@ -12,7 +12,7 @@ beforeAll(async () => {
   code = await raftBundle();
 });
 
-for (const labTest of RAFT_TESTS.filter((each) => ['raft/election', 'raft/log'].includes(partOf(each.name)))) {
+for (const labTest of TESTS.filter((each) => ['raft/election', 'raft/log'].includes(partOf(each.name)))) {
   test(`${labTest.id} is the same run at the same seed, and another at another`, async () => {
     const digests: string[] = [];
     for (const seed of SEEDS) {

@@ -8,7 +8,7 @@ import type { LabTest } from '../../../src/labs/lab-test/lab-test.ts';
 import { type RunOptions, runTest } from '../../../src/labs/lab-test/run-test.ts';
 import type { TestRun } from '../../../src/labs/lab-test/test-run.ts';
 import { RAFT_ENTRY } from '../../../src/labs/raft/entry.ts';
-import { RAFT_TESTS } from '../../../src/labs/raft/tests.ts';
+import { TESTS } from '../../../src/labs/registry.ts';
 import { bundleSubmission } from '../../../src/submission/typescript/bundle.ts';
 import { BUNDLE_NAME } from '../../../src/submission/typescript/bundle-source-map.ts';
 
@@ -42,7 +42,7 @@ export async function raftBundle(...patches: Patch[]): Promise<string> {
 }
 
 export function raftTest(id: string): LabTest {
-  const test = RAFT_TESTS.find((candidate) => candidate.id === id);
+  const test = TESTS.find((candidate) => candidate.id === id);
   expect(test, id).toBeDefined();
   return test as LabTest;
 }

@@ -3,9 +3,8 @@ import { withHoldCells } from '../../../src/execution/hold-cells.ts';
 import { planCells } from '../../../src/execution/plan.ts';
 import { tokenOf } from '../../../src/execution/token.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
-import { HOLD_RUNS } from '../../../src/labs/hold-runs.ts';
 import { type LabTest, partOf } from '../../../src/labs/lab-test/lab-test.ts';
-import { definedTest, definedTests, PARTS } from '../../../src/labs/registry.ts';
+import { definedTests, PARTS, TESTS } from '../../../src/labs/registry.ts';
 
 function tokensOf(seeds: number): string[] {
   const parts = ['4A/basic', '4A/leader-failure'];
@@ -30,7 +29,7 @@ test('ten times the seeds give ten times the runs with holds', () => {
 
 test('every program that a part of a lab or a challenge tests has a run with holds in that part', () => {
   const programOf = ({ name, entry }: LabTest) => `${entry.name} in ${partOf(name)}`;
-  const served = new Set([...HOLD_RUNS.keys()].map(definedTest).map(programOf));
+  const served = new Set(TESTS.filter(({ holdRuns }) => holdRuns > 0).map(programOf));
   const tested = PARTS.filter(({ name }) => name !== 'maelstrom').flatMap(({ name }) => definedTests(name));
   expect([...new Set(tested.map(programOf))].filter((program) => !served.has(program))).toEqual([]);
 });

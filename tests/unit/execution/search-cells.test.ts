@@ -4,8 +4,7 @@ import { searchCell, withSearchCells } from '../../../src/execution/search/searc
 import { MAX_SEED, parseToken, tokenOf } from '../../../src/execution/token.ts';
 import { COURSES, findCourse } from '../../../src/labs/courses/registry.ts';
 import { isSearch, partOf } from '../../../src/labs/lab-test/lab-test.ts';
-import { SEARCH_RUNS } from '../../../src/labs/search/search-runs.ts';
-import { SEARCHES } from '../../../src/labs/searches.ts';
+import { definedTest, SEARCHES } from '../../../src/labs/registry.ts';
 
 const course = findCourse('2026');
 
@@ -27,7 +26,7 @@ test('each whole part ends with its search, and a single test has none', () => {
 
 test('the search grows with the seeds of the tests, and another base seed is another search', () => {
   const usual = searched(['3B']);
-  expect(usual).toHaveLength(2 * SEARCH_RUNS['raft/log'][0]);
+  expect(usual).toHaveLength(2 * definedTest('raft/log/search').searchRuns.typeScript);
   expect(searched(['3B'], { seeds: 20 })).toHaveLength(10 * usual.length);
   expect(searched(['3B'], { seed: 2 }).filter((token) => usual.includes(token))).toEqual([]);
 });
@@ -52,7 +51,7 @@ test('every part of every lab has a search', () => {
       : parts.filter(({ id }) => !fuzzTests.some((each) => isSearch(each) && partOf(each.id) === id)),
   );
   expect(parts).toEqual([]);
-  expect(Object.keys(SEARCH_RUNS).sort()).toEqual(SEARCHES.map(({ name }) => partOf(name)).sort());
+  expect(SEARCHES.filter(({ searchRuns }) => !(searchRuns.typeScript > 0 && searchRuns.go > 0))).toEqual([]);
 });
 
 test.each([

@@ -7,7 +7,7 @@ import { runTest } from '../../../src/labs/lab-test/run-test.ts';
 import type { TestRun } from '../../../src/labs/lab-test/test-run.ts';
 import { MAPREDUCE_ENTRY } from '../../../src/labs/mapreduce/entry.ts';
 import { MAPREDUCE_SEARCH } from '../../../src/labs/mapreduce/search/search.ts';
-import { MAPREDUCE_TESTS } from '../../../src/labs/mapreduce/tests.ts';
+import { definedTests } from '../../../src/labs/registry.ts';
 import { bundleSubmission } from '../../../src/submission/typescript/bundle.ts';
 
 /**
@@ -107,13 +107,13 @@ async function bundleOf(changes: Readonly<Record<string, string>>): Promise<stri
 /** Runs tests of Lab 1 on the changed submission, by default all of them. */
 export async function runLab(
   changes: Readonly<Record<string, string>>,
-  ids: readonly string[] = MAPREDUCE_TESTS.map(({ id }) => id),
+  ids: readonly string[] = definedTests('mapreduce').map(({ id }) => id),
   seed = 1,
   variation: Variation = { checks: 'strict' },
 ): Promise<Record<string, TestRun>> {
   const bundle = { code: await bundleOf(changes), fileName: 'labs-bundle.js' };
   const runs: Record<string, TestRun> = {};
-  for (const test of [...MAPREDUCE_TESTS, MAPREDUCE_SEARCH].filter(({ id }) => ids.includes(id))) {
+  for (const test of [...definedTests('mapreduce'), MAPREDUCE_SEARCH].filter(({ id }) => ids.includes(id))) {
     const host = new VmHost(bundle);
     runs[test.id] = await runTest(test, { seed, host, variation });
     host.close();

@@ -8,9 +8,8 @@ import { expectSizes, expectSmallSnapshots, isTrimmed } from '../../key-value/si
 import type { LabEntry } from '../../lab-test/lab-entry.ts';
 import type { LabTest } from '../../lab-test/lab-test.ts';
 import { requireMinimum } from '../../lab-test/require-minimum.ts';
-import { describeTest } from '../../lab-test/test-definition.ts';
 import { lagOf } from '../../servers/lag.ts';
-import { asSearch, searchOf } from '../as-search.ts';
+import { defineSearch, type SearchSize } from '../define-search.ts';
 import { Draws } from '../draws.ts';
 import { expectLeaderStays } from '../expect-leader-stays.ts';
 import { Nemesis } from '../nemesis.ts';
@@ -135,7 +134,7 @@ class ServiceLoad<Clerk extends Reader> implements ReplicatedLoad {
 /** The generic scenario of a part with a replicated key/value service. */
 export function serviceSearch<Clerk extends Reader>(
   lab: ServiceLab<Clerk>,
-  { part, takesSnapshots }: { part: string; takesSnapshots: boolean },
+  { takesSnapshots, ...size }: SearchSize & { takesSnapshots: boolean },
 ): LabTest {
   const prepare: LabTest['prepare'] = (world) => {
     const draws = new Draws(world);
@@ -167,6 +166,8 @@ export function serviceSearch<Clerk extends Reader>(
       stats: () => ({ peers: servers, commits: group.history.completed, faults: group.faults.schedule }),
     };
   };
-  const test = describeTest({ ...searchOf(part), property: linearizability });
-  return asSearch({ ...test, entry: lab.entry, prepare }, { events: 40_000, premises: SERVICE_PREMISES });
+  return defineSearch(
+    { entry: lab.entry, prepare },
+    { ...size, property: linearizability, events: 40_000, premises: SERVICE_PREMISES },
+  );
 }

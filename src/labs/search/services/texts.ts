@@ -1,5 +1,4 @@
-import { EVERYDAY_TEXTS } from '../../key-value/everyday-texts.ts';
-import { ODD_TEXTS } from '../../kvraft/odd-texts.ts';
+import { EVERYDAY_TEXTS, ODD_TEXTS } from '../../key-value/everyday-texts.ts';
 import type { Draws } from '../draws.ts';
 
 const ODD = [...new Set([...ODD_TEXTS, ...EVERYDAY_TEXTS])];

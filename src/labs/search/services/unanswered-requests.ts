@@ -3,7 +3,7 @@ import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import { evidence } from '../../lab-test/evidence.ts';
 import { within } from '../../lab-test/within.ts';
-import { submissionsReturn } from '../../rsm/properties.ts';
+import { submissionsReturn } from '../../servers/properties.ts';
 import type { ServerGroup } from '../../servers/server-group.ts';
 
 const PATIENCE_MS = 30_000;

@@ -1,0 +1,108 @@
+import type { World } from '../../harness/world.ts';
+import { beyondCourse } from '../lab-test/checks.ts';
+import type { Lab, Scenario } from '../lab-test/define-test.ts';
+import type { Ending } from '../lab-test/ending.ts';
+import type { LabEntry } from '../lab-test/lab-entry.ts';
+import { type FaultCounts, faultMinimums, requireMinimum } from '../lab-test/require-minimum.ts';
+import { lagOf } from '../servers/lag.ts';
+import type { OneServer } from './one-server.ts';
+import { readWithoutMinorities } from './read-without-minorities.ts';
+import type { AnyGroup, ServiceGroupOptions } from './service-group.ts';
+import { expectSizes } from './sizes.ts';
+
+export interface StoreScenario<Cluster> extends Scenario {
+  /** A run that did less than this has tested nothing, and gets no verdict. */
+  minimum: {
+    /** Operations that clients have completed. */
+    operations: number;
+    faults?: FaultCounts;
+  };
+  /** True if the course's test ignores results of operations, and has no checker. */
+  isHistoryBeyondCourse?: boolean;
+  run(context: { cluster: Cluster }): Promise<void>;
+  /** Goes on when the scenario is over, and its faults are repaired. */
+  end?(cluster: Cluster, ending: Ending): Promise<void>;
+}
+
+export interface ServiceScenario<Group> extends StoreScenario<Group> {
+  servers: number;
+  /** Absent: no snapshots. */
+  maxRaftState?: number;
+}
+
+/** A key/value server on one machine. The whole history must be linearizable at the end of a test. */
+export function oneServerLab<Cluster extends OneServer>(
+  entry: LabEntry,
+  LabCluster: new (world: World, options: { isReliable: boolean }) => Cluster,
+): Lab<StoreScenario<Cluster>> {
+  return {
+    entry,
+    prepare(world, scenario) {
+      const { isUnreliable = false } = scenario;
+      const cluster = new LabCluster(world, { isReliable: !isUnreliable });
+      const { expectLinearizable, requireWork } = checksOf(cluster, scenario);
+      return {
+        async run() {
+          await scenario.run({ cluster });
+          expectLinearizable();
+          requireWork();
+        },
+        async end(ending) {
+          if (scenario.end === undefined) return;
+          await scenario.end(cluster, ending);
+          cluster.expectLinearizable();
+        },
+        judge: expectLinearizable,
+        stats: () => ({ peers: 1, commits: cluster.history.completed, faults: cluster.faults.schedule }),
+      };
+    },
+  };
+}
+
+/**
+ * A replicated key/value service. Whatever a test does, the whole history must be linearizable at its end, and the logs
+ * trimmed.
+ */
+export function serviceLab<Group extends AnyGroup>(
+  entry: LabEntry,
+  makeGroup: new (world: World, options: ServiceGroupOptions) => Group,
+): Lab<ServiceScenario<Group>> {
+  return {
+    entry,
+    prepare(world, scenario) {
+      const { maxRaftState = -1, isUnreliable = false } = scenario;
+      const servers = world.variation.servers ?? scenario.servers;
+      const cluster = new makeGroup(world, { servers, isReliable: !isUnreliable, maxRaftState });
+      const { expectLinearizable, requireWork } = checksOf(cluster, scenario);
+      return {
+        async run() {
+          await scenario.run({ cluster });
+          expectLinearizable();
+          beyondCourse(world, 'further check', () => expectSizes(cluster));
+          requireWork();
+        },
+        async end(ending) {
+          await readWithoutMinorities(cluster, [cluster], ending);
+          if (scenario.end === undefined) return;
+          await scenario.end(cluster, ending);
+          cluster.expectLinearizable();
+        },
+        judge: expectLinearizable,
+        lag: () => lagOf(cluster),
+        stats: () => ({ peers: servers, commits: cluster.history.completed, faults: cluster.faults.schedule }),
+      };
+    },
+  };
+}
+
+function checksOf(cluster: OneServer | AnyGroup, { minimum, isHistoryBeyondCourse }: StoreScenario<never>) {
+  const check = () => cluster.expectLinearizable();
+  return {
+    expectLinearizable: isHistoryBeyondCourse ? () => beyondCourse(cluster.world, 'further check', check) : check,
+    requireWork: () =>
+      requireMinimum([
+        { what: 'completed operations', least: minimum.operations, count: cluster.history.completed },
+        ...faultMinimums(cluster.faults, minimum.faults),
+      ]),
+  };
+}

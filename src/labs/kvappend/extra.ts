@@ -1,0 +1,52 @@
+import { ODD_TEXTS, TestList } from '../lab-test/verbs.ts';
+import { KVAPPEND } from './lab.ts';
+import { oneAtATime } from './properties.ts';
+
+/** Our own tests of the key/value server. */
+export const tests = new TestList();
+
+const WRITES = ['append', 'put'] as const;
+/** The request is carried out in this time. */
+const ARRIVAL_MS = 20;
+
+tests.add(KVAPPEND, {
+  name: 'kvappend/lost-replies',
+  title: 'a write retried after a lost reply and another client’s write takes effect once',
+  property: oneAtATime,
+  isExtra: true,
+  faults: ['the server’s replies lost, while requests still arrive'],
+  minimum: { operations: 16, faults: { cut: 8 } },
+  async run({ cluster }) {
+    const [clerk, other] = [cluster.newClerk(), cluster.newClerk()];
+    for (const first of WRITES) {
+      for (const second of WRITES) {
+        const letAnswer = cluster.cut([cluster.server], [clerk.node]);
+        const overtake = async () => {
+          await cluster.elapse(ARRIVAL_MS);
+          await other.get('k');
+          await other[second]('k', `(${second} after ${first})`);
+          letAnswer();
+        };
+        await Promise.all([clerk[first]('k', `(${first} before ${second})`), overtake()]);
+        await other.get('k');
+      }
+    }
+  },
+});
+
+tests.add(KVAPPEND, {
+  name: 'kvappend/odd-texts',
+  title: 'any string works as a key or value, and the same string may be appended twice',
+  property: oneAtATime,
+  hint: 'a duplicate is recognized by its key and value, not by its request number; an empty value is taken for a missing one',
+  isExtra: true,
+  minimum: { operations: 3 * ODD_TEXTS.length },
+  async run({ cluster }) {
+    const [writer, reader] = [cluster.newClerk(), cluster.newClerk()];
+    for (const text of ODD_TEXTS) {
+      await writer.append(text, text);
+      await writer.append(text, text);
+    }
+    for (const text of ODD_TEXTS) await reader.get(text);
+  },
+});

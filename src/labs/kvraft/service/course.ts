@@ -1,0 +1,202 @@
+import {
+  background,
+  beyondCourse,
+  exactlyOnce,
+  freshReads,
+  noMinorityProgress,
+  progress,
+  TestList,
+  within,
+} from '../../lab-test/verbs.ts';
+import type { KvCluster } from '../cluster.ts';
+import { expectAppends } from '../expect-appends.ts';
+import { genericTest } from '../generic-test.ts';
+import { KVRAFT } from '../lab.ts';
+import { speedTest } from '../speed-test.ts';
+
+/** The course's tests of the key/value service, in its order. */
+export const tests = new TestList();
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/basic',
+  goName: 'TestBasic<part>',
+  ...genericTest({ clients: 1, servers: 5 }),
+});
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/speed',
+  goName: 'TestSpeed<part>',
+  ...speedTest(),
+});
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/concurrent',
+  goName: 'TestConcurrent<part>',
+  ...genericTest({ clients: 5, servers: 5 }),
+});
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/unreliable',
+  goName: 'TestUnreliable<part>',
+  ...genericTest({ clients: 5, servers: 5, isUnreliable: true }),
+});
+
+const CLIENTS = 5;
+const APPENDS = 10;
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/unreliable-one-key',
+  title: 'concurrent append to same key, unreliable: exactly once on a lossy network',
+  goName: 'TestUnreliableOneKey<part>',
+  property: exactlyOnce,
+  servers: 3,
+  isUnreliable: true,
+  minimum: { operations: CLIENTS * APPENDS + 1 },
+  async run({ cluster }) {
+    const reader = cluster.newClerk();
+    await cluster.soon(reader.put('k', ''));
+    const appends = Array.from({ length: CLIENTS }, (_, client) =>
+      Array.from({ length: APPENDS }, (_, i) => `x ${client} ${i} y`),
+    );
+    const clients = appends.map(async (texts) => {
+      const clerk = cluster.newClerk();
+      for (const text of texts) await cluster.soon(clerk.append('k', text));
+    });
+    await Promise.all(clients);
+    expectAppends('k', await cluster.soon(reader.get('k')), appends);
+  },
+});
+
+const SILENCE_MS = 1_000;
+/** An election may be due after the heal, and then the clerks' next attempt. */
+const COMPLETION_MS = 4_000;
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/one-partition',
+  title: 'progress in majority, no progress in minority, completion after heal',
+  goName: 'TestOnePartition<part>',
+  property: noMinorityProgress,
+  servers: 5,
+  faults: ['the leader and one follower partitioned from the other three'],
+  minimum: { operations: 9, faults: { partition: 2 } },
+  isHistoryBeyondCourse: true,
+  async run({ cluster }) {
+    const everywhere = cluster.newClerk();
+    await cluster.soon(everywhere.put('1', '13'));
+
+    const leader = await cluster.electedLeader();
+    const minority = [leader, cluster.others(leader)[0] ?? leader];
+    const majority = cluster.others(...minority);
+    cluster.partition(majority, minority);
+    const inMajority = cluster.newClerk(majority);
+    await cluster.soon(inMajority.put('1', '14'));
+    await cluster.expectValue(inMajority, '1', '14');
+
+    const latePut = watched(cluster.newClerk(minority).put('1', '15'));
+    const lateGet = watched(cluster.newClerk(minority).get('1'));
+    await cluster.elapse(SILENCE_MS);
+    expectNoneDone(cluster, latePut.isDone(), lateGet.isDone());
+    await cluster.expectValue(inMajority, '1', '14');
+    await cluster.soon(inMajority.put('1', '16'));
+    await cluster.expectValue(inMajority, '1', '16');
+    beyondCourse(cluster.world, 'further check', () => expectNoneDone(cluster, latePut.isDone(), lateGet.isDone()));
+
+    cluster.heal();
+    for (const clerk of cluster.clerks) cluster.limit(clerk, cluster.servers);
+    await cluster.soon(latePut.promise, COMPLETION_MS);
+    // The course's tester never waits for the get.
+    if ((await within(cluster.world, COMPLETION_MS, lateGet.promise)) === undefined) {
+      cluster.failBeyondCourse('further check', progress, {
+        message: 'a get from the minority did not complete after the partition had healed',
+        expected: `an answer within ${COMPLETION_MS / 1000} s after that of the put`,
+        actual: 'its clerk is still waiting',
+      });
+    }
+    await cluster.expectValue(everywhere, '1', '15');
+  },
+});
+
+function expectNoneDone(cluster: KvCluster, isPutDone: boolean, isGetDone: boolean): void {
+  if (isGetDone) {
+    cluster.fail(freshReads, {
+      message: 'a get completed on servers that cannot reach a majority',
+      expected: 'no reply: the majority may have moved on without them',
+      actual: 'the leader from before the partition answered it',
+    });
+  }
+  if (isPutDone) {
+    cluster.fail(noMinorityProgress, {
+      message: 'a put completed on servers that cannot reach a majority',
+      expected: 'no reply: a minority cannot commit',
+      actual: 'the leader from before the partition acknowledged it',
+    });
+  }
+}
+
+function watched<T>(operation: Promise<T>): { promise: Promise<T>; isDone: () => boolean } {
+  let isDone = false;
+  const promise = background(
+    operation.finally(() => {
+      isDone = true;
+    }),
+  );
+  return { promise, isDone: () => isDone };
+}
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/many-partitions-one-client',
+  goName: 'TestManyPartitionsOneClient<part>',
+  ...genericTest({ clients: 1, servers: 5, partitions: true }),
+});
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/many-partitions-many-clients',
+  goName: 'TestManyPartitionsManyClients<part>',
+  ...genericTest({ clients: 5, servers: 5, partitions: true }),
+});
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/persist-one-client',
+  goName: 'TestPersistOneClient<part>',
+  ...genericTest({ clients: 1, servers: 5, restarts: true }),
+});
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/persist-concurrent',
+  goName: 'TestPersistConcurrent<part>',
+  ...genericTest({ clients: 5, servers: 5, restarts: true }),
+});
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/persist-concurrent-unreliable',
+  goName: 'TestPersistConcurrentUnreliable<part>',
+  ...genericTest({ clients: 5, servers: 5, isUnreliable: true, restarts: true }),
+});
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/persist-partition',
+  goName: 'TestPersistPartition<part>',
+  ...genericTest({ clients: 5, servers: 5, restarts: true, partitions: true }),
+});
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/persist-partition-unreliable',
+  goName: 'TestPersistPartitionUnreliable<part>',
+  holdRuns: 1,
+  ...genericTest({ clients: 5, servers: 5, isUnreliable: true, restarts: true, partitions: true }),
+});
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/persist-partition-unreliable-linearizable',
+  goName: 'TestPersistPartitionUnreliableLinearizable<part>',
+  points: 2,
+  ...genericTest({
+    clients: 15,
+    servers: 7,
+    isUnreliable: true,
+    restarts: true,
+    partitions: true,
+    hasRandomKeys: true,
+    burst: { operations: 15, everyMs: 400 },
+  }),
+});

@@ -1,0 +1,487 @@
+import {
+  background,
+  durableWrites,
+  ELECTION_MS,
+  exactlyOnce,
+  freshReads,
+  type KvClerk,
+  progress,
+  readAroundConfirmation,
+  readWithoutMinorities,
+  requireMinimum,
+  TestList,
+  usualCauses,
+  wholeValues,
+  within,
+} from '../../lab-test/verbs.ts';
+import type { KvCluster } from '../cluster.ts';
+import { expectAppends } from '../expect-appends.ts';
+import { KVRAFT } from '../lab.ts';
+import { expectOddTexts, ODD_TEXT_COUNT, writeOddTexts } from '../odd-texts.ts';
+import { swarmTest } from '../swarm-test.ts';
+import { appendUnanswered } from '../unanswered-append.ts';
+import { untilStored } from '../until-stored.ts';
+
+/** Our own tests of the key/value service. */
+export const tests = new TestList();
+
+/** A server that would answer from memory needs a few milliseconds. */
+const ANSWER_MS = 60;
+
+const INDEX_REUSE_ROUNDS = 3;
+const INDEX_REUSE_OTHERS = 5;
+const HEARTBEATS_MS = 250;
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/index-reuse',
+  title: 'a pending request does not succeed when a different entry commits at its log index',
+  property: durableWrites,
+  servers: 3,
+  isExtra: true,
+  faults: ['leader partitioned, and reconnected after a different entry has taken the index of its pending request'],
+  minimum: {
+    operations: INDEX_REUSE_ROUNDS * (INDEX_REUSE_OTHERS + 3),
+    faults: { partition: 3 * INDEX_REUSE_ROUNDS, mute: INDEX_REUSE_ROUNDS },
+  },
+  async run({ cluster }) {
+    const everywhere = cluster.newClerk();
+    for (let round = 0; round < INDEX_REUSE_ROUNDS; round++) {
+      const late = cluster.newClerk();
+      await cluster.soon(late.put('k', `early ${round}`));
+      const leader = await cluster.electedLeader();
+      const others = cluster.others(leader);
+      cluster.limit(late, [leader]);
+      cluster.partition([leader], others);
+
+      // The others fill the indices that the old leader is going to use.
+      const inMajority = cluster.newClerk(others);
+      for (let i = 0; i < INDEX_REUSE_OTHERS; i++) await cluster.soon(inMajority.append('other', `x ${round} ${i} y`));
+
+      const put = late.put('k', `late ${round}`);
+      await untilStored(cluster, leader);
+      // The old leader must hear of the new one from the new entries, not from a reply to a call of its own.
+      cluster.heal();
+      cluster.mute(leader);
+      await cluster.elapse(HEARTBEATS_MS);
+      cluster.heal();
+      cluster.limit(late, cluster.servers);
+      await cluster.soon(put);
+      await cluster.expectValue(everywhere, 'k', `late ${round}`);
+    }
+  },
+});
+
+const DEPOSED_LEADER_ROUNDS = 2;
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/deposed-leader',
+  title: 'a request to a deposed leader completes, even if no other client writes',
+  property: progress,
+  servers: 3,
+  isExtra: true,
+  faults: ['leader partitioned with a pending request, and reconnected once there is a new leader'],
+  minimum: {
+    operations: 2 * DEPOSED_LEADER_ROUNDS + 1,
+    faults: { partition: 2 * DEPOSED_LEADER_ROUNDS, mute: DEPOSED_LEADER_ROUNDS },
+  },
+  async run({ cluster }) {
+    const clerk = cluster.newClerk();
+    let value = 'x start y';
+    await cluster.soon(clerk.put('k', value));
+    for (let round = 0; round < DEPOSED_LEADER_ROUNDS; round++) {
+      const leader = await cluster.electedLeader();
+      cluster.partition([leader], cluster.others(leader));
+      cluster.limit(clerk, [leader]);
+      const append = clerk.append('k', `x ${round} y`);
+      await untilStored(cluster, leader);
+      await cluster.elapse(2 * ELECTION_MS);
+      await cluster.until(
+        progress,
+        'the other servers elect a leader',
+        async () => (await cluster.electedLeader()) !== leader,
+      );
+
+      // No other entry ever takes the index of the request. The new term alone must tell the old leader that it has
+      // lost it.
+      cluster.heal();
+      cluster.limit(clerk, cluster.servers);
+      await cluster.soon(append);
+      value += `x ${round} y`;
+      await cluster.expectValue(clerk, 'k', value);
+    }
+  },
+});
+
+const STALE_READ_ROUNDS = 4;
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/stale-read',
+  title: 'a leader that is partitioned right after a read does not serve stale reads',
+  property: freshReads,
+  servers: 3,
+  isExtra: true,
+  faults: ['leader partitioned together with a client, right after a read'],
+  minimum: { operations: 4 * STALE_READ_ROUNDS, faults: { partition: 2 * STALE_READ_ROUNDS } },
+  async run({ cluster }) {
+    for (let round = 0; round < STALE_READ_ROUNDS; round++) {
+      const reader = cluster.newClerk();
+      await cluster.soon(reader.put('k', `old ${round}`));
+      await cluster.soon(reader.get('k'));
+      const leader = await cluster.electedLeader();
+      const others = cluster.others(leader);
+      cluster.partition([leader], others);
+      cluster.limit(reader, [leader]);
+      await cluster.soon(cluster.newClerk(others).put('k', `new ${round}`));
+
+      // The election has just ended. If the old leader had a lease, it must be over by now.
+      const read = reader.get('k');
+      const early = await within(cluster.world, ANSWER_MS, read);
+      if (early !== undefined && early !== `new ${round}`) {
+        await cluster.blame(['k'], {
+          message: 'a deposed leader answered a get',
+          expected: JSON.stringify(`new ${round}`),
+          actual: JSON.stringify(early),
+        });
+      }
+      cluster.heal();
+      cluster.limit(reader, cluster.servers);
+      await cluster.soon(read);
+      await cluster.expectValue(reader, 'k', `new ${round}`);
+    }
+  },
+});
+
+const LATE_CONFIRMATION_ROUNDS = 2;
+/** Requests reach every server in this time. */
+const ARRIVAL_MS = 20;
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/late-confirmation',
+  title: 'a deposed leader does not serve stale reads after delayed AppendEntries replies',
+  property: freshReads,
+  hint: 'a get is answered without going through the log; a lease counts from when an acknowledgment arrived, not from when the entry was sent',
+  servers: 3,
+  isExtra: true,
+  faults: ['followers’ replies to the leader delayed by 3 s, until there is a new leader', 'leader partitioned away'],
+  minimum: {
+    operations: 4 * LATE_CONFIRMATION_ROUNDS,
+    faults: { partition: 2 * LATE_CONFIRMATION_ROUNDS, 'link-quality': 2 * LATE_CONFIRMATION_ROUNDS },
+  },
+  async run({ cluster }) {
+    /** The others have a new leader by then, and a write of its own. */
+    const LATE_MS = 3_000;
+    const { world } = cluster;
+    const clerk = cluster.newClerk();
+    for (let round = 0; round < LATE_CONFIRMATION_ROUNDS; round++) {
+      await cluster.soon(clerk.put('k', `old ${round}`));
+      const leader = await cluster.electedLeader();
+      const others = cluster.others(leader);
+
+      // The others have the entry at once, and the leader hears of it when they have had another leader for long.
+      cluster.changeLinks({ latencyMs: [LATE_MS, LATE_MS] }, others, [leader]);
+      const [writer, reader] = [cluster.newClerk([leader]), cluster.newClerk([leader])];
+      const write = writer.put('other', `${round}`);
+      await untilStored(cluster, leader);
+      await cluster.elapse(ARRIVAL_MS);
+      const lateMs = world.nowMs + LATE_MS;
+      cluster.partition([leader], others);
+      cluster.changeLinks({ latencyMs: undefined }, others, [leader]);
+      cluster.limit(clerk, others);
+      await cluster.soon(clerk.put('k', `new ${round}`));
+      await cluster.elapse(Math.max(0, lateMs - world.nowMs));
+
+      const read = reader.get('k');
+      const early = await within(world, ANSWER_MS, read);
+      if (early !== undefined && early !== `new ${round}`) {
+        await cluster.blame(['k'], {
+          message: 'a deposed leader answered a get',
+          expected: JSON.stringify(`new ${round}`),
+          actual: JSON.stringify(early),
+        });
+      }
+      cluster.heal();
+      for (const each of [clerk, writer, reader]) cluster.limit(each, cluster.servers);
+      await cluster.soon(Promise.all([write, read]));
+    }
+  },
+  end: readAroundConfirmation,
+});
+
+const CRASH_AFTER_REPLY_ROUNDS = 4;
+const CRASH_WITHIN_MS = 10_000;
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/crash-after-reply',
+  title: 'a write survives a leader crash right after the reply',
+  property: durableWrites,
+  servers: 3,
+  isExtra: true,
+  faults: ['leader crashed immediately after replying to a client'],
+  minimum: { operations: 2 * CRASH_AFTER_REPLY_ROUNDS + 1, faults: { 'crash-point': CRASH_AFTER_REPLY_ROUNDS } },
+  async run({ cluster }) {
+    const clerk = cluster.newClerk();
+    let value = 'x start y';
+    let crashes = 0;
+    await cluster.soon(clerk.put('k', value));
+    for (let round = 0; round < CRASH_AFTER_REPLY_ROUNDS; round++) {
+      const leader = await cluster.electedLeader();
+      cluster.crashAfter(leader, 'reply', { withinMs: CRASH_WITHIN_MS });
+      await cluster.soon(clerk.append('k', `x ${round} y`));
+      value += `x ${round} y`;
+      if (!leader.isAlive) crashes++;
+      await cluster.expectValue(clerk, 'k', value);
+      cluster.restart(leader);
+    }
+    requireMinimum([{ what: 'crashes right after a reply', least: 1, count: crashes }]);
+  },
+});
+
+const NEW_LEADER_ROUNDS = 3;
+/** The entry reaches the followers in this time, and they do not miss their leader yet. */
+const REPLICATION_MS = 150;
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/retry-at-new-leader',
+  title: 'a request that the old leader replicated runs once, even if retried at the new leader',
+  property: exactlyOnce,
+  servers: 3,
+  isExtra: true,
+  faults: ['leader crashed after its followers stored a client’s request, before their replies arrived'],
+  minimum: { operations: 2 * NEW_LEADER_ROUNDS + 1, faults: { cut: 2 * NEW_LEADER_ROUNDS, crash: NEW_LEADER_ROUNDS } },
+  async run({ cluster }) {
+    const clerk = cluster.newClerk();
+    let value = 'x start y';
+    await cluster.soon(clerk.put('k', value));
+    for (let round = 0; round < NEW_LEADER_ROUNDS; round++) {
+      const leader = await cluster.electedLeader();
+      const followers = cluster.others(leader);
+
+      // The followers get the entry, and their answers are lost: no server knows that the entry could be committed.
+      const letAnswer = cluster.cut(followers, [leader]);
+      const append = clerk.append('k', `x ${round} y`);
+      await cluster.elapse(REPLICATION_MS);
+      cluster.crash(leader);
+      letAnswer();
+
+      // The clerk's retry puts the append into the log a second time, and then both entries are committed.
+      await cluster.soon(append);
+      value += `x ${round} y`;
+      await cluster.expectValue(clerk, 'k', value);
+      cluster.restart(leader);
+    }
+  },
+});
+
+const LATE_RETRY_OTHERS = 12;
+const PAUSE_MS = 1_500;
+/** If ids are drawn from a thousand numbers, two of 110 clients have the same one in 998 runs of 1,000. */
+const PASSERS_BY = [110, 120] as const;
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/late-retry',
+  title: 'a retry is still detected as a duplicate after many other clients have written',
+  property: exactlyOnce,
+  hint: 'a client’s entry in the duplicate table expires or is evicted while that client still retries',
+  servers: 3,
+  isExtra: true,
+  faults: ['replies to a client lost, then that client partitioned for 18 s'],
+  minimum: { operations: LATE_RETRY_OTHERS + 4, faults: { cut: 2, mute: 1 } },
+  async run({ cluster }) {
+    const { clerk, append, value } = await appendUnanswered(cluster);
+    for (let client = 0; client < LATE_RETRY_OTHERS; client++) {
+      await cluster.soon(cluster.newClerk().append('other', `x ${client} y`));
+      await cluster.elapse(PAUSE_MS);
+    }
+    cluster.limit(clerk, cluster.servers);
+    await cluster.soon(append);
+    await cluster.expectValue(clerk, 'k', value);
+  },
+  async end(cluster, ending) {
+    const clients = ending.draw('clients', PASSERS_BY);
+    ending.stage(`${clients} new clients append once each, which fails if two of them pick the same client id`);
+    const texts = Array.from({ length: clients }, (_, client) => `x guest ${client} y`);
+    for (const text of texts) {
+      const clerk = cluster.newClerk();
+      await cluster.soon(clerk.append('guests', text));
+      cluster.world.stop(clerk.node);
+    }
+    expectAppends('guests', await cluster.soon(cluster.newClerk().get('guests')), [texts]);
+  },
+});
+
+const DUPLICATED_CLIENTS = 3;
+const DUPLICATED_APPENDS = 20;
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/duplicated-requests',
+  title: 'duplicated client requests take effect once',
+  property: exactlyOnce,
+  servers: 3,
+  isExtra: true,
+  faults: ['half of the clients’ requests delivered again, up to 100 ms later'],
+  minimum: { operations: DUPLICATED_CLIENTS * DUPLICATED_APPENDS + 1, faults: { 'link-quality': DUPLICATED_CLIENTS } },
+  async run({ cluster }) {
+    const appends = Array.from({ length: DUPLICATED_CLIENTS }, (_, client) =>
+      Array.from({ length: DUPLICATED_APPENDS }, (_, i) => `x ${client} ${i} y`),
+    );
+    const clients = appends.map(async (texts) => {
+      const clerk = cluster.newClerk();
+      // A copy may be there before the request is answered, or when the client is at its next one.
+      cluster.changeLinks({ duplicateProbability: 0.5, duplicateDelayMs: [0, 100] }, [clerk.node]);
+      for (const text of texts) await clerk.append('k', text);
+    });
+    await cluster.soon(Promise.all(clients));
+    expectAppends('k', await cluster.soon(cluster.newClerk().get('k')), appends);
+  },
+});
+
+const LATE_COPIES_ROUNDS = 10;
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/late-copies',
+  title: 'delayed duplicates of puts and appends do not undo later writes',
+  property: exactlyOnce,
+  servers: 3,
+  isExtra: true,
+  faults: ['every request of two clients delivered again, up to 2.5 s later'],
+  minimum: { operations: 6 * LATE_COPIES_ROUNDS, faults: { 'link-quality': 2 } },
+  async run({ cluster }) {
+    const LATE_MS = [300, 2_500] as const;
+    const [putter, appender, other] = [cluster.newClerk(), cluster.newClerk(), cluster.newClerk()];
+    for (const clerk of [putter, appender]) {
+      cluster.changeLinks({ duplicateProbability: 1, duplicateDelayMs: LATE_MS }, [clerk.node]);
+    }
+    for (let round = 0; round < LATE_COPIES_ROUNDS; round++) {
+      await cluster.soon(putter.put(`put ${round}`, `x ${round} early y`));
+      await cluster.soon(appender.append(`append ${round}`, `x ${round} early y`));
+      await cluster.soon(other.put(`put ${round}`, `x ${round} late y`));
+      await cluster.expectValue(other, `put ${round}`, `x ${round} late y`);
+    }
+    await cluster.elapse(LATE_MS[1]);
+    for (let round = 0; round < LATE_COPIES_ROUNDS; round++) {
+      const value = await cluster.soon(other.get(`put ${round}`));
+      if (value === `x ${round} early y`) {
+        cluster.fail(exactlyOnce, {
+          message: 'a put took effect again, after a later put had overwritten it',
+          expected: JSON.stringify(`x ${round} late y`),
+          actual: JSON.stringify(value),
+        });
+      }
+      await cluster.expectValue(other, `put ${round}`, `x ${round} late y`);
+      await cluster.expectValue(other, `append ${round}`, `x ${round} early y`);
+    }
+  },
+});
+
+const HELD_BACK_CLIENTS = 4;
+const HELD_BACK_APPENDS = 6;
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/held-back-requests',
+  title: 'a client request that arrives after its retry and later requests takes effect once',
+  property: exactlyOnce,
+  servers: 3,
+  isExtra: true,
+  faults: ['half of the clients’ requests delayed by 0.6 to 3 s', 'leader crashed while requests are delayed'],
+  minimum: {
+    operations: HELD_BACK_CLIENTS * HELD_BACK_APPENDS + 1,
+    faults: { 'link-quality': HELD_BACK_CLIENTS, crash: 2 },
+  },
+  async run({ cluster }) {
+    const appends = Array.from({ length: HELD_BACK_CLIENTS }, (_, client) =>
+      Array.from({ length: HELD_BACK_APPENDS }, (_, i) => `x ${client} ${i} y`),
+    );
+    const clients = appends.map(async (texts) => {
+      const clerk = cluster.newClerk();
+      cluster.changeLinks({ holdProbability: 0.5, holdDelayMs: [600, 3_000] }, [clerk.node]);
+      for (const text of texts) await clerk.append('k', text);
+    });
+    const allDone = background(Promise.all(clients));
+    for (let crash = 0; crash < 2; crash++) {
+      await cluster.elapse(1_500);
+      const leader = await cluster.electedLeader();
+      cluster.crash(leader);
+      await cluster.elapse(500);
+      cluster.restart(leader);
+    }
+    await cluster.soon(allDone, 60_000);
+    // The requests that clerks gave up arrive now.
+    await cluster.elapse(3_000);
+    expectAppends('k', await cluster.soon(cluster.newClerk().get('k')), appends);
+  },
+});
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/odd-texts',
+  title: 'any string works as a key or value: empty, __proto__, multi-line',
+  property: wholeValues,
+  servers: 3,
+  isExtra: true,
+  faults: ['all servers restarted'],
+  minimum: { operations: 4 * ODD_TEXT_COUNT, faults: { restart: 3 } },
+  async run({ cluster }) {
+    const clerk = cluster.newClerk();
+    await writeOddTexts(cluster, clerk);
+    await expectOddTexts(cluster, clerk);
+    cluster.restartAll();
+    await expectOddTexts(cluster, clerk);
+  },
+});
+
+const SAME_TEXTS_ROUNDS = 3;
+const REPEATED = {
+  message: 'a client wrote the same string more than once, and a repeated write did not take effect',
+  hint: usualCauses('a duplicate is recognized by what it writes, not by client id and request number'),
+};
+const EMPTY = {
+  message: 'a put of the empty string did not replace the value',
+  hint: usualCauses('an empty string is taken for a missing value'),
+};
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/same-texts',
+  title: 'two writes of the same string, even an empty one, are not mistaken for duplicates',
+  property: wholeValues,
+  servers: 3,
+  isExtra: true,
+  minimum: { operations: SAME_TEXTS_ROUNDS * 10 },
+  async run({ cluster }) {
+    const [one, other] = [cluster.newClerk(), cluster.newClerk()];
+    for (let round = 0; round < SAME_TEXTS_ROUNDS; round++) {
+      const key = `k${round}`;
+      for (let i = 0; i < 3; i++) await cluster.soon(one.append(key, 'x'));
+      await expectText(cluster, one, { key, text: 'xxx', otherwise: REPEATED });
+      await cluster.soon(one.put(key, 'a'));
+      await cluster.soon(other.put(key, 'b'));
+      await cluster.soon(one.put(key, 'a'));
+      await expectText(cluster, other, { key, text: 'a', otherwise: REPEATED });
+      await cluster.soon(one.put(key, ''));
+      await expectText(cluster, other, { key, text: '', otherwise: EMPTY });
+    }
+  },
+  // The scenario leaves only empty values, which a server that has nothing would return, too.
+  async end(cluster, ending) {
+    ending.stage('a client appends to an empty value');
+    await cluster.soon(cluster.newClerk().append('k0', 'x'));
+    await readWithoutMinorities(cluster, [cluster], ending);
+  },
+});
+
+interface ExpectedText {
+  key: string;
+  text: string;
+  otherwise: { message: string; hint: string };
+}
+
+/** Nothing fails in this test, so a text that is missing has not been lost. */
+async function expectText(cluster: KvCluster, clerk: KvClerk, { key, text, otherwise }: ExpectedText): Promise<void> {
+  const value = await cluster.soon(clerk.get(key));
+  if (value === text) return;
+  cluster.fail(wholeValues, { ...otherwise, expected: JSON.stringify(text), actual: JSON.stringify(value) });
+}
+
+tests.add(KVRAFT, {
+  name: 'kvraft/service/swarm',
+  holdRuns: 1,
+  ...swarmTest(),
+});

@@ -1,0 +1,170 @@
+import {
+  durableWrites,
+  ELECTION_MS,
+  exactlyOnce,
+  expectSizes,
+  progress,
+  TestList,
+  wholeValues,
+} from '../../lab-test/verbs.ts';
+import { genericTest } from '../generic-test.ts';
+import { KVRAFT } from '../lab.ts';
+import { expectOddTexts, ODD_TEXT_COUNT, writeOddTexts } from '../odd-texts.ts';
+import { swarmTest } from '../swarm-test.ts';
+import { appendUnanswered, fillLog } from '../unanswered-append.ts';
+import { untilStored } from '../until-stored.ts';
+
+/** Our own tests of the key/value service with snapshots. */
+export const tests = new TestList();
+
+const KEYS = 5;
+
+tests.add(KVRAFT, {
+  name: 'kvraft/snapshots/restart-after-trim',
+  title: 'data trimmed from every log survives a restart',
+  property: durableWrites,
+  servers: 3,
+  maxRaftState: 1000,
+  isExtra: true,
+  faults: ['all servers restarted twice, after they have trimmed their logs'],
+  minimum: { operations: 3 * KEYS, faults: { restart: 6 } },
+  async run({ cluster }) {
+    const clerk = cluster.newClerk();
+    const keys = Array.from({ length: KEYS }, (_, i) => `key ${i}`);
+    for (const key of keys) await cluster.soon(clerk.put(key, `x ${key} y`));
+    await fillLog(cluster, clerk);
+    expectSizes(cluster);
+
+    // The servers restart from snapshots that they took, and then again with nothing done since.
+    for (let restart = 0; restart < 2; restart++) {
+      cluster.restartAll();
+      for (const key of keys) await cluster.expectValue(clerk, key, `x ${key} y`);
+    }
+  },
+});
+
+tests.add(KVRAFT, {
+  name: 'kvraft/snapshots/retry-after-restore',
+  title: 'servers restarted from snapshots still detect a duplicate request',
+  property: exactlyOnce,
+  servers: 3,
+  maxRaftState: 1000,
+  isExtra: true,
+  faults: ['replies to a client lost until all servers have trimmed its request from their logs and restarted'],
+  minimum: { operations: 49, faults: { cut: 2, restart: 3 } },
+  async run({ cluster }) {
+    const { clerk, append, value } = await appendUnanswered(cluster);
+    await fillLog(cluster, cluster.newClerk());
+    expectSizes(cluster);
+
+    cluster.crashAll();
+    cluster.restartAll();
+    await cluster.electedLeader();
+    cluster.limit(clerk, cluster.servers);
+    await cluster.soon(append);
+    await cluster.expectValue(clerk, 'k', value);
+  },
+});
+
+tests.add(KVRAFT, {
+  name: 'kvraft/snapshots/retry-after-install',
+  title: 'a new leader detects a duplicate request known only from an installed snapshot',
+  property: exactlyOnce,
+  servers: 3,
+  maxRaftState: 1000,
+  isExtra: true,
+  faults: [
+    'a server partitioned until the others have trimmed their logs, then reconnected and made leader',
+    'replies to a client lost during the partition',
+  ],
+  minimum: { operations: 49, faults: { cut: 2, partition: 2, mute: 3 } },
+  async run({ cluster }) {
+    const leader = await cluster.electedLeader();
+    const late = cluster.others(leader)[0] ?? leader;
+    const others = cluster.others(late);
+    cluster.partition([late], others);
+    const { clerk, append, value } = await appendUnanswered(cluster, others);
+    await fillLog(cluster, cluster.newClerk(others));
+    expectSizes(cluster);
+
+    // Only the server that was cut off can call others from now on, so only it can be elected. First it needs all that
+    // they have.
+    cluster.heal();
+    await cluster.until(progress, `${late.spec.name} gets a snapshot`, () => late.disk.snapshot !== '');
+    await cluster.elapse(ELECTION_MS);
+    cluster.mute(...others);
+    await cluster.until(progress, `${late.spec.name} leads`, async () => (await cluster.electedLeader()) === late);
+    cluster.limit(clerk, [late]);
+    await cluster.soon(append);
+    await cluster.expectValue(clerk, 'k', value);
+  },
+});
+
+tests.add(KVRAFT, {
+  name: 'kvraft/snapshots/request-overtaken-by-snapshot',
+  title: 'a deposed leader’s pending request runs once when a snapshot replaces its log entry',
+  property: exactlyOnce,
+  servers: 3,
+  maxRaftState: 1000,
+  isExtra: true,
+  faults: ['leader partitioned with a pending request until the others have trimmed their logs'],
+  minimum: { operations: 48, faults: { partition: 2, mute: 1 } },
+  async run({ cluster }) {
+    const clerk = cluster.newClerk();
+    await cluster.soon(clerk.put('k', 'x start y'));
+    const leader = await cluster.electedLeader();
+    const others = cluster.others(leader);
+    cluster.partition([leader], others);
+    cluster.limit(clerk, [leader]);
+    const append = clerk.append('k', 'x once y');
+    await untilStored(cluster, leader);
+    await fillLog(cluster, cluster.newClerk(others));
+    expectSizes(cluster);
+
+    // The old leader never sees what was committed at the index of its own entry.
+    cluster.heal();
+    await cluster.until(progress, `${leader.spec.name} catches up`, () => leader.disk.snapshot !== '');
+    cluster.limit(clerk, cluster.servers);
+    await cluster.soon(append);
+    await cluster.expectValue(clerk, 'k', 'x start yx once y');
+  },
+});
+
+tests.add(KVRAFT, {
+  name: 'kvraft/snapshots/restarts-under-load',
+  holdRuns: 1,
+  ...genericTest({
+    isExtra: true,
+    clients: 5,
+    servers: 5,
+    isUnreliable: true,
+    restartsUnderLoad: true,
+    keepsClerks: true,
+    maxRaftState: 1000,
+  }),
+});
+
+tests.add(KVRAFT, {
+  name: 'kvraft/snapshots/odd-texts-in-snapshots',
+  title: 'any string survives a snapshot, as a key and as a value',
+  property: wholeValues,
+  servers: 3,
+  maxRaftState: 1000,
+  isExtra: true,
+  faults: ['all servers restarted from their snapshots'],
+  minimum: { operations: 3 * ODD_TEXT_COUNT, faults: { restart: 3 } },
+  async run({ cluster }) {
+    const clerk = cluster.newClerk();
+    await writeOddTexts(cluster, clerk);
+    await fillLog(cluster, clerk);
+    expectSizes(cluster);
+    cluster.restartAll();
+    await expectOddTexts(cluster, clerk);
+  },
+});
+
+tests.add(KVRAFT, {
+  name: 'kvraft/snapshots/swarm',
+  holdRuns: 1,
+  ...swarmTest({ maxRaftState: 1000 }),
+});

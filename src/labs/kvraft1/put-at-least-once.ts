@@ -1,0 +1,39 @@
+import { expectAnswer, expectFound } from '../key-value/versioned/expect-answer.ts';
+import type { VersionedClerk } from '../key-value/versioned/versioned-clerk.ts';
+import type { Kvraft1Cluster } from './cluster.ts';
+
+/** The original goes on for ever. Each version needs a lost reply, so no correct service comes near this number. */
+const VERSIONS_MAX = 100;
+
+/** A value that a key has, or is to get, and the version that the key has. */
+export interface Entry {
+  key: string;
+  value: string;
+  version: number;
+}
+
+/**
+ * Puts a value with one version after the other, until a put returns OK (Go: `PutAtLeastOnce`).
+ *
+ * @param wait limits the time of each put.
+ * @returns the entry with its new version.
+ */
+export async function putAtLeastOnce(
+  cluster: Kvraft1Cluster,
+  clerk: VersionedClerk,
+  { key, value, version }: Entry,
+  wait = <T>(put: Promise<T>) => cluster.soon(put),
+): Promise<Entry> {
+  for (let at = version; ; at++) {
+    const answer = await wait(clerk.put(key, value, at));
+    if (answer === 'OK') return { key, value, version: at + 1 };
+    if (answer !== 'ErrNoKey' && at - version < VERSIONS_MAX) continue;
+    cluster.expectLinearizable();
+    await expectAnswer(Promise.resolve(answer), 'OK', 'each put names the next version, and nobody else writes');
+  }
+}
+
+/** @throws PropertyViolated unless a get returns the entry (Go: `CheckGet`). */
+export function expectEntry(cluster: Kvraft1Cluster, clerk: VersionedClerk, { key, ...found }: Entry): Promise<void> {
+  return expectFound(cluster.soon(clerk.get(key)), found, () => cluster.expectLinearizable());
+}

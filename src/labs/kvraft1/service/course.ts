@@ -1,0 +1,144 @@
+import {
+  asFurtherCheck,
+  background,
+  ELECTION_MS,
+  freshReads,
+  noMinorityProgress,
+  TestList,
+  within,
+} from '../../lab-test/verbs.ts';
+import { genericTest } from '../generic-test.ts';
+import { KVRAFT1_COURSE } from '../lab.ts';
+import { expectEntry, putAtLeastOnce } from '../put-at-least-once.ts';
+import { speedTest } from '../speed-test.ts';
+
+/** The course's tests of the key/value service, in its order. */
+export const tests = new TestList();
+
+tests.add(KVRAFT1_COURSE, {
+  name: 'kvraft1/service/basic',
+  goName: 'TestBasic<part>',
+  ...genericTest({ clients: 1, servers: 5 }),
+});
+
+tests.add(KVRAFT1_COURSE, {
+  name: 'kvraft1/service/speed',
+  goName: 'TestSpeed<part>',
+  ...speedTest(),
+});
+
+tests.add(KVRAFT1_COURSE, {
+  name: 'kvraft1/service/concurrent',
+  goName: 'TestConcurrent<part>',
+  ...genericTest({ clients: 5, servers: 5 }),
+});
+
+tests.add(KVRAFT1_COURSE, {
+  name: 'kvraft1/service/unreliable',
+  goName: 'TestUnreliable<part>',
+  ...genericTest({ clients: 5, servers: 5, isUnreliable: true }),
+});
+
+const SILENCE_MS = 1_000;
+const COMPLETION_MS = ELECTION_MS + 3_000;
+
+tests.add(KVRAFT1_COURSE, {
+  name: 'kvraft1/service/one-partition',
+  title: 'progress in majority, no progress in minority, completion after heal',
+  goName: 'TestOnePartition<part>',
+  property: noMinorityProgress,
+  faults: ['the leader and one follower partitioned from the other three'],
+  servers: 5,
+  isUnreliable: true,
+  minimum: { operations: 8, faults: { partition: 2 } },
+  async run({ cluster }) {
+    const { world } = cluster;
+    const everywhere = cluster.newClerk();
+    const first = await putAtLeastOnce(cluster, everywhere, { key: 'k', value: '13', version: 0 });
+
+    const leader = await cluster.electedLeader();
+    const minority = [leader, ...cluster.others(leader).slice(-1)];
+    const majority = cluster.others(...minority);
+    cluster.partition(majority, minority);
+    const inMajority = cluster.newClerk(majority);
+    const second = await putAtLeastOnce(cluster, inMajority, { ...first, value: '14' });
+    await expectEntry(cluster, inMajority, second);
+
+    const [writer, reader] = [cluster.newClerk(minority), cluster.newClerk(minority)];
+    const latePut = background(putAtLeastOnce(cluster, writer, { ...second, value: '15' }, (put) => put));
+    const lateGet = reader.get('k');
+    const early = await within(world, SILENCE_MS, Promise.race([latePut.then(() => 'put'), lateGet.then(() => 'get')]));
+    if (early !== undefined) {
+      cluster.fail(early === 'get' ? freshReads : noMinorityProgress, {
+        message: `a ${early} completed on servers that cannot reach a majority`,
+        expected: 'no reply: a minority cannot commit, and the majority may have moved on without it',
+        actual: 'the leader from before the partition answered it',
+      });
+    }
+    await expectEntry(cluster, inMajority, second);
+    await expectEntry(cluster, inMajority, await putAtLeastOnce(cluster, inMajority, { ...second, value: '16' }));
+
+    cluster.heal();
+    for (const clerk of [writer, reader]) cluster.limit(clerk, cluster.servers);
+    const [last] = await Promise.all([cluster.soon(latePut, COMPLETION_MS), cluster.elapse(ELECTION_MS)]);
+    await expectEntry(cluster, everywhere, last);
+    await asFurtherCheck(world, cluster.soon(lateGet));
+  },
+});
+
+tests.add(KVRAFT1_COURSE, {
+  name: 'kvraft1/service/many-partitions-one-client',
+  goName: 'TestManyPartitionsOneClient<part>',
+  ...genericTest({ clients: 1, servers: 5, partitions: true }),
+});
+
+tests.add(KVRAFT1_COURSE, {
+  name: 'kvraft1/service/many-partitions-many-clients',
+  goName: 'TestManyPartitionsManyClients<part>',
+  ...genericTest({ clients: 5, servers: 5, partitions: true }),
+});
+
+tests.add(KVRAFT1_COURSE, {
+  name: 'kvraft1/service/persist-one-client',
+  goName: 'TestPersistOneClient<part>',
+  ...genericTest({ clients: 1, servers: 5, crashes: true }),
+});
+
+tests.add(KVRAFT1_COURSE, {
+  name: 'kvraft1/service/persist-concurrent',
+  goName: 'TestPersistConcurrent<part>',
+  ...genericTest({ clients: 5, servers: 5, crashes: true }),
+});
+
+tests.add(KVRAFT1_COURSE, {
+  name: 'kvraft1/service/persist-concurrent-unreliable',
+  goName: 'TestPersistConcurrentUnreliable<part>',
+  ...genericTest({ clients: 5, servers: 5, isUnreliable: true, crashes: true }),
+});
+
+tests.add(KVRAFT1_COURSE, {
+  name: 'kvraft1/service/persist-partition',
+  goName: 'TestPersistPartition<part>',
+  ...genericTest({ clients: 5, servers: 5, crashes: true, partitions: true }),
+});
+
+tests.add(KVRAFT1_COURSE, {
+  name: 'kvraft1/service/persist-partition-unreliable',
+  goName: 'TestPersistPartitionUnreliable<part>',
+  ...genericTest({ clients: 5, servers: 5, isUnreliable: true, crashes: true, partitions: true }),
+});
+
+tests.add(KVRAFT1_COURSE, {
+  name: 'kvraft1/service/persist-partition-unreliable-linearizable',
+  goName: 'TestPersistPartitionUnreliableLinearizable<part>',
+  points: 2,
+  ...genericTest({
+    clients: 15,
+    servers: 7,
+    isUnreliable: true,
+    crashes: true,
+    partitions: true,
+    keys: 100,
+    burst: { operations: 15, everyMs: 400 },
+  }),
+});

@@ -1,0 +1,149 @@
+import {
+  background,
+  certainRefusal,
+  durableWrites,
+  freshReads,
+  knownOutcome,
+  maybeAfterRetry,
+  readAroundConfirmation,
+  requireMinimum,
+  TestList,
+  within,
+} from '../../lab-test/verbs.ts';
+import { KVRAFT1 } from '../lab.ts';
+import { swarmTest } from '../swarm-test.ts';
+
+/** Our own tests of the key/value service. */
+export const tests = new TestList();
+
+const STALE_READ_ROUNDS = 4;
+/** A server that would answer from memory needs a few milliseconds. */
+const ANSWER_MS = 60;
+
+tests.add(KVRAFT1, {
+  name: 'kvraft1/service/stale-read',
+  title: 'a leader that is partitioned right after a read does not serve stale reads',
+  property: freshReads,
+  servers: 3,
+  isExtra: true,
+  faults: ['leader partitioned together with a client, right after a read'],
+  minimum: { operations: 4 * STALE_READ_ROUNDS, faults: { partition: 2 * STALE_READ_ROUNDS } },
+  async run({ cluster }) {
+    for (let round = 0; round < STALE_READ_ROUNDS; round++) {
+      const reader = cluster.newClerk();
+      await cluster.write(reader, 'k', `old ${round}`);
+      const leader = await cluster.electedLeader();
+      const others = cluster.others(leader);
+      cluster.partition([leader], others);
+      cluster.limit(reader, [leader]);
+      await cluster.write(cluster.newClerk(others), 'k', `new ${round}`);
+
+      // The election has just ended. If the old leader had a lease, it must be over by now.
+      const read = reader.get('k');
+      await within(cluster.world, ANSWER_MS, read);
+      cluster.heal();
+      cluster.limit(reader, cluster.servers);
+      await cluster.soon(read);
+      cluster.expectLinearizable();
+    }
+  },
+  end: readAroundConfirmation,
+});
+
+const NEW_LEADER_ROUNDS = 3;
+/** The entry reaches the followers in this time, and they do not miss their leader yet. */
+const REPLICATION_MS = 150;
+
+tests.add(KVRAFT1, {
+  name: 'kvraft1/service/retry-at-new-leader',
+  title: 'a put replicated just before its leader crashes returns ErrMaybe on retry',
+  property: maybeAfterRetry,
+  servers: 3,
+  isExtra: true,
+  faults: ['leader crashed after its followers stored a client’s request, before their replies arrived'],
+  minimum: { operations: 3 * NEW_LEADER_ROUNDS, faults: { cut: 2 * NEW_LEADER_ROUNDS, crash: NEW_LEADER_ROUNDS } },
+  async run({ cluster }) {
+    const clerk = cluster.newClerk();
+    await cluster.write(clerk, 'k', 'start');
+    for (let round = 0; round < NEW_LEADER_ROUNDS; round++) {
+      const { version } = await cluster.soon(clerk.get('k'));
+      const leader = await cluster.electedLeader();
+      const followers = cluster.others(leader);
+
+      // The followers get the entry, and their answers are lost: no server knows that the entry could be committed.
+      const letAnswer = cluster.cut(followers, [leader]);
+      const put = clerk.put('k', `round ${round}`, version);
+      await cluster.elapse(REPLICATION_MS);
+      cluster.crash(leader);
+      letAnswer();
+
+      // The retry puts a second entry into the log. The first one takes effect, the second one finds its version.
+      await cluster.soon(put);
+      await cluster.soon(clerk.get('k'));
+      cluster.restart(leader);
+    }
+  },
+  end: certainRefusal,
+});
+
+const CRASH_AFTER_REPLY_ROUNDS = 4;
+const CRASH_WITHIN_MS = 10_000;
+
+tests.add(KVRAFT1, {
+  name: 'kvraft1/service/crash-after-reply',
+  title: 'a write survives a leader crash right after the reply',
+  property: durableWrites,
+  servers: 3,
+  isExtra: true,
+  faults: ['leader crashed immediately after replying to a client'],
+  minimum: { operations: 3 * CRASH_AFTER_REPLY_ROUNDS, faults: { 'crash-point': CRASH_AFTER_REPLY_ROUNDS } },
+  async run({ cluster }) {
+    const clerk = cluster.newClerk();
+    let crashes = 0;
+    await cluster.write(clerk, 'k', 'start');
+    for (let round = 0; round < CRASH_AFTER_REPLY_ROUNDS; round++) {
+      const leader = await cluster.electedLeader();
+      cluster.crashAfter(leader, 'reply', { withinMs: CRASH_WITHIN_MS });
+      await cluster.write(clerk, 'k', `round ${round}`);
+      if (!leader.isAlive) crashes++;
+      await cluster.soon(clerk.get('k'));
+      cluster.restart(leader);
+    }
+    requireMinimum([{ what: 'crashes right after a reply', least: 1, count: crashes }]);
+  },
+});
+
+const DOWN_MS = 8_000;
+
+tests.add(KVRAFT1, {
+  name: 'kvraft1/service/nobody-answers',
+  title: 'a put waits while all servers are down, and completes when they are back',
+  property: knownOutcome,
+  servers: 3,
+  isExtra: true,
+  faults: ['all servers down for 8 s'],
+  minimum: { operations: 4, faults: { crash: 3, restart: 3 } },
+  async run({ cluster }) {
+    const clerk = cluster.newClerk();
+    const version = await cluster.write(clerk, 'k', 'before');
+    cluster.crashAll();
+    const put = background(clerk.put('k', 'after', version));
+    const early = await within(cluster.world, DOWN_MS, put);
+    if (early !== undefined) {
+      cluster.fail(knownOutcome, {
+        message: 'a put returned while all servers were down',
+        expected: 'no result yet: the outcome of the put is unknown',
+        actual: early,
+      });
+    }
+    cluster.restartAll();
+    await cluster.soon(put);
+    await cluster.soon(clerk.get('k'));
+  },
+});
+
+tests.add(KVRAFT1, {
+  name: 'kvraft1/service/swarm',
+  holdRuns: 1,
+  ...swarmTest(),
+});

@@ -1,0 +1,205 @@
+import {
+  asFurtherCheck,
+  background,
+  rightErrors,
+  scenario,
+  type TestDefinition,
+  TestList,
+  type VersionedClerk,
+  within,
+} from '../../lab-test/verbs.ts';
+import { locksAreFree, mutualExclusion } from '../properties.ts';
+import { LOCK, LOCK_COURSE, type LockScenario } from './lab.ts';
+import type { LockCluster } from './lock-cluster.ts';
+import { takeOnce } from './take-once.ts';
+
+/** The course's tests of the lock, in its order. */
+export const tests = new TestList();
+
+const WORK_MS = 2_000;
+
+tests.add(LOCK_COURSE, {
+  name: 'kvsrv/reliable-basic',
+  title: 'lock: a single Acquire and Release',
+  goName: 'TestReliableBasic',
+  property: mutualExclusion,
+  minimum: { uses: 2 },
+  async run({ cluster }) {
+    const client = cluster.newClient();
+    await cluster.soon(client.acquire('l'));
+    await cluster.soon(client.release('l'));
+  },
+  end(cluster, ending) {
+    ending.stage('other clients take the lock that was released');
+    return takeInTurn(cluster);
+  },
+});
+
+/** Two clients take a lock, one after the other. */
+async function takeInTurn(cluster: LockCluster): Promise<void> {
+  // A second client sees whether the lock has been released.
+  for (const client of [cluster.newClient(), cluster.newClient()]) {
+    await cluster.soon(client.acquire('l'));
+    await cluster.soon(client.release('l'));
+  }
+}
+
+const STEPS = [
+  ['acquire', 'outer'],
+  ['acquire', 'inner'],
+  ['release', 'inner'],
+  ['release', 'outer'],
+  ['acquire', 'inner'],
+  ['acquire', 'outer'],
+  ['release', 'outer'],
+  ['acquire', 'outer'],
+  ['release', 'inner'],
+  ['release', 'outer'],
+] as const;
+const WAIT_MS = 500;
+
+tests.add(LOCK_COURSE, {
+  name: 'kvsrv/reliable-nested',
+  title: 'lock: one client, two locks',
+  goName: 'TestReliableNested',
+  property: locksAreFree,
+  hint: 'locks with different names use the same key',
+  minimum: { uses: STEPS.length },
+  async run({ cluster }) {
+    const client = cluster.newClient();
+    for (const [use, lock] of STEPS) await cluster.soon(client[use](lock));
+  },
+  end(cluster, ending) {
+    ending.stage('a client waits for one of two locks that another client holds');
+    return waitForNested(cluster);
+  },
+});
+
+/** A client waits for one of two locks that another one holds. */
+async function waitForNested(cluster: LockCluster): Promise<void> {
+  const [client, other] = [cluster.newClient(), cluster.newClient()];
+  // Nested, and then crossed.
+  for (const order of [
+    ['inner', 'outer'],
+    ['outer', 'inner'],
+  ]) {
+    await cluster.soon(client.acquire('outer'));
+    await cluster.soon(client.acquire('inner'));
+    const waiting = background(other.acquire('inner'));
+    for (const lock of order) {
+      await cluster.elapse(WAIT_MS);
+      await cluster.soon(client.release(lock));
+    }
+    await cluster.soon(waiting);
+    await cluster.soon(other.release('inner'));
+  }
+}
+
+const HELD_MS = 10;
+/** The key in which the holder of the lock notes its number. */
+const HOLDER = 'l0';
+/** Clients may wait for each other for as long as one of them gets on in every such span. */
+const PROGRESS_MS = 10_000;
+
+tests.add(LOCK_COURSE, {
+  name: 'kvsrv/one-client-reliable',
+  goName: 'TestOneClientReliable',
+  ...lockClientsTest({ title: 'lock: 1 client', clients: 1 }),
+});
+
+interface RoundsOptions {
+  title: string;
+  clients: number;
+  isUnreliable?: boolean;
+}
+
+/** Clients take one lock in turn, and see by a key whether they are alone (Go: `runClients`). */
+function lockClientsTest(options: RoundsOptions): TestDefinition<LockScenario> {
+  const { clients, isUnreliable = false } = options;
+  return {
+    title: options.title,
+    property: mutualExclusion,
+    isUnreliable,
+    minimum: { uses: 2 },
+    async run({ cluster }) {
+      const endMs = cluster.world.nowMs + WORK_MS;
+      const everybody = background(Promise.all(Array.from({ length: clients }, (_, me) => work(cluster, me, endMs))));
+      const progress = () => cluster.uses.completed + cluster.history.completed;
+      for (let before = -1; progress() > before; ) {
+        before = progress();
+        if ((await within(cluster.world, PROGRESS_MS, everybody)) !== undefined) return;
+      }
+      await cluster.soon(everybody);
+    },
+  };
+}
+
+async function work(cluster: LockCluster, me: number, endMs: number): Promise<void> {
+  const { world } = cluster;
+  const [client, clerk] = [cluster.newClient(), cluster.newClerk()];
+  if (world.variation.year !== 2025) {
+    for (const lock of ['l', 'm']) await client.acquire(lock);
+    for (const lock of ['l', 'm']) await client.release(lock);
+  }
+  await asFurtherCheck(world, clerk.put(HOLDER, '', 0));
+  while (world.nowMs < endMs) {
+    await client.acquire('l');
+    await holdAlone(cluster, clerk, me);
+    await client.release('l');
+  }
+}
+
+async function holdAlone(cluster: LockCluster, clerk: VersionedClerk, me: number): Promise<void> {
+  const { value, version } = await clerk.get(HOLDER);
+  const fail = (actual: string): never => {
+    // A server that is at fault itself says nothing about the lock.
+    cluster.expectLinearizable();
+    return cluster.fail(version === 0 ? rightErrors : mutualExclusion, {
+      message: 'the holder of a lock cannot use the key that the lock protects',
+      expected: `${JSON.stringify(HOLDER)} is empty, and only the holder writes it`,
+      actual,
+    });
+  };
+  if (version === 0 || value !== '') fail(`a get returned ${version === 0 ? 'ErrNoKey' : JSON.stringify(value)}`);
+  const put = async (text: string, over: number) => {
+    const answer = await clerk.put(HOLDER, text, over);
+    if (answer !== 'OK' && answer !== 'ErrMaybe') fail(`a put returned ${answer}`);
+  };
+  await put(String(me), version);
+  await cluster.elapse(HELD_MS);
+  await put('', version + 1);
+}
+
+tests.add(LOCK_COURSE, {
+  name: 'kvsrv/many-clients-reliable',
+  goName: 'TestManyClientsReliable',
+  ...lockClientsTest({ title: 'lock: 10 clients', clients: 10 }),
+});
+
+tests.add(LOCK_COURSE, {
+  name: 'kvsrv/one-client-unreliable',
+  goName: 'TestOneClientUnreliable',
+  ...lockClientsTest({ title: 'lock: 1 client, unreliable net', clients: 1, isUnreliable: true }),
+});
+
+tests.add(LOCK_COURSE, {
+  name: 'kvsrv/many-clients-unreliable',
+  goName: 'TestManyClientsUnreliable',
+  holdRuns: 1,
+  ...lockClientsTest({ title: 'lock: 10 clients, unreliable net', clients: 10, isUnreliable: true }),
+  withHolds: scenario(LOCK, {
+    isUnreliable: true,
+    minimum: { uses: 20 },
+    run: ({ cluster }) => takeInRounds(cluster, 10),
+  }),
+});
+
+/** Clients take one lock in turn for two seconds. */
+async function takeInRounds(cluster: LockCluster, clients: number): Promise<void> {
+  const endMs = cluster.world.nowMs + WORK_MS;
+  const everybody = Array.from({ length: clients }, async () => {
+    const client = cluster.newClient();
+    while (cluster.world.nowMs < endMs) await takeOnce(cluster, client, 'l');
+  });
+  await cluster.soon(Promise.all(everybody));
+}

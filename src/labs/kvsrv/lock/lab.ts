@@ -1,0 +1,41 @@
+import { withFurtherChecks } from '../../lab-test/checks.ts';
+import type { Lab, Scenario } from '../../lab-test/define-test.ts';
+import type { Ending } from '../../lab-test/ending.ts';
+import { type FaultCounts, faultMinimums, requireMinimum } from '../../lab-test/require-minimum.ts';
+import { LOCK_ENTRY } from '../entry.ts';
+import { LockCluster } from './lock-cluster.ts';
+
+export interface LockScenario extends Scenario {
+  /** A run that did less than this has tested nothing, and gets no verdict. */
+  minimum: {
+    /** Calls of `acquire` and `release` that have returned. */
+    uses: number;
+    faults?: FaultCounts;
+  };
+  run(context: { cluster: LockCluster }): Promise<void>;
+  /** Goes on when the scenario is over, and all locks are released. */
+  end?(cluster: LockCluster, ending: Ending): Promise<void>;
+}
+
+/** The lock. Whatever a test does, no two clients may hold it. */
+export const LOCK: Lab<LockScenario> = {
+  entry: LOCK_ENTRY,
+  prepare(world, scenario) {
+    const { isUnreliable = false, minimum } = scenario;
+    const cluster = new LockCluster(world, { isReliable: !isUnreliable });
+    return {
+      async run() {
+        await scenario.run({ cluster });
+        requireMinimum([
+          { what: 'uses of locks', least: minimum.uses, count: cluster.uses.completed },
+          ...faultMinimums(cluster.faults, minimum.faults),
+        ]);
+      },
+      end: async (ending) => scenario.end?.(cluster, ending),
+      stats: () => ({ peers: 1, commits: cluster.uses.completed, faults: cluster.faults.schedule }),
+    };
+  },
+};
+
+/** For the course's tests, whose scenario alone gives the course's verdict. */
+export const LOCK_COURSE = withFurtherChecks(LOCK);

@@ -1,8 +1,0 @@
-import { lockClientsPort } from '../ports/lock-clients.ts';
-
-export const manyClientsUnreliable = lockClientsPort({
-  name: 'kvsrv/many-clients-unreliable',
-  title: 'lock: 10 clients, unreliable net',
-  clients: 10,
-  isUnreliable: true,
-});

@@ -1,0 +1,44 @@
+import { everyCallReturns } from '../key-value/one-server.ts';
+import type { KvsrvCluster } from './cluster.ts';
+import { memoryless } from './properties.ts';
+
+const CLERKS = 2_000;
+/** One entry for every tenth client may have other reasons. */
+const KEPT_PER_CLERK = 0.1;
+
+/** @throws PropertyViolated when the server grows while a crowd of clerks writes the key `k`, which must be new. */
+export async function expectMemoryless(cluster: KvsrvCluster): Promise<void> {
+  expectFewKept(cluster, await keptForCrowd(cluster));
+}
+
+/** Lets a crowd of clerks write the key `k`. @returns the number of new entries in the server's tables. */
+export async function keptForCrowd(
+  cluster: KvsrvCluster,
+  wait: (puts: Promise<string | undefined>) => Promise<string | undefined> = (puts) => cluster.soon(puts),
+): Promise<number> {
+  const { server, world } = cluster;
+  const crowd = cluster.addClient('crowd', 'kvsrvCrowd');
+  const countKept = async () => Number(await world.call(server, 'countKept', []));
+  const before = await countKept();
+  // All of them write one key, so only what is kept of clients or requests can grow.
+  const succeeded = await wait(world.call(crowd, 'put', [CLERKS]));
+  if (succeeded !== String(CLERKS)) {
+    cluster.fail(everyCallReturns, {
+      message: 'a put failed although no other client writes',
+      expected: `${CLERKS} puts that return OK`,
+      actual: `${succeeded}`,
+    });
+  }
+  return (await countKept()) - before;
+}
+
+/** @param perClerk the most entries for each clerk of the crowd. */
+export function expectFewKept(cluster: KvsrvCluster, kept: number, perClerk = KEPT_PER_CLERK): void {
+  const most = Math.round(CLERKS * perClerk);
+  if (kept <= most) return;
+  cluster.fail(memoryless, {
+    message: 'the server keeps state for every client',
+    expected: `at most ${most} new entries in its tables after ${CLERKS} clients have written one key`,
+    actual: `${kept} new entries`,
+  });
+}

@@ -1,0 +1,130 @@
+import {
+  background,
+  expectAnswer,
+  expectFound,
+  known,
+  linearizability,
+  maybeAfterRetry,
+  ODD_TEXTS,
+  oneWriterPerVersion,
+  putNext,
+  requireMinimum,
+  Swarm,
+  TestList,
+  wholeValues,
+  workUntil,
+} from '../../lab-test/verbs.ts';
+import { KVSRV } from '../lab.ts';
+
+/** Our own tests of the key/value server. */
+export const tests = new TestList();
+
+const ROUNDS = 5;
+/** The request is carried out in this time, and the clerk has not given up yet. */
+const ARRIVAL_MS = 20;
+
+tests.add(KVSRV, {
+  name: 'kvsrv/lost-replies',
+  title: 'a put whose reply is lost returns ErrMaybe, and is executed once',
+  property: maybeAfterRetry,
+  isExtra: true,
+  faults: ['the server’s replies lost, while requests still arrive'],
+  minimum: { operations: 3 * ROUNDS, faults: { cut: 2 * ROUNDS } },
+  async run({ cluster }) {
+    const [clerk, other] = [cluster.newClerk(), cluster.newClerk()];
+    for (let round = 0; round < ROUNDS; round++) {
+      const letAnswer = cluster.cut([cluster.server], [clerk.node]);
+      const put = clerk.put('k', `mine ${round}`, 2 * round);
+      await cluster.elapse(ARRIVAL_MS);
+      await expectFound(cluster.soon(other.get('k')), { value: `mine ${round}`, version: 2 * round + 1 });
+      // The next version is somebody else's, so the value does not tell the retry that its own put has worked.
+      await cluster.soon(other.put('k', `other ${round}`, 2 * round + 1));
+      letAnswer();
+      const answer = await cluster.soon(put);
+      if (answer === 'ErrMaybe') continue;
+      cluster.fail(maybeAfterRetry, {
+        message: 'a put whose first reply was lost did not return ErrMaybe',
+        expected: 'ErrMaybe: the retry was rejected, and an earlier attempt may have been executed',
+        actual: answer,
+      });
+    }
+  },
+});
+
+const LATE_COPIES_CLIENTS = 4;
+const PUTS = 25;
+const LATE_MS = [0, 1_500] as const;
+
+tests.add(KVSRV, {
+  name: 'kvsrv/late-copies',
+  title: 'duplicated and delayed requests do not undo later writes',
+  property: oneWriterPerVersion,
+  isExtra: true,
+  faults: ['every request delivered again, up to 1.5 s later', 'a fifth of the requests delayed by up to 1.5 s'],
+  minimum: { operations: LATE_COPIES_CLIENTS * PUTS, faults: { 'link-quality': LATE_COPIES_CLIENTS } },
+  async run({ cluster }) {
+    const clients = Array.from({ length: LATE_COPIES_CLIENTS }, async (_, client) => {
+      const clerk = cluster.newClerk();
+      cluster.changeRequests(clerk.node, {
+        duplicateProbability: 1,
+        duplicateDelayMs: LATE_MS,
+        holdProbability: 0.2,
+        holdDelayMs: LATE_MS,
+      });
+      let version = 0;
+      for (let n = 0; n < PUTS; n++) {
+        version = await putNext(clerk, { key: 'k', value: `${client} ${n}`, version });
+      }
+    });
+    await cluster.soon(Promise.all(clients), 120_000);
+    await cluster.elapse(LATE_MS[1]);
+    await cluster.soon(cluster.newClerk().get('k'));
+  },
+});
+
+tests.add(KVSRV, {
+  name: 'kvsrv/odd-texts',
+  title: 'any string works as a key or value: empty, __proto__, multi-line',
+  property: wholeValues,
+  hint: 'an empty value is taken for a missing key; in TypeScript, a plain object stands in for a Map, and has inherited keys such as __proto__',
+  isExtra: true,
+  minimum: { operations: 3 * ODD_TEXTS.length },
+  async run({ cluster }) {
+    const clerk = cluster.newClerk();
+    for (const key of ODD_TEXTS) await expectFound(cluster.soon(clerk.get(key)), { value: '', version: 0 });
+    for (const [i, key] of ODD_TEXTS.entries()) {
+      await expectAnswer(cluster.soon(clerk.put(key, valueUnder(i), 0)), 'OK', 'version 0 creates the key');
+    }
+    for (const [i, key] of ODD_TEXTS.entries()) {
+      await expectFound(cluster.soon(clerk.get(key)), { value: valueUnder(i), version: 1 });
+    }
+  },
+});
+
+function valueUnder(key: number): string {
+  return known(ODD_TEXTS[(key + 1) % ODD_TEXTS.length], `odd text after ${key}`);
+}
+
+const SWARM_CLIENTS = 5;
+const STEPS = 15;
+
+tests.add(KVSRV, {
+  name: 'kvsrv/swarm',
+  title: 'a random mix of faults',
+  property: linearizability,
+  isExtra: true,
+  faults: ['five kinds of random faults, two at a time'],
+  minimum: { operations: 4 * SWARM_CLIENTS },
+  async run({ cluster }) {
+    let isOver = false;
+    const clerks = Array.from({ length: SWARM_CLIENTS }, () => cluster.newClerk());
+    const work = background(workUntil(cluster, clerks, { keys: ['k'], isOver: () => isOver }));
+    // The server keeps nothing on a disk, so nobody crashes.
+    const nodes = [cluster.server, ...clerks.map(({ node }) => node)];
+    const disturber = new Swarm({ world: cluster.world, faults: cluster.faults, servers: nodes }, { crashes: false });
+    await disturber.run(STEPS);
+    isOver = true;
+    await cluster.soon(work);
+    requireMinimum(disturber.minimums(STEPS));
+  },
+});

@@ -1,0 +1,62 @@
+import type { Limits } from '../../harness/simulation/budget.ts';
+import type { World } from '../../harness/world.ts';
+import type { LabEntry } from './lab-entry.ts';
+import type { LabTest, PreparedTest, TestFacts } from './lab-test.ts';
+
+/** The part of a scenario that is the same in every lab. */
+export interface Scenario {
+  /** Does the network lose and delay messages from the start? */
+  isUnreliable?: boolean;
+}
+
+/** A lab as its tests see it: it builds the cluster of a scenario, and makes the checks that all of its tests have. */
+export interface Lab<LabScenario> {
+  entry: LabEntry;
+  /** The limits of its tests, unless a test has its own. */
+  limits?: Partial<Limits>;
+  prepare(world: World, scenario: LabScenario): PreparedTest;
+}
+
+/** A test without its name, which is what the tests of a family have in common. */
+export type TestDefinition<LabScenario> = Omit<TestFacts, 'name'> & Scenario & LabScenario;
+
+type Named<LabScenario> = Pick<TestFacts, 'name'> & TestDefinition<NoInfer<LabScenario>>;
+
+export function defineTest<LabScenario>(lab: Lab<LabScenario>, definition: Named<LabScenario>): LabTest {
+  const { name, title, property, hint, goName, sectionOf, goNameIn, holdRuns, withHolds } = definition;
+  const { points = 1, isExtra = false, isChallenge = false, isUnreliable = false, faults = [] } = definition;
+  const limits = (lab.limits ?? definition.limits) && { ...lab.limits, ...definition.limits };
+  return {
+    name,
+    id: name,
+    title,
+    property,
+    points,
+    isExtra,
+    isChallenge,
+    faults: isUnreliable ? ['unreliable network', ...faults] : faults,
+    ...(hint !== undefined && { hint }),
+    ...(goName !== undefined && { goName }),
+    ...(sectionOf !== undefined && { sectionOf }),
+    ...(goNameIn && { goNameIn }),
+    ...(holdRuns !== undefined && { holdRuns }),
+    ...(withHolds && { withHolds }),
+    ...(limits && { limits }),
+    entry: lab.entry,
+    prepare: (world) => lab.prepare(world, definition),
+  };
+}
+
+/** A second scenario of a test, for its `withHolds`. */
+export function scenario<LabScenario>(lab: Lab<LabScenario>, definition: NoInfer<LabScenario>): LabTest['prepare'] {
+  return (world) => lab.prepare(world, definition);
+}
+
+/** The tests of a file, in the order in which they run. */
+export class TestList {
+  readonly all: LabTest[] = [];
+
+  add<LabScenario>(lab: Lab<LabScenario>, definition: Named<LabScenario>): void {
+    this.all.push(defineTest(lab, definition));
+  }
+}

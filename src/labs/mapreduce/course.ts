@@ -1,0 +1,171 @@
+import { beyondCourse, known, scenario, TestList } from '../lab-test/verbs.ts';
+import type { MapReduceCluster } from './cluster.ts';
+import { MAPREDUCE, MAPREDUCE_COURSE } from './lab.ts';
+import { expectParallelMaps, expectParallelReduces } from './parallelism.ts';
+import {
+  exitWhenFinished,
+  parallelMaps,
+  parallelReduces,
+  reExecution,
+  runOnce,
+  sequentialEquivalence,
+} from './properties.ts';
+
+/** The course's tests of MapReduce, in its order. */
+export const tests = new TestList();
+
+tests.add(MAPREDUCE_COURSE, {
+  name: 'mapreduce/wc',
+  title: 'wc test: a word-count job writes the correct output',
+  goName: 'TestWc',
+  holdRuns: 1,
+  property: sequentialEquivalence,
+  application: 'wc',
+  async run(tester) {
+    tester.cluster.launchSeveral(3);
+    await (tester.year === 2020 ? tester.untilAllEnd() : tester.untilCoordinatorEnds());
+    tester.expectRightOutput();
+  },
+  withHolds: scenario(MAPREDUCE, {
+    application: 'wc',
+    async run({ cluster }) {
+      cluster.launchSeveral(3);
+    },
+  }),
+});
+
+tests.add(MAPREDUCE_COURSE, {
+  name: 'mapreduce/indexer',
+  title: 'indexer test: an inverted-index job writes the correct output',
+  goName: 'TestIndexer',
+  property: sequentialEquivalence,
+  application: 'indexer',
+  async run(tester) {
+    await tester.runTwoWorkers();
+    tester.expectRightOutput();
+  },
+});
+
+tests.add(MAPREDUCE_COURSE, {
+  name: 'mapreduce/map-parallelism',
+  title: 'map parallelism test: two workers run map tasks at the same time',
+  goName: 'TestMapParallel',
+  property: parallelMaps,
+  application: 'mtiming',
+  async run(tester) {
+    await tester.runTwoWorkers();
+    expectParallelMaps(tester.cluster, tester.keys());
+  },
+  check: ({ cluster }) => expectParallelMaps(cluster),
+});
+
+tests.add(MAPREDUCE_COURSE, {
+  name: 'mapreduce/reduce-parallelism',
+  title: 'reduce parallelism test: workers run reduce tasks at the same time',
+  goName: 'TestReduceParallel',
+  property: parallelReduces,
+  application: 'rtiming',
+  async run(tester) {
+    await tester.runTwoWorkers();
+    expectParallelReduces(tester.cluster, tester.keys());
+  },
+  check: ({ cluster }) => expectParallelReduces(cluster),
+});
+
+tests.add(MAPREDUCE_COURSE, {
+  name: 'mapreduce/job-count',
+  title: 'job count test: without failures, each task runs exactly once',
+  goName: 'TestJobCount',
+  property: runOnce,
+  application: 'jobcount',
+  mustRunOnce: true,
+  async run(tester) {
+    const { cluster } = tester;
+    if (!tester.isScript) cluster.launchSeveral(2);
+    const isInTime = await tester.runTwoWorkers();
+    if (tester.isScript && isInTime) await tester.runTwoWorkers();
+    // The course's application has the one key 'a', and writes the number of map calls after it.
+    const lines = tester.keys().filter((key) => key === 'a').length;
+    if (lines !== 1) tester.fail('one line for each key', `${lines} lines for the key 'a'`);
+    const [maps, files] = [cluster.tasks.callsOf('map').length, cluster.job.texts.length];
+    if (maps === files) return;
+    cluster.fail(runOnce, {
+      message: `the map function was called ${maps} times`,
+      expected: `one call for each of the ${files} files`,
+      actual: `${maps} calls`,
+    });
+  },
+});
+
+tests.add(MAPREDUCE_COURSE, {
+  name: 'mapreduce/early-exit',
+  title: 'early exit test: no worker or coordinator exits before the job is finished',
+  goName: 'TestEarlyExit',
+  property: exitWhenFinished,
+  application: 'early_exit',
+  async run(tester) {
+    const { cluster, isScript } = tester;
+    cluster.launchSeveral(isScript ? 3 : 4);
+    // The script compares the output only with itself, so a job that it has to kill passes.
+    if (!(await tester.untilFirstExit())) return;
+    const before = tester.lines();
+    const first = (await cluster.firstExit()).process.spec.name;
+    beyondCourse(cluster.world, 'further check', () => expectNoTaskRunning(cluster, first));
+    if (!isScript && !cluster.files.names().some((name) => /^mr-out-\d$/.test(name))) {
+      tester.fail('at least one of the files mr-out-0 to mr-out-9', 'none');
+    }
+    await tester.untilAllEnd();
+    if (tester.lines().join('\n') !== before.join('\n')) failChanged(cluster, first);
+  },
+});
+
+function expectNoTaskRunning(cluster: MapReduceCluster, first: string): void {
+  const [running] = cluster.tasks.running;
+  if (running !== undefined) {
+    cluster.fail(exitWhenFinished, {
+      message: `${first} exited while a ${running.kind} task was running`,
+      expected: 'all tasks are finished when the first process exits',
+      actual: `${running.worker.spec.name} was still in its ${running.kind} function for '${running.name}'`,
+    });
+  }
+}
+
+function failChanged(cluster: MapReduceCluster, first: string): never {
+  return cluster.fail(exitWhenFinished, {
+    message: `output changed after ${first}, the first process to exit, had exited`,
+    expected: 'the output is complete when the first process exits',
+    actual: 'the output was completed later',
+  });
+}
+
+tests.add(MAPREDUCE_COURSE, {
+  name: 'mapreduce/crash',
+  title: 'crash test: the job finishes correctly although workers crash',
+  goName: 'TestCrashWorker',
+  points: 2,
+  holdRuns: 2,
+  property: reExecution,
+  application: 'crash',
+  faults: ['a third of all map and reduce calls crash their worker, another third take up to 10 s', 'a worker killed'],
+  minimumFaults: { crash: 1 },
+  async run(tester) {
+    const { cluster, isScript } = tester;
+    await crashWorkers(cluster, { hasFourth: isScript });
+    await (isScript ? tester.untilAllEnd() : tester.untilCoordinatorEnds());
+    tester.expectRightOutput();
+  },
+  withHolds: scenario(MAPREDUCE, {
+    application: 'crash',
+    minimumFaults: { crash: 1 },
+    run: ({ cluster }) => crashWorkers(cluster, { hasFourth: true }),
+  }),
+});
+
+/** @param hasFourth the script has a worker that is not replaced, beside the three that are. */
+async function crashWorkers(cluster: MapReduceCluster, { hasFourth }: { hasFourth: boolean }): Promise<void> {
+  if (hasFourth) cluster.launch();
+  cluster.keepWorkers(3);
+  // At least one worker must end in the middle of a task, whatever the application's dice say.
+  await cluster.untilCalls(({ calls }) => calls.length > 0);
+  cluster.crash(known(cluster.tasks.calls[0], 'task that has begun').worker);
+}

@@ -1,0 +1,107 @@
+import type { World } from '../../harness/world.ts';
+import type { ApplicationName } from '../../sdk/programs/applications/registry.ts';
+import type { Lab } from '../lab-test/define-test.ts';
+import { PropertyViolated } from '../lab-test/failure.ts';
+import type { PreparedTest } from '../lab-test/lab-test.ts';
+import { type FaultCounts, faultMinimums, requireMinimum } from '../lab-test/require-minimum.ts';
+import { JOB_MS, type JobOptions, MapReduceCluster } from './cluster.ts';
+import { CourseTester } from './course-tester.ts';
+import { MAPREDUCE_ENTRY } from './entry.ts';
+import { sequentialEquivalence } from './properties.ts';
+
+/** Time for a job, for the workers' last long call, and for their exit. */
+const TEST_MS = JOB_MS + 120_000;
+
+export interface MapReduceScenario<Context = { cluster: MapReduceCluster }> {
+  /** A function draws the whole job. */
+  application: ApplicationName | ((world: World) => JobOptions);
+  /** The number of reduce tasks; absent: ten, as in Go's coordinator. */
+  nReduce?: number;
+  /** Is it a failure to map a file or to reduce a key twice? */
+  mustRunOnce?: boolean;
+  /** A run with fewer faults than these has tested nothing, and gets no verdict. */
+  minimumFaults?: FaultCounts;
+  /** The lab's processes run on one machine. */
+  isUnreliable?: never;
+  /** Launches the workers and disturbs them. The coordinator runs already. */
+  run(context: Context): Promise<void>;
+  /** Looks at the finished job, whose output is right. */
+  check?(context: { cluster: MapReduceCluster }): void;
+}
+
+/** One job, whose output must be that of a sequential run. */
+export const MAPREDUCE: Lab<MapReduceScenario> = {
+  entry: MAPREDUCE_ENTRY,
+  limits: { virtualMs: TEST_MS },
+  prepare(world, scenario) {
+    const { cluster, conclude, observed } = prepareJob(world, scenario);
+    return {
+      ...observed,
+      async run() {
+        await cluster.start();
+        await scenario.run({ cluster });
+        return conclude();
+      },
+    };
+  },
+};
+
+/** For the course's tests, which wait and judge as its tester does. The end of the job and `check` are the final phase. */
+export const MAPREDUCE_COURSE: Lab<MapReduceScenario<CourseTester>> = {
+  ...MAPREDUCE,
+  prepare(world, scenario) {
+    const { cluster, finish, conclude, observed } = prepareJob(world, scenario);
+    return {
+      ...observed,
+      async run() {
+        await cluster.start();
+        try {
+          await scenario.run(new CourseTester(cluster));
+        } catch (error) {
+          // The test has failed in any case, and the end of the job often shows why.
+          if (error instanceof PropertyViolated && !error.isBeyondCourse) await finish();
+          throw error;
+        }
+      },
+      end: conclude,
+    };
+  },
+};
+
+function prepareJob(world: World, scenario: MapReduceScenario<never>) {
+  const { application, nReduce = 10 } = scenario;
+  const job = typeof application === 'string' ? { application, nReduce } : application(world);
+  const cluster = new MapReduceCluster(world, job);
+  cluster.tasks.mustRunOnce = scenario.mustRunOnce ?? false;
+  const finish = async () => {
+    await cluster.finish();
+    scenario.check?.({ cluster });
+  };
+  const conclude = async () => {
+    await finish();
+    requireMinimum([...work(cluster), ...faultMinimums(cluster.faults, scenario.minimumFaults)]);
+  };
+  const observed: Pick<PreparedTest, 'heldUp' | 'stats'> = {
+    heldUp: () =>
+      cluster.tasks.running.map(({ worker: node, kind }) => ({
+        node,
+        text: `the test’s ${kind} function keeps ${node.spec.name} busy`,
+      })),
+    stats: () => ({
+      peers: 1 + cluster.workers.length,
+      commits: cluster.tasks.calls.filter(({ state }) => state === 'finished').length,
+      faults: cluster.faults.schedule,
+    }),
+  };
+  return { cluster, finish, conclude, observed };
+}
+
+/** The least that the application's functions must have done for the output to be theirs. */
+function work({ tasks, output, job }: MapReduceCluster) {
+  const keys = new Set(tasks.callsOf('reduce').map(({ name }) => name));
+  const texts = job.texts.length;
+  return [
+    { what: 'files given to map', least: texts, count: texts - tasks.unmapped.length, owedTo: sequentialEquivalence },
+    { what: 'keys given to reduce', least: output.expected.length, count: keys.size, owedTo: sequentialEquivalence },
+  ];
+}

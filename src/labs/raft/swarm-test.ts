@@ -1,0 +1,68 @@
+import { drawsHolds } from '../../harness/holds.ts';
+import type { TestDefinition } from '../lab-test/define-test.ts';
+import type { Property } from '../lab-test/failure.ts';
+import { requireMinimum } from '../lab-test/require-minimum.ts';
+import { Swarm } from '../servers/swarm.ts';
+import type { RaftCluster } from './cluster.ts';
+import { variedAbsences } from './endings/varied-absences.ts';
+import type { RaftScenario } from './lab.ts';
+
+const ROUNDS = 2;
+/** Of a round. */
+const STEPS = 8;
+/** Commands at every step, and when the group has come to rest. */
+const COMMANDS = 10;
+/** With holds of goroutines, commands come several times in each step. */
+const COMMANDS_WITH_HOLDS = 1;
+
+interface SwarmOptions {
+  title: string;
+  property: Property;
+  /** Servers crash too: they persist their state. */
+  hasCrashes?: boolean;
+  /** Leaders get commands all the time. */
+  hasCommands?: boolean;
+  takesSnapshots?: boolean;
+}
+
+export function swarmTest(options: SwarmOptions): TestDefinition<RaftScenario> {
+  return {
+    ...options,
+    servers: 5,
+    isExtra: true,
+    faults: ['random faults, two at a time'],
+    minimum: { commits: options.hasCommands ? 20 : 0, elections: 1 },
+    run: ({ cluster }) => swarm(cluster, options),
+    async end(cluster, ending) {
+      if (options.hasCommands) await variedAbsences(cluster, ending, { crashes: options.hasCrashes ?? false });
+    },
+  };
+}
+
+/**
+ * Disturbs a group in ways that the seed chooses, with the step invariants watching, and lets it come to rest, again and
+ * again: what nobody could commit while it was disturbed must not be in the way of what is committed then.
+ */
+async function swarm(cluster: RaftCluster, { hasCrashes = false, hasCommands = false }: SwarmOptions): Promise<void> {
+  const { servers, watch } = cluster;
+  const disturbances = new Swarm(cluster, { crashes: hasCrashes });
+  const count = drawsHolds(cluster.world.variation) ? COMMANDS_WITH_HOLDS : COMMANDS;
+  const propose = () => {
+    if (!hasCommands) return;
+    for (const server of servers.filter((each) => watch.leads(each))) {
+      for (let i = 0; i < count; i++) void cluster.start(server);
+    }
+  };
+  const rest = async (commands: number) => {
+    await cluster.electedLeader();
+    if (!hasCommands) return;
+    for (let i = 0; i < commands; i++) await cluster.agree();
+  };
+  await rest(1);
+  for (let round = 0; round < ROUNDS; round++) {
+    await disturbances.run(STEPS, propose);
+    cluster.heal();
+    await rest(count);
+  }
+  requireMinimum(disturbances.minimums(ROUNDS * STEPS));
+}

@@ -1,0 +1,61 @@
+import { withFurtherChecks } from '../lab-test/checks.ts';
+import type { Lab, Scenario } from '../lab-test/define-test.ts';
+import type { Ending } from '../lab-test/ending.ts';
+import { type FaultCounts, faultMinimums, requireMinimum } from '../lab-test/require-minimum.ts';
+import { lagOf } from '../servers/lag.ts';
+import { askWithoutMinorities } from '../servers/without-minorities.ts';
+import { RsmCluster } from './cluster.ts';
+import { RSM_ENTRY } from './entry.ts';
+
+export interface RsmScenario extends Scenario {
+  /** Absent: three, as in the course. */
+  servers?: number;
+  /** Absent: no snapshots. */
+  maxRaftState?: number;
+  /** A run that did less than this has tested nothing, and gets no verdict. */
+  minimum: {
+    /** Requests to add one that were carried out. */
+    sums: number;
+    faults?: FaultCounts;
+  };
+  run(context: { cluster: RsmCluster }): Promise<void>;
+  /** Goes on when the scenario is over, and its faults are repaired. */
+  end?(cluster: RsmCluster, ending: Ending): Promise<void>;
+}
+
+/** The replicated state machine. Its requests add one to a counter, and their sums must make sense. */
+export const RSM: Lab<RsmScenario> = {
+  entry: RSM_ENTRY,
+  prepare(world, scenario) {
+    const { maxRaftState = -1, isUnreliable = false, minimum } = scenario;
+    const servers = world.variation.servers ?? scenario.servers ?? 3;
+    world.network.isReliable = !isUnreliable;
+    const cluster = new RsmCluster(world, { servers, maxRaftState });
+    return {
+      async run() {
+        await scenario.run({ cluster });
+        cluster.submissions.check();
+        requireMinimum([
+          { what: 'executed requests', least: minimum.sums, count: cluster.submissions.succeeded },
+          ...faultMinimums(cluster.faults, minimum.faults),
+        ]);
+      },
+      async end(ending) {
+        // The next sum shows whether the servers have all earlier requests.
+        await askWithoutMinorities(cluster, ending, {
+          groups: [cluster],
+          questions: ['inc' as const],
+          ask: (request, present) => cluster.submit(request, present),
+        });
+        await scenario.end?.(cluster, ending);
+        cluster.submissions.check();
+      },
+      judge: () => cluster.submissions.check(),
+      lag: () => lagOf(cluster),
+      stats: () => ({ peers: servers, commits: cluster.submissions.succeeded, faults: cluster.faults.schedule }),
+    };
+  },
+};
+
+/** For the course's tests, whose scenario alone gives the course's verdict. */
+export const RSM_COURSE = withFurtherChecks(RSM);

@@ -1,0 +1,56 @@
+import { logIsTrimmed, scenario, TestList } from '../../lab-test/verbs.ts';
+import type { RsmCluster } from '../cluster.ts';
+import { RSM, RSM_COURSE } from '../lab.ts';
+import { Submitter } from '../submitter.ts';
+
+/** The course's tests of the replicated state machine with snapshots, in its order. */
+export const tests = new TestList();
+
+const SUMS = 100;
+const MAX_RAFT_STATE = 1_000;
+
+tests.add(RSM_COURSE, {
+  name: 'kvraft1/snapshots/snapshot',
+  title: 'Test creating and restoring snapshot',
+  goName: 'TestSnapshot<part>',
+  holdRuns: 1,
+  property: logIsTrimmed,
+  faults: ['all servers restarted from their snapshots'],
+  maxRaftState: MAX_RAFT_STATE,
+  minimum: { sums: SUMS + 1, faults: { restart: 3 } },
+  async run({ cluster }) {
+    const submitter = new Submitter(cluster);
+    for (let sum = 0; sum < SUMS; sum++) await submitter.increment();
+    await submitter.expectCounter(SUMS);
+    expectTrimmed(cluster);
+    cluster.crashAll();
+    cluster.restartAll();
+    await submitter.increment();
+    await submitter.expectCounter(SUMS + 1);
+  },
+  withHolds: scenario(RSM, {
+    maxRaftState: MAX_RAFT_STATE,
+    minimum: { sums: SUMS + 1, faults: { restart: 3 } },
+    async run({ cluster }) {
+      for (let sum = 0; sum < SUMS; sum++) await cluster.submit();
+      await cluster.expectCount(SUMS);
+      expectTrimmed(cluster);
+      cluster.crashAll();
+      cluster.restartAll();
+      await cluster.submit();
+      await cluster.expectCount(SUMS + 1);
+    },
+  }),
+});
+
+/** @throws PropertyViolated when a server has more than twice as much Raft state as it should. */
+function expectTrimmed(cluster: RsmCluster): void {
+  for (const { disk, spec } of cluster.servers) {
+    if (disk.stateSizeBytes <= 2 * MAX_RAFT_STATE) continue;
+    cluster.fail(logIsTrimmed, {
+      message: `the persisted Raft state of ${spec.name} is too large`,
+      expected: `at most ${2 * MAX_RAFT_STATE} bytes of Raft state: maxRaftState is ${MAX_RAFT_STATE}`,
+      actual: `${disk.stateSizeBytes} bytes`,
+    });
+  }
+}

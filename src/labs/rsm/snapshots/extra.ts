@@ -1,0 +1,33 @@
+import { submissionsReturn, TestList } from '../../lab-test/verbs.ts';
+import { RSM } from '../lab.ts';
+import { swarmTest } from '../swarm-test.ts';
+
+/** Our own tests of the replicated state machine with snapshots. */
+export const tests = new TestList();
+
+const SUBMISSIONS = 5;
+const SUMS = 60;
+
+tests.add(RSM, {
+  name: 'kvraft1/snapshots/overtaken-by-snapshot',
+  title: 'requests at a deposed leader return when a snapshot replaces their entries',
+  property: submissionsReturn,
+  hint: 'a request waits for an index that an installed snapshot covers, so its entry is never delivered; the snapshot is not restored',
+  isExtra: true,
+  maxRaftState: 1_000,
+  faults: ['leader partitioned with pending requests until the others have trimmed their logs'],
+  minimum: { sums: SUMS + 1, faults: { partition: 2 } },
+  async run({ cluster }) {
+    await cluster.submit();
+    const leader = await cluster.electedLeader();
+    const others = cluster.others(leader);
+    cluster.partition([leader], others);
+    const waiting = cluster.submitManyAt(leader, SUBMISSIONS);
+    for (let sum = 0; sum < SUMS; sum++) await cluster.submit('inc', others);
+    cluster.heal();
+    await cluster.outcomesOf(waiting);
+    await cluster.expectCount(SUMS + 1);
+  },
+});
+
+tests.add(RSM, { name: 'kvraft1/snapshots/rsm-swarm', ...swarmTest({ maxRaftState: 1_000 }) });

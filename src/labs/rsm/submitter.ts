@@ -1,0 +1,106 @@
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import type { CounterRequest } from '../../sdk/programs/rsm.ts';
+import { PropertyViolated } from '../lab-test/failure.ts';
+import { awaitAnswer } from '../servers/await-answer.ts';
+import { submissionsReturn } from '../servers/properties.ts';
+import type { RsmCluster } from './cluster.ts';
+import { ownResult, replicasAgree } from './properties.ts';
+
+/** No further server is asked after this time. */
+const GIVE_UP_MS = 10_000;
+const RETRY_MS = 50;
+const POLLS = 30;
+
+/** Submits requests and compares counters as the course's tester does (Go: `kvraft1/rsm/test.go`). */
+export class Submitter {
+  /** The server that has executed the latest request. It is asked first. */
+  leader: SimNode;
+  readonly #cluster: RsmCluster;
+
+  constructor(cluster: RsmCluster) {
+    this.#cluster = cluster;
+    this.leader = cluster.servers[0]!;
+  }
+
+  /** Asks one server after the other (Go: `onePartition`). @returns the sum, or undefined if all refuse for 10 s. */
+  async trySubmit(request: CounterRequest, among = this.#cluster.servers): Promise<number | undefined> {
+    const cluster = this.#cluster;
+    const { world, servers } = cluster;
+    for (const endMs = world.nowMs + GIVE_UP_MS; world.nowMs < endMs; await cluster.elapse(RETRY_MS)) {
+      const first = servers.indexOf(this.leader);
+      for (const server of [...servers.slice(first), ...servers.slice(0, first)]) {
+        if (!server.isAlive || !cluster.isConnected(server) || !among.includes(server)) continue;
+        const sum = await this.#submitAt(server, request);
+        if (sum === undefined) continue;
+        this.leader = server;
+        return sum;
+      }
+    }
+    return undefined;
+  }
+
+  /** @returns the sum. @throws PropertyViolated if all servers refuse. */
+  async increment(among = this.#cluster.servers): Promise<number> {
+    return (await this.trySubmit('inc', among)) ?? this.failRefused();
+  }
+
+  failRefused(): never {
+    return this.#cluster.fail(submissionsReturn, {
+      message: 'no server completed a submitted request',
+      expected: `one of the connected servers does within ${GIVE_UP_MS / 1000} s`,
+      actual: 'none returns OK',
+    });
+  }
+
+  /** @throws PropertyViolated unless the next increment returns this sum. */
+  async incrementTo(expected: number): Promise<void> {
+    const sum = await this.increment();
+    if (sum === expected) return;
+    this.#cluster.submissions.check();
+    this.#cluster.fail(ownResult, {
+      message: 'an increment returned the wrong sum',
+      expected: `${expected}: a request is executed once, and while the leader stays, a rejected one is not executed`,
+      actual: `${sum}`,
+    });
+  }
+
+  /** Increments so many times, and waits for all replicas after each time. */
+  async countTo(last: number): Promise<void> {
+    for (let sum = 1; sum <= last; sum++) {
+      await this.incrementTo(sum);
+      await this.expectCounter(sum);
+    }
+  }
+
+  /** Waits until so many servers have exactly this count, for about 30 s (Go: `checkCounter`). */
+  async expectCounter(count: number, least = this.#cluster.servers.length): Promise<void> {
+    const cluster = this.#cluster;
+    const { world, servers } = cluster;
+    let counts: (string | undefined)[] = [];
+    for (let poll = 0, pauseMs = 10; poll < POLLS; poll++, pauseMs *= pauseMs < 1_000 ? 2 : 1) {
+      counts = await Promise.all(servers.map((server) => world.call(server, 'count', [])));
+      if (counts.filter((each) => each === String(count)).length >= least) return;
+      await cluster.elapse(pauseMs);
+    }
+    cluster.fail(replicasAgree, {
+      message: 'the replicas have not executed the same requests',
+      expected: `the replicated counter is ${count} on ${least === servers.length ? 'every server' : `${least} servers`}`,
+      actual: servers.map(({ spec }, i) => `${spec.name}: ${counts[i] ?? 'down'}`).join(', '),
+    });
+  }
+
+  async #submitAt(server: SimNode, request: CounterRequest): Promise<number | undefined> {
+    const cluster = this.#cluster;
+    let sum = 0;
+    const call = cluster.submitAt(server, request, (result) => {
+      sum = result;
+    });
+    const late = (limit: string) =>
+      new PropertyViolated(submissionsReturn, {
+        message: 'no server completed a submitted request',
+        expected: `submit() returns within ${limit} at a server that is connected`,
+        actual: `it is still blocked at ${server.spec.name}`,
+      });
+    return (await awaitAnswer(cluster.world, call, late)) ? sum : undefined;
+  }
+}

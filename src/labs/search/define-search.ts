@@ -1,0 +1,43 @@
+import { defineTest, type Lab } from '../lab-test/define-test.ts';
+import { SEARCH_EDITION } from '../lab-test/edition.ts';
+import type { Property } from '../lab-test/failure.ts';
+import type { LabTest } from '../lab-test/lab-test.ts';
+import type { Premise } from '../servers/rules/premises.ts';
+import { RuleWatch } from '../servers/rules/rule-watch.ts';
+
+export interface SearchSize {
+  part: string;
+  /** The runs for each seed of the part's tests. They should take about two fifths of the time of those tests. */
+  runs: NonNullable<LabTest['searchRuns']>;
+}
+
+interface SearchFacts extends SearchSize {
+  property: Property;
+  /** A run that needs more events is judged as far as it has got, and does not count. */
+  events: number;
+  /** The premises that its nemesis aims at. */
+  premises?: readonly Premise[];
+}
+
+/** The generic scenario of a part, `PART/search`. It has no final phase, and is worth no points. */
+export function defineSearch<LabScenario>(lab: Lab<LabScenario>, search: SearchFacts & NoInfer<LabScenario>): LabTest {
+  const { part, runs, events, premises = [] } = search;
+  const test = defineTest(lab, {
+    ...search,
+    name: `${part}/search`,
+    title: 'a search for bugs with random faults and workloads',
+    isExtra: true,
+    faults: [
+      'random kinds of faults, injected right after events such as an election, a write to disk or an RPC’s arrival',
+    ],
+    limits: { virtualMs: 600_000, ...lab.limits, events },
+  });
+  return {
+    ...test,
+    isSearch: true,
+    searchRuns: runs,
+    premises,
+    edition: SEARCH_EDITION,
+    watch: (world) => new RuleWatch(world),
+  };
+}

@@ -1,0 +1,111 @@
+import type { World } from '../../harness/world.ts';
+import { beyondCourse } from '../lab-test/checks.ts';
+import type { Lab, Scenario } from '../lab-test/define-test.ts';
+import type { Ending } from '../lab-test/ending.ts';
+import type { PreparedTest } from '../lab-test/lab-test.ts';
+import { type FaultCounts, faultMinimums, requireMinimum } from '../lab-test/require-minimum.ts';
+import { lagOf } from '../servers/lag.ts';
+import { askWithoutMinorities } from '../servers/without-minorities.ts';
+import { Admin } from './admin.ts';
+import { CtrlerCluster } from './cluster.ts';
+import { expectGroups } from './config-checks.ts';
+import { SHARDCTRLER_ENTRY } from './entry.ts';
+import { Tester } from './originals/tester.ts';
+import { immutableHistory } from './properties.ts';
+
+const SERVERS = 3;
+
+interface Administered {
+  cluster: CtrlerCluster;
+  admin: Admin;
+}
+
+export interface ShardCtrlerScenario extends Scenario {
+  /** A run that did less than this has tested nothing, and gets no verdict. */
+  minimum: {
+    /** The number of configurations that were made. */
+    configs: number;
+    faults?: FaultCounts;
+  };
+  /** Must every join and leave move as few shards as possible? */
+  countsMoves?: boolean;
+  run(context: Administered): Promise<void>;
+  /** Goes on when the scenario is over, and its faults are repaired. */
+  end?(cluster: CtrlerCluster, ending: Ending, admin: Admin): Promise<void>;
+}
+
+export interface CourseScenario extends Omit<ShardCtrlerScenario, 'run'> {
+  run(context: { tester: Tester; year: number | undefined }): Promise<void>;
+  /** Begins the final phase, when all groups have left. The administrator checks every configuration. */
+  goOn(context: Administered): Promise<void>;
+}
+
+/** Three servers, and an administrator who has seen configuration 0. Every configuration must be the same at the end. */
+export const SHARDCTRLER: Lab<ShardCtrlerScenario> = {
+  entry: SHARDCTRLER_ENTRY,
+  prepare(world, scenario) {
+    const { admin, administer, end, observed } = prepareGroup(world, scenario);
+    return {
+      ...observed,
+      async run() {
+        await admin.start();
+        await administer(scenario.run);
+      },
+      end,
+    };
+  },
+};
+
+/** For the sections of the course's tests, which check less than an administrator does. */
+export const SHARDCTRLER_COURSE: Lab<CourseScenario> = {
+  entry: SHARDCTRLER_ENTRY,
+  prepare(world, scenario) {
+    const { admin, tester, administer, end, observed } = prepareGroup(world, scenario);
+    return {
+      ...observed,
+      run: async () => scenario.run({ tester, year: world.variation.year }),
+      async end(ending) {
+        ending.stage('all groups leave, and the test checks every configuration of further changes');
+        await admin.takeOver(tester.groups);
+        await administer(scenario.goOn);
+        await end(ending);
+      },
+    };
+  },
+};
+
+function prepareGroup(world: World, scenario: Omit<ShardCtrlerScenario, 'run'>) {
+  const cluster = new CtrlerCluster(world, SERVERS);
+  const further = (check: () => void) => beyondCourse(world, 'further check', check);
+  const admin = new Admin(cluster.newClerk(), scenario.countsMoves ? further : undefined);
+  world.network.isReliable = !scenario.isUnreliable;
+  const tester = new Tester(cluster, admin.clerk);
+  const administer = async (change: ShardCtrlerScenario['run']) => {
+    await change({ cluster, admin });
+    await admin.reread(immutableHistory, 'at the end of the test');
+    requireMinimum([
+      { what: 'configurations', least: scenario.minimum.configs, count: admin.history.length - 1 },
+      ...faultMinimums(cluster.faults, scenario.minimum.faults),
+    ]);
+  };
+  const end = async (ending: Ending) => {
+    const clerk = cluster.newClerk();
+    await askWithoutMinorities(cluster, ending, {
+      groups: [cluster],
+      client: clerk.node,
+      questions: admin.history,
+      // Replicas that place the shards differently lose points in the tests of that property only.
+      ask: async ({ num, groups }) => expectGroups(await clerk.query(num), groups),
+    });
+    await scenario.end?.(cluster, ending, admin);
+  };
+  const observed: Pick<PreparedTest, 'lag' | 'stats'> = {
+    lag: () => lagOf(cluster),
+    stats: () => ({
+      peers: SERVERS,
+      commits: tester.changes + Math.max(0, admin.history.length - 1),
+      faults: cluster.faults.schedule,
+    }),
+  };
+  return { admin, tester, administer, end, observed };
+}

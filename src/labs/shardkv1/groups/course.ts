@@ -1,0 +1,531 @@
+import { key2shard, type ShardConfig } from '../../../sdk/shardkv1.ts';
+import {
+  background,
+  durableWrites,
+  type Ending,
+  known,
+  linearizability,
+  scenario,
+  type TestDefinition,
+  TestList,
+  within,
+  workUntil,
+} from '../../lab-test/verbs.ts';
+import { shardDeletion, shardsAreSpread, unaffectedShards } from '../../shardkv/properties.ts';
+import { type KnownValues, keysOf, type Shardkv1Cluster } from '../cluster.ts';
+import { FIRST_GID, firstConfig, nextConfig } from '../configs.ts';
+import type { Controller } from '../controller.ts';
+import { SHARDKV1, SHARDKV1_COURSE, type Shardkv1Scenario } from '../lab.ts';
+import { KEY, raceOnOneKey } from '../one-key-clients.ts';
+import { configChanges } from '../properties.ts';
+import { isMember, KEYS, ShardTester, spreadValues } from '../shard-tester.ts';
+
+/** The course's tests of shard groups, in its order. */
+export const tests = new TestList();
+
+tests.add(SHARDKV1_COURSE, {
+  name: 'shardkv1/groups/init-query',
+  title: 'Init and Query: a new controller reads the stored initial configuration',
+  goName: 'TestInitQuery<part>',
+  property: configChanges,
+  groups: 0,
+  minimum: { operations: 0 },
+  run: ({ cluster, controller }) => expectFirstConfig(cluster, controller),
+  end(cluster, ending) {
+    ending.stage('another controller reads the initial configuration');
+    return expectFirstConfig(cluster, cluster.newController());
+  },
+});
+
+async function expectFirstConfig(cluster: Shardkv1Cluster, controller: Controller): Promise<void> {
+  const { num, shards, groups } = await cluster.changed(controller.query());
+  const gids = Object.keys(groups).join(', ');
+  if (num === 1 && shards.every((gid) => gid === FIRST_GID) && gids === String(FIRST_GID)) return;
+  cluster.fail(configChanges, {
+    message: 'a query did not return the initial configuration that the controller had stored',
+    expected: `number 1, with all shards at its only group, ${FIRST_GID}`,
+    actual: `number ${num}, with the shards at ${shards.join(', ')}, and ${gids === '' ? 'no groups' : `the groups ${gids}`}`,
+  });
+}
+
+tests.add(SHARDKV1_COURSE, {
+  name: 'shardkv1/groups/static-one-shard-group',
+  title: 'one shard group',
+  goName: 'TestStaticOneShardGroup<part>',
+  property: durableWrites,
+  faults: ['leader crashed'],
+  groups: 1,
+  minimum: { operations: 3 * KEYS, faults: { crash: 1 } },
+  async run({ cluster }) {
+    const tester = await ShardTester.withValues(cluster);
+    await tester.expectValues();
+    const group = cluster.group(FIRST_GID);
+    group.crash(await group.electedLeader());
+    await tester.expectValues();
+  },
+});
+
+/** A get of a shard that is served takes far less. */
+const SILENCE_MS = 2_000;
+/** Keys of the group that are asked for while it is down. */
+const WAITING = 3;
+
+tests.add(SHARDKV1_COURSE, {
+  name: 'shardkv1/groups/join-basic',
+  title: 'a group joins',
+  goName: 'TestJoinBasic<part>',
+  property: shardsAreSpread,
+  faults: ['each of two groups down in turn'],
+  groups: 2,
+  minimum: { operations: 3 * KEYS, faults: { crash: 6, restart: 6 } },
+  async run({ cluster, controller }) {
+    const tester = await ShardTester.withValues(cluster);
+    const { num } = await tester.wait(controller.query());
+    await tester.join(controller, 2);
+    await tester.expectNumber(controller, num + 1);
+    for (const gid of [1, 2]) {
+      await tester.expectSharded(gid);
+      await tester.expectValues();
+    }
+  },
+  async end(cluster, ending) {
+    ending.stage('each group is down in turn, and the other one serves all its shards');
+    const controller = cluster.newController();
+    for (const gid of [1, 2]) await expectSharded(cluster, { controller, values: spreadValues(), gid });
+  },
+});
+
+/**
+ * Lets one group fall out for a while.
+ *
+ * @throws PropertyViolated unless the others serve their shards meanwhile, and nobody serves those of this group.
+ */
+async function expectSharded(
+  cluster: Shardkv1Cluster,
+  { controller, values, gid }: { controller: Controller; values: KnownValues; gid: number },
+): Promise<void> {
+  const config = await cluster.changed(controller.query());
+  const own = keysOf(values, config, gid);
+  cluster.group(gid).crashAll();
+  const waiting = background(Promise.all(own.slice(0, WAITING).map((key) => cluster.newClerk().get(key))));
+  const others = [...values].filter(([key]) => !own.includes(key));
+  await cluster.expectAll(new Map(others));
+  if (own.length > 0 && (await within(cluster.world, SILENCE_MS, waiting)) !== undefined) {
+    cluster.fail(shardsAreSpread, {
+      message: `gets were answered while their group was down`,
+      expected: `no answer before group ${gid} is up again`,
+      actual: `the values of ${own.slice(0, WAITING).join(', ')}`,
+    });
+  }
+  cluster.group(gid).restartAll();
+  await cluster.soon(waiting);
+}
+
+const VALUE_BYTES = 1_000;
+
+/**
+ * The reads must fill each group's log until its next snapshot. The original has five, but our `labgob` gives registered
+ * types shorter names, so the entry of a get has about two thirds of its size there.
+ */
+const READS = 10;
+const SLACK_BYTES = 10_000;
+
+tests.add(SHARDKV1_COURSE, {
+  name: 'shardkv1/groups/delete-basic',
+  title: 'delete: a group deletes the shards that have moved to another group',
+  goName: 'TestDeleteBasic<part>',
+  property: shardDeletion,
+  groups: 2,
+  maxRaftState: 10_000,
+  minimum: { operations: (1 + READS) * KEYS },
+  async run({ cluster, controller }) {
+    const tester = await ShardTester.withValues(cluster, VALUE_BYTES);
+    const before = cluster.snapshotBytes;
+    await tester.join(controller, 2);
+    for (let read = 0; read < READS; read++) await tester.expectValues();
+    const after = cluster.snapshotBytes;
+    if (after <= before + SLACK_BYTES) return;
+    cluster.fail(shardDeletion, {
+      message: 'a group keeps shards that it no longer owns',
+      expected: `snapshots of at most ${before + SLACK_BYTES} bytes in both groups together: about as much as the one group had before half of its shards moved`,
+      actual: `${after} bytes`,
+    });
+  },
+});
+
+tests.add(SHARDKV1_COURSE, {
+  name: 'shardkv1/groups/join-leave-basic',
+  title: 'basic groups join/leave',
+  goName: 'TestJoinLeaveBasic<part>',
+  property: durableWrites,
+  groups: 2,
+  faults: ['each of two groups down in turn', 'a group down after it has left the configuration'],
+  minimum: { operations: 4 * KEYS, faults: { crash: 9 } },
+  async run({ cluster, controller }) {
+    const tester = await ShardTester.withValues(cluster);
+    await tester.join(controller, 2);
+    await tester.expectSharded(1);
+    await tester.expectValues();
+
+    await tester.wait(controller.leave(1));
+    if (isMember(await tester.wait(controller.query()), 1)) tester.failMembership(1, 'left');
+    cluster.group(1).crashAll();
+    await tester.expectValues();
+
+    cluster.group(1).restartAll();
+    await tester.wait(controller.join(1));
+    await tester.expectValues();
+    await tester.expectSharded(2);
+  },
+  end: leaveUnderClerk,
+});
+
+/** A final phase for groups 1 and 2. */
+async function leaveUnderClerk(cluster: Shardkv1Cluster, ending: Ending): Promise<void> {
+  const KEYS = 60;
+  ending.stage('the group that served a clerk’s last request leaves and shuts down');
+  const key = `k${cluster.random.int(0, KEYS - 1)}`;
+  const clerk = cluster.newClerk();
+  await cluster.soon(clerk.get(key));
+  const controller = cluster.newController();
+  await cluster.changed(controller.initController());
+  const { shards } = await cluster.changed(controller.query());
+  const gid = shards[key2shard(key)] === 1 ? 1 : 2;
+  await cluster.changed(controller.leave(gid));
+  cluster.group(gid).crashAll();
+  await cluster.soon(clerk.get(key));
+}
+
+tests.add(SHARDKV1_COURSE, {
+  name: 'shardkv1/groups/many-join-leave-reliable',
+  goName: 'TestManyJoinLeaveReliable<part>',
+  ...manyJoinLeaveTest({ title: 'many groups join/leave' }),
+});
+
+/** Eight groups join, one of them is down for a while, and they leave (Go: `joinLeave5A`). */
+function manyJoinLeaveTest(options: { title: string; isUnreliable?: boolean }): TestDefinition<Shardkv1Scenario> {
+  const JOINING = 8;
+  return {
+    title: options.title,
+    property: durableWrites,
+    isUnreliable: options.isUnreliable ?? false,
+    groups: 1 + JOINING,
+    faults: ['one group down for a while', 'groups shut down when they have left'],
+    minimum: { operations: 3 * KEYS },
+    async run({ cluster, controller }) {
+      const tester = await ShardTester.withValues(cluster);
+      const gids = await tester.joinNew(controller, JOINING);
+      await tester.expectSharded(2);
+      await tester.expectValues();
+      await tester.leaveAll(controller, gids);
+      await tester.expectValues();
+    },
+  };
+}
+
+tests.add(SHARDKV1_COURSE, {
+  name: 'shardkv1/groups/many-join-leave-unreliable',
+  goName: 'TestManyJoinLeaveUnreliable<part>',
+  ...manyJoinLeaveTest({ title: 'many groups join/leave, unreliable net', isUnreliable: true }),
+});
+
+const SHUTDOWN_KEYS = 60;
+
+tests.add(SHARDKV1_COURSE, {
+  name: 'shardkv1/groups/shutdown',
+  title: 'shutdown: data survives a crash and restart of all groups',
+  goName: 'TestShutdown<part>',
+  holdRuns: 1,
+  property: durableWrites,
+  groups: 3,
+  faults: ['one group down for a while', 'all groups crashed and restarted'],
+  minimum: { operations: 3 * KEYS, faults: { crash: 9, restart: 9 } },
+  async run({ cluster, controller }) {
+    const tester = await ShardTester.withValues(cluster);
+    await tester.joinNew(controller, 2);
+    await tester.expectSharded(2);
+    await tester.expectValues();
+    for (const group of cluster.groups.values()) group.crashAll();
+    for (const group of cluster.groups.values()) group.restartAll();
+    await tester.expectValues();
+  },
+  withHolds: scenario(SHARDKV1, {
+    groups: 3,
+    minimum: { operations: 2 * SHUTDOWN_KEYS, faults: { crash: 9, restart: 9 } },
+    async run({ cluster, controller }) {
+      const values = await cluster.putAll(SHUTDOWN_KEYS);
+      cluster.start(2, 3);
+      await cluster.changed(controller.join(2, 3));
+      const groups = [...cluster.groups.values()];
+      for (const group of groups) group.crashAll();
+      for (const group of groups) group.restartAll();
+      await cluster.expectAll(values);
+    },
+  }),
+});
+
+tests.add(SHARDKV1_COURSE, {
+  name: 'shardkv1/groups/progress-shutdown',
+  title: 'running groups make progress while others are down',
+  goName: 'TestProgressShutdown<part>',
+  property: unaffectedShards,
+  faults: ['two of five groups down'],
+  groups: 5,
+  minimum: { operations: KEYS, faults: { crash: 6 } },
+  async run({ cluster, controller }) {
+    const GETS_MS = 2_000;
+    const tester = await ShardTester.withValues(cluster);
+    const gids = await tester.joinNew(controller, 4);
+    for (const gid of gids.slice(0, 2)) cluster.group(gid).crashAll();
+    const { shards } = await tester.wait(controller.query());
+    const running = new Set<number | undefined>(gids.slice(2));
+    const served = new Map([...tester.values].filter(([key]) => running.has(shards[key2shard(key)])));
+    const gets = tester.expectValues(served).then(() => true);
+    if (await within(cluster.world, GETS_MS, gets)) return;
+    cluster.fail(unaffectedShards, {
+      message: 'gets at running groups take too long while other groups are down',
+      expected: `${served.size} gets within ${GETS_MS / 1000} s`,
+      actual: 'some have not returned',
+    });
+  },
+});
+
+const PROGRESS_GROUPS = 4;
+const PROGRESS_GETS_MS = 4_000;
+const GETS_MIN = 100;
+/** A join and a leave take at least 0.4 s, and go on while the gets do. */
+const ROUNDS_MAX = (2 * PROGRESS_GETS_MS) / 400 + 1;
+const CALM_MS = 1_000;
+const CHANGES_MS = 4_000;
+/** Changes are work for the groups too: half as many gets as without them are enough. */
+const LEAST_SHARE = 0.5;
+
+tests.add(SHARDKV1_COURSE, {
+  name: 'shardkv1/groups/progress-join',
+  title: 'progress during a configuration change',
+  goName: 'TestProgressJoin<part>',
+  property: unaffectedShards,
+  groups: 1 + PROGRESS_GROUPS + ROUNDS_MAX,
+  minimum: { operations: KEYS + GETS_MIN },
+  async run({ cluster, controller }) {
+    const tester = await ShardTester.withValues(cluster);
+    await tester.joinNew(controller, PROGRESS_GROUPS);
+    const staying = stayingValues(tester.values, await tester.wait(controller.query()));
+    let isOver = false;
+    const change = async () => {
+      while (!isOver) {
+        const gid = tester.newGid();
+        await tester.join(controller, gid);
+        await tester.leave(controller, gid);
+      }
+    };
+    const read = async () => {
+      await expectEnoughGets(tester, staying);
+      isOver = true;
+    };
+    await Promise.all([change(), read()]);
+  },
+  async end(cluster, ending) {
+    ending.stage(
+      'two groups remain, a third one joins and leaves without a pause, and gets must be half as fast as before',
+    );
+    const gid = cluster.addGroup(-1);
+    const controller = cluster.newController();
+    const leaving = [...cluster.groups.keys()].slice(2, -1);
+    const config = await cluster.changed(controller.leave(...leaving));
+    for (const each of leaving) cluster.exit(each);
+    await expectUndelayedGets(cluster, { controller, values: spreadValues(), config, gid });
+  },
+});
+
+/** The keys whose shards stay when one more group leaves again, at the groups that get its shards. */
+function stayingValues(values: KnownValues, config: ShardConfig): KnownValues {
+  const joined = nextConfig(config, { ...config.groups, [2 + PROGRESS_GROUPS]: [] });
+  const { shards } = nextConfig(joined, config.groups);
+  const stays = (shard: number) => shards[shard] === joined.shards[shard];
+  const takers = new Set<number | undefined>(shards.filter((_, shard) => !stays(shard)));
+  return new Map([...values].filter(([key]) => stays(key2shard(key)) && takers.has(shards[key2shard(key)])));
+}
+
+async function expectEnoughGets(tester: ShardTester, values: KnownValues): Promise<void> {
+  const { cluster } = tester;
+  const { world } = cluster;
+  const endMs = world.nowMs + PROGRESS_GETS_MS;
+  const read = async () => {
+    let gets = 0;
+    for (; world.nowMs < endMs; gets += values.size) {
+      const startMs = world.nowMs;
+      await tester.expectValues(values);
+      // A clerk that answers from its memory would keep the clock from advancing.
+      if (world.nowMs === startMs) await cluster.elapse(100);
+    }
+    return gets;
+  };
+  const gets = await within(world, 2 * PROGRESS_GETS_MS, read());
+  if (gets !== undefined && gets >= GETS_MIN) return;
+  cluster.fail(unaffectedShards, {
+    message: 'gets for unaffected shards take too long while other shards are migrating',
+    expected: `at least ${GETS_MIN} gets in ${PROGRESS_GETS_MS / 1_000} s`,
+    actual:
+      gets === undefined ? `they have not finished after ${(2 * PROGRESS_GETS_MS) / 1_000} s` : `${gets} gets`,
+  });
+}
+
+interface Changes {
+  controller: Controller;
+  values: KnownValues;
+  /** The current configuration, and a running group that is not in it. */
+  config: ShardConfig;
+  gid: number;
+}
+
+/** @throws PropertyViolated when gets of shards that stay are much slower while the configuration changes. */
+async function expectUndelayedGets(cluster: Shardkv1Cluster, changes: Changes): Promise<void> {
+  const { controller, values, config, gid } = changes;
+  // The group joins and leaves without a pause. What it never gets stays where it is.
+  const names = cluster.namesOf(gid);
+  const joined = nextConfig(config, { ...config.groups, [gid]: names });
+  const unmoved = Object.keys(config.groups)
+    .map(Number)
+    .flatMap((owner) => keysOf(values, joined, owner).filter((key) => keysOf(values, config, owner).includes(key)));
+  const clerk = cluster.newClerk();
+  const getUntil = async (endMs: number) => {
+    let gets = 0;
+    for (; cluster.world.nowMs < endMs; gets++)
+      await cluster.soon(clerk.get(known(unmoved[gets % unmoved.length], 'key that stays where it is')));
+    return gets;
+  };
+  const calmGets = await getUntil(cluster.world.nowMs + CALM_MS);
+
+  const endMs = cluster.world.nowMs + CHANGES_MS;
+  const change = async () => {
+    while (cluster.world.nowMs < endMs) {
+      await controller.assign(joined);
+      await controller.assign(config);
+    }
+  };
+  const changing = background(change());
+  const gets = await getUntil(endMs);
+  await cluster.changed(changing);
+  const least = Math.floor((calmGets * CHANGES_MS * LEAST_SHARE) / CALM_MS);
+  if (gets >= least) return;
+  cluster.fail(unaffectedShards, {
+    message: 'gets for unaffected shards wait for shards that are migrating',
+    expected: `at least ${least} gets in ${CHANGES_MS / 1_000} s, half as many as while the configuration did not change`,
+    actual: `${gets} gets`,
+  });
+}
+
+const MANY_GROUPS = 8;
+const BETWEEN_MS = 200;
+const WORK_MS = 20_000;
+const FINAL_JOINING = 4;
+
+tests.add(SHARDKV1_COURSE, {
+  name: 'shardkv1/groups/one-concurrent-clerk-reliable',
+  goName: 'TestOneConcurrentClerkReliable<part>',
+  holdRuns: 1,
+  ...concurrentClerksTest({ title: 'one concurrent clerk: it sends requests while groups join and leave', clients: 1 }),
+  withHolds: scenario(SHARDKV1, {
+    groups: 9,
+    minimum: { operations: 10 },
+    run: ({ cluster, controller }) => workOnAllShards(cluster, 1, () => joinAndLeave(cluster, controller)),
+  }),
+});
+
+interface ConcurrentClerksOptions {
+  title: string;
+  clients: number;
+  isUnreliable?: boolean;
+}
+
+/** Lets clients work on keys of all shards while something happens. */
+async function workOnAllShards(cluster: Shardkv1Cluster, clients: number, happen: () => Promise<void>): Promise<void> {
+  /** They lie in all shards. */
+  const KEYS = Array.from({ length: 24 }, (_, i) => `k${i}`);
+  let isOver = false;
+  const clerks = Array.from({ length: cluster.world.variation.clients ?? clients }, () => cluster.newClerk());
+  const work = background(workUntil(cluster, clerks, { keys: KEYS, isOver: () => isOver, pauseMs: [0, 200] }));
+  await happen();
+  isOver = true;
+  await cluster.soon(work);
+}
+
+/** Groups that do not run yet join, one after the other, and leave again. */
+async function joinAndLeave(
+  cluster: Shardkv1Cluster,
+  controller: Controller,
+  gids: readonly number[] = Array.from({ length: MANY_GROUPS }, (_, i) => 2 + i),
+): Promise<void> {
+  for (const gid of gids) {
+    cluster.start(gid);
+    await cluster.expectConfig(controller, await cluster.changed(controller.join(gid)));
+    await cluster.elapse(BETWEEN_MS);
+  }
+  for (const gid of gids) {
+    await cluster.expectConfig(controller, await cluster.changed(controller.leave(gid)));
+    await cluster.elapse(BETWEEN_MS);
+  }
+}
+
+/** Clients write one key while eight groups join and leave (Go: `concurrentClerk`). */
+function concurrentClerksTest(options: ConcurrentClerksOptions): TestDefinition<Shardkv1Scenario> {
+  const JOINING = 8;
+  const { clients, isUnreliable = false } = options;
+  return {
+    title: options.title,
+    property: linearizability,
+    isUnreliable,
+    groups: 1 + JOINING + FINAL_JOINING,
+    faults: ['groups shut down when they have left'],
+    minimum: { operations: 2 * clients },
+    run: ({ cluster, controller }) =>
+      raceOnOneKey(cluster, { clients, forMs: WORK_MS }, async (racing) => {
+        const tester = new ShardTester(cluster);
+        const gids = Array.from({ length: JOINING }, () => tester.newGid());
+        let config = firstConfig([]);
+        for (const [turn, gid] of [...gids, ...gids].entries()) {
+          const isJoining = turn < JOINING;
+          const { [gid]: _, ...others } = config.groups;
+          const next = nextConfig(config, isJoining ? { ...others, [gid]: [] } : others);
+          const change = isJoining ? tester.join(controller, gid) : tester.leave(controller, gid);
+          const movesKey = next.shards[key2shard(KEY)] !== config.shards[key2shard(KEY)];
+          await (movesKey ? racing.hurryDuring(change) : change);
+          config = next;
+        }
+      }),
+    end: (cluster, ending) => end(cluster, ending, options),
+  };
+}
+
+function end(cluster: Shardkv1Cluster, ending: Ending, options: ConcurrentClerksOptions): Promise<void> {
+  ending.stage(`clients write keys of all shards while ${FINAL_JOINING} more groups join and leave`);
+  if (options.isUnreliable) {
+    cluster.faults.inject({ kind: 'network-mode', isReliable: false, isReorderingReplies: false });
+  }
+  const gids = cluster.gids.slice(-FINAL_JOINING);
+  return workOnAllShards(cluster, options.clients, () => joinAndLeave(cluster, cluster.newController(), gids));
+}
+
+tests.add(SHARDKV1_COURSE, {
+  name: 'shardkv1/groups/one-concurrent-clerk-unreliable',
+  goName: 'TestOneConcurrentClerkUnreliable<part>',
+  ...concurrentClerksTest({
+    title: 'one concurrent clerk, unreliable net: requests while groups join and leave',
+    clients: 1,
+    isUnreliable: true,
+  }),
+});
+
+tests.add(SHARDKV1_COURSE, {
+  name: 'shardkv1/groups/many-concurrent-clerk-reliable',
+  goName: 'TestManyConcurrentClerkReliable<part>',
+  ...concurrentClerksTest({ title: 'many concurrent clerks', clients: 10 }),
+});
+
+tests.add(SHARDKV1_COURSE, {
+  name: 'shardkv1/groups/many-concurrent-clerk-unreliable',
+  goName: 'TestManyConcurrentClerkUnreliable<part>',
+  points: 2,
+  ...concurrentClerksTest({ title: 'many concurrent clerks, unreliable net', clients: 10, isUnreliable: true }),
+});

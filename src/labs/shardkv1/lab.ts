@@ -1,0 +1,64 @@
+import { readWithoutMinorities } from '../key-value/read-without-minorities.ts';
+import { withFurtherChecks } from '../lab-test/checks.ts';
+import type { Lab, Scenario } from '../lab-test/define-test.ts';
+import type { Ending } from '../lab-test/ending.ts';
+import { type FaultCounts, faultMinimums, requireMinimum } from '../lab-test/require-minimum.ts';
+import { lagOfGroups } from '../servers/lag.ts';
+import { Shardkv1Cluster } from './cluster.ts';
+import type { Controller } from './controller.ts';
+import { SHARDKV1_ENTRY } from './entry.ts';
+
+export interface Shardkv1Scenario extends Scenario {
+  /** Absent: no snapshots. */
+  maxRaftState?: number;
+  /** The number of groups that the test may use. */
+  groups: number;
+  /** A run that did less than this has tested nothing, and gets no verdict. */
+  minimum: {
+    /** Operations that clients have completed. */
+    operations: number;
+    faults?: FaultCounts;
+  };
+  /** Group 1 runs and has all shards; the controller has stored the first configuration. */
+  run(context: { cluster: Shardkv1Cluster; controller: Controller }): Promise<void>;
+  /** Finishes a change that the scenario may have left unfinished, before the final phase reads all keys. */
+  settle?(cluster: Shardkv1Cluster, ending: Ending): Promise<void>;
+  /** Goes on when the scenario is over, and its faults are repaired. */
+  end?(cluster: Shardkv1Cluster, ending: Ending): Promise<void>;
+}
+
+/** Shard groups. Whatever a test does, the whole history must be linearizable at its end. */
+export const SHARDKV1: Lab<Shardkv1Scenario> = {
+  entry: SHARDKV1_ENTRY,
+  prepare(world, scenario) {
+    const { maxRaftState = -1, isUnreliable = false, groups, minimum } = scenario;
+    const cluster = new Shardkv1Cluster(world, { maxRaftState, isReliable: !isUnreliable, groups });
+    return {
+      async run() {
+        await scenario.run({ cluster, controller: await cluster.firstController() });
+        cluster.expectLinearizable();
+        requireMinimum([
+          { what: 'completed operations', least: minimum.operations, count: cluster.history.completed },
+          ...faultMinimums(cluster.faults, minimum.faults),
+        ]);
+      },
+      async end(ending) {
+        if (scenario.settle !== undefined) await scenario.settle(cluster, ending);
+        await readWithoutMinorities(cluster, [...cluster.groups.values()], ending);
+        if (scenario.end === undefined) return;
+        await scenario.end(cluster, ending);
+        cluster.expectLinearizable();
+      },
+      judge: () => cluster.expectLinearizable(),
+      lag: () => lagOfGroups([...cluster.groups.values()]),
+      stats: () => ({
+        peers: cluster.peers,
+        commits: cluster.history.completed,
+        faults: cluster.faults.schedule,
+      }),
+    };
+  },
+};
+
+/** For the course's tests, whose scenario alone gives the course's verdict. */
+export const SHARDKV1_COURSE = withFurtherChecks(SHARDKV1);

@@ -1,0 +1,131 @@
+import { background, scenario, TestList, usualCauses, within } from '../../lab-test/verbs.ts';
+import type { Shardkv1Cluster } from '../cluster.ts';
+import { atEveryStep } from '../every-step.ts';
+import { SHARDKV1, SHARDKV1_COURSE } from '../lab.ts';
+import { GROUPS_PER_TURN, partitionController } from '../partition-controller.ts';
+import { changesEnd, changeWaitsForGroups } from '../properties.ts';
+import { KEYS, ShardTester, unlimited } from '../shard-tester.ts';
+import { controllerLost, groupsRestart } from '../step-faults.ts';
+
+/** The course's tests of a controller that fails, in its order. */
+export const tests = new TestList();
+
+const LIMIT_MS = 2_000;
+const SLOW_CAUSES =
+  'the controller or its clerk pauses for too long between attempts or steps; an election takes more than a second; the controller gives up a group that does not answer';
+const JOIN_LEAVE_KEYS = 60;
+/** A change whose groups all answer takes far less. */
+const HANGING_MS = 3_000;
+
+tests.add(SHARDKV1_COURSE, {
+  name: 'shardkv1/recovery/join-leave',
+  title: 'join/leave while a group is down',
+  goName: 'TestJoinLeave<part>',
+  holdRuns: 1,
+  property: changeWaitsForGroups,
+  groups: 2,
+  faults: ['a group that must give up shards restarted', 'a group that must receive shards down'],
+  minimum: { operations: 2 * KEYS, faults: { crash: 6, restart: 6 } },
+  async run({ cluster, controller }) {
+    const tester = await ShardTester.withValues(cluster);
+    const expectPrompt = async (change: Promise<void>, gid: number) => {
+      cluster.group(gid).restartAll();
+      if (
+        await within(
+          cluster.world,
+          LIMIT_MS,
+          change.then(() => true),
+        )
+      )
+        return;
+      cluster.fail(changesEnd, {
+        message: 'a configuration change took too long',
+        actual: 'the controller is still working on it',
+        expected: `it finishes within ${LIMIT_MS / 1000} s after group ${gid} has restarted, with its election and a pause of 0.2 s`,
+        hint: usualCauses(SLOW_CAUSES),
+      });
+    };
+    const { num } = await tester.wait(controller.query());
+    // The original waits for 2 ns before it restarts this group.
+    cluster.group(1).crashAll();
+    await expectPrompt(tester.join(controller, 2, unlimited), 1);
+    await tester.expectNumber(controller, num + 1);
+
+    cluster.group(2).crashAll();
+    const leaving = background(tester.leave(controller, 1, unlimited));
+    if (
+      await within(
+        cluster.world,
+        LIMIT_MS,
+        leaving.then(() => true),
+      )
+    ) {
+      cluster.fail(changeWaitsForGroups, {
+        message: 'a configuration change finished while group 2, which had to receive shards, was down',
+        expected: 'the controller waits for the group',
+        actual: 'changeConfigTo returned',
+      });
+    }
+    await expectPrompt(leaving, 2);
+    await tester.expectValues();
+  },
+  async end(cluster, ending) {
+    ending.stage('a group joins while the one that must give up shards is down');
+    const gid = cluster.addGroup(-1);
+    const controller = cluster.newController();
+    await cluster.expectConfig(
+      controller,
+      await changeWhileDown(cluster, { gid: 2, change: () => controller.join(gid) }),
+    );
+    await atEveryStep(groupsRestart)(cluster, ending);
+  },
+  withHolds: scenario(SHARDKV1, {
+    groups: 2,
+    minimum: { operations: 2 * JOIN_LEAVE_KEYS, faults: { crash: 6, restart: 6 } },
+    async run({ cluster, controller }) {
+      const values = await cluster.putAll(JOIN_LEAVE_KEYS);
+      cluster.start(2);
+      const joined = await changeWhileDown(cluster, { gid: 1, change: () => controller.join(2) });
+      await cluster.expectConfig(controller, joined);
+      const left = await changeWhileDown(cluster, { gid: 2, change: () => controller.leave(2) });
+      await cluster.expectConfig(controller, left);
+      await cluster.expectAll(values);
+    },
+  }),
+});
+
+/** Begins a change that needs a group which is down. It must end when the group is back, and not before. */
+async function changeWhileDown<T>(
+  cluster: Shardkv1Cluster,
+  { gid, change }: { gid: number; change: () => Promise<T> },
+): Promise<T> {
+  cluster.group(gid).crashAll();
+  const changing = background(change());
+  if ((await within(cluster.world, HANGING_MS, changing)) !== undefined) {
+    cluster.fail(changeWaitsForGroups, {
+      message: `a configuration change finished while group ${gid}, which had to give up shards, was down`,
+      expected: 'the controller waits for the group',
+      actual: 'changeConfigTo returned',
+    });
+  }
+  cluster.group(gid).restartAll();
+  return cluster.changed(changing);
+}
+
+const TURNS = 5;
+
+tests.add(SHARDKV1_COURSE, {
+  name: 'shardkv1/recovery/recover-ctrler',
+  title: 'recover controller: a new one completes an interrupted configuration change',
+  goName: 'TestRecoverCtrler<part>',
+  points: 2,
+  property: changesEnd,
+  faults: ['controller partitioned permanently in the middle of a configuration change'],
+  groups: 1 + TURNS * GROUPS_PER_TURN,
+  minimum: { operations: (1 + TURNS) * KEYS, faults: { isolate: TURNS, crash: 3 * TURNS } },
+  async run({ cluster, controller }) {
+    const tester = await ShardTester.withValues(cluster);
+    for (let turn = 0; turn < TURNS; turn++) await partitionController(tester, { first: controller, comesBack: false });
+  },
+  end: atEveryStep(controllerLost),
+});

@@ -1,0 +1,159 @@
+import { key2shard, SHARDS, type ShardConfig } from '../../sdk/shardkv1.ts';
+import { expectFound } from '../key-value/versioned/expect-answer.ts';
+import type { VersionedClerk } from '../key-value/versioned/versioned-clerk.ts';
+import { background } from '../lab-test/background.ts';
+import { asFurtherCheck, beyondCourse } from '../lab-test/checks.ts';
+import { PropertyViolated } from '../lab-test/failure.ts';
+import { within } from '../lab-test/within.ts';
+import { awaitAnswer } from '../servers/await-answer.ts';
+import { shardsAreSpread } from '../shardkv/properties.ts';
+import { type KnownValues, type Shardkv1Cluster, slowChange } from './cluster.ts';
+import { FIRST_GID } from './configs.ts';
+import type { Controller } from './controller.ts';
+import { changesEnd, configChanges } from './properties.ts';
+
+export const KEYS = 5 * SHARDS;
+const BETWEEN_CHANGES_MS = 200;
+const SILENCE_MS = 2_000;
+
+/** Limits the time of a controller's call. */
+export type Wait = <T>(call: Promise<T>) => Promise<T>;
+
+/** For a controller that the test keeps from getting on. */
+export const unlimited: Wait = (call) => call;
+
+/** The keys that a port has written. */
+export function spreadValues(sizeBytes = 20): KnownValues {
+  return new Map(Array.from({ length: KEYS }, (_, i) => [`k${i}`, `value ${i}`.padEnd(sizeBytes, '.')]));
+}
+
+export function isMember({ shards }: ShardConfig, gid: number): boolean {
+  return shards.includes(gid);
+}
+
+/** The steps of which the course's tests are made (Go: `shardkv1/test.go`). One clerk makes all their puts and gets. */
+export class ShardTester {
+  readonly cluster: Shardkv1Cluster;
+  readonly clerk: VersionedClerk;
+  values: KnownValues = new Map();
+  #lastGid = FIRST_GID;
+
+  constructor(cluster: Shardkv1Cluster) {
+    this.cluster = cluster;
+    this.clerk = cluster.newClerk();
+  }
+
+  /** A tester whose clerk has put the keys and read them (Go: `SpreadPuts`). */
+  static async withValues(cluster: Shardkv1Cluster, sizeBytes?: number): Promise<ShardTester> {
+    const tester = new ShardTester(cluster);
+    tester.values = spreadValues(sizeBytes);
+    for (const [key, value] of tester.values) {
+      await cluster.soon(asFurtherCheck(cluster.world, tester.clerk.put(key, value, 0)));
+    }
+    await tester.expectValues();
+    return tester;
+  }
+
+  expectValues(values = this.values): Promise<void> {
+    return this.cluster.expectAll(values, this.clerk);
+  }
+
+  readonly wait: Wait = (call) =>
+    awaitAnswer(this.cluster.world, call, (limit) => new PropertyViolated(changesEnd, slowChange(limit)));
+
+  newGid(): number {
+    return ++this.#lastGid;
+  }
+
+  /** Starts a group and lets it join (Go: `joinGroups`). @returns whether it has shards then. */
+  async tryJoin(controller: Controller, gid: number, wait = this.wait): Promise<boolean> {
+    this.cluster.start(gid);
+    await wait(controller.join(gid));
+    if (!isMember(await wait(controller.query()), gid)) return false;
+    await this.cluster.elapse(BETWEEN_CHANGES_MS);
+    return true;
+  }
+
+  /** Lets a group leave, and shuts it down (Go: `leaveGroups`). @returns false if it still has shards. */
+  async tryLeave(controller: Controller, gid: number, wait = this.wait): Promise<boolean> {
+    await wait(controller.leave(gid));
+    if (isMember(await wait(controller.query()), gid)) return false;
+    this.cluster.exit(gid);
+    await this.cluster.elapse(BETWEEN_CHANGES_MS);
+    return true;
+  }
+
+  async join(controller: Controller, gid: number, wait = this.wait): Promise<void> {
+    if (!(await this.tryJoin(controller, gid, wait))) this.failMembership(gid, 'joined');
+  }
+
+  async leave(controller: Controller, gid: number, wait = this.wait): Promise<void> {
+    if (!(await this.tryLeave(controller, gid, wait))) this.failMembership(gid, 'left');
+  }
+
+  /** Lets new groups join one by one. The original ignores a join that has failed, and starts no further group. */
+  async joinNew(controller: Controller, count: number): Promise<number[]> {
+    const gids = Array.from({ length: count }, () => this.newGid());
+    // Every original fails later without these groups.
+    for (const gid of gids) await this.join(controller, gid);
+    return gids;
+  }
+
+  /** Lets groups leave one by one. The original ignores a leave that has failed, and goes on without the others. */
+  async leaveAll(controller: Controller, gids: readonly number[]): Promise<void> {
+    for (const gid of gids) {
+      if (await this.tryLeave(controller, gid)) continue;
+      return beyondCourse(this.cluster.world, 'further check', () => this.failMembership(gid, 'left'));
+    }
+  }
+
+  failMembership(gid: number, change: 'joined' | 'left'): never {
+    return this.cluster.fail(configChanges, {
+      message: 'a query did not return the configuration that the controller was told to store',
+      expected: `group ${gid} has ${change === 'joined' ? 'shards' : 'no shards'}, since it has ${change}`,
+      actual: `it has ${change === 'joined' ? 'none' : 'some'}`,
+    });
+  }
+
+  /** @throws PropertyViolated unless the current configuration has this number. */
+  async expectNumber(controller: Controller, expected: number): Promise<void> {
+    const { num } = await this.wait(controller.query());
+    if (num === expected) return;
+    this.cluster.fail(configChanges, {
+      message: 'a query did not return the configuration that the controller was told to store',
+      expected: `configuration ${expected}`,
+      actual: `configuration ${num}`,
+    });
+  }
+
+  /**
+   * Shuts a group down until no get has returned for 2 s (Go: `checkShutdownSharding`). A new clerk reads one key of each
+   * shard, where the original has a clerk for every key.
+   *
+   * @throws PropertyViolated when a get returns another value, or all of them return.
+   */
+  async expectSharded(gid: number): Promise<void> {
+    const { cluster } = this;
+    const oneOfEach = new Map([...this.values].map((entry) => [key2shard(entry[0]), entry]));
+    cluster.group(gid).crashAll();
+    const gets = new Map(
+      [...oneOfEach.values()].map(([key, value]) => {
+        const get = cluster.newClerk().get(key);
+        return [key, background(get.then((found) => ({ key, value, found })))];
+      }),
+    );
+    while (gets.size > 0) {
+      const get = await within(cluster.world, SILENCE_MS, Promise.race(gets.values()));
+      if (get === undefined) return cluster.group(gid).restartAll();
+      const { key, value, found } = get;
+      gets.delete(key);
+      if (found.value === value) continue;
+      await expectFound(Promise.resolve(found), { value, version: 1 }, () => cluster.expectLinearizable());
+    }
+    cluster.fail(shardsAreSpread, {
+      message: 'gets were answered while their group was down',
+      expected: `no answer for the shards of group ${gid} before it is up again`,
+      actual: 'the values of all shards',
+    });
+  }
+}
