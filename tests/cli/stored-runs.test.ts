@@ -47,7 +47,9 @@ async function told(cwd: string, command: string): Promise<string> {
 test.each(['2A/reelection', '2A/re-electon'])(
   'a run that was graded with the id %s opens, and asks for a recount',
   async (id) => {
-    const cwd = course({ '2A': { points: 7, tests: { '2A/initial-election': 4, [id]: 3 } } });
+    const cwd = course({
+      '2A': { points: 7, optional: ['2A/swarm'], tests: { '2A/initial-election': 4, [id]: 3, '2A/swarm': 5 } },
+    });
     await store(cwd, 'run', machine());
     for (const command of ['report run', 'export csv run', 'diff run run', 'grade --out run --allow-weaker-jail'])
       expect(await told(cwd, command), command).toMatch(/^0: .*give only 4 of its 7 points.*need a recount/s);

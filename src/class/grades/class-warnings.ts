@@ -2,14 +2,22 @@ import { firstNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { partOf } from '../../labs/lab-test/lab-test.ts';
 import { sumPoints } from '../../report/points.ts';
+import type { GradeSpec } from '../record/grade-spec.ts';
 import type { ClassDocument, SubmissionGrade } from './class-document.ts';
 
 const TOLD_MAX = 5;
 /** If this many different submissions are all that there are, and none builds, the settings are the likely cause. */
 const UNBUILT_MIN = 3;
 
-/** Doubts about a class's grades as a whole. Every command that shows or exports the grades repeats them. */
-export function classWarnings({ run, submissions }: Pick<ClassDocument, 'run' | 'submissions'>): string[] {
+/**
+ * Doubts about a class's grades as a whole. Every command that shows or exports the grades repeats them.
+ *
+ * @param spec that of the run, if it is at hand. The grades alone do not say which tests are optional.
+ */
+export function classWarnings(
+  { run, submissions }: Pick<ClassDocument, 'run' | 'submissions'>,
+  spec?: GradeSpec,
+): string[] {
   const warnings: string[] = [];
   const withCode = submissions.filter(({ digest }) => digest !== '');
   const labs = mixture('labs', withCode, ({ gradedBy = [run.labsVersion] }) => gradedBy);
@@ -31,7 +39,7 @@ export function classWarnings({ run, submissions }: Pick<ClassDocument, 'run' | 
   }
   const { parts = [], tests = [] } = submissions[0] ?? {};
   const graded = parts.map((part) => ({ ...part, tests: tests.filter(({ id }) => partOf(id) === part.id) }));
-  return [...warnings, ...recountWarnings({ ...run, parts: graded }), ...blocked];
+  return [...warnings, ...recountWarnings(spec ?? { ...run, parts: graded }), ...blocked];
 }
 
 /** The versions of a program that graded the class, each with its students; undefined unless there are several. */

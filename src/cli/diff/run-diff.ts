@@ -8,7 +8,8 @@ import { printNotes } from '../grade/print-notes.ts';
 
 /** Runs `labs diff` and returns the exit code. */
 export function runDiff(before: string, after: string, { reporter }: { reporter: string }): number {
-  const [first, second] = [RunFolder.open(before).readGrades(), RunFolder.open(after).readGrades()];
+  const [one, other] = [RunFolder.open(before), RunFolder.open(after)];
+  const [first, second] = [one.readGrades(), other.readGrades()];
   const comparison = compareClasses(first, second);
   const [was, is] = [first.run.labsVersion, second.run.labsVersion];
   if (was !== is)
@@ -16,7 +17,7 @@ export function runDiff(before: string, after: string, { reporter }: { reporter:
   const [goWas, goIs] = [first, second].map(({ run }) => run.goVersions?.join(' and '));
   if (goWas !== undefined && goIs !== undefined && goWas !== goIs)
     printNotes('note', [`${before} was graded with Go ${goWas}, and ${after} with Go ${goIs}`]);
-  printNotes('warning', new Set([first, second].flatMap(classWarnings)));
+  printNotes('warning', new Set([...classWarnings(first, one.spec), ...classWarnings(second, other.spec)]));
   console.log(
     reporter === 'json' ? JSON.stringify({ version: 1, ...comparison }, null, 2) : comparisonText(comparison),
   );

@@ -4,6 +4,7 @@ import type { Gradebook } from '../../class/gradebooks/gradebook.ts';
 import { classWarnings } from '../../class/grades/class-warnings.ts';
 import { findGrades, readClassDocument } from '../../class/grades/read-class-document.ts';
 import { withNames } from '../../class/run/private-names.ts';
+import { RunFolder } from '../../class/run/run-folder.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
 import { printNotes } from '../grade/print-notes.ts';
 
@@ -20,7 +21,7 @@ export function readGradebook(run: string): TitledGradebook {
   const title = counts ? term.readDocument().assignments.find(({ id }) => id === assignment)?.title : undefined;
   const outside =
     assignment !== undefined && !counts ? [`${folder} is not the run that counts as ${assignment} in a term`] : [];
-  printNotes('warning', [...classWarnings(gradebook), ...outside]);
+  printNotes('warning', [...classWarnings(gradebook, RunFolder.specIn(folder)), ...outside]);
   return { ...gradebook, title };
 }
 

@@ -7,7 +7,7 @@ import type { Executor } from '../../class/executors/executor.ts';
 import { LocalExecutor } from '../../class/executors/local-executor.ts';
 import type { ClassDocument } from '../../class/grades/class-document.ts';
 import { classText } from '../../class/grades/class-text.ts';
-import { classWarnings, recountWarnings } from '../../class/grades/class-warnings.ts';
+import { classWarnings } from '../../class/grades/class-warnings.ts';
 import { changesText, type GradedClass } from '../../class/grades/mark-changes.ts';
 import { lookAtCode } from '../../class/intake/class-code.ts';
 import { Connection } from '../../class/queue/connect.ts';
@@ -156,7 +156,7 @@ export function printEnd(
   const isJson = reporter === 'json';
   if (isJson) process.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
   else console.log([classText(document, chalk), shownFiles(folder), termFiles ?? []].flat().join('\n'));
-  printNotes('warning', new Set([...classWarnings(document), ...recountWarnings(folder.spec), ...warnings]));
+  printNotes('warning', new Set([...classWarnings(document, folder.spec), ...warnings]));
   if (changes !== undefined) (isJson ? console.error : console.log)(changesText(changes));
   return exitCodeOfClass(document);
 }

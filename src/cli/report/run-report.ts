@@ -4,6 +4,7 @@ import { classWarnings, recountWarnings } from '../../class/grades/class-warning
 import { findGrades, readClassDocument } from '../../class/grades/read-class-document.ts';
 import { classPages } from '../../class/pages/class-pages.ts';
 import { writePages } from '../../class/pages/write-pages.ts';
+import { RunFolder } from '../../class/run/run-folder.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
 import { termPage } from '../../class/term/term-page.ts';
 import { printNotes } from '../grade/print-notes.ts';
@@ -30,6 +31,6 @@ export function runReport(run: string, options: { out?: string }): number {
   console.log(
     `${join(folder, 'index.html')}: the class, with ${submissions} ${submissions === 1 ? 'page' : 'pages'} of submissions`,
   );
-  printNotes('warning', classWarnings(document));
+  printNotes('warning', classWarnings(document, RunFolder.specIn(dirname(findGrades(run)))));
   return EXIT.passed;
 }

@@ -112,7 +112,8 @@ describe('labs ci', () => {
       const { exitCode, stderr } = await labs(['ci', ...args], { cwd });
       expect(exitCode).toBe(2);
       expect(existsSync(join(cwd, 'labs-report'))).toBe(false);
-      return stderr.trimEnd().split('\n').slice(-2).join('\n');
+      expect(stderr).toMatch(/^warning: .*ci.parts: there is no part '2X'/m);
+      return stderr.slice(stderr.indexOf('error: ')).trimEnd();
     };
     expect(await refusal()).toContain("error: there is no part '2X'");
     expect(await refusal('2A', '--report', 'junit')).toMatchInlineSnapshot(`
