@@ -1,22 +1,22 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { beforeAll, describe, expect, test, vi } from 'vitest';
-import { HarnessBug } from '../../src/base/assert.ts';
-import { GoHost } from '../../src/harness/nodes/go/go-host.ts';
-import { InstancePool } from '../../src/harness/nodes/go/instance-pool.ts';
-import { NodeError } from '../../src/harness/nodes/node-error.ts';
-import type { SimNode } from '../../src/harness/nodes/sim-node.ts';
-import type { Bundle } from '../../src/harness/nodes/vm-host.ts';
-import { World } from '../../src/harness/world.ts';
-import { behaviourOf } from '../../src/labs/lab-test/edition.ts';
-import { GoStackMap } from '../../src/submission/go/go-stack-map.ts';
-import { findHandOut, type HandOut } from '../../src/submission/go/hand-out.ts';
-import { loadGo } from '../../src/submission/go/load-go.ts';
-import { readBundle } from '../../src/submission/read-bundle.ts';
-import { changedReference } from './changed-reference.ts';
-import { hasGo } from './has-go.ts';
+import { HarnessBug } from '../../../src/base/assert.ts';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { GoHost } from '../../../src/harness/nodes/go/go-host.ts';
+import { InstancePool } from '../../../src/harness/nodes/go/instance-pool.ts';
+import { NodeError } from '../../../src/harness/nodes/node-error.ts';
+import type { SimNode } from '../../../src/harness/nodes/sim-node.ts';
+import type { Bundle } from '../../../src/harness/nodes/vm-host.ts';
+import { World } from '../../../src/harness/world.ts';
+import { behaviourOf } from '../../../src/labs/lab-test/edition.ts';
+import { GoStackMap } from '../../../src/submission/go/go-stack-map.ts';
+import { findHandOut, type HandOut } from '../../../src/submission/go/hand-out.ts';
+import { loadGo } from '../../../src/submission/go/load-go.ts';
+import { readBundle } from '../../../src/submission/read-bundle.ts';
+import { changedReference } from '../../go/changed-reference.ts';
+import { hasGo } from '../../go/has-go.ts';
 
-const SOURCE = readFileSync(join(import.meta.dirname, 'guards', 'kvraft.go'), 'utf8');
+const SOURCE = readFileSync(packagePath('tests', 'go', 'guards', 'kvraft.go'), 'utf8');
 
 describe.skipIf(!hasGo())('programs in Go', () => {
   let bundle: Bundle;

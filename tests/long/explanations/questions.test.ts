@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { labs } from '../cli/in-process.ts';
-import { buggyReference, votesTwice } from '../scenario/search/buggy.ts';
+import { labs } from '../../cli/in-process.ts';
+import { buggyReference, votesTwice } from '../../scenario/search/buggy.ts';
 
 const cwd = buggyReference(votesTwice);
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { sequentialEquivalence } from '../../../src/labs/mapreduce/properties.ts';
-import { runLab } from './small-submission.ts';
+import { runLab } from '../../unit/mapreduce/small-submission.ts';
 
 /** The result of each test: `passed`, or the broken property. */
 async function verdicts(changes: Record<string, string>, ids?: readonly string[]): Promise<Record<string, string>> {
