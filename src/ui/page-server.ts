@@ -7,7 +7,6 @@ import { html } from '../pages/markup.ts';
 import { pageAsset } from '../pages/page-asset.ts';
 import { type Address, newAddress } from './last-address.ts';
 import type { Site } from './site.ts';
-import { StateStream } from './state-stream.ts';
 
 const BODY_CHARS_MAX = 1_000_000;
 
@@ -23,6 +22,9 @@ const HEADERS = {
 
 /** The policy of the outer page. The pages in its frames bring their own. */
 const POLICY = "default-src 'self'; img-src data:; object-src 'none'; base-uri 'none'; form-action 'none'";
+
+/** Shortest time between two messages to a page. */
+const STATE_PAUSE_MS = 40;
 
 /**
  * Serves a site to the browsers of this machine. The address holds a secret. The headers by which browsers name the
@@ -140,4 +142,43 @@ async function readJson(request: IncomingMessage): Promise<unknown> {
 function isSame(given: string, secret: string): boolean {
   const [a, b] = [Buffer.from(given), Buffer.from(secret)];
   return a.length === b.length && timingSafeEqual(a, b);
+}
+
+/** Keeps the open pages up to date, with server-sent events. A message has the fields of the state that have changed. */
+class StateStream {
+  readonly #state: () => object;
+  /** Page → field → the JSON that the page has. */
+  readonly #pages = new Map<ServerResponse, Map<string, string>>();
+  #timer: NodeJS.Timeout | undefined;
+  #sentAtMs = 0;
+
+  constructor(state: () => object) {
+    this.#state = state;
+  }
+
+  add(page: ServerResponse): void {
+    page.writeHead(200, { 'content-type': 'text/event-stream' }).write('retry: 500\n\n');
+    this.#pages.set(page, new Map());
+    page.on('close', () => this.#pages.delete(page));
+    this.#send();
+  }
+
+  update(): void {
+    const waitMs = Math.max(0, this.#sentAtMs + STATE_PAUSE_MS - performance.now());
+    this.#timer ??= setTimeout(() => {
+      this.#timer = undefined;
+      if (this.#pages.size > 0) this.#send();
+    }, waitMs);
+  }
+
+  #send(): void {
+    const fields = Object.entries(this.#state()).map(([name, value]) => [name, JSON.stringify(value)] as const);
+    for (const [page, known] of this.#pages) {
+      const changed = fields.filter(([name, json]) => known.get(name) !== json);
+      if (changed.length === 0) continue;
+      page.write(`data: {${changed.map(([name, json]) => `${JSON.stringify(name)}:${json}`).join(',')}}\n\n`);
+      this.#pages.set(page, new Map(fields));
+      this.#sentAtMs = performance.now();
+    }
+  }
 }

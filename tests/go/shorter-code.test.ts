@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Writer } from '../../src/harness/nodes/go/wasm-format.ts';
-import { copyShorter } from '../../src/submission/go/rewrite/shorter-code.ts';
+import { copyShorter } from '../../src/submission/go/rewrite/function-writer.ts';
 
 const plain = (hex: string): string => hex.replaceAll(' ', '');
 

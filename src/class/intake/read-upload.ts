@@ -1,13 +1,9 @@
 import { mkdirSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { firstNames } from '../../base/first-names.ts';
 import type { Sign } from '../../submission/submission.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
-import { arrangeGo } from './arrange-go.ts';
-import { withoutCanvasNumbers } from './canvas-numbers.ts';
-import { codeFolderIn } from './code-folder.ts';
-import { glomersFolderIn } from './glomers-folder.ts';
 import { studentsAmong } from './platform-name.ts';
 import { SOURCE_KINDS, unusable } from './source-kinds.ts';
 import { inOrder, readSubmission, type SubmissionFiles, TOLD_MAX } from './submission-files.ts';
@@ -28,6 +24,31 @@ export interface Upload {
   /** True for a folder of uploads to Canvas, which numbers files that are handed in again. */
   hasCanvasNumbers?: boolean;
 }
+
+/** Package → its folder in the hand-outs since 2025. Before, each folder was called like its package. */
+const FOLDERS_SINCE_2025: ReadonlyMap<string, string> = new Map([
+  ['raft', 'raft1'],
+  ['tester', 'tester1'],
+  ['kvsrv', 'kvsrv1'],
+  ['rpc', 'kvsrv1/rpc'],
+  ['lock', 'kvsrv1/lock'],
+  ['kvraft', 'kvraft1'],
+  ['rsm', 'kvraft1/rsm'],
+  ['shardkv', 'shardkv1'],
+  ['shardcfg', 'shardkv1/shardcfg'],
+  ['shardctrler', 'shardkv1/shardctrler'],
+  ['shardgrp', 'shardkv1/shardgrp'],
+  ['shardrpc', 'shardkv1/shardgrp/shardrpc'],
+]);
+
+/** The number that Canvas adds to a file that is handed in again: `raft-1.ts`, `lab2.tar-1.gz`. */
+const CANVAS_NUMBER = /-\d+(?=\.[^.]+$)/;
+const SCRIPT = /\.[cm]?[jt]s$/;
+
+const CODE = /\.(go|[cm]?[jt]s)$/;
+const SETTINGS = /(^|\/)(go\.mod|go\.work|package\.json|grading\.config\.json)$/;
+const OF_MAELSTROM = /jepsen-io\/maelstrom|\bin_reply_to\b/;
+const OF_LABS = /labrpc"|^package mr\b|from ['"]labs\/|\bmake(Raft|Coordinator)\b/m;
 
 /**
  * Reads what a student handed in, and finds the code in it: in a folder beside a report, or in an archive in a folder.
@@ -135,4 +156,102 @@ function explained(name: string): string[] {
 
 function told(leftOut: readonly string[]): string[] {
   return firstNames(leftOut, TOLD_MAX);
+}
+
+/**
+ * Puts Go files that came without their folders where the hand-out has them, by their `package` lines. The imports give
+ * the module's name. Undefined if the files are no lab, or a package is there twice.
+ */
+function arrangeGo(files: ReadonlyMap<string, Buffer>): Map<string, Buffer> | undefined {
+  const sources = [...files].flatMap(([path, content]) => {
+    const text = path.endsWith('.go') ? content.toString() : '';
+    const name = /^\ufeff?package (\w+)/m.exec(text)?.[1];
+    return name === undefined || name === 'main' ? [] : [{ path, content, text, name }];
+  });
+  const origins = new Map(sources.map(({ name, path }) => [name, posix.dirname(path)]));
+  if (!origins.has('raft') && !origins.has('mr')) return undefined;
+  if (sources.some(({ name, path }) => origins.get(name) !== posix.dirname(path))) return undefined;
+  const all = sources.map(({ text }) => text).join('\n');
+  const isNew = /\/(raftapi|tester1)"/.test(all);
+  const arranged = new Map(
+    sources.map(({ name, path, content }) => [
+      `${(isNew && FOLDERS_SINCE_2025.get(name)) || name}/${posix.basename(path)}`,
+      content,
+    ]),
+  );
+  // Hand-outs until 2020 have no module, and import "../labrpc".
+  if (all.includes('"../labrpc"')) return arranged;
+  const module = /"([\w./-]+)\/(?:labrpc|labgob|raftapi)"/.exec(all)?.[1] ?? '6.824';
+  const own = [...files].find(([path]) => posix.basename(path) === 'go.mod')?.[1];
+  return arranged.set('go.mod', own ?? Buffer.from(`module ${module}\n\ngo ${isNew ? '1.22' : '1.21'}\n`));
+}
+
+/**
+ * The uploads of a student without the numbers that Canvas has added to their names. A number that an import mentions
+ * is the student's own.
+ *
+ * @throws LabsError when a source file is there in two versions.
+ */
+function withoutCanvasNumbers(files: ReadonlyMap<string, Buffer>): Map<string, Buffer> {
+  const scripts = [...files].filter(([name]) => SCRIPT.test(name)).map(([, content]) => content);
+  const isImported = (name: string) =>
+    [...`.'"`].some((end) => scripts.some((script) => script.includes(`./${name.replace(/\.[^.]+$/, '')}${end}`)));
+  const renamed = new Map<string, Buffer>();
+  for (const [name, content] of files) {
+    const plain =
+      name.includes('/') || !CANVAS_NUMBER.test(name) || isImported(name) ? name : name.replace(CANVAS_NUMBER, '');
+    const isTaken = plain !== name && (files.has(plain) || renamed.has(plain));
+    if (isTaken && (SCRIPT.test(name) || name.endsWith('.go'))) {
+      throw new LabsError(
+        'several-versions',
+        `${plain} was submitted twice, once as ${name}, and it is unclear which one to grade`,
+      );
+    }
+    renamed.set(isTaken ? name : plain, content);
+  }
+  return renamed;
+}
+
+/**
+ * The folder among the files of a submission that has the modules of the labs: relative, `''` for the whole, undefined
+ * when there is none. Of several, the one nearest to the top counts, and beside others the one that has all their labs.
+ *
+ * @throws LabsError when none of several folders has the labs of the others.
+ */
+function codeFolderIn(paths: Iterable<string>, signs: readonly Sign[]): string | undefined {
+  const labs = new Map<string, Set<string>>();
+  for (const path of paths) {
+    const place = `/${path.toLowerCase()}`;
+    for (const [file, lab] of signs) {
+      if (!place.endsWith(`/${file}`)) continue;
+      const folder = path.slice(0, Math.max(0, path.length - file.length - 1));
+      labs.set(folder, (labs.get(folder) ?? new Set()).add(lab));
+    }
+  }
+  const depth = Math.min(...[...labs.keys()].map(depthOf));
+  const nearest = [...labs].filter(([folder]) => depthOf(folder) === depth);
+  const complete = nearest.filter(([, own]) => nearest.every(([, other]) => [...other].every((lab) => own.has(lab))));
+  if (complete.length === 1 || nearest.length === 0) return complete[0]?.[0];
+  const names = nearest.map(([folder]) => folder).sort();
+  throw new LabsError(
+    'several-folders',
+    `several folders have code, and it is unclear which one to grade: ${names.join(', ')}`,
+  );
+}
+
+function depthOf(folder: string): number {
+  return folder === '' ? 0 : folder.split('/').length;
+}
+
+/**
+ * The folder around all code of a solution of Gossip Glomers, which may have a module for each challenge: relative, `''`
+ * for the whole. Undefined for any other submission, also for one that has a lab beside such programs.
+ */
+function glomersFolderIn(files: ReadonlyMap<string, Buffer>): string | undefined {
+  const texts = [...files].flatMap(([path, content]) => (CODE.test(path) ? [content.toString()] : []));
+  if (texts.some((text) => OF_LABS.test(text)) || !texts.some((text) => OF_MAELSTROM.test(text))) return undefined;
+  const paths = [...files.keys()].filter((path) => CODE.test(path) || SETTINGS.test(path));
+  const names = paths[0]?.split('/').slice(0, -1) ?? [];
+  while (names.length > 0 && !paths.every((path) => path.startsWith(`${names.join('/')}/`))) names.pop();
+  return names.join('/');
 }

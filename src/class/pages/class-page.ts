@@ -1,14 +1,18 @@
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
+import { wilsonInterval } from '../../base/wilson-interval.ts';
 import { html, type Markup } from '../../pages/markup.ts';
 import { renderPage } from '../../pages/render-page.ts';
 import type { ClassDocument, ClassSummary } from '../grades/class-document.ts';
 import { classWarnings } from '../grades/class-warnings.ts';
 import { heatMap } from './heat-map.ts';
-import { histogram } from './histogram.ts';
 import { needsALook } from './needs-a-look.ts';
-import { passRates } from './pass-rates.ts';
 import { runFacts } from './run-facts.ts';
+
+const HISTOGRAM_WIDTH = 720;
+const HISTOGRAM_HEIGHT = 210;
+const HISTOGRAM_TOP = 46;
+const HISTOGRAM_BOTTOM = 26;
 
 /**
  * The page of the class, for its staff. Everything but the map of tests × submissions works without JavaScript.
@@ -57,4 +61,93 @@ function tiles(
   return html`<ul class="tiles">${all.map(
     ([name, value]) => html`<li class="${name.split(' ')[0]}"><b>${value}</b> ${name}</li>`,
   )}</ul>`;
+}
+
+/**
+ * The scores of the class, with mean and median. The same figures are in the picture's description for screen readers.
+ */
+function histogram({ histogram: buckets, mean, median }: ClassSummary): Markup | undefined {
+  const most = Math.max(0, ...buckets.map(({ count }) => count));
+  const from = buckets[0]?.from ?? 0;
+  const to = buckets.at(-1)?.to ?? 0;
+  if (most === 0 || to <= from) return undefined;
+  const xOf = (points: number) => ((points - from) / (to - from)) * HISTOGRAM_WIDTH;
+  const heightOf = (count: number) => (count / most) * (HISTOGRAM_HEIGHT - HISTOGRAM_TOP - HISTOGRAM_BOTTOM);
+  const bars = buckets.map(({ from, to, count }) => {
+    const x = xOf(from) + 2;
+    const width = xOf(to) - xOf(from) - 4;
+    const y = HISTOGRAM_HEIGHT - HISTOGRAM_BOTTOM - heightOf(count);
+    return html`<rect class="bar" x="${round(x)}" y="${round(y)}" width="${round(width)}" height="${round(heightOf(count))}" rx="2"/>
+${count === 0 ? undefined : html`<text class="count" x="${round(x + width / 2)}" y="${round(y - 5)}">${count}</text>`}`;
+  });
+  const edges = [from, ...buckets.map((bucket) => bucket.to)].map((points) => {
+    const anchor = points === from ? 'start' : points === to ? 'end' : 'middle';
+    const shown = showNumber(points, to - from < 2 * buckets.length ? 1 : 0);
+    return html`<text class="edge" x="${round(xOf(points))}" y="${HISTOGRAM_HEIGHT - 8}" text-anchor="${anchor}">${shown}</text>
+`;
+  });
+  const words = buckets.map(({ from, to, count }) => `${showNumber(from)} to ${showNumber(to)}: ${count}`).join('; ');
+  return html`<section aria-labelledby="scores">
+<h2 id="scores">Scores</h2>
+<svg class="histogram" viewBox="0 0 ${HISTOGRAM_WIDTH} ${HISTOGRAM_HEIGHT}" role="img" aria-label="Submissions by points. ${words}">
+${bars}
+${edges}${mark('median', median, 12)}${mark('mean', mean, 24)}
+</svg>
+</section>`;
+
+  function mark(name: string, points: number | null, y: number): Markup | undefined {
+    if (points === null) return undefined;
+    const x = xOf(points);
+    const isRight = x > HISTOGRAM_WIDTH / 2;
+    return html`<path class="mark" d="M${round(x)} ${y - 8}V${HISTOGRAM_HEIGHT - HISTOGRAM_BOTTOM}"/>
+<text class="mark" x="${round(isRight ? x - 5 : x + 5)}" y="${y}" text-anchor="${isRight ? 'end' : 'start'}">${name} ${showNumber(points)}</text>`;
+  }
+}
+
+function round(length: number): string {
+  return String(Math.round(length * 10) / 10);
+}
+
+/** The pass rate of each test, hardest first. The table can be sorted by every column. */
+function passRates({ submissions, summary }: ClassDocument): Markup | undefined {
+  if (summary.tests.length === 0) return undefined;
+  const counts = new Map<string, { passed: number; of: number }>();
+  for (const { id, status } of submissions.flatMap(({ tests }) => tests)) {
+    if (status === 'incomplete') continue;
+    const count = counts.get(id) ?? { passed: 0, of: 0 };
+    counts.set(id, { passed: count.passed + (status === 'passed' ? 1 : 0), of: count.of + 1 });
+  }
+  return html`<section aria-labelledby="tests">
+<h2 id="tests">Tests, hardest first</h2>
+<p class="note">The line on a bar is the 95 % interval (Wilson) of the share of submissions that pass with every seed; there is none for fewer than five submissions.</p>
+<div class="scroll"><table class="sortable rates">
+<thead><tr><th scope="col">Test</th><th scope="col" data-sort="number">Submissions that pass</th><th scope="col" class="bar-head" data-sort="none"><span class="hidden">Share, with its interval</span></th><th scope="col" data-sort="number">Share</th><th scope="col" data-sort="number">95 % interval</th><th scope="col" data-sort="number">Runs passed</th></tr></thead>
+<tbody>${summary.tests.map(({ id, title, passRate, runs }) => {
+    const { passed, of } = counts.get(id) ?? { passed: 0, of: 0 };
+    const interval = wilsonInterval(passed, of);
+    const share = of === 0 ? undefined : passed / of;
+    return html`
+<tr><th scope="row"><span class="id">${id}</span> <span class="title">${title}</span></th>
+<td data-value="${passed}">${passed} of ${of}</td>
+<td class="bar">${share === undefined ? undefined : intervalBar(share, interval)}</td>
+<td data-value="${share ?? -1}">${share === undefined ? '–' : percent(share)}</td>
+<td data-value="${interval?.low ?? -1}">${interval === undefined ? '–' : `${percent(interval.low)} – ${percent(interval.high)}`}</td>
+<td data-value="${passRate}">${percent(passRate)} of ${showNumber(runs)}</td></tr>`;
+  })}
+</tbody></table></div>
+</section>`;
+}
+
+/** A picture of the interval beside figures that say the same. */
+function intervalBar(share: number, interval: { low: number; high: number } | undefined): Markup {
+  const at = (value: number) => (value * 100).toFixed(1);
+  const whisker =
+    interval === undefined
+      ? undefined
+      : html`<path class="whisker" d="M${at(interval.low)} 2v8M${at(interval.low)} 6H${at(interval.high)}M${at(interval.high)} 2v8"/>`;
+  return html`<svg viewBox="0 0 100 12" preserveAspectRatio="none" aria-hidden="true"><rect class="track" width="100" height="12"/><rect class="fill" width="${at(share)}" height="12"/>${whisker}</svg>`;
+}
+
+function percent(share: number): string {
+  return `${(share * 100).toFixed(0)} %`;
 }

@@ -1,3 +1,4 @@
+import { createInterface } from 'node:readline';
 import chalk from 'chalk';
 import { LabsError } from '../../base/errors.ts';
 import { EXIT } from '../../base/exit-code.ts';
@@ -6,13 +7,11 @@ import { loadSystemBugs } from '../../compare/system-bug.ts';
 import { pageOf } from '../../lectures/page/page-of.ts';
 import { type Slide, slidesPage } from '../../lectures/page/slides-page.ts';
 import { playQuestion, ruleOffOf } from '../../lectures/play-question.ts';
-import { type Lecture, nameOf } from '../../lectures/question.ts';
+import { type Lecture, nameOf, type Question, type RuleOff } from '../../lectures/question.ts';
 import { questionsOf } from '../../lectures/questions-of.ts';
 import { recordQuestion } from '../../lectures/record-question.ts';
 import { LECTURES } from '../../lectures/registry.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
-import { EnterKey } from './enter-key.ts';
-import { printQuestion, printRun, type Telling } from './print-question.ts';
 
 export interface LectureOptions {
   all?: true;
@@ -24,6 +23,15 @@ export interface LectureOptions {
 }
 
 type Asked = Omit<Telling, 'play'>;
+
+/** A question that is ready to be told. */
+interface Telling {
+  name: string;
+  question: Question;
+  ruleOff: RuleOff;
+  /** Plays one of the two runs, and returns what was seen. */
+  play(isRuleOff: boolean): Promise<string>;
+}
 
 /** Plays questions of lectures, or lists them. Returns the exit code: failed if a system answers otherwise. */
 export async function runLecture(name: string | undefined, options: LectureOptions): Promise<number> {
@@ -141,4 +149,51 @@ function list(lectures: readonly Lecture[]): number {
     );
   }
   return EXIT.passed;
+}
+
+/** Paces a lecture by the Enter key. After the end of the input, nothing waits any more. */
+class EnterKey {
+  readonly #input = createInterface({ input: process.stdin, terminal: false });
+  readonly #lines = this.#input[Symbol.asyncIterator]();
+
+  /** Waits for the key. A terminal says meanwhile what the key will show. */
+  async before(what: string): Promise<void> {
+    const { stdin, stdout } = process;
+    const isTerminal = stdin.isTTY && stdout.isTTY;
+    if (isTerminal) stdout.write(chalk.dim(`  [Enter: ${what}]`));
+    const { done } = await this.#lines.next();
+    if (!isTerminal) return;
+    stdout.moveCursor(0, done ? 0 : -1);
+    stdout.cursorTo(0);
+    stdout.clearLine(0);
+  }
+
+  close(): void {
+    this.#input.close();
+  }
+}
+
+function printQuestion(name: string, { question, figure = [] }: Question): void {
+  console.log([`${chalk.bold(name)}  ${question}`, ...figure].join('\n    '));
+}
+
+/**
+ * Plays a run, and prints its outcome with the reason.
+ *
+ * @param isSecond the run does not answer the question, but follows the one that does.
+ * @returns false if the outcome is not the one that was expected.
+ */
+async function printRun(
+  { question, ruleOff: { rule, bug }, play }: Telling,
+  isRuleOff: boolean,
+  isSecond: boolean,
+): Promise<boolean> {
+  const seen = await play(isRuleOff);
+  const lead = isSecond ? `${isRuleOff ? 'without' : 'with'} that rule: ` : '';
+  console.log(`  ${lead}${chalk.bold(isRuleOff ? chalk.red(seen) : chalk.green(seen))}`);
+  if (!isSecond) console.log(chalk.dim(isRuleOff ? `  rule switched off: ${rule}` : `  because ${rule}`));
+  if (isRuleOff) console.log(chalk.dim(`  now: ${bug}`));
+  const expected = isRuleOff ? question.anomaly : question.answer;
+  if (seen !== expected) console.log(chalk.red(`  expected: ${expected}`));
+  return seen === expected;
 }

@@ -1,15 +1,15 @@
 import { Chalk, type ChalkInstance } from 'chalk';
+import { showNumber } from '../../base/show-number.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import { causeHeading, causeText, reachOf } from '../cause-text.ts';
 import { type Cause, causesOf } from '../causes.ts';
 import { luckText, type NextStep, nextLines, tallyLine } from '../closing-lines.ts';
 import { skippedPointsText } from '../costs.ts';
-import type { ReportDocument } from '../document.ts';
+import type { PartReport, ReportDocument } from '../document.ts';
 import type { ReportFormat } from '../format.ts';
-import { partSummary } from '../part-summary.ts';
 import { pollingNote } from '../polling-note.ts';
 import type { Terminal } from '../test-line.ts';
-import { outcomesOf } from '../test-outcome.ts';
+import { countVerdicts, outcomesOf, outcomesOfPart, type TestOutcome } from '../test-outcome.ts';
 import { chanceText } from '../verdicts.ts';
 
 /** The report for people: the parts, a line for each cause, and the one to fix first in full. */
@@ -70,4 +70,44 @@ function laterCauses(causes: readonly Cause[], paint: ChalkInstance, columns: nu
   const left = causes.length - shown.length;
   const more = `and ${left} more ${left === 1 ? 'warning' : 'warnings'}; --reporter list shows all`;
   return [...lines, ...(left === 0 ? [] : [paint.dim(more)])].reverse();
+}
+
+/** A part's title and points, and a line for each kind of its tests. Their numbers add up to the tally. */
+function partSummary(part: PartReport, paint: ChalkInstance, columns?: number): string {
+  const outcomes = outcomesOfPart(part);
+  const points = `${showNumber(part.earned)} of ${showNumber(part.points)} points`;
+  const kinds = [
+    { name: 'the course’s tests', own: outcomes.filter(({ shown }) => shown.suite === 'course') },
+    { name: 'stricter tests', own: outcomes.filter(({ shown }) => shown.suite === 'extra') },
+    { name: 'tests', own: outcomes.filter(({ shown }) => shown.suite === undefined) },
+  ].filter(({ own }) => own.length > 0);
+  const figures = outcomes.flatMap(({ id, shown }) => (shown.figures === undefined ? [] : `${id}: ${shown.figures}`));
+  const lines = kinds.map(({ name, own }) => ({ own, text: `${name}: ${countsText(own)}` }));
+  const folded = outcomes.every(({ verdict }) => verdict === 'passed')
+    ? [{ own: outcomes, text: lines.map(({ text }) => text).join('; ') }]
+    : lines;
+  return [
+    `${paint.bold(`${part.id}  ${part.title}`)}   ${paint.dim(points)}`,
+    ...folded.map(({ own, text }) => wrapText(`  ${markOf(own, paint)} `, text, columns, 4)),
+    ...figures.map((text) => paint.dim(wrapText('    ', text, columns))),
+  ].join('\n');
+}
+
+function countsText(outcomes: readonly TestOutcome[]): string {
+  const { passed, undecided, skipped } = countVerdicts(outcomes);
+  const further = outcomes.filter(({ isFurtherFailure }) => isFurtherFailure).length;
+  return [
+    `${passed} of ${outcomes.length} pass`,
+    further > 0 && `${further} ${further === 1 ? 'fails' : 'fail'} only our stricter checks`,
+    undecided > 0 && `${undecided} could not be judged`,
+    skipped > 0 && `${skipped} skipped`,
+  ]
+    .filter(Boolean)
+    .join('; ');
+}
+
+function markOf(outcomes: readonly TestOutcome[], paint: ChalkInstance): string {
+  const { failed, undecided, skipped } = countVerdicts(outcomes);
+  if (failed + undecided > 0) return paint.red('✗');
+  return skipped > 0 ? paint.dim('–') : paint.green('✓');
 }

@@ -3,11 +3,12 @@ import { firstPcOf } from '../../../harness/nodes/go/hooks/code-map.ts';
 import { TABLE_EXPORT } from '../../../harness/nodes/go/hooks/hooks.ts';
 import { mapSections, Reader, SECTION, Writer } from '../../../harness/nodes/go/wasm-format.ts';
 import { LIBRARY } from '../../../harness/nodes/go/web-assembly.ts';
+import { next } from '../instrument/function-code.ts';
 import { nameInModule } from '../instrument/listing.ts';
 import type { ModuleFunctions } from '../instrument/module-functions.ts';
-import { OP } from '../rewrite/wasm-instructions.ts';
+import { skim } from '../rewrite/skim.ts';
+import { numberAt, OP } from '../rewrite/wasm-instructions.ts';
 import { AddressTable } from './address-table.ts';
-import { writeLibraryFunction } from './library-code.ts';
 
 /** Our packages in the student's module that import none of the student's. */
 const OURS = ['labsnode', 'labscanary', 'labsfiles', 'labsnet', 'labrpc', 'labgob'];
@@ -26,6 +27,13 @@ export interface Rewrites {
   library(module: Uint8Array): Uint8Array;
   rest(module: Uint8Array): Uint8Array;
 }
+
+/** The bit in the last byte of a number that makes it negative. */
+const SIGN = 0x40;
+/** Of a constant that may be an address, with its opcode. */
+const CONSTANT_BYTES_MAX = 6;
+/** The opcodes from `i64.mul` to `i64.rotr`. V8 does much better if their operand is a constant, and it is never an address. */
+const [FIRST_ARITHMETIC, LAST_ARITHMETIC] = [0x7e, 0x8a];
 
 /**
  * Splits a module of Go in two, which together compute what it did. The library has the functions before the first one of
@@ -224,4 +232,41 @@ function writeOffset(out: Writer, offset: number): void {
   out.byte(0);
   writeConstant(out, offset);
   out.byte(OP.end);
+}
+
+/**
+ * Writes a function of the library without the numbers that an edit changes.
+ *
+ * @param calleeOf gives the number in the library of a function that is called.
+ */
+function writeLibraryFunction(
+  body: Uint8Array,
+  table: AddressTable,
+  calleeOf: (number: number) => number,
+  out: Writer,
+): void {
+  const reader = new Reader(body, 0);
+  for (let numbers = 2 * reader.number(); numbers > 0; numbers--) reader.number();
+  table.beginFunction();
+  let copied = 0;
+  for (let at = skim(body, reader.at), end = 0; at < body.length; at = skim(body, end)) {
+    const op = body[at]!;
+    end = next(body, at);
+    if (op === OP.call) {
+      const number = numberAt(body, at + 1);
+      const callee = calleeOf(number);
+      if (callee === number) continue;
+      out.copy(body, copied, at);
+      out.instruction(OP.call, callee);
+      copied = end;
+    } else if (op === OP.i64Const || op === OP.i32Const) {
+      if (end - at > CONSTANT_BYTES_MAX || body[end - 1]! >= SIGN) continue;
+      const value = numberAt(body, at + 1);
+      if (!table.mayBeAddress(value) || (body[end]! >= FIRST_ARITHMETIC && body[end]! <= LAST_ARITHMETIC)) continue;
+      out.copy(body, copied, at);
+      table.write(out, op, value);
+      copied = end;
+    }
+  }
+  out.copy(body, copied);
 }
