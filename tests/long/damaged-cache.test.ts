@@ -85,7 +85,7 @@ async function reportOf(cwd: string, home: string, ...words: string[]) {
   return { ...rest, json: JSON.parse(stdout || '{}', (key, value) => (key === 'durationMs' ? 0 : value)) };
 }
 
-/** What a file holds afterwards, given its content, an earlier one, and that of another file. */
+/** The new content of a file, given its present one, an earlier one, and that of another file. */
 const DAMAGES: Record<string, (content: Buffer, earlier: Buffer, other: Buffer) => Buffer | undefined> = {
   emptied: () => Buffer.alloc(0),
   cut: (content) => content.subarray(0, content.length / 2),
