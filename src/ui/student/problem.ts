@@ -28,8 +28,8 @@ export function problemOf(error: unknown, places: Places): Problem {
 
 /** Cuts a text into pieces, of which those that name a line open it in the editor. */
 export function linked(text: string, places: Places): Problem['details'] {
-  return text.split(PLACE).map((piece) => {
-    const place = placeIn(piece, places);
+  return text.split(PLACE).map((piece, at) => {
+    const place = at % 2 === 1 ? placeCalled(piece, places) : undefined;
     return place === undefined
       ? { text: piece }
       : { text: piece, link: [editorLink(places.editor, place.path), ...place.numbers].join(':') };
@@ -41,14 +41,14 @@ export function editorLink(editor: string, path: string): string {
   return `${editor}://file${pathToFileURL(path).pathname}`;
 }
 
-function placeIn(text: string, { folder }: Places): { path: string; numbers: number[] } | undefined {
-  const [file, ...numbers] = PLACE.exec(text)?.[0].split(':') ?? [];
+function placeCalled(text: string, { folder }: Places): { path: string; numbers: number[] } | undefined {
+  const [file, ...numbers] = text.split(':');
   const path = file && [resolve(file), resolve(folder, file)].find(existsSync);
   return path ? { path, numbers: numbers.map(Number) } : undefined;
 }
 
 function withExcerpt(line: string, places: Places): string[] {
-  const place = placeIn(line, places);
+  const place = placeCalled(PLACE.exec(line)?.[0] ?? '', places);
   if (place === undefined) return [line];
   const [number = 0] = place.numbers;
   return [line, `  ${number} │ ${shownLine(readFileSync(place.path, 'utf8').split('\n')[number - 1] ?? '')}`];

@@ -103,6 +103,7 @@ describe.skipIf(!hasChromium('a day of a student'))('a day of a student', () => 
       /my%20labs\/raft\/\w+.ts:\d+$/,
     );
     expect(await run().locator('.answer').innerText()).toContain('while (n > server.commitIndex');
+    expect(await button('Copy command').getAttribute('title')).toMatch(/^labs replay \d\w\/[\w-]+@\d+/);
     // The diagram has half of the window.
     const [frame, lanes] = [
       await page.locator('iframe.drawn').boundingBox(),

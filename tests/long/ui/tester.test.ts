@@ -88,7 +88,7 @@ describe('after a save', () => {
     const { problems, done } = await save(`\n${line}\n${correct}`);
     expect(done).toBe(0);
     expect(problems.flatMap(({ details }) => details.flatMap(({ link }) => link ?? []))).toContain(
-      `zed://file${file}:2:${line.startsWith('const') ? 6 : 7}`,
+      `zed://file${file}:2:7`,
     );
     expect(await save(correct)).toMatchObject({ problems: [], done: 4 });
   });
