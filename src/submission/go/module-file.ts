@@ -99,9 +99,11 @@ export function readModuleFile(
   } catch (cause) {
     const { stderr = '' } = cause as { stderr?: string };
     const reason = String(stderr).replace(/^go: errors parsing .*\n/, '');
+    const line = Number(/go\.mod:(\d+)/.exec(reason)?.[1] ?? 1);
     throw new LabsError('bad-go-mod', `Go ${toolchain.version} cannot read ${path}:\n${reason.trim()}`, {
       hint: 'correct go.mod, or install the version of Go that wrote it',
       cause,
+      places: [{ file: path, line, column: 1 }],
     });
   }
   // In a workspace, go.mod need not name the other modules.

@@ -38,7 +38,7 @@ describe.skipIf(!hasGo())('a submission in Go that cannot be built', () => {
       ),
     }).toMatchInlineSnapshot(`
       {
-        "a malformed go.mod": "error: Go 1.x cannot read DIR/src/go.mod:
+        "a malformed go.mod": "go.mod:5:1: error: Go 1.x cannot read DIR/src/go.mod:
       DIR/src/go.mod:5: usage: require module/path v1.2.3
       hint:  correct go.mod, or install the version of Go that wrote it
       ",
@@ -52,13 +52,13 @@ describe.skipIf(!hasGo())('a submission in Go that cannot be built', () => {
       raft/log.go:117:23: cannot use "one" (untyped string constant) as int value in return statement
       hint:  fix the first error; the others may follow from it
       ",
-        "a module that is not here": "error: the package example.org/log is not on this machine
+        "a module that is not here": "raft/log.go:3:8: error: the package example.org/log is not on this machine
       hint:  run \`go mod download\` in the folder '.'; before you submit, run \`go mod vendor -e\`, which copies the package into your code
       ",
-        "another module name": "error: '6.824/labgob' is imported, but go.mod calls the module 'my-labs'
+        "another module name": "raft/log.go:8:2: error: '6.824/labgob' is imported, but go.mod calls the module 'my-labs'
       hint:  write \`module 6.824\` into go.mod, or 'my-labs/labgob' into the imports
       ",
-        "another signature": "error: the package 'raft' differs from MIT’s handouts of 2020 to 2026:
+        "another signature": "raft/raft.go:174:1: error: the package 'raft' differs from MIT’s handouts of 2020 to 2026:
         expected  func (rf *Raft) GetState() (int, bool)
         found     func (rf *Raft) GetState() (term int, err error)
         at        raft/raft.go:174
