@@ -1,9 +1,13 @@
+import { known } from '../../base/assert.ts';
+import { isDecided, roundPoints, VERDICTS } from '../../report/points.ts';
 import type { ClassResults } from '../record/class-results.ts';
 import { type GradeSpec, specDigest } from '../record/grade-spec.ts';
 import { UnitKeys } from '../record/units.ts';
-import type { ClassDocument } from './class-document.ts';
-import { summarize } from './class-summary.ts';
+import type { ClassDocument, ClassSummary, SubmissionGrade } from './class-document.ts';
 import { gradeSubmission } from './submission-grade.ts';
+import { findSuspects } from './suspects.ts';
+
+const HISTOGRAM_BUCKETS = 10;
 
 /** Makes the document of a class, a pure function of the run's spec and its journal. */
 export function makeClassDocument(spec: GradeSpec, results: ClassResults): ClassDocument {
@@ -29,4 +33,58 @@ export function makeClassDocument(spec: GradeSpec, results: ClassResults): Class
     submissions,
     summary: summarize(submissions),
   };
+}
+
+/** Counts, averages, histogram and pass rates of a class. */
+function summarize(submissions: readonly SubmissionGrade[]): ClassSummary {
+  const count = (status: SubmissionGrade['status']) => submissions.filter((each) => each.status === status).length;
+  const scores = submissions.flatMap(({ score }) => (score === null ? [] : [score])).sort((a, b) => a - b);
+  const points = submissions[0]?.points ?? 0;
+  return {
+    submissions: submissions.length,
+    graded: count('graded'),
+    incomplete: count('incomplete'),
+    missing: count('missing'),
+    mean: scores.length === 0 ? null : roundPoints(scores.reduce((sum, score) => sum + score, 0) / scores.length),
+    median: medianOf(scores),
+    histogram: histogramOf(scores, points),
+    tests: passRates(submissions),
+    suspects: findSuspects(submissions),
+  };
+}
+
+/** @param scores ascending. */
+function medianOf(scores: readonly number[]): number | null {
+  if (scores.length === 0) return null;
+  const middle = scores.length / 2;
+  const [low, high] = [scores[Math.ceil(middle) - 1], scores[Math.floor(middle)]];
+  return roundPoints((known(low, 'score') + known(high, 'score')) / 2);
+}
+
+/** The scores in ten buckets. Points of optional tests may exceed the maximum; such scores count in the last bucket. */
+function histogramOf(scores: readonly number[], points: number): ClassSummary['histogram'] {
+  const width = points / HISTOGRAM_BUCKETS;
+  const counts = new Array<number>(HISTOGRAM_BUCKETS).fill(0);
+  for (const score of scores) {
+    const bucket = width === 0 ? HISTOGRAM_BUCKETS - 1 : Math.min(HISTOGRAM_BUCKETS - 1, Math.floor(score / width));
+    counts[bucket] = (counts[bucket] ?? 0) + 1;
+  }
+  return counts.map((count, i) => ({ from: roundPoints(i * width), to: roundPoints((i + 1) * width), count }));
+}
+
+/** The share of passed runs of each test, among its runs with a verdict. */
+function passRates(submissions: readonly SubmissionGrade[]): ClassSummary['tests'] {
+  const titles = new Map(submissions.flatMap(({ tests }) => tests.map(({ id, title }) => [id, title] as const)));
+  const counts = new Map<string, { passed: number; runs: number }>();
+  for (const { report } of submissions) {
+    for (const { id, status } of report.parts.flatMap(({ tests }) => tests)) {
+      const verdict = VERDICTS[status];
+      if (!isDecided(verdict)) continue;
+      const { passed, runs } = counts.get(id) ?? { passed: 0, runs: 0 };
+      counts.set(id, { passed: passed + (verdict === 'passed' ? 1 : 0), runs: runs + 1 });
+    }
+  }
+  return [...counts]
+    .map(([id, { passed, runs }]) => ({ id, title: titles.get(id) ?? id, passRate: passed / runs, runs }))
+    .sort((a, b) => a.passRate - b.passRate || (a.id < b.id ? -1 : 1));
 }

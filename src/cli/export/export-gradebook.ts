@@ -1,21 +1,23 @@
-import { join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { EXIT } from '../../base/exit-code.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { type CanvasRequest, fillCanvasExport } from '../../class/gradebooks/canvas-csv.ts';
 import type { FilledExport } from '../../class/gradebooks/fill-gradebook.ts';
-import { whyNoMark } from '../../class/gradebooks/gradebook.ts';
+import { type Gradebook, whyNoMark } from '../../class/gradebooks/gradebook.ts';
 import { moodleCsv, moodleTermCsv } from '../../class/gradebooks/moodle-csv.ts';
 import { fillMoodleWorksheet } from '../../class/gradebooks/moodle-worksheet.ts';
 import { plainCsv } from '../../class/gradebooks/plain-csv.ts';
-import { recountWarnings } from '../../class/grades/class-warnings.ts';
+import { classWarnings, recountWarnings } from '../../class/grades/class-warnings.ts';
+import { findGrades, readClassDocument } from '../../class/grades/read-class-document.ts';
+import { withNames } from '../../class/run/private-names.ts';
+import { RunFolder } from '../../class/run/run-folder.ts';
 import { numberIn, Table } from '../../class/tables/table.ts';
 import { termCsv } from '../../class/term/term-csv.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
 import { noteNoEffect, printNotes } from '../grade/print-notes.ts';
 import { writeOutput } from '../output-file.ts';
-import { readGradebook, readGradebooks } from './read-gradebooks.ts';
 
 interface OutOptions {
   out?: string;
@@ -39,6 +41,9 @@ export interface CanvasOptions extends Omit<CanvasRequest, 'assignment'>, FillOp
   roster: string;
   assignment?: string;
 }
+
+/** The grades of a run. `title` is that of its assignment, if it counts in a term. */
+type TitledGradebook = Gradebook & { title: string | undefined };
 
 /** `labs export csv` */
 export function exportCsv(run: string, { out, bom: hasBom = false }: CsvExportOptions): void {
@@ -152,4 +157,36 @@ function deliver(
 function write(text: string, out: string | undefined): void {
   if (out === undefined) process.stdout.write(text);
   else writeOutput(out, text);
+}
+
+/** @throws LabsError if the grades cannot be read, or the late days of their term have to be counted again. */
+function readGradebook(run: string): TitledGradebook {
+  const gradebook = readClassDocument(run);
+  const { assignment } = gradebook.run;
+  const folder = dirname(findGrades(run));
+  const term = assignment === undefined ? undefined : TermFolder.find(join(folder, '..'));
+  const counts = term !== undefined && join(term.path, assignment ?? '') === resolve(folder);
+  const title = counts ? term.readDocument().assignments.find(({ id }) => id === assignment)?.title : undefined;
+  const outside =
+    assignment !== undefined && !counts ? [`${folder} is not the run that counts as ${assignment} in a term`] : [];
+  printNotes('warning', [...classWarnings(gradebook, RunFolder.specIn(folder)), ...outside]);
+  return { ...gradebook, title };
+}
+
+/** The grades of a run, or of all graded assignments of a term, under the students' own names: a platform knows no others. */
+function readGradebooks(path: string): TitledGradebook[] {
+  const assignments = TermFolder.find(path)?.readDocument().assignments;
+  const runs = assignments?.filter(({ points }) => points !== null).map(({ id }) => join(path, id)) ?? [path];
+  if (runs.length === 0) {
+    throw new LabsError('no-grades', `no assignment of ${path} has been graded`, {
+      hint: `grade one first: labs grade DIR --assignment ID --out ${path}`,
+    });
+  }
+  return runs.map((run) => {
+    const gradebook = readGradebook(run);
+    return {
+      ...gradebook,
+      submissions: withNames(gradebook.submissions, dirname(findGrades(run))) ?? gradebook.submissions,
+    };
+  });
 }

@@ -3,6 +3,8 @@ import { relative, sep } from 'node:path';
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
+import { CellRunner, type CellRunnerOptions } from '../../execution/cell-runner.ts';
+import { IdleWorkers } from '../../execution/idle-workers.ts';
 import type { Change } from '../../pages/student-data.ts';
 import { nextSearchSlot, noteSearched } from './idle-search.ts';
 import { type LabBuild, labBuild } from './lab-build.ts';
@@ -10,7 +12,6 @@ import { problemOf } from './problem.ts';
 import type { Project } from './project.ts';
 import { cellOf, type Lab, ResultGrid, type Row, type Slot } from './result-grid.ts';
 import { seekCauses, untraced } from './seek-causes.ts';
-import { Workers } from './workers.ts';
 
 /** Time for which somebody waits until a run of the board ends by itself. Then that run is stopped, and repeated later. */
 const PATIENCE_MS = 250;
@@ -199,5 +200,43 @@ export class Tester extends EventEmitter {
     }
     this.running.delete(slot);
     this.update();
+  }
+}
+
+/**
+ * The worker processes of a page, which outlive a save. A task begins at once. It throws a LabsError when the code fails while
+ * it is loaded, and the reason of an aborted signal.
+ */
+class Workers {
+  readonly #limits: CellRunnerOptions['limits'];
+  readonly #workers: IdleWorkers;
+
+  /** @param size number of idle processes that are kept. */
+  constructor(limits: CellRunnerOptions['limits'], size: number) {
+    this.#limits = limits;
+    this.#workers = new IdleWorkers(size);
+  }
+
+  close(): void {
+    this.#workers.close();
+  }
+
+  /** Lends a runner for a build to a task, until the signal ends it. */
+  async use<Result>(
+    { submission }: LabBuild,
+    signal: AbortSignal,
+    task: (runner: CellRunner) => Promise<Result>,
+  ): Promise<Result> {
+    signal.throwIfAborted();
+    const runner = new CellRunner({ submission, limits: this.#limits, consoleFd: undefined, workers: this.#workers });
+    const stop = () => runner.close();
+    signal.addEventListener('abort', stop);
+    try {
+      return await task(runner);
+    } finally {
+      signal.removeEventListener('abort', stop);
+      stop();
+      signal.throwIfAborted();
+    }
   }
 }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { formatSuspects } from '../../../src/cli/explain/format-suspects.ts';
+import { formatSuspects } from '../../../src/cli/explain/format-explanation.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
 import { explainRun } from '../../../src/failures/explain/explain-run.ts';
 import { hostFor } from '../../../src/harness/nodes/host-for.ts';

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { EMPTY_RUN } from '../../../src/execution/cell-run.ts';
 import { planCells } from '../../../src/execution/plan.ts';
+import { withEffort } from '../../../src/execution/run-cells.ts';
 import { RunHistory } from '../../../src/execution/run-history.ts';
 import { KnownCauses } from '../../../src/execution/search/known-causes.ts';
 import { Search } from '../../../src/execution/search/search.ts';
 import { withSearchCells } from '../../../src/execution/search/search-cells.ts';
-import { withEffort } from '../../../src/execution/search/with-effort.ts';
 import { parseToken, tokenOf } from '../../../src/execution/token.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 import { aimOf } from '../../../src/labs/search/counterexamples/aim-of.ts';

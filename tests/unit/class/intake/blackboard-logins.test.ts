@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withWholeLogins } from '../../../../src/class/intake/blackboard-logins.ts';
+import { withWholeLogins } from '../../../../src/class/intake/find-submissions.ts';
 import { platformName } from '../../../../src/class/intake/platform-name.ts';
 
 test.each([
