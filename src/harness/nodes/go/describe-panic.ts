@@ -1,6 +1,4 @@
 import type { BundleError } from '../bundle-error.ts';
-import type { Diagnostic } from '../diagnostic.ts';
-import { OUT_OF_BUFFERS } from '../out-of-buffers.ts';
 
 /** Of a crash that fills pages, so many lines are looked at. */
 const LINES_MAX = 2_000;
@@ -106,22 +104,4 @@ function studentFrames(lines: readonly string[]): string[] {
       .replace(/(^|\s)\S*\//, '$1');
     return [`    ${name.startsWith('started by ') ? '' : 'at '}${name} (${file}${place})`];
   });
-}
-
-/** The reason for the end of a program whose WebAssembly has thrown. */
-export function describeTrap(error: unknown): string {
-  // V8's own stack is smaller than Go's: endless recursion ends here.
-  if (/call stack/.test(String(error))) return 'stack overflow: infinite recursion';
-  return error instanceof RangeError && /memory|allocation/i.test(error.message) ? OUT_OF_BUFFERS : String(error);
-}
-
-/** A worker may give up, and a coordinator ends when the job is done. Servers never end. */
-export function mayExit(program: string, code: number): boolean {
-  return program === 'worker' || (program === 'coordinator' && code === 0);
-}
-
-/** @param stacks the goroutine that has ended the program, as Go prints it. */
-export function describeExit(lastLine: string, stacks: string): Diagnostic {
-  const message = lastLine.trim().replace(/^\d{4}\/\d\d\/\d\d [\d:.]+ /, '');
-  return { kind: 'exit', message, actual: '', hint: '', stack: describePanic(stacks, '').stack };
 }
