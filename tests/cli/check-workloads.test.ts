@@ -157,8 +157,6 @@ test('a file beyond the limit is refused before it is read', async () => {
 test('a history that does not fit into memory has no verdict', () => {
   const input = history('write 1 | read nil → 1').repeat(200_000);
   const command = ['--max-old-space-size=24', packagePath('bin', 'labs.js'), 'check', '-'];
-  const { status, stdout } = spawnSync(process.execPath, command, { input, encoding: 'utf8' });
-  expect(`${status} ${stdout}`).toMatch(
-    /^4 unknown {2}standard input\n +reason +the history does not fit into the memory/,
-  );
+  const { status, stderr } = spawnSync(process.execPath, command, { input, encoding: 'utf8' });
+  expect(`${status} ${stderr}`).toContain('2 error: the history does not fit into the memory');
 });

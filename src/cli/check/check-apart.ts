@@ -1,6 +1,7 @@
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { totalmem } from 'node:os';
+import { LabsError } from '../../base/errors.ts';
 import { lacksProcesses, MachineTrouble, scarceAddresses, scarcity, troubleIn } from '../../base/machine-trouble.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { type Answer, resultOf } from '../../jail/jailed-script.ts';
@@ -23,8 +24,8 @@ const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
  * Checks a large history in a process of its own. Node limits its heap to 4 GB whatever the machine has, and aborts when an
  * allocation fails, also in a thread.
  *
- * @returns the outcome `unknown` if the memory does not suffice.
- * @throws LabsError for a file that cannot be judged.
+ * @returns the outcome `unknown` if the machine refuses memory.
+ * @throws LabsError for a file that cannot be judged, or that is too large for the heap.
  */
 export async function checkApart(question: CheckQuestion): Promise<Report> {
   const machineBytes = Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
@@ -53,6 +54,11 @@ export async function checkApart(question: CheckQuestion): Promise<Report> {
     for (const each of SIGNALS) process.off(each, passOn);
   });
   const limit = scarceAddresses();
+  if (answer === undefined && limit === undefined && /heap limit|heap out of memory/.test(said)) {
+    throw new LabsError('history-too-large', 'the history does not fit into the memory available to labs', {
+      hint: 'a check takes up to ten times the size of the file: use a larger machine, or record a shorter test',
+    });
+  }
   const isShort =
     answer === undefined
       ? signal === 'SIGKILL' || (signal !== null && limit !== undefined) || /out of memory|bad_alloc/i.test(said)
