@@ -106,7 +106,7 @@ function keysOf({ rootCause, key, message }: Member['failure']): string[] {
 }
 
 /** The compiler's output is one cause, however many labs it concerns. */
-function likenessOf(failure: FailureReport): string {
+export function likenessOf(failure: FailureReport): string {
   return JSON.stringify([failure.kind === 'build' ? failure.actual : signatureOf(failure), failure.layer]);
 }
 
