@@ -70,7 +70,7 @@ describe('a file beyond a limit is refused', () => {
     const cwd = folderWith({ 'raft.ts': raftModule(`return ${IDLE_RAFT};`, `\nconsole.log(${nested(20_000)});`) });
     const { exitCode, stderr } = await labs(TEST.split(' '), { cwd });
     expect(exitCode).toBe(2);
-    expect(stderr).toMatch(/brackets are nested more than 500 deep.*raft\.ts:2:/s);
+    expect(stderr).toMatch(/raft\.ts:2:\d+: brackets are nested more than 500 deep/);
   });
 });
 

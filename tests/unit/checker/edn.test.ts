@@ -23,8 +23,12 @@ test.each(VALUES)('%s is read as %s', (edn, canonical) => {
   expect(canonicalText(parseEdn(edn))).toBe(canonical);
 });
 
-test.each(['', '[1', '[1)', '{:a}', '"a', '1 2', '#_', '['.repeat(100_000)])('text %# is no value', (text) => {
+test.each(['', '[1', '[1)', '{:a}', '"a', '1 2', '#_'])('text %# is no value', (text) => {
   expect(() => parseEdn(text)).toThrow(SyntaxError);
+});
+
+test('too deep a value is refused', () => {
+  expect(() => parseEdn('['.repeat(100_000))).toThrow('a value whose brackets are nested at most 500 deep');
 });
 
 test.each([1, 2, 7, 10_000])('maps are found with their lines when the text comes in pieces of %d', (size) => {
