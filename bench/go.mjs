@@ -6,9 +6,9 @@ import { SHORT_LIVED_CODE } from '../dist/base/engine-options.js';
 import { packagePath } from '../dist/base/package-path.js';
 import { hostFor } from '../dist/harness/nodes/host-for.js';
 import { findCourse } from '../dist/labs/courses/registry.js';
-import { runTest } from '../dist/labs/lab-test/run-test.js';
 import { findSubmission } from '../dist/submission/find-submission.js';
 import { readBundle } from '../dist/submission/read-bundle.js';
+import { runTest } from '../dist/testkit/lab-test/run-test.js';
 import { sized } from './sized.mjs';
 
 async function cpuSeconds(reference, tests) {

@@ -2,9 +2,9 @@
 
 import { createHash } from 'node:crypto';
 import { groupBy } from '../dist/base/group-by.js';
-import { partOf } from '../dist/labs/lab-test/lab-test.js';
 import { definedTests } from '../dist/labs/registry.js';
 import { loadReference } from '../dist/selfcheck/load-reference.js';
+import { partOf } from '../dist/testkit/lab-test/lab-test.js';
 
 const load = (folder) => loadReference('planted-bugs', folder, 'index.ts');
 const [{ LAB_BUGS }, { REPORTED_BUGS }, { GO_BUGS }, { UNTIL_2024, SINCE_2025 }] = await Promise.all(

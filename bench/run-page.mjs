@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
 import { hostFor } from '../dist/harness/nodes/host-for.js';
-import { observedRun } from '../dist/labs/lab-test/observed-run/observed-run.js';
 import { definedTest } from '../dist/labs/registry.js';
 import { renderRunPage } from '../dist/pages/render-run-page.js';
 import { readBundle } from '../dist/submission/read-bundle.js';
+import { observedRun } from '../dist/testkit/lab-test/observed-run/observed-run.js';
 import { codeWith, plantedBugs } from './planted-bug.mjs';
 import { sized } from './sized.mjs';
 

@@ -2,9 +2,9 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { testsCalled } from '../../dist/config/names.js';
 import { findCourse } from '../../dist/labs/courses/registry.js';
-import { goNames } from '../../dist/labs/lab-test/lab-test.js';
 import { courseOf } from '../../dist/submission/go/course-of.js';
 import { folderOf } from '../../dist/submission/go/hand-out.js';
+import { goNames } from '../../dist/testkit/lab-test/lab-test.js';
 import { scriptOf } from './real-mapreduce.mjs';
 
 /**

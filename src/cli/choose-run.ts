@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import { LabsError } from '../base/errors.ts';
 import { findTest, namesOneTest } from '../config/names.ts';
 import { tokenOf } from '../execution/token.ts';
-import { type Presets, presetThatCounts } from '../labs/lab-test/policy.ts';
+import { type Presets, presetThatCounts } from '../testkit/lab-test/policy.ts';
 import { type CodeOptions, openWorkspace, type Workspace } from './code-options.ts';
 import { type LastRun, readLastRun } from './last-run.ts';
 

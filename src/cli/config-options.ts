@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander';
-import { type Presets, SUITES } from '../labs/lab-test/policy.ts';
+import { type Presets, SUITES } from '../testkit/lab-test/policy.ts';
 
 /** The options that decide the course and its settings, as commander delivers them. */
 export interface ConfigOptions extends Presets {

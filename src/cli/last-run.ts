@@ -1,11 +1,11 @@
 import * as z from 'zod';
 import { joinToken } from '../execution/token.ts';
-import { FINDING_REASONS } from '../labs/lab-test/finding.ts';
-import { SUITES } from '../labs/lab-test/policy.ts';
 import type { Cause } from '../report/causes.ts';
 import type { ReportDocument } from '../report/document.ts';
 import { outcomesOf } from '../report/test-outcome.ts';
 import { digestOf, readCachedJson, writeCached } from '../submission/cache.ts';
+import { FINDING_REASONS } from '../testkit/lab-test/finding.ts';
+import { SUITES } from '../testkit/lab-test/policy.ts';
 import type { CodeOptions } from './code-options.ts';
 
 const lastRunSchema = z.object({

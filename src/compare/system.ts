@@ -1,6 +1,6 @@
 import type { SimNode } from '../harness/nodes/sim-node.ts';
-import type { LabEntry } from '../labs/lab-test/lab-entry.ts';
 import type { Outcome, Request, Step } from '../sdk/baseline.ts';
+import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
 import type { Deployment } from './deployment.ts';
 
 /** A system of a lecture that has been put on a topology. */

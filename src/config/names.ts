@@ -3,7 +3,7 @@ import { LabsError } from '../base/errors.ts';
 import { suggest } from '../base/suggest.ts';
 import { type Course, type Part, testsOf } from '../labs/courses/course.ts';
 import { COURSES } from '../labs/courses/registry.ts';
-import { goNames, type LabTest, partOf } from '../labs/lab-test/lab-test.ts';
+import { goNames, type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
 
 /**
  * The tests that people mean by names of parts, of Go packages and of tests.

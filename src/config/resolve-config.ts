@@ -2,7 +2,7 @@ import { LabsError } from '../base/errors.ts';
 import { suggest } from '../base/suggest.ts';
 import { type Course, testsOf } from '../labs/courses/course.ts';
 import { COURSES, findCourse } from '../labs/courses/registry.ts';
-import { partOf } from '../labs/lab-test/lab-test.ts';
+import { partOf } from '../testkit/lab-test/lab-test.ts';
 import { expandParts, findTest, goNamesIn, testsCalled } from './names.ts';
 import type { Config } from './schema.ts';
 

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { COURSE_IDS } from '../labs/courses/registry.ts';
-import { SUITES } from '../labs/lab-test/policy.ts';
+import { SUITES } from '../testkit/lab-test/policy.ts';
 
 const points = z.number().min(0).max(1000);
 

@@ -1,7 +1,7 @@
 import { showNumber } from '../base/show-number.ts';
 import type { Hold, TakenHold } from '../harness/nodes/hold.ts';
-import type { Remark } from '../labs/lab-test/failure.ts';
-import type { RunFailure, TestRun } from '../labs/lab-test/test-run.ts';
+import type { Remark } from '../testkit/lab-test/failure.ts';
+import type { RunFailure, TestRun } from '../testkit/lab-test/test-run.ts';
 
 /** The work of all replays that look for the decisive hold of one failure (`work.ts`). They take a few seconds. */
 const WORK_MAX = 60_000;

@@ -1,4 +1,4 @@
-import type { TestRun } from '../labs/lab-test/test-run.ts';
+import type { TestRun } from '../testkit/lab-test/test-run.ts';
 
 /**
  * Reasons why a run of the search neither passes nor fails. `vacuous`: nothing was at stake. `undecided`: a check got no

@@ -1,4 +1,4 @@
-import type { LabTest } from '../labs/lab-test/lab-test.ts';
+import type { LabTest } from '../testkit/lab-test/lab-test.ts';
 import type { Cell } from './plan.ts';
 
 /**

@@ -1,10 +1,10 @@
 import { delaysMessages } from '../harness/holds.ts';
 import type { Variation } from '../harness/variation.ts';
-import { conditionsOf, describeConditions, withoutConditions } from '../labs/lab-test/conditions.ts';
-import { NO_DATA_RACE } from '../labs/lab-test/data-races.ts';
-import { isSearch } from '../labs/lab-test/lab-test.ts';
-import { counts } from '../labs/lab-test/policy.ts';
-import { DELAYED_MESSAGES, type RunFailure } from '../labs/lab-test/test-run.ts';
+import { conditionsOf, describeConditions, withoutConditions } from '../testkit/lab-test/conditions.ts';
+import { NO_DATA_RACE } from '../testkit/lab-test/data-races.ts';
+import { isSearch } from '../testkit/lab-test/lab-test.ts';
+import { counts } from '../testkit/lab-test/policy.ts';
+import { DELAYED_MESSAGES, type RunFailure } from '../testkit/lab-test/test-run.ts';
 import type { CellRun } from './cell-run.ts';
 import type { Cell } from './plan.ts';
 

@@ -5,8 +5,8 @@ import { testsCalled } from '../config/names.ts';
 import type { Variation } from '../harness/variation.ts';
 import type { Course, Part } from '../labs/courses/course.ts';
 import { isInSuite } from '../labs/courses/suite.ts';
-import { type LabTest, partOf } from '../labs/lab-test/lab-test.ts';
-import type { Suite } from '../labs/lab-test/policy.ts';
+import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
+import type { Suite } from '../testkit/lab-test/policy.ts';
 
 /** The usual number of seeds of a search that is asked for by name. */
 const NAMED_SEARCH_SEEDS = 100;

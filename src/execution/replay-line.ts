@@ -1,6 +1,6 @@
 import { shellWord } from '../base/shell-word.ts';
 import type { Policy } from '../harness/variation.ts';
-import type { Presets } from '../labs/lab-test/policy.ts';
+import type { Presets } from '../testkit/lab-test/policy.ts';
 import type { Cell } from './plan.ts';
 import { tokenOf } from './token.ts';
 

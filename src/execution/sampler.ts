@@ -1,5 +1,5 @@
-import type { StartedRun } from '../labs/lab-test/run-test.ts';
 import { BUNDLE_NAME } from '../submission/typescript/bundle-source-map.ts';
+import type { StartedRun } from '../testkit/lab-test/run-test.ts';
 import type { Profile } from './messages.ts';
 
 /** Frames that a sample looks at. The submission's may lie below those of the prelude. */

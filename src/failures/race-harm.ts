@@ -5,9 +5,9 @@ import type { Cell } from '../execution/plan.ts';
 import type { CellResult } from '../execution/run-cells.ts';
 import { tokenOf } from '../execution/token.ts';
 import type { Hold } from '../harness/nodes/hold.ts';
-import { NO_DATA_RACE } from '../labs/lab-test/data-races.ts';
-import type { RunFailure } from '../labs/lab-test/test-run.ts';
-import { withRemark } from '../labs/lab-test/worded.ts';
+import { NO_DATA_RACE } from '../testkit/lab-test/data-races.ts';
+import type { RunFailure } from '../testkit/lab-test/test-run.ts';
+import { withRemark } from '../testkit/lab-test/worded.ts';
 
 /** The events of all runs that one command repeats in search of harm. They take a second or two. */
 const EVENTS_MAX = 20_000;

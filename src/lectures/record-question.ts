@@ -1,8 +1,8 @@
 import { known } from '../base/assert.ts';
 import type { SimNode } from '../harness/nodes/sim-node.ts';
-import { type Evidence, evidence } from '../labs/lab-test/evidence.ts';
-import type { RunRecord } from '../labs/lab-test/observed-run/run-record.ts';
-import { RunRecorder } from '../labs/lab-test/observed-run/run-recorder.ts';
+import { type Evidence, evidence } from '../testkit/lab-test/evidence.ts';
+import type { RunRecord } from '../testkit/lab-test/observed-run/run-record.ts';
+import { RunRecorder } from '../testkit/lab-test/observed-run/run-recorder.ts';
 import { playQuestion } from './play-question.ts';
 import type { Question, RuleOff } from './question.ts';
 import { callWords, resultWords } from './scene/call-words.ts';

@@ -7,9 +7,9 @@ import { FaultInjector } from '../harness/faults/injector.ts';
 import type { SimNode } from '../harness/nodes/sim-node.ts';
 import { type Bundle, VmHost } from '../harness/nodes/vm-host.ts';
 import { World } from '../harness/world.ts';
-import type { RunRecorder } from '../labs/lab-test/observed-run/run-recorder.ts';
 import type { Outcome, Step } from '../sdk/baseline.ts';
 import type { SourcePatch } from '../submission/source-patch.ts';
+import type { RunRecorder } from '../testkit/lab-test/observed-run/run-recorder.ts';
 
 /** A system on a topology, with clients that a script directs step by step. */
 export class Stage {

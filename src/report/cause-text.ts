@@ -1,7 +1,7 @@
 import type { ChalkInstance } from 'chalk';
 import { shownLine } from '../base/shown-text.ts';
 import { wrapText } from '../base/wrap-text.ts';
-import type { QuotedLine } from '../labs/lab-test/root-cause.ts';
+import type { QuotedLine } from '../testkit/lab-test/root-cause.ts';
 import { type Cause, labelOf, sentenceOf } from './causes.ts';
 import { costText } from './costs.ts';
 import { FINDING_WORDS } from './findings.ts';

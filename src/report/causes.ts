@@ -1,6 +1,6 @@
 import { known } from '../base/assert.ts';
 import { compareRanks } from '../base/compare-ranks.ts';
-import { signatureOf } from '../labs/lab-test/signature.ts';
+import { signatureOf } from '../testkit/lab-test/signature.ts';
 import type { FailureReport, FindingReport, ReportDocument, TestReport } from './document.ts';
 import { findingsOf } from './findings.ts';
 import { outcomesOf, type TestOutcome } from './test-outcome.ts';

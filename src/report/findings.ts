@@ -1,5 +1,5 @@
-import type { FindingReason } from '../labs/lab-test/finding.ts';
-import { partOf } from '../labs/lab-test/lab-test.ts';
+import type { FindingReason } from '../testkit/lab-test/finding.ts';
+import { partOf } from '../testkit/lab-test/lab-test.ts';
 import type { FindingReport, TestReport } from './document.ts';
 
 /** A finding, with the tests that have met it. */

@@ -3,7 +3,7 @@ import type { Config } from '../config/schema.ts';
 import type { CellRun } from '../execution/cell-run.ts';
 import { testsOf } from '../labs/courses/course.ts';
 import { isInSuite } from '../labs/courses/suite.ts';
-import type { LabTest } from '../labs/lab-test/lab-test.ts';
+import type { LabTest } from '../testkit/lab-test/lab-test.ts';
 
 export type ScoringRule = Config['grade']['rule'];
 

@@ -1,6 +1,6 @@
 import { known } from '../base/assert.ts';
 import type { Course } from '../labs/courses/course.ts';
-import type { LabTest } from '../labs/lab-test/lab-test.ts';
+import type { LabTest } from '../testkit/lab-test/lab-test.ts';
 import type { BugEntry, CatchesOfTest, SelfcheckDocument } from './document.ts';
 import type { LabBug } from './planted-bug.ts';
 

@@ -2,8 +2,8 @@ import type { CellRunnerOptions } from '../execution/cell-runner.ts';
 import type { Cell } from '../execution/plan.ts';
 import { type CellResult, runCells } from '../execution/run-cells.ts';
 import { type Course, testsOf } from '../labs/courses/course.ts';
-import { type LabTest, partOf } from '../labs/lab-test/lab-test.ts';
 import type { LoadedSubmission } from '../submission/loaded-submission.ts';
+import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
 import type { LabBug } from './planted-bug.ts';
 
 /** Least share of the seeds on which a part must catch a planted bug. */

@@ -2,13 +2,13 @@ import { KVAPPEND_ENTRY } from '../labs/kvappend/entry.ts';
 import { KVRAFT_ENTRY } from '../labs/kvraft/entry.ts';
 import { KVRAFT1_ENTRY } from '../labs/kvraft1/entry.ts';
 import { KVSRV_ENTRY, LOCK_ENTRY } from '../labs/kvsrv/entry.ts';
-import type { LabEntry } from '../labs/lab-test/lab-entry.ts';
 import { MAPREDUCE_ENTRY } from '../labs/mapreduce/entry.ts';
 import { RAFT_ENTRY } from '../labs/raft/entry.ts';
 import { RSM_ENTRY } from '../labs/rsm/entry.ts';
 import { SHARDCTRLER_ENTRY } from '../labs/shardctrler/entry.ts';
 import { SHARDKV_ENTRY } from '../labs/shardkv/entry.ts';
 import { SHARDKV1_ENTRY } from '../labs/shardkv1/entry.ts';
+import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
 
 /** The labs for which a submission may have code. Their tests are left out, so that small programs can import this. */
 export const LAB_ENTRIES: readonly LabEntry[] = [

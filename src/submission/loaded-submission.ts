@@ -1,10 +1,10 @@
 import { known } from '../base/assert.ts';
 import { withQuotes } from '../base/packed-text.ts';
 import { ERROR_MAX, shownText } from '../base/shown-text.ts';
-import type { Remark } from '../labs/lab-test/failure.ts';
-import { withGoNames } from '../labs/lab-test/go-names.ts';
-import type { LabEntry } from '../labs/lab-test/lab-entry.ts';
-import type { RunFailure } from '../labs/lab-test/test-run.ts';
+import type { Remark } from '../testkit/lab-test/failure.ts';
+import { withGoNames } from '../testkit/lab-test/go-names.ts';
+import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
+import type { RunFailure } from '../testkit/lab-test/test-run.ts';
 import { variablesFor } from './own-variables.ts';
 import type { StackMap } from './stack-map.ts';
 

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { VmHost } from '../../src/harness/nodes/vm-host.ts';
-import type { LabTest } from '../../src/labs/lab-test/lab-test.ts';
-import { runTest } from '../../src/labs/lab-test/run-test.ts';
-import type { TestRun } from '../../src/labs/lab-test/test-run.ts';
 import { bundleSubmission } from '../../src/submission/typescript/bundle.ts';
+import type { LabTest } from '../../src/testkit/lab-test/lab-test.ts';
+import { runTest } from '../../src/testkit/lab-test/run-test.ts';
+import type { TestRun } from '../../src/testkit/lab-test/test-run.ts';
 import { folderWith } from '../cli/labs.ts';
 
 /** Runs a test with a program that is one file of JavaScript. */

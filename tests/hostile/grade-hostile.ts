@@ -5,9 +5,9 @@ import { loadConfig } from '../../src/config/load-config.ts';
 import type { CellRun } from '../../src/execution/cell-run.ts';
 import { CellRunner } from '../../src/execution/cell-runner.ts';
 import { findIsolation } from '../../src/execution/isolation.ts';
-import type { LabEntry } from '../../src/labs/lab-test/lab-entry.ts';
 import { definedTest } from '../../src/labs/registry.ts';
 import { findSubmission } from '../../src/submission/find-submission.ts';
+import type { LabEntry } from '../../src/testkit/lab-test/lab-entry.ts';
 import { folderWith } from '../cli/labs.ts';
 
 const config = loadConfig(packagePath());

@@ -3,9 +3,9 @@ import { packagePath } from '../../src/base/package-path.ts';
 import { loadConfig } from '../../src/config/load-config.ts';
 import { findIsolation, requireIsolation } from '../../src/execution/isolation.ts';
 import { type CellResult, runCells } from '../../src/execution/run-cells.ts';
-import type { LabTest } from '../../src/labs/lab-test/lab-test.ts';
 import { definedTests, PARTS } from '../../src/labs/registry.ts';
 import { findSubmission } from '../../src/submission/find-submission.ts';
+import type { LabTest } from '../../src/testkit/lab-test/lab-test.ts';
 
 const config = loadConfig(packagePath());
 const SEED = 7;

@@ -4,14 +4,14 @@ import { known } from '../../src/base/assert.ts';
 import { packagePath } from '../../src/base/package-path.ts';
 import { loadConfig } from '../../src/config/load-config.ts';
 import { hostFor } from '../../src/harness/nodes/host-for.ts';
-import type { LabTest } from '../../src/labs/lab-test/lab-test.ts';
-import { runTest } from '../../src/labs/lab-test/run-test.ts';
 import { definedTest } from '../../src/labs/registry.ts';
 import type { LabBug } from '../../src/selfcheck/planted-bug.ts';
 import { bugsOf } from '../../src/selfcheck/planted-bug.ts';
 import { checkBug } from '../../src/selfcheck/selfcheck.ts';
 import { findSubmission } from '../../src/submission/find-submission.ts';
 import { readBundle } from '../../src/submission/read-bundle.ts';
+import type { LabTest } from '../../src/testkit/lab-test/lab-test.ts';
+import { runTest } from '../../src/testkit/lab-test/run-test.ts';
 import { everyNth, sampled } from '../gate.ts';
 import { SELFCHECK_COURSES } from '../selfcheck-courses.ts';
 

@@ -4,8 +4,8 @@ import { gunzipSync } from 'node:zlib';
 import { expect } from 'vitest';
 import { known } from '../../src/base/assert.ts';
 import { CodeOfRun } from '../../src/failures/own-code/code-of-run.ts';
-import type { RunRecord } from '../../src/labs/lab-test/observed-run/run-record.ts';
 import type { RunPageData } from '../../src/pages/run-page-data.ts';
+import type { RunRecord } from '../../src/testkit/lab-test/observed-run/run-record.ts';
 import { folderWith, labs } from '../cli/labs.ts';
 
 export interface SeenRun {

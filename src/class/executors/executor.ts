@@ -1,5 +1,5 @@
 import type { CellRun } from '../../execution/cell-run.ts';
-import { worded } from '../../labs/lab-test/worded.ts';
+import { worded } from '../../testkit/lab-test/worded.ts';
 import type { UnitRun } from '../record/journal-record.ts';
 import type { Unit } from '../record/units.ts';
 

@@ -1,7 +1,7 @@
 import { firstNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
-import { partOf } from '../../labs/lab-test/lab-test.ts';
 import { sumPoints } from '../../report/points.ts';
+import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { GradeSpec } from '../record/grade-spec.ts';
 import type { ClassDocument, SubmissionGrade } from './class-document.ts';
 

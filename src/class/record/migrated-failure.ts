@@ -1,4 +1,4 @@
-import type { RunFailure } from '../../labs/lab-test/test-run.ts';
+import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 
 /** The texts of labs 0.1.0 and 0.2.0, whose failures have no cause. They stay as they are when today's are reworded. */
 const PROCESS_ENDED = 'the servers’ process ended';

@@ -3,8 +3,8 @@ import { firstNames } from '../../base/first-names.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { namesOneTest, testsCalled } from '../../config/names.ts';
 import type { Cell } from '../../execution/plan.ts';
-import { isSearch, type LabTest, partOf } from '../../labs/lab-test/lab-test.ts';
 import type { ReportDocument } from '../../report/document.ts';
+import { isSearch, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
 import { printNotes } from '../grade/print-notes.ts';
 
 const TOLD_MAX = 5;

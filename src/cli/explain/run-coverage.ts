@@ -16,7 +16,7 @@ import {
 } from '../../failures/own-code/coverage.ts';
 import { findOwnCode } from '../../failures/own-code/find-own-code.ts';
 import { SourceFiles } from '../../failures/own-code/source-files.ts';
-import type { RecordedCode } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedCode } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { loadCode, openWorkspace } from '../code-options.ts';
 import { findRun } from '../find-run.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';

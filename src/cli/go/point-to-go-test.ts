@@ -4,11 +4,11 @@ import { firstNames } from '../../base/first-names.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import type { Cell } from '../../execution/plan.ts';
-import { partOf } from '../../labs/lab-test/lab-test.ts';
 import { testedFolders } from '../../submission/go/go-test/go-package.ts';
 import { packageWord } from '../../submission/go/go-test/package-word.ts';
 import { findHandOut, type HandOut } from '../../submission/go/hand-out.ts';
 import { unknownLayout, unknownPackages, unknownTests } from '../../submission/go/unknown-tests.ts';
+import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { Workspace } from '../code-options.ts';
 
 /** A command names so many tests one by one. For more it names the package. */

@@ -1,7 +1,7 @@
 import { wrapText } from '../../base/wrap-text.ts';
 import { planCells } from '../../execution/plan.ts';
 import type { Course } from '../../labs/courses/course.ts';
-import { partOf } from '../../labs/lab-test/lab-test.ts';
+import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { openWorkspace } from '../code-options.ts';
 import type { ConfigOptions } from '../config-options.ts';
 import { windowColumns } from '../window-columns.ts';

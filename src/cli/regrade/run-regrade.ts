@@ -18,7 +18,7 @@ import { TermFolder } from '../../class/term/term-folder.ts';
 import { type Assignment, findAssignment } from '../../config/assignments.ts';
 import { type LoadedConfig, loadConfig } from '../../config/load-config.ts';
 import { expandParts } from '../../config/names.ts';
-import { partOf } from '../../labs/lab-test/lab-test.ts';
+import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { type Conclusion, concludeRun, inTerm, type Term } from '../grade/conclude-run.ts';
 import { gradeWithProgress, hostOf } from '../grade/grade-with-progress.ts';
 import { noteNoEffect, printNotes } from '../grade/print-notes.ts';

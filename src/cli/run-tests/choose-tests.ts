@@ -3,9 +3,9 @@ import { basename } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { expandParts, goNamesIn, partsCalled, testsCalled, testsOfPackage } from '../../config/names.ts';
 import type { Course } from '../../labs/courses/course.ts';
-import { type LabTest, partOf } from '../../labs/lab-test/lab-test.ts';
 import type { Submission } from '../../submission/submission.ts';
 import { conventionalModule } from '../../submission/typescript/locate.ts';
+import { type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { Workspace } from '../code-options.ts';
 
 /**

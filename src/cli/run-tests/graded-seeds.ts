@@ -1,6 +1,6 @@
 import type { LoadedConfig } from '../../config/load-config.ts';
 import type { Cell } from '../../execution/plan.ts';
-import { isSearch } from '../../labs/lab-test/lab-test.ts';
+import { isSearch } from '../../testkit/lab-test/lab-test.ts';
 import type { TestOptions } from './test-options.ts';
 
 /** The seeds that the config lists for grading, ascending; undefined if it lists none, or if other seeds are asked for. */

@@ -1,10 +1,10 @@
 import { shownPath } from '../../base/shown-path.ts';
 import { namesOneTest } from '../../config/names.ts';
 import type { Cell } from '../../execution/plan.ts';
-import type { LabEntry } from '../../labs/lab-test/lab-entry.ts';
-import { partOf } from '../../labs/lab-test/lab-test.ts';
 import type { NextStep } from '../../report/closing-lines.ts';
 import type { Submission } from '../../submission/submission.ts';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
+import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { sameCodeOptions, type Workspace } from '../code-options.ts';
 import { styleOf } from '../reports.ts';
 import type { TestOptions } from './test-options.ts';

@@ -5,10 +5,10 @@ import { LabsError } from '../../base/errors.ts';
 import type { Cell } from '../../execution/plan.ts';
 import type { CellResult } from '../../execution/run-cells.ts';
 import { VmHost } from '../../harness/nodes/vm-host.ts';
-import { runTest } from '../../labs/lab-test/run-test.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import { readBundle } from '../../submission/read-bundle.ts';
 import { BUNDLE_NAME } from '../../submission/typescript/bundle-source-map.ts';
+import { runTest } from '../../testkit/lab-test/run-test.ts';
 
 export interface InspectedRun {
   cells: readonly Cell[];

@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { LabsError } from '../../base/errors.ts';
-import { partOf } from '../../labs/lab-test/lab-test.ts';
+import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { Project } from '../../ui/student/project.ts';
 import {
   type CodeOptions,

@@ -1,4 +1,4 @@
-import { signatureOf } from '../../labs/lab-test/signature.ts';
+import { signatureOf } from '../../testkit/lab-test/signature.ts';
 import { type CellRun, isFailure } from '../cell-run.ts';
 import type { Cell } from '../plan.ts';
 

@@ -1,7 +1,7 @@
-import type { LabTest } from '../../labs/lab-test/lab-test.ts';
-import type { RuleReport } from '../../labs/lab-test/test-run.ts';
-import { aimOf } from '../../labs/search/counterexamples/aim-of.ts';
-import { premisesAgainst } from '../../labs/search/counterexamples/schedules.ts';
+import type { LabTest } from '../../testkit/lab-test/lab-test.ts';
+import type { RuleReport } from '../../testkit/lab-test/test-run.ts';
+import { aimOf } from '../../testkit/search/counterexamples/aim-of.ts';
+import { premisesAgainst } from '../../testkit/search/counterexamples/schedules.ts';
 
 /** So many runs are aimed at a broken rule before the search goes on as usual. */
 const PURSUITS_MAX = 12;

@@ -1,7 +1,7 @@
 import { known } from '../../base/assert.ts';
 import { Conditions } from '../../base/conditions.ts';
 import { groupsOf } from '../../base/group-by.ts';
-import { isSearch, partOf } from '../../labs/lab-test/lab-test.ts';
+import { isSearch, partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { CellRun } from '../cell-run.ts';
 import type { Cell } from '../plan.ts';
 import { KnownCauses } from './known-causes.ts';

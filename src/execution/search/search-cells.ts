@@ -1,8 +1,8 @@
 import { known } from '../../base/assert.ts';
 import { type Course, testsOf } from '../../labs/courses/course.ts';
 import { isInSuite } from '../../labs/courses/suite.ts';
-import { isSearch, type LabTest, partOf } from '../../labs/lab-test/lab-test.ts';
-import type { Suite } from '../../labs/lab-test/policy.ts';
+import { isSearch, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
+import type { Suite } from '../../testkit/lab-test/policy.ts';
 import type { Cell } from '../plan.ts';
 import { MAX_SEED } from '../token.ts';
 

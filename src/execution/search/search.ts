@@ -1,7 +1,7 @@
 import { known } from '../../base/assert.ts';
 import { RandomStream } from '../../base/random.ts';
 import type { StrategyName } from '../../harness/strategies/registry.ts';
-import type { LabTest } from '../../labs/lab-test/lab-test.ts';
+import type { LabTest } from '../../testkit/lab-test/lab-test.ts';
 import { type CellRun, isFailure } from '../cell-run.ts';
 import type { Cell } from '../plan.ts';
 import { Leads } from './leads.ts';

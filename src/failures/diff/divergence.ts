@@ -1,4 +1,4 @@
-import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { describeStep, labelOf, nameOf, shorten, showCommand } from '../record/describe-step.ts';
 import { formatSends, speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import type { Json, RecordedRun } from '../record/recorded-run.ts';

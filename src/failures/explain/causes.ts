@@ -1,4 +1,4 @@
-import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
 import { describeStep, field } from '../record/describe-step.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';

@@ -1,6 +1,6 @@
 import type { CellRun } from '../../execution/cell-run.ts';
 import type { Calm } from '../../harness/variation.ts';
-import type { RunRecord } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 
 /** Futures that must all fail. With one or two of them the search goes astray once in six times. */
 const FUTURES = 5;

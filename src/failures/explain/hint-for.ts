@@ -1,5 +1,5 @@
 import type { CellResult } from '../../execution/run-cells.ts';
-import { worded } from '../../labs/lab-test/worded.ts';
+import { worded } from '../../testkit/lab-test/worded.ts';
 
 /** The amount of help in a failure: none, the mistake and its rule, or also the simplest scenario that shows it. */
 export type HintLevel = 'off' | 'rule' | 'scenario';

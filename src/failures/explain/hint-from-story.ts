@@ -1,7 +1,7 @@
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import { withGoNames } from '../../labs/lab-test/go-names.ts';
-import { hasOwnPlace, type RunFailure } from '../../labs/lab-test/test-run.ts';
+import { withGoNames } from '../../testkit/lab-test/go-names.ts';
+import { hasOwnPlace, type RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
 import { RULES, type RuleName } from '../obligations/rules.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';

@@ -1,6 +1,6 @@
 import { known } from '../../base/assert.ts';
 import { groupBy } from '../../base/group-by.ts';
-import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { describeStep } from '../record/describe-step.ts';
 import { faultLines } from '../record/fault-lines.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';

@@ -1,4 +1,4 @@
-import type { RecordedFault } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedFault } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 

@@ -1,9 +1,9 @@
 import type { ErrorPlace } from '../../base/errors.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
-import type { QuotedLine, RootCause } from '../../labs/lab-test/root-cause.ts';
-import type { RunFailure } from '../../labs/lab-test/test-run.ts';
 import type { SourcePlace } from '../../submission/stack-map.ts';
+import type { QuotedLine, RootCause } from '../../testkit/lab-test/root-cause.ts';
+import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { SourceFiles } from '../own-code/source-files.ts';
 import type { Explanation } from './explain-run.ts';
 import { brokenRule } from './hint-from-story.ts';

@@ -1,5 +1,5 @@
 import { known } from '../../base/assert.ts';
-import type { RecordedFault, RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedFault, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { KeyEvent, Touch } from '../obligations/key-event.ts';
 import { describeStep } from '../record/describe-step.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';

@@ -1,5 +1,5 @@
 import { showNumber } from '../../base/show-number.ts';
-import type { RecordedFault, RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedFault, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { nameOf } from '../record/describe-step.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Repetition } from '../record/repetitions.ts';

@@ -1,8 +1,8 @@
 import { power } from '../../base/portable-math.ts';
-import type { RunFailure } from '../../labs/lab-test/test-run.ts';
-import { worded } from '../../labs/lab-test/worded.ts';
 import { placesIn } from '../../submission/places-in.ts';
 import type { SourcePlace } from '../../submission/stack-map.ts';
+import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
+import { worded } from '../../testkit/lab-test/worded.ts';
 import { leadsOf } from '../slice/criteria.ts';
 import type { Criterion } from '../slice/focus.ts';
 import { leadsOfStacks } from '../slice/frames.ts';

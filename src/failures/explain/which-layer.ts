@@ -4,9 +4,9 @@ import type { CellRun } from '../../execution/cell-run.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import type { Cell } from '../../execution/plan.ts';
 import { type CellResult, runCells } from '../../execution/run-cells.ts';
-import type { LabEntry } from '../../labs/lab-test/lab-entry.ts';
 import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
 import type { Submission } from '../../submission/submission.ts';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 
 /** Number of seeds with which each layer is tried. A single run may pass with other code by chance. */
 const SEEDS = 2;

@@ -1,4 +1,4 @@
-import type { Evidence } from '../../labs/lab-test/evidence.ts';
+import type { Evidence } from '../../testkit/lab-test/evidence.ts';
 import type { Focus } from '../slice/focus.ts';
 import type { RuleName } from './rules.ts';
 

@@ -1,7 +1,7 @@
 import { known } from '../../base/assert.ts';
 import { groupBy } from '../../base/group-by.ts';
-import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
-import type { FailureValues } from '../../labs/lab-test/test-run.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
+import type { FailureValues } from '../../testkit/lab-test/test-run.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import { oncePerRun } from '../record/recorded-run.ts';

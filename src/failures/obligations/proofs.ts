@@ -1,4 +1,3 @@
-import { logIsTrimmed } from '../../labs/key-value/properties.ts';
 import * as job from '../../labs/mapreduce/properties.ts';
 import {
   commitNeedsMajority,
@@ -8,8 +7,9 @@ import {
   startContract,
 } from '../../labs/raft/properties.ts';
 import { replicasAgree } from '../../labs/rsm/properties.ts';
-import { applyOrder, stateMachineSafety, termStability } from '../../labs/servers/properties.ts';
-import { followsPaper } from '../../labs/servers/rules/statements.ts';
+import { logIsTrimmed } from '../../testkit/key-value/properties.ts';
+import { applyOrder, stateMachineSafety, termStability } from '../../testkit/servers/properties.ts';
+import { followsPaper } from '../../testkit/servers/rules/statements.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import type { Trail } from '../trail/trail.ts';
 import type { KeyEvent } from './key-event.ts';

@@ -2,7 +2,7 @@ import { groupsOf } from '../../base/group-by.ts';
 import { remembered } from '../../base/remembered.ts';
 import type { Change } from '../../harness/nodes/variables/changes.ts';
 import { MARK, OUTCOME, type Outcome, outcomeOf, siteOf } from '../../harness/nodes/variables/line-log.ts';
-import type { RecordedStep, RunRecord } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep, RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 import type { OwnCode, Statement } from './own-code.ts';
 import { VariableHistory } from './variable-history.ts';

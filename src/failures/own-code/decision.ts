@@ -1,6 +1,6 @@
 import type { Change } from '../../harness/nodes/variables/changes.ts';
 import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
-import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { type CodeOfRun, isCondition, type Ran } from './code-of-run.ts';
 import type { Statement } from './own-code.ts';
 

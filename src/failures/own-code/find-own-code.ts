@@ -1,6 +1,6 @@
 import { entryOf, MARK, OUTCOME, outcomeOf, siteOf } from '../../harness/nodes/variables/line-log.ts';
-import type { RecordedCode } from '../../labs/lab-test/observed-run/run-record.ts';
 import type { StackMap } from '../../submission/stack-map.ts';
+import type { RecordedCode } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { Program } from '../source/program.ts';
 import { GoStatements } from './go-statements.ts';
 import type { OwnCode } from './own-code.ts';

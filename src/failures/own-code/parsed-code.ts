@@ -1,5 +1,5 @@
 import { remembered } from '../../base/remembered.ts';
-import type { RecordedStep, RunRecord } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep, RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { Effect } from '../source/effects.ts';
 import type { Program } from '../source/program.ts';
 import { inputsOf, partsOf, type Stmt } from '../source/syntax.ts';

@@ -1,6 +1,6 @@
 import type { Change } from '../../harness/nodes/variables/changes.ts';
 import { showPath, showValue } from '../../harness/nodes/variables/value.ts';
-import type { RecordedStep, RunRecord } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep, RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { applyChange, asValue, noVariables, overlaps, type Variable, variableAt } from './variable.ts';
 
 /** A change in words. */

@@ -1,4 +1,4 @@
-import type { RecordedMessage, RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { describeLines, speaksMaelstrom } from './maelstrom-steps.ts';
 import { isLargeNumber } from './read-json.ts';
 import type { Json, RecordedRun } from './recorded-run.ts';

@@ -1,4 +1,4 @@
-import type { RecordedFault } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedFault } from '../../testkit/lab-test/observed-run/run-record.ts';
 
 export interface FaultLine {
   atMs: number;

@@ -1,4 +1,4 @@
-import type { RecordedStep, TextId } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep, TextId } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { RecordedRun } from './recorded-run.ts';
 import { oncePerRun } from './recorded-run.ts';
 

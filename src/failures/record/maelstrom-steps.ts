@@ -1,7 +1,7 @@
 import { firstNames } from '../../base/first-names.ts';
 import { type Message, parseMessage } from '../../labs/glomers/message.ts';
 import { formatBody, typeOf } from '../../labs/glomers/words.ts';
-import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { Json, RecordedRun } from './recorded-run.ts';
 
 const RECEIVERS_MAX = 3;

@@ -1,6 +1,6 @@
-import type { RecordedMessage } from '../../labs/lab-test/observed-run/run-record.ts';
-import { parseMessage } from '../../labs/servers/rules/parse-message.ts';
-import { type Answer, answerTo, type Call } from '../../labs/servers/rules/vocabulary.ts';
+import type { RecordedMessage } from '../../testkit/lab-test/observed-run/run-record.ts';
+import { parseMessage } from '../../testkit/servers/rules/parse-message.ts';
+import { type Answer, answerTo, type Call } from '../../testkit/servers/rules/vocabulary.ts';
 import { field } from './describe-step.ts';
 import { raftStepsOf } from './raft-steps.ts';
 import type { Json, RecordedRun } from './recorded-run.ts';

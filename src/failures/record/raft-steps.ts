@@ -1,6 +1,6 @@
-import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
-import { groupByNames, type Message, type Step } from '../../labs/servers/rules/step.ts';
-import { Vocabulary } from '../../labs/servers/rules/vocabulary.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
+import { groupByNames, type Message, type Step } from '../../testkit/servers/rules/step.ts';
+import { Vocabulary } from '../../testkit/servers/rules/vocabulary.ts';
 import type { RecordedRun } from './recorded-run.ts';
 import { oncePerRun } from './recorded-run.ts';
 

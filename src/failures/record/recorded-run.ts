@@ -1,6 +1,11 @@
 import { known } from '../../base/assert.ts';
-import { goMethod } from '../../labs/lab-test/go-names.ts';
-import type { RecordedMessage, RecordedStep, RunRecord, TextId } from '../../labs/lab-test/observed-run/run-record.ts';
+import { goMethod } from '../../testkit/lab-test/go-names.ts';
+import type {
+  RecordedMessage,
+  RecordedStep,
+  RunRecord,
+  TextId,
+} from '../../testkit/lab-test/observed-run/run-record.ts';
 import { type Json, readJson } from './read-json.ts';
 
 export type { Json };

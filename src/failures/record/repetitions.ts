@@ -1,4 +1,4 @@
-import type { RecordedMessage } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedMessage } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { field, nameOf } from './describe-step.ts';
 import type { RecordedRun } from './recorded-run.ts';
 

@@ -1,5 +1,5 @@
 import { groupBy } from '../../base/group-by.ts';
-import type { RecordedMessage } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedMessage } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { field, nameOf, showCommand } from './describe-step.ts';
 import { type Operation, operationsOf } from './operations.ts';
 import { numberIn } from './raft-calls.ts';

@@ -1,5 +1,5 @@
 import { groupBy } from '../../base/group-by.ts';
-import type { RecordedMessage, RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { field, shorten } from './describe-step.ts';
 import { type FileOperation, fileOperationsOf } from './file-operations.ts';
 import type { RecordedRun } from './recorded-run.ts';

@@ -1,4 +1,4 @@
-import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { field, operationIn } from './describe-step.ts';
 import type { Json, RecordedRun } from './recorded-run.ts';
 

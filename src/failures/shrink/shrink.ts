@@ -3,7 +3,7 @@ import { UNOMITTABLE } from '../../harness/faults/injector.ts';
 import { delaysMessages } from '../../harness/holds.ts';
 import type { Hold } from '../../harness/nodes/hold.ts';
 import { lossId, QUANTITIES, type Variation } from '../../harness/variation.ts';
-import { signatureOf } from '../../labs/lab-test/signature.ts';
+import { signatureOf } from '../../testkit/lab-test/signature.ts';
 
 /** Precision with which the search finds the end of the test, ms. */
 const END_PRECISION_MS = 5;

@@ -1,5 +1,5 @@
 import { power } from '../../base/portable-math.ts';
-import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { field as fieldOf } from '../record/describe-step.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import { RESULTS } from '../source/effects.ts';

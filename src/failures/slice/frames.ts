@@ -1,7 +1,7 @@
 import { power } from '../../base/portable-math.ts';
-import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
-import type { FailureValues } from '../../labs/lab-test/test-run.ts';
 import type { SourcePlace } from '../../submission/stack-map.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
+import type { FailureValues } from '../../testkit/lab-test/test-run.ts';
 import { type Expr, exprsOf, isOperation, operandsOf, type Stmt, subtreeOf } from '../source/syntax.ts';
 import { evaluate } from './evaluate.ts';
 import { holderOf, whyHeld, whyUnlocked } from './locks.ts';

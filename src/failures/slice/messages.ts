@@ -1,4 +1,4 @@
-import type { RecordedMessage } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedMessage } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { Call, Expr, Stmt } from '../source/syntax.ts';
 import type { Asked, Lead } from './question.ts';
 import { handlerOf, type Sources } from './sources.ts';

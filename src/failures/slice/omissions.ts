@@ -1,4 +1,4 @@
-import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 import { lastName } from '../source/syntax.ts';
 import type { Focus } from './focus.ts';

@@ -1,4 +1,4 @@
-import type { RecordedMessage } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedMessage } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { Write } from '../source/program.ts';
 import { accessOf, type Expr, inputsOf, isOperation, type Stmt } from '../source/syntax.ts';
 import type { Path } from './state.ts';

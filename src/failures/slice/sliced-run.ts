@@ -1,4 +1,4 @@
-import type { RecordedMessage, RunRecord } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedMessage, RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { RecordedRun } from '../record/recorded-run.ts';
 import { whyValue } from './data-dependences.ts';

@@ -1,5 +1,5 @@
 import { remembered } from '../../base/remembered.ts';
-import type { RecordedMessage } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedMessage } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { nameOf } from '../record/describe-step.ts';
 import type { Write } from '../source/program.ts';
 import { ANY_INDEX, accessOf, type Expr, type Func, isOperation, type Stmt } from '../source/syntax.ts';

@@ -1,6 +1,6 @@
 import { remembered } from '../../base/remembered.ts';
 import type { Change } from '../../harness/nodes/variables/changes.ts';
-import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { applyChange, noVariables, overlaps, type Variable, variableAt } from '../own-code/variable.ts';
 import { packageOf, type Write } from '../source/program.ts';
 import { accessOf, type Expr, receiverOf, type Stmt } from '../source/syntax.ts';

@@ -1,7 +1,7 @@
 import { groupBy } from '../../base/group-by.ts';
 import { remembered } from '../../base/remembered.ts';
 import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
-import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Program } from '../source/program.ts';

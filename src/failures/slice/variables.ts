@@ -1,4 +1,4 @@
-import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { Write } from '../source/program.ts';
 import { packageOf } from '../source/program.ts';
 import { accessOf, type Expr, partsOf, type Stmt } from '../source/syntax.ts';

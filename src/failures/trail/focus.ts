@@ -1,4 +1,4 @@
-import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import type { Difference } from '../own-code/variable-history.ts';

@@ -1,6 +1,6 @@
 import type { Change } from '../../harness/nodes/variables/changes.ts';
 import { segmentOf, showPath, showValue, type Value } from '../../harness/nodes/variables/value.ts';
-import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { applyChange, asValue, noVariables, overlaps, type Variable, variableAt } from '../own-code/variable.ts';
 import type { Difference } from '../own-code/variable-history.ts';

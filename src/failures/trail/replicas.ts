@@ -1,7 +1,7 @@
 import { groupBy } from '../../base/group-by.ts';
 import type { Change } from '../../harness/nodes/variables/changes.ts';
 import { showPath, showValue, UNREAD } from '../../harness/nodes/variables/value.ts';
-import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import {
   applyChange,

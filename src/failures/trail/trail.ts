@@ -1,7 +1,7 @@
 import { groupBy } from '../../base/group-by.ts';
-import type { TextId } from '../../labs/lab-test/observed-run/run-record.ts';
 import { key2shard as olderKey2shard } from '../../sdk/shardkv.ts';
 import { key2shard } from '../../sdk/shardkv1.ts';
+import type { TextId } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { Facts, ToldFailure } from '../obligations/obligation.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { overlaps } from '../own-code/variable.ts';

@@ -1,5 +1,5 @@
-import type { Evidence } from '../../labs/lab-test/evidence.ts';
-import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { Evidence } from '../../testkit/lab-test/evidence.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { showCall } from '../record/describe-step.ts';
 import { groupOf } from '../record/raft-calls.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';

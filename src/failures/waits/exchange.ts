@@ -1,6 +1,6 @@
 import { groupBy } from '../../base/group-by.ts';
 import { showNumber, showTimes } from '../../base/show-number.ts';
-import type { RecordedMessage, RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { cutMiddle, field, nameOf, shorten, showValue } from '../record/describe-step.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Criterion } from '../slice/focus.ts';

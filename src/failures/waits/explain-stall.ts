@@ -1,7 +1,7 @@
 import { groupBy } from '../../base/group-by.ts';
 import { showPath } from '../../harness/nodes/variables/value.ts';
-import type { RecordedStep } from '../../labs/lab-test/observed-run/run-record.ts';
-import { hasOwnPlace, type RunFailure } from '../../labs/lab-test/test-run.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
+import { hasOwnPlace, type RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { fieldsOf } from '../own-code/variable.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';

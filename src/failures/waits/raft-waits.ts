@@ -1,4 +1,4 @@
-import { termIn } from '../../labs/servers/rules/vocabulary.ts';
+import { termIn } from '../../testkit/servers/rules/vocabulary.ts';
 import { lacksSnapshot } from '../obligations/progress/replication.ts';
 import { field } from '../record/describe-step.ts';
 import { entriesField } from '../record/raft-calls.ts';

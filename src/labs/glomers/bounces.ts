@@ -1,7 +1,7 @@
 import type { Rpc } from '../../harness/network/rpc.ts';
 import type { World } from '../../harness/world.ts';
-import { evidence } from '../lab-test/evidence.ts';
-import { PropertyViolated } from '../lab-test/failure.ts';
+import { evidence } from '../../testkit/lab-test/evidence.ts';
+import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import type { Message } from './message.ts';
 import { wellFormed } from './properties.ts';
 import { formatBody, typeOf } from './words.ts';

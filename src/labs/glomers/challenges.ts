@@ -1,4 +1,4 @@
-import type { LabTest } from '../lab-test/lab-test.ts';
+import type { LabTest } from '../../testkit/lab-test/lab-test.ts';
 import { defineWorkloadTest, entryFor, type WorkloadTest } from './define-test.ts';
 import type { Flags } from './flags.ts';
 import { TARGETS } from './targets.ts';

@@ -1,6 +1,6 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
-import { within } from '../lab-test/within.ts';
+import { within } from '../../testkit/lab-test/within.ts';
 import type { Exchange } from './exchange.ts';
 import { type Body, DEFINITE_ERRORS } from './message.ts';
 import { expectForm, type ReplyForms } from './reply-form.ts';

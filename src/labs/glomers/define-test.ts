@@ -1,9 +1,9 @@
 import { FaultInjector } from '../../harness/faults/injector.ts';
 import type { World } from '../../harness/world.ts';
-import { background } from '../lab-test/background.ts';
-import { defineTest } from '../lab-test/define-test.ts';
-import type { LabEntry } from '../lab-test/lab-entry.ts';
-import type { LabTest, PreparedTest, TestFacts } from '../lab-test/lab-test.ts';
+import { background } from '../../testkit/lab-test/background.ts';
+import { defineTest } from '../../testkit/lab-test/define-test.ts';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
+import type { LabTest, PreparedTest, TestFacts } from '../../testkit/lab-test/lab-test.ts';
 import { Client } from './client.ts';
 import { expectAnswers, expectEachTypeAnswered } from './expect-answers.ts';
 import type { Flags } from './flags.ts';

@@ -1,5 +1,5 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { type Evidence, evidence } from '../lab-test/evidence.ts';
+import { type Evidence, evidence } from '../../testkit/lab-test/evidence.ts';
 import type { Body } from './message.ts';
 import { formatBody } from './words.ts';
 

@@ -1,5 +1,5 @@
 import { showNumber } from '../../base/show-number.ts';
-import { PropertyViolated } from '../lab-test/failure.ts';
+import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { type Exchange, shown } from './exchange.ts';
 import { ERROR } from './message.ts';
 import { answersRequests } from './properties.ts';

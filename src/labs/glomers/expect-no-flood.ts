@@ -1,6 +1,6 @@
 import { showNumber } from '../../base/show-number.ts';
-import { evidence } from '../lab-test/evidence.ts';
-import { PropertyViolated } from '../lab-test/failure.ts';
+import { evidence } from '../../testkit/lab-test/evidence.ts';
+import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { efficientBroadcast } from './properties.ts';
 import { FEWER_MESSAGES, formatCost, type Targets } from './targets.ts';
 import { formatTime } from './words.ts';

@@ -1,5 +1,5 @@
 import { shownLine } from '../../base/shown-text.ts';
-import type { FailureDetails } from '../lab-test/failure.ts';
+import type { FailureDetails } from '../../testkit/lab-test/failure.ts';
 import { isInteger, type Message, messageOf, parseLine } from './message.ts';
 import { formatValue } from './words.ts';
 

@@ -1,4 +1,4 @@
-import { PropertyViolated } from '../lab-test/failure.ts';
+import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { type Exchange, shown } from './exchange.ts';
 import { type Body, ENVELOPE, isInteger } from './message.ts';
 import { wellFormed } from './properties.ts';

@@ -1,6 +1,6 @@
 import { showNumber } from '../../base/show-number.ts';
-import type { Evidence } from '../lab-test/evidence.ts';
-import { PropertyViolated } from '../lab-test/failure.ts';
+import type { Evidence } from '../../testkit/lab-test/evidence.ts';
+import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { efficientBroadcast } from './properties.ts';
 import { formatTime } from './words.ts';
 

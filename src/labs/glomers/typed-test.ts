@@ -1,6 +1,6 @@
 import { LabsError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
-import type { LabTest } from '../lab-test/lab-test.ts';
+import type { LabTest } from '../../testkit/lab-test/lab-test.ts';
 import { defineWorkloadTest, entryFor } from './define-test.ts';
 import { FLAGS, type Flags } from './flags.ts';
 import { namesOf, parseChoice } from './settings.ts';

@@ -1,5 +1,5 @@
 import type { RandomStream } from '../../base/random.ts';
-import type { Property } from '../lab-test/failure.ts';
+import type { Property } from '../../testkit/lab-test/failure.ts';
 import type { Client, ClientScene } from './client.ts';
 import type { Body } from './message.ts';
 import type { ReplyForms } from './reply-form.ts';

@@ -1,8 +1,8 @@
 import { KvHistory, type KvInput } from '../../checker/kv-history.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
-import type { OperationEvents } from '../key-value/kv-evidence.ts';
-import { OneServer } from '../key-value/one-server.ts';
+import type { OperationEvents } from '../../testkit/key-value/kv-evidence.ts';
+import { OneServer } from '../../testkit/key-value/one-server.ts';
 import { expectAppendsLinearizable } from './expect-linearizable.ts';
 import { oneAtATime } from './properties.ts';
 

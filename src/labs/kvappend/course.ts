@@ -1,4 +1,4 @@
-import { type Scenario, type TestDefinition, TestList } from '../lab-test/verbs.ts';
+import { type Scenario, type TestDefinition, TestList } from '../../testkit/verbs.ts';
 import type { AppendClerk, KvappendCluster } from './cluster.ts';
 import { KVAPPEND, type KvappendScenario } from './lab.ts';
 import { crowdOfReaders, crowdOfWriters, expectGrowth, kilobytes, type MemoryWork, SMALL_BYTES } from './memory.ts';

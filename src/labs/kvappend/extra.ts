@@ -1,4 +1,4 @@
-import { ODD_TEXTS, TestList } from '../lab-test/verbs.ts';
+import { ODD_TEXTS, TestList } from '../../testkit/verbs.ts';
 import { KVAPPEND } from './lab.ts';
 import { oneAtATime } from './properties.ts';
 

@@ -1,4 +1,4 @@
-import { oneServerLab, type StoreScenario } from '../key-value/labs.ts';
+import { oneServerLab, type StoreScenario } from '../../testkit/key-value/labs.ts';
 import { KvappendCluster } from './cluster.ts';
 import { KVAPPEND_ENTRY } from './entry.ts';
 

@@ -1,12 +1,12 @@
 import type { KvOutput } from 'porcupine-ts';
 import type { KvInput } from '../../checker/kv-history.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { expectLinearizable } from '../key-value/expect-linearizable.ts';
-import { type ClerkRecords, KvClerk } from '../key-value/kv-clerk.ts';
-import { linearizability } from '../key-value/properties.ts';
-import { ServiceGroup } from '../key-value/service-group.ts';
-import type { FailureDetails } from '../lab-test/failure.ts';
-import { within } from '../lab-test/within.ts';
+import { expectLinearizable } from '../../testkit/key-value/expect-linearizable.ts';
+import { type ClerkRecords, KvClerk } from '../../testkit/key-value/kv-clerk.ts';
+import { linearizability } from '../../testkit/key-value/properties.ts';
+import { ServiceGroup } from '../../testkit/key-value/service-group.ts';
+import type { FailureDetails } from '../../testkit/lab-test/failure.ts';
+import { within } from '../../testkit/lab-test/within.ts';
 
 const READ_AGAIN_MS = 10_000;
 

@@ -1,5 +1,5 @@
-import { durableWrites, exactlyOnce, linearizability } from '../key-value/properties.ts';
-import { type FailureDetails, type Property, PropertyViolated } from '../lab-test/failure.ts';
+import { durableWrites, exactlyOnce, linearizability } from '../../testkit/key-value/properties.ts';
+import { type FailureDetails, type Property, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 
 /**
  * Checks a value to which several clients have appended texts, each client one after the other.

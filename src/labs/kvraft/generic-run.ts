@@ -1,7 +1,7 @@
-import { Burst } from '../key-value/burst.ts';
-import { type BurstSize, keepBusy } from '../key-value/keep-busy.ts';
-import { ELECTION_MS } from '../key-value/service-group.ts';
-import { expectSizes } from '../key-value/sizes.ts';
+import { Burst } from '../../testkit/key-value/burst.ts';
+import { type BurstSize, keepBusy } from '../../testkit/key-value/keep-busy.ts';
+import { ELECTION_MS } from '../../testkit/key-value/service-group.ts';
+import { expectSizes } from '../../testkit/key-value/sizes.ts';
 import type { KvCluster } from './cluster.ts';
 import { WorkloadClient } from './workload-client.ts';
 

@@ -1,4 +1,4 @@
-import { type ServiceScenario, serviceLab } from '../key-value/labs.ts';
+import { type ServiceScenario, serviceLab } from '../../testkit/key-value/labs.ts';
 import { KvCluster } from './cluster.ts';
 import { KVRAFT_ENTRY } from './entry.ts';
 

@@ -1,6 +1,6 @@
 import { known } from '../../base/assert.ts';
-import { ODD_TEXTS } from '../key-value/everyday-texts.ts';
-import type { KvClerk } from '../key-value/kv-clerk.ts';
+import { ODD_TEXTS } from '../../testkit/key-value/everyday-texts.ts';
+import type { KvClerk } from '../../testkit/key-value/kv-clerk.ts';
 import type { KvCluster } from './cluster.ts';
 
 /** Writes every odd text once as a key and once as a value. A key that nobody has written is empty. */

@@ -1,6 +1,6 @@
-import type { KvClerk } from '../key-value/kv-clerk.ts';
-import { type ServiceLab, serviceSearch } from '../search/services/service-search.ts';
-import { appendWorkload } from '../search/services/workloads.ts';
+import type { KvClerk } from '../../testkit/key-value/kv-clerk.ts';
+import { type ServiceLab, serviceSearch } from '../../testkit/search/services/service-search.ts';
+import { appendWorkload } from '../../testkit/search/services/workloads.ts';
 import { KvCluster } from './cluster.ts';
 import { KVRAFT_ENTRY } from './entry.ts';
 

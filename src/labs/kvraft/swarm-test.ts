@@ -1,12 +1,12 @@
 import { drawsHolds } from '../../harness/holds.ts';
-import { Burst } from '../key-value/burst.ts';
-import { linearizability } from '../key-value/properties.ts';
-import { ELECTION_MS } from '../key-value/service-group.ts';
-import { variedClients } from '../key-value/varied-clients.ts';
-import { background } from '../lab-test/background.ts';
-import type { TestDefinition } from '../lab-test/define-test.ts';
-import { requireMinimum } from '../lab-test/require-minimum.ts';
-import { Swarm } from '../servers/swarm.ts';
+import { Burst } from '../../testkit/key-value/burst.ts';
+import { linearizability } from '../../testkit/key-value/properties.ts';
+import { ELECTION_MS } from '../../testkit/key-value/service-group.ts';
+import { variedClients } from '../../testkit/key-value/varied-clients.ts';
+import { background } from '../../testkit/lab-test/background.ts';
+import type { TestDefinition } from '../../testkit/lab-test/define-test.ts';
+import { requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
+import { Swarm } from '../../testkit/servers/swarm.ts';
 import type { KvScenario } from './lab.ts';
 import { WorkloadClient } from './workload-client.ts';
 

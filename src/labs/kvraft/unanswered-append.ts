@@ -1,7 +1,7 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import type { KvClerk } from '../key-value/kv-clerk.ts';
-import { progress } from '../key-value/properties.ts';
-import { deafen } from '../servers/lose-answers.ts';
+import type { KvClerk } from '../../testkit/key-value/kv-clerk.ts';
+import { progress } from '../../testkit/key-value/properties.ts';
+import { deafen } from '../../testkit/servers/lose-answers.ts';
 import type { KvCluster } from './cluster.ts';
 
 const FILLERS = 45;

@@ -1,6 +1,6 @@
 import type { RandomStream } from '../../base/random.ts';
-import type { Burst } from '../key-value/burst.ts';
-import type { KvClerk } from '../key-value/kv-clerk.ts';
+import type { Burst } from '../../testkit/key-value/burst.ts';
+import type { KvClerk } from '../../testkit/key-value/kv-clerk.ts';
 
 export interface WorkloadOptions {
   /** Do clients choose among as many keys as there are clients? Otherwise each client has a key of its own. */

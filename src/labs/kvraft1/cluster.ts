@@ -1,8 +1,8 @@
 import type { PutAnswer, VersionedKvInput, VersionedKvOutput, VersionedValue } from 'porcupine-ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { ServiceGroup, type ServiceRecords } from '../key-value/service-group.ts';
-import { expectVersionsLinearizable } from '../key-value/versioned/expect-linearizable.ts';
-import { VersionedClerk } from '../key-value/versioned/versioned-clerk.ts';
+import { ServiceGroup, type ServiceRecords } from '../../testkit/key-value/service-group.ts';
+import { expectVersionsLinearizable } from '../../testkit/key-value/versioned/expect-linearizable.ts';
+import { VersionedClerk } from '../../testkit/key-value/versioned/versioned-clerk.ts';
 
 /** A group of key/value servers with versions, and their clerks (Go: `kvraft1/test.go`). */
 export class Kvraft1Cluster extends ServiceGroup<VersionedClerk, VersionedKvInput, VersionedKvOutput> {

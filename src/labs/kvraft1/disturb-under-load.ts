@@ -1,11 +1,11 @@
-import { Burst } from '../key-value/burst.ts';
-import type { GenericOptions } from '../key-value/generic-definition.ts';
-import { type BurstSize, keepBusy, splitAtRandom } from '../key-value/keep-busy.ts';
-import { ELECTION_MS } from '../key-value/service-group.ts';
-import { expectSizes } from '../key-value/sizes.ts';
-import { putNext } from '../key-value/versioned/put-next.ts';
-import type { VersionedClerk } from '../key-value/versioned/versioned-clerk.ts';
-import { background } from '../lab-test/background.ts';
+import { Burst } from '../../testkit/key-value/burst.ts';
+import type { GenericOptions } from '../../testkit/key-value/generic-definition.ts';
+import { type BurstSize, keepBusy, splitAtRandom } from '../../testkit/key-value/keep-busy.ts';
+import { ELECTION_MS } from '../../testkit/key-value/service-group.ts';
+import { expectSizes } from '../../testkit/key-value/sizes.ts';
+import { putNext } from '../../testkit/key-value/versioned/put-next.ts';
+import type { VersionedClerk } from '../../testkit/key-value/versioned/versioned-clerk.ts';
+import { background } from '../../testkit/lab-test/background.ts';
 import type { Kvraft1Cluster } from './cluster.ts';
 
 export interface GenericTestOptions extends GenericOptions {

@@ -1,5 +1,5 @@
-import { type ServiceScenario, serviceLab } from '../key-value/labs.ts';
-import { withFurtherChecks } from '../lab-test/checks.ts';
+import { type ServiceScenario, serviceLab } from '../../testkit/key-value/labs.ts';
+import { withFurtherChecks } from '../../testkit/lab-test/checks.ts';
 import { Kvraft1Cluster } from './cluster.ts';
 import { KVRAFT1_ENTRY } from './entry.ts';
 

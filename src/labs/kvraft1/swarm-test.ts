@@ -1,10 +1,10 @@
-import { linearizability } from '../key-value/properties.ts';
-import { variedClients } from '../key-value/varied-clients.ts';
-import { workUntil } from '../key-value/versioned/work-until.ts';
-import { background } from '../lab-test/background.ts';
-import type { TestDefinition } from '../lab-test/define-test.ts';
-import { requireMinimum } from '../lab-test/require-minimum.ts';
-import { Swarm } from '../servers/swarm.ts';
+import { linearizability } from '../../testkit/key-value/properties.ts';
+import { variedClients } from '../../testkit/key-value/varied-clients.ts';
+import { workUntil } from '../../testkit/key-value/versioned/work-until.ts';
+import { background } from '../../testkit/lab-test/background.ts';
+import type { TestDefinition } from '../../testkit/lab-test/define-test.ts';
+import { requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
+import { Swarm } from '../../testkit/servers/swarm.ts';
 import type { Kvraft1Scenario } from './lab.ts';
 
 const SERVERS = 5;

@@ -1,8 +1,8 @@
 import { KvHistory } from '../../checker/kv-history.ts';
 import type { World } from '../../harness/world.ts';
-import { OneServer } from '../key-value/one-server.ts';
-import { expectVersionsLinearizable } from '../key-value/versioned/expect-linearizable.ts';
-import { VersionedClerk, type VersionedHistory } from '../key-value/versioned/versioned-clerk.ts';
+import { OneServer } from '../../testkit/key-value/one-server.ts';
+import { expectVersionsLinearizable } from '../../testkit/key-value/versioned/expect-linearizable.ts';
+import { VersionedClerk, type VersionedHistory } from '../../testkit/key-value/versioned/versioned-clerk.ts';
 
 /** The one server, and its clients (Go: `kvsrv1/test.go`). */
 export class KvsrvCluster extends OneServer {

@@ -1,5 +1,5 @@
-import { oneServerLab } from '../key-value/labs.ts';
-import { withFurtherChecks } from '../lab-test/checks.ts';
+import { oneServerLab } from '../../testkit/key-value/labs.ts';
+import { withFurtherChecks } from '../../testkit/lab-test/checks.ts';
 import { KvsrvCluster } from './cluster.ts';
 import { KVSRV_ENTRY } from './entry.ts';
 

@@ -1,4 +1,4 @@
-import { everyCallReturns } from '../key-value/one-server.ts';
+import { everyCallReturns } from '../../testkit/key-value/one-server.ts';
 import type { KvsrvCluster } from './cluster.ts';
 import { memoryless } from './properties.ts';
 

@@ -1,6 +1,6 @@
 import { known } from '../../base/assert.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { within } from '../lab-test/within.ts';
+import { within } from '../../testkit/lab-test/within.ts';
 import { JOB_MS, type MapReduceCluster } from './cluster.ts';
 import { cleanOutput, exitWhenFinished, jobCompletion, processesExit, sequentialEquivalence } from './properties.ts';
 

@@ -1,4 +1,4 @@
-import { beyondCourse, known, scenario, TestList } from '../lab-test/verbs.ts';
+import { beyondCourse, known, scenario, TestList } from '../../testkit/verbs.ts';
 import type { MapReduceCluster } from './cluster.ts';
 import { MAPREDUCE, MAPREDUCE_COURSE } from './lab.ts';
 import { expectParallelMaps, expectParallelReduces } from './parallelism.ts';

@@ -1,9 +1,9 @@
 import type { World } from '../../harness/world.ts';
 import type { ApplicationName } from '../../sdk/programs/applications/registry.ts';
-import type { Lab } from '../lab-test/define-test.ts';
-import { PropertyViolated } from '../lab-test/failure.ts';
-import type { PreparedTest } from '../lab-test/lab-test.ts';
-import { type FaultCounts, faultMinimums, requireMinimum } from '../lab-test/require-minimum.ts';
+import type { Lab } from '../../testkit/lab-test/define-test.ts';
+import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import type { PreparedTest } from '../../testkit/lab-test/lab-test.ts';
+import { type FaultCounts, faultMinimums, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
 import { JOB_MS, type JobOptions, MapReduceCluster } from './cluster.ts';
 import { CourseTester } from './course-tester.ts';
 import { MAPREDUCE_ENTRY } from './entry.ts';

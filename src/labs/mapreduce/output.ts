@@ -1,6 +1,6 @@
 import type { SharedFiles } from '../../harness/storage/shared-files.ts';
-import type { Evidence } from '../lab-test/evidence.ts';
-import { type Property, PropertyViolated } from '../lab-test/failure.ts';
+import type { Evidence } from '../../testkit/lab-test/evidence.ts';
+import { type Property, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { oneReducePerKey } from './properties.ts';
 
 /**

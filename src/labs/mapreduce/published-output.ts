@@ -3,8 +3,8 @@ import type { Observer } from '../../harness/observer.ts';
 import { type FileRequest, parseFileOperation } from '../../harness/storage/file-operation.ts';
 import type { SharedFiles } from '../../harness/storage/shared-files.ts';
 import type { World } from '../../harness/world.ts';
-import { evidence } from '../lab-test/evidence.ts';
-import { PropertyViolated } from '../lab-test/failure.ts';
+import { evidence } from '../../testkit/lab-test/evidence.ts';
+import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { isOutputName, sortedLinesOf } from './output.ts';
 import { stableOutput } from './properties.ts';
 

@@ -5,9 +5,9 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import type { World } from '../../harness/world.ts';
 import type { TaskKind } from '../../sdk/programs/worker.ts';
-import { beyondCourse } from '../lab-test/checks.ts';
-import { type Evidence, evidence } from '../lab-test/evidence.ts';
-import { PropertyViolated } from '../lab-test/failure.ts';
+import { beyondCourse } from '../../testkit/lab-test/checks.ts';
+import { type Evidence, evidence } from '../../testkit/lab-test/evidence.ts';
+import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { reduceAfterMaps, runOnce } from './properties.ts';
 
 /** The lab's time for a task. The coordinator reassigns it after that. */

@@ -1,5 +1,5 @@
-import { evidence, type Sighting } from '../lab-test/evidence.ts';
-import type { FailureDetails } from '../lab-test/failure.ts';
+import { evidence, type Sighting } from '../../testkit/lab-test/evidence.ts';
+import type { FailureDetails } from '../../testkit/lab-test/failure.ts';
 import type { CommandLog } from './command-log.ts';
 
 /** The index that `start()` returned for a command, and the step in which it did. */

@@ -1,8 +1,8 @@
 import { drawsHolds } from '../../harness/holds.ts';
-import type { TestDefinition } from '../lab-test/define-test.ts';
-import type { Property } from '../lab-test/failure.ts';
-import { requireMinimum } from '../lab-test/require-minimum.ts';
-import { Swarm } from '../servers/swarm.ts';
+import type { TestDefinition } from '../../testkit/lab-test/define-test.ts';
+import type { Property } from '../../testkit/lab-test/failure.ts';
+import { requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
+import { Swarm } from '../../testkit/servers/swarm.ts';
 import type { RaftCluster } from './cluster.ts';
 import { variedAbsences } from './endings/varied-absences.ts';
 import type { RaftScenario } from './lab.ts';

@@ -1,7 +1,7 @@
 // Replay tokens and run folders of released versions play these scenarios. Nothing in this folder is ever changed, except
 // that a test is copied here before it changes (docs/internals/add-a-lab-test.md).
-import { withReleases } from '../lab-test/edition.ts';
-import type { LabTest } from '../lab-test/lab-test.ts';
+import { withReleases } from '../../testkit/lab-test/edition.ts';
+import type { LabTest } from '../../testkit/lab-test/lab-test.ts';
 import { tests as anyFaults } from './any-faults.ts';
 import { tests as edition1 } from './edition-1.ts';
 import { tests as kvappend } from './kvappend.ts';

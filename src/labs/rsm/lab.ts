@@ -1,9 +1,9 @@
-import { withFurtherChecks } from '../lab-test/checks.ts';
-import type { Lab, Scenario } from '../lab-test/define-test.ts';
-import type { Ending } from '../lab-test/ending.ts';
-import { type FaultCounts, faultMinimums, requireMinimum } from '../lab-test/require-minimum.ts';
-import { lagOf } from '../servers/lag.ts';
-import { askWithoutMinorities } from '../servers/without-minorities.ts';
+import { withFurtherChecks } from '../../testkit/lab-test/checks.ts';
+import type { Lab, Scenario } from '../../testkit/lab-test/define-test.ts';
+import type { Ending } from '../../testkit/lab-test/ending.ts';
+import { type FaultCounts, faultMinimums, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
+import { lagOf } from '../../testkit/servers/lag.ts';
+import { askWithoutMinorities } from '../../testkit/servers/without-minorities.ts';
 import { RsmCluster } from './cluster.ts';
 import { RSM_ENTRY } from './entry.ts';
 

@@ -1,5 +1,5 @@
-import { durableWrites } from '../key-value/properties.ts';
-import { PropertyViolated } from '../lab-test/failure.ts';
+import { durableWrites } from '../../testkit/key-value/properties.ts';
+import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { ownResult } from './properties.ts';
 
 /** A request to add one that returned the sum. Calls and returns have numbers in the order in which they took place. */

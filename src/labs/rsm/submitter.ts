@@ -1,8 +1,8 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { CounterRequest } from '../../sdk/programs/rsm.ts';
-import { PropertyViolated } from '../lab-test/failure.ts';
-import { awaitAnswer } from '../servers/await-answer.ts';
-import { submissionsReturn } from '../servers/properties.ts';
+import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { awaitAnswer } from '../../testkit/servers/await-answer.ts';
+import { submissionsReturn } from '../../testkit/servers/properties.ts';
 import type { RsmCluster } from './cluster.ts';
 import { ownResult, replicasAgree } from './properties.ts';
 

@@ -1,6 +1,6 @@
 import { known } from '../../base/assert.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
-import { PropertyViolated } from '../lab-test/failure.ts';
+import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { expectGroups, expectLeastMoves, expectNewConfig, expectRebalanced, expectSame } from './config-checks.ts';
 import { configText, type Groups, gidsOf } from './config-rules.ts';
 import type { CtrlerClerk } from './ctrler-clerk.ts';

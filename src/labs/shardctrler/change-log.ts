@@ -1,7 +1,7 @@
 import { known } from '../../base/assert.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
-import type { Evidence } from '../lab-test/evidence.ts';
-import { PropertyViolated } from '../lab-test/failure.ts';
+import type { Evidence } from '../../testkit/lab-test/evidence.ts';
+import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { expectGroups, expectLeastMoves, expectRebalanced } from './config-checks.ts';
 import { configText, type Groups, gidsOf, groupsText, movedShards } from './config-rules.ts';
 import { exactlyOnce, exactPlacement, freshQueries, immutableHistory, membership, queryBeyond } from './properties.ts';

@@ -2,11 +2,11 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { ShardCtrlerOptions } from '../../sdk/programs/shardctrler.ts';
 import type { ShardCtrlerClerkOptions } from '../../sdk/programs/shardctrler-clerk.ts';
-import { observingBeyondCourse } from '../lab-test/checks.ts';
-import { AnswerLog } from '../servers/answer-log.ts';
-import { type Cluster, idsOf } from '../servers/cluster.ts';
-import { CommitCheck } from '../servers/commit-check.ts';
-import { ServerGroup } from '../servers/server-group.ts';
+import { observingBeyondCourse } from '../../testkit/lab-test/checks.ts';
+import { AnswerLog } from '../../testkit/servers/answer-log.ts';
+import { type Cluster, idsOf } from '../../testkit/servers/cluster.ts';
+import { CommitCheck } from '../../testkit/servers/commit-check.ts';
+import { ServerGroup } from '../../testkit/servers/server-group.ts';
 import { CtrlerClerk } from './ctrler-clerk.ts';
 
 /** The controller's servers and as many clerks as a test wants. */

@@ -1,5 +1,5 @@
 import type { Config } from '../../sdk/shardctrler.ts';
-import { type Property, PropertyViolated } from '../lab-test/failure.ts';
+import { type Property, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import {
   configText,
   type Groups,

@@ -1,5 +1,5 @@
 import type { Config } from '../../sdk/shardctrler.ts';
-import { PropertyViolated } from '../lab-test/failure.ts';
+import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { configText } from './config-rules.ts';
 import { replicaAgreement } from './properties.ts';
 

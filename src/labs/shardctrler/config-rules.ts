@@ -1,5 +1,5 @@
 import { type Config, SHARDS } from '../../sdk/shardctrler.ts';
-import { isWhole } from '../lab-test/is-whole.ts';
+import { isWhole } from '../../testkit/lab-test/is-whole.ts';
 
 export type Groups = Config['groups'];
 

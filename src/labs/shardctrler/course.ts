@@ -1,5 +1,5 @@
 import { SHARDS } from '../../sdk/shardctrler.ts';
-import { leaderElection, type SimNode, TestList } from '../lab-test/verbs.ts';
+import { leaderElection, type SimNode, TestList } from '../../testkit/verbs.ts';
 import type { Groups } from './config-rules.ts';
 import { SHARDCTRLER_COURSE } from './lab.ts';
 import { testBasicUpTo } from './originals/test-basic.ts';

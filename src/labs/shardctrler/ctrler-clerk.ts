@@ -2,11 +2,11 @@ import { NodeError } from '../../harness/nodes/node-error.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
-import { type Evidence, evidence } from '../lab-test/evidence.ts';
-import { PropertyViolated } from '../lab-test/failure.ts';
-import type { AnswerLog } from '../servers/answer-log.ts';
-import { awaitAnswer } from '../servers/await-answer.ts';
-import type { CommitCheck } from '../servers/commit-check.ts';
+import { type Evidence, evidence } from '../../testkit/lab-test/evidence.ts';
+import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import type { AnswerLog } from '../../testkit/servers/answer-log.ts';
+import { awaitAnswer } from '../../testkit/servers/await-answer.ts';
+import type { CommitCheck } from '../../testkit/servers/commit-check.ts';
 import { type Groups, parseConfig, withoutFormerOwners } from './config-rules.ts';
 import { administration } from './properties.ts';
 

@@ -1,11 +1,11 @@
 import type { World } from '../../harness/world.ts';
-import { beyondCourse } from '../lab-test/checks.ts';
-import type { Lab, Scenario } from '../lab-test/define-test.ts';
-import type { Ending } from '../lab-test/ending.ts';
-import type { PreparedTest } from '../lab-test/lab-test.ts';
-import { type FaultCounts, faultMinimums, requireMinimum } from '../lab-test/require-minimum.ts';
-import { lagOf } from '../servers/lag.ts';
-import { askWithoutMinorities } from '../servers/without-minorities.ts';
+import { beyondCourse } from '../../testkit/lab-test/checks.ts';
+import type { Lab, Scenario } from '../../testkit/lab-test/define-test.ts';
+import type { Ending } from '../../testkit/lab-test/ending.ts';
+import type { PreparedTest } from '../../testkit/lab-test/lab-test.ts';
+import { type FaultCounts, faultMinimums, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
+import { lagOf } from '../../testkit/servers/lag.ts';
+import { askWithoutMinorities } from '../../testkit/servers/without-minorities.ts';
 import { Admin } from './admin.ts';
 import { CtrlerCluster } from './cluster.ts';
 import { expectGroups } from './config-checks.ts';

@@ -1,4 +1,4 @@
-import type { Property } from '../lab-test/failure.ts';
+import type { Property } from '../../testkit/lab-test/failure.ts';
 
 export const administration: Property = {
   name: 'administration',

@@ -1,5 +1,5 @@
-import type { KvClerk } from '../key-value/kv-clerk.ts';
-import { background } from '../lab-test/background.ts';
+import type { KvClerk } from '../../testkit/key-value/kv-clerk.ts';
+import { background } from '../../testkit/lab-test/background.ts';
 import type { ShardKvCluster } from './cluster.ts';
 
 /** One operation of a client; `n` counts them. */

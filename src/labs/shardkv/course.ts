@@ -7,7 +7,7 @@ import {
   type ServerGroup,
   TestList,
   within,
-} from '../lab-test/verbs.ts';
+} from '../../testkit/verbs.ts';
 import { appendToOwnKey, ClientLoad } from './client-load.ts';
 import type { ShardKvCluster } from './cluster.ts';
 import { KnownKeys } from './known-keys.ts';

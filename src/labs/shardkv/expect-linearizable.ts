@@ -1,8 +1,8 @@
 import type { KvOperation } from '../../checker/kv-history.ts';
-import { expectLinearizable as expectKvLinearizable } from '../key-value/expect-linearizable.ts';
-import { durableWrites, exactlyOnce, freshReads } from '../key-value/properties.ts';
-import { type Property, withCauses } from '../lab-test/failure.ts';
-import type { AppliedLog } from '../servers/applied-log.ts';
+import { expectLinearizable as expectKvLinearizable } from '../../testkit/key-value/expect-linearizable.ts';
+import { durableWrites, exactlyOnce, freshReads } from '../../testkit/key-value/properties.ts';
+import { type Property, withCauses } from '../../testkit/lab-test/failure.ts';
+import type { AppliedLog } from '../../testkit/servers/applied-log.ts';
 
 /** The usual causes where groups disagree, and not replicas. */
 const CAUSES = new Map<Property, string>([

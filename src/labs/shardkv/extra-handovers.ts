@@ -10,7 +10,7 @@ import {
   linearizability,
   TestList,
   within,
-} from '../lab-test/verbs.ts';
+} from '../../testkit/verbs.ts';
 import { appendToOwnKey, ClientLoad } from './client-load.ts';
 import { GIDS, type Gid } from './cluster.ts';
 import { KnownKeys } from './known-keys.ts';

@@ -1,7 +1,7 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { key2shard } from '../../sdk/shardkv.ts';
-import type { KvClerk } from '../key-value/kv-clerk.ts';
-import type { Property } from '../lab-test/failure.ts';
+import type { KvClerk } from '../../testkit/key-value/kv-clerk.ts';
+import type { Property } from '../../testkit/lab-test/failure.ts';
 import type { ShardKvCluster } from './cluster.ts';
 import { shardProgress } from './properties.ts';
 

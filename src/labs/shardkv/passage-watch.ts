@@ -1,7 +1,7 @@
 import type { Rpc } from '../../harness/network/rpc.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
-import type { ServerGroup } from '../servers/server-group.ts';
+import type { ServerGroup } from '../../testkit/servers/server-group.ts';
 
 /** The driver's action at a passage. It may cut links, and stop servers of the sending group, but not of the other. */
 type Act = () => void;

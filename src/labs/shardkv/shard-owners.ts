@@ -3,7 +3,7 @@ import type { Rpc } from '../../harness/network/rpc.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import { key2shard } from '../../sdk/shardkv.ts';
-import { PropertyViolated } from '../lab-test/failure.ts';
+import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { shardsAreSpread } from './properties.ts';
 
 /** The activity of a clerk since its last operation returned. */

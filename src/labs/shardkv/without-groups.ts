@@ -1,4 +1,4 @@
-import type { Ending } from '../lab-test/ending.ts';
+import type { Ending } from '../../testkit/lab-test/ending.ts';
 import { GIDS, type Gid, type ShardKvCluster } from './cluster.ts';
 import { KnownKeys } from './known-keys.ts';
 

@@ -1,10 +1,10 @@
 import { known } from '../../base/assert.ts';
 import type { Rpc } from '../../harness/network/rpc.ts';
 import { key2shard, type ShardConfig } from '../../sdk/shardkv1.ts';
-import { EVERYDAY_TEXTS } from '../key-value/everyday-texts.ts';
-import { background } from '../lab-test/background.ts';
-import type { Ending } from '../lab-test/ending.ts';
-import type { ServerGroup } from '../servers/server-group.ts';
+import { EVERYDAY_TEXTS } from '../../testkit/key-value/everyday-texts.ts';
+import { background } from '../../testkit/lab-test/background.ts';
+import type { Ending } from '../../testkit/lab-test/ending.ts';
+import type { ServerGroup } from '../../testkit/servers/server-group.ts';
 import type { Shardkv1Cluster } from './cluster.ts';
 import type { Controller } from './controller.ts';
 

@@ -1,9 +1,9 @@
-import { readWithoutMinorities } from '../key-value/read-without-minorities.ts';
-import { withFurtherChecks } from '../lab-test/checks.ts';
-import type { Lab, Scenario } from '../lab-test/define-test.ts';
-import type { Ending } from '../lab-test/ending.ts';
-import { type FaultCounts, faultMinimums, requireMinimum } from '../lab-test/require-minimum.ts';
-import { lagOfGroups } from '../servers/lag.ts';
+import { readWithoutMinorities } from '../../testkit/key-value/read-without-minorities.ts';
+import { withFurtherChecks } from '../../testkit/lab-test/checks.ts';
+import type { Lab, Scenario } from '../../testkit/lab-test/define-test.ts';
+import type { Ending } from '../../testkit/lab-test/ending.ts';
+import { type FaultCounts, faultMinimums, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
+import { lagOfGroups } from '../../testkit/servers/lag.ts';
 import { Shardkv1Cluster } from './cluster.ts';
 import type { Controller } from './controller.ts';
 import { SHARDKV1_ENTRY } from './entry.ts';

@@ -1,6 +1,6 @@
-import { expectPorcupine } from '../key-value/versioned/expect-porcupine.ts';
-import { RacingClients } from '../key-value/versioned/racing-clients.ts';
-import { withCauses } from '../lab-test/failure.ts';
+import { expectPorcupine } from '../../testkit/key-value/versioned/expect-porcupine.ts';
+import { RacingClients } from '../../testkit/key-value/versioned/racing-clients.ts';
+import { withCauses } from '../../testkit/lab-test/failure.ts';
 import type { Shardkv1Cluster } from './cluster.ts';
 import { MIGRATION_CAUSES } from './properties.ts';
 

@@ -1,11 +1,11 @@
 import { key2shard, SHARDS, type ShardConfig } from '../../sdk/shardkv1.ts';
-import { expectFound } from '../key-value/versioned/expect-answer.ts';
-import type { VersionedClerk } from '../key-value/versioned/versioned-clerk.ts';
-import { background } from '../lab-test/background.ts';
-import { asFurtherCheck, beyondCourse } from '../lab-test/checks.ts';
-import { PropertyViolated } from '../lab-test/failure.ts';
-import { within } from '../lab-test/within.ts';
-import { awaitAnswer } from '../servers/await-answer.ts';
+import { expectFound } from '../../testkit/key-value/versioned/expect-answer.ts';
+import type { VersionedClerk } from '../../testkit/key-value/versioned/versioned-clerk.ts';
+import { background } from '../../testkit/lab-test/background.ts';
+import { asFurtherCheck, beyondCourse } from '../../testkit/lab-test/checks.ts';
+import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { within } from '../../testkit/lab-test/within.ts';
+import { awaitAnswer } from '../../testkit/servers/await-answer.ts';
 import { shardsAreSpread } from '../shardkv/properties.ts';
 import { type KnownValues, type Shardkv1Cluster, slowChange } from './cluster.ts';
 import { FIRST_GID } from './configs.ts';

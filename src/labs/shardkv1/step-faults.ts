@@ -1,4 +1,4 @@
-import { within } from '../lab-test/within.ts';
+import { within } from '../../testkit/lab-test/within.ts';
 import type { Controller } from './controller.ts';
 import type { Exchange, StepFault } from './every-step.ts';
 

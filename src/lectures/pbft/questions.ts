@@ -1,6 +1,6 @@
 import { pbft } from '../../compare/systems/pbft.ts';
 import { rack } from '../../compare/topologies/rack.ts';
-import { within } from '../../labs/lab-test/within.ts';
+import { within } from '../../testkit/lab-test/within.ts';
 import { lose } from '../chain-replication/cast.ts';
 import type { Question } from '../question.ts';
 import { castOf, corrupt, inspect, SUSPECTED_MS, tellTwoStories } from './cast.ts';

@@ -1,6 +1,6 @@
 import { known } from '../../base/assert.ts';
-import type { RecordedMessage, RecordedStep, RunRecord } from '../../labs/lab-test/observed-run/run-record.ts';
 import { STATE_MARK, STATE_SEPARATOR } from '../../sdk/programs/show-state.ts';
+import type { RecordedMessage, RecordedStep, RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { Stage } from '../stage.ts';
 import { callWords, resultWords, withoutNoise } from './call-words.ts';
 import { faultWords } from './fault-words.ts';

@@ -4,7 +4,7 @@ import { LabsError } from '../../base/errors.ts';
 import { firstNames } from '../../base/first-names.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import type { WorkloadName } from '../../labs/glomers/workloads/registry.ts';
-import type { LabEntry } from '../../labs/lab-test/lab-entry.ts';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { type Program, sharedDepth } from './find-programs.ts';
 
 interface Marks {

@@ -1,7 +1,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
-import type { LabEntry } from '../../labs/lab-test/lab-entry.ts';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { candidatesFor } from './choose-program.ts';
 import { findPrograms, GO_MAIN, type Program, readSource, SCRIPT } from './find-programs.ts';
 import { moduleName } from './go-module.ts';

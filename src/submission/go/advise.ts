@@ -1,4 +1,4 @@
-import { NO_UNCAUGHT_ERROR, STEPS_END, usualCauses } from '../../labs/lab-test/failure.ts';
+import { NO_UNCAUGHT_ERROR, STEPS_END, usualCauses } from '../../testkit/lab-test/failure.ts';
 import type { FailedRun, Wording } from '../loaded-submission.ts';
 
 const PAUSE = 'time.Sleep(10 * time.Millisecond) in the loop, a channel or a sync.Cond';

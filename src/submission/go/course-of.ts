@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Course } from '../../labs/courses/course.ts';
-import { partOf } from '../../labs/lab-test/lab-test.ts';
+import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { containsLab, type HandOut } from './hand-out.ts';
 
 /** The year of the course that a hand-out belongs to: Raft is Lab 2 until 2023, and what follows it is new since 2025. */

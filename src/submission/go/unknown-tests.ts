@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import type { Course } from '../../labs/courses/course.ts';
-import { goNames } from '../../labs/lab-test/lab-test.ts';
+import { goNames } from '../../testkit/lab-test/lab-test.ts';
 import { testedFolders } from './go-test/go-package.ts';
 import { packageWord } from './go-test/package-word.ts';
 import { folderOf, type HandOut, labFolders } from './hand-out.ts';

@@ -1,6 +1,6 @@
 import { dirname, join } from 'node:path';
 import { CONFIG_NAME } from '../../config/config-name.ts';
-import type { LabEntry } from '../../labs/lab-test/lab-entry.ts';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { SourcePatch } from '../source-patch.ts';
 import { type BuiltBundle, bundleSubmission } from './bundle.ts';
 import type { ModuleReplacement } from './bundle-request.ts';

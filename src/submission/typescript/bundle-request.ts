@@ -1,4 +1,4 @@
-import type { LabEntry } from '../../labs/lab-test/lab-entry.ts';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { SourcePatch } from '../source-patch.ts';
 
 /** A lab's module of a submission to bundle, and the replacements for parts of it. */

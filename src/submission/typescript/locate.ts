@@ -2,7 +2,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { shownPath } from '../../base/shown-path.ts';
-import type { LabEntry } from '../../labs/lab-test/lab-entry.ts';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { fileAt } from '../file-at.ts';
 import { chooseProgram } from '../glomers/choose-program.ts';
 import { findPrograms } from '../glomers/find-programs.ts';

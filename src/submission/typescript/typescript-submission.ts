@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { buildId } from '../../base/build-id.ts';
 import { packagePath } from '../../base/package-path.ts';
-import type { LabEntry } from '../../labs/lab-test/lab-entry.ts';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { cachedBuild } from '../cached-build.ts';
 import { LAB_ENTRIES } from '../lab-entries.ts';
 import { type LabBundle, LoadedSubmission } from '../loaded-submission.ts';

@@ -7,8 +7,8 @@ import type { Unit } from '../../class/record/units.ts';
 import { CellRunner } from '../../execution/cell-runner.ts';
 import { requireIsolation } from '../../execution/isolation.ts';
 import { tokenOf } from '../../execution/token.ts';
-import { shownFailure } from '../../labs/lab-test/test-run.ts';
 import { renderRunPage } from '../../pages/render-run-page.ts';
+import { shownFailure } from '../../testkit/lab-test/test-run.ts';
 import type { GradedClass } from './graded-class.ts';
 
 /** Limits for a run that was made to be too large, or slow to read. */

@@ -1,7 +1,7 @@
 import { RecordedRun } from '../../failures/record/recorded-run.ts';
-import type { RunRecord } from '../../labs/lab-test/observed-run/run-record.ts';
 import type { PlayedRun } from '../../pages/lecture-data.ts';
 import type { Request } from '../../sdk/baseline.ts';
+import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 
 /** A call of a script that has returned. */
 interface Call {

@@ -2,7 +2,7 @@ import { known } from '../../base/assert.ts';
 import { RunHistory } from '../../execution/run-history.ts';
 import { KnownCauses } from '../../execution/search/known-causes.ts';
 import { Search } from '../../execution/search/search.ts';
-import { isSearch } from '../../labs/lab-test/lab-test.ts';
+import { isSearch } from '../../testkit/lab-test/lab-test.ts';
 import { cellOf, hasFailed, hasReachedLimit, isCurrent, type ResultGrid, type Row, type Slot } from './result-grid.ts';
 
 /** The page stays open all day, so the search of a part rests after so many runs of the same code. */

@@ -1,9 +1,9 @@
 import type { LoadedConfig } from '../../config/load-config.ts';
 import type { Cell } from '../../execution/plan.ts';
 import type { ReplayContext } from '../../execution/replay-line.ts';
-import type { LabEntry } from '../../labs/lab-test/lab-entry.ts';
-import type { LabTest } from '../../labs/lab-test/lab-test.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
+import type { LabTest } from '../../testkit/lab-test/lab-test.ts';
 
 /** The code and the tests that a student's page is about, as the command line and the config choose them. */
 export interface Project {

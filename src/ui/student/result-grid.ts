@@ -4,11 +4,11 @@ import type { Cell } from '../../execution/plan.ts';
 import { LIMITS } from '../../execution/run-cells.ts';
 import type { Search } from '../../execution/search/search.ts';
 import type { Variation } from '../../harness/variation.ts';
-import type { LabEntry } from '../../labs/lab-test/lab-entry.ts';
-import { isSearch, type LabTest, partOf } from '../../labs/lab-test/lab-test.ts';
 import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
 import type { CellName, Problem } from '../../pages/student-data.ts';
 import { VERDICTS } from '../../report/points.ts';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
+import { isSearch, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
 import { LruCache } from '../lru-cache.ts';
 import type { LabBuild } from './lab-build.ts';
 

@@ -7,11 +7,11 @@ import { formatSuspects } from '../../../src/cli/explain/format-explanation.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
 import { explainRun } from '../../../src/failures/explain/explain-run.ts';
 import { hostFor } from '../../../src/harness/nodes/host-for.ts';
-import { observedRun } from '../../../src/labs/lab-test/observed-run/observed-run.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import { type SourcePatch, writePatched } from '../../../src/submission/source-patch.ts';
+import { observedRun } from '../../../src/testkit/lab-test/observed-run/observed-run.ts';
 import { folderWith } from '../../cli/labs.ts';
 
 /** The failure of a test on the reference with changes, and its waits and their lines, without line numbers. */

@@ -11,14 +11,14 @@ import { raftCalls } from '../../../src/failures/record/raft-calls.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { hostFor } from '../../../src/harness/nodes/host-for.ts';
 import type { World } from '../../../src/harness/world.ts';
-import type { LabTest } from '../../../src/labs/lab-test/lab-test.ts';
-import { observedRun } from '../../../src/labs/lab-test/observed-run/observed-run.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
-import { RuleWatch, ruleWatchOf } from '../../../src/labs/servers/rules/rule-watch.ts';
-import type { Suspicion } from '../../../src/labs/servers/rules/suspicion.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import { type SourcePatch, writePatched } from '../../../src/submission/source-patch.ts';
+import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
+import { observedRun } from '../../../src/testkit/lab-test/observed-run/observed-run.ts';
+import { RuleWatch, ruleWatchOf } from '../../../src/testkit/servers/rules/rule-watch.ts';
+import type { Suspicion } from '../../../src/testkit/servers/rules/suspicion.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { recordedRun } from '../../scenario/search/broken-rules.ts';
 

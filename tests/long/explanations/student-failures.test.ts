@@ -8,10 +8,10 @@ import { addCauses } from '../../../src/failures/explain/add-causes.ts';
 import { hintFromStory } from '../../../src/failures/explain/hint-from-story.ts';
 import { Story } from '../../../src/failures/explain/story.ts';
 import { describeStep } from '../../../src/failures/record/describe-step.ts';
-import { isSearch } from '../../../src/labs/lab-test/lab-test.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
-import { aimOf } from '../../../src/labs/search/counterexamples/aim-of.ts';
 import type { SourcePatch } from '../../../src/submission/source-patch.ts';
+import { isSearch } from '../../../src/testkit/lab-test/lab-test.ts';
+import { aimOf } from '../../../src/testkit/search/counterexamples/aim-of.ts';
 import { recordedRun } from '../../scenario/search/broken-rules.ts';
 import { runReference } from '../../scenario/services/run-scenario.ts';
 

@@ -6,7 +6,7 @@ import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { attemptsOf } from '../../../src/failures/record/requests.ts';
 import { taskAttemptsOf } from '../../../src/failures/record/task-attempts.ts';
 import { trailOf } from '../../../src/failures/trail/trail.ts';
-import type { Evidence } from '../../../src/labs/lab-test/evidence.ts';
+import type { Evidence } from '../../../src/testkit/lab-test/evidence.ts';
 import { forgetsSessions, inFile } from '../../scenario/search/buggy.ts';
 import { explained, firstScreenOf, screenOf } from '../../scenario/search/explained.ts';
 

@@ -8,11 +8,11 @@ import { NodeError } from '../../../src/harness/nodes/node-error.ts';
 import type { SimNode } from '../../../src/harness/nodes/sim-node.ts';
 import type { Bundle } from '../../../src/harness/nodes/vm-host.ts';
 import { World } from '../../../src/harness/world.ts';
-import { behaviourOf } from '../../../src/labs/lab-test/edition.ts';
 import { GoStackMap } from '../../../src/submission/go/go-stack-map.ts';
 import { findHandOut, type HandOut } from '../../../src/submission/go/hand-out.ts';
 import { loadGo } from '../../../src/submission/go/load-go.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
+import { behaviourOf } from '../../../src/testkit/lab-test/edition.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 

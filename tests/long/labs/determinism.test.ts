@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { TraceEntry } from '../../../src/harness/trace/trace.ts';
-import { partOf } from '../../../src/labs/lab-test/lab-test.ts';
 import { TESTS } from '../../../src/labs/registry.ts';
+import { partOf } from '../../../src/testkit/lab-test/lab-test.ts';
 import { raftBundle, raftTest, runRaft } from '../../scenario/harness/raft-run.ts';
 import { withoutDrain } from '../../unit/harness/small-world.ts';
 

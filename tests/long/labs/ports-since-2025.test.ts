@@ -3,8 +3,8 @@ import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { checkQuorum } from '../../../reference/variants/raft/check-quorum.ts';
 import { findTest } from '../../../src/config/names.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
-import type { TestRun } from '../../../src/labs/lab-test/test-run.ts';
 import type { SourcePatch } from '../../../src/submission/source-patch.ts';
+import type { TestRun } from '../../../src/testkit/lab-test/test-run.ts';
 import { runReference } from '../../scenario/services/run-scenario.ts';
 
 const inFile = (file: string) => (find: string, replace: string) => ({ file, find, replace });

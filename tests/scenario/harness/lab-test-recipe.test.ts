@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import type { LabTest } from '../../../src/labs/lab-test/lab-test.ts';
+import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
 import { raftBundle, runRaft } from './raft-run.ts';
 
 /** The first code block of the documentation, which begins with the path of its file. */

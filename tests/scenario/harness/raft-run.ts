@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import { expect } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { VmHost } from '../../../src/harness/nodes/vm-host.ts';
-import type { LabTest } from '../../../src/labs/lab-test/lab-test.ts';
-import { type RunOptions, runTest } from '../../../src/labs/lab-test/run-test.ts';
-import type { TestRun } from '../../../src/labs/lab-test/test-run.ts';
 import { RAFT_ENTRY } from '../../../src/labs/raft/entry.ts';
 import { TESTS } from '../../../src/labs/registry.ts';
 import { bundleSubmission } from '../../../src/submission/typescript/bundle.ts';
 import { BUNDLE_NAME } from '../../../src/submission/typescript/bundle-source-map.ts';
+import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
+import { type RunOptions, runTest } from '../../../src/testkit/lab-test/run-test.ts';
+import type { TestRun } from '../../../src/testkit/lab-test/test-run.ts';
 
 /** A change to the reference Raft: the text `from`, which is in `file` once, becomes `to`. */
 export interface Patch {

@@ -7,12 +7,12 @@ import type { KeyEvent } from '../../../src/failures/obligations/key-event.ts';
 import type { RuleName } from '../../../src/failures/obligations/rules.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { hostFor } from '../../../src/harness/nodes/host-for.ts';
-import { observedRun } from '../../../src/labs/lab-test/observed-run/observed-run.ts';
-import type { RunFailure } from '../../../src/labs/lab-test/test-run.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import type { SourcePatch } from '../../../src/submission/source-patch.ts';
+import { observedRun } from '../../../src/testkit/lab-test/observed-run/observed-run.ts';
+import type { RunFailure } from '../../../src/testkit/lab-test/test-run.ts';
 
 /** A rule → planted bugs that break it. */
 export const BROKEN_RULES: Partial<Record<RuleName, readonly string[]>> = {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { findCertainFrom } from '../../../src/failures/explain/certain-from.ts';
 import type { Variation } from '../../../src/harness/variation.ts';
-import { RunRecorder } from '../../../src/labs/lab-test/observed-run/run-recorder.ts';
+import { RunRecorder } from '../../../src/testkit/lab-test/observed-run/run-recorder.ts';
 import { type Patch, raftBundle, raftTest, runRaft } from '../harness/raft-run.ts';
 
 const COMMITS_OLD_TERMS: Patch = {

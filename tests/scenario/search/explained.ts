@@ -6,11 +6,11 @@ import { loadConfig } from '../../../src/config/load-config.ts';
 import { type Explanation, explainRun } from '../../../src/failures/explain/explain-run.ts';
 import { hostFor } from '../../../src/harness/nodes/host-for.ts';
 import type { Variation } from '../../../src/harness/variation.ts';
-import { observedRun } from '../../../src/labs/lab-test/observed-run/observed-run.ts';
-import type { RunFailure } from '../../../src/labs/lab-test/test-run.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
+import { observedRun } from '../../../src/testkit/lab-test/observed-run/observed-run.ts';
+import type { RunFailure } from '../../../src/testkit/lab-test/test-run.ts';
 import { type Bug, buggyReference } from './buggy.ts';
 
 /** Records a test with statements and variables, on the reference with bugs. */

@@ -4,8 +4,8 @@ import { Story } from '../../../src/failures/explain/story.ts';
 import { DETAIL, type Row } from '../../../src/failures/explain/storyline.ts';
 import { describeStep } from '../../../src/failures/record/describe-step.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
-import { RunRecorder } from '../../../src/labs/lab-test/observed-run/run-recorder.ts';
-import type { RunFailure, TestRun } from '../../../src/labs/lab-test/test-run.ts';
+import { RunRecorder } from '../../../src/testkit/lab-test/observed-run/run-recorder.ts';
+import type { RunFailure, TestRun } from '../../../src/testkit/lab-test/test-run.ts';
 import { type Patch, raftBundle, raftTest, runRaft } from '../harness/raft-run.ts';
 
 const VOTES_TWICE: Patch = {

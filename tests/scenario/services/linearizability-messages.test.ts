@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
-import { worded } from '../../../src/labs/lab-test/worded.ts';
+import { worded } from '../../../src/testkit/lab-test/worded.ts';
 import { runScenario } from './run-scenario.ts';
 
 /** The failure of a planted bug as a student reads it. */

@@ -1,14 +1,14 @@
 import { packagePath } from '../../../src/base/package-path.ts';
 import { VmHost } from '../../../src/harness/nodes/vm-host.ts';
 import type { Variation } from '../../../src/harness/variation.ts';
-import type { LabTest } from '../../../src/labs/lab-test/lab-test.ts';
-import { runTest } from '../../../src/labs/lab-test/run-test.ts';
-import type { TestRun } from '../../../src/labs/lab-test/test-run.ts';
 import { TESTS } from '../../../src/labs/registry.ts';
 import type { LabBug } from '../../../src/selfcheck/planted-bug.ts';
 import { bundleSubmission } from '../../../src/submission/typescript/bundle.ts';
 import { BUNDLE_NAME } from '../../../src/submission/typescript/bundle-source-map.ts';
 import { locateEntry } from '../../../src/submission/typescript/locate.ts';
+import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
+import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
+import type { TestRun } from '../../../src/testkit/lab-test/test-run.ts';
 
 const ROOT = packagePath('reference', 'labs');
 const SEED = 1;

@@ -3,8 +3,8 @@ import { withHoldCells } from '../../../src/execution/hold-cells.ts';
 import { planCells } from '../../../src/execution/plan.ts';
 import { tokenOf } from '../../../src/execution/token.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
-import { type LabTest, partOf } from '../../../src/labs/lab-test/lab-test.ts';
 import { definedTests, PARTS, TESTS } from '../../../src/labs/registry.ts';
+import { type LabTest, partOf } from '../../../src/testkit/lab-test/lab-test.ts';
 
 function tokensOf(seeds: number): string[] {
   const parts = ['4A/basic', '4A/leader-failure'];

@@ -7,7 +7,7 @@ import { RunHistory } from '../../../src/execution/run-history.ts';
 import { withSearchCells } from '../../../src/execution/search/search-cells.ts';
 import { tokenOf } from '../../../src/execution/token.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
-import { isSearch } from '../../../src/labs/lab-test/lab-test.ts';
+import { isSearch } from '../../../src/testkit/lab-test/lab-test.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { checkProperty } from '../../property.ts';
 

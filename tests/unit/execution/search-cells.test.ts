@@ -3,8 +3,8 @@ import { planCells } from '../../../src/execution/plan.ts';
 import { searchCell, withSearchCells } from '../../../src/execution/search/search-cells.ts';
 import { MAX_SEED, parseToken, tokenOf } from '../../../src/execution/token.ts';
 import { COURSES, findCourse } from '../../../src/labs/courses/registry.ts';
-import { isSearch, partOf } from '../../../src/labs/lab-test/lab-test.ts';
 import { definedTest, SEARCHES } from '../../../src/labs/registry.ts';
+import { isSearch, partOf } from '../../../src/testkit/lab-test/lab-test.ts';
 
 const course = findCourse('2026');
 

@@ -8,9 +8,9 @@ import { Search } from '../../../src/execution/search/search.ts';
 import { withSearchCells } from '../../../src/execution/search/search-cells.ts';
 import { parseToken, tokenOf } from '../../../src/execution/token.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
-import { aimOf } from '../../../src/labs/search/counterexamples/aim-of.ts';
-import { premisesAgainst } from '../../../src/labs/search/counterexamples/schedules.ts';
-import { STEP_RULES } from '../../../src/labs/servers/rules/statements.ts';
+import { aimOf } from '../../../src/testkit/search/counterexamples/aim-of.ts';
+import { premisesAgainst } from '../../../src/testkit/search/counterexamples/schedules.ts';
+import { STEP_RULES } from '../../../src/testkit/servers/rules/statements.ts';
 import { folderWith } from '../../cli/labs.ts';
 
 const course = findCourse('2026');

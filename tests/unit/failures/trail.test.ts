@@ -5,7 +5,7 @@ import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { type Holding, holdingsOf } from '../../../src/failures/trail/holdings.ts';
 import type { Trail } from '../../../src/failures/trail/trail.ts';
 import type { Change } from '../../../src/harness/nodes/variables/changes.ts';
-import type { RecordedStep } from '../../../src/labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep } from '../../../src/testkit/lab-test/observed-run/run-record.ts';
 
 function runOf(parts: readonly Partial<RecordedStep>[], texts: string[] = []): RecordedRun {
   const steps = parts.map((part, at): RecordedStep => ({ event: at + 1, atMs: at, node: 0, told: 'timer', ...part }));

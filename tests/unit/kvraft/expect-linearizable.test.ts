@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { KvHistory } from '../../../src/checker/kv-history.ts';
-import { expectLinearizable } from '../../../src/labs/key-value/expect-linearizable.ts';
+import { expectLinearizable } from '../../../src/testkit/key-value/expect-linearizable.ts';
 import { verdict } from '../labs/raft-events.ts';
 
 /** A history written as steps: `put x`, `append x`, `get x`. Each is done before the next one begins. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { AppliedLog } from '../../../src/labs/servers/applied-log.ts';
+import { AppliedLog } from '../../../src/testkit/servers/applied-log.ts';
 import { RaftEvents, verdict } from './raft-events.ts';
 
 /** A group whose servers 0 and 1 have applied a, b, c and d. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { withGoNames } from '../../../src/labs/lab-test/go-names.ts';
 import { GO_WORDING } from '../../../src/submission/go/advise.ts';
 import { LoadedSubmission } from '../../../src/submission/loaded-submission.ts';
+import { withGoNames } from '../../../src/testkit/lab-test/go-names.ts';
 
 test('methods get their names in Go, while English words and quoted values stay', () => {
   expect(withGoNames('start with getState(), restart() or persister.stateSize(), not "a \\" start()"')).toBe(

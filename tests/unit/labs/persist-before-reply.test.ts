@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { PersistBeforeReply } from '../../../src/labs/servers/invariants/persist-before-reply.ts';
+import { PersistBeforeReply } from '../../../src/testkit/servers/invariants/persist-before-reply.ts';
 import { appendArgs, RaftEvents, verdict, voteArgs } from './raft-events.ts';
 
 const newGroup = () => new RaftEvents((clock, elections) => new PersistBeforeReply(clock, elections));

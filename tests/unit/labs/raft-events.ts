@@ -2,10 +2,10 @@ import { Rpc } from '../../../src/harness/network/rpc.ts';
 import { SimNode } from '../../../src/harness/nodes/sim-node.ts';
 import type { Observer } from '../../../src/harness/observer.ts';
 import { Disk } from '../../../src/harness/storage/disk.ts';
-import type { Clock } from '../../../src/labs/lab-test/evidence.ts';
-import { PropertyViolated } from '../../../src/labs/lab-test/failure.ts';
-import { worded } from '../../../src/labs/lab-test/worded.ts';
-import { ElectionSafety } from '../../../src/labs/servers/invariants/election-safety.ts';
+import type { Clock } from '../../../src/testkit/lab-test/evidence.ts';
+import { PropertyViolated } from '../../../src/testkit/lab-test/failure.ts';
+import { worded } from '../../../src/testkit/lab-test/worded.ts';
+import { ElectionSafety } from '../../../src/testkit/servers/invariants/election-safety.ts';
 
 /** The events of a Raft group, reported to one invariant as the world reports them. */
 export class RaftEvents {

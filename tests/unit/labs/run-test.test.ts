@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { Host } from '../../../src/harness/nodes/host.ts';
-import { linearizability, progress } from '../../../src/labs/key-value/properties.ts';
 import { KVRAFT_ENTRY } from '../../../src/labs/kvraft/entry.ts';
-import { Inconclusive, PropertyViolated } from '../../../src/labs/lab-test/failure.ts';
-import { runTest } from '../../../src/labs/lab-test/run-test.ts';
-import type { TestRun } from '../../../src/labs/lab-test/test-run.ts';
+import { linearizability, progress } from '../../../src/testkit/key-value/properties.ts';
+import { Inconclusive, PropertyViolated } from '../../../src/testkit/lab-test/failure.ts';
+import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
+import type { TestRun } from '../../../src/testkit/lab-test/test-run.ts';
 
 /** Runs a test without nodes, with this driver and this judge. */
 function run(driver: () => Promise<void>, judge: () => void = () => {}): Promise<TestRun> {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { VoteOnce } from '../../../src/labs/servers/invariants/vote-once.ts';
+import { VoteOnce } from '../../../src/testkit/servers/invariants/vote-once.ts';
 import { RaftEvents, verdict, voteArgs } from './raft-events.ts';
 
 const group = () => new RaftEvents((clock, elections) => new VoteOnce(clock, elections), 5);

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { describeWarning } from '../../../src/harness/nodes/go/describe-warning.ts';
 import type { SimNode } from '../../../src/harness/nodes/sim-node.ts';
-import { conditionsOf } from '../../../src/labs/lab-test/conditions.ts';
-import { signatureOf } from '../../../src/labs/lab-test/signature.ts';
-import type { RunFailure } from '../../../src/labs/lab-test/test-run.ts';
-import { withDiagnostics } from '../../../src/labs/lab-test/with-diagnostics.ts';
-import { worded } from '../../../src/labs/lab-test/worded.ts';
+import { conditionsOf } from '../../../src/testkit/lab-test/conditions.ts';
+import { signatureOf } from '../../../src/testkit/lab-test/signature.ts';
+import type { RunFailure } from '../../../src/testkit/lab-test/test-run.ts';
+import { withDiagnostics } from '../../../src/testkit/lab-test/with-diagnostics.ts';
+import { worded } from '../../../src/testkit/lab-test/worded.ts';
 
 const FAILURE = { kind: 'liveness', actual: 'no answer', hint: 'its own hint', stack: '' } as RunFailure;
 const WARNINGS = [{ ...describeWarning('labgob error: lower-case field gid of machine in RPC'), node: {} as SimNode }];

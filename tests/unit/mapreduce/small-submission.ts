@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { VmHost } from '../../../src/harness/nodes/vm-host.ts';
 import type { Variation } from '../../../src/harness/variation.ts';
-import { runTest } from '../../../src/labs/lab-test/run-test.ts';
-import type { TestRun } from '../../../src/labs/lab-test/test-run.ts';
 import { MAPREDUCE_ENTRY } from '../../../src/labs/mapreduce/entry.ts';
 import { MAPREDUCE_SEARCH } from '../../../src/labs/mapreduce/search/search.ts';
 import { definedTests } from '../../../src/labs/registry.ts';
 import { bundleSubmission } from '../../../src/submission/typescript/bundle.ts';
+import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
+import type { TestRun } from '../../../src/testkit/lab-test/test-run.ts';
 
 /**
  * A correct submission whose design differs from the reference's. A worker reports a task when it asks for the next

@@ -1,8 +1,8 @@
 import { RandomStream } from '../../../src/base/random.ts';
 import type { ClassDocument, SubmissionGrade, TestGrade } from '../../../src/class/grades/class-document.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
-import { partOf } from '../../../src/labs/lab-test/lab-test.ts';
 import type { FailureReport, ReportDocument, TestReport } from '../../../src/report/document.ts';
+import { partOf } from '../../../src/testkit/lab-test/lab-test.ts';
 
 export interface ClassOptions {
   seed: number;

@@ -1,6 +1,6 @@
 import { groupBy } from '../../../base/group-by.ts';
 import { showNumber } from '../../../base/show-number.ts';
-import type { RecordedMessage } from '../../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedMessage } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import type { ParsedCode } from '../../own-code/parsed-code.ts';
 import { field, nameOf, shorten } from '../../record/describe-step.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';

@@ -1,4 +1,4 @@
-import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { Trail } from '../../trail/trail.ts';
 import { stepsOf } from '../obligation.ts';

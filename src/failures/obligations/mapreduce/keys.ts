@@ -1,7 +1,7 @@
 import { showTimes } from '../../../base/show-number.ts';
-import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
 import { isOutputName } from '../../../labs/mapreduce/output.ts';
 import { oneReducePerKey } from '../../../labs/mapreduce/properties.ts';
+import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { cutMiddle, shorten } from '../../record/describe-step.ts';
 import {
   type FileOperation,

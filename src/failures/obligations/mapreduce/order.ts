@@ -1,7 +1,7 @@
 import { showNumber } from '../../../base/show-number.ts';
 import { OUTCOME } from '../../../harness/nodes/variables/line-log.ts';
-import type { RecordedMessage } from '../../../labs/lab-test/observed-run/run-record.ts';
 import { exitWhenFinished, parallelMaps } from '../../../labs/mapreduce/properties.ts';
+import type { RecordedMessage } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { describeDifference } from '../../own-code/variable-history.ts';
 import { field, nameOf } from '../../record/describe-step.ts';
 import { fileOperationsOf, showFileOperation } from '../../record/file-operations.ts';

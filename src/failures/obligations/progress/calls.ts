@@ -1,5 +1,5 @@
 import { showTimes } from '../../../base/show-number.ts';
-import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { field } from '../../record/describe-step.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { callWaits, isOfServer, pendingCalls } from '../../waits/call-waits.ts';

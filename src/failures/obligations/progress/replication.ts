@@ -1,8 +1,8 @@
 import { groupsOf } from '../../../base/group-by.ts';
 import { showNumber, showTimes } from '../../../base/show-number.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
-import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
-import { termIn } from '../../../labs/servers/rules/vocabulary.ts';
+import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
+import { termIn } from '../../../testkit/servers/rules/vocabulary.ts';
 import { type AnsweredCall, answeredCalls, entriesField, groupOf, type RaftCall } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { stateAt } from '../../record/saved-state.ts';

@@ -1,6 +1,6 @@
 import { showPath, showValue } from '../../../harness/nodes/variables/value.ts';
-import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
-import { marksIn } from '../../../labs/servers/rules/marks.ts';
+import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
+import { marksIn } from '../../../testkit/servers/rules/marks.ts';
 import { asValue, overlaps, type Variable, variableAt } from '../../own-code/variable.ts';
 import { entriesField, groupOf, type RaftCall, raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';

@@ -1,5 +1,5 @@
 import { showPath } from '../../../harness/nodes/variables/value.ts';
-import { termIn } from '../../../labs/servers/rules/vocabulary.ts';
+import { termIn } from '../../../testkit/servers/rules/vocabulary.ts';
 import { type Variable, variableAt } from '../../own-code/variable.ts';
 import { type AnsweredCall, answeredCalls, raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';

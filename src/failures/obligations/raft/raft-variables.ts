@@ -1,5 +1,5 @@
 import { showPath } from '../../../harness/nodes/variables/value.ts';
-import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { applyChange, fieldsOf, noVariables, overlaps, type Variable, variableAt } from '../../own-code/variable.ts';
 import { VariableHistory } from '../../own-code/variable-history.ts';
 import { answeredCalls, groupOf, numberIn, type RaftCall, raftCalls, raftGroups } from '../../record/raft-calls.ts';

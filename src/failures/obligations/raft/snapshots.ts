@@ -1,7 +1,7 @@
 import { showPath } from '../../../harness/nodes/variables/value.ts';
-import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
-import { marksIn } from '../../../labs/servers/rules/marks.ts';
-import { parseMessage } from '../../../labs/servers/rules/parse-message.ts';
+import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
+import { marksIn } from '../../../testkit/servers/rules/marks.ts';
+import { parseMessage } from '../../../testkit/servers/rules/parse-message.ts';
 import { fieldsOf, type Variable, variableAt } from '../../own-code/variable.ts';
 import { type RaftCall, raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';

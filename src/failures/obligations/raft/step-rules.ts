@@ -1,12 +1,12 @@
-import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import {
   electionSafety,
   leaderNeedsMajority,
   onlyLeadersSend,
   termMonotonic,
   voteOnce,
-} from '../../../labs/servers/properties.ts';
-import type { Suspicion } from '../../../labs/servers/rules/suspicion.ts';
+} from '../../../testkit/servers/properties.ts';
+import type { Suspicion } from '../../../testkit/servers/rules/suspicion.ts';
 import { raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { KeyEvent } from '../key-event.ts';

@@ -1,6 +1,6 @@
-import { checkStep } from '../../../labs/servers/rules/check-step.ts';
-import { GroupModel } from '../../../labs/servers/rules/group-model.ts';
-import type { Suspicion } from '../../../labs/servers/rules/suspicion.ts';
+import { checkStep } from '../../../testkit/servers/rules/check-step.ts';
+import { GroupModel } from '../../../testkit/servers/rules/group-model.ts';
+import type { Suspicion } from '../../../testkit/servers/rules/suspicion.ts';
 import { overlaps } from '../../own-code/variable.ts';
 import { answeredCalls, groupOf, raftCalls } from '../../record/raft-calls.ts';
 import { raftStepsOf } from '../../record/raft-steps.ts';

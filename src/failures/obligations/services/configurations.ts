@@ -1,6 +1,6 @@
 import { groupBy } from '../../../base/group-by.ts';
-import type { RecordedStep, TextId } from '../../../labs/lab-test/observed-run/run-record.ts';
 import { exactlyOnce, immutableHistory, membership, replicaAgreement } from '../../../labs/shardctrler/properties.ts';
+import type { RecordedStep, TextId } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import type { ParsedCode } from '../../own-code/parsed-code.ts';
 import { type Variable, variableAt } from '../../own-code/variable.ts';
 import { describeDifference } from '../../own-code/variable-history.ts';

@@ -1,5 +1,5 @@
 import { showPath } from '../../../harness/nodes/variables/value.ts';
-import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { type Variable, variableAt } from '../../own-code/variable.ts';
 import { operationIn, shorten, showCommand } from '../../record/describe-step.ts';
 import { readGob } from '../../record/read-gob.ts';

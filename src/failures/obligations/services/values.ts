@@ -1,7 +1,7 @@
 import { groupBy, groupsOf } from '../../../base/group-by.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
-import { exactlyOnce } from '../../../labs/key-value/properties.ts';
-import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import { exactlyOnce } from '../../../testkit/key-value/properties.ts';
+import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { field, operationIn, shorten, showCommand } from '../../record/describe-step.ts';
 import { groupOf } from '../../record/raft-calls.ts';
 import { groupName, showRequest } from '../../record/requests.ts';

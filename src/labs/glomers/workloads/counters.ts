@@ -1,5 +1,5 @@
 import { eventualCounter } from '../../../checker/files/workloads/eventual-counter.ts';
-import { PropertyViolated } from '../../lab-test/failure.ts';
+import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { type Exchange, shownClash, succeeded } from '../exchange.ts';
 import { expectAnswers } from '../expect-answers.ts';
 import { rightSum } from '../properties.ts';

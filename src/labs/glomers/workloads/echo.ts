@@ -1,4 +1,4 @@
-import { PropertyViolated } from '../../lab-test/failure.ts';
+import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { shownClash, succeeded } from '../exchange.ts';
 import { expectAnswers } from '../expect-answers.ts';
 import { sameEcho } from '../properties.ts';

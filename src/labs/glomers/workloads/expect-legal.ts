@@ -1,5 +1,5 @@
 import type { Verdict } from '../../../checker/verdict.ts';
-import { Inconclusive, type Property, PropertyViolated } from '../../lab-test/failure.ts';
+import { Inconclusive, type Property, PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { type Exchange, shownClash } from '../exchange.ts';
 
 /** People do not read more requests than this. */

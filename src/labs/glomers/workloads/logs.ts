@@ -1,4 +1,4 @@
-import { PropertyViolated } from '../../lab-test/failure.ts';
+import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { type Exchange, shownClash, succeeded } from '../exchange.ts';
 import { identityOf } from '../message.ts';
 import { oneLog } from '../properties.ts';

@@ -1,6 +1,6 @@
 import { known } from '../../../base/assert.ts';
-import { type Evidence, evidence } from '../../lab-test/evidence.ts';
-import { PropertyViolated } from '../../lab-test/failure.ts';
+import { type Evidence, evidence } from '../../../testkit/lab-test/evidence.ts';
+import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { type Exchange, inOrder, shown } from '../exchange.ts';
 import { type Body, ENVELOPE, parseMessage } from '../message.ts';
 import { reachesAll } from '../properties.ts';

@@ -1,7 +1,7 @@
 import { known } from '../../../base/assert.ts';
 import { asValue } from '../../../checker/files/jepsen-values.ts';
 import { eventualSet } from '../../../checker/files/workloads/eventual-set.ts';
-import { PropertyViolated } from '../../lab-test/failure.ts';
+import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import type { Client } from '../client.ts';
 import { type Exchange, inOrder, shown, shownClash, succeeded } from '../exchange.ts';
 import { expectAnswers } from '../expect-answers.ts';

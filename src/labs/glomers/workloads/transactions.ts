@@ -1,5 +1,5 @@
 import type { Access, Operation, Value } from '../../../checker/history.ts';
-import { PropertyViolated } from '../../lab-test/failure.ts';
+import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import type { Client } from '../client.ts';
 import { type Exchange, shownClash, succeeded } from '../exchange.ts';
 import { expectAnswers } from '../expect-answers.ts';

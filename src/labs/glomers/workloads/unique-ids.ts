@@ -1,5 +1,5 @@
 import { idGenerator } from '../../../checker/files/workloads/unique-ids.ts';
-import { PropertyViolated } from '../../lab-test/failure.ts';
+import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { type Exchange, shownClash } from '../exchange.ts';
 import { identityOf, LONG_NUMBER } from '../message.ts';
 import { distinctIds } from '../properties.ts';

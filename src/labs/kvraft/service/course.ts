@@ -7,7 +7,7 @@ import {
   progress,
   TestList,
   within,
-} from '../../lab-test/verbs.ts';
+} from '../../../testkit/verbs.ts';
 import type { KvCluster } from '../cluster.ts';
 import { expectAppends } from '../expect-appends.ts';
 import { genericTest } from '../generic-test.ts';

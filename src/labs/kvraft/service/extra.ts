@@ -13,7 +13,7 @@ import {
   usualCauses,
   wholeValues,
   within,
-} from '../../lab-test/verbs.ts';
+} from '../../../testkit/verbs.ts';
 import type { KvCluster } from '../cluster.ts';
 import { expectAppends } from '../expect-appends.ts';
 import { KVRAFT } from '../lab.ts';

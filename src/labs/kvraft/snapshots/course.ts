@@ -6,7 +6,7 @@ import {
   type SimNode,
   smallSnapshots,
   TestList,
-} from '../../lab-test/verbs.ts';
+} from '../../../testkit/verbs.ts';
 import type { KvCluster } from '../cluster.ts';
 import { genericTest } from '../generic-test.ts';
 import { KVRAFT } from '../lab.ts';

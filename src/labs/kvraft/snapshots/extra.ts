@@ -6,7 +6,7 @@ import {
   progress,
   TestList,
   wholeValues,
-} from '../../lab-test/verbs.ts';
+} from '../../../testkit/verbs.ts';
 import { genericTest } from '../generic-test.ts';
 import { KVRAFT } from '../lab.ts';
 import { expectOddTexts, ODD_TEXT_COUNT, writeOddTexts } from '../odd-texts.ts';

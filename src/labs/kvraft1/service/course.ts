@@ -6,7 +6,7 @@ import {
   noMinorityProgress,
   TestList,
   within,
-} from '../../lab-test/verbs.ts';
+} from '../../../testkit/verbs.ts';
 import { genericTest } from '../generic-test.ts';
 import { KVRAFT1_COURSE } from '../lab.ts';
 import { expectEntry, putAtLeastOnce } from '../put-at-least-once.ts';

@@ -9,7 +9,7 @@ import {
   requireMinimum,
   TestList,
   within,
-} from '../../lab-test/verbs.ts';
+} from '../../../testkit/verbs.ts';
 import { KVRAFT1 } from '../lab.ts';
 import { swarmTest } from '../swarm-test.ts';
 

@@ -8,7 +8,7 @@ import {
   smallSnapshots,
   TestList,
   type VersionedClerk,
-} from '../../lab-test/verbs.ts';
+} from '../../../testkit/verbs.ts';
 import type { Kvraft1Cluster } from '../cluster.ts';
 import { genericTest } from '../generic-test.ts';
 import { KVRAFT1_COURSE } from '../lab.ts';

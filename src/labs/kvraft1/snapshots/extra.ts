@@ -1,4 +1,4 @@
-import { TestList } from '../../lab-test/verbs.ts';
+import { TestList } from '../../../testkit/verbs.ts';
 import { KVRAFT1 } from '../lab.ts';
 import { swarmTest } from '../swarm-test.ts';
 

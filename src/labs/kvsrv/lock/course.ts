@@ -7,7 +7,7 @@ import {
   TestList,
   type VersionedClerk,
   within,
-} from '../../lab-test/verbs.ts';
+} from '../../../testkit/verbs.ts';
 import { locksAreFree, mutualExclusion } from '../properties.ts';
 import { LOCK, LOCK_COURSE, type LockScenario } from './lab.ts';
 import type { LockCluster } from './lock-cluster.ts';

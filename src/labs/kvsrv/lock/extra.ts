@@ -1,4 +1,4 @@
-import { background, TestList } from '../../lab-test/verbs.ts';
+import { background, TestList } from '../../../testkit/verbs.ts';
 import { mutualExclusion } from '../properties.ts';
 import { LOCK } from './lab.ts';
 import { takeOnce } from './take-once.ts';

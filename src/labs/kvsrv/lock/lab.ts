@@ -1,7 +1,7 @@
-import { withFurtherChecks } from '../../lab-test/checks.ts';
-import type { Lab, Scenario } from '../../lab-test/define-test.ts';
-import type { Ending } from '../../lab-test/ending.ts';
-import { type FaultCounts, faultMinimums, requireMinimum } from '../../lab-test/require-minimum.ts';
+import { withFurtherChecks } from '../../../testkit/lab-test/checks.ts';
+import type { Lab, Scenario } from '../../../testkit/lab-test/define-test.ts';
+import type { Ending } from '../../../testkit/lab-test/ending.ts';
+import { type FaultCounts, faultMinimums, requireMinimum } from '../../../testkit/lab-test/require-minimum.ts';
 import { LOCK_ENTRY } from '../entry.ts';
 import { LockCluster } from './lock-cluster.ts';
 

@@ -16,7 +16,7 @@ import {
   scenario,
   TestList,
   usualCauses,
-} from '../../lab-test/verbs.ts';
+} from '../../../testkit/verbs.ts';
 import { KVSRV, KVSRV_COURSE } from '../lab.ts';
 import { expectFewKept, keptForCrowd } from '../memory.ts';
 import { memoryless } from '../properties.ts';

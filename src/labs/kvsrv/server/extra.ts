@@ -13,7 +13,7 @@ import {
   TestList,
   wholeValues,
   workUntil,
-} from '../../lab-test/verbs.ts';
+} from '../../../testkit/verbs.ts';
 import { KVSRV } from '../lab.ts';
 
 /** Our own tests of the key/value server. */

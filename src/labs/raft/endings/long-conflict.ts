@@ -1,4 +1,4 @@
-import type { Ending } from '../../lab-test/ending.ts';
+import type { Ending } from '../../../testkit/lab-test/ending.ts';
 import type { RaftCluster } from '../cluster.ts';
 import { PATIENTLY } from './expect-caught-up.ts';
 

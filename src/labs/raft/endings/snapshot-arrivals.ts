@@ -1,6 +1,6 @@
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
-import type { Ending } from '../../lab-test/ending.ts';
-import { termMonotonic } from '../../servers/properties.ts';
+import type { Ending } from '../../../testkit/lab-test/ending.ts';
+import { termMonotonic } from '../../../testkit/servers/properties.ts';
 import type { RaftCluster } from '../cluster.ts';
 import { SNAPSHOT_INTERVAL } from '../snapshot-service.ts';
 import { agreeUntilDue } from '../snapshots/snapshot-rounds.ts';

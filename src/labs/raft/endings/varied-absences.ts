@@ -1,5 +1,5 @@
-import type { Ending } from '../../lab-test/ending.ts';
-import { repair } from '../../servers/repair.ts';
+import type { Ending } from '../../../testkit/lab-test/ending.ts';
+import { repair } from '../../../testkit/servers/repair.ts';
 import type { RaftCluster } from '../cluster.ts';
 import { expectCaughtUp, PATIENTLY } from './expect-caught-up.ts';
 

@@ -1,6 +1,6 @@
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
-import type { Draws } from '../../search/draws.ts';
+import type { Draws } from '../../../testkit/search/draws.ts';
 import type { RaftCluster } from '../cluster.ts';
 import { agreement, startContract } from '../properties.ts';
 import { CommitReach } from './commit-reach.ts';

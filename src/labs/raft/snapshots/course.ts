@@ -1,4 +1,4 @@
-import { type TestDefinition, TestList } from '../../lab-test/verbs.ts';
+import { type TestDefinition, TestList } from '../../../testkit/verbs.ts';
 import { firstEntriesAgain } from '../endings/first-entries.ts';
 import { crashAtInstall } from '../endings/snapshot-arrivals.ts';
 import { RAFT, type RaftScenario } from '../lab.ts';

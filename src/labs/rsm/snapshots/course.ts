@@ -1,4 +1,4 @@
-import { logIsTrimmed, scenario, TestList } from '../../lab-test/verbs.ts';
+import { logIsTrimmed, scenario, TestList } from '../../../testkit/verbs.ts';
 import type { RsmCluster } from '../cluster.ts';
 import { RSM, RSM_COURSE } from '../lab.ts';
 import { Submitter } from '../submitter.ts';

@@ -1,4 +1,4 @@
-import { submissionsReturn, TestList } from '../../lab-test/verbs.ts';
+import { submissionsReturn, TestList } from '../../../testkit/verbs.ts';
 import { RSM } from '../lab.ts';
 import { swarmTest } from '../swarm-test.ts';
 

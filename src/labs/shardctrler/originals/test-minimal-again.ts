@@ -1,5 +1,5 @@
 import { type Config, SHARDS } from '../../../sdk/shardctrler.ts';
-import { PropertyViolated } from '../../lab-test/failure.ts';
+import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { movedShards } from '../config-rules.ts';
 import { minimalTransfer } from '../properties.ts';
 import type { Tester } from './tester.ts';

@@ -1,4 +1,4 @@
-import { leaderElection } from '../../servers/properties.ts';
+import { leaderElection } from '../../../testkit/servers/properties.ts';
 import { replicaAgreement } from '../properties.ts';
 import { LATE_GIDS } from './test-basic.ts';
 import type { Section, Tester } from './tester.ts';

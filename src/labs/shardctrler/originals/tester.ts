@@ -1,5 +1,5 @@
 import type { Config } from '../../../sdk/shardctrler.ts';
-import type { Property } from '../../lab-test/failure.ts';
+import type { Property } from '../../../testkit/lab-test/failure.ts';
 import type { CtrlerCluster } from '../cluster.ts';
 import { expectBalanced, expectGroups, expectSame } from '../config-checks.ts';
 import type { Groups } from '../config-rules.ts';

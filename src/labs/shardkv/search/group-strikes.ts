@@ -1,8 +1,8 @@
 import { known } from '../../../base/assert.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
-import type { Strike } from '../../search/strike.ts';
-import { DEPOSING } from '../../search/strikes.ts';
-import type { ServerGroup } from '../../servers/server-group.ts';
+import type { Strike } from '../../../testkit/search/strike.ts';
+import { DEPOSING } from '../../../testkit/search/strikes.ts';
+import type { ServerGroup } from '../../../testkit/servers/server-group.ts';
 
 /** With this latency a commit takes longer than the pause between two polls for a configuration. */
 const SLOW_MS = 70;

@@ -2,12 +2,12 @@ import type { RandomStream } from '../../../base/random.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
-import { Draws } from '../../search/draws.ts';
-import { deliverAgain, type SentRequest } from '../../search/stale-requests.ts';
-import type { Strike } from '../../search/strike.ts';
-import type { Triggers } from '../../search/triggers.ts';
-import { type Cluster, idsOf } from '../../servers/cluster.ts';
-import type { ServerGroup } from '../../servers/server-group.ts';
+import { Draws } from '../../../testkit/search/draws.ts';
+import { deliverAgain, type SentRequest } from '../../../testkit/search/stale-requests.ts';
+import type { Strike } from '../../../testkit/search/strike.ts';
+import type { Triggers } from '../../../testkit/search/triggers.ts';
+import { type Cluster, idsOf } from '../../../testkit/servers/cluster.ts';
+import type { ServerGroup } from '../../../testkit/servers/server-group.ts';
 import { followersOf, GROUP_STRIKES, RESTARTS } from './group-strikes.ts';
 
 /** The nodes that take part in the migrations of a lab. */

@@ -2,9 +2,9 @@ import type { RandomStream } from '../../../base/random.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
-import type { Reader } from '../../key-value/read-without-minorities.ts';
-import type { ClientPool } from '../../search/services/client-pool.ts';
-import type { Cluster } from '../../servers/cluster.ts';
+import type { Reader } from '../../../testkit/key-value/read-without-minorities.ts';
+import type { ClientPool } from '../../../testkit/search/services/client-pool.ts';
+import type { Cluster } from '../../../testkit/servers/cluster.ts';
 
 export interface SleepersOptions<Clerk extends Reader> {
   pool: ClientPool<Clerk>;

@@ -10,14 +10,13 @@ import {
   TestList,
   within,
   workUntil,
-} from '../../lab-test/verbs.ts';
-import { shardDeletion, shardsAreSpread, unaffectedShards } from '../../shardkv/properties.ts';
+} from '../../../testkit/verbs.ts';
 import { type KnownValues, keysOf, type Shardkv1Cluster } from '../cluster.ts';
 import { FIRST_GID, firstConfig, nextConfig } from '../configs.ts';
 import type { Controller } from '../controller.ts';
 import { SHARDKV1, SHARDKV1_COURSE, type Shardkv1Scenario } from '../lab.ts';
 import { KEY, raceOnOneKey } from '../one-key-clients.ts';
-import { configChanges } from '../properties.ts';
+import { configChanges, shardDeletion, shardsAreSpread, unaffectedShards } from '../properties.ts';
 import { isMember, KEYS, ShardTester, spreadValues } from '../shard-tester.ts';
 
 /** The course's tests of shard groups, in its order. */
@@ -366,8 +365,7 @@ async function expectEnoughGets(tester: ShardTester, values: KnownValues): Promi
   cluster.fail(unaffectedShards, {
     message: 'gets for unaffected shards take too long while other shards are migrating',
     expected: `at least ${GETS_MIN} gets in ${PROGRESS_GETS_MS / 1_000} s`,
-    actual:
-      gets === undefined ? `they have not finished after ${(2 * PROGRESS_GETS_MS) / 1_000} s` : `${gets} gets`,
+    actual: gets === undefined ? `they have not finished after ${(2 * PROGRESS_GETS_MS) / 1_000} s` : `${gets} gets`,
   });
 }
 

@@ -1,4 +1,4 @@
-import { background, certainRefusal, durableWrites, TestList, workUntil } from '../../lab-test/verbs.ts';
+import { background, certainRefusal, durableWrites, TestList, workUntil } from '../../../testkit/verbs.ts';
 import { type AfterStepFaults, atEveryStep } from '../every-step.ts';
 import { SHARDKV1 } from '../lab.ts';
 import { answersLost } from '../step-faults.ts';

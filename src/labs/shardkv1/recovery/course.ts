@@ -1,4 +1,4 @@
-import { background, scenario, TestList, usualCauses, within } from '../../lab-test/verbs.ts';
+import { background, scenario, TestList, usualCauses, within } from '../../../testkit/verbs.ts';
 import type { Shardkv1Cluster } from '../cluster.ts';
 import { atEveryStep } from '../every-step.ts';
 import { SHARDKV1, SHARDKV1_COURSE } from '../lab.ts';

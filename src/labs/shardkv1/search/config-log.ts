@@ -1,7 +1,7 @@
 import { known } from '../../../base/assert.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { ShardConfig } from '../../../sdk/shardkv1.ts';
-import type { ServerGroup } from '../../servers/server-group.ts';
+import type { ServerGroup } from '../../../testkit/servers/server-group.ts';
 import type { Shardkv1Cluster } from '../cluster.ts';
 import { FIRST_GID, firstConfig } from '../configs.ts';
 import type { Controller } from '../controller.ts';

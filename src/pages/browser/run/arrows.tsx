@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { describeStep, nameOf } from '../../../failures/record/describe-step.ts';
-import type { RecordedMessage, RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedMessage, RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { fitText, widthOf } from './fit-name.ts';
 import { formatSpan } from './format.ts';
 import type { Geometry } from './geometry.ts';

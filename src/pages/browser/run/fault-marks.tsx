@@ -1,6 +1,6 @@
 import { faultLines } from '../../../failures/record/fault-lines.ts';
 import type { RecordedRun } from '../../../failures/record/recorded-run.ts';
-import type { RecordedFault } from '../../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedFault } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import type { Geometry } from './geometry.ts';
 
 const RADIUS_PX = 9;

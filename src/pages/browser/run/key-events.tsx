@@ -7,7 +7,7 @@ import type { RecordedRun } from '../../../failures/record/recorded-run.ts';
 import type { Repetition } from '../../../failures/record/repetitions.ts';
 import { type LogEntry, stateAt } from '../../../failures/record/saved-state.ts';
 import type { Suspect } from '../../../failures/slice/suspect.ts';
-import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import type { RunPageData } from '../../run-page-data.ts';
 import { Certainty } from './certainty.tsx';
 import { capital, formatMoment, formatSpan, letterOf, termClass, titleBeside } from './format.ts';

@@ -2,7 +2,7 @@ import { nameOf, shorten, showValue } from '../../../failures/record/describe-st
 import type { Operation } from '../../../failures/record/operations.ts';
 import type { Json, RecordedRun } from '../../../failures/record/recorded-run.ts';
 import { keyOf } from '../../../failures/record/writes.ts';
-import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import type { PageState } from './page-state.ts';
 
 const SHOWN = 8;

@@ -1,5 +1,5 @@
 import type { CodeOfRun } from '../../../failures/own-code/code-of-run.ts';
-import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import type { RunPageData } from '../../run-page-data.ts';
 import type { PageState } from './page-state.ts';
 

@@ -2,7 +2,7 @@ import { showNumber } from '../../../base/show-number.ts';
 import { cutMiddle, showCommand } from '../../../failures/record/describe-step.ts';
 import type { RecordedRun } from '../../../failures/record/recorded-run.ts';
 import { type LogEntry, type SavedState, stateAt } from '../../../failures/record/saved-state.ts';
-import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { Configuration } from './configuration.tsx';
 import { termClass } from './format.ts';
 import { configurationAt, fieldsAround } from './server-state.ts';

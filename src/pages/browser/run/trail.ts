@@ -3,7 +3,7 @@ import type { CodeOfRun } from '../../../failures/own-code/code-of-run.ts';
 import { describeDifference } from '../../../failures/own-code/variable-history.ts';
 import { OUTCOME } from '../../../harness/nodes/variables/line-log.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
-import type { RecordedStep } from '../../../labs/lab-test/observed-run/run-record.ts';
+import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { counted } from './format.ts';
 
 /** The events of a run that changed a variable, or that ran a line. */

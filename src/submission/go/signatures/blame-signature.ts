@@ -1,5 +1,5 @@
 import { relative, sep } from 'node:path';
-import type { RunFailure } from '../../../labs/lab-test/test-run.ts';
+import type { RunFailure } from '../../../testkit/lab-test/test-run.ts';
 import { calledRpc } from '../go-stack-map.ts';
 import { type Declaration, readDeclarations } from './declarations.ts';
 import { type Difference, differencesIn, isNamedIn } from './differences.ts';

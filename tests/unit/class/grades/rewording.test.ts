@@ -8,10 +8,10 @@ import { unitsOf } from '../../../../src/class/record/units.ts';
 import { blameHarness } from '../../../../src/execution/machine-fault.ts';
 import { unbuiltRun, unbuiltStatus } from '../../../../src/execution/submission-fault.ts';
 import { runProgram } from '../../../../src/jail/run-program.ts';
-import { explainDeath } from '../../../../src/labs/lab-test/explain-death.ts';
-import { electionSafety } from '../../../../src/labs/servers/properties.ts';
 import { unsupportedGo } from '../../../../src/submission/go/go-versions.ts';
 import { unfinishedBuild } from '../../../../src/submission/unfinished-build.ts';
+import { explainDeath } from '../../../../src/testkit/lab-test/explain-death.ts';
+import { electionSafety } from '../../../../src/testkit/servers/properties.ts';
 import { recordOf, run, SPEC } from './small-class.ts';
 
 /** The error of a build whose bundler is this command. */
