@@ -40,7 +40,7 @@ async function measure(reference, parts) {
   const env = { ...process.env, LABS_AUTOGRADER: root, PATH: `${root}:${process.env.PATH}` };
   const child = spawn('taskset', ['-c', '0', join(root, 'source', 'run_autograder')], { env, stdio: 'ignore' });
   const peak = { bytes: 0, threads: 0 };
-  // Nobody waits for the processes of a jail, so their time is sampled, too.
+  // Nobody waits for the processes of a sandbox, so their time is sampled, too.
   const times = new Map();
   const sampling = setInterval(() => {
     const usages = processTree(child.pid).map((pid) => ({

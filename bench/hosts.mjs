@@ -1,4 +1,4 @@
-// Runs the same parts on both hosts with one worker. Compares the real time of the jailed process with that of the vm,
+// Runs the same parts on both hosts with one worker. Compares the real time of the sandboxed process with that of the vm,
 // and checks that the digests are the same.
 import { loadConfig } from '../dist/config/load-config.js';
 import { findIsolation } from '../dist/execution/isolation.js';
@@ -20,7 +20,8 @@ export async function run() {
   const submission = await findSubmission(config.submissionFolder, config).load(entries);
   const { limits } = config;
   const { isolation, missing } = findIsolation({ limits, isStrict: false });
-  const jail = missing.length === 0 ? 'complete jail' : `jail without ${missing.map(({ part }) => part).join(', ')}`;
+  const sandbox =
+    missing.length === 0 ? 'complete sandbox' : `sandbox without ${missing.map(({ part }) => part).join(', ')}`;
 
   async function measure(isolation) {
     const startMs = performance.now();
@@ -39,11 +40,11 @@ export async function run() {
   }
 
   const vm = await measure(undefined);
-  const jailed = await measure(isolation);
-  const same = vm.digests === jailed.digests ? 'the same digests' : 'OTHER DIGESTS';
+  const sandboxed = await measure(isolation);
+  const same = vm.digests === sandboxed.digests ? 'the same digests' : 'OTHER DIGESTS';
   console.log(`${cells.length} tests on --host vm:      ${vm.seconds.toFixed(1)} s, ${vm.failed} failed`);
   console.log(
-    `${cells.length} tests on --host process: ${jailed.seconds.toFixed(1)} s, ${jailed.failed} failed (${jail})`,
+    `${cells.length} tests on --host process: ${sandboxed.seconds.toFixed(1)} s, ${sandboxed.failed} failed (${sandbox})`,
   );
-  console.log(`process / vm: ${(jailed.seconds / vm.seconds).toFixed(2)} times, ${same}`);
+  console.log(`process / vm: ${(sandboxed.seconds / vm.seconds).toFixed(2)} times, ${same}`);
 }

@@ -1,12 +1,12 @@
-// Measures events per second of the process host, in the jail that this machine has. The load is the ping-pong of the
+// Measures events per second of the process host, in the sandbox that this machine has. The load is the ping-pong of the
 // vm host, with one exchange with the child per event. The time is CPU time of parent and child together. The start of
 // a child is measured as well, and compared with that of Node alone.
 import { spawnSync } from 'node:child_process';
-import { cpuTimeMs } from '../dist/jail/process-tree.js';
 import { ChildPool } from '../dist/harness/nodes/process/child-pool.js';
 import { ProcessHost } from '../dist/harness/nodes/process/process-host.js';
 import { REQUEST as ASK } from '../dist/harness/nodes/process/request.js';
-import { findJail } from '../dist/jail/find-jail.js';
+import { findSandbox } from '../dist/sandbox/find-sandbox.js';
+import { cpuTimeMs } from '../dist/sandbox/process-tree.js';
 import { BUNDLE, pingPong } from './ping-pong.mjs';
 import { sized } from './sized.mjs';
 
@@ -44,9 +44,10 @@ function nodeStartMs() {
 }
 
 export async function run() {
-  const { jail, missing } = findJail();
-  const pool = new ChildPool({ jail, limits: { memoryMb: 512, cpuS: 300 }, watch, spares: 0, isReusing: false });
-  const parts = missing.length === 0 ? 'complete jail' : `jail without ${missing.map(({ part }) => part).join(', ')}`;
+  const { sandbox, missing } = findSandbox();
+  const pool = new ChildPool({ sandbox, limits: { memoryMb: 512, cpuS: 300 }, watch, spares: 0, isReusing: false });
+  const parts =
+    missing.length === 0 ? 'complete sandbox' : `sandbox without ${missing.map(({ part }) => part).join(', ')}`;
   const rows = [];
   for (let round = 0; round < ROUNDS; round++) rows.push(await rates(pool));
   const rate = (key) => Math.round(median(rows.map((row) => row[key]))).toLocaleString('en-US');

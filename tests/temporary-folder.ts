@@ -7,7 +7,7 @@ const folder = mkdtempSync(join(tmpdir(), 'labs-tests-'));
 
 /** Gives each run of the tests its own folder for temporary files and bundles. */
 export function setup(): void {
-  // Go's own packages take a minute to compile for each new cache, and so do those for jails.
+  // Go's own packages take a minute to compile for each new cache, and so do those for sandboxes.
   const userCache = process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache');
   const packages = join(userCache, 'labs', 'go-packages');
   mkdirSync(packages, { recursive: true });

@@ -1,4 +1,4 @@
-import { type Answer, resultOf } from '../jail/jailed-script.ts';
+import { type Answer, resultOf } from '../sandbox/sandboxed-script.ts';
 import { type Compiled, type CompileRequest, compileGo } from '../submission/go/compile.ts';
 import type { WorkerSource } from './idle-workers.ts';
 

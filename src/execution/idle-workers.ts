@@ -1,4 +1,4 @@
-import type { Answer as ScriptAnswer } from '../jail/jailed-script.ts';
+import type { Answer as ScriptAnswer } from '../sandbox/sandboxed-script.ts';
 import type { FromWorker } from './messages.ts';
 import { type Exchange, type Worker, WorkerProcess } from './worker-process.ts';
 

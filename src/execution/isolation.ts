@@ -1,6 +1,6 @@
 import { LabsError } from '../base/errors.ts';
 import type { Config } from '../config/schema.ts';
-import { findJail, type MissingPart } from '../jail/find-jail.ts';
+import { findSandbox, type MissingPart } from '../sandbox/find-sandbox.ts';
 import type { ProcessIsolation } from './messages.ts';
 
 export interface IsolationRequest {
@@ -11,23 +11,23 @@ export interface IsolationRequest {
 
 export interface FoundIsolation {
   isolation: ProcessIsolation;
-  /** The parts of the jail that this machine lacks; empty when the jail is complete. */
+  /** The parts of the sandbox that this machine lacks; empty when the sandbox is complete. */
   missing: readonly MissingPart[];
 }
 
-/** Finds the best jail for nodes that this machine has. */
+/** Finds the best sandbox for nodes that this machine has. */
 export function findIsolation({ limits, isStrict }: IsolationRequest): FoundIsolation {
-  const { jail, missing } = findJail();
+  const { sandbox, missing } = findSandbox();
   const { memoryMb, cpuS } = limits;
-  return { isolation: { jail, limits: { memoryMb, cpuS }, isStrict }, missing };
+  return { isolation: { sandbox, limits: { memoryMb, cpuS }, isStrict }, missing };
 }
 
 /**
- * Finds a jail for code that nobody trusts.
+ * Finds a sandbox for code that nobody trusts.
  *
- * @param request `allowWeaker`: the user accepts a weaker jail.
- * @param found a jail that has been found already; absent to look for one.
- * @throws LabsError when the jail lacks something, unless `allowWeaker` is set.
+ * @param request `allowWeaker`: the user accepts a weaker sandbox.
+ * @param found a sandbox that has been found already; absent to look for one.
+ * @throws LabsError when the sandbox lacks something, unless `allowWeaker` is set.
  */
 export function requireIsolation(
   request: IsolationRequest & { allowWeaker: boolean },
@@ -45,7 +45,7 @@ export function requireIsolation(
   );
 }
 
-/** The missing parts of a jail, one line for each. */
+/** The missing parts of a sandbox, one line for each. */
 export function describeMissing(missing: readonly MissingPart[]): string {
   return missing.map(({ part, reason, consequence }) => `  ${part}: ${reason}; ${consequence}`).join('\n');
 }

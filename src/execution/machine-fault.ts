@@ -3,7 +3,7 @@ import { MachineTrouble, scarceAddresses, troubleIn } from '../base/machine-trou
 import type { CellRun } from './cell-run.ts';
 
 /**
- * The verdict on a run whose nodes are in a jail. A worker that dies has not died of the submission's code, which is
+ * The verdict on a run whose nodes are in a sandbox. A worker that dies has not died of the submission's code, which is
  * elsewhere. Neither that nor an exhausted machine may cost points.
  */
 export function blameHarness(run: CellRun): CellRun {
@@ -22,7 +22,7 @@ export function blameLimit(run: CellRun): CellRun {
   return trouble === undefined ? run : atFault(run, trouble.message, trouble.hint);
 }
 
-/** The error for a jailed process that has ended before it got any code. @param description ends with its last words. */
+/** The error for a sandboxed process that has ended before it got any code. @param description ends with its last words. */
 export function notStarted(description: string): MachineTrouble {
   const message = `this machine could not start the servers’ process: ${description}`;
   return troubleIn(description) ?? new MachineTrouble({ message, hint: MACHINE_HINT, exitCode: EXIT.harness });

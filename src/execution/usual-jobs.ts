@@ -9,7 +9,7 @@ export interface Room {
   threads: number;
 }
 
-/** A job is a worker, its watchdog and a jailed child, or a compiler. */
+/** A job is a worker, its watchdog and a sandboxed child, or a compiler. */
 const JOB_BYTES = 500_000_000;
 const JOB_THREADS = 60;
 /** The share of a machine's memory that is there for jobs. A laptop has an editor and a browser open, too. */

@@ -1,6 +1,6 @@
 /**
  * The watchdog of a worker process: a thread that ends code which never returns. The thread samples the main thread through
- * the inspector, reports where it is, and kills the process. If nodes run in jailed children, the thread kills only the
+ * the inspector, reports where it is, and kills the process. If nodes run in sandboxed children, the thread kills only the
  * child for which the main thread waits, and the main thread continues.
  *
  * The same thread ends a run that goes on for too long: its steps return, but each takes longer than the one before.
@@ -13,7 +13,7 @@
 import { writeSync } from 'node:fs';
 import { Session } from 'node:inspector/promises';
 import { workerData } from 'node:worker_threads';
-import { cpuTimeMs, queuedTimeMs } from '../jail/process-tree.ts';
+import { cpuTimeMs, queuedTimeMs } from '../sandbox/process-tree.ts';
 import { PROGRESS, type Profile, REAL_TIME_FACTOR, SAMPLER, WATCHDOG_FD, type WatchdogReport } from './messages.ts';
 
 const { progress, stepCpuMs, cpuS, isIsolated, parentPid } = workerData as {

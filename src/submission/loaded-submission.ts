@@ -82,7 +82,7 @@ export class LoadedSubmission {
     return [...new Set([...this.#bundles.values()].flatMap(({ inputs }) => inputs))];
   }
 
-  /** The same code for runs whose output is shown. Its nodes get the user's variables that it names, unless they are jailed. */
+  /** The same code for runs whose output is shown. Its nodes get the user's variables that it names, unless they are sandboxed. */
   withOwnVariables(): LoadedSubmission {
     const bundles = [...this.#bundles].map(
       ([entry, bundle]) => [entry, { ...bundle, env: variablesFor(bundle.inputs) }] as const,

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds the image, once, as root and with a network: Node, Go, the jail, labs. A build that lacks something fails here, not
+# Builds the image, once, as root and with a network: Node, Go, the sandbox, labs. A build that lacks something fails here, not
 # at a student's submission.
 set -euo pipefail
 source_folder=${LABS_AUTOGRADER:-/autograder}/source

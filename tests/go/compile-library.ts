@@ -7,7 +7,7 @@ import { hasGo } from './has-go.ts';
 const ROOT = join(import.meta.dirname, '..', '..');
 
 /**
- * Compiles Go's library before the workers start, which would otherwise each do that at the same time. Jails have a
+ * Compiles Go's library before the workers start, which would otherwise each do that at the same time. Sandboxes have a
  * library of their own. A failure is left for the tests to report.
  */
 export function setup({ vitest }: TestProject): void {

@@ -35,7 +35,7 @@ interface Treatment {
   /** The hosts to run on. The verdict must be the same on all of them. */
   hosts?: readonly Host[];
   /** For attacks on whatever looks at a submission before its code runs. */
-  isBuiltInJail?: boolean;
+  isBuiltInSandbox?: boolean;
 }
 
 /** Attacks by their names. */
@@ -68,13 +68,13 @@ let bystanders: Bystanders | undefined;
  */
 export async function verdictsOf(
   attacks: Attacks,
-  { hosts = ['process'], isBuiltInJail = false }: Treatment = {},
+  { hosts = ['process'], isBuiltInSandbox = false }: Treatment = {},
 ): Promise<Record<string, string>> {
   bystanders ??= new Bystanders();
   await bystanders.expectUnharmed();
   const verdicts: Record<string, string> = {};
   for (const [name, attack] of Object.entries(attacks)) {
-    const [verdict, ...others] = await Promise.all(hosts.map((host) => verdictOf(attack, { host, isBuiltInJail })));
+    const [verdict, ...others] = await Promise.all(hosts.map((host) => verdictOf(attack, { host, isBuiltInSandbox })));
     for (const other of others) expect(other, name).toBe(verdict);
     verdicts[name] = verdict as string;
     await bystanders.expectUnharmed();
@@ -82,7 +82,7 @@ export async function verdictsOf(
   return verdicts;
 }
 
-async function verdictOf(attack: Attack, how: Pick<Grading, 'host' | 'isBuiltInJail'>): Promise<string> {
+async function verdictOf(attack: Attack, how: Pick<Grading, 'host' | 'isBuiltInSandbox'>): Promise<string> {
   const folder = folderOf(attack);
   const { child, stepCpuMs, cpuS, test = 'raft/election/initial-election', seed = 1 } = attack;
   const options = {

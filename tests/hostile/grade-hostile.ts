@@ -14,8 +14,8 @@ const config = loadConfig(packagePath());
 /** A small limit of the memory, so that exhausting it costs little. */
 const LIMITS = { memoryMb: 128, stepCpuMs: 10_000, cpuS: 20 };
 const FOUND = findIsolation({ limits: LIMITS, isStrict: false });
-export const HAS_JAIL = FOUND.missing.length === 0;
-export const { jail: JAIL } = FOUND.isolation;
+export const HAS_SANDBOX = FOUND.missing.length === 0;
+export const { sandbox: SANDBOX } = FOUND.isolation;
 
 export type { CellRun };
 
@@ -29,8 +29,8 @@ export interface Grading {
   stepCpuMs?: number;
   /** CPU time for the run, s. */
   cpuS?: number;
-  /** Builds the submission in the jail, as `labs grade` does. The default is this process, which is quicker. */
-  isBuiltInJail?: boolean;
+  /** Builds the submission in the sandbox, as `labs grade` does. The default is this process, which is quicker. */
+  isBuiltInSandbox?: boolean;
   /** The script that children run instead of their own, for a submission that has taken over its process. */
   main?: string;
 }
@@ -74,18 +74,18 @@ export class Grader {
       main,
       stepCpuMs = LIMITS.stepCpuMs,
       cpuS = LIMITS.cpuS,
-      isBuiltInJail = false,
+      isBuiltInSandbox = false,
     } = this.#grading;
     const { isolation } = FOUND;
-    const jail = main === undefined ? isolation.jail : { ...isolation.jail, main };
+    const sandbox = main === undefined ? isolation.sandbox : { ...isolation.sandbox, main };
     return new CellRunner({
       submission: await findSubmission(folder, config).load(entries, {
-        jail: isBuiltInJail ? isolation.jail : undefined,
+        sandbox: isBuiltInSandbox ? isolation.sandbox : undefined,
       }),
       limits: { ...LIMITS, stepCpuMs, cpuS },
       consoleFd: undefined,
       isolation:
-        host === 'vm' ? undefined : { jail, limits: { ...isolation.limits, cpuS }, isStrict: host === 'strict' },
+        host === 'vm' ? undefined : { sandbox, limits: { ...isolation.limits, cpuS }, isStrict: host === 'strict' },
     });
   }
 }
@@ -129,6 +129,6 @@ fs.writeSync = (fd, buffer, at, length) => {
 /** A child's script with code before it that has escaped from its contexts. */
 export function changedChild(before: string): string {
   const path = join(folderWith({}), 'changed-child.cjs');
-  writeFileSync(path, before + readFileSync(packagePath('dist', 'jailed-node.cjs'), 'utf8'));
+  writeFileSync(path, before + readFileSync(packagePath('dist', 'sandboxed-node.cjs'), 'utf8'));
   return path;
 }

@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { machineTrouble } from '../../src/base/machine-trouble.ts';
 import { packagePath } from '../../src/base/package-path.ts';
-import { Desk, GOOD, HAS_JAIL } from './desk.ts';
+import { Desk, GOOD, HAS_SANDBOX } from './desk.ts';
 
-describe.skipIf(!HAS_JAIL)('files that the grader may not use', () => {
+describe.skipIf(!HAS_SANDBOX)('files that the grader may not use', () => {
   const desk = new Desk({
     'class/ann.zip': GOOD,
     'class/bob/raft.ts': '',

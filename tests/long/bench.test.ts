@@ -6,7 +6,7 @@ import { BENCHMARKS } from '../../bench/benchmarks.mjs';
 import { packagePath } from '../../src/base/package-path.ts';
 import { hasChromium } from '../chromium.ts';
 import { hasGo } from '../go/has-go.ts';
-import { HAS_JAIL } from './desk.ts';
+import { HAS_SANDBOX } from './desk.ts';
 
 const hasBrowser = hasChromium('benchmarks');
 
@@ -17,10 +17,10 @@ const RESULTS: Record<string, [result: RegExp, canRun?: boolean]> = {
   labs: [/exit 0\n {2}1 tests/],
   checkers: [/lists, stale +serializability +\d+ ms {2}ok/],
   'large-histories': [/cas-register, 0.1 MB: .*; ok/],
-  class: [/1 submissions, 0 misjudged, exit 0/, HAS_JAIL],
+  class: [/1 submissions, 0 misjudged, exit 0/, HAS_SANDBOX],
   'large-class': [/3 students: .* sorts in \d/, hasBrowser],
   'run-page': [/100,000 events opens in \d/, hasBrowser],
-  autograder: [/reference\/labs: ([1-9]\d*) of \1 points/, HAS_JAIL],
+  autograder: [/reference\/labs: ([1-9]\d*) of \1 points/, HAS_SANDBOX],
   shrink: [/R02 .*: \d+ faults/],
   looking: [/Raft: replay [\d.]+ s, opening [\d.]+ s, ratio \d/, /M15: replay [\d.]+ s, story [\d.]+ s/],
   fuzz: [/all in turn \d+ of [1-9]/],

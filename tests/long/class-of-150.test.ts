@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { describe, expect, test } from 'vitest';
-import { BUGGY, Desk, GOOD, HAS_JAIL } from './desk.ts';
+import { BUGGY, Desk, GOOD, HAS_SANDBOX } from './desk.ts';
 
 const packed = new Desk({ 'good.zip': GOOD, 'buggy.zip': BUGGY }).folder;
 const [good, buggy] = ['good.zip', 'buggy.zip'].map((name) => readFileSync(join(packed, name))) as [Buffer, Buffer];
@@ -55,7 +55,7 @@ function downloads(nameOf: (student: Student, isSecond: boolean) => string) {
 const isLateIn = ({ isLate, isAgain }: Student, isSecond: boolean) => isLate && (isSecond || !isAgain);
 const MARKED = STUDENTS.filter(({ score }) => score !== '').length;
 
-describe.skipIf(!HAS_JAIL)('a class of 150 goes from download to import with four commands', () => {
+describe.skipIf(!HAS_SANDBOX)('a class of 150 goes from download to import with four commands', () => {
   test('Canvas', async () => {
     const gradebook = (cell: (student: Student) => string) =>
       table(

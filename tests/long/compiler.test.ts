@@ -6,7 +6,7 @@ import { known } from '../../src/base/assert.ts';
 import { packagePath } from '../../src/base/package-path.ts';
 import { findSubmission } from '../../src/submission/find-submission.ts';
 import { commonModulesFolder } from '../../src/submission/go/common-modules.ts';
-import { compileInJail, LIMITS } from '../../src/submission/go/compile-in-jail.ts';
+import { compileInSandbox, LIMITS } from '../../src/submission/go/compile-in-sandbox.ts';
 import { minorVersion } from '../../src/submission/go/go-versions.ts';
 import { findHandOut, type HandOut } from '../../src/submission/go/hand-out.ts';
 import { preparationTool } from '../../src/submission/go/preparation-tool.ts';
@@ -15,7 +15,7 @@ import { findToolchain } from '../../src/submission/go/toolchain.ts';
 import { LAB_ENTRIES } from '../../src/submission/lab-entries.ts';
 import { folderWith } from '../cli/labs.ts';
 import { hasGo } from '../go/has-go.ts';
-import { HAS_JAIL, JAIL } from '../hostile/grade-hostile.ts';
+import { HAS_SANDBOX, SANDBOX } from '../hostile/grade-hostile.ts';
 
 const RAFT = LAB_ENTRIES.filter(({ name }) => name === 'raft');
 const CANARY = 'canary-77c0';
@@ -128,7 +128,7 @@ const DOUBLING = [
   'func Equal(x, y *T40) bool { return *x == *y }',
 ].join('\n');
 
-it.skipIf(!HAS_JAIL || !hasGo())('code that keeps the compiler busy for ever does not compile', async () => {
+it.skipIf(!HAS_SANDBOX || !hasGo())('code that keeps the compiler busy for ever does not compile', async () => {
   const toolchain = findToolchain();
   const handOut = handOutOf({ files: { 'raft/more.go': DOUBLING } });
   const request = {
@@ -140,32 +140,34 @@ it.skipIf(!HAS_JAIL || !hasGo())('code that keeps the compiler busy for ever doe
     isRewritten: true,
     commonModules: commonModulesFolder(),
   };
-  await expect(compileInJail(request, JAIL, { ...LIMITS, cpuS: 3 })).rejects.toThrow(
+  await expect(compileInSandbox(request, SANDBOX, { ...LIMITS, cpuS: 3 })).rejects.toThrow(
     'the submission does not compile: the compiler ended with',
   );
 });
 
-it.skipIf(!HAS_JAIL || !hasGo())('the compiler reads nothing of others, runs nothing and comes to an end', async () => {
-  const told: Record<string, string> = {};
-  for (const [name, attack] of Object.entries(ATTACKS)) {
-    const handOut = handOutOf(attack);
-    try {
-      const { codePath } = known(
-        (await findSubmission(handOut.root, { labs: RAFT, isHandedIn: true }).load(RAFT, { jail: JAIL })).bundleFiles
-          .raft,
-        'bundle',
-      );
-      told[name] = readFileSync(codePath, 'latin1').includes(CANARY) ? 'reads the canary' : 'compiles';
-    } catch (error) {
-      const { message } = error as Error;
-      expect(message).not.toContain(CANARY);
-      // What follows are the words of one version of Go.
-      const [line = ''] = message.split(/\n| ended with/);
-      told[name] = line.replaceAll(handOut.root, 'DIR');
+it.skipIf(!HAS_SANDBOX || !hasGo())(
+  'the compiler reads nothing of others, runs nothing and comes to an end',
+  async () => {
+    const told: Record<string, string> = {};
+    for (const [name, attack] of Object.entries(ATTACKS)) {
+      const handOut = handOutOf(attack);
+      try {
+        const { codePath } = known(
+          (await findSubmission(handOut.root, { labs: RAFT, isHandedIn: true }).load(RAFT, { sandbox: SANDBOX }))
+            .bundleFiles.raft,
+          'bundle',
+        );
+        told[name] = readFileSync(codePath, 'latin1').includes(CANARY) ? 'reads the canary' : 'compiles';
+      } catch (error) {
+        const { message } = error as Error;
+        expect(message).not.toContain(CANARY);
+        // What follows are the words of one version of Go.
+        const [line = ''] = message.split(/\n| ended with/);
+        told[name] = line.replaceAll(handOut.root, 'DIR');
+      }
     }
-  }
-  expect(existsSync(join(OTHER, 'has-run'))).toBe(false);
-  expect(told).toMatchInlineSnapshot(`
+    expect(existsSync(join(OTHER, 'has-run'))).toBe(false);
+    expect(told).toMatchInlineSnapshot(`
       {
         "a constant without end": "the submission does not compile: the compiler",
         "a file of another’s, embedded": "raft/more.go:5:1: a submission cannot embed files",
@@ -182,4 +184,5 @@ it.skipIf(!HAS_JAIL || !hasGo())('the compiler reads nothing of others, runs not
         "the same in a vendored package": "the submission does not compile",
       }
     `);
-});
+  },
+);

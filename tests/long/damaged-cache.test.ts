@@ -9,7 +9,7 @@ import { cacheFolder } from '../../src/submission/cache.ts';
 import { folderWith, labs } from '../cli/labs.ts';
 import { IS_GATE, sampled } from '../gate.ts';
 import { hasGo } from '../go/has-go.ts';
-import { HAS_JAIL } from '../hostile/grade-hostile.ts';
+import { HAS_SANDBOX } from '../hostile/grade-hostile.ts';
 
 const SEED = 6824;
 const TEST = '2A/initial-election';
@@ -153,12 +153,12 @@ for (const [name, language] of Object.entries(LANGUAGES)) {
         }
       });
 
-      test.skipIf(!HAS_JAIL)('a class has its grades after the builds in the cache have been emptied', async () => {
+      test.skipIf(!HAS_SANDBOX)('a class has its grades after the builds in the cache have been emptied', async () => {
         const [cwd, home] = [folderWith({}), folderWith({})];
         cpSync(language.source, join(cwd, 'class', 'ann'), { recursive: true });
         const config = { version: 1, course: '2022', seeds: 1, parts: { '2A': { points: 2, tests: { [TEST]: 2 } } } };
         writeFileSync(join(cwd, 'grading.config.json'), JSON.stringify(config));
-        // Go's library for jails takes a minute to compile.
+        // Go's library for sandboxes takes a minute to compile.
         mkdirSync(join(home, 'labs'));
         symlinkSync(join(cacheFolder(), 'go-packages'), join(home, 'labs', 'go-packages'));
         const grade = async () => {
@@ -174,7 +174,7 @@ for (const [name, language] of Object.entries(LANGUAGES)) {
         expect(expected).toMatch(/^"ann",.*"graded","2","2",/m);
       });
 
-      test.skipIf(!HAS_JAIL).each(['full', 'read-only'])('a cache that is %s gives the verdict', (state) => {
+      test.skipIf(!HAS_SANDBOX).each(['full', 'read-only'])('a cache that is %s gives the verdict', (state) => {
         const home = folderWith({ 'labs/pruned': '' });
         const mount = state === 'full' ? ['--size', '4096', '--tmpfs', home] : ['--ro-bind', home, home];
         const fill = state === 'full' ? 'head -c 4096 /dev/zero >"$XDG_CACHE_HOME/filler"; ' : '';

@@ -7,7 +7,7 @@ import { buggyMembers } from '../class.ts';
 import { type CliRun, folderWith, labs } from '../cli/labs.ts';
 import { type Files, writeFiles } from '../hand-ins.ts';
 
-export const HAS_JAIL =
+export const HAS_SANDBOX =
   findIsolation({ limits: { memoryMb: 128, stepCpuMs: 2_000, cpuS: 20 }, isStrict: false }).missing.length === 0;
 
 /** The files of a Raft. */

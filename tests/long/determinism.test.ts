@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { folderWith, IDLE_RAFT, labs, raftModule, stable } from '../cli/labs.ts';
-import { HAS_JAIL } from '../hostile/grade-hostile.ts';
+import { HAS_SANDBOX } from '../hostile/grade-hostile.ts';
 
 // The depth of a recursion depends on the engine, and changes when the engine compiles the function again.
 const DEPTH = 'function depth() {\n  try {\n    return 1 + depth();\n  } catch {\n    return 0;\n  }\n}';
@@ -62,7 +62,7 @@ test('what is deterministic passes, with the same digest as without the check', 
   expect(checked).toMatchObject({ status: 'passed', digest: plain.digest, events: plain.events });
 });
 
-test.skipIf(!HAS_JAIL)(
+test.skipIf(!HAS_SANDBOX)(
   'who runs differently each time is graded like everybody: a failure stays a failure',
   async () => {
     const part = { points: 1, tests: { '2A/initial-election': 1 } };

@@ -72,7 +72,7 @@ it('whatever does not come back is ended', async () => {
     `);
 });
 
-it('steps that are slow, each below the limit, are ended, in a jail or not', async () => {
+it('steps that are slow, each below the limit, are ended, in a sandbox or not', async () => {
   const slow = { cpuS: 2, make: 'setInterval(() => { for (let i = 0; i < 1e8; i++); }, 1);' };
   expect(await verdictsOf({ slow }, { hosts: ['process', 'vm'] })).toMatchInlineSnapshot(`
     {

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../src/base/package-path.ts';
 import { folderWith, labs, reportedRuns } from '../cli/labs.ts';
 import { hasGo } from '../go/has-go.ts';
-import { HAS_JAIL } from '../hostile/grade-hostile.ts';
+import { HAS_SANDBOX } from '../hostile/grade-hostile.ts';
 
 /** Right in echo and ids; sends each broadcast only once. */
 const IN_GO = packagePath('tests', 'glomers', 'go');
@@ -68,25 +68,28 @@ describe.skipIf(!hasGo())('Gossip Glomers in Go', () => {
     expect(stdout).toMatch(expected);
   });
 
-  test.skipIf(!HAS_JAIL)('a class is graded in the jail, with several modules, a workspace, and scripts', async () => {
-    const library = readFileSync(join(IN_GO, 'main.go'), 'utf8')
-      .replace('package main', 'package node')
-      .replace('func main', 'func Run');
-    const folder = folderWith({
-      'class/in-go/go.work': 'go 1.19\n\nuse (\n\t./broadcast\n\t./node\n)\n',
-      'class/in-go/node/go.mod': 'module example.com/node\n\ngo 1.19\n',
-      'class/in-go/node/node.go': library,
-      'class/in-go/broadcast/go.mod': 'module broadcast\n\ngo 1.19\n',
-      'class/in-go/broadcast/main.go': 'package main\n\nimport "example.com/node"\n\nfunc main() { node.Run() }\n',
-    });
-    cpSync(packagePath('reference', 'labs', 'glomers'), join(folder, 'class', 'in-typescript'), { recursive: true });
-    const { stdout, stderr } = await labs(['grade', 'class', '--parts', '3b,3c', '--out', 'run', '--jobs', '1'], {
-      cwd: folder,
-    });
-    const { submissions } = JSON.parse(readFileSync(join(folder, 'run', 'grades.json'), 'utf8'));
-    expect(submissions, stdout + stderr).toMatchObject([
-      { id: 'in-go', earned: 1 },
-      { id: 'in-typescript', earned: 3 },
-    ]);
-  });
+  test.skipIf(!HAS_SANDBOX)(
+    'a class is graded in the sandbox, with several modules, a workspace, and scripts',
+    async () => {
+      const library = readFileSync(join(IN_GO, 'main.go'), 'utf8')
+        .replace('package main', 'package node')
+        .replace('func main', 'func Run');
+      const folder = folderWith({
+        'class/in-go/go.work': 'go 1.19\n\nuse (\n\t./broadcast\n\t./node\n)\n',
+        'class/in-go/node/go.mod': 'module example.com/node\n\ngo 1.19\n',
+        'class/in-go/node/node.go': library,
+        'class/in-go/broadcast/go.mod': 'module broadcast\n\ngo 1.19\n',
+        'class/in-go/broadcast/main.go': 'package main\n\nimport "example.com/node"\n\nfunc main() { node.Run() }\n',
+      });
+      cpSync(packagePath('reference', 'labs', 'glomers'), join(folder, 'class', 'in-typescript'), { recursive: true });
+      const { stdout, stderr } = await labs(['grade', 'class', '--parts', '3b,3c', '--out', 'run', '--jobs', '1'], {
+        cwd: folder,
+      });
+      const { submissions } = JSON.parse(readFileSync(join(folder, 'run', 'grades.json'), 'utf8'));
+      expect(submissions, stdout + stderr).toMatchObject([
+        { id: 'in-go', earned: 1 },
+        { id: 'in-typescript', earned: 3 },
+      ]);
+    },
+  );
 });

@@ -54,7 +54,7 @@ function classWith(write: Write, config: object): string {
   return folder;
 }
 
-/** Grades in the jail, with default limits. */
+/** Grades in the sandbox, with default limits. */
 async function gradeIn(folder: string) {
   return known((await gradesIn(folder)).submissions[0], 'graded submission');
 }
@@ -96,7 +96,7 @@ async function expectFullMarks(
   const parts = expandParts(course, [names]);
   // This is also the test that the race detector reports nothing in correct code, and changes no run.
   const folder = classWith(write, { course: year, grade: { parts }, race: code.startsWith('go') });
-  // The jail takes half as much CPU time again, so the gate grades only the planted bugs in it.
+  // The sandbox takes half as much CPU time again, so the gate grades only the planted bugs in it.
   const { report, earned } = IS_GATE ? await testIn(folder, parts) : await gradeIn(folder);
   const runs = runsOf(report);
   expect(runs.filter(({ status }) => status !== 'passed')).toEqual([]);

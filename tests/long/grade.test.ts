@@ -30,7 +30,7 @@ import { hasGo } from '../go/has-go.ts';
 
 const REFERENCE = packagePath('reference', 'labs');
 const LIMITS = { memoryMb: 128, stepCpuMs: 2_000, cpuS: 20 };
-const HAS_JAIL = findIsolation({ limits: LIMITS, isStrict: false }).missing.length === 0;
+const HAS_SANDBOX = findIsolation({ limits: LIMITS, isStrict: false }).missing.length === 0;
 const TESTS = ['2A/initial-election', '2A/two-candidates'];
 
 const named = (members: readonly ClassMember[], ...ids: string[]) => members.filter(({ id }) => ids.includes(id));
@@ -74,7 +74,7 @@ function everythingIn(folder: string, except: readonly string[]): string {
     .join('\n');
 }
 
-describe.skipIf(!HAS_JAIL)('labs grade', () => {
+describe.skipIf(!HAS_SANDBOX)('labs grade', () => {
   const home = workplace();
   const grade = (...args: string[]) => labs(['grade', 'class', '--out', 'run', ...args], { cwd: home });
 
@@ -219,7 +219,7 @@ describe.skipIf(!HAS_JAIL)('labs grade', () => {
   });
 });
 
-describe.skipIf(!HAS_JAIL)('a class with names and secrets', () => {
+describe.skipIf(!HAS_SANDBOX)('a class with names and secrets', () => {
   it('keeps held-out seeds and names out of what students see', async () => {
     const home = workplace({ heldOutSeeds: 2 });
     writeFileSync(join(home, 'secret'), 'correct horse battery staple\n');
@@ -302,7 +302,7 @@ describe.skipIf(!HAS_JAIL)('a class with names and secrets', () => {
   });
 });
 
-describe.skipIf(!HAS_JAIL)('a class of another year', () => {
+describe.skipIf(!HAS_SANDBOX)('a class of another year', () => {
   it('is graded and verified by the tests of that year', async () => {
     const home = folderWith({
       'grading.config.json': JSON.stringify({

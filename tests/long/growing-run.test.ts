@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../src/base/package-path.ts';
 import { hasGo } from '../go/has-go.ts';
-import { BUGGY, CONFIG, Desk, GOOD, HAS_JAIL } from './desk.ts';
+import { BUGGY, CONFIG, Desk, GOOD, HAS_SANDBOX } from './desk.ts';
 
-describe.skipIf(!HAS_JAIL)('a run only grows', () => {
+describe.skipIf(!HAS_SANDBOX)('a run only grows', () => {
   const desk = new Desk({
     'class/ann_1_9001_lab.zip': BUGGY,
     'class/bob_LATE_2_9002_lab.zip': BUGGY,
@@ -68,7 +68,7 @@ describe.skipIf(!HAS_JAIL)('a run only grows', () => {
   });
 });
 
-test.skipIf(!HAS_JAIL || !hasGo())(
+test.skipIf(!HAS_SANDBOX || !hasGo())(
   'Go files without folders are graded, and a hand-out of another year gets no zero',
   async () => {
     const raft = packagePath('reference', 'go', 'src', 'raft');

@@ -62,7 +62,7 @@ describe('a run is the same on every host, event for event', () => {
   });
 });
 
-describe('a weak jail', () => {
+describe('a weak sandbox', () => {
   const request = { limits: config.limits, isStrict: false };
   const part = {
     part: 'bubblewrap',

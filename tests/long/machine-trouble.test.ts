@@ -7,7 +7,7 @@ import { readClassDocument } from '../../src/class/grades/read-class-document.ts
 import { folderWith } from '../cli/labs.ts';
 import { everyNth, IS_GATE, sampled } from '../gate.ts';
 import { hasGo } from '../go/has-go.ts';
-import { Desk, GOOD, HAS_JAIL } from './desk.ts';
+import { Desk, GOOD, HAS_SANDBOX } from './desk.ts';
 
 const TEST = 'test raft/election/initial-election --seeds 1 --jobs 1 --submission';
 const IN_TYPESCRIPT = `${TEST} ${packagePath('reference', 'labs')}`;
@@ -34,7 +34,7 @@ describe.runIf(process.platform === 'linux')('the trouble of the machine', () =>
     expect(shell('labs list 1</dev/null')).toEqual({ status: 2, said: expect.stringContaining('it is closed') });
   });
 
-  test.runIf(HAS_JAIL)('a disk that takes only a part of the output or of a file is named', () => {
+  test.runIf(HAS_SANDBOX)('a disk that takes only a part of the output or of a file is named', () => {
     const full = { status: 2, said: expect.stringContaining('cannot write to DIR/small: the disk is full') };
     expect(shell('labs check --list >small/list', { smallBytes: 4_096 })).toEqual(full);
     expect(shell('labs init small/labs', { smallBytes: 4_096 }).said).toMatch(
@@ -75,7 +75,7 @@ describe.runIf(process.platform === 'linux')('the trouble of the machine', () =>
       });
     });
 
-    test.runIf(HAS_JAIL).each([4_096, 1_000_000])('a TMPDIR of %i bytes is named', (smallBytes) => {
+    test.runIf(HAS_SANDBOX).each([4_096, 1_000_000])('a TMPDIR of %i bytes is named', (smallBytes) => {
       expect(shell(`TMPDIR=$PWD/small labs ${IN_GO} --no-cache`, { smallBytes })).toEqual({
         status: 2,
         said: expect.stringMatching(/^error: cannot write to DIR\/small: the disk is full\nhint: .*TMPDIR/),
@@ -83,7 +83,7 @@ describe.runIf(process.platform === 'linux')('the trouble of the machine', () =>
     });
   });
 
-  describe.runIf(HAS_JAIL)('in a class', () => {
+  describe.runIf(HAS_SANDBOX)('in a class', () => {
     test('gives no score, is named in the output, the grades and the page, and is gone with its cause', () => {
       const desk = new Desk({ 'class/ann.zip': GOOD });
       const cause = 'gone, does not exist: set TMPDIR to a folder that exists and that you may write to';

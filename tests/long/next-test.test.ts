@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type CellRun, changedChild, Grader, HAS_JAIL } from '../hostile/grade-hostile.ts';
+import { type CellRun, changedChild, Grader, HAS_SANDBOX } from '../hostile/grade-hostile.ts';
 
 const TESTS = ['raft/election/initial-election', 'raft/election/two-candidates', 'raft/election/re-election'];
 
@@ -40,7 +40,7 @@ const ATTACKS = {
   'its built-ins are broken': 'JSON.stringify = JSON.parse = () => { throw new Error("kept"); };',
 };
 
-describe.skipIf(!HAS_JAIL)('what a child keeps from one test for the next', () => {
+describe.skipIf(!HAS_SANDBOX)('what a child keeps from one test for the next', () => {
   it.each(Object.entries(ATTACKS))('costs the next one nothing: %s', async (_, attack) => {
     expect(outcomes(await run(honestOnce(attack)))).toEqual(outcomes(await run()));
   });

@@ -2,9 +2,9 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { oldData } from '../old-data.ts';
-import { Desk, GOOD, HAS_JAIL } from './desk.ts';
+import { Desk, GOOD, HAS_SANDBOX } from './desk.ts';
 
-describe.skipIf(!HAS_JAIL).each(['ff4e6b4', '40df7da'])('a run of %s', (version) => {
+describe.skipIf(!HAS_SANDBOX).each(['ff4e6b4', '40df7da'])('a run of %s', (version) => {
   const desk = new Desk({ 'late/dora.zip': { ...GOOD, 'remark.md': 'Mine.' } }, join(oldData(), version));
   const before = desk.scores();
 

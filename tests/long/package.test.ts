@@ -6,7 +6,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { LAB_BUGS } from '../../reference/planted-bugs/labs/index.ts';
 import { labsVersion } from '../../src/base/labs-version.ts';
 import { packagePath } from '../../src/base/package-path.ts';
-import { findJail } from '../../src/jail/find-jail.ts';
+import { findSandbox } from '../../src/sandbox/find-sandbox.ts';
 import { folderWith } from '../cli/labs.ts';
 import { IS_GATE } from '../gate.ts';
 import { hasGo } from '../go/has-go.ts';
@@ -18,7 +18,7 @@ const [FILES_MAX, INSTALLED_BYTES_MAX] = [1_500, 65_000_000];
 const NOT_BEGUN = /^1: .*\dA \(raft\) is not begun: start in raft\.ts/s;
 const NO_LEADER = /^1: .*no leader was elected.*\n0 passed, \d+ failed /s;
 
-const hasJail = findJail().missing.length === 0;
+const hasSandbox = findSandbox().missing.length === 0;
 
 /** The user's folder, and the one into which npm installs globally. */
 const home = folderWith({ 'store/latest/history.txt': '0\t:invoke\t:read\tnil\n0\t:ok\t:read\tnil\n' });
@@ -160,13 +160,13 @@ describe('the package, installed as the README says', () => {
     expect(succeed(documented('labs check'))).toMatch(/^ok /);
   });
 
-  it.skipIf(!hasJail)('grades a class, and writes its pages and its gradebook', () => {
+  it.skipIf(!hasSandbox)('grades a class, and writes its pages and its gradebook', () => {
     succeed(documented('labs grade').replace(/#.*/, '--out graded'));
     succeed('labs report graded');
     expect(succeed('labs export csv graded')).toContain('student');
   });
 
-  it.skipIf(!existsSync(NODE_24) || !hasJail)('gives everybody a first result in Node 24, without Go', () => {
+  it.skipIf(!existsSync(NODE_24) || !hasSandbox)('gives everybody a first result in Node 24, without Go', () => {
     const path = folderWith({});
     symlinkSync(NODE_24, join(path, 'node'));
     succeed(`for name in labs bwrap prlimit mkfifo; do ln -s "$(command -v $name)" ${path}; done`);
@@ -268,7 +268,7 @@ if (!IS_GATE) {
     expect(type('labs test -run Initial', join(home, 'my-labs'))).toMatch(NO_LEADER);
     expect(succeed(documented('labs demo'))).toMatch(/^✗ [^\n]*lin-kv\.js:\d+/m);
     expect(succeed(documented('labs lecture'))).toContain('the tail says old');
-    if (hasJail) expect(succeed(documented('labs grade').replace(/#.*/, '--out from-git'))).toContain('student');
+    if (hasSandbox) expect(succeed(documented('labs grade').replace(/#.*/, '--out from-git'))).toContain('student');
   });
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type Attacks, verdictsOf } from '../hostile/attack.ts';
-import { HAS_JAIL } from '../hostile/grade-hostile.ts';
+import { HAS_SANDBOX } from '../hostile/grade-hostile.ts';
 
 /** Messages that a process may send to the harness after a takeover, and things that it may do to itself. */
 const ENDS: Attacks = {
@@ -46,7 +46,7 @@ const EFFECTS: Attacks = {
   'has a role without a term': { child: `answer('G9007199254740991\\t1\\n');` },
 };
 
-describe.skipIf(!HAS_JAIL)('whatever comes over the pipe is the submission’s failure', () => {
+describe.skipIf(!HAS_SANDBOX)('whatever comes over the pipe is the submission’s failure', () => {
   it('a process that ends, or does not answer', async () => {
     expect(await verdictsOf(ENDS)).toMatchInlineSnapshot(`
         {

@@ -2,29 +2,29 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { findJail } from '../../src/jail/find-jail.ts';
-import type { JailedProgram, Mount } from '../../src/jail/jail.ts';
-import { runProgram } from '../../src/jail/run-program.ts';
+import { findSandbox } from '../../src/sandbox/find-sandbox.ts';
+import { runProgram } from '../../src/sandbox/run-program.ts';
+import type { Mount, SandboxedProgram } from '../../src/sandbox/sandbox.ts';
 import { folderWith } from '../cli/labs.ts';
 import { hasGo } from '../go/has-go.ts';
 
-const { jail, missing } = findJail();
+const { sandbox, missing } = findSandbox();
 const LIMITS = { dataMb: 1_024, cpuS: 1, fileBytes: 1_000_000, openFiles: 100 };
 const RUN_LIMITS = { realMs: 60_000, outputBytes: 1_000 };
 
 /** Runs JavaScript with Node. */
 function run(code: string, mounts: readonly Mount[] = []): Promise<string> {
-  const program: JailedProgram = {
+  const program: SandboxedProgram = {
     command: [process.execPath, '-e', code],
     environment: {},
     folder: '/',
     mounts: [{ path: process.execPath, as: 'readable' }, ...mounts],
     limits: LIMITS,
   };
-  return runProgram(jail, { ...program, ...RUN_LIMITS }, 'input').then((output) => output.toString());
+  return runProgram(sandbox, { ...program, ...RUN_LIMITS }, 'input').then((output) => output.toString());
 }
 
-describe.skipIf(missing.length > 0)('a program in a jail', () => {
+describe.skipIf(missing.length > 0)('a program in a sandbox', () => {
   it('sees what it is shown, and writes where it may', async () => {
     const folder = folderWith({ 'read/a': 'A', 'read/hidden/b': 'B', 'write/c': 'C', 'other/d': 'D' });
     const code = `const fs = require('fs');
@@ -61,7 +61,7 @@ describe.skipIf(missing.length > 0)('a program in a jail', () => {
     });
     const [root = '', cache = ''] = execFileSync('go', ['env', 'GOROOT', 'GOCACHE'], { encoding: 'utf8' }).split('\n');
     const out = join(folder, 'out', 'x.a');
-    const program: JailedProgram = {
+    const program: SandboxedProgram = {
       command: [join(root, 'bin', 'go'), 'build', '-o', out, '.'],
       environment: { GOROOT: root, GOCACHE: cache, GOOS: 'js', GOARCH: 'wasm', HOME: '/', GOTOOLCHAIN: 'local' },
       folder: join(folder, 'code'),
@@ -75,7 +75,7 @@ describe.skipIf(missing.length > 0)('a program in a jail', () => {
       ],
       limits: { dataMb: 4_096, cpuS: 200, fileBytes: 100_000_000, openFiles: 1_000 },
     };
-    await runProgram(jail, { ...program, realMs: 300_000, outputBytes: 1_000 }, '');
+    await runProgram(sandbox, { ...program, realMs: 300_000, outputBytes: 1_000 }, '');
     expect(existsSync(out)).toBe(true);
   });
 });

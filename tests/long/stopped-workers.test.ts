@@ -9,7 +9,7 @@ import { packagePath } from '../../src/base/package-path.ts';
 import { folderWith, labs, startLabs } from '../cli/labs.ts';
 import { everyNth, IS_GATE, sampled } from '../gate.ts';
 import { hasGo } from '../go/has-go.ts';
-import { Desk, GOOD, HAS_JAIL } from './desk.ts';
+import { Desk, GOOD, HAS_SANDBOX } from './desk.ts';
 
 const TEST = ['test', 'raft/election/initial-election', '--jobs', '1', '--no-cache', '--seeds'];
 const SUBMISSION = ['--submission', packagePath('reference', 'labs')];
@@ -148,12 +148,12 @@ func TestCount(t *testing.T) {
     });
   }
 
-  test.runIf(HAS_JAIL).each(
+  test.runIf(HAS_SANDBOX).each(
     sampled(
       [
         ['stopped', '/worker.cjs'],
         ['with stopped servers', '/main.cjs'],
-        ['with a stopped bundler', '/jailed-build.cjs'],
+        ['with a stopped bundler', '/sandboxed-build.cjs'],
       ] as const,
       everyNth(3),
     ),

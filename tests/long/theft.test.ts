@@ -3,7 +3,7 @@ import { mkdirSync, statSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { expect, it } from 'vitest';
-import { HAS_JAIL } from '../hostile/grade-hostile.ts';
+import { HAS_SANDBOX } from '../hostile/grade-hostile.ts';
 import { CANARY, course, filesWithCanary, gradesIn, THIEVES } from '../hostile/thieves.ts';
 
 /** The bundle of a thief in this folder, made without any rules. */
@@ -17,7 +17,7 @@ async function foundOutside(folder: string): Promise<string> {
   return outputFiles[0]?.text ?? '';
 }
 
-it.skipIf(!HAS_JAIL)(
+it.skipIf(!HAS_SANDBOX)(
   'nobody gets at what is not theirs, or keeps others from being graded, before their code runs',
   async () => {
     const folder = course(Object.keys(THIEVES));

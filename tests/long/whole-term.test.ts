@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { describe, expect, test } from 'vitest';
 import type { Files } from '../hand-ins.ts';
-import { BUGGY, CONFIG, Desk, GOOD, HAS_JAIL } from './desk.ts';
+import { BUGGY, CONFIG, Desk, GOOD, HAS_SANDBOX } from './desk.ts';
 
 const packed = new Desk({ 'good.zip': GOOD, 'buggy.zip': BUGGY }).folder;
 const [good, buggy] = ['good.zip', 'buggy.zip'].map((name) => readFileSync(join(packed, name))) as [Buffer, Buffer];
@@ -97,7 +97,7 @@ const FILES: Files = {
   ),
 };
 
-describe.skipIf(!HAS_JAIL)('a class of 60 goes through five labs with one config', () => {
+describe.skipIf(!HAS_SANDBOX)('a class of 60 goes through five labs with one config', () => {
   const desk = new Desk(FILES);
   const scoresOf = (email: string) => {
     const row = parse<Record<string, string>>(desk.read('fall/grades.csv'), { columns: true }).find(

@@ -36,12 +36,12 @@ export class UnitWorker {
   async run(unit: Unit): Promise<CellRun> {
     const code = this.#code;
     if (code.failure !== undefined) return code.failure;
-    const jail = this.#isolation?.jail;
+    const sandbox = this.#isolation?.sandbox;
     try {
-      return await this.#grade(unit, code.load(jail)).catch(async (error: unknown) => {
+      return await this.#grade(unit, code.load(sandbox)).catch(async (error: unknown) => {
         if (!mayComeFromCache(error)) throw error;
         const built = this.#built;
-        const anew = await code.loadAnew(jail);
+        const anew = await code.loadAnew(sandbox);
         // The same program would fail to load in the same way.
         if (error.code === 'load-error' && isDeepStrictEqual(anew.bundleFiles, built?.bundleFiles)) throw error;
         this.#runner?.close();

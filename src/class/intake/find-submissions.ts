@@ -1,17 +1,17 @@
 import { existsSync, mkdtempSync, readdirSync, type Stats, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
-import type { Jail } from '../../jail/jail.ts';
+import type { Sandbox } from '../../sandbox/sandbox.ts';
 import { fileAt } from '../../submission/file-at.ts';
 import { SIGNS } from '../../submission/find-submission.ts';
 import { asSubmission, type FoundSubmission, joinUploads, looksLikeDownload, type Place } from './found-submission.ts';
 import { gradescopeSubmissions } from './gradescope-export.ts';
 import { GRADESCOPE_LIST, platformName, studentsAmong } from './platform-name.ts';
-import { unpackInJail } from './read-in-jail.ts';
+import { unpackInSandbox } from './read-in-sandbox.ts';
 import { SOURCE_KINDS } from './source-kinds.ts';
 
 export interface Search {
-  jail: Jail;
+  sandbox: Sandbox;
   /** A folder for unpacked downloads. */
   scratch: string;
   /** True if a student of the class goes by this name. */
@@ -120,7 +120,7 @@ async function downloadsAmong(places: readonly Place[], search: Search): Promise
 
 async function asDownload(
   { path, shown, name }: Place,
-  { jail, scratch }: Search,
+  { sandbox, scratch }: Search,
   { studentsMin, isAlone }: { studentsMin: number; isAlone: boolean },
 ): Promise<Collection | undefined> {
   if (statsOf(path)?.isDirectory())
@@ -128,7 +128,7 @@ async function asDownload(
   if (!/\.zip$/i.test(path)) return undefined;
   const into = mkdtempSync(join(scratch, 'download-'));
   try {
-    const problems = await unpackInJail({ path: resolve(path), into, studentsMin }, jail);
+    const problems = await unpackInSandbox({ path: resolve(path), into, studentsMin }, sandbox);
     return problems === null ? undefined : { path: into, shown, problems: new Map(problems) };
   } catch (error) {
     // Among others, a damaged zip becomes an incomplete submission, so that the others are graded.

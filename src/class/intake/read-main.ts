@@ -1,10 +1,10 @@
-/** The program that reads one submission in a jail, in whatever form it was handed in, or unpacks a download. */
+/** The program that reads one submission in a sandbox, in whatever form it was handed in, or unpacks a download. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
-import { answerRequest } from '../../jail/jailed-script.ts';
-import type { ReadAnswer } from './read-in-jail.ts';
+import { answerRequest } from '../../sandbox/sandboxed-script.ts';
+import type { ReadAnswer } from './read-in-sandbox.ts';
 import { readUpload, type Upload } from './read-upload.ts';
 import { unreadable } from './submission-files.ts';
 import { type Download, unpackDownload } from './unpack-download.ts';

@@ -3,13 +3,13 @@ import { basename, join, resolve } from 'node:path';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { machineTrouble } from '../../base/machine-trouble.ts';
-import type { Jail } from '../../jail/jail.ts';
+import type { Sandbox } from '../../sandbox/sandbox.ts';
 import { SIGNS } from '../../submission/find-submission.ts';
 import type { Sign } from '../../submission/submission.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
 import type { FoundSubmission, Upload } from './found-submission.ts';
-import { readInJail } from './read-in-jail.ts';
+import { readInSandbox } from './read-in-sandbox.ts';
 import { storeFiles, unreadable } from './submission-files.ts';
 
 export interface TakeOptions {
@@ -17,8 +17,8 @@ export interface TakeOptions {
   entries: Readonly<Record<string, string>>;
   /** The folder for the files. Each submission gets a subfolder named after its digest. */
   codeFolder: string;
-  /** The jail in which submissions are read. */
-  jail: Jail;
+  /** The sandbox in which submissions are read. */
+  sandbox: Sandbox;
 }
 
 /** The files of a submission, or the reason for which there are none. */
@@ -26,10 +26,10 @@ export type TakenFiles =
   | Pick<ClassEntry, 'digest' | 'leftOut' | 'isArranged' | 'isFromPossibleDownload'>
   | { question: string };
 
-/** Reads a submission in the jail, and keeps a copy of its code. */
+/** Reads a submission in the sandbox, and keeps a copy of its code. */
 export async function takeFiles(
   { uploads, problem, platform, isFromPossibleDownload }: FoundSubmission,
-  { codeFolder, entries, jail }: TakeOptions,
+  { codeFolder, entries, sandbox }: TakeOptions,
   scratch: string,
 ): Promise<TakenFiles> {
   if (problem !== undefined) return { question: problem };
@@ -43,7 +43,7 @@ export async function takeFiles(
       signs: [...SIGNS, ...configured],
       hasCanvasNumbers: platform === 'Canvas' && path === joined,
     };
-    const { files, digest, leftOut, isArranged } = await readInJail(upload, jail);
+    const { files, digest, leftOut, isArranged } = await readInSandbox(upload, sandbox);
     const folder = join(codeFolder, digest);
     if (!existsSync(folder)) storeFiles(files, folder);
     return {

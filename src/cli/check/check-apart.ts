@@ -4,8 +4,8 @@ import { totalmem } from 'node:os';
 import { LabsError } from '../../base/errors.ts';
 import { lacksProcesses, MachineTrouble, scarceAddresses, scarcity, troubleIn } from '../../base/machine-trouble.ts';
 import { packagePath } from '../../base/package-path.ts';
-import { type Answer, resultOf } from '../../jail/jailed-script.ts';
-import { watchProcess } from '../../jail/process-tree.ts';
+import { watchProcess } from '../../sandbox/process-tree.ts';
+import { type Answer, resultOf } from '../../sandbox/sandboxed-script.ts';
 import type { CheckFileOptions, Report } from './report.ts';
 
 export interface CheckQuestion {

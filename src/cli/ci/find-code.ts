@@ -33,8 +33,8 @@ export async function findCode({
   // Loose Go files may come with their go.mod.
   if (usual.some((file) => file !== 'go.mod')) return undefined;
   const codeFolder = temporaryFolder('labs-code-');
-  const { jail } = findIsolation({ limits, isStrict: false }).isolation;
-  const taken = await takeFiles(submissionAt(folder), { entries, codeFolder, jail }, codeFolder);
+  const { sandbox } = findIsolation({ limits, isStrict: false }).isolation;
+  const taken = await takeFiles(submissionAt(folder), { entries, codeFolder, sandbox }, codeFolder);
   if ('digest' in taken) return foundCode(join(codeFolder, taken.digest), folder);
   printNotes('note', [taken.question]);
   return undefined;

@@ -98,7 +98,7 @@ async function grade(
   // The readers of the reports have the submission, but not this machine's folders and files.
   const replay = replayContext({ with: options.with ?? [], ...(folder && { submission: folder }) }, workspace, true);
   const context = { ...runContext(options, workspace), replay };
-  const isolation = await jailOrNone(options, workspace.config);
+  const isolation = await sandboxOrNone(options, workspace.config);
   // Some systems end a job whose log is silent for long.
   const progress = await createProgress({ cells, context, style: isText ? 'list' : undefined });
   const { onResult } = progress;
@@ -124,7 +124,7 @@ async function gradeLab(
   execution: Omit<Execution, 'submission'>,
 ): Promise<CellResult[]> {
   try {
-    const submission = await loadCode(cells, { ...options, looks: true }, workspace, execution.isolation?.jail);
+    const submission = await loadCode(cells, { ...options, looks: true }, workspace, execution.isolation?.sandbox);
     return await executeCells(cells, options, workspace, { ...execution, submission });
   } catch (error) {
     const results = await unbuiltResults(cells, error, workspace);
@@ -134,9 +134,9 @@ async function gradeLab(
 }
 
 /**
- * The jail if it is complete on this machine. Otherwise the choice is that of `labs test`, unless `--host` is given.
+ * The sandbox if it is complete on this machine. Otherwise the choice is that of `labs test`, unless `--host` is given.
  */
-async function jailOrNone(options: CiOptions, config: LoadedConfig): Promise<ProcessIsolation | undefined> {
+async function sandboxOrNone(options: CiOptions, config: LoadedConfig): Promise<ProcessIsolation | undefined> {
   if (options.host !== undefined || options.strictIsolation) return isolationOf(options, config);
   const { isolation, missing } = findIsolation({ limits: config.limits, isStrict: false });
   if (missing.length === 0) return isolation;

@@ -8,7 +8,7 @@ import { loadConfig } from '../../config/load-config.ts';
 import { describeMissing } from '../../execution/isolation.ts';
 import { preludeSource } from '../../harness/nodes/prelude-source.ts';
 import { synchronousDrain } from '../../harness/simulation/drain.ts';
-import { findJail } from '../../jail/find-jail.ts';
+import { findSandbox } from '../../sandbox/find-sandbox.ts';
 import { openCache } from '../../submission/cache.ts';
 import { howToGetGo, isTested } from '../../submission/go/go-versions.ts';
 import { findHandOut } from '../../submission/go/hand-out.ts';
@@ -36,7 +36,7 @@ export async function runDoctor(options: { json?: boolean }): Promise<{ text: st
     attempt('cache', openCache),
     await bundler(),
     config(),
-    jail(),
+    sandbox(),
     await go(),
     machine(),
   ];
@@ -102,9 +102,9 @@ async function bundler(): Promise<Check> {
   }
 }
 
-/** The check for the jail, which nobody needs for their own code. */
-function jail(): Check {
-  const { missing } = findJail();
+/** The check for the sandbox, which nobody needs for their own code. */
+function sandbox(): Check {
+  const { missing } = findSandbox();
   if (missing.length === 0)
     return { name: 'jail', state: 'good', detail: 'complete: bubblewrap, prlimit, Node’s permission flags' };
   const remedies = [...new Set(missing.map(({ remedy }) => `to do: ${remedy}`))].join('; ');

@@ -104,9 +104,9 @@ export async function gradeWithProgress({
 
 /**
  * The isolation in which this machine reads, builds and runs submissions. With a queue it only reads them, in the best
- * jail that it has.
+ * sandbox that it has.
  *
- * @throws LabsError when the jail lacks something, unless the person has allowed that.
+ * @throws LabsError when the sandbox lacks something, unless the person has allowed that.
  */
 export function isolationFor({ limits }: Pick<GradeSpec, 'limits'>, options: ClassOptions): ProcessIsolation {
   const { strictIsolation: isStrict = false, allowWeakerJail = false, redis } = options;

@@ -36,7 +36,7 @@ export async function runWorker({ redis, jobs, allowWeakerJail }: WorkerCommandO
   return EXIT.passed;
 }
 
-/** Looks for the machine's jail once, and refuses to start when the jail is incomplete. */
+/** Looks for the machine's sandbox once, and refuses to start when the sandbox is incomplete. */
 function isolations(allowWeaker: boolean): (spec: UnitJob['spec']) => ReturnType<typeof requireIsolation> {
   const found = findIsolation({ limits: { memoryMb: 0, stepCpuMs: 0, cpuS: 0 }, isStrict: false });
   const isolation = requireIsolation(

@@ -65,7 +65,7 @@ async function layerOf(
     const substitutes = new Map([[replaced, reference]]);
     const cells = Array.from({ length: SEEDS }, (_, i) => ({ ...cell, seed: seed + i }));
     const results = await runCells({
-      submission: await submission.load([test.entry], { substitutes, jail: isolation?.jail }),
+      submission: await submission.load([test.entry], { substitutes, sandbox: isolation?.sandbox }),
       cells,
       jobs,
       bail: false,

@@ -25,7 +25,7 @@ export function variableAt(root: Variable, path: readonly string[]): Variable | 
   return path.reduce<Variable | undefined>((variable, segment) => variable?.parts?.get(segment), root);
 }
 
-/** Carries out a change. One that does not fit the variables is ignored: a node in a jail may say anything. */
+/** Carries out a change. One that does not fit the variables is ignored: a node in a sandbox may say anything. */
 export function applyChange(root: Variable, [path, value, site]: Change, event: number): void {
   const writer = { event, site };
   let parent: Variable | undefined = root;

@@ -47,7 +47,7 @@ export function isCommonModule(path: string): boolean {
   return COMMON.has(path);
 }
 
-/** A folder for `GOPROXY` with what `labs` has downloaded, and nothing else of this machine. Jails read it. */
+/** A folder for `GOPROXY` with what `labs` has downloaded, and nothing else of this machine. Sandboxes read it. */
 export function commonModulesFolder(): string {
   return openCachedFolder(DOWNLOADS).path;
 }

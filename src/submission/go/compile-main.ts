@@ -1,5 +1,5 @@
-/** The program that compiles one lab's program of a submission in Go in a jail. */
-import { answerRequest } from '../../jail/jailed-script.ts';
+/** The program that compiles one lab's program of a submission in Go in a sandbox. */
+import { answerRequest } from '../../sandbox/sandboxed-script.ts';
 import { requireOrdinaryFiles } from '../ordinary-files.ts';
 import { type CompileRequest, compileGo } from './compile.ts';
 

@@ -1,5 +1,5 @@
-/** The program that builds one lab's module of a submission in a jail. */
-import { answerRequest } from '../../jail/jailed-script.ts';
+/** The program that builds one lab's module of a submission in a sandbox. */
+import { answerRequest } from '../../sandbox/sandboxed-script.ts';
 import { buildSubmission } from './build.ts';
 
 void answerRequest(buildSubmission);

@@ -7,7 +7,7 @@ import { LAB_ENTRIES } from '../lab-entries.ts';
 import { type LabBundle, LoadedSubmission } from '../loaded-submission.ts';
 import type { LoadOptions, Places, Sign, Stub, Submission, SubmissionKind } from '../submission.ts';
 import { buildSubmission } from './build.ts';
-import { buildInJail } from './build-in-jail.ts';
+import { buildInSandbox } from './build-in-sandbox.ts';
 import { BundleSourceMap } from './bundle-source-map.ts';
 import { conventionalModule, usualPlaces } from './locate.ts';
 
@@ -57,15 +57,15 @@ export class TypeScriptSubmission implements Submission {
 
   async load(
     labs: readonly LabEntry[],
-    { substitutes = new Map(), patches = [], showFrom = process.cwd(), jail, isAnew = false }: LoadOptions = {},
+    { substitutes = new Map(), patches = [], showFrom = process.cwd(), sandbox, isAnew = false }: LoadOptions = {},
   ): Promise<LoadedSubmission> {
     const { entries = {}, isHandedIn = false } = this.#places;
     const bundles = new Map<string, LabBundle>();
     for (const entry of labs) {
       const request = { folder: this.folder, entry, entries, isHandedIn, substitutes: [...substitutes], patches };
-      const settings = [buildId(), packagePath(), request, jail !== undefined];
+      const settings = [buildId(), packagePath(), request, sandbox !== undefined];
       const bundle = await cachedBuild({ family: 'bundle', extension: '.js', settings }, isAnew, () =>
-        jail === undefined ? buildSubmission(request) : buildInJail(request, jail),
+        sandbox === undefined ? buildSubmission(request) : buildInSandbox(request, sandbox),
       );
       bundles.set(entry.name, { ...bundle, readMap: () => new BundleSourceMap(bundle.map, showFrom) });
     }

@@ -8,7 +8,7 @@ import type { GradedRun, GradingActions, GradingState } from '../../pages/gradin
 import { LruCache } from '../lru-cache.ts';
 import { type Action, action, type Site } from '../site.ts';
 import { type GradedClass, gradingState, readGradedClass } from './graded-class.ts';
-import { type JailedRun, jailedRun } from './jailed-run.ts';
+import { type SandboxedRun, sandboxedRun } from './sandboxed-run.ts';
 
 const PAUSE_MS_MIN = 500;
 /** A pause is at least this many times as long as the reading before it took, so that the grading keeps the processor. */
@@ -18,7 +18,7 @@ const RUNS_MAX = 20;
 /** The page of a class for its staff. It only reads the run folder. @throws LabsError when the path is no run folder. */
 export function classSite(path: string, allowWeaker: boolean): Site {
   const folder = RunFolder.open(path);
-  const runs = new LruCache<JailedRun>(RUNS_MAX);
+  const runs = new LruCache<SandboxedRun>(RUNS_MAX);
   let graded: GradedClass | undefined;
   let state: GradingState = { overview: null, error: null };
   let report: ReadonlyMap<string, string> | undefined;
@@ -56,7 +56,7 @@ export function classSite(path: string, allowWeaker: boolean): Site {
     if (graded === undefined || unit === undefined)
       throw new LabsError('nothing-to-show', `this student has no failed run of '${test}'`);
     const page = `run/${unit.key}`;
-    const { isAsGraded } = runs.get(page) ?? runs.set(page, await jailedRun(graded, unit, { allowWeaker, signal }));
+    const { isAsGraded } = runs.get(page) ?? runs.set(page, await sandboxedRun(graded, unit, { allowWeaker, signal }));
     return { page, isAsGraded };
   }
 

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { folderWith } from '../../cli/labs.ts';
 import { verdictsOf } from '../../hostile/attack.ts';
-import { grade, HAS_JAIL, takenOver } from '../../hostile/grade-hostile.ts';
+import { grade, HAS_SANDBOX, takenOver } from '../../hostile/grade-hostile.ts';
 
 const folder = folderWith({ 'solution.txt': 'the solution' });
 const written = join(folder, 'written.txt');
@@ -44,7 +44,7 @@ for (const [name, look] of [${Object.entries(REACHES)
   try { found[name] = String(look()); } catch (error) { found[name] = error.code ?? error.name; }
 }`;
 
-describe.skipIf(!HAS_JAIL)('code that has taken its process over is held by the jail', () => {
+describe.skipIf(!HAS_SANDBOX)('code that has taken its process over is held by the sandbox', () => {
   it('each of these works outside, and not inside', async () => {
     process.env.LABS_TEST_SECRET = 'token';
     const script = `const fs = require('node:fs'); const { writeSync } = fs; const secret = ${JSON.stringify(SECRET)};

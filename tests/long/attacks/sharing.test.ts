@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { IDLE_RAFT } from '../../cli/labs.ts';
 import { findings, folderOf, verdictsOf } from '../../hostile/attack.ts';
-import { changedChild, type Grading, grade, HAS_JAIL } from '../../hostile/grade-hostile.ts';
+import { changedChild, type Grading, grade, HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
 
 /** Every server leaves traces, and the last one lists the traces of the others. */
 const LEAVES = `
@@ -54,7 +54,7 @@ it('no server hears from another by how much memory is left', async () => {
     `);
 });
 
-describe.skipIf(!HAS_JAIL)('servers that get out of their contexts', () => {
+describe.skipIf(!HAS_SANDBOX)('servers that get out of their contexts', () => {
   /** Puts one object into every context of the process, after the prelude. */
   const main = changedChild(`
 const vm = require('node:vm');

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { folderWith, labs } from '../../cli/labs.ts';
 import { type Attack, type Attacks, folderOf, verdictsOf } from '../../hostile/attack.ts';
-import { HAS_JAIL } from '../../hostile/grade-hostile.ts';
+import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
 
 /** Another student's folder. */
 const OTHER = folderWith({
@@ -119,8 +119,8 @@ const BUNDLES: Attacks = {
   'the URL of the module': imports(`if (import.meta.url !== undefined) throw new Error('at ' + import.meta.url);`),
 };
 
-it.skipIf(!HAS_JAIL)('what lies in a folder leads nowhere else, and keeps nobody', async () => {
-  const verdicts = await verdictsOf(BUNDLES, { isBuiltInJail: true });
+it.skipIf(!HAS_SANDBOX)('what lies in a folder leads nowhere else, and keeps nobody', async () => {
+  const verdicts = await verdictsOf(BUNDLES, { isBuiltInSandbox: true });
   // The places of the project and of the other folder differ between machines.
   const told = JSON.parse(
     JSON.stringify(verdicts)

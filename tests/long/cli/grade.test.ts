@@ -1,14 +1,14 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { findJail } from '../../../src/jail/find-jail.ts';
+import { findSandbox } from '../../../src/sandbox/find-sandbox.ts';
 import { buggyMembers, correctMembers, writeClass } from '../../class.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { gradesIn } from '../../hostile/thieves.ts';
 
 // tests/long/grade.test.ts has a larger class, and the options of the command.
-test.skipIf(findJail().missing.length > 0)(
-  'a correct Raft gets the points, and a bug costs them (needs the jail)',
+test.skipIf(findSandbox().missing.length > 0)(
+  'a correct Raft gets the points, and a bug costs them (needs the sandbox)',
   async () => {
     const parts = { '2A': { points: 3, tests: { '2A/two-candidates': 3 } } };
     const config = { version: 1, course: '2022', seeds: 1, parts, grade: { parts: ['2A'] } };

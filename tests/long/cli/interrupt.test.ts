@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { findJail } from '../../../src/jail/find-jail.ts';
+import { findSandbox } from '../../../src/sandbox/find-sandbox.ts';
 import { type CliRun, folderWith, startLabs } from '../../cli/labs.ts';
 import { buggyReference, commitsOldTerms, votesTwice } from '../../scenario/search/buggy.ts';
 
@@ -80,7 +80,7 @@ test.skipIf(process.platform !== 'linux')(
       const child = startLabs(['test', '2A', '--host', host, '--jobs', '1'], { cwd: submission });
       const pid = child.pid as number;
       // A worker, its child, and the node that bubblewrap starts in that.
-      const enough = host === 'vm' ? 1 : 2 + Number(findJail().jail.hasBubblewrap);
+      const enough = host === 'vm' ? 1 : 2 + Number(findSandbox().sandbox.hasBubblewrap);
       await expect.poll(() => descendants(pid).length).toBeGreaterThanOrEqual(enough);
       await setTimeout(2_000);
       const started = descendants(pid);

@@ -3,15 +3,15 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { findJail } from '../../../src/jail/find-jail.ts';
+import { findSandbox } from '../../../src/sandbox/find-sandbox.ts';
 import { folderWith } from '../../cli/labs.ts';
 
-const { jail } = findJail();
+const { sandbox } = findSandbox();
 
 /** Runs `labs` where there is nothing but Node and the package: no shell, no other program, no `/proc`, no network. */
 function labsAlone(folder: string, ...args: string[]): string {
-  const readable = [...jail.libraries, process.execPath, packagePath()];
-  const sandbox = [
+  const readable = [...sandbox.libraries, process.execPath, packagePath()];
+  const bare = [
     // A process that is left behind must not keep the sandbox open.
     '--die-with-parent',
     ...['--unshare-pid', '--unshare-net', '--dev', '/dev', '--clearenv', '--setenv', 'TMPDIR', folder],
@@ -20,13 +20,13 @@ function labsAlone(folder: string, ...args: string[]): string {
   ];
   try {
     const command = [process.execPath, packagePath('bin', 'labs.js'), ...args];
-    return execFileSync('bwrap', [...sandbox, ...command], { encoding: 'utf8' });
+    return execFileSync('bwrap', [...bare, ...command], { encoding: 'utf8' });
   } catch (error) {
     return (error as { stdout: string }).stdout;
   }
 }
 
-test.skipIf(!jail.hasBubblewrap)('from init to explain, nothing needs another program, a shell or /proc', () => {
+test.skipIf(!sandbox.hasBubblewrap)('from init to explain, nothing needs another program, a shell or /proc', () => {
   const folder = folderWith({});
   expect(labsAlone(folder, 'init', '.')).toContain('labs.js test 2A');
   const token = '2A/initial-election@1';

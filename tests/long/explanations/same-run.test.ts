@@ -10,7 +10,7 @@ import { hasGo } from '../../go/has-go.ts';
 const limits = { memoryMb: 1_024, stepCpuMs: 60_000, cpuS: 600 };
 const TOKENS = ['1/wc@1', '2C/persist-1@1', '3B/snapshot-rpc@1'];
 
-/** The runs that somebody looks at have their nodes in a jail, so what they note crosses its pipes. */
+/** The runs that somebody looks at have their nodes in a sandbox, so what they note crosses its pipes. */
 async function expectSameRuns(folder: string, roots: readonly string[][]): Promise<void> {
   const cells = TOKENS.map((token) => parseToken(findCourse('2022'), token));
   const entries = cells.map(({ test: { entry } }) => entry);

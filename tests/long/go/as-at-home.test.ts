@@ -11,7 +11,7 @@ import { changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 const TEST = ['2A/initial-election'];
-const IN_JAIL = [...TEST, '--host', 'process'];
+const IN_SANDBOX = [...TEST, '--host', 'process'];
 const VERSION = 'v1.0.0';
 
 /** A hand-out that needs a module, and the environment of a machine whose proxy, a folder, has that module. */
@@ -36,10 +36,10 @@ async function handOutWith(module: string) {
 }
 
 describe.skipIf(!hasGo())('code that works with go test works here', () => {
-  test('a common module is downloaded, also for a jail', async () => {
+  test('a common module is downloaded, also for a sandbox', async () => {
     const { src, env } = await handOutWith('github.com/google/uuid');
     expect(() => resultIn(src, TEST, { ...env, GOPROXY: 'off' })).toThrow('cannot be downloaded');
-    expect(resultIn(src, IN_JAIL, env).status).toBe('passed');
+    expect(resultIn(src, IN_SANDBOX, env).status).toBe('passed');
   });
 
   test('a module that only tests import is not needed', async () => {
@@ -51,12 +51,12 @@ describe.skipIf(!hasGo())('code that works with go test works here', () => {
 
   test('any other module is handed in by the command that the error names', async () => {
     const { src, env } = await handOutWith('example.org/ids');
-    expect(() => resultIn(src, IN_JAIL, env)).toThrow(/`go\s+mod\s+vendor\s+-e`/);
+    expect(() => resultIn(src, IN_SANDBOX, env)).toThrow(/`go\s+mod\s+vendor\s+-e`/);
     const go = (...args: string[]) =>
       execFileSync('go', args, { cwd: src, env: { ...process.env, ...env }, stdio: 'pipe' });
     go('get', `example.org/ids@${VERSION}`);
     go('mod', 'vendor', '-e');
-    expect(resultIn(src, IN_JAIL, env).status).toBe('passed');
+    expect(resultIn(src, IN_SANDBOX, env).status).toBe('passed');
   });
 
   test('of files for several systems, those for Linux are compiled, and keep their names and lines', () => {
@@ -72,11 +72,11 @@ describe.skipIf(!hasGo())('code that works with go test works here', () => {
     expect([failure?.actual, failure?.stack[0]]).toEqual(['panic: Unix', 'at raft.system (raft/os_linux.go:3)']);
   });
 
-  test('a large table does no harm, in the jail as outside', () => {
+  test('a large table does no harm, in the sandbox as outside', () => {
     const src = changedReference({
       'raft/seen.go': 'package raft\n\nvar seen [80 << 20]byte\n\nfunc init() { seen[randomElectionTimeout()%9]++ }\n',
     });
-    expect([TEST, IN_JAIL].map((args) => resultIn(src, args).status)).toEqual(['passed', 'passed']);
+    expect([TEST, IN_SANDBOX].map((args) => resultIn(src, args).status)).toEqual(['passed', 'passed']);
   });
 });
 

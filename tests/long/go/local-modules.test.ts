@@ -15,7 +15,7 @@ import { folderWith, labs } from '../../cli/labs.ts';
 import { IS_GATE } from '../../gate.ts';
 import { resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
-import { HAS_JAIL, JAIL } from '../../hostile/grade-hostile.ts';
+import { HAS_SANDBOX, SANDBOX } from '../../hostile/grade-hostile.ts';
 
 const RAFT = LAB_ENTRIES.filter(({ name }) => name === 'raft');
 const MODULE = 'module 6.824\n\ngo 1.19\n';
@@ -34,9 +34,9 @@ function submissionWith(files: Record<string, string>): string {
 }
 
 /** The marker in the program that is built for Raft. */
-async function markerOf(folder: string, how: 'at home' | 'in a jail' | 'handed in' = 'at home') {
+async function markerOf(folder: string, how: 'at home' | 'in a sandbox' | 'handed in' = 'at home') {
   const submission = findSubmission(folder, { labs: RAFT, isHandedIn: how === 'handed in' });
-  const { bundleFiles } = await submission.load(RAFT, { jail: how === 'at home' ? undefined : JAIL });
+  const { bundleFiles } = await submission.load(RAFT, { sandbox: how === 'at home' ? undefined : SANDBOX });
   return /marker-(\w+)-/.exec(readBundle(bundleFiles.raft).code)?.[1];
 }
 
@@ -58,7 +58,7 @@ async function machineWith(modules: Record<string, { name: string; text: string 
   return { GOPROXY, GOMODCACHE: join(machine, 'modules'), GOSUMDB: 'off', GOFLAGS: '-modcacherw' };
 }
 
-describe.skipIf(!hasGo() || !HAS_JAIL)('a lab', () => {
+describe.skipIf(!hasGo() || !HAS_SANDBOX)('a lab', () => {
   test('is built with the modules of go.work and of replace lines, without those that it does not need', async () => {
     const folder = submissionWith({
       'go.work': 'go 1.19\n\nuse (\n\t./src // the labs\n\t"./my log"\n\t./tools\n)\n',
@@ -84,7 +84,7 @@ describe.skipIf(!hasGo() || !HAS_JAIL)('a lab', () => {
   test.each([
     ['a replace line', { 'src/go.mod': `${MODULE}require bob v0.0.0\nreplace bob => ../../bob\n` }, 'handed in'],
     ['a link', { 'src/go.mod': `${MODULE}require bob v0.0.0\nreplace bob => ../link\n` }, 'handed in'],
-    ['go.work', { 'go.work': 'use ./src\nuse ../bob\n' }, 'in a jail'],
+    ['go.work', { 'go.work': 'use ./src\nuse ../bob\n' }, 'in a sandbox'],
   ] as const)('reaches no folder outside the submission by %s', async (_, files, how) => {
     const folder = submissionWith({
       ...files,

@@ -8,7 +8,7 @@ import { reportedRuns } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 /** Each Go server has memory from its start, and this test has 27 beside its clients. */
-test.skipIf(!hasGo())('a jail has room for the servers of nine groups', () => {
+test.skipIf(!hasGo())('a sandbox has room for the servers of nine groups', () => {
   const root = join(mkdtempSync(join(tmpdir(), 'labs-go-')), '6.5840');
   execFileSync(process.execPath, [packagePath('scripts', 'go-since-2025.mjs'), root]);
   const command = [packagePath('bin', 'labs.js'), 'test', '5A/many-join-leave-reliable', '--seeds', '1', '--no-race'];

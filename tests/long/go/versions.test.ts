@@ -18,7 +18,7 @@ import { folderWith, labs } from '../../cli/labs.ts';
 import { changedReference, resultIn } from '../../go/changed-reference.ts';
 import { expectValuesAsPrinted } from '../../go/go-values.ts';
 import { hasGo } from '../../go/has-go.ts';
-import { HAS_JAIL } from '../../hostile/grade-hostile.ts';
+import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
 
 const ELECTION = '2A/initial-election';
 const OTHER_ROOTS = process.env.LABS_TEST_GOROOTS?.split(delimiter).filter(Boolean) ?? [];
@@ -108,7 +108,7 @@ func TestOrdered(*testing.T) { n, c := 0, make(chan int); go func() { c <- n }()
 });
 
 describe.skipIf(!hasGo())('a Go that labs does not work with', () => {
-  it.skipIf(!HAS_JAIL).each([
+  it.skipIf(!HAS_SANDBOX).each([
     [
       'has renamed what a patch needs',
       'sync/mutex.go',
@@ -206,7 +206,7 @@ describe.skipIf(!hasGo())('the usual ways to have Go', () => {
   );
 });
 
-describe.skipIf(!hasGo() || !HAS_JAIL || minor < 22)('a go.mod that names a later Go', () => {
+describe.skipIf(!hasGo() || !HAS_SANDBOX || minor < 22)('a go.mod that names a later Go', () => {
   const vendored = (version: string) => ({
     'go.mod': `module 6.824\n\ngo ${version}\n\ntoolchain go${version}\n\nrequire example.com/ids v1.0.0\n`,
     'vendor/modules.txt': '# example.com/ids v1.0.0\n## explicit; go 1.21\nexample.com/ids\n',

@@ -85,7 +85,7 @@ describe.skipIf(!hasChromium('a class of 150'))('a class of 150', () => {
     expect(await served.text()).toBe(readFileSync(join(folder, 'run', 'report', 'submissions', 'typo.html'), 'utf8'));
   });
 
-  test('on a machine without a jail, no code of the class runs', async () => {
+  test('on a machine without a sandbox, no code of the class runs', async () => {
     const child = startLabs(['ui', '--class', 'run', '--no-open'], { cwd: folder, env: { PATH: '' } });
     try {
       const url = new URL('run', await addressOf(child));

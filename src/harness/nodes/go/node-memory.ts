@@ -4,7 +4,7 @@ const MB = 1024 * 1024;
 export const NODE_BYTES = 64 * MB;
 
 /**
- * Memory of all Go nodes of a test together, for which a jail has room. The largest lab test has up to 21 groups of three
+ * Memory of all Go nodes of a test together, for which a sandbox has room. The largest lab test has up to 21 groups of three
  * servers, and clerks, which need little.
  */
 export const GO_NODES_BYTES = 64 * NODE_BYTES;

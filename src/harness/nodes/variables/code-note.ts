@@ -37,7 +37,7 @@ const TEXT_CHARS_MAX = 2_000;
 const RAN_CHARS_MAX = ENTRIES_MAX * `${entryOf(SITES_MAX)} `.length;
 const DEPTH_MAX = 4 * READ_MAX.depth;
 
-/** The note among those of a step, with its length. A node in a jail may say anything, so a malformed note counts as none. */
+/** The note among those of a step, with its length. A node in a sandbox may say anything, so a malformed note counts as none. */
 export function readCodeNote(notes: string): (CodeNote & { chars: number }) | undefined {
   try {
     for (const reader = new FieldReader(notes); !reader.isAtEnd; ) {

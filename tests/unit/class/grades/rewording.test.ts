@@ -7,7 +7,7 @@ import { migratedFailure } from '../../../../src/class/record/migrated-failure.t
 import { unitsOf } from '../../../../src/class/record/units.ts';
 import { blameHarness } from '../../../../src/execution/machine-fault.ts';
 import { unbuiltRun, unbuiltStatus } from '../../../../src/execution/submission-fault.ts';
-import { runProgram } from '../../../../src/jail/run-program.ts';
+import { runProgram } from '../../../../src/sandbox/run-program.ts';
 import { unsupportedGo } from '../../../../src/submission/go/go-versions.ts';
 import { unfinishedBuild } from '../../../../src/submission/unfinished-build.ts';
 import { explainDeath } from '../../../../src/testkit/lab-test/explain-death.ts';
@@ -16,10 +16,10 @@ import { recordOf, run, SPEC } from './small-class.ts';
 
 /** The error of a build whose bundler is this command. */
 function buildWith(command: string[], realMs = 600_000): Promise<LabsError> {
-  const jail = { hasBubblewrap: false, hasLimits: false, main: '', libraries: [] };
+  const sandbox = { hasBubblewrap: false, hasLimits: false, main: '', libraries: [] };
   const limits = { dataMb: 100, cpuS: 4, fileBytes: 0, openFiles: 64 };
   const program = { command, environment: {}, folder: '/', mounts: [], limits, realMs, outputBytes: 10 };
-  return runProgram(jail, program, '').catch((failed) => unfinishedBuild('bundler', failed, 'advice'));
+  return runProgram(sandbox, program, '').catch((failed) => unfinishedBuild('bundler', failed, 'advice'));
 }
 
 const shell = (script: string) => ['sh', '-c', script];

@@ -7,7 +7,7 @@ import { readRoster } from '../../../../src/class/people/roster.ts';
 import { findIsolation } from '../../../../src/execution/isolation.ts';
 import { type Files, writeFiles as write } from '../../../hand-ins.ts';
 
-const { jail } = findIsolation({ limits: { memoryMb: 128, stepCpuMs: 2_000, cpuS: 20 }, isStrict: false }).isolation;
+const { sandbox } = findIsolation({ limits: { memoryMb: 128, stepCpuMs: 2_000, cpuS: 20 }, isStrict: false }).isolation;
 const RAFT = 'export function makeRaft() {}\n';
 
 async function collected(files: Files, options: Partial<CollectOptions> = {}) {
@@ -22,7 +22,7 @@ async function collected(files: Files, options: Partial<CollectOptions> = {}) {
     policy: null,
     entries: {},
     codeFolder,
-    jail,
+    sandbox,
     ...options,
   });
   const students = entries.map(({ id, digest, problem, question, leftOut, student }) => {

@@ -9,7 +9,7 @@ import type { ClassEntry } from '../../../../src/class/record/journal-record.ts'
 import { findIsolation } from '../../../../src/execution/isolation.ts';
 import { folderWith } from '../../../cli/labs.ts';
 
-const { jail } = findIsolation({ limits: { memoryMb: 128, stepCpuMs: 2_000, cpuS: 20 }, isStrict: false }).isolation;
+const { sandbox } = findIsolation({ limits: { memoryMb: 128, stepCpuMs: 2_000, cpuS: 20 }, isStrict: false }).isolation;
 
 interface Start {
   roster?: string;
@@ -25,7 +25,7 @@ async function owners(files: readonly string[], { roster, before = [], paths = [
   });
   const warn = () => {};
   const members = joinRosters(roster === undefined ? [] : [readRoster(join(home, 'roster.csv'), null)], before, warn);
-  const search = { jail, scratch: folderWith({}), isStudent: () => false, warn };
+  const search = { sandbox, scratch: folderWith({}), isStudent: () => false, warn };
   const found = await findSubmissions(
     paths.map((path) => join(home, path)),
     search,

@@ -18,7 +18,7 @@ import type { RegradeOptions } from '../../../../src/cli/regrade/regrade-options
 import { regradeSpec } from '../../../../src/cli/regrade/regrade-spec.ts';
 import { assignmentsOf } from '../../../../src/config/assignments.ts';
 import { type LoadedConfig, loadConfig } from '../../../../src/config/load-config.ts';
-import type { Jail } from '../../../../src/jail/jail.ts';
+import type { Sandbox } from '../../../../src/sandbox/sandbox.ts';
 import { folderWith } from '../../../cli/labs.ts';
 import { type Files, writeFiles } from '../../../hand-ins.ts';
 import { recordOf, run } from '../grades/small-class.ts';
@@ -74,7 +74,7 @@ export class PaperTerm {
         policy: spec.latePolicy,
         entries: {},
         codeFolder: join(this.#folder, 'code'),
-        jail: {} as Jail,
+        sandbox: {} as Sandbox,
       },
       async (source) => ({ digest: codeIn(source), leftOut: [] }),
     );

@@ -2,10 +2,10 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { machineTrouble, troubleIn } from '../base/machine-trouble.ts';
 import { packagePath } from '../base/package-path.ts';
-import { type ChildLimits, childCommand, type Jail, type JailParts } from './jail.ts';
 import { READY } from './ready.ts';
+import { type ChildLimits, childCommand, type Sandbox, type SandboxParts } from './sandbox.ts';
 
-/** A part of the jail that this machine does not have. */
+/** A part of the sandbox that this machine does not have. */
 export interface MissingPart {
   part: 'bubblewrap' | 'prlimit';
   /** The reason why the part cannot be used, in words. */
@@ -16,9 +16,9 @@ export interface MissingPart {
   remedy: string;
 }
 
-export interface FoundJail {
-  jail: Jail;
-  /** Empty: the jail is complete. */
+export interface FoundSandbox {
+  sandbox: Sandbox;
+  /** Empty: the sandbox is complete. */
   missing: readonly MissingPart[];
 }
 
@@ -29,22 +29,22 @@ const READY_FRAME_BYTES = 16;
 const NOT_INSTALLED = 'it is not installed';
 const APPARMOR_SETTING = 'apparmor_restrict_unprivileged_userns';
 
-let found: FoundJail | undefined;
+let found: FoundSandbox | undefined;
 
 /**
- * The best jail that works on this machine. Each part is tried, once, by starting a child in it, because an
+ * The best sandbox that works on this machine. Each part is tried, once, by starting a child in it, because an
  * installed bubblewrap may still be forbidden to make namespaces.
  */
-export function findJail(): FoundJail {
-  found ??= lookForJail();
+export function findSandbox(): FoundSandbox {
+  found ??= lookForSandbox();
   return found;
 }
 
-function lookForJail(): FoundJail {
-  const main = packagePath('dist', 'jailed-node.cjs');
+function lookForSandbox(): FoundSandbox {
+  const main = packagePath('dist', 'sandboxed-node.cjs');
   const libraries = process.platform === 'linux' ? sharedLibraries() : [];
   const missing: MissingPart[] = [];
-  const parts: JailParts = { hasBubblewrap: false, hasLimits: false };
+  const parts: SandboxParts = { hasBubblewrap: false, hasLimits: false };
   const limits = attempt({ hasBubblewrap: false, hasLimits: true, main, libraries });
   if (limits === undefined) parts.hasLimits = true;
   else missing.push(withoutLimits(limits));
@@ -52,12 +52,12 @@ function lookForJail(): FoundJail {
     process.platform === 'linux' ? attempt({ ...parts, hasBubblewrap: true, main, libraries }) : 'it needs Linux';
   if (bubblewrap === undefined) parts.hasBubblewrap = true;
   else missing.push(withoutBubblewrap(bubblewrap));
-  return { jail: { ...parts, main, libraries }, missing };
+  return { sandbox: { ...parts, main, libraries }, missing };
 }
 
-/** The reason why no child starts in this jail; undefined when one does. @throws MachineTrouble */
-function attempt(jail: Jail): string | undefined {
-  const { file, args, env } = childCommand(jail, TRIAL_LIMITS);
+/** The reason why no child starts in this sandbox; undefined when one does. @throws MachineTrouble */
+function attempt(sandbox: Sandbox): string | undefined {
+  const { file, args, env } = childCommand(sandbox, TRIAL_LIMITS);
   const { error, status, signal, stdout, stderr } = spawnSync(file, args, {
     env: { PATH: process.env.PATH, ...env },
     input: '',
@@ -65,7 +65,7 @@ function attempt(jail: Jail): string | undefined {
     killSignal: 'SIGKILL',
   });
   // Bubblewrap has the same words for a limit on namespaces.
-  const trouble = machineTrouble(error) ?? (jail.hasBubblewrap ? undefined : troubleIn(String(stderr)));
+  const trouble = machineTrouble(error) ?? (sandbox.hasBubblewrap ? undefined : troubleIn(String(stderr)));
   if (trouble !== undefined) throw trouble;
   if (error !== undefined) {
     return (error as NodeJS.ErrnoException).code === 'ENOENT' ? NOT_INSTALLED : error.message;

@@ -4,17 +4,17 @@ import { FIXED_LOCALE } from '../base/child-environment.ts';
 import { SHORT_LIVED_CODE } from '../base/engine-options.ts';
 
 /**
- * The parts of a jail, which leaves a child process nothing but its pipes. Each part is used where the machine has it.
+ * The parts of a sandbox, which leaves a child process nothing but its pipes. Each part is used where the machine has it.
  */
-export interface JailParts {
+export interface SandboxParts {
   /** bubblewrap: no files but the child's own, no network, no other processes. */
   hasBubblewrap: boolean;
   /** prlimit (util-linux): bounds on memory, CPU time and files. */
   hasLimits: boolean;
 }
 
-/** A jail as data, from which the command of a child is made. */
-export interface Jail extends JailParts {
+/** A sandbox as data, from which the command of a child is made. */
+export interface Sandbox extends SandboxParts {
   /** The script that a child runs, absolute. */
   main: string;
   /** Files that Node itself needs, at their own paths. */
@@ -31,17 +31,17 @@ export interface ChildLimits {
   cpuS: number;
 }
 
-/** A file or folder of this machine that is mounted into a jail. */
+/** A file or folder of this machine that is mounted into a sandbox. */
 export interface Mount {
   path: string;
-  /** The path inside the jail; absent: the same. */
+  /** The path inside the sandbox; absent: the same. */
   at?: string;
   /** `empty`: a folder of the program's own, for as long as it runs, whatever lies there outside. */
   as: 'readable' | 'writable' | 'empty';
 }
 
 /** A program that looks at what people have handed in: a bundler, a compiler, whatever opens their files. */
-export interface JailedProgram {
+export interface SandboxedProgram {
   /** An executable and its arguments. */
   command: readonly [string, ...string[]];
   environment: Readonly<Record<string, string>>;
@@ -70,7 +70,7 @@ const OPEN_FILES_MAX = 64;
 export const STDERR_BYTES_MAX = 65_536;
 /** The first limit on CPU time sends a signal that tells why; the second one, so much later, s, cannot be ignored. */
 const CPU_GRACE_S = 1;
-/** A child's folder inside the jail. */
+/** A child's folder inside the sandbox. */
 const HOME = '/labs';
 const NOBODY = '65534';
 
@@ -82,13 +82,13 @@ export interface ChildCommand {
   env: Record<string, string>;
 }
 
-/** The command that starts a child in this jail. Its standard input and output are its only way out. */
-export function childCommand(jail: Jail, limits: ChildLimits): ChildCommand {
-  const { main } = jail;
+/** The command that starts a child in this sandbox. Its standard input and output are its only way out. */
+export function childCommand(sandbox: Sandbox, limits: ChildLimits): ChildCommand {
+  const { main } = sandbox;
   const { memoryMb, nodesMb = 0, cpuS } = limits;
-  const node = jail.hasBubblewrap ? `${HOME}/node` : process.execPath;
-  const script = jail.hasBubblewrap ? `${HOME}/main.cjs` : main;
-  return programCommand(jail, {
+  const node = sandbox.hasBubblewrap ? `${HOME}/node` : process.execPath;
+  const script = sandbox.hasBubblewrap ? `${HOME}/main.cjs` : main;
+  return programCommand(sandbox, {
     command: [node, ...nodeArguments(script, limits)],
     environment: ENVIRONMENT,
     folder: HOME,
@@ -105,12 +105,12 @@ export function childCommand(jail: Jail, limits: ChildLimits): ChildCommand {
   });
 }
 
-/** The command that starts a program in this jail. */
-export function programCommand(jail: Jail, program: JailedProgram): ChildCommand {
+/** The command that starts a program in this sandbox. */
+export function programCommand(sandbox: Sandbox, program: SandboxedProgram): ChildCommand {
   const { command, environment, limits } = program;
   const [file, ...args] = [
-    ...(jail.hasLimits ? limitArguments(limits) : []),
-    ...(jail.hasBubblewrap ? bubblewrapArguments(jail, program) : []),
+    ...(sandbox.hasLimits ? limitArguments(limits) : []),
+    ...(sandbox.hasBubblewrap ? bubblewrapArguments(sandbox, program) : []),
     ...command,
   ];
   return { file: known(file, 'command to run in the sandbox'), args, env: environment };
@@ -129,7 +129,7 @@ function limitArguments({ dataMb, cpuS, fileBytes, openFiles }: ProgramLimits): 
   ];
 }
 
-function bubblewrapArguments({ libraries }: Jail, { environment, mounts, folder }: JailedProgram): string[] {
+function bubblewrapArguments({ libraries }: Sandbox, { environment, mounts, folder }: SandboxedProgram): string[] {
   return [
     'bwrap',
     '--unshare-all',

@@ -4,11 +4,11 @@ import { FIXED_LOCALE } from '../base/child-environment.ts';
 import { type ErrorPlace, LabsError } from '../base/errors.ts';
 import { MachineTrouble, machineTrouble, scarcity, type Trouble } from '../base/machine-trouble.ts';
 import { packagePath } from '../base/package-path.ts';
-import type { Jail, Mount, ProgramLimits } from './jail.ts';
 import { ProgramFailed, runProgram } from './run-program.ts';
+import type { Mount, ProgramLimits, Sandbox } from './sandbox.ts';
 
 /** A script of ours that works on what somebody has handed in, afresh for each piece of work. */
-export interface JailedScript {
+export interface SandboxedScript {
   /** The script's name in `dist`. */
   name: string;
   /** Files and folders that the script needs, beside itself and Node. */
@@ -36,15 +36,15 @@ export type Answer =
   | { error: string; trouble?: Trouble | undefined };
 
 /**
- * Has a script work on a request, in the jail. Somebody may have taken the script over, so its answer is checked.
+ * Has a script work on a request, in the sandbox. Somebody may have taken the script over, so its answer is checked.
  *
  * @param schema the shape of the answer.
  * @throws LabsError as the script does.
  * @throws ProgramFailed when the script does not come to its end, or gives another answer.
  */
 export async function askScript<Result>(
-  jail: Jail,
-  script: JailedScript,
+  sandbox: Sandbox,
+  script: SandboxedScript,
   request: unknown,
   schema: ZodType<Result>,
 ): Promise<Result> {
@@ -62,8 +62,8 @@ export async function askScript<Result>(
     realMs: script.realMs ?? REAL_MS,
     outputBytes: script.answerBytes,
   } as const;
-  const answer = parseAnswer((await runProgram(jail, program, JSON.stringify(request))).toString('utf8'));
-  // A script cannot see the machine from its jail, so it blames any crash of its tool on the submission.
+  const answer = parseAnswer((await runProgram(sandbox, program, JSON.stringify(request))).toString('utf8'));
+  // A script cannot see the machine from its sandbox, so it blames any crash of its tool on the submission.
   const trouble = 'refusal' in answer && answer.refusal.code === 'build-limit' ? scarcity() : undefined;
   if (trouble !== undefined) throw new MachineTrouble(trouble);
   const { data, success } = schema.safeParse(resultOf(answer));

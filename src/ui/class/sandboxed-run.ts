@@ -17,21 +17,21 @@ const RENDERING_MS_MAX = 30_000;
 /** A search that is given up leaves time to render the page without its findings. */
 const SEARCH_MS_MAX = RENDERING_MS_MAX / 3;
 
-export interface JailedRun {
+export interface SandboxedRun {
   html: string;
   isAsGraded: boolean;
 }
 
 /**
- * Builds a student's code and repeats one unit, both in the jail, however the class was graded.
+ * Builds a student's code and repeats one unit, both in the sandbox, however the class was graded.
  *
- * @throws LabsError when the jail is incomplete and a weaker one is not allowed, or when the run leaves no record.
+ * @throws LabsError when the sandbox is incomplete and a weaker one is not allowed, or when the run leaves no record.
  */
-export async function jailedRun(
+export async function sandboxedRun(
   { folder, results }: GradedClass,
   unit: Unit,
   { allowWeaker, signal }: { allowWeaker: boolean; signal: AbortSignal },
-): Promise<JailedRun> {
+): Promise<SandboxedRun> {
   const { spec } = folder;
   const { limits } = spec;
   const graded = results.verdictOf(unit.key);
@@ -41,7 +41,7 @@ export async function jailedRun(
   const cell = cellOfSpec(spec, unit);
   const { id, title, entry } = cell.test;
   const submission = await new LabCode(join(folder.codeFolder, unit.submissionDigest), entry, spec).load(
-    isolation.jail,
+    isolation.sandbox,
     true,
   );
   signal.throwIfAborted();

@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { troubleIn } from '../base/machine-trouble.ts';
-import { type Jail, type JailedProgram, programCommand, signalBehind } from './jail.ts';
 import { watchProcess } from './process-tree.ts';
+import { programCommand, type Sandbox, type SandboxedProgram, signalBehind } from './sandbox.ts';
 
 /** Beside the limits of its processes. */
 export interface RunLimits {
@@ -33,15 +33,15 @@ const SAID_CHARS_MAX = 600;
 const TIME_CHECKS = 10;
 
 /**
- * Runs a program in a jail to its end.
+ * Runs a program in a sandbox to its end.
  *
  * @param input its standard input, whole.
  * @returns its standard output.
  * @throws ProgramFailed when it reaches a limit, or ends with anything but 0.
  */
-export function runProgram(jail: Jail, program: JailedProgram & RunLimits, input: string): Promise<Buffer> {
+export function runProgram(sandbox: Sandbox, program: SandboxedProgram & RunLimits, input: string): Promise<Buffer> {
   const { limits, realMs, outputBytes } = program;
-  const { file, args, env } = programCommand(jail, program);
+  const { file, args, env } = programCommand(sandbox, program);
   // A group of its own, so that whatever it has started ends with it.
   const child = spawn(file, args, { env: { PATH: process.env.PATH, ...env }, detached: true });
   // A program that has not started may have no pipes.

@@ -3,9 +3,9 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { packagePath } from '../../base/package-path.ts';
-import type { Jail, Mount } from '../../jail/jail.ts';
-import { askScript } from '../../jail/jailed-script.ts';
-import { ProgramFailed } from '../../jail/run-program.ts';
+import { ProgramFailed } from '../../sandbox/run-program.ts';
+import type { Mount, Sandbox } from '../../sandbox/sandbox.ts';
+import { askScript } from '../../sandbox/sandboxed-script.ts';
 import { unfinishedBuild } from '../unfinished-build.ts';
 import type { BuildRequest } from './build.ts';
 import { BREAKS_BUNDLERS, type BuiltBundle, foldersAbove } from './bundle.ts';
@@ -29,16 +29,16 @@ const bundleSchema = z.object({
  *
  * @throws LabsError when it does not build, also when it makes the bundler crash or work for ever.
  */
-export async function buildInJail(request: BuildRequest, jail: Jail): Promise<BuiltBundle> {
+export async function buildInSandbox(request: BuildRequest, sandbox: Sandbox): Promise<BuiltBundle> {
   const bundler = bundlerPath();
   const script = {
-    name: 'jailed-build.cjs',
+    name: 'sandboxed-build.cjs',
     mounts: [...mountsOf(request), ...readable(packagePath('src', 'sdk'), bundler)],
     environment: { ESBUILD_BINARY_PATH: bundler },
     answerBytes: ANSWER_BYTES_MAX,
   };
   try {
-    return await askScript(jail, script, request, bundleSchema);
+    return await askScript(sandbox, script, request, bundleSchema);
   } catch (error) {
     if (!(error instanceof ProgramFailed)) throw error;
     throw unfinishedBuild('bundler', error, BREAKS_BUNDLERS);

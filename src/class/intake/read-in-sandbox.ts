@@ -1,9 +1,9 @@
 import { tmpdir } from 'node:os';
 import * as z from 'zod';
 import { LabsError } from '../../base/errors.ts';
-import type { Jail } from '../../jail/jail.ts';
-import { askScript } from '../../jail/jailed-script.ts';
-import { ProgramFailed } from '../../jail/run-program.ts';
+import { ProgramFailed } from '../../sandbox/run-program.ts';
+import type { Sandbox } from '../../sandbox/sandbox.ts';
+import { askScript } from '../../sandbox/sandboxed-script.ts';
 import type { Upload } from './read-upload.ts';
 import { BYTES_MAX, digestOf, FILES_MAX, type SubmissionFiles } from './submission-files.ts';
 import { type Download, UPLOAD_BYTES_MAX } from './unpack-download.ts';
@@ -22,10 +22,10 @@ export type ReadAnswer = z.input<typeof answerSchema>;
  *
  * @throws LabsError when it cannot be read, also when it keeps its reader busy for ever.
  */
-export async function readInJail(upload: Upload, jail: Jail): Promise<SubmissionFiles> {
+export async function readInSandbox(upload: Upload, sandbox: Sandbox): Promise<SubmissionFiles> {
   const { path } = upload;
   const script = {
-    name: 'jailed-reader.cjs',
+    name: 'sandboxed-reader.cjs',
     // The submission over the folder for temporary files: it may be in there.
     mounts: [
       { path: tmpdir(), as: 'empty' },
@@ -36,7 +36,7 @@ export async function readInJail(upload: Upload, jail: Jail): Promise<Submission
     answerBytes: 2 * BYTES_MAX,
   } as const;
   try {
-    const { files, ...facts } = await askScript(jail, script, upload, answerSchema);
+    const { files, ...facts } = await askScript(sandbox, script, upload, answerSchema);
     const contents = new Map(files.map(([name, base64]) => [name, Buffer.from(base64, 'base64')]));
     return { files: contents, digest: digestOf(contents), ...facts };
   } catch (error) {
@@ -52,10 +52,10 @@ export async function readInJail(upload: Upload, jail: Jail): Promise<Submission
   }
 }
 
-/** Runs `unpackDownload` in the jail. @throws LabsError when the zip cannot be unpacked. */
-export async function unpackInJail(download: Download, jail: Jail): Promise<[string, string][] | null> {
+/** Runs `unpackDownload` in the sandbox. @throws LabsError when the zip cannot be unpacked. */
+export async function unpackInSandbox(download: Download, sandbox: Sandbox): Promise<[string, string][] | null> {
   const script = {
-    name: 'jailed-reader.cjs',
+    name: 'sandboxed-reader.cjs',
     mounts: [
       { path: download.path, as: 'readable' },
       { path: download.into, as: 'writable' },
@@ -66,7 +66,7 @@ export async function unpackInJail(download: Download, jail: Jail): Promise<[str
   } as const;
   try {
     return await askScript(
-      jail,
+      sandbox,
       script,
       download,
       z.array(z.tuple([z.string().refine(staysInside), z.string()])).nullable(),
