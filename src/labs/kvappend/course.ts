@@ -36,8 +36,8 @@ function workloadTest({ clients, keys, ...definition }: Workload): TestDefinitio
     async run({ cluster }) {
       await (isOneKey ? appendToOneKey : useOwnKeys)(cluster, clients);
     },
-    async end(cluster, ending) {
-      ending.stage('new clients get, put and append on shared keys');
+    async end(cluster, phase) {
+      phase.stage('new clients get, put and append on shared keys');
       await shareKeys(cluster, clients, keys, 'z');
     },
   };

@@ -4,7 +4,7 @@ import type { Property } from '../../testkit/lab-test/failure.ts';
 import { requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
 import { Swarm } from '../../testkit/servers/swarm.ts';
 import type { RaftCluster } from './cluster.ts';
-import { variedAbsences } from './endings/varied-absences.ts';
+import { variedAbsences } from './final-phases/varied-absences.ts';
 import type { RaftScenario } from './lab.ts';
 
 const ROUNDS = 2;
@@ -33,8 +33,8 @@ export function swarmTest(options: SwarmOptions): TestDefinition<RaftScenario> {
     faults: ['random faults, two at a time'],
     minimum: { commits: options.hasCommands ? 20 : 0, elections: 1 },
     run: ({ cluster }) => swarm(cluster, options),
-    async end(cluster, ending) {
-      if (options.hasCommands) await variedAbsences(cluster, ending, { crashes: options.hasCrashes ?? false });
+    async end(cluster, phase) {
+      if (options.hasCommands) await variedAbsences(cluster, phase, { crashes: options.hasCrashes ?? false });
     },
   };
 }

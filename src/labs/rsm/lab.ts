@@ -1,6 +1,6 @@
 import { withFurtherChecks } from '../../testkit/lab-test/checks.ts';
 import type { Lab, Scenario } from '../../testkit/lab-test/define-test.ts';
-import type { Ending } from '../../testkit/lab-test/ending.ts';
+import type { FinalPhase } from '../../testkit/lab-test/final-phase.ts';
 import { type FaultCounts, faultMinimums, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
 import { lagOf } from '../../testkit/servers/lag.ts';
 import { askWithoutMinorities } from '../../testkit/servers/without-minorities.ts';
@@ -20,7 +20,7 @@ export interface RsmScenario extends Scenario {
   };
   run(context: { cluster: RsmCluster }): Promise<void>;
   /** Goes on when the scenario is over, and its faults are repaired. */
-  end?(cluster: RsmCluster, ending: Ending): Promise<void>;
+  end?(cluster: RsmCluster, phase: FinalPhase): Promise<void>;
 }
 
 /** The replicated state machine. Its requests add one to a counter, and their sums must make sense. */
@@ -40,14 +40,14 @@ export const RSM: Lab<RsmScenario> = {
           ...faultMinimums(cluster.faults, minimum.faults),
         ]);
       },
-      async end(ending) {
+      async end(phase) {
         // The next sum shows whether the servers have all earlier requests.
-        await askWithoutMinorities(cluster, ending, {
+        await askWithoutMinorities(cluster, phase, {
           groups: [cluster],
           questions: ['inc' as const],
           ask: (request, present) => cluster.submit(request, present),
         });
-        await scenario.end?.(cluster, ending);
+        await scenario.end?.(cluster, phase);
         cluster.submissions.check();
       },
       judge: () => cluster.submissions.check(),

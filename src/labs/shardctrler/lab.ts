@@ -1,7 +1,7 @@
 import type { World } from '../../harness/world.ts';
 import { beyondCourse } from '../../testkit/lab-test/checks.ts';
 import type { Lab, Scenario } from '../../testkit/lab-test/define-test.ts';
-import type { Ending } from '../../testkit/lab-test/ending.ts';
+import type { FinalPhase } from '../../testkit/lab-test/final-phase.ts';
 import type { PreparedTest } from '../../testkit/lab-test/lab-test.ts';
 import { type FaultCounts, faultMinimums, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
 import { lagOf } from '../../testkit/servers/lag.ts';
@@ -31,7 +31,7 @@ export interface ShardCtrlerScenario extends Scenario {
   countsMoves?: boolean;
   run(context: Administered): Promise<void>;
   /** Goes on when the scenario is over, and its faults are repaired. */
-  end?(cluster: CtrlerCluster, ending: Ending, admin: Admin): Promise<void>;
+  end?(cluster: CtrlerCluster, phase: FinalPhase, admin: Admin): Promise<void>;
 }
 
 export interface CourseScenario extends Omit<ShardCtrlerScenario, 'run'> {
@@ -64,11 +64,11 @@ export const SHARDCTRLER_COURSE: Lab<CourseScenario> = {
     return {
       ...observed,
       run: async () => scenario.run({ tester, year: world.variation.year }),
-      async end(ending) {
-        ending.stage('all groups leave, and the test checks every configuration of further changes');
+      async end(phase) {
+        phase.stage('all groups leave, and the test checks every configuration of further changes');
         await admin.takeOver(tester.groups);
         await administer(scenario.goOn);
-        await end(ending);
+        await end(phase);
       },
     };
   },
@@ -88,16 +88,16 @@ function prepareGroup(world: World, scenario: Omit<ShardCtrlerScenario, 'run'>) 
       ...faultMinimums(cluster.faults, scenario.minimum.faults),
     ]);
   };
-  const end = async (ending: Ending) => {
+  const end = async (phase: FinalPhase) => {
     const clerk = cluster.newClerk();
-    await askWithoutMinorities(cluster, ending, {
+    await askWithoutMinorities(cluster, phase, {
       groups: [cluster],
       client: clerk.node,
       questions: admin.history,
       // Replicas that place the shards differently lose points in the tests of that property only.
       ask: async ({ num, groups }) => expectGroups(await clerk.query(num), groups),
     });
-    await scenario.end?.(cluster, ending, admin);
+    await scenario.end?.(cluster, phase, admin);
   };
   const observed: Pick<PreparedTest, 'lag' | 'stats'> = {
     lag: () => lagOf(cluster),

@@ -44,8 +44,8 @@ tests.add(SHARDKV_COURSE, {
     await askAll(cluster, known);
     await known.check();
   },
-  async end(cluster, ending) {
-    ending.stage('a group is down again, and the gets that wait for it must return when it is back');
+  async end(cluster, phase) {
+    phase.stage('a group is down again, and the gets that wait for it must return when it is back');
     await askEachHalf(cluster, new KnownKeys(cluster, STATIC_KEYS));
   },
 });

@@ -471,12 +471,12 @@ tests.add(SHARDKV, {
     await cluster.soon(appends);
     await cluster.readAll();
   },
-  async end(cluster, ending) {
-    ending.stage('keys and values with commas, quotes and newlines move to another group, which restarts');
+  async end(cluster, phase) {
+    phase.stage('keys and values with commas, quotes and newlines move to another group, which restarts');
     const clerk = cluster.newClerk();
-    const nextText = ending.deck(EVERYDAY_TEXTS);
+    const nextText = phase.deck(EVERYDAY_TEXTS);
     for (const key of EVERYDAY_TEXTS) {
-      await cluster.soon(clerk.put(key, nextText().padEnd(ending.draw('chars', VALUE_CHARS), '.')));
+      await cluster.soon(clerk.put(key, nextText().padEnd(phase.draw('chars', VALUE_CHARS), '.')));
     }
     await cluster.join(101);
     await cluster.leave(100);

@@ -1,4 +1,4 @@
-import type { Ending } from '../../testkit/lab-test/ending.ts';
+import type { FinalPhase } from '../../testkit/lab-test/final-phase.ts';
 import { GIDS, type Gid, type ShardKvCluster } from './cluster.ts';
 import { KnownKeys } from './known-keys.ts';
 
@@ -10,9 +10,9 @@ const PAUSE_MS = [700, 1_500] as const;
  * Lets all groups leave, and another one join. The lab does not say what becomes of the data then, so a service may
  * lose it. But a service that keeps it must keep it across a restart, too.
  */
-export async function withoutGroups(cluster: ShardKvCluster, ending: Ending): Promise<void> {
+export async function withoutGroups(cluster: ShardKvCluster, phase: FinalPhase): Promise<void> {
   const known = new KnownKeys(cluster, KEYS);
-  const pause = () => cluster.elapse(ending.draw('pauseMs', PAUSE_MS));
+  const pause = () => cluster.elapse(phase.draw('pauseMs', PAUSE_MS));
   const handOver = async (from: readonly Gid[], to: Gid, meanwhile: () => void) => {
     await known.put(5);
     await cluster.leave(...from);
@@ -22,12 +22,12 @@ export async function withoutGroups(cluster: ShardKvCluster, ending: Ending): Pr
     await cluster.join(to);
     await known.check();
   };
-  ending.stage('all groups leave, and one joins');
-  ending.isOptional = true;
+  phase.stage('all groups leave, and one joins');
+  phase.isOptional = true;
   await handOver(GIDS, 100, () => {});
   await handOver([100], 101, () => {});
-  ending.isOptional = false;
-  ending.stage(
+  phase.isOptional = false;
+  phase.stage(
     'all groups leave, their servers restart, and one group joins; the same steps without a restart lost no data',
   );
   await handOver([101], 102, () => {

@@ -3,7 +3,7 @@ import type { Rpc } from '../../harness/network/rpc.ts';
 import { key2shard, type ShardConfig } from '../../sdk/shardkv1.ts';
 import { EVERYDAY_TEXTS } from '../../testkit/key-value/everyday-texts.ts';
 import { background } from '../../testkit/lab-test/background.ts';
-import type { Ending } from '../../testkit/lab-test/ending.ts';
+import type { FinalPhase } from '../../testkit/lab-test/final-phase.ts';
 import type { ServerGroup } from '../../testkit/servers/server-group.ts';
 import type { Shardkv1Cluster } from './cluster.ts';
 import type { Controller } from './controller.ts';
@@ -17,7 +17,7 @@ const STEPS_MAX = 14;
 /** A change in which two groups exchange a shard each. */
 export interface Exchange {
   cluster: Shardkv1Cluster;
-  ending: Ending;
+  phase: FinalPhase;
   controller: Controller;
   groups: readonly ServerGroup[];
   /** The configurations before and after the change. */
@@ -32,7 +32,7 @@ export interface Exchange {
 }
 
 /** The two groups when all changes with faults are over. */
-export interface AfterStepFaults extends Pick<Exchange, 'cluster' | 'ending' | 'controller' | 'write'> {
+export interface AfterStepFaults extends Pick<Exchange, 'cluster' | 'phase' | 'controller' | 'write'> {
   /** Lets the groups exchange the two shards once more. */
   exchange(): Promise<void>;
 }
@@ -46,15 +46,15 @@ export interface StepFault {
 }
 
 /**
- * Makes an ending that repeats a change, with a fault at its first step, then at its second one, and so on. A step is
+ * Makes a final phase that repeats a change, with a fault at its first step, then at its second one, and so on. A step is
  * a request that the controller has not sent before, whatever a submission calls its requests.
  */
 export function atEveryStep(
   { what, happen }: StepFault,
   afterwards?: (groups: AfterStepFaults) => Promise<void>,
-): (cluster: Shardkv1Cluster, ending: Ending) => Promise<void> {
-  return async (cluster, ending) => {
-    ending.stage('all shards move to two new groups, which take snapshots');
+): (cluster: Shardkv1Cluster, phase: FinalPhase) => Promise<void> {
+  return async (cluster, phase) => {
+    phase.stage('all shards move to two new groups, which take snapshots');
     const gids = [cluster.addGroup(MAX_RAFT_STATE), cluster.addGroup(MAX_RAFT_STATE)];
     const groups = gids.map((gid) => cluster.group(gid));
     let controller = await moveEverything(cluster, gids);
@@ -65,7 +65,7 @@ export function atEveryStep(
     const write = async () => {
       for (const key of [...keys, ...keys]) {
         const value = `${writes++} ${cluster.random.pick(EVERYDAY_TEXTS)}`.padEnd(
-          ending.draw('chars', VALUE_CHARS),
+          phase.draw('chars', VALUE_CHARS),
           '.',
         );
         await cluster.soon(clerk.overwrite(key, value));
@@ -80,8 +80,8 @@ export function atEveryStep(
       const done = background(controller.changeTo(config));
       const request = await cluster.changed(Promise.race([reached, done]));
       if (!request) break;
-      ending.stage(`at the controller’s RPC ${step} of a configuration change (${request.method}), ${what}`);
-      controller = await happen({ cluster, ending, controller, groups, before, config, keys, done, write });
+      phase.stage(`at the controller’s RPC ${step} of a configuration change (${request.method}), ${what}`);
+      controller = await happen({ cluster, phase, controller, groups, before, config, keys, done, write });
       await write();
     }
     await write();
@@ -89,7 +89,7 @@ export function atEveryStep(
       const config = exchanged(await cluster.changed(controller.query()), keys, gids);
       await cluster.changed(controller.changeTo(config));
     };
-    await afterwards?.({ cluster, ending, controller, write, exchange });
+    await afterwards?.({ cluster, phase, controller, write, exchange });
   };
 }
 

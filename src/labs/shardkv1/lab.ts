@@ -1,7 +1,7 @@
 import { readWithoutMinorities } from '../../testkit/key-value/read-without-minorities.ts';
 import { withFurtherChecks } from '../../testkit/lab-test/checks.ts';
 import type { Lab, Scenario } from '../../testkit/lab-test/define-test.ts';
-import type { Ending } from '../../testkit/lab-test/ending.ts';
+import type { FinalPhase } from '../../testkit/lab-test/final-phase.ts';
 import { type FaultCounts, faultMinimums, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
 import { lagOfGroups } from '../../testkit/servers/lag.ts';
 import { Shardkv1Cluster } from './cluster.ts';
@@ -22,9 +22,9 @@ export interface Shardkv1Scenario extends Scenario {
   /** Group 1 runs and has all shards; the controller has stored the first configuration. */
   run(context: { cluster: Shardkv1Cluster; controller: Controller }): Promise<void>;
   /** Finishes a change that the scenario may have left unfinished, before the final phase reads all keys. */
-  settle?(cluster: Shardkv1Cluster, ending: Ending): Promise<void>;
+  settle?(cluster: Shardkv1Cluster, phase: FinalPhase): Promise<void>;
   /** Goes on when the scenario is over, and its faults are repaired. */
-  end?(cluster: Shardkv1Cluster, ending: Ending): Promise<void>;
+  end?(cluster: Shardkv1Cluster, phase: FinalPhase): Promise<void>;
 }
 
 /** Shard groups. Whatever a test does, the whole history must be linearizable at its end. */
@@ -42,11 +42,11 @@ export const SHARDKV1: Lab<Shardkv1Scenario> = {
           ...faultMinimums(cluster.faults, minimum.faults),
         ]);
       },
-      async end(ending) {
-        if (scenario.settle !== undefined) await scenario.settle(cluster, ending);
-        await readWithoutMinorities(cluster, [...cluster.groups.values()], ending);
+      async end(phase) {
+        if (scenario.settle !== undefined) await scenario.settle(cluster, phase);
+        await readWithoutMinorities(cluster, [...cluster.groups.values()], phase);
         if (scenario.end === undefined) return;
-        await scenario.end(cluster, ending);
+        await scenario.end(cluster, phase);
         cluster.expectLinearizable();
       },
       judge: () => cluster.expectLinearizable(),

@@ -13,9 +13,9 @@ const LATE_STEPS_MS = 2_000;
 export const answersLost: StepFault = {
   what: 'replies to the controller are briefly lost',
   async happen(exchange) {
-    const { cluster, ending, controller } = exchange;
+    const { cluster, phase, controller } = exchange;
     const letHear = cluster.cut([cluster.configServer, ...cluster.servers], [controller.node]);
-    await cluster.elapse(ending.draw('pauseMs', SILENCE_MS));
+    await cluster.elapse(phase.draw('pauseMs', SILENCE_MS));
     letHear();
     return finish(exchange);
   },
@@ -24,7 +24,7 @@ export const answersLost: StepFault = {
 export const groupsRestart: StepFault = {
   what: 'both groups restart',
   async happen(exchange) {
-    await exchange.cluster.elapse(exchange.ending.draw('pauseMs', UNDER_WAY_MS));
+    await exchange.cluster.elapse(exchange.phase.draw('pauseMs', UNDER_WAY_MS));
     for (const group of exchange.groups) group.restartAll();
     return finish(exchange);
   },

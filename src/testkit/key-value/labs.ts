@@ -1,7 +1,7 @@
 import type { World } from '../../harness/world.ts';
 import { beyondCourse } from '../lab-test/checks.ts';
 import type { Lab, Scenario } from '../lab-test/define-test.ts';
-import type { Ending } from '../lab-test/ending.ts';
+import type { FinalPhase } from '../lab-test/final-phase.ts';
 import type { LabEntry } from '../lab-test/lab-entry.ts';
 import { type FaultCounts, faultMinimums, requireMinimum } from '../lab-test/require-minimum.ts';
 import { lagOf } from '../servers/lag.ts';
@@ -21,7 +21,7 @@ export interface StoreScenario<Cluster> extends Scenario {
   isHistoryBeyondCourse?: boolean;
   run(context: { cluster: Cluster }): Promise<void>;
   /** Goes on when the scenario is over, and its faults are repaired. */
-  end?(cluster: Cluster, ending: Ending): Promise<void>;
+  end?(cluster: Cluster, phase: FinalPhase): Promise<void>;
 }
 
 export interface ServiceScenario<Group> extends StoreScenario<Group> {
@@ -47,9 +47,9 @@ export function oneServerLab<Cluster extends OneServer>(
           expectLinearizable();
           requireWork();
         },
-        async end(ending) {
+        async end(phase) {
           if (scenario.end === undefined) return;
-          await scenario.end(cluster, ending);
+          await scenario.end(cluster, phase);
           cluster.expectLinearizable();
         },
         judge: expectLinearizable,
@@ -81,10 +81,10 @@ export function serviceLab<Group extends AnyGroup>(
           beyondCourse(world, 'further check', () => expectSizes(cluster));
           requireWork();
         },
-        async end(ending) {
-          await readWithoutMinorities(cluster, [cluster], ending);
+        async end(phase) {
+          await readWithoutMinorities(cluster, [cluster], phase);
           if (scenario.end === undefined) return;
-          await scenario.end(cluster, ending);
+          await scenario.end(cluster, phase);
           cluster.expectLinearizable();
         },
         judge: expectLinearizable,

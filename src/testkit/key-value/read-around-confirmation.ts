@@ -1,5 +1,5 @@
 import { background } from '../lab-test/background.ts';
-import type { Ending } from '../lab-test/ending.ts';
+import type { FinalPhase } from '../lab-test/final-phase.ts';
 import { type AnyGroup, ELECTION_MS } from './service-group.ts';
 
 /** The others have a new leader by then, and a write of its own. */
@@ -10,12 +10,12 @@ const REPLICATION_MS = 250;
 const READS_MS = [-1_000, -300, -100, 0, 100, REPLICATION_MS];
 
 /** Reads at a deposed leader before, while and after it hears that the others once had its entry. */
-export async function readAroundConfirmation(cluster: AnyGroup, ending: Ending): Promise<void> {
+export async function readAroundConfirmation(cluster: AnyGroup, phase: FinalPhase): Promise<void> {
   const { world } = cluster;
   const [writer, other] = [cluster.newClerk(), cluster.newClerk()];
   const readers = READS_MS.map((atMs) => ({ clerk: cluster.newClerk(), atMs }));
   const stranded = [writer, ...readers.map(({ clerk }) => clerk)];
-  ending.stage(
+  phase.stage(
     'clients read from a deposed leader, before and after it receives delayed acknowledgments of its last entry',
   );
   await cluster.elapse(ELECTION_MS);
@@ -33,7 +33,7 @@ export async function readAroundConfirmation(cluster: AnyGroup, ending: Ending):
   cluster.changeLinks({ latencyMs: undefined }, others, [leader]);
   await cluster.soon(cluster.create(other, 'news', 'x new y'));
   for (const { clerk, atMs } of readers) {
-    await cluster.elapse(Math.max(0, confirmedMs + atMs - ending.draw('pauseMs', [0, 50]) - world.nowMs));
+    await cluster.elapse(Math.max(0, confirmedMs + atMs - phase.draw('pauseMs', [0, 50]) - world.nowMs));
     waiting.push(background(clerk.get('news')));
   }
   await cluster.elapse(REPLICATION_MS);

@@ -1,5 +1,5 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import type { Ending } from '../lab-test/ending.ts';
+import type { FinalPhase } from '../lab-test/final-phase.ts';
 import { type Cluster, idsOf } from './cluster.ts';
 import { replication } from './properties.ts';
 import { repair } from './repair.ts';
@@ -22,7 +22,7 @@ export interface Inquiry<Question> {
  */
 export async function askWithoutMinorities<Question>(
   cluster: Cluster,
-  ending: Ending,
+  phase: FinalPhase,
   inquiry: Inquiry<Question>,
 ): Promise<void> {
   const { groups, client, questions, ask } = inquiry;
@@ -44,7 +44,7 @@ export async function askWithoutMinorities<Question>(
     const names = away.map(({ spec }) => spec.name).join(', ');
     const reached = idsOf(client === undefined ? servers : [...servers, client]);
     const present = servers.filter((server) => !away.includes(server));
-    ending.stage(`a new client reads the acknowledged writes, with ${names} unreachable`);
+    phase.stage(`a new client reads the acknowledged writes, with ${names} unreachable`);
     faults.inject({ kind: 'partition', groups: [reached.filter((id) => !idsOf(away).includes(id)), idsOf(away)] });
     for (const question of turn === 0 ? questions : [random.pick(questions)]) await ask(question, present);
     faults.inject({ kind: 'partition', groups: [reached] });

@@ -296,9 +296,9 @@ tests.add(KVRAFT, {
     await cluster.soon(append);
     await cluster.expectValue(clerk, 'k', value);
   },
-  async end(cluster, ending) {
-    const clients = ending.draw('clients', PASSERS_BY);
-    ending.stage(`${clients} new clients append once each, which fails if two of them pick the same client id`);
+  async end(cluster, phase) {
+    const clients = phase.draw('clients', PASSERS_BY);
+    phase.stage(`${clients} new clients append once each, which fails if two of them pick the same client id`);
     const texts = Array.from({ length: clients }, (_, client) => `x guest ${client} y`);
     for (const text of texts) {
       const clerk = cluster.newClerk();
@@ -460,10 +460,10 @@ tests.add(KVRAFT, {
     }
   },
   // The scenario leaves only empty values, which a server that has nothing would return, too.
-  async end(cluster, ending) {
-    ending.stage('a client appends to an empty value');
+  async end(cluster, phase) {
+    phase.stage('a client appends to an empty value');
     await cluster.soon(cluster.newClerk().append('k0', 'x'));
-    await readWithoutMinorities(cluster, [cluster], ending);
+    await readWithoutMinorities(cluster, [cluster], phase);
   },
 });
 

@@ -29,8 +29,8 @@ tests.add(KVRAFT, {
   faults: ['a server partitioned while the others trim their logs, then needed for a majority'],
   minimum: { operations: PUTS + 12, faults: { partition: 3 } },
   run: ({ cluster }) => lagAndCatchUp(cluster, { isLong: false }),
-  async end(cluster, ending) {
-    ending.stage(`a server misses ${PUTS} puts again, with values of ${VALUE_CHARS} characters`);
+  async end(cluster, phase) {
+    phase.stage(`a server misses ${PUTS} puts again, with values of ${VALUE_CHARS} characters`);
     await lagAndCatchUp(cluster, { isLong: true });
   },
 });

@@ -58,8 +58,8 @@ tests.add(KVRAFT1_COURSE, {
     const e = await create(everywhere, 'e');
     for (const entry of [c, e, numbered('1')]) await expectEntry(cluster, everywhere, entry);
   },
-  end(cluster, ending) {
-    ending.stage('a server misses fifty long values, and is then needed for a majority');
+  end(cluster, phase) {
+    phase.stage('a server misses fifty long values, and is then needed for a majority');
     return catchUpOnLongValues(cluster, 'long ');
   },
 });

@@ -29,8 +29,8 @@ tests.add(LOCK_COURSE, {
     await cluster.soon(client.acquire('l'));
     await cluster.soon(client.release('l'));
   },
-  end(cluster, ending) {
-    ending.stage('other clients take the lock that was released');
+  end(cluster, phase) {
+    phase.stage('other clients take the lock that was released');
     return takeInTurn(cluster);
   },
 });
@@ -69,8 +69,8 @@ tests.add(LOCK_COURSE, {
     const client = cluster.newClient();
     for (const [use, lock] of STEPS) await cluster.soon(client[use](lock));
   },
-  end(cluster, ending) {
-    ending.stage('a client waits for one of two locks that another client holds');
+  end(cluster, phase) {
+    phase.stage('a client waits for one of two locks that another client holds');
     return waitForNested(cluster);
   },
 });

@@ -1,6 +1,6 @@
 import { withFurtherChecks } from '../../../testkit/lab-test/checks.ts';
 import type { Lab, Scenario } from '../../../testkit/lab-test/define-test.ts';
-import type { Ending } from '../../../testkit/lab-test/ending.ts';
+import type { FinalPhase } from '../../../testkit/lab-test/final-phase.ts';
 import { type FaultCounts, faultMinimums, requireMinimum } from '../../../testkit/lab-test/require-minimum.ts';
 import { LOCK_ENTRY } from '../entry.ts';
 import { LockCluster } from './lock-cluster.ts';
@@ -14,7 +14,7 @@ export interface LockScenario extends Scenario {
   };
   run(context: { cluster: LockCluster }): Promise<void>;
   /** Goes on when the scenario is over, and all locks are released. */
-  end?(cluster: LockCluster, ending: Ending): Promise<void>;
+  end?(cluster: LockCluster, phase: FinalPhase): Promise<void>;
 }
 
 /** The lock. Whatever a test does, no two clients may hold it. */
@@ -31,7 +31,7 @@ export const LOCK: Lab<LockScenario> = {
           ...faultMinimums(cluster.faults, minimum.faults),
         ]);
       },
-      end: async (ending) => scenario.end?.(cluster, ending),
+      end: async (phase) => scenario.end?.(cluster, phase),
       stats: () => ({ peers: 1, commits: cluster.uses.completed, faults: cluster.faults.schedule }),
     };
   },

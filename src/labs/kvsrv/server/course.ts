@@ -41,8 +41,8 @@ tests.add(KVSRV_COURSE, {
     await expectAnswer(put('other', 1), 'ErrNoKey', 'there is no such key');
     await expectFound(cluster.soon(clerk.get('other')), { value: '', version: 0 });
   },
-  async end(cluster, ending) {
-    ending.stage('a client replaces a value with the empty string');
+  async end(cluster, phase) {
+    phase.stage('a client replaces a value with the empty string');
     const clerk = cluster.newClerk();
     await expectAnswer(cluster.soon(clerk.put('k', '', 1)), 'OK', 'the key has version 1');
     await expectFound(cluster.soon(clerk.get('k')), { value: '', version: 2 });

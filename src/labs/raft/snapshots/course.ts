@@ -1,6 +1,6 @@
 import { type TestDefinition, TestList } from '../../../testkit/verbs.ts';
-import { firstEntriesAgain } from '../endings/first-entries.ts';
-import { crashAtInstall } from '../endings/snapshot-arrivals.ts';
+import { firstEntriesAgain } from '../final-phases/first-entries.ts';
+import { crashAtInstall } from '../final-phases/snapshot-arrivals.ts';
 import { RAFT, type RaftScenario } from '../lab.ts';
 import { leaderCompleteness, logCompaction, snapshotTransfer } from '../properties.ts';
 import { SNAPSHOT_INTERVAL } from '../snapshot-service.ts';

@@ -2,7 +2,7 @@ import { key2shard, type ShardConfig } from '../../../sdk/shardkv1.ts';
 import {
   background,
   durableWrites,
-  type Ending,
+  type FinalPhase,
   known,
   linearizability,
   scenario,
@@ -30,8 +30,8 @@ tests.add(SHARDKV1_COURSE, {
   groups: 0,
   minimum: { operations: 0 },
   run: ({ cluster, controller }) => expectFirstConfig(cluster, controller),
-  end(cluster, ending) {
-    ending.stage('another controller reads the initial configuration');
+  end(cluster, phase) {
+    phase.stage('another controller reads the initial configuration');
     return expectFirstConfig(cluster, cluster.newController());
   },
 });
@@ -87,8 +87,8 @@ tests.add(SHARDKV1_COURSE, {
       await tester.expectValues();
     }
   },
-  async end(cluster, ending) {
-    ending.stage('each group is down in turn, and the other one serves all its shards');
+  async end(cluster, phase) {
+    phase.stage('each group is down in turn, and the other one serves all its shards');
     const controller = cluster.newController();
     for (const gid of [1, 2]) await expectSharded(cluster, { controller, values: spreadValues(), gid });
   },
@@ -180,9 +180,9 @@ tests.add(SHARDKV1_COURSE, {
 });
 
 /** A final phase for groups 1 and 2. */
-async function leaveUnderClerk(cluster: Shardkv1Cluster, ending: Ending): Promise<void> {
+async function leaveUnderClerk(cluster: Shardkv1Cluster, phase: FinalPhase): Promise<void> {
   const KEYS = 60;
-  ending.stage('the group that served a clerk’s last request leaves and shuts down');
+  phase.stage('the group that served a clerk’s last request leaves and shuts down');
   const key = `k${cluster.random.int(0, KEYS - 1)}`;
   const clerk = cluster.newClerk();
   await cluster.soon(clerk.get(key));
@@ -324,8 +324,8 @@ tests.add(SHARDKV1_COURSE, {
     };
     await Promise.all([change(), read()]);
   },
-  async end(cluster, ending) {
-    ending.stage(
+  async end(cluster, phase) {
+    phase.stage(
       'two groups remain, a third one joins and leaves without a pause, and gets must be half as fast as before',
     );
     const gid = cluster.addGroup(-1);
@@ -492,12 +492,12 @@ function concurrentClerksTest(options: ConcurrentClerksOptions): TestDefinition<
           config = next;
         }
       }),
-    end: (cluster, ending) => end(cluster, ending, options),
+    end: (cluster, phase) => end(cluster, phase, options),
   };
 }
 
-function end(cluster: Shardkv1Cluster, ending: Ending, options: ConcurrentClerksOptions): Promise<void> {
-  ending.stage(`clients write keys of all shards while ${FINAL_JOINING} more groups join and leave`);
+function end(cluster: Shardkv1Cluster, phase: FinalPhase, options: ConcurrentClerksOptions): Promise<void> {
+  phase.stage(`clients write keys of all shards while ${FINAL_JOINING} more groups join and leave`);
   if (options.isUnreliable) {
     cluster.faults.inject({ kind: 'network-mode', isReliable: false, isReorderingReplies: false });
   }

@@ -43,13 +43,13 @@ tests.add(SHARDKV1, {
   },
   end: atEveryStep(answersLost, async (groups) => {
     await copiesMeetFrozenShard(groups);
-    await certainRefusal(groups.cluster, groups.ending);
+    await certainRefusal(groups.cluster, groups.phase);
   }),
 });
 
 /** A shard leaves a group, comes back, and is about to leave again when the steps of its first move arrive once more. */
-async function copiesMeetFrozenShard({ cluster, ending, controller, write, exchange }: AfterStepFaults): Promise<void> {
-  ending.stage(
+async function copiesMeetFrozenShard({ cluster, phase, controller, write, exchange }: AfterStepFaults): Promise<void> {
+  phase.stage(
     'the requests of an old configuration change arrive again while a shard is frozen, and replies to the controller are lost',
   );
   const { world, servers } = cluster;

@@ -69,15 +69,15 @@ tests.add(SHARDKV1_COURSE, {
     await expectPrompt(leaving, 2);
     await tester.expectValues();
   },
-  async end(cluster, ending) {
-    ending.stage('a group joins while the one that must give up shards is down');
+  async end(cluster, phase) {
+    phase.stage('a group joins while the one that must give up shards is down');
     const gid = cluster.addGroup(-1);
     const controller = cluster.newController();
     await cluster.expectConfig(
       controller,
       await changeWhileDown(cluster, { gid: 2, change: () => controller.join(gid) }),
     );
-    await atEveryStep(groupsRestart)(cluster, ending);
+    await atEveryStep(groupsRestart)(cluster, phase);
   },
   withHolds: scenario(SHARDKV1, {
     groups: 2,

@@ -1,4 +1,4 @@
-import type { Ending } from '../../../testkit/lab-test/ending.ts';
+import type { FinalPhase } from '../../../testkit/lab-test/final-phase.ts';
 import { repair } from '../../../testkit/servers/repair.ts';
 import type { RaftCluster } from '../cluster.ts';
 import { expectCaughtUp, PATIENTLY } from './expect-caught-up.ts';
@@ -22,23 +22,19 @@ type Absence = 'is disconnected' | 'cannot send' | 'is down';
  */
 export async function variedAbsences(
   cluster: RaftCluster,
-  ending: Ending,
+  phase: FinalPhase,
   { crashes }: { crashes: boolean },
 ): Promise<void> {
-  const nextAbsence = ending.deck<Absence>([
-    'is disconnected',
-    'cannot send',
-    ...(crashes ? ['is down' as const] : []),
-  ]);
-  const nextIsLeader = ending.deck([true, false]);
-  const nextDistance = ending.deck([NEAR_MS, NEAR_MS, FAR_MS]);
-  const nextIsQuiet = ending.deck([true, true, false]);
+  const nextAbsence = phase.deck<Absence>(['is disconnected', 'cannot send', ...(crashes ? ['is down' as const] : [])]);
+  const nextIsLeader = phase.deck([true, false]);
+  const nextDistance = phase.deck([NEAR_MS, NEAR_MS, FAR_MS]);
+  const nextIsQuiet = phase.deck([true, true, false]);
   for (let round = 0; round < ROUNDS; round++) {
     const leader = await cluster.currentLeader();
     const away = nextIsLeader() ? leader : cluster.random.pick(cluster.others(leader));
     const [absence, isQuiet] = [nextAbsence(), nextIsQuiet()];
-    const [burst, distanceMs] = [ending.draw('operations', BURST), ending.draw('distanceMs', nextDistance())];
-    ending.stage(
+    const [burst, distanceMs] = [phase.draw('operations', BURST), phase.draw('distanceMs', nextDistance())];
+    phase.stage(
       `links have ${distanceMs} ms of latency, ${away.spec.name} ${absence} during a burst of ${burst} commands, and ${isQuiet ? 'no' : 'a'} command follows its return`,
     );
     cluster.changeLinks({ latencyMs: [distanceMs / 2, distanceMs] });
@@ -48,16 +44,16 @@ export async function variedAbsences(
 
     if (absence === 'cannot send' && away !== leader) cluster.cut([away], cluster.others(away));
     else cluster.disconnect(away);
-    if (away === leader) await cluster.startMany(leader, 1 + ending.draw('operations', TAIL));
+    if (away === leader) await cluster.startMany(leader, 1 + phase.draw('operations', TAIL));
     if (absence === 'is down') cluster.crash(away);
     const byOthers = { ...PATIENTLY, servers: cluster.servers.length - 1 };
     await cluster.agree(byOthers);
     const next = await cluster.currentLeader();
     for (let i = 0; i < burst; i++) {
-      await cluster.start(next, cluster.freshCommand().padEnd(ending.draw('chars', COMMAND_CHARS), ', "é"\n'));
+      await cluster.start(next, cluster.freshCommand().padEnd(phase.draw('chars', COMMAND_CHARS), ', "é"\n'));
     }
     await cluster.agree(byOthers);
-    await cluster.elapse(ending.draw('pauseMs', PAUSE_MS));
+    await cluster.elapse(phase.draw('pauseMs', PAUSE_MS));
 
     closeIn.isCancelled = true;
     repair(cluster, [cluster]);
@@ -65,8 +61,8 @@ export async function variedAbsences(
     await cluster.agree(PATIENTLY);
   }
 
-  const chars = ending.draw('chars', LARGE_COMMAND_CHARS);
-  ending.stage(`the test submits a command of ${chars} characters`);
+  const chars = phase.draw('chars', LARGE_COMMAND_CHARS);
+  phase.stage(`the test submits a command of ${chars} characters`);
   await cluster.start(await cluster.currentLeader(), cluster.freshCommand().padEnd(chars, '.'));
   await cluster.agree(PATIENTLY);
 }

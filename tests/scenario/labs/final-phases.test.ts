@@ -13,16 +13,16 @@ test.each([
   expect((await runReference(definedTest(name), [], { edition: 1 })).digest.slice(0, 12)).toBe(digest);
 });
 
-test('a failure in an ending says what happened there', async () => {
+test('a failure in a final phase says what happened there', async () => {
   const { failure } = await runReference(definedTest(labBug('R65').scenario), labBug('R65').patches);
   expect(failure?.actual).toMatch(
     /\nafter the test’s main scenario, starting at [\d.]+ s: the test starts a fresh cluster of four servers/,
   );
 });
 
-test('a variation makes the workload of an ending smaller', async () => {
+test('a variation makes the workload of a final phase smaller', async () => {
   const labTest = definedTest('shardctrler/stale-leader');
-  // The scenario makes three configurations, and the ending at least 70.
+  // The scenario makes three configurations, and the final phase at least 70.
   expect(await runReference(labTest, [], { workload: { operations: 0 } })).toMatchObject({
     status: 'passed',
     commits: 73,

@@ -1,4 +1,4 @@
-import type { Ending } from '../../../testkit/lab-test/ending.ts';
+import type { FinalPhase } from '../../../testkit/lab-test/final-phase.ts';
 import type { RaftCluster } from '../cluster.ts';
 import { commitNeedsMajority } from '../properties.ts';
 import { agreeUntilDue } from '../snapshots/snapshot-rounds.ts';
@@ -12,8 +12,8 @@ const ALONE_MS = 1_000;
 /** The group has its first snapshot by then, even if only heartbeats carry entries. */
 const LATE_MS = [3_000, 4_000] as const;
 
-export async function firstEntryAlone(before: RaftCluster, ending: Ending): Promise<void> {
-  ending.stage('the test starts a fresh cluster, disconnects its leader, and gives that leader the first command');
+export async function firstEntryAlone(before: RaftCluster, phase: FinalPhase): Promise<void> {
+  phase.stage('the test starts a fresh cluster, disconnects its leader, and gives that leader the first command');
   const cluster = before.replaceByNewGroup(SERVERS);
   const leader = await cluster.electedLeader(PATIENCE);
   cluster.disconnect(leader);
@@ -29,8 +29,8 @@ export async function firstEntryAlone(before: RaftCluster, ending: Ending): Prom
   await cluster.agree(PATIENTLY);
 }
 
-export async function firstEntriesAgain(before: RaftCluster, ending: Ending): Promise<void> {
-  ending.stage(
+export async function firstEntriesAgain(before: RaftCluster, phase: FinalPhase): Promise<void> {
+  phase.stage(
     'the test starts a fresh cluster, and delivers its first RPCs again after the whole log has been compacted',
   );
   const cluster = before.replaceByNewGroup(SERVERS, { takesSnapshots: true });

@@ -1,4 +1,4 @@
-import type { Ending } from '../../../testkit/lab-test/ending.ts';
+import type { FinalPhase } from '../../../testkit/lab-test/final-phase.ts';
 import type { RaftCluster } from '../cluster.ts';
 import { PATIENTLY } from './expect-caught-up.ts';
 
@@ -14,11 +14,11 @@ const SLOWLY = { withinMs: 60_000 };
  */
 export async function longConflict(
   cluster: RaftCluster,
-  ending: Ending,
+  phase: FinalPhase,
   committed: readonly [number, number] = ENTRIES,
 ): Promise<void> {
-  const [own, others] = [ending.draw('operations', ENTRIES), ending.draw('operations', committed)];
-  ending.stage(`a disconnected leader accepts ${own} commands, while the other servers commit ${others} commands`);
+  const [own, others] = [phase.draw('operations', ENTRIES), phase.draw('operations', committed)];
+  phase.stage(`a disconnected leader accepts ${own} commands, while the other servers commit ${others} commands`);
   await cluster.agree(PATIENTLY);
   const first = await cluster.electedLeader();
   cluster.disconnect(first);

@@ -3,7 +3,7 @@ import type { RaftCluster } from '../cluster.ts';
 import { catchUp } from '../properties.ts';
 
 /**
- * The time for anything in an ending, which is not about speed: calls that were lost fail after up to 7 s, and a leader
+ * The time for anything in a final phase, which is not about speed: calls that were lost fail after up to 7 s, and a leader
  * may send a few entries with each heartbeat.
  */
 export const PATIENTLY = { withinMs: 40_000 } as const;

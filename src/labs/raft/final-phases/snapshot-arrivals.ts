@@ -1,5 +1,5 @@
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
-import type { Ending } from '../../../testkit/lab-test/ending.ts';
+import type { FinalPhase } from '../../../testkit/lab-test/final-phase.ts';
 import { termMonotonic } from '../../../testkit/servers/properties.ts';
 import type { RaftCluster } from '../cluster.ts';
 import { SNAPSHOT_INTERVAL } from '../snapshot-service.ts';
@@ -16,11 +16,11 @@ const SLOW_RATE = 0.01;
 const SAVES = 3;
 
 /** Crashes a follower after each of the saves with which it catches up. */
-export async function crashAtInstall(cluster: RaftCluster, ending: Ending): Promise<void> {
+export async function crashAtInstall(cluster: RaftCluster, phase: FinalPhase): Promise<void> {
   for (let skip = 0; skip < SAVES; skip++) {
     const leader = await cluster.currentLeader();
     const [follower, other] = cluster.random.shuffled(cluster.others(leader)) as [SimNode, SimNode];
-    ending.stage(
+    phase.stage(
       `${follower.spec.name} needs a snapshot, and crashes while catching up, right after persisting its state (save number ${skip + 1})`,
     );
     // The follower's log has entries, which must not be applied on top of the snapshot.
@@ -42,8 +42,8 @@ export async function crashAtInstall(cluster: RaftCluster, ending: Ending): Prom
 }
 
 /** A snapshot arrives that is later than the follower's own, and earlier than what the follower has applied. */
-export async function snapshotBehindService(cluster: RaftCluster, ending: Ending): Promise<void> {
-  ending.stage('a follower that takes no snapshots receives the leader’s snapshot after applying later entries');
+export async function snapshotBehindService(cluster: RaftCluster, phase: FinalPhase): Promise<void> {
+  phase.stage('a follower that takes no snapshots receives the leader’s snapshot after applying later entries');
   await agreeUntilDue(cluster, 1);
   const leader = await cluster.currentLeader();
   const follower = cluster.random.pick(cluster.others(leader));
@@ -62,10 +62,10 @@ export async function snapshotBehindService(cluster: RaftCluster, ending: Ending
 }
 
 /** A snapshot is the first that a follower hears of a term. Usually a heartbeat comes before it. */
-export async function snapshotBringsTerm(cluster: RaftCluster, ending: Ending): Promise<void> {
+export async function snapshotBringsTerm(cluster: RaftCluster, phase: FinalPhase): Promise<void> {
   const { log, watch } = cluster;
   const follower = cluster.random.pick(cluster.others(await cluster.currentLeader()));
-  ending.stage(`${follower.spec.name} misses an election, and the new leader sends it a snapshot`);
+  phase.stage(`${follower.spec.name} misses an election, and the new leader sends it a snapshot`);
   cluster.setClock(follower, SLOW_RATE);
   await cluster.elapse(HEARTBEAT_MS);
   cluster.disconnect(follower);

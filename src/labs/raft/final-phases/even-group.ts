@@ -1,4 +1,4 @@
-import type { Ending } from '../../../testkit/lab-test/ending.ts';
+import type { FinalPhase } from '../../../testkit/lab-test/final-phase.ts';
 import type { RaftCluster } from '../cluster.ts';
 import { commitNeedsMajority } from '../properties.ts';
 import { PATIENTLY } from './expect-caught-up.ts';
@@ -11,10 +11,10 @@ const PATIENCE = 4;
 /** Splits a new group of four in halves. Only in an even group does "half of the servers" differ from "more than half". */
 export async function evenGroup(
   before: RaftCluster,
-  ending: Ending,
+  phase: FinalPhase,
   { hasCommands }: { hasCommands: boolean },
 ): Promise<void> {
-  ending.stage('the test starts a fresh cluster of four servers and splits it 2–2: neither half is a majority');
+  phase.stage('the test starts a fresh cluster of four servers and splits it 2–2: neither half is a majority');
   const cluster = before.replaceByNewGroup(SERVERS);
   if (hasCommands) await cluster.agree(PATIENTLY);
   await cluster.electedLeader(PATIENCE);
