@@ -1,5 +1,5 @@
 // Measures the CPU time of opening a run, with its statements, variables and page, against that of `labs replay`. The code is
-// built before. Both commands run without the race detector. For runs that fail, it does the same for the story of `labs explain`.
+// built before. Both commands run without the race detector. For runs that fail, it does the same for the explanation of `labs explain`.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -22,7 +22,7 @@ const RUNS = [
   ['Go, a loop that spins', 'go', '2B/basic-agree@1', SPINS],
 ];
 
-/** Planted bugs whose runs are too long for the search that follows a story, so that the command ends with the story. */
+/** Planted bugs whose runs are too long for the search that follows an explanation, so that the command ends with the explanation. */
 const FAILING = ['M15', 'H01', 'asks-one-server'];
 
 /** The shell's `times` ends with the user and system time of all that it has waited for. */
@@ -42,13 +42,13 @@ function medians(commands, folder, course) {
   return commands.map((_, side) => rounds.map((times) => times[side]).sort((a, b) => a - b)[ROUNDS >> 1]);
 }
 
-/** ONLY=stories leaves out the runs that pass. */
+/** ONLY=explanations leaves out the runs that pass. */
 export async function run() {
   if (process.env.ONLY !== 'stories') openings();
-  await stories();
+  await explanations();
 }
 
-async function stories() {
+async function explanations() {
   const { LAB_BUGS } = await loadReference('planted-bugs', 'labs', 'index.ts');
   const { SINCE_2025 } = await loadReference('planted-bugs', 'student', 'index.ts');
   for (const id of sized(FAILING, FAILING.slice(0, 1))) {
@@ -63,9 +63,9 @@ async function stories() {
       ['explain', `${scenario}@1`],
     ];
     if (test) for (const args of commands) cpuSeconds(args, folder, '2026');
-    const [replay, story] = medians(commands, folder, '2026');
+    const [replay, explanation] = medians(commands, folder, '2026');
     console.log(
-      `${id}: replay ${replay.toFixed(1)} s, story ${story.toFixed(1)} s, ratio ${(story / replay).toFixed(1)}`,
+      `${id}: replay ${replay.toFixed(1)} s, story ${explanation.toFixed(1)} s, ratio ${(explanation / replay).toFixed(1)}`,
     );
     rmSync(parent, { recursive: true });
   }

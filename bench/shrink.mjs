@@ -1,6 +1,6 @@
 // Shows the size of ten planted bugs' failures after labs shrink, with its default limits.
 
-import { countFaults, formatMs, storyOf } from '../dist/failures/shrink/describe-faults.js';
+import { countFaults, describeFaults, formatMs } from '../dist/failures/shrink/describe-faults.js';
 import { SHRINK_LIMITS } from '../dist/failures/shrink/limits.js';
 import { shrink } from '../dist/failures/shrink/shrink.js';
 import { definedTest } from '../dist/labs/registry.js';
@@ -27,7 +27,7 @@ export async function run() {
     const { run: smallest, runs } = shrunk;
     const size = `${countFaults(smallest)} faults, ${smallest.peers} servers, ${formatMs(smallest.virtualMs)}`;
     console.log(`\n${bug.id} ${bug.name}, ${test.id}: ${size}; ${seconds.toFixed(1)} s, ${runs} runs`);
-    for (const line of storyOf(smallest)) console.log(`  ${line}`);
+    for (const line of describeFaults(smallest)) console.log(`  ${line}`);
     console.log(`  → ${smallest.failure.message}, at ${formatMs(smallest.failure.atMs)}`);
   }
 }

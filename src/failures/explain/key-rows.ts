@@ -4,7 +4,7 @@ import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-recor
 import { describeStep } from '../record/describe-step.ts';
 import { faultLines } from '../record/fault-lines.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
-import type { FaultRow, StepRow, Storyline } from './storyline.ts';
+import type { ExplainedEvents, FaultRow, StepRow } from './explained-events.ts';
 
 /** The rows that fit on a screen, together with what failed. */
 const ROWS_MAX = 12;
@@ -12,28 +12,31 @@ const ROWS_MAX = 12;
 /** A row that stands for so many steps with the same words, of which it is the last. */
 export type KeyRow = (StepRow | FaultRow) & { times?: number };
 
-/** The rows of a story that matter most, in the order of time: the key events and their faults, what led to them, then the rest. */
-export function keyRows(story: Storyline): KeyRow[] {
-  const told = story.rows().filter((row) => row.kind !== 'fold');
-  if (story.keyEvents.length === 0) return told.slice(0, ROWS_MAX);
-  const isExplained = story.followed !== undefined || story.keyEvents.some(({ role }) => role === 'mistake');
-  const more = isExplained ? [] : earlierRows(story, ROWS_MAX - told.length);
-  const rows = new Map([...notedRows(story), ...more, ...told].map((row) => [row.moment, row]));
-  const decisive = story.decisiveEvent;
-  const byWeight = folded(story, [...rows.values()]).sort(
-    (a, b) => weightOf(story, b) - weightOf(story, a) || Math.abs(a.moment - decisive) - Math.abs(b.moment - decisive),
+/** The rows of an explanation that matter most, in the order of time: the key events and their faults, what led to them, then the rest. */
+export function keyRows(explanation: ExplainedEvents): KeyRow[] {
+  const told = explanation.rows().filter((row) => row.kind !== 'fold');
+  if (explanation.keyEvents.length === 0) return told.slice(0, ROWS_MAX);
+  const isExplained =
+    explanation.followed !== undefined || explanation.keyEvents.some(({ role }) => role === 'mistake');
+  const more = isExplained ? [] : earlierRows(explanation, ROWS_MAX - told.length);
+  const rows = new Map([...notedRows(explanation), ...more, ...told].map((row) => [row.moment, row]));
+  const decisive = explanation.decisiveEvent;
+  const byWeight = folded(explanation, [...rows.values()]).sort(
+    (a, b) =>
+      weightOf(explanation, b) - weightOf(explanation, a) ||
+      Math.abs(a.moment - decisive) - Math.abs(b.moment - decisive),
   );
   return byWeight.slice(0, ROWS_MAX).sort((a, b) => a.moment - b.moment);
 }
 
 /** Folds the steps that have the same words, unless a key event or a fault lies between them. */
-function folded(story: Storyline, rows: readonly KeyRow[]): KeyRow[] {
+function folded(explanation: ExplainedEvents, rows: readonly KeyRow[]): KeyRow[] {
   let part = 0;
   const alike = groupBy(
     rows.toSorted((a, b) => a.moment - b.moment),
     (row) => {
-      if (row.kind === 'fault' || weightOf(story, row) === EXHIBIT_WEIGHT) return ++part;
-      return `${part} ${row.step.node} ${wordsOf(story, row).text}`;
+      if (row.kind === 'fault' || weightOf(explanation, row) === EXHIBIT_WEIGHT) return ++part;
+      return `${part} ${row.step.node} ${wordsOf(explanation, row).text}`;
     },
   );
   return [...alike.values()].map((same) =>
@@ -42,8 +45,8 @@ function folded(story: Storyline, rows: readonly KeyRow[]): KeyRow[] {
 }
 
 /** Earlier steps of the nodes that the last key event is about. Of steps that are the same, the last is enough. */
-function earlierRows(story: Storyline, most: number): StepRow[] {
-  const { run, keyEvents } = story;
+function earlierRows(explanation: ExplainedEvents, most: number): StepRow[] {
+  const { run, keyEvents } = explanation;
   const last = run.step(keyEvents.at(-1)?.event);
   if (last === undefined) return [];
   const message = run.messageOf(last);
@@ -54,15 +57,15 @@ function earlierRows(story: Storyline, most: number): StepRow[] {
     const step = steps[place]!;
     if (!nodes.has(step.node) || describeStep(run, step).isRoutine) continue;
     const name = `${step.node} ${describeStep(run, step).text}`;
-    if (!rows.has(name)) rows.set(name, story.rowAt(step.event) as StepRow);
+    if (!rows.has(name)) rows.set(name, explanation.rowAt(step.event) as StepRow);
   }
   return [...rows.values()];
 }
 
 /** The steps that the student has marked in the code. */
-function notedRows(story: Storyline): (StepRow | FaultRow)[] {
-  const noted = story.run.record.steps.filter((step) => notesOf(step).length > 0);
-  return noted.map(({ event }) => story.rowAt(event)).filter((row) => row !== undefined);
+function notedRows(explanation: ExplainedEvents): (StepRow | FaultRow)[] {
+  const noted = explanation.run.record.steps.filter((step) => notesOf(step).length > 0);
+  return noted.map(({ event }) => explanation.rowAt(event)).filter((row) => row !== undefined);
 }
 
 function notesOf({ prints = [] }: RecordedStep): string[] {
@@ -70,11 +73,11 @@ function notesOf({ prints = [] }: RecordedStep): string[] {
 }
 
 /** The faults just before the event, or at once after a question that the event answered; or else the event itself. */
-export function turnAt(story: Storyline, event: number): StepRow | FaultRow | undefined {
-  const own = story.rowAt(event);
-  const between = (from: number, to: number) => story.faults.find(({ moment }) => moment > from && moment < to);
+export function turnAt(explanation: ExplainedEvents, event: number): StepRow | FaultRow | undefined {
+  const own = explanation.rowAt(event);
+  const between = (from: number, to: number) => explanation.faults.find(({ moment }) => moment > from && moment < to);
   const before = between(event - 1, event);
-  if (before !== undefined || own?.kind !== 'step' || !describeStep(story.run, own.step).isRoutine)
+  if (before !== undefined || own?.kind !== 'step' || !describeStep(explanation.run, own.step).isRoutine)
     return before ?? own;
   const after = between(event, event + 1);
   return after?.atMs === own.atMs ? after : own;
@@ -82,14 +85,14 @@ export function turnAt(story: Storyline, event: number): StepRow | FaultRow | un
 
 const EXHIBIT_WEIGHT = 2;
 
-function weightOf({ neededFaults, followed }: Storyline, row: StepRow | FaultRow): number {
+function weightOf({ neededFaults, followed }: ExplainedEvents, row: StepRow | FaultRow): number {
   if (row.kind === 'fault') return neededFaults.includes(row) ? EXHIBIT_WEIGHT : 0;
   if (row.keyEvent !== undefined || followed?.foci.some(({ event }) => event === row.moment)) return EXHIBIT_WEIGHT;
   return row.step.role?.isLeader ? 0 : 1;
 }
 
 /** The words for a row: for a key event those of its checker. */
-export function wordsOf({ run, keyEvents, followed }: Storyline, row: KeyRow): { who: string; text: string } {
+export function wordsOf({ run, keyEvents, followed }: ExplainedEvents, row: KeyRow): { who: string; text: string } {
   if (row.kind === 'fault') return { who: '', text: faultsText(run, row.faults) };
   const who = run.name(row.step.node);
   const touch = followed?.touches.find(({ event }) => event === row.moment);

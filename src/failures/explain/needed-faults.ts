@@ -2,7 +2,7 @@ import type { RecordedFault } from '../../testkit/lab-test/observed-run/run-reco
 import type { KeyEvent } from '../obligations/key-event.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 
-/** So many rows of a story are kept for faults. */
+/** So many rows of an explanation are kept for faults. */
 const FAULTS_MAX = 3;
 
 /**

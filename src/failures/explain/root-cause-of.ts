@@ -5,8 +5,8 @@ import type { SourcePlace } from '../../submission/stack-map.ts';
 import type { QuotedLine, RootCause } from '../../testkit/lab-test/root-cause.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { SourceFiles } from '../own-code/source-files.ts';
-import type { Explanation } from './explain-run.ts';
-import { brokenRule } from './hint-from-story.ts';
+import type { FullExplanation } from './explain-run.ts';
+import { brokenRule } from './hint-from-explanation.ts';
 import { stacksOf } from './suspects-of.ts';
 
 const LINES_MAX = 3;
@@ -17,11 +17,10 @@ type NotedPlace = SourcePlace & { note?: string | undefined };
 /**
  * The cause of a failure: the first lines of its explanation, or else the places that it names itself.
  *
- * @param explanation absent for a run that has not been repeated.
+ * @param full absent for a run that has not been repeated.
  */
-export function rootCauseOf(failure: RunFailure, files: SourceFiles, explanation?: Explanation): RootCause {
-  const suspects =
-    explanation?.suspects.map(({ file, line, note }) => ({ file: files.pathOf(file), line, note })) ?? [];
+export function rootCauseOf(failure: RunFailure, files: SourceFiles, full?: FullExplanation): RootCause {
+  const suspects = full?.suspects.map(({ file, line, note }) => ({ file: files.pathOf(file), line, note })) ?? [];
   const own = ownPlaces(failure);
   const places: NotedPlace[] = suspects.length > 0 && failure.race === undefined ? suspects : own;
   const distinct = new Map(places.toReversed().map((place) => [`${place.file}:${place.line}`, place]));
@@ -29,8 +28,8 @@ export function rootCauseOf(failure: RunFailure, files: SourceFiles, explanation
     .filter((place) => distinct.get(`${place.file}:${place.line}`) === place)
     .flatMap((place) => quoted(place, files) ?? [])
     .slice(0, LINES_MAX);
-  const broken = explanation && brokenRule(explanation.story, failure);
-  const { steps = [] } = explanation?.story.run.record ?? {};
+  const broken = full && brokenRule(full.explanation, failure);
+  const { steps = [] } = full?.explanation.run.record ?? {};
   const hasOutput = steps.some(({ prints }) => prints !== undefined);
   return {
     keys: keysOf(failure, broken?.name, [lines[0], own[0] && quoted(own[0], files)]),

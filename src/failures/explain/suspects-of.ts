@@ -13,7 +13,7 @@ import { findSuspects } from '../slice/suspects.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 import { exprsOf, isOperation, lastName, type Stmt } from '../source/syntax.ts';
 import type { Wait } from '../waits/wait.ts';
-import type { Story } from './story.ts';
+import type { Explanation } from './explanation.ts';
 
 export const SUSPECTS_MAX = 30;
 /** Each further step or wait has this share of the suspicion of the one before. */
@@ -24,33 +24,38 @@ const BESIDE_MISTAKE = { waits: 0.6, others: 0.3 };
 const KEPT = { trusted: 0.15, unconcerned: 0.5 };
 
 /** The lines behind a failure, the likeliest first: from its wrong steps, its waits, and its own stacks. */
-export function suspectsOf(story: Story, sources: Sources, failure: RunFailure, waits: readonly Wait[]): Suspect[] {
-  const trustsRaft = story.followed !== undefined && !waits.some(({ isOfRaft }) => isOfRaft);
+export function suspectsOf(
+  explanation: Explanation,
+  sources: Sources,
+  failure: RunFailure,
+  waits: readonly Wait[],
+): Suspect[] {
+  const trustsRaft = explanation.followed !== undefined && !waits.some(({ isOfRaft }) => isOfRaft);
   const inTurn = (weight: number, criteria: readonly Criterion[]) =>
     criteria.flatMap((each, place) => scaled(weight * power(LATER, place), leadsOf(sources, each, trustsRaft)));
   const ofWaits = waits.flatMap(({ criteria }, place) => inTurn(power(LATER, place / 2), criteria));
   const ofStacks = leadsOfStacks(sources, stacksOf(failure), failure);
-  const keyEventAt = (event: number) => story.keyEvents.find((each) => each.event === event);
+  const keyEventAt = (event: number) => explanation.keyEvents.find((each) => each.event === event);
   // An omission has no statement, so the waits say more about it than a step that is only near it.
-  const decisive = story.decisiveEvents.map((event) => keyEventAt(event) ?? { event, isOmission: undefined });
+  const decisive = explanation.decisiveEvents.map((event) => keyEventAt(event) ?? { event, isOmission: undefined });
   const wrong = decisive.filter(({ isOmission }) => !isOmission || ofWaits.length === 0);
   const isMarked = wrong.some(({ event }) => keyEventAt(event)?.role === 'mistake' || keyEventAt(event)?.isCause);
-  const others = story.keyEvents
+  const others = explanation.keyEvents
     .filter((each) => !wrong.includes(each) && (each.role !== 'before' || each.effect))
     .reverse();
   const isKnown = wrong.length > 0 || ofWaits.length > 0 || ofStacks.length > 0;
   // Without a wrong step, the result that the test has refused is a lead of its own.
-  const isProved = failure.kind !== 'safety' || story.keyEvents.some(({ role }) => role === 'mistake');
+  const isProved = failure.kind !== 'safety' || explanation.keyEvents.some(({ role }) => role === 'mistake');
   const leads = [
     ...inTurn(isMarked || ofWaits.length + ofStacks.length === 0 ? 1 : BESIDE_MISTAKE.waits, wrong),
     ...scaled(isMarked ? BESIDE_MISTAKE.waits : 1, ofWaits),
     ...scaled(isMarked ? LATER : 1, ofStacks),
-    ...(isProved || !story.run.step(failure.event)?.returns
+    ...(isProved || !explanation.run.step(failure.event)?.returns
       ? []
       : inTurn(1, [{ event: failure.event, effect: 'return' }])),
     ...inTurn(isKnown ? BESIDE_MISTAKE.others : 1, others),
   ];
-  const unconcerned = keyEventAt(story.decisiveEvent)?.unconcerned ?? [];
+  const unconcerned = keyEventAt(explanation.decisiveEvent)?.unconcerned ?? [];
   const shareOf = (stmt: Stmt) =>
     trustsRaft && isOfRaft(stmt.func) ? KEPT.trusted : isOnlyAbout(stmt, unconcerned) ? KEPT.unconcerned : 1;
   return findSuspects(sources, leads, { most: SUSPECTS_MAX, shareOf });

@@ -9,7 +9,7 @@ import type { Focus } from '../slice/focus.ts';
 import type { KeyEvent } from './key-event.ts';
 import type { RuleName } from './rules.ts';
 
-/** The part of a failure that its story needs. */
+/** The part of a failure that its explanation needs. */
 export type ToldFailure = Pick<
   FailureValues,
   'kind' | 'event' | 'evidence' | 'property' | 'holds' | 'cause' | 'subject' | 'unsentField'

@@ -6,7 +6,7 @@ import { type FaultLine, faultLines } from '../record/fault-lines.ts';
 const MAX_LOSSES = 6;
 
 /** The disturbances of the servers and the network in a run, one line each, in the order of time. */
-export function storyOf(run: CellRun): string[] {
+export function describeFaults(run: CellRun): string[] {
   const { losses, nodes } = run;
   const name = (id: number) => nodes[id] ?? `node ${id}`;
   const lines = linesOf(run);

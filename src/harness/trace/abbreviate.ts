@@ -2,7 +2,7 @@ const MAX_STRING_CHARS = 40;
 const MAX_FIELDS = 8;
 const MAX_CHARS = 160;
 
-/** A JSON value for one line of a story: `{term: 2, entries: [3 items]}`. Long texts and lists are cut. */
+/** A JSON value for one line of an explanation: `{term: 2, entries: [3 items]}`. Long texts and lists are cut. */
 export function abbreviate(json: string): string {
   let value: unknown;
   try {

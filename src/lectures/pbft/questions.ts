@@ -3,7 +3,7 @@ import { rack } from '../../compare/topologies/rack.ts';
 import { within } from '../../testkit/lab-test/within.ts';
 import { lose } from '../chain-replication/cast.ts';
 import type { Question } from '../question.ts';
-import { castOf, corrupt, inspect, SUSPECTED_MS, tellTwoStories } from './cast.ts';
+import { castOf, corrupt, inspect, SUSPECTED_MS, tellTwoExplanations } from './cast.ts';
 
 export const PBFT_QUESTIONS: readonly Question[] = [
   {
@@ -51,7 +51,7 @@ export const PBFT_QUESTIONS: readonly Question[] = [
     whatIf: true,
     system: pbft,
     topology: rack,
-    play: tellTwoStories,
+    play: tellTwoExplanations,
     answer: 'only one story is executed',
     ruleOff: {
       rule: 'backups compare what they were told: a request needs 2f matching prepares (PBFT, section 4.2)',
@@ -71,7 +71,7 @@ export const PBFT_QUESTIONS: readonly Question[] = [
     whatIf: true,
     system: pbft,
     topology: rack,
-    play: tellTwoStories,
+    play: tellTwoExplanations,
     answer: 'only one story is executed',
     ruleOff: {
       rule: 'tolerating f Byzantine replicas takes 3f + 1, so that any two quorums share an honest one (PBFT, section 3)',

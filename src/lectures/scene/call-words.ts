@@ -1,6 +1,6 @@
 import type { DoneAccess, Outcome, Request, Step } from '../../sdk/baseline.ts';
 
-/** Calls with which a script looks into a node or prepares something. They are no part of the story. */
+/** Calls with which a script looks into a node or prepares something. They are no part of the explanation. */
 const PROBES = new Set([
   'poll',
   'getState',

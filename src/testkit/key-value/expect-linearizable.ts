@@ -63,7 +63,9 @@ export function expectLinearizable(operations: readonly KvOperation[], logs: rea
     message,
     expected,
     actual: verdict.reason,
-    remarks: [{ text: [`of ${operations.length} operations, these conflict:`, ...shown].join('\n'), isInStory: true }],
+    remarks: [
+      { text: [`of ${operations.length} operations, these conflict:`, ...shown].join('\n'), isInExplanation: true },
+    ],
     evidence: kvEvidence(operations, verdict.culprits, { logs, isTwice: property === exactlyOnce }),
   });
 }

@@ -6,9 +6,9 @@ const bug = (file: string, from: string, to: string): Bug => ({ file: `${file}.t
 
 /** The wrong steps, each with the first three lines behind the failure. */
 async function causesOf(name: string, ...bugs: Bug[]): Promise<string> {
-  const { story, suspects } = await explained(name, bugs);
+  const { explanation, suspects } = await explained(name, bugs);
   const quoted = suspects.slice(0, 3).map(({ text }) => text);
-  return story.keyEvents
+  return explanation.keyEvents
     .filter(({ role, isCause }) => role === 'mistake' || isCause)
     .map(({ role, text }) => `${role === 'mistake' ? '✗ ' : ''}${text} | ${quoted.join(' | ')}`)
     .join('\n');

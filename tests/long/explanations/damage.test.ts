@@ -5,11 +5,11 @@ import { STATE } from '../../../src/failures/obligations/raft/state.ts';
 import { durability } from '../../../src/labs/raft/properties.ts';
 import { explained } from '../../scenario/search/explained.ts';
 
-/** The mistake in a test's story, for the reference with one change: its rule, its words, and the thing to look at. */
+/** The mistake in a test's explanation, for the reference with one change: its rule, its words, and the thing to look at. */
 async function mistakeIn(name: string, file: string, from: string, to: string): Promise<string> {
-  const { story, code, suspects } = await explained(`raft/${name}`, [{ file, from, to }]);
+  const { explanation, code, suspects } = await explained(`raft/${name}`, [{ file, from, to }]);
   const { rule, text, site, field, variable } = known(
-    story.keyEvents.find(({ role }) => role === 'mistake'),
+    explanation.keyEvents.find(({ role }) => role === 'mistake'),
     'mistake',
   );
   const statement = code?.statementAt(site ?? -1);
@@ -122,7 +122,7 @@ test('a snapshot that is erased after a restart is blamed on the restart that ha
 });
 
 test('the state of a correct Raft has no damage', async () => {
-  const { story, code } = await explained('raft/snapshots/snapshot-all-crash', []);
+  const { explanation, code } = await explained('raft/snapshots/snapshot-all-crash', []);
   const told = {
     kind: 'liveness',
     property: durability.name,
@@ -131,6 +131,6 @@ test('the state of a correct Raft has no damage', async () => {
     expected: '',
     actual: '',
   } as const;
-  expect(story.run.record.steps.some(({ isRestart }) => isRestart)).toBe(true);
-  expect(firstBroken([STATE], { run: story.run, failure: told, code })).toBeUndefined();
+  expect(explanation.run.record.steps.some(({ isRestart }) => isRestart)).toBe(true);
+  expect(firstBroken([STATE], { run: explanation.run, failure: told, code })).toBeUndefined();
 });

@@ -73,8 +73,8 @@ export async function explanationIn(folder: string, { solution, test }: BuggySol
       const failure = shownFailure(run);
       if (failure === null) continue;
       const sources = { submission, map: submission.sourceMap(cell.test.entry.name) };
-      const explanation = observations.record?.code && explainRun(observations.record, failure, sources);
-      return explanation && { ...explanation, failure };
+      const full = observations.record?.code && explainRun(observations.record, failure, sources);
+      return full && { ...full, failure };
     }
     return undefined;
   } finally {

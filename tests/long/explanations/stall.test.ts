@@ -29,8 +29,8 @@ async function stallWith(name: string, ...patches: readonly SourcePatch[]) {
   }));
   const [record, failure] = [known(observations.record, 'record'), known(run.failure ?? undefined, 'failure')];
   const sources = { submission, map: submission.sourceMap(lab.entry.name) };
-  const { story, waits, suspects } = known(explainRun(record, failure, sources), 'explanation');
-  const waiting = waits.map(({ node, text }) => `${story.run.name(node)} ${text}`);
+  const { explanation, waits, suspects } = known(explainRun(record, failure, sources), 'explanation');
+  const waiting = waits.map(({ node, text }) => `${explanation.run.name(node)} ${text}`);
   const lines = waits.length === 0 ? [] : [...waiting, ...formatSuspects(suspects, true, 3).slice(1, -1)];
   return {
     failure,

@@ -50,9 +50,12 @@ async function wrongStep(name: string | LabTest, kind: string, ...patches: reado
   for (let seed = 2; seed < 20 && run.failure?.kind !== kind; seed++)
     ({ run, observations } = await play(seed, 'steps'));
   const failure = known(run.failure ?? undefined, 'failure');
-  const { story, suspects } = known(explainRun(known(observations.record, 'record'), failure, sources), 'explanation');
+  const { explanation, suspects } = known(
+    explainRun(known(observations.record, 'record'), failure, sources),
+    'explanation',
+  );
   const mistake = known(
-    story.keyEvents.find(({ role }) => role === 'mistake'),
+    explanation.keyEvents.find(({ role }) => role === 'mistake'),
     'mistake',
   );
   return [`${mistake.rule}: ${mistake.text}`, ...suspects.slice(0, 3).map(({ text }) => text)];

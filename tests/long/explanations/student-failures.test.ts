@@ -5,8 +5,8 @@ import { openWorkspace } from '../../../src/cli/code-options.ts';
 import { planFor } from '../../../src/cli/run-tests/run-tests.ts';
 import { runCells } from '../../../src/execution/run-cells.ts';
 import { addCauses } from '../../../src/failures/explain/add-causes.ts';
-import { hintFromStory } from '../../../src/failures/explain/hint-from-story.ts';
-import { Story } from '../../../src/failures/explain/story.ts';
+import { Explanation } from '../../../src/failures/explain/explanation.ts';
+import { hintFromExplanation } from '../../../src/failures/explain/hint-from-explanation.ts';
 import { describeStep } from '../../../src/failures/record/describe-step.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import type { SourcePatch } from '../../../src/submission/source-patch.ts';
@@ -24,7 +24,7 @@ const [timer, store] = [inFile('raft/election-timer.ts'), inFile('kvsrv/versione
 async function failureWith(name: string, ...patches: SourcePatch[]) {
   const recorded = await recordedRun(name, patches);
   const failure = known(recorded.failure ?? undefined, `failure of ${name}`);
-  return { ...failure, hint: hintFromStory(new Story(recorded.run, failure), failure) };
+  return { ...failure, hint: hintFromExplanation(new Explanation(recorded.run, failure), failure) };
 }
 
 test('a worker that reports before it renames hears nothing about idle tasks', async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
-import { Story } from '../../../src/failures/explain/story.ts';
+import { Explanation } from '../../../src/failures/explain/explanation.ts';
 import { brokenOnTrail } from '../../../src/failures/obligations/proofs.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { attemptsOf } from '../../../src/failures/record/requests.ts';
@@ -18,7 +18,7 @@ const skipsMissing = reduce(
   "await files.read(intermediateName(map, reduce)).catch(() => '[]')",
 );
 
-describe('the story of a job follows its task and its files', () => {
+describe('the explanation of a job follows its task and its files', () => {
   test('a worker reports before it has renamed its file', async () => {
     const late = files(
       'await files.rename(temporary, name);',
@@ -61,7 +61,7 @@ describe('the story of a job follows its task and its files', () => {
   });
 });
 
-describe('the story of a service follows its key', () => {
+describe('the explanation of a service follows its key', () => {
   test('to the restore that drops the version', async () => {
     const resets = inFile('kvsrv/versioned-store.ts')(
       'new Map(encoded)',
@@ -88,8 +88,8 @@ describe('a write that is lost or repeated leads to the step that has made it so
   async function keyEventsOf(id: string): Promise<string> {
     const { scenario, patches } = labBug(id);
     const bugs = patches.map(({ file, find, replace }) => ({ file, from: find, to: replace }));
-    const { story } = await explained(scenario, bugs);
-    return story.keyEvents.map(({ role, isCause, text }) => `${isCause ? 'cause' : role}: ${text}`).join('\n');
+    const { explanation } = await explained(scenario, bugs);
+    return explanation.keyEvents.map(({ role, isCause, text }) => `${isCause ? 'cause' : role}: ${text}`).join('\n');
   }
 
   test.each([
@@ -101,7 +101,7 @@ describe('a write that is lost or repeated leads to the step that has made it so
   ])('%s', async (id, expected) => expect(await keyEventsOf(id)).toMatch(expected));
 });
 
-describe('the story of a sharded service follows the shard', () => {
+describe('the explanation of a sharded service follows the shard', () => {
   test('a group that refuses a repeated InstallShard is shown, and nobody is accused', async () => {
     const screen = await screenOf('shardkv1/groups/many-join-leave-unreliable', [
       table(
@@ -160,7 +160,9 @@ describe('the story of a sharded service follows the shard', () => {
       stops: [],
       stacks: [],
     });
-    expect(new Story(run, { ...WRONG, evidence: [] }).keyEvents.map(({ role, text }) => `${role}: ${text}`)).toEqual([
+    expect(
+      new Explanation(run, { ...WRONG, evidence: [] }).keyEvents.map(({ role, text }) => `${role}: ${text}`),
+    ).toEqual([
       'before: controller 0 sends InstallShard(shard 4, num 2) to server-2-0',
       'mistake: controller 1 sends InstallShard(shard 4, num 2) to server-3-0: two configurations have the number 2',
     ]);
@@ -185,7 +187,7 @@ test('of many submissions, the one that got OK is marked, with the fault that it
   expect(screen).toContain('partition');
 });
 
-test('the mistake and its line come before the story', async () => {
+test('the mistake and its line come before the explanation', async () => {
   const screen = await firstScreenOf('kvraft/snapshots/retry-after-restore', [forgetsSessions]);
   expect(screen).toMatch(/saves a snapshot without.*sessions: \{\}.*In the order of time/s);
 });
@@ -210,12 +212,12 @@ function accusations(run: RecordedRun): Evidence[][] {
 test.each(['mapreduce/crash-in-write', 'kvraft/snapshots/search', 'shardkv1/groups/join-leave-basic'])(
   'correct code is accused of nothing in %s, whatever is said to have failed',
   async (name) => {
-    const { story, code, failure } = await explained(name, []);
+    const { explanation, code, failure } = await explained(name, []);
     expect(failure).toBeNull();
-    const all = accusations(story.run);
+    const all = accusations(explanation.run);
     expect(all).not.toHaveLength(0);
     for (const evidence of all) {
-      const trail = trailOf(story.run, { ...WRONG, evidence }, code);
+      const trail = trailOf(explanation.run, { ...WRONG, evidence }, code);
       expect(trail && (brokenOnTrail(trail) ?? 'nothing')).toBe('nothing');
     }
   },

@@ -38,8 +38,8 @@ describe.skipIf(!hasGo())('a bug planted in the Go reference is found, and calle
       find: ' && rf.log.term(n) == rf.currentTerm',
       replace: '',
     };
-    const story = runWith([countsOldTerms], 'explain', '2C/figure-8-commit@1');
-    expect(story).toMatch(/^✗ .*applies index 2, an entry from term 1, as leader of term 3/m);
+    const explanation = runWith([countsOldTerms], 'explain', '2C/figure-8-commit@1');
+    expect(explanation).toMatch(/^✗ .*applies index 2, an entry from term 1, as leader of term 3/m);
   });
 
   test('labs explain quotes the same statements from every folder of the handout', () => {

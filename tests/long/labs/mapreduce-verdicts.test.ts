@@ -185,7 +185,7 @@ test('an output that changes is told as what happened to the file', async () => 
   `);
 });
 
-test('a failure tells the whole story', async () => {
+test('a failure tells the whole explanation', async () => {
   const runs = await runLab({ 'idle.push(task)': '{}' }, ['mapreduce/straggler']);
   const { message, expected, actual, hint } = runs['mapreduce/straggler']?.failure ?? {};
   expect([message, expected, actual, hint].join('\n')).toMatchInlineSnapshot(`

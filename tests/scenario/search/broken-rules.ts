@@ -2,7 +2,7 @@ import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
-import { Story } from '../../../src/failures/explain/story.ts';
+import { Explanation } from '../../../src/failures/explain/explanation.ts';
 import type { KeyEvent } from '../../../src/failures/obligations/key-event.ts';
 import type { RuleName } from '../../../src/failures/obligations/rules.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
@@ -74,10 +74,10 @@ export async function recordedRun(
   return { run: new RecordedRun(known(observations.record, 'record')), failure: run.failure };
 }
 
-/** The mistake that the story of a test finds in the reference with changes. */
+/** The mistake that the explanation of a test finds in the reference with changes. */
 export async function mistakeWith(name: string, patches: readonly SourcePatch[]): Promise<KeyEvent | undefined> {
   const { run, failure } = await recordedRun(name, patches);
-  return new Story(run, failure).keyEvents.find(({ role }) => role === 'mistake');
+  return new Explanation(run, failure).keyEvents.find(({ role }) => role === 'mistake');
 }
 
 /** The same for a planted bug, in its directed test. */

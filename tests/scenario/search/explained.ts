@@ -3,7 +3,7 @@ import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { formatExplanation, formatFailure } from '../../../src/cli/explain/format-explanation.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
-import { type Explanation, explainRun } from '../../../src/failures/explain/explain-run.ts';
+import { explainRun, type FullExplanation } from '../../../src/failures/explain/explain-run.ts';
 import { hostFor } from '../../../src/harness/nodes/host-for.ts';
 import type { Variation } from '../../../src/harness/variation.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
@@ -19,7 +19,7 @@ export async function explained(
   bugs: readonly Bug[],
   seed = 1,
   variation: Variation = {},
-): Promise<Explanation & { failure: RunFailure | null }> {
+): Promise<FullExplanation & { failure: RunFailure | null }> {
   const { entry } = definedTest(name);
   const config = { ...loadConfig(packagePath()), entries: {} };
   const submission = await findSubmission(buggyReference(...bugs), config).load([entry], { isInstrumented: true });
@@ -41,16 +41,16 @@ export async function screenOf(
   seed = 1,
   variation: Variation = {},
 ): Promise<string> {
-  const explanation = await explained(name, bugs, seed, variation);
-  const lines = formatExplanation([], known(explanation.failure, `failure of ${name}`), explanation);
+  const full = await explained(name, bugs, seed, variation);
+  const lines = formatExplanation([], known(full.failure, `failure of ${name}`), full);
   return stripVTControlCharacters(lines.join('\n')).replaceAll(/ +/g, ' ');
 }
 
 /** The first 24 lines of `labs explain` and the marked steps below them, without their indentation. */
 export async function firstScreenOf(name: string, bugs: readonly Bug[]): Promise<string> {
-  const explanation = await explained(name, bugs);
-  const failure = known(explanation.failure, `failure of ${name}`);
-  const lines = formatExplanation(formatFailure(failure, explanation.hint), failure, explanation).join('\n');
+  const full = await explained(name, bugs);
+  const failure = known(full.failure, `failure of ${name}`);
+  const lines = formatExplanation(formatFailure(failure, full.hint), failure, full).join('\n');
   const isShown = (line: string, place: number) => place < 24 || /^[✗?]/.test(line);
   return stripVTControlCharacters(lines).split('\n').filter(isShown).join('\n').replaceAll(/ +/g, ' ');
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { hintFromStory } from '../../../src/failures/explain/hint-from-story.ts';
-import { Story } from '../../../src/failures/explain/story.ts';
+import { Explanation } from '../../../src/failures/explain/explanation.ts';
+import { hintFromExplanation } from '../../../src/failures/explain/hint-from-explanation.ts';
 import { mistakeWith, recordedRun } from './broken-rules.ts';
 
 const inFile = (file: string) => (find: string, replace: string) => ({ file, find, replace });
@@ -83,10 +83,12 @@ test('a rejection that repeats is neither a mistake nor a hint if the run shows 
     candidate("'RequestVote', election.args", "'RequestVote', {}"),
   ]);
   expect(failure?.message).toBe('no leader was elected');
-  const story = new Story(run, failure);
-  expect(story.keyEvents.map(({ role }) => role)).not.toContain('mistake');
-  expect(story.keyEvents[0]?.text).toMatch(/^server \d rejects RequestVote from server \d, the first of \d+ times$/);
-  expect(hintFromStory(story, failure!)).toBe('');
+  const explanation = new Explanation(run, failure);
+  expect(explanation.keyEvents.map(({ role }) => role)).not.toContain('mistake');
+  expect(explanation.keyEvents[0]?.text).toMatch(
+    /^server \d rejects RequestVote from server \d, the first of \d+ times$/,
+  );
+  expect(hintFromExplanation(explanation, failure!)).toBe('');
 });
 
 test('a follower that rightly ignores a snapshot and rejects a false prevLogTerm is not accused', async () => {
@@ -94,7 +96,7 @@ test('a follower that rightly ignores a snapshot and rejects a false prevLogTerm
     inFile('raft/server.ts')('saved.lastIncludedTerm, saved.log', 'saved.lastIncludedIndex, saved.log'),
   ]);
   expect(failure?.kind).toBe('liveness');
-  const { keyEvents } = new Story(run, failure);
+  const { keyEvents } = new Explanation(run, failure);
   expect(keyEvents.map(({ role }) => role)).not.toContain('mistake');
   expect(keyEvents[0]?.text).toMatch(/index \d+ with term 1\b/);
 });

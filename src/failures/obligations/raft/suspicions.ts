@@ -34,7 +34,7 @@ export function modelOf(run: RecordedRun, node: number | null | undefined): Grou
   return modelsOf(run).find(({ servers }) => servers.has(node ?? -1));
 }
 
-/** A suspicion as the mistake of a story. Where a variable went wrong before the step showed it, that write is the mistake. */
+/** A suspicion as the mistake of an explanation. Where a variable went wrong before the step showed it, that write is the mistake. */
 export function tell(run: RecordedRun, suspicion: Suspicion): KeyEvent[] {
   const { event, what, rule, basis = [] } = suspicion;
   const before = basis.map((deed) => (OF_DELIVERY.includes(rule) ? cause : seen)(run, deed.event, deed.what));

@@ -25,7 +25,7 @@ interface Cause {
   /** The final read of the node at which the value got stuck. */
   miss: Exchange;
   message: string;
-  story: string;
+  explanation: string;
   hint: string;
   mistake: Evidence;
 }
@@ -33,14 +33,14 @@ interface Cause {
 /** The failure for a value that did not reach every node, with the place where it got stuck. */
 export function lostValue(router: Router, loss: Loss): PropertyViolated {
   const { name, add, misses, others } = loss;
-  const { miss, message, story, hint, mistake } = findCause(router, loss);
+  const { miss, message, explanation, hint, mistake } = findCause(router, loss);
   const lacking = formatValue(misses.map(({ node }) => node.spec.name));
   const more =
     others === 0 ? '' : ` (${others} other ${others === 1 ? 'value is' : 'values are'} missing on some node, too)`;
   return new PropertyViolated(reachesAll, {
     message,
     expected: `every node has ${name}, which ${add.node.spec.name} got from a client at ${formatTime(add.callAt)}`,
-    actual: `at ${formatTime(miss.callAt)} it is still missing on ${lacking}${more}\n${story}`,
+    actual: `at ${formatTime(miss.callAt)} it is still missing on ${lacking}${more}\n${explanation}`,
     hint,
     evidence: inOrder([shown('before', add), mistake, shown('consequence', miss, `still lacks ${name}`)]),
   });
@@ -54,7 +54,7 @@ function findCause({ sent }: Router, { name, numbers, add, misses }: Loss): Caus
     return {
       miss: own,
       message: `${origin} accepted ${name} from a client, but does not return it in a later read`,
-      story: `${origin} itself lacks it`,
+      explanation: `${origin} itself lacks it`,
       hint: 'store a value before you acknowledge it, and never let a later message remove it',
       mistake: shown('mistake', add),
     };
@@ -69,7 +69,8 @@ function findCause({ sent }: Router, { name, numbers, add, misses }: Loss): Caus
     return {
       miss,
       message: `a client sent ${name} to the cluster, but it never reached ${to}`,
-      story: sent === undefined ? 'the nodes sent too many messages to trace it' : `no node ever sent it to ${to}`,
+      explanation:
+        sent === undefined ? 'the nodes sent too many messages to trace it' : `no node ever sent it to ${to}`,
       hint: 'forward every new value, including those from other nodes, and do not let an unreachable node block the rest',
       mistake: shown('mistake', add),
     };
@@ -79,7 +80,7 @@ function findCause({ sent }: Router, { name, numbers, add, misses }: Loss): Caus
     return {
       miss,
       message: `${name} was sent to ${to}, but is missing when a client reads from ${to}`,
-      story: `${from} sent it at ${at} as part of ${body}, and there was no partition`,
+      explanation: `${from} sent it at ${at} as part of ${body}, and there was no partition`,
       hint: 'the handler for messages from other nodes must store every value that the node does not have yet',
       mistake: evidence('mistake', last, `sends ${body} to ${to}, which does not keep it`),
     };
@@ -88,7 +89,7 @@ function findCause({ sent }: Router, { name, numbers, add, misses }: Loss): Caus
   return {
     miss,
     message: `${name} was lost on its way to ${to}, and ${from} ${times === 1 ? 'sent it only once' : 'gave up'}`,
-    story: `${from} sent it ${times === 1 ? '' : `${times} times, last `}at ${at} as part of ${body}, during a partition`,
+    explanation: `${from} sent it ${times === 1 ? '' : `${times} times, last `}at ${at} as part of ${body}, during a partition`,
     hint:
       times === 1
         ? 'a lost message causes no error at the sender: wait for a reply with a timeout, and resend until one arrives'

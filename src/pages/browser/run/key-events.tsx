@@ -30,7 +30,7 @@ const FINDINGS_SHOWN = 3;
 /** The head of the page: the sentence that says what went wrong, and the steps that prove it. */
 export function KeyEvents({ page }: { page: PageState }) {
   const { token, title, failure } = page.data;
-  const { keyEvents } = page.story;
+  const { keyEvents } = page.explanation;
   if (failure === null) return <Passed page={page} />;
   return (
     <header class="head">
@@ -83,8 +83,8 @@ function Passed({ page: { data, run } }: { page: PageState }) {
   );
 }
 
-function Lead({ page: { data, story, run } }: { page: PageState }) {
-  const [repetition] = story.repetitions;
+function Lead({ page: { data, explanation, run } }: { page: PageState }) {
+  const [repetition] = explanation.repetitions;
   if (repetition === undefined) return <p class="lead">{capital(data.failure?.statement ?? '')}.</p>;
   const { text, events } = repetition;
   const since = formatMoment(run.step(events[0])?.atMs ?? 0);
@@ -102,11 +102,11 @@ const REPEATED_TAGS = {
 };
 
 function Card({ page, keyEvent, position }: { page: PageState; keyEvent: KeyEvent; position: number }) {
-  const { run, story, selected } = page;
+  const { run, explanation, selected } = page;
   const { event, role, text, isSupposed } = keyEvent;
   const step = run.step(event)!;
-  const before = run.step(story.keyEvents[position - 1]?.event);
-  const isRepeated = story.repetitions.length > 0 && story.keyEvents.length > 1;
+  const before = run.step(explanation.keyEvents[position - 1]?.event);
+  const isRepeated = explanation.repetitions.length > 0 && explanation.keyEvents.length > 1;
   const mistake = role === 'mistake' ? `${isSupposed ? 'probably ' : ''}the mistake` : '';
   const tag = isRepeated ? REPEATED_TAGS[role] : mistake;
   return (
@@ -120,7 +120,7 @@ function Card({ page, keyEvent, position }: { page: PageState; keyEvent: KeyEven
         </span>
         <strong>{capital(text)}</strong>
         {isRepeated && role === 'consequence' ? (
-          <RepetitionRate run={run} repetition={story.repetitions[0]!} />
+          <RepetitionRate run={run} repetition={explanation.repetitions[0]!} />
         ) : (
           <Figure page={page} step={step} named={keyEvent.index} />
         )}

@@ -19,8 +19,8 @@ function actionFor(page: PageState, key: string): (() => void) | undefined {
   const go = (moment: number | undefined) => () => {
     if (moment !== undefined) page.select(moment, { opensPanel: false });
   };
-  const { run, story, step } = page;
-  const keyEvent = story.keyEvents[Number(key) - 1];
+  const { run, explanation, step } = page;
+  const keyEvent = explanation.keyEvents[Number(key) - 1];
   if (keyEvent !== undefined) return go(keyEvent.event);
   switch (key) {
     case 'ArrowDown':
@@ -42,7 +42,7 @@ function actionFor(page: PageState, key: string): (() => void) | undefined {
     case 'F':
       return () => page.moveToFault(-1);
     case 'e':
-      return go(story.decisiveEvent);
+      return go(explanation.decisiveEvent);
     case '+':
     case '=':
       return () => page.zoom(0.5);

@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { Row } from '../../../failures/explain/storyline.ts';
+import type { Row } from '../../../failures/explain/explained-events.ts';
 import { type Geometry, geometryFor } from './geometry.ts';
 import { LaneNames } from './lane-names.tsx';
 import type { PageState } from './page-state.ts';

@@ -1,5 +1,5 @@
 import { showTimes } from '../../../base/show-number.ts';
-import type { FaultRow, FoldRow, Row, StepRow } from '../../../failures/explain/storyline.ts';
+import type { FaultRow, FoldRow, Row, StepRow } from '../../../failures/explain/explained-events.ts';
 import type { KeyEvent } from '../../../failures/obligations/key-event.ts';
 import { describeStep } from '../../../failures/record/describe-step.ts';
 import { Arrows } from './arrows.tsx';
@@ -98,10 +98,10 @@ function Faults({ page, row, top, height, geometry }: Props<FaultRow>) {
 }
 
 function Step({ page, row, top, height, geometry }: Props<StepRow>) {
-  const { run, story, selected } = page;
+  const { run, explanation, selected } = page;
   const { step } = row;
   const { text, isRefusal } = describeStep(run, step);
-  const keyEvent = row.keyEvent === undefined ? undefined : story.keyEvents[row.keyEvent];
+  const keyEvent = row.keyEvent === undefined ? undefined : explanation.keyEvents[row.keyEvent];
   const isSelected = selected.value === row.moment;
   const name = run.name(step.node);
   const trail = page.trail.value;

@@ -1,5 +1,5 @@
 import type { Divergence } from '../../../failures/diff/divergence.ts';
-import { DETAIL } from '../../../failures/explain/storyline.ts';
+import { DETAIL } from '../../../failures/explain/explained-events.ts';
 import { counted, formatMoment } from '../run/format.ts';
 import type { PageState } from '../run/page-state.ts';
 import type { Tab } from './page.ts';
@@ -59,6 +59,6 @@ export function moveTogether(runs: readonly [PageState, PageState], divergence: 
   isFollowing = false;
   return () => {
     for (const end of ends) end();
-    for (const run of runs) run.showDetail(DETAIL.story);
+    for (const run of runs) run.showDetail(DETAIL.explanation);
   };
 }

@@ -78,7 +78,9 @@ export function expectVersionsLinearizable(operations: readonly VersionedOperati
     message,
     expected,
     actual: verdict.reason,
-    remarks: [{ text: [`of ${operations.length} operations, these conflict:`, ...shown].join('\n'), isInStory: true }],
+    remarks: [
+      { text: [`of ${operations.length} operations, these conflict:`, ...shown].join('\n'), isInExplanation: true },
+    ],
     evidence: versionedEvidence(operations, verdict.culprits),
   });
 }

@@ -13,7 +13,7 @@ import { summarise } from './summarise.ts';
  * Amounts of detail, each with more than the one before: what led to the failure; leaders and faults; every step that changed
  * something; every step. A fold of one amount opens to the next.
  */
-export const DETAIL = { story: 0, landmarks: 1, changes: 2, everything: 3 } as const;
+export const DETAIL = { explanation: 0, landmarks: 1, changes: 2, everything: 3 } as const;
 export type Detail = (typeof DETAIL)[keyof typeof DETAIL];
 
 /** In place of a method's name: only the steps that printed something. */
@@ -46,7 +46,7 @@ export interface FaultRow {
 /** Events that are left out, with a summary of what they hold. */
 export interface FoldRow {
   kind: 'fold';
-  /** Names the fold as long as the story is the same. */
+  /** Names the fold as long as the explanation is the same. */
   id: string;
   detail: Detail;
   /** The first and the last moment inside. */
@@ -63,7 +63,7 @@ export interface FoldRow {
 
 type Item = RecordedStep | FaultRow;
 
-/** Leaders and faults between two told steps belong to the story if they are so few. */
+/** Leaders and faults between two told steps belong to the explanation if they are so few. */
 const LANDMARKS_MAX = 3;
 /** So many of them are told before the first of these steps, and after the last. */
 const LANDMARKS_AROUND = 3;
@@ -89,7 +89,7 @@ export interface Diagnosis<F extends Followed = Followed> {
 }
 
 /** Chooses what to tell of a run, and sums up the rest. It is given the diagnosis, so that a page's script needs no search. */
-export class Storyline<F extends Followed = Followed> implements Diagnosis<F> {
+export class ExplainedEvents<F extends Followed = Followed> implements Diagnosis<F> {
   readonly run: RecordedRun;
   readonly isHang: boolean;
   readonly keyEvents: readonly KeyEvent[];
@@ -100,12 +100,12 @@ export class Storyline<F extends Followed = Followed> implements Diagnosis<F> {
   readonly #items: readonly Item[];
   /** Event → position of its key event. */
   readonly #positions: ReadonlyMap<number, number>;
-  /** Positions of items that the story tells. */
+  /** Positions of items that the explanation tells. */
   readonly #told: Set<number>;
 
   /**
-   * @param diagnosis null for a run that passed. Its story is made of elections, faults and what clients were told.
-   * @param rowsMax the most rows, besides folds, that tell the story before anybody asks for more.
+   * @param diagnosis null for a run that passed. Its explanation is made of elections, faults and what clients were told.
+   * @param rowsMax the most rows, besides folds, that tell the explanation before anybody asks for more.
    */
   constructor(run: RecordedRun, diagnosis: Diagnosis<F> | null, rowsMax: number = Number.POSITIVE_INFINITY) {
     this.run = run;
@@ -131,7 +131,7 @@ export class Storyline<F extends Followed = Followed> implements Diagnosis<F> {
     return [...new Set([...marked, ...(this.followed?.foci ?? [])].map(({ event }) => event))];
   }
 
-  /** The event at which to begin: the mistake, or else what came of it. A run that passed begins with its story. */
+  /** The event at which to begin: the mistake, or else what came of it. A run that passed begins with its explanation. */
   get decisiveEvent(): number {
     const decisive = this.decisiveEvents[0] ?? this.keyEvents.at(-1)?.event;
     const first = [...this.#told]
@@ -141,7 +141,7 @@ export class Storyline<F extends Followed = Followed> implements Diagnosis<F> {
   }
 
   /** @param opened ids of the folds that are open. */
-  rows(detail: Detail = DETAIL.story, opened: ReadonlySet<string> = new Set(), filter?: Filter): Row[] {
+  rows(detail: Detail = DETAIL.explanation, opened: ReadonlySet<string> = new Set(), filter?: Filter): Row[] {
     return this.#rows([0, this.#items.length], detail, opened, filter);
   }
 
@@ -151,7 +151,7 @@ export class Storyline<F extends Followed = Followed> implements Diagnosis<F> {
     return item === undefined ? undefined : this.#rowOf(item);
   }
 
-  /** Makes a moment a part of the story. */
+  /** Makes a moment a part of the explanation. */
   tell(moment: number): void {
     const place = this.#placeOf(moment);
     if (place !== undefined) this.#told.add(place);
@@ -241,7 +241,7 @@ export class Storyline<F extends Followed = Followed> implements Diagnosis<F> {
       return !isFault(item) && item.told === 'rpc' && this.run.messageOf(item)?.method === filter;
     }
     switch (detail) {
-      case DETAIL.story:
+      case DETAIL.explanation:
         return this.#told.has(place);
       case DETAIL.landmarks:
         return isLandmark(item);

@@ -16,32 +16,32 @@ interface Told {
 }
 
 /**
- * The hint of a failure whose story is known: the mistake, and the rule that it breaks. Where the story shows no rule, the
+ * The hint of a failure whose explanation is known: the mistake, and the rule that it breaks. Where the explanation shows no rule, the
  * failure keeps its own hint. If it has none, the hint says what was seen, or stays empty.
  */
-export function hintFromStory(story: Told, failure: RunFailure): string {
-  const mistake = mistakeIn(story, failure);
+export function hintFromExplanation(explanation: Told, failure: RunFailure): string {
+  const mistake = mistakeIn(explanation, failure);
   if (mistake === undefined) return failure.hint;
-  const seen = `at ${showNumber(story.run.step(mistake.event)?.atMs ?? 0)} ms, ${shownLine(mistake.text, SEEN_CHARS_MAX)}`;
-  const broken = brokenRule(story, failure);
+  const seen = `at ${showNumber(explanation.run.step(mistake.event)?.atMs ?? 0)} ms, ${shownLine(mistake.text, SEEN_CHARS_MAX)}`;
+  const broken = brokenRule(explanation, failure);
   const hint = broken === undefined ? failure.hint || seen : `${seen}\n${broken.rule}`;
-  return mistake.isOfRaft && hasService(story.run) ? `${hint}\n${BELOW_SERVICE}` : hint;
+  return mistake.isOfRaft && hasService(explanation.run) ? `${hint}\n${BELOW_SERVICE}` : hint;
 }
 
 /** Does the hint name the wrong step? */
-export function hintNamesStep(story: Told, failure: RunFailure): boolean {
-  const mistake = mistakeIn(story, failure);
+export function hintNamesStep(explanation: Told, failure: RunFailure): boolean {
+  const mistake = mistakeIn(explanation, failure);
   return mistake !== undefined && (mistake.rule !== undefined || !failure.hint);
 }
 
-/** The rule that a story shows to be broken, and the step that breaks it, in words. */
+/** The rule that an explanation shows to be broken, and the step that breaks it, in words. */
 export function brokenRule(
-  story: Told,
+  explanation: Told,
   failure: RunFailure,
 ): { name: RuleName; rule: string; step: string } | undefined {
-  const { rule: name, text = '' } = mistakeIn(story, failure) ?? {};
+  const { rule: name, text = '' } = mistakeIn(explanation, failure) ?? {};
   if (name === undefined) return undefined;
-  const rule = story.run.record.hasGoNames ? withGoNames(RULES[name]) : RULES[name];
+  const rule = explanation.run.record.hasGoNames ? withGoNames(RULES[name]) : RULES[name];
   return { name, rule, step: shownLine(text, SEEN_CHARS_MAX) };
 }
 

@@ -2,9 +2,9 @@ import chalk from 'chalk';
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { wrapText } from '../../base/wrap-text.ts';
-import type { Explanation } from '../../failures/explain/explain-run.ts';
+import type { FullExplanation } from '../../failures/explain/explain-run.ts';
+import type { Explanation } from '../../failures/explain/explanation.ts';
 import { keyRows, turnAt, wordsOf } from '../../failures/explain/key-rows.ts';
-import type { Story } from '../../failures/explain/story.ts';
 import type { KeyEvent } from '../../failures/obligations/key-event.ts';
 import { decisionIn } from '../../failures/own-code/decision.ts';
 import { describeDifference } from '../../failures/own-code/variable-history.ts';
@@ -23,25 +23,29 @@ const TEXT_CHARS_MAX = 200;
 /** Changes of the variable that failed, below a step. */
 const CHANGES_MAX = 2;
 
-/** The lines of a story for a terminal: a dozen steps and faults at most. */
-export function formatStory({ story, code, suspects }: Pick<Explanation, 'story' | 'code' | 'suspects'>): string[] {
-  const rows = keyRows(story);
-  const widest = Math.max(0, ...rows.map((row) => wordsOf(story, row).who.length));
-  const decisive = story.decisiveEvents;
+/** The lines of an explanation for a terminal: a dozen steps and faults at most. */
+export function formatEvents({
+  explanation,
+  code,
+  suspects,
+}: Pick<FullExplanation, 'explanation' | 'code' | 'suspects'>): string[] {
+  const rows = keyRows(explanation);
+  const widest = Math.max(0, ...rows.map((row) => wordsOf(explanation, row).who.length));
+  const decisive = explanation.decisiveEvents;
   const indent = ' '.repeat(18 + widest);
   const wrapped = (words: string) => wrapText(indent, words, windowColumns()).slice(indent.length);
   const lines = rows.flatMap((row) => {
-    const { who, text } = wordsOf(story, row);
+    const { who, text } = wordsOf(explanation, row);
     const at = `${showNumber(row.atMs)} ms`.padStart(12);
     const told = shownLine(text, TEXT_CHARS_MAX);
     if (row.kind === 'fault') return [`  ${at}  ${' '.repeat(widest)}  ${chalk.yellow(wrapped(told))}`];
-    const keyEvent = story.keyEvents[row.keyEvent ?? -1];
+    const keyEvent = explanation.keyEvents[row.keyEvent ?? -1];
     const suspect = decisive.includes(row.moment) ? suspects.find(({ event }) => event === row.moment) : undefined;
-    const isPlaced = code !== undefined && !keyEvent?.isHold && !keyEvent?.isOmission && !story.followed;
+    const isPlaced = code !== undefined && !keyEvent?.isHold && !keyEvent?.isOmission && !explanation.followed;
     const place = isPlaced ? placeOf(suspect ?? decisionIn(code, row.step)?.decided.statement) : '';
     const words = wrapped(place === '' ? told : `${told}  [${place}]`);
     const head = `${markOf(keyEvent, decisive)} ${at}  ${chalk.bold(who.padEnd(widest))}  `;
-    const changes = code && story.followed ? changesOnTrail(story.followed.trail, code, row.step) : [];
+    const changes = code && explanation.followed ? changesOnTrail(explanation.followed.trail, code, row.step) : [];
     return [
       head + (keyEvent?.role === 'mistake' ? chalk.red(words) : words),
       ...changes.slice(0, CHANGES_MAX).map((change) => {
@@ -50,20 +54,20 @@ export function formatStory({ story, code, suspects }: Pick<Explanation, 'story'
       }),
     ];
   });
-  const marks = new Set(story.keyEvents.map((each) => markOf(each, decisive)));
+  const marks = new Set(explanation.keyEvents.map((each) => markOf(each, decisive)));
   const legend = Object.values(MARKS).flatMap(([mark, words]) => (marks.has(mark) ? `${mark} ${words}` : []));
-  const count = `(${rows.length} of ${showNumber(story.run.record.steps.length)} events)`;
+  const count = `(${rows.length} of ${showNumber(explanation.run.record.steps.length)} events)`;
   return [...lines, '', chalk.dim([...legend, count].join('   '))];
 }
 
 /** The row of the step that matters most, for the top of the screen. */
-export function formatDecisive(story: Story): string[] {
-  const [event] = story.decisiveEvents;
-  const [row, keyEvent] = [story.rowAt(event ?? -1), story.keyEvents.find((each) => each.event === event)];
+export function formatDecisive(explanation: Explanation): string[] {
+  const [event] = explanation.decisiveEvents;
+  const [row, keyEvent] = [explanation.rowAt(event ?? -1), explanation.keyEvents.find((each) => each.event === event)];
   if (row === undefined || keyEvent === undefined || keyEvent.role === 'consequence') return [];
-  const { who, text } = wordsOf(story, row);
+  const { who, text } = wordsOf(explanation, row);
   const words = `at ${showNumber(row.atMs)} ms, ${who} ${shownLine(text, TEXT_CHARS_MAX)}`;
-  return [markOf(keyEvent, story.decisiveEvents) + hanging('  ', words).slice(1)];
+  return [markOf(keyEvent, explanation.decisiveEvents) + hanging('  ', words).slice(1)];
 }
 
 function markOf(keyEvent: KeyEvent | undefined, decisive: readonly number[]): string {
@@ -76,11 +80,11 @@ function markOf(keyEvent: KeyEvent | undefined, decisive: readonly number[]): st
  *
  * @param certainFrom its event; 0: the failure needs no fault; undefined: unknown.
  */
-export function formatTurn(story: Story, certainFrom: number | undefined): string[] {
+export function formatTurn(explanation: Explanation, certainFrom: number | undefined): string[] {
   if (certainFrom === 0) return ['No fault is needed: the run fails on every schedule that was tried.'];
-  const turn = certainFrom === undefined ? undefined : turnAt(story, certainFrom);
+  const turn = certainFrom === undefined ? undefined : turnAt(explanation, certainFrom);
   if (turn === undefined) return [];
-  const { who, text } = wordsOf(story, turn);
+  const { who, text } = wordsOf(explanation, turn);
   const what = turn.kind === 'fault' ? `The last fault that it needs: ${text}` : `At that moment, ${who} ${text}`;
   return [
     TURN +

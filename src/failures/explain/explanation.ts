@@ -6,23 +6,23 @@ import { findRepetitions } from '../record/repetitions.ts';
 import { fociOf } from '../trail/focus.ts';
 import { touchesOf } from '../trail/touches.ts';
 import { type Trail, trailOf } from '../trail/trail.ts';
-import { type Diagnosis, type Followed, Storyline } from './storyline.ts';
+import { type Diagnosis, ExplainedEvents, type Followed } from './explained-events.ts';
 
 interface WholeTrail extends Followed {
   trail: Trail;
 }
 
-interface StoryOptions {
+interface ExplanationOptions {
   /** The student's statements and variables, if they were recorded. */
   code?: ParsedCode | undefined;
-  /** The most rows, besides folds, that tell the story before anybody asks for more. */
+  /** The most rows, besides folds, that tell the explanation before anybody asks for more. */
   rowsMax?: number;
 }
 
-/** A storyline that searches the run for its diagnosis. */
-export class Story extends Storyline<WholeTrail> {
+/** An explanation that searches the run for its diagnosis. */
+export class Explanation extends ExplainedEvents<WholeTrail> {
   /** @param failure null for a run that passed. */
-  constructor(run: RecordedRun, failure: ToldFailure | null, { code, rowsMax }: StoryOptions = {}) {
+  constructor(run: RecordedRun, failure: ToldFailure | null, { code, rowsMax }: ExplanationOptions = {}) {
     super(run, failure && diagnose(run, failure, code), rowsMax);
   }
 }

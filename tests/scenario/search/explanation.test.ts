@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
-import { Story } from '../../../src/failures/explain/story.ts';
-import { DETAIL, type Row } from '../../../src/failures/explain/storyline.ts';
+import { DETAIL, type Row } from '../../../src/failures/explain/explained-events.ts';
+import { Explanation } from '../../../src/failures/explain/explanation.ts';
 import { describeStep } from '../../../src/failures/record/describe-step.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { RunRecorder } from '../../../src/testkit/lab-test/observed-run/run-recorder.ts';
@@ -37,10 +37,10 @@ function tell(run: RecordedRun, row: Row): string {
   return `${at}  ${run.name(row.step.node)} ${describeStep(run, row.step).text}`;
 }
 
-test('the story of two votes is the votes, what led to them, and the faults and leaders between them', async () => {
+test('the explanation of two votes is the votes, what led to them, and the faults and leaders between them', async () => {
   const { run, recorded } = await record('raft/election/many-elections', VOTES_TWICE);
-  const story = new Story(recorded, run.failure as RunFailure);
-  expect(story.rows().map((row) => tell(recorded, row))).toMatchInlineSnapshot(`
+  const explanation = new Explanation(recorded, run.failure as RunFailure);
+  expect(explanation.rows().map((row) => tell(recorded, row))).toMatchInlineSnapshot(`
     [
       "0.0 ms  … 1 election without a winner · 16 events",
       "420.8 ms  server 2 becomes leader of term 1",
@@ -58,12 +58,12 @@ test('the story of two votes is the votes, what led to them, and the faults and 
       "940.6 ms  server 6 votes for server 4",
     ]
   `);
-  expect(story.decisiveEvent).toBe(run.failure?.event);
+  expect(explanation.decisiveEvent).toBe(run.failure?.event);
 });
 
 test('every event has a row of its own once the folds around it are open', async () => {
   const { recorded } = await record('raft/election/re-election');
-  const story = new Story(recorded, {
+  const explanation = new Explanation(recorded, {
     kind: 'liveness',
     property: 'agreement',
     expected: '',
@@ -73,10 +73,12 @@ test('every event has a row of its own once the folds around it are open', async
   });
   const { steps } = recorded.record;
   for (const { event } of [steps[0]!, steps[Math.floor(steps.length / 2)]!, steps.at(-1)!]) {
-    const opened = story.reveal(event, DETAIL.story, new Set());
-    expect(story.rows(DETAIL.story, opened).some((row) => row.kind === 'step' && row.moment === event)).toBe(true);
+    const opened = explanation.reveal(event, DETAIL.explanation, new Set());
+    expect(
+      explanation.rows(DETAIL.explanation, opened).some((row) => row.kind === 'step' && row.moment === event),
+    ).toBe(true);
   }
-  expect(story.rows(DETAIL.everything).filter(({ kind }) => kind === 'step')).toHaveLength(steps.length);
+  expect(explanation.rows(DETAIL.everything).filter(({ kind }) => kind === 'step')).toHaveLength(steps.length);
 });
 
 test('a mistake that no checker sees is found in what servers save and send', async () => {
@@ -84,7 +86,7 @@ test('a mistake that no checker sees is found in what servers save and send', as
   for (const { id, scenario, patches } of LAB_BUGS.filter(({ id }) => /^R(20|30|37|52|53)$/.test(id))) {
     const bug = patches.map(({ file, find, replace }) => ({ file, from: find, to: replace }));
     const { run, recorded } = await record(scenario, ...bug);
-    const { keyEvents } = new Story(recorded, run.failure as RunFailure);
+    const { keyEvents } = new Explanation(recorded, run.failure as RunFailure);
     found[id] = keyEvents.find(({ role, isSupposed }) => role === 'mistake' && isSupposed)?.text;
   }
   expect(found).toMatchInlineSnapshot(`
@@ -101,7 +103,7 @@ test('a mistake that no checker sees is found in what servers save and send', as
 test('a leader that repeats itself until the test gives up is one repetition', async () => {
   const { run, recorded } = await record('raft/persistence/figure-8-commit', REPEATS_ITSELF);
   expect(run.failure?.kind).toBe('liveness');
-  const { repetitions, keyEvents } = new Story(recorded, run.failure as RunFailure);
+  const { repetitions, keyEvents } = new Explanation(recorded, run.failure as RunFailure);
   expect(keyEvents.map(({ role, text }) => `${role}: ${text}`)).toMatchInlineSnapshot(`
     [
       "before: server 0 rejects AppendEntries from server 1: its log does not match at index 2",
