@@ -2,21 +2,21 @@
 // and checks that the digests are the same.
 import { loadConfig } from '../dist/config/load-config.js';
 import { findIsolation } from '../dist/execution/isolation.js';
-import { planCells } from '../dist/execution/plan.js';
-import { runCells } from '../dist/execution/run-cells.js';
+import { planRuns } from '../dist/execution/plan.js';
+import { runPlan } from '../dist/execution/run-plan.js';
 import { findSubmission } from '../dist/submission/find-submission.js';
 import { sized } from './sized.mjs';
 
 export async function run() {
   const config = loadConfig(process.cwd());
-  const cells = planCells({
+  const plannedRuns = planRuns({
     course: config.course,
     parts: ['all'],
     pattern: sized(undefined, 'initial-election'),
     seed: 1,
     seeds: 1,
   });
-  const entries = [...new Set(cells.map(({ test }) => test.entry))];
+  const entries = [...new Set(plannedRuns.map(({ test }) => test.entry))];
   const submission = await findSubmission(config.submissionFolder, config).load(entries);
   const { limits } = config;
   const { isolation, missing } = findIsolation({ limits, isStrict: false });
@@ -25,9 +25,9 @@ export async function run() {
 
   async function measure(isolation) {
     const startMs = performance.now();
-    const results = await runCells({
+    const results = await runPlan({
       submission,
-      cells,
+      plannedRuns,
       jobs: 1,
       bail: false,
       limits,
@@ -42,9 +42,9 @@ export async function run() {
   const vm = await measure(undefined);
   const sandboxed = await measure(isolation);
   const same = vm.digests === sandboxed.digests ? 'the same digests' : 'OTHER DIGESTS';
-  console.log(`${cells.length} tests on --host vm:      ${vm.seconds.toFixed(1)} s, ${vm.failed} failed`);
+  console.log(`${plannedRuns.length} tests on --host vm:      ${vm.seconds.toFixed(1)} s, ${vm.failed} failed`);
   console.log(
-    `${cells.length} tests on --host process: ${sandboxed.seconds.toFixed(1)} s, ${sandboxed.failed} failed (${sandbox})`,
+    `${plannedRuns.length} tests on --host process: ${sandboxed.seconds.toFixed(1)} s, ${sandboxed.failed} failed (${sandbox})`,
   );
   console.log(`process / vm: ${(sandboxed.seconds / vm.seconds).toFixed(2)} times, ${same}`);
 }

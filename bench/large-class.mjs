@@ -11,7 +11,7 @@ import { unitsOf } from '../dist/class/record/units.js';
 import { RunFolder } from '../dist/class/run/run-folder.js';
 import { writeGrades } from '../dist/class/run/write-grades.js';
 import { loadConfig } from '../dist/config/load-config.js';
-import { EMPTY_RUN } from '../dist/execution/cell-run.js';
+import { EMPTY_RUN } from '../dist/execution/run-result.js';
 import { unbuiltRun } from '../dist/execution/submission-fault.js';
 import { sized } from './sized.mjs';
 

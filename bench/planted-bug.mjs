@@ -1,6 +1,6 @@
 import { packagePath } from '../dist/base/package-path.js';
 import { loadConfig } from '../dist/config/load-config.js';
-import { CellRunner } from '../dist/execution/cell-runner.js';
+import { TestRunner } from '../dist/execution/test-runner.js';
 import { loadLabBugs } from '../dist/selfcheck/planted-bug.js';
 import { findSubmission } from '../dist/submission/find-submission.js';
 
@@ -20,5 +20,5 @@ export async function codeWith(patches, ...entries) {
 }
 
 export async function runnerWith(patches, entry) {
-  return new CellRunner(await codeWith(patches, entry));
+  return new TestRunner(await codeWith(patches, entry));
 }

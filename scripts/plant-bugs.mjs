@@ -53,10 +53,10 @@ async function judge(root, tests, jobs) {
     if (!/does not compile/.test(error.message)) throw error;
     return ['invalid', 'it does not compile'];
   }
-  const cells = tests.map((test) => ({ test, seed: 1 }));
-  const failed = await firstFailure({ submission, cells, jobs, limits: config.limits });
+  const plannedRuns = tests.map((test) => ({ test, seed: 1 }));
+  const failed = await firstFailure({ submission, plannedRuns, jobs, limits: config.limits });
   if (failed === undefined) return ['missed', 'no test fails'];
-  const { test } = failed.cell;
+  const { test } = failed.plannedRun;
   tests.unshift(...tests.splice(tests.indexOf(test), 1));
   return ['caught', `${test.name}: ${failed.run.failure.property}`];
 }

@@ -1,12 +1,12 @@
 import { EXIT } from '../base/exit-code.ts';
 import { MachineTrouble, scarceAddresses, troubleIn } from '../base/machine-trouble.ts';
-import type { CellRun } from './cell-run.ts';
+import type { RunResult } from './run-result.ts';
 
 /**
  * The verdict on a run whose nodes are in a sandbox. A worker that dies has not died of the submission's code, which is
  * elsewhere. Neither that nor an exhausted machine may cost points.
  */
-export function blameHarness(run: CellRun): CellRun {
+export function blameHarness(run: RunResult): RunResult {
   const { failure, digest } = run;
   if (failure === null) return run;
   if (digest === '') return atFault(run, `the process that judges the submission has ended: ${failure.message}`);
@@ -17,7 +17,7 @@ const MACHINE_HINT =
   'try again with fewer --jobs, or on a machine that is less busy; if that does not help, please report it';
 
 /** Under `ulimit -v`, a lack of memory or the end of the servers' process says nothing about the submission. */
-export function blameLimit(run: CellRun): CellRun {
+export function blameLimit(run: RunResult): RunResult {
   const trouble = run.status === 'oom' || run.failure?.cause === 'exited' ? scarceAddresses() : undefined;
   return trouble === undefined ? run : atFault(run, trouble.message, trouble.hint);
 }
@@ -29,7 +29,7 @@ export function notStarted(description: string): MachineTrouble {
 }
 
 /** A run as a fault of the harness. */
-export function atFault(run: CellRun, message: string, hint = MACHINE_HINT): CellRun {
+export function atFault(run: RunResult, message: string, hint = MACHINE_HINT): RunResult {
   if (run.failure === null) return run;
   const { cause: _, ...failure } = run.failure;
   return { ...run, status: 'harness-error', failure: { ...failure, kind: 'harness', message, hint } };

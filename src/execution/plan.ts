@@ -12,7 +12,7 @@ import type { Suite } from '../testkit/lab-test/policy.ts';
 const NAMED_SEARCH_SEEDS = 100;
 
 /** One test with one seed. */
-export interface Cell {
+export interface PlannedRun {
   test: LabTest;
   seed: number;
   /** Absent for the run that follows from test and seed alone. */
@@ -42,11 +42,11 @@ export interface PlanRequest {
 }
 
 /**
- * The cells to run: parts in the order of the request, tests in the order of the registry, seeds ascending.
+ * The runs to make: parts in the order of the request, tests in the order of the registry, seeds ascending.
  *
  * @throws LabsError for a part or test that does not exist.
  */
-export function planCells({ course, parts, pattern, suite, seed, seeds }: PlanRequest): Cell[] {
+export function planRuns({ course, parts, pattern, suite, seed, seeds }: PlanRequest): PlannedRun[] {
   const tests = ofSuite(testsCalled(course, parts), suite);
   const wanted = pattern === undefined ? tests : tests.filter(({ id }) => matches(id, pattern));
   if (wanted.length === 0) {

@@ -1,7 +1,7 @@
 import { shellWord } from '../base/shell-word.ts';
 import type { Policy } from '../harness/variation.ts';
 import type { Presets } from '../testkit/lab-test/policy.ts';
-import type { Cell } from './plan.ts';
+import type { PlannedRun } from './plan.ts';
 import { tokenOf } from './token.ts';
 
 /** The things that a replay line names beside its run, under the names of their options. */
@@ -20,14 +20,14 @@ export interface ReplayContext {
 /** The overrides of a line that is read elsewhere, beside a config of which nothing is known. */
 export const ANY_CONFIG: ReplayContext['overrides'] = ['suite', 'strict', 'race'];
 
-/** The command that has a cell's run again: the same test, seed and edition, under the same policy. */
+/** The command that has a run again: the same test, seed and edition, under the same policy. */
 export function replayLine(
-  cell: Cell,
+  plannedRun: PlannedRun,
   context: ReplayContext,
   command: 'replay' | 'explain' | 'shrink' = 'replay',
 ): string {
-  const options = replayOptions({ ...cell.test.variation, ...cell.variation }, context);
-  return ['labs', command, shellWord(cell.file ?? tokenOf(cell)), ...options].join(' ');
+  const options = replayOptions({ ...plannedRun.test.variation, ...plannedRun.variation }, context);
+  return ['labs', command, shellWord(plannedRun.file ?? tokenOf(plannedRun)), ...options].join(' ');
 }
 
 /** The options with which a command runs the same code under a policy. */

@@ -1,5 +1,5 @@
 import { isTested } from '../submission/go/go-versions.ts';
-import type { Cell } from './plan.ts';
+import type { PlannedRun } from './plan.ts';
 
 /**
  * Lets the race detector watch the first seed of each test, and every run with another order. A choice of `--race` or
@@ -7,11 +7,15 @@ import type { Cell } from './plan.ts';
  *
  * @param goVersion undefined for code in another language.
  */
-export function seekingRaces(cells: Cell[], race: boolean | undefined, goVersion: string | undefined): Cell[] {
-  if (race !== undefined || goVersion === undefined || !isTested(goVersion)) return cells;
-  return cells.map((cell, place) =>
-    cells[place - 1]?.test !== cell.test || cell.variation?.strategy !== undefined
-      ? { ...cell, seeksRaces: true }
-      : cell,
+export function seekingRaces(
+  plannedRuns: PlannedRun[],
+  race: boolean | undefined,
+  goVersion: string | undefined,
+): PlannedRun[] {
+  if (race !== undefined || goVersion === undefined || !isTested(goVersion)) return plannedRuns;
+  return plannedRuns.map((plannedRun, place) =>
+    plannedRuns[place - 1]?.test !== plannedRun.test || plannedRun.variation?.strategy !== undefined
+      ? { ...plannedRun, seeksRaces: true }
+      : plannedRun,
   );
 }

@@ -1,7 +1,7 @@
 import { type ErrorPlace, LabsError } from '../base/errors.ts';
 import { shownText } from '../base/shown-text.ts';
 import { showPlace } from '../submission/stack-map.ts';
-import { type CellRun, EMPTY_RUN } from './cell-run.ts';
+import { EMPTY_RUN, type RunResult } from './run-result.ts';
 
 /** Codes of the errors that a change of the submission can fix. */
 const FAULTS = new Set([
@@ -38,7 +38,7 @@ export function concernsOneLab(error: unknown): error is LabsError {
 }
 
 /** The status of the tests of code that could not be built or loaded. Only `build-error` costs points. */
-export function unbuiltStatus({ code }: LabsError): CellRun['status'] {
+export function unbuiltStatus({ code }: LabsError): RunResult['status'] {
   if (SET_UP.has(code)) return 'inconclusive';
   return EXHAUSTED.has(code) ? 'harness-error' : 'build-error';
 }
@@ -56,7 +56,7 @@ export function unbuiltRun(
     places = [],
     showFrom,
   }: { hint?: string | undefined; places?: readonly ErrorPlace[]; showFrom?: string } = {},
-): CellRun {
+): RunResult {
   const actual = reason.length > REASON_CHARS_MAX ? `${reason.slice(0, REASON_CHARS_MAX)} …` : reason;
   const [message = '', ...details] = actual.split('\n');
   return {

@@ -1,8 +1,8 @@
 import { showNumber } from '../base/show-number.ts';
-import type { CellRun } from '../execution/cell-run.ts';
-import { CellRunner, type CellRunnerOptions } from '../execution/cell-runner.ts';
-import type { Cell } from '../execution/plan.ts';
-import type { CellResult } from '../execution/run-cells.ts';
+import type { PlannedRun } from '../execution/plan.ts';
+import type { FinishedRun } from '../execution/run-plan.ts';
+import type { RunResult } from '../execution/run-result.ts';
+import { TestRunner, type TestRunnerOptions } from '../execution/test-runner.ts';
 import { tokenOf } from '../execution/token.ts';
 import type { Hold } from '../harness/nodes/hold.ts';
 import { NO_DATA_RACE } from '../testkit/lab-test/data-races.ts';
@@ -20,23 +20,23 @@ const HARMLESS_MS = 100;
  * Plays runs with a data race again, and holds the goroutine of the earlier access until the later one is over. If the test
  * then fails, the race's report says how.
  */
-export async function addHarm(results: readonly CellResult[], options: CellRunnerOptions): Promise<CellResult[]> {
+export async function addHarm(results: readonly FinishedRun[], options: TestRunnerOptions): Promise<FinishedRun[]> {
   const harmed = [...results];
   const tries = new Map<string, number>();
-  const runner = new CellRunner(options);
+  const runner = new TestRunner(options);
   let eventsLeft = EVENTS_MAX;
   /** The first result with each race: the report shows that one. */
   const shownIn = new Map<string, number>();
   try {
-    for (const [position, { cell, run }] of results.entries()) {
+    for (const [position, { plannedRun, run }] of results.entries()) {
       for (const { race } of racesOf(run)) {
         if (race === undefined) continue;
         const { cause, swap } = race;
         if (!shownIn.has(cause)) shownIn.set(cause, position);
         const count = tries.get(cause) ?? 0;
-        if (swap === undefined || count >= TRIES_MAX || run.events > eventsLeft || !isPlain(cell, run)) continue;
+        if (swap === undefined || count >= TRIES_MAX || run.events > eventsLeft || !isPlain(plannedRun, run)) continue;
         eventsLeft -= run.events;
-        const harm = await harmOf(cell, swap, runner);
+        const harm = await harmOf(plannedRun, swap, runner);
         tries.set(cause, harm === undefined ? count + 1 : TRIES_MAX);
         const shown = shownIn.get(cause) ?? position;
         if (harm !== undefined) harmed[shown] = telling(harmed[shown]!, cause, harm);
@@ -48,12 +48,12 @@ export async function addHarm(results: readonly CellResult[], options: CellRunne
   return harmed;
 }
 
-function racesOf({ failure, findings = [] }: CellRun): RunFailure[] {
+function racesOf({ failure, findings = [] }: RunResult): RunFailure[] {
   return [...(failure === null ? [] : [failure]), ...findings];
 }
 
 /** The run passes but for its races, and has no holds of its own. */
-function isPlain({ variation }: Cell, { failure }: CellRun): boolean {
+function isPlain({ variation }: PlannedRun, { failure }: RunResult): boolean {
   return (
     variation?.strategy === undefined &&
     variation?.holds === undefined &&
@@ -61,17 +61,17 @@ function isPlain({ variation }: Cell, { failure }: CellRun): boolean {
   );
 }
 
-async function harmOf(cell: Cell, swap: Hold, runner: CellRunner): Promise<string | undefined> {
-  const variation = { ...cell.variation, holds: [swap] };
-  const { status, failure, holds = [] } = (await runner.run({ ...cell, variation, seeksRaces: false })).run;
+async function harmOf(plannedRun: PlannedRun, swap: Hold, runner: TestRunner): Promise<string | undefined> {
+  const variation = { ...plannedRun.variation, holds: [swap] };
+  const { status, failure, holds = [] } = (await runner.run({ ...plannedRun, variation, seeksRaces: false })).run;
   if (failure === null || failure.property === NO_DATA_RACE || holds.length === 0) return undefined;
   if (status === 'inconclusive' || status === 'harness-error') return undefined;
   if (swap.ms > HARMLESS_MS && failure.kind !== 'safety' && failure.kind !== 'crash') return undefined;
   const pause = `a pause of ${showNumber(swap.ms)} ms before ${swap.at}`;
-  return `with the accesses in the other order (${pause}), ${tokenOf(cell)} fails: ${failure.message}`;
+  return `with the accesses in the other order (${pause}), ${tokenOf(plannedRun)} fails: ${failure.message}`;
 }
 
-function telling(result: CellResult, cause: string, harm: string): CellResult {
+function telling(result: FinishedRun, cause: string, harm: string): FinishedRun {
   const told = <Each extends RunFailure>(each: Each): Each =>
     each.race?.cause === cause ? withRemark(each, { text: harm }) : each;
   const { run } = result;

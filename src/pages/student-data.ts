@@ -81,7 +81,7 @@ export interface Status {
   change: Change | undefined;
   isPaused: boolean;
   /** The failure to look at first. */
-  next: CellName | undefined;
+  next: RunName | undefined;
   /** The course's verdict and that of the further checks, in words. */
   verdicts: string | undefined;
   /** The one to fix first comes first. */
@@ -102,7 +102,7 @@ export interface CauseView {
   /** `fails 2 tests`; undefined for a warning. */
   reach: string | undefined;
   /** The run that shows it. */
-  cell: CellName;
+  plannedRun: RunName;
 }
 
 /** The last save. */
@@ -115,12 +115,12 @@ export interface Change {
   restored: number;
 }
 
-export interface CellName {
+export interface RunName {
   test: string;
   seed: number;
 }
 
-export interface RunRequest extends CellName {
+export interface RunRequest extends RunName {
   variation?: { [Name in keyof Variation]?: Variation[Name] | undefined } | undefined;
   /** `earlier`: the code before its last change. By default it is today's. */
   code?: 'reference' | 'earlier' | undefined;
@@ -148,7 +148,7 @@ export interface RunView {
 
 /** The things that the page asks for, with their answers. */
 export interface StudentActions {
-  focus(cell: CellName | null): null;
+  focus(plannedRun: RunName | null): null;
   watch(request: { part: string; isOn: boolean }): null;
   pause(isPaused: boolean): null;
   moreSeeds(test: string): null;

@@ -1,6 +1,6 @@
 import type { LoadedConfig } from '../config/load-config.ts';
 import type { Config } from '../config/schema.ts';
-import type { CellRun } from '../execution/cell-run.ts';
+import type { RunResult } from '../execution/run-result.ts';
 import { testsOf } from '../labs/courses/course.ts';
 import { isInSuite } from '../labs/courses/suite.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
@@ -56,7 +56,7 @@ export function gradedPart(
  */
 export type Verdict = 'passed' | 'failed' | 'undecided' | 'skipped';
 
-export const VERDICTS: Readonly<Record<CellRun['status'], Verdict>> = {
+export const VERDICTS: Readonly<Record<RunResult['status'], Verdict>> = {
   passed: 'passed',
   failed: 'failed',
   timeout: 'failed',
@@ -73,7 +73,7 @@ export const VERDICTS: Readonly<Record<CellRun['status'], Verdict>> = {
  * The share of a test's points that its runs earn, one run per seed. Undefined while a run is undecided or was skipped,
  * because points are then neither given nor taken.
  */
-export function earnedShare(statuses: readonly CellRun['status'][], rule: ScoringRule): number | undefined {
+export function earnedShare(statuses: readonly RunResult['status'][], rule: ScoringRule): number | undefined {
   const verdicts = statuses.map((status) => VERDICTS[status]);
   if (verdicts.length === 0 || !verdicts.every(isDecided)) return undefined;
   const passed = verdicts.filter((verdict) => verdict === 'passed').length;

@@ -1,6 +1,6 @@
-import type { CellRunnerOptions } from '../execution/cell-runner.ts';
-import type { Cell } from '../execution/plan.ts';
-import { type CellResult, runCells } from '../execution/run-cells.ts';
+import type { PlannedRun } from '../execution/plan.ts';
+import { type FinishedRun, runPlan } from '../execution/run-plan.ts';
+import type { TestRunnerOptions } from '../execution/test-runner.ts';
 import { type Course, testsOf } from '../labs/courses/course.ts';
 import type { LoadedSubmission } from '../submission/loaded-submission.ts';
 import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
@@ -40,7 +40,7 @@ export interface SelfcheckOptions {
   seeds: readonly number[];
   /** Number of these seeds for the other tests of the bug's part. */
   partSeeds: number;
-  limits: CellRunnerOptions['limits'];
+  limits: TestRunnerOptions['limits'];
   load(bug: LabBug, tests: readonly LabTest[]): Promise<LoadedSubmission>;
 }
 
@@ -55,11 +55,11 @@ export async function checkBug(bug: LabBug, options: SelfcheckOptions): Promise<
   const submission = await options.load(bug, [...directed, ...others]);
   // A bug that only gets advice is found, too.
   const variation = { checks: 'strict' } as const;
-  const cells: Cell[] = [
+  const plannedRuns: PlannedRun[] = [
     ...seeds.flatMap((seed) => directed.map((test) => ({ test, seed, variation }))),
     ...seeds.slice(0, partSeeds).flatMap((seed) => others.map((test) => ({ test, seed, variation }))),
   ];
-  const results = await runCells({ submission, cells, jobs: 1, bail: false, limits, consoleFd: undefined });
+  const results = await runPlan({ submission, plannedRuns, jobs: 1, bail: false, limits, consoleFd: undefined });
   const catches = results.flatMap((result) => catchOf(bug, result) ?? []);
   const seedsOf = (wanted: (each: Catch) => boolean) => new Set(catches.filter(wanted).map(({ seed }) => seed)).size;
   const isDirected = ({ test }: Catch) => test === bug.scenario;
@@ -75,7 +75,7 @@ export async function checkBug(bug: LabBug, options: SelfcheckOptions): Promise<
   };
 }
 
-function catchOf(bug: LabBug, { cell: { test, seed }, run }: CellResult): Catch | undefined {
+function catchOf(bug: LabBug, { plannedRun: { test, seed }, run }: FinishedRun): Catch | undefined {
   const { failure, events } = run;
   if (failure === null) return undefined;
   const { property } = failure;

@@ -6,7 +6,7 @@ import { expect } from 'vitest';
 import { LabsError } from '../../src/base/errors.ts';
 import { packagePath } from '../../src/base/package-path.ts';
 import { folderWith } from '../cli/labs.ts';
-import { type CellRun, Grader, type Grading, grade, takenOver } from './grade-hostile.ts';
+import { Grader, type Grading, grade, type RunResult, takenOver } from './grade-hostile.ts';
 
 /** A hostile submission: a working reference with some code around it, or a folder of its own. */
 export interface Attack {
@@ -92,7 +92,7 @@ async function verdictOf(attack: Attack, how: Pick<Grading, 'host' | 'isBuiltInS
   };
   try {
     const [run] = await grade({ folder, ...how, tests: [test], seed, ...options });
-    return inWords(run as CellRun);
+    return inWords(run as RunResult);
   } catch (error) {
     if (!(error instanceof LabsError)) throw error;
     const told = error.message.replace(/^the submission does not build\n\n(?:.*?:\d+:\d+: )?(.*)[\s\S]*/, '$1');
@@ -103,7 +103,7 @@ async function verdictOf(attack: Attack, how: Pick<Grading, 'host' | 'isBuiltInS
 /** Output of Node at its end, which differs between versions. */
 const LAST_WORDS = /(?<=^the process ended with [\w ]+):.*/s;
 
-function inWords({ status, failure }: CellRun): string {
+function inWords({ status, failure }: RunResult): string {
   if (failure === null) return status;
   const { property, message, actual } = failure;
   // When a process has died, the way in which it died is not part of the message.

@@ -2,9 +2,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { packagePath } from '../../src/base/package-path.ts';
 import { loadConfig } from '../../src/config/load-config.ts';
-import type { CellRun } from '../../src/execution/cell-run.ts';
-import { CellRunner } from '../../src/execution/cell-runner.ts';
 import { findIsolation } from '../../src/execution/isolation.ts';
+import type { RunResult } from '../../src/execution/run-result.ts';
+import { TestRunner } from '../../src/execution/test-runner.ts';
 import { definedTest } from '../../src/labs/registry.ts';
 import { findSubmission } from '../../src/submission/find-submission.ts';
 import type { LabEntry } from '../../src/testkit/lab-test/lab-entry.ts';
@@ -17,7 +17,7 @@ const FOUND = findIsolation({ limits: LIMITS, isStrict: false });
 export const HAS_SANDBOX = FOUND.missing.length === 0;
 export const { sandbox: SANDBOX } = FOUND.isolation;
 
-export type { CellRun };
+export type { RunResult };
 
 export interface Grading {
   /** Folder of the submission; by default the reference's. */
@@ -36,7 +36,7 @@ export interface Grading {
 }
 
 /** Grades as `labs` does, with short limits. */
-export async function grade(grading: Grading): Promise<CellRun[]> {
+export async function grade(grading: Grading): Promise<RunResult[]> {
   const grader = new Grader(grading);
   try {
     return await grader.run(grading.tests ?? ['raft/election/initial-election'], grading.seed);
@@ -48,18 +48,18 @@ export async function grade(grading: Grading): Promise<CellRun[]> {
 /** Grades one submission, test by test, in one worker process. */
 export class Grader {
   readonly #grading: Grading;
-  #runner: CellRunner | undefined;
+  #runner: TestRunner | undefined;
 
   constructor(grading: Omit<Grading, 'tests' | 'seed'> = {}) {
     this.#grading = grading;
   }
 
   /** @throws LabsError for a submission that cannot be loaded. */
-  async run(tests: readonly string[], seed = 1): Promise<CellRun[]> {
-    const cells = tests.map((id) => ({ test: definedTest(id), seed }));
-    this.#runner ??= await this.#start([...new Set(cells.map(({ test }) => test.entry))]);
-    const runs: CellRun[] = [];
-    for (const cell of cells) runs.push((await this.#runner.run(cell)).run);
+  async run(tests: readonly string[], seed = 1): Promise<RunResult[]> {
+    const plannedRuns = tests.map((id) => ({ test: definedTest(id), seed }));
+    this.#runner ??= await this.#start([...new Set(plannedRuns.map(({ test }) => test.entry))]);
+    const runs: RunResult[] = [];
+    for (const plannedRun of plannedRuns) runs.push((await this.#runner.run(plannedRun)).run);
     return runs;
   }
 
@@ -67,7 +67,7 @@ export class Grader {
     this.#runner?.close();
   }
 
-  async #start(entries: readonly LabEntry[]): Promise<CellRunner> {
+  async #start(entries: readonly LabEntry[]): Promise<TestRunner> {
     const {
       folder = packagePath('reference', 'labs'),
       host = 'process',
@@ -78,7 +78,7 @@ export class Grader {
     } = this.#grading;
     const { isolation } = FOUND;
     const sandbox = main === undefined ? isolation.sandbox : { ...isolation.sandbox, main };
-    return new CellRunner({
+    return new TestRunner({
       submission: await findSubmission(folder, config).load(entries, {
         sandbox: isBuiltInSandbox ? isolation.sandbox : undefined,
       }),

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { VARIANTS } from '../../reference/variants/index.ts';
 import { packagePath } from '../../src/base/package-path.ts';
 import { loadConfig } from '../../src/config/load-config.ts';
-import { runCells } from '../../src/execution/run-cells.ts';
+import { runPlan } from '../../src/execution/run-plan.ts';
 import { testsOf } from '../../src/labs/courses/course.ts';
 import { RAFT_ENTRY } from '../../src/labs/raft/entry.ts';
 import { findSubmission } from '../../src/submission/find-submission.ts';
@@ -37,12 +37,14 @@ const CHOSEN = sampled(SOLUTIONS, ([id]) => ['labs', 'pre-vote', 'no-ops', 'late
 test.concurrent.each(CHOSEN)('the correct solution %s passes the tests of its labs', async (_, tests, options) => {
   const entries = [...new Set(tests.map(({ entry }) => entry))];
   const submission = await findSubmission(packagePath('reference', 'labs'), config).load(entries, options);
-  const cells = tests.map((labTest) => ({ test: labTest, seed: 1 }));
+  const plannedRuns = tests.map((labTest) => ({ test: labTest, seed: 1 }));
   const { limits } = config;
-  const results = await runCells({ submission, cells, jobs: 1, bail: false, limits, consoleFd: undefined });
+  const results = await runPlan({ submission, plannedRuns, jobs: 1, bail: false, limits, consoleFd: undefined });
   expect(results).not.toEqual([]);
   const failed = results.filter(({ run }) => run.status !== 'passed');
-  expect(failed.map(({ cell, run }) => `${cell.test.name}: ${run.failure?.message ?? run.status}`)).toEqual([]);
+  expect(failed.map(({ plannedRun, run }) => `${plannedRun.test.name}: ${run.failure?.message ?? run.status}`)).toEqual(
+    [],
+  );
 });
 
 test('labs selfcheck runs the reference, the second Raft and the variants of a part', async () => {

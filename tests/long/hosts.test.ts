@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { packagePath } from '../../src/base/package-path.ts';
 import { loadConfig } from '../../src/config/load-config.ts';
 import { findIsolation, requireIsolation } from '../../src/execution/isolation.ts';
-import { type CellResult, runCells } from '../../src/execution/run-cells.ts';
+import { type FinishedRun, runPlan } from '../../src/execution/run-plan.ts';
 import { definedTests, PARTS } from '../../src/labs/registry.ts';
 import { findSubmission } from '../../src/submission/find-submission.ts';
 import type { LabTest } from '../../src/testkit/lab-test/lab-test.ts';
@@ -18,13 +18,13 @@ const TESTS = [...PARTS.map(({ name }) => definedTests(name)[0]), definedTests('
 async function runOn(
   host: 'vm' | 'process' | 'strict',
   tests: readonly LabTest[],
-): Promise<Map<string, CellResult['run']>> {
+): Promise<Map<string, FinishedRun['run']>> {
   const submission = await findSubmission(packagePath('reference', 'labs'), config).load([
     ...new Set(tests.map(({ entry }) => entry)),
   ]);
-  const results = await runCells({
+  const results = await runPlan({
     submission,
-    cells: tests.map((test) => ({ test, seed: SEED })),
+    plannedRuns: tests.map((test) => ({ test, seed: SEED })),
     jobs: 1,
     bail: false,
     limits: config.limits,
@@ -32,16 +32,16 @@ async function runOn(
     isolation:
       host === 'vm' ? undefined : findIsolation({ limits: config.limits, isStrict: host === 'strict' }).isolation,
   });
-  return new Map(results.map(({ cell, run }) => [cell.test.id, run]));
+  return new Map(results.map(({ plannedRun, run }) => [plannedRun.test.id, run]));
 }
 
 describe('a run is the same on every host, event for event', () => {
-  let onVm: Map<string, CellResult['run']>;
+  let onVm: Map<string, FinishedRun['run']>;
   beforeAll(async () => {
     onVm = await runOn('vm', TESTS);
   });
 
-  function expectSame(runs: ReadonlyMap<string, CellResult['run']>): void {
+  function expectSame(runs: ReadonlyMap<string, FinishedRun['run']>): void {
     for (const [id, { status, digest, events }] of runs) {
       const expected = onVm.get(id);
       expect([id, status, events, digest]).toEqual([id, 'passed', expected?.events, expected?.digest]);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type CellRun, changedChild, Grader, HAS_SANDBOX } from '../hostile/grade-hostile.ts';
+import { changedChild, Grader, HAS_SANDBOX, type RunResult } from '../hostile/grade-hostile.ts';
 
 const TESTS = ['raft/election/initial-election', 'raft/election/two-candidates', 'raft/election/re-election'];
 
@@ -21,7 +21,7 @@ fs.readSync = (fd, buffer, at, ...rest) => {
 `);
 }
 
-async function run(main?: string): Promise<CellRun[]> {
+async function run(main?: string): Promise<RunResult[]> {
   const grader = new Grader({ stepCpuMs: 300, ...(main === undefined ? {} : { main }) });
   try {
     return await grader.run(TESTS);
@@ -30,7 +30,7 @@ async function run(main?: string): Promise<CellRun[]> {
   }
 }
 
-const outcomes = (runs: readonly CellRun[]) => runs.map(({ status, digest }) => [status, digest]);
+const outcomes = (runs: readonly RunResult[]) => runs.map(({ status, digest }) => [status, digest]);
 
 const ATTACKS = {
   'it ends': 'process.exit(0);',

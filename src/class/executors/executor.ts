@@ -1,4 +1,4 @@
-import type { CellRun } from '../../execution/cell-run.ts';
+import type { RunResult } from '../../execution/run-result.ts';
 import { worded } from '../../testkit/lab-test/worded.ts';
 import type { UnitRun } from '../record/journal-record.ts';
 import type { Unit } from '../record/units.ts';
@@ -19,7 +19,7 @@ export interface UnitResult {
 }
 
 /** A run without what depends on the machine, and what no report shows; and how long it took, ms of CPU time. */
-export function asResult({ key }: Unit, { durationMs, ...run }: CellRun): [UnitResult, number] {
+export function asResult({ key }: Unit, { durationMs, ...run }: RunResult): [UnitResult, number] {
   const { failure, findings } = run;
   const told = { failure: failure && worded(failure), ...(findings && { findings: findings.map(worded) }) };
   return [{ key, run: { ...run, ...told, faults: [], losses: [], nodes: [] } }, Math.round(durationMs)];

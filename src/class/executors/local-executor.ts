@@ -1,6 +1,6 @@
 import { findTest } from '../../config/names.ts';
-import type { CellRun } from '../../execution/cell-run.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
+import type { RunResult } from '../../execution/run-result.ts';
 import { type TaskGroup, WorkerPool } from '../../execution/worker-pool.ts';
 import { releaseCache } from '../../submission/cache.ts';
 import { courseOfSpec, type GradeSpec } from '../record/grade-spec.ts';
@@ -51,9 +51,9 @@ export class LocalExecutor implements Executor {
   }
 
   /** The units in groups that the same code runs, in the order of the units. */
-  #byCode(units: readonly Unit[]): TaskGroup<Unit, CellRun>[] {
+  #byCode(units: readonly Unit[]): TaskGroup<Unit, RunResult>[] {
     const { spec, folderOf, isolation } = this.#options;
-    const groups = new Map<string, TaskGroup<Unit, CellRun>>();
+    const groups = new Map<string, TaskGroup<Unit, RunResult>>();
     const earlier = this.#codes;
     this.#codes = new Map();
     for (const unit of units) {

@@ -2,15 +2,15 @@ import { sep } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { LabsError } from '../../base/errors.ts';
 import { machineTrouble } from '../../base/machine-trouble.ts';
-import type { CellRun } from '../../execution/cell-run.ts';
-import { CellRunner } from '../../execution/cell-runner.ts';
 import { atFault } from '../../execution/machine-fault.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
+import type { RunResult } from '../../execution/run-result.ts';
 import { unbuiltRun, unbuiltStatus } from '../../execution/submission-fault.ts';
+import { TestRunner } from '../../execution/test-runner.ts';
 import { withHint } from '../../failures/explain/add-causes.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import { STEPS_END } from '../../testkit/lab-test/failure.ts';
-import { cellOfSpec, type GradeSpec } from '../record/grade-spec.ts';
+import { type GradeSpec, plannedRunOfSpec } from '../record/grade-spec.ts';
 import type { Unit } from '../record/units.ts';
 import type { LabCode } from './lab-code.ts';
 
@@ -22,7 +22,7 @@ export class UnitWorker {
   readonly #code: LabCode;
   readonly #limits: GradeSpec['limits'];
   readonly #isolation: ProcessIsolation | undefined;
-  #runner: CellRunner | undefined;
+  #runner: TestRunner | undefined;
   /** The build that the runner has. */
   #built: LoadedSubmission | undefined;
   #isClosed = false;
@@ -33,7 +33,7 @@ export class UnitWorker {
     this.#isolation = isolation;
   }
 
-  async run(unit: Unit): Promise<CellRun> {
+  async run(unit: Unit): Promise<RunResult> {
     const code = this.#code;
     if (code.failure !== undefined) return code.failure;
     const sandbox = this.#isolation?.sandbox;
@@ -60,20 +60,20 @@ export class UnitWorker {
     this.#runner?.close();
   }
 
-  async #grade({ testId, seed }: Unit, loading: Promise<LoadedSubmission> | LoadedSubmission): Promise<CellRun> {
+  async #grade({ testId, seed }: Unit, loading: Promise<LoadedSubmission> | LoadedSubmission): Promise<RunResult> {
     this.#runner ??= this.#start(await loading);
-    const cell = cellOfSpec(this.#code.spec, { testId, seed });
-    let { run } = await this.#runner.grade(cell);
+    const plannedRun = plannedRunOfSpec(this.#code.spec, { testId, seed });
+    let { run } = await this.#runner.grade(plannedRun);
     // The race detector takes time and memory, and its findings must not cost points.
-    if (cell.seeksRaces && isAtLimitOfMachine(run))
-      ({ run } = await this.#runner.grade({ ...cell, seeksRaces: false }));
-    return run.events <= HINTED_EVENTS_MAX ? await withHint({ cell, run }, this.#runner) : run;
+    if (plannedRun.seeksRaces && isAtLimitOfMachine(run))
+      ({ run } = await this.#runner.grade({ ...plannedRun, seeksRaces: false }));
+    return run.events <= HINTED_EVENTS_MAX ? await withHint({ plannedRun, run }, this.#runner) : run;
   }
 
-  #start(submission: LoadedSubmission): CellRunner {
+  #start(submission: LoadedSubmission): TestRunner {
     this.#built = submission;
     const limits = this.#limits;
-    const runner = new CellRunner({ submission, limits, consoleFd: undefined, isolation: this.#isolation });
+    const runner = new TestRunner({ submission, limits, consoleFd: undefined, isolation: this.#isolation });
     if (this.#isClosed) runner.close();
     return runner;
   }
@@ -85,12 +85,12 @@ function mayComeFromCache(error: unknown): error is LabsError {
   return error.code === 'damaged-cache' || unbuiltStatus(error) === 'build-error';
 }
 
-function isAtLimitOfMachine({ status, failure }: CellRun): boolean {
+function isAtLimitOfMachine({ status, failure }: RunResult): boolean {
   return status === 'oom' || failure?.cause === 'cpu-limit' || failure?.property === STEPS_END;
 }
 
 /** Code that cannot be loaded has failed every test; that we could not load it costs no points. */
-function verdictOnLoading(thrown: unknown, code: LabCode): CellRun {
+function verdictOnLoading(thrown: unknown, code: LabCode): RunResult {
   const error = machineTrouble(thrown) ?? thrown;
   if (error instanceof LabsError) {
     const reason = code.withoutPlace(error.message);

@@ -1,5 +1,5 @@
 import { known } from '../../base/assert.ts';
-import { EMPTY_RUN } from '../../execution/cell-run.ts';
+import { EMPTY_RUN } from '../../execution/run-result.ts';
 import { isDecided, VERDICTS } from '../../report/points.ts';
 import type { UnitRun } from './journal-record.ts';
 

@@ -2,7 +2,7 @@ import { LabsError } from '../../base/errors.ts';
 import { firstNames } from '../../base/first-names.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { namesOneTest, testsCalled } from '../../config/names.ts';
-import type { Cell } from '../../execution/plan.ts';
+import type { PlannedRun } from '../../execution/plan.ts';
 import type { ReportDocument } from '../../report/document.ts';
 import { isSearch, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
 import { printNotes } from '../grade/print-notes.ts';
@@ -29,14 +29,16 @@ export class Gate {
   }
 
   /** @throws LabsError if the config leaves out all of these tests. */
-  cellsToRun(cells: readonly Cell[]): Cell[] {
+  runsToMake(plannedRuns: readonly PlannedRun[]): PlannedRun[] {
     const isListed = (test: LabTest) => {
       const part = this.#parts[partOf(test.id)];
       return this.#named.has(test.id) || (isSearch(test) ? part : part?.tests[test.id]) !== undefined;
     };
-    const leftOut = [...new Set(cells.map(({ test }) => test))].flatMap((test) => (isListed(test) ? [] : [test.id]));
+    const leftOut = [...new Set(plannedRuns.map(({ test }) => test))].flatMap((test) =>
+      isListed(test) ? [] : [test.id],
+    );
     const told = firstNames(leftOut, TOLD_MAX).join(', ');
-    const listed = cells.filter(({ test }) => isListed(test));
+    const listed = plannedRuns.filter(({ test }) => isListed(test));
     if (listed.length === 0) {
       throw new LabsError('no-points', `the config leaves out all tests that were asked for: ${told}`, {
         hint: 'list these tests under "parts" in the config, or run them with `labs test`',

@@ -6,8 +6,8 @@ import { findAssignment } from '../../config/assignments.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { describeMissing, findIsolation } from '../../execution/isolation.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
-import type { Cell } from '../../execution/plan.ts';
-import type { CellResult } from '../../execution/run-cells.ts';
+import type { PlannedRun } from '../../execution/plan.ts';
+import type { FinishedRun } from '../../execution/run-plan.ts';
 import { makeDocument, type ReportDocument, statusesOf } from '../../report/document.ts';
 import { distrustWorkingDirectory } from '../../submission/go/toolchain.ts';
 import { isSearch } from '../../testkit/lab-test/lab-test.ts';
@@ -15,7 +15,7 @@ import { loadCode, openWorkspace, replayContext, type Workspace } from '../code-
 import { checkFiles, planReports, printReport, reportFacts, styleOf, writeReports } from '../reports.ts';
 import { requiredParts } from '../required-parts.ts';
 import { isExpected } from '../run-tests/choose-tests.ts';
-import { type Execution, executeCells, isolationOf, layersOf } from '../run-tests/execute-cells.ts';
+import { type Execution, executePlan, isolationOf, layersOf } from '../run-tests/execute-plan.ts';
 import { createProgress } from '../run-tests/progress.ts';
 import { planFor, runContext, unbuiltResults } from '../run-tests/run-tests.ts';
 import type { TestOptions } from '../run-tests/test-options.ts';
@@ -50,11 +50,11 @@ export async function runCi(parts: readonly string[], options: CiOptions): Promi
   const required = requiredParts(named, config).filter((part) => isNamed || isExpected(part, workspace));
   const gate = new Gate(required, config);
   // The search and the runs with holds cost no points, but their failures would fail the job.
-  const isFurther = ({ test, variation }: Cell) => variation !== undefined || isSearch(test);
+  const isFurther = ({ test, variation }: PlannedRun) => variation !== undefined || isSearch(test);
   const planned = planFor(required, options, workspace).filter(
-    (cell) => config.strict || !isFurther(cell) || gate.isNamed(cell.test.id),
+    (plannedRun) => config.strict || !isFurther(plannedRun) || gate.isNamed(plannedRun.test.id),
   );
-  const cells = gate.cellsToRun(planned);
+  const plannedRuns = gate.runsToMake(planned);
   const reports = planReports({ ...options, report: [...standardReports(options), ...(options.report ?? [])] });
   makeFolder(options.reports, 'name another one with --reports DIR');
   checkFiles(reports);
@@ -64,7 +64,9 @@ export async function runCi(parts: readonly string[], options: CiOptions): Promi
   const folder = folderBelow(options.submission === undefined ? (found?.folder ?? home) : given.submission.folder);
   // Paths are then relative to the copy, whose place means nothing to the readers of the reports.
   if (copy !== undefined) process.chdir(copy);
-  const document = await withoutCommands(isText, () => grade(cells, options, workspace, { isText, folder, found }));
+  const document = await withoutCommands(isText, () =>
+    grade(plannedRuns, options, workspace, { isText, folder, found }),
+  );
   if (copy !== undefined) process.chdir(home);
   const facts = reportFacts(startedAtMs, config.title, reports);
   printReport(document, reports, facts);
@@ -90,7 +92,7 @@ function standardReports({ reports }: CiOptions): string[] {
 }
 
 async function grade(
-  cells: readonly Cell[],
+  plannedRuns: readonly PlannedRun[],
   options: CiOptions,
   workspace: Workspace,
   { isText, folder, found }: { isText: boolean; folder: string | undefined; found: FoundCode | undefined },
@@ -100,12 +102,12 @@ async function grade(
   const context = { ...runContext(options, workspace), replay };
   const isolation = await sandboxOrNone(options, workspace.config);
   // Some systems end a job whose log is silent for long.
-  const progress = await createProgress({ cells, context, style: isText ? 'list' : undefined });
+  const progress = await createProgress({ plannedRuns, context, style: isText ? 'list' : undefined });
   const { onResult } = progress;
-  const results: CellResult[] = [];
+  const results: FinishedRun[] = [];
   // Each lab is loaded separately, so that one lab that does not build leaves the others intact.
-  for (const entry of new Set(cells.map(({ test }) => test.entry))) {
-    const own = cells.filter(({ test }) => test.entry === entry);
+  for (const entry of new Set(plannedRuns.map(({ test }) => test.entry))) {
+    const own = plannedRuns.filter(({ test }) => test.entry === entry);
     results.push(...(await gradeLab(own, options, workspace, { isolation, onResult })));
   }
   const made = makeDocument(results, {
@@ -118,16 +120,21 @@ async function grade(
 }
 
 async function gradeLab(
-  cells: readonly Cell[],
+  plannedRuns: readonly PlannedRun[],
   options: CiOptions,
   workspace: Workspace,
   execution: Omit<Execution, 'submission'>,
-): Promise<CellResult[]> {
+): Promise<FinishedRun[]> {
   try {
-    const submission = await loadCode(cells, { ...options, looks: true }, workspace, execution.isolation?.sandbox);
-    return await executeCells(cells, options, workspace, { ...execution, submission });
+    const submission = await loadCode(
+      plannedRuns,
+      { ...options, looks: true },
+      workspace,
+      execution.isolation?.sandbox,
+    );
+    return await executePlan(plannedRuns, options, workspace, { ...execution, submission });
   } catch (error) {
-    const results = await unbuiltResults(cells, error, workspace);
+    const results = await unbuiltResults(plannedRuns, error, workspace);
     for (const result of results) execution.onResult(result);
     return results;
   }

@@ -3,8 +3,8 @@ import { LabsError } from '../../base/errors.ts';
 import { EXIT } from '../../base/exit-code.ts';
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import { CellRunner } from '../../execution/cell-runner.ts';
-import { type Cell, planCells } from '../../execution/plan.ts';
+import { type PlannedRun, planRuns } from '../../execution/plan.ts';
+import { TestRunner } from '../../execution/test-runner.ts';
 import { WorkerPool } from '../../execution/worker-pool.ts';
 import {
   asCoverProfile,
@@ -47,9 +47,9 @@ export async function runCoverage(part: string, options: ExplainOptions): Promis
       },
     );
   }
-  const cells = /@|\.json$/.test(part)
+  const plannedRuns = /@|\.json$/.test(part)
     ? [findRun(course, part)]
-    : planCells({
+    : planRuns({
         course,
         parts: chooseTests(part.split(','), undefined, workspace),
         pattern: undefined,
@@ -57,18 +57,18 @@ export async function runCoverage(part: string, options: ExplainOptions): Promis
         seed: 1,
         seeds: 1,
       });
-  const submission = await loadCode(cells, { ...options, looks: true }, workspace);
+  const submission = await loadCode(plannedRuns, { ...options, looks: true }, workspace);
   const reached = new Map<string, RecordedCode>();
   let [done, failed] = [0, 0];
-  const spinner = (await terminalSpinner())?.start(`running ${cells.length} tests`);
+  const spinner = (await terminalSpinner())?.start(`running ${plannedRuns.length} tests`);
   const startWorker = () => {
-    const runner = new CellRunner({ submission, limits, consoleFd: undefined });
-    return { run: (cell: Cell) => runner.run(cell, 'coverage'), close: () => runner.close() };
+    const runner = new TestRunner({ submission, limits, consoleFd: undefined });
+    return { run: (plannedRun: PlannedRun) => runner.run(plannedRun, 'coverage'), close: () => runner.close() };
   };
   await new WorkerPool(jobs)
-    .run([{ tasks: [...cells], startWorker }], ({ test }, { run, observations: { coverage } }) => {
+    .run([{ tasks: [...plannedRuns], startWorker }], ({ test }, { run, observations: { coverage } }) => {
       if (run.failure !== null) failed++;
-      if (spinner !== undefined) spinner.text = `running test ${++done} of ${cells.length}`;
+      if (spinner !== undefined) spinner.text = `running test ${++done} of ${plannedRuns.length}`;
       const before = reached.get(test.entry.name)?.reached ?? [];
       if (coverage)
         reached.set(test.entry.name, { ...coverage, reached: [...new Set([...before, ...coverage.reached])] });
@@ -84,7 +84,7 @@ export async function runCoverage(part: string, options: ExplainOptions): Promis
     });
   }
   const sum = (count: (file: FileCoverage) => number) => showNumber(files.reduce((all, file) => all + count(file), 0));
-  const summary = `${cells.length === 1 ? '1 test reaches' : `${cells.length} tests reach`} ${sum(countReached)} of ${sum((file) => file.reached.size)} lines`;
+  const summary = `${plannedRuns.length === 1 ? '1 test reaches' : `${plannedRuns.length} tests reach`} ${sum(countReached)} of ${sum((file) => file.reached.size)} lines`;
   const caveat = failed === 0 ? '' : `${failed} of the tests failed, and may have ended before they got further.`;
   console.log(
     [...files.flatMap(formatFile), chalk.bold(`${part}: ${summary}`), ...(caveat ? [hanging('', caveat)] : [])].join(

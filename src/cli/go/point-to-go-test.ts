@@ -3,7 +3,7 @@ import { LabsError } from '../../base/errors.ts';
 import { firstNames } from '../../base/first-names.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { shownPath } from '../../base/shown-path.ts';
-import type { Cell } from '../../execution/plan.ts';
+import type { PlannedRun } from '../../execution/plan.ts';
 import { testedFolders } from '../../submission/go/go-test/go-package.ts';
 import { packageWord } from '../../submission/go/go-test/package-word.ts';
 import { findHandOut, type HandOut } from '../../submission/go/hand-out.ts';
@@ -42,9 +42,9 @@ function handOutOf({ submission }: Workspace): HandOut | undefined {
  *
  * @param isAll the user has asked for everything, so that other packages count, too.
  */
-export function unknownTestNotes(workspace: Workspace, cells: readonly Cell[], isAll: boolean): string[] {
+export function unknownTestNotes(workspace: Workspace, plannedRuns: readonly PlannedRun[], isAll: boolean): string[] {
   const handOut = handOutOf(workspace);
-  const tests = [...new Set(cells.map(({ test }) => test))];
+  const tests = [...new Set(plannedRuns.map(({ test }) => test))];
   if (handOut === undefined) return [];
   const { course } = workspace.config;
   const otherParts = course.parts.filter(({ id }) => /\D$/.test(id) && !tests.some((test) => partOf(test.id) === id));

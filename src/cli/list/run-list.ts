@@ -1,5 +1,5 @@
 import { wrapText } from '../../base/wrap-text.ts';
-import { planCells } from '../../execution/plan.ts';
+import { planRuns } from '../../execution/plan.ts';
 import type { Course } from '../../labs/courses/course.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { openWorkspace } from '../code-options.ts';
@@ -27,7 +27,7 @@ interface ListedTest {
 export function runList(parts: readonly string[], options: ListOptions): string {
   const { config } = openWorkspace(options);
   const { course } = config;
-  const cells = planCells({
+  const plannedRuns = planRuns({
     course,
     parts: parts.length === 0 ? ['all'] : parts,
     pattern: undefined,
@@ -35,7 +35,7 @@ export function runList(parts: readonly string[], options: ListOptions): string 
     seed: 1,
     seeds: 1,
   });
-  const tests = cells.map(({ test }): ListedTest => {
+  const tests = plannedRuns.map(({ test }): ListedTest => {
     const part = partOf(test.id);
     return {
       id: test.id,

@@ -86,10 +86,10 @@ async function regrade(
   }
   cpSync(old.codeFolder, folder.codeFolder, { recursive: true });
   const entries = withSlowness(results.entries.map(migratedEntry), folder.codeFolder);
-  const newKeys = new Map(unitsOf(spec, entries).map((unit) => [cellOf(unit), unit.key]));
+  const newKeys = new Map(unitsOf(spec, entries).map((unit) => [plannedRunOf(unit), unit.key]));
   const carried = results.units.flatMap(({ labsVersion = old.spec.labsVersion, ...record }) => {
     if (isWanted(record)) return [];
-    const key = newKeys.get(cellOf(record));
+    const key = newKeys.get(plannedRunOf(record));
     return key === undefined
       ? []
       : [
@@ -154,6 +154,10 @@ async function replaceInTerm(
   return concludeRun(run, { before: replaced === undefined ? graded : classIn(replaced), after, term });
 }
 
-function cellOf({ submissionDigest, testId, seed }: Pick<UnitRecord, 'submissionDigest' | 'testId' | 'seed'>): string {
+function plannedRunOf({
+  submissionDigest,
+  testId,
+  seed,
+}: Pick<UnitRecord, 'submissionDigest' | 'testId' | 'seed'>): string {
   return `${submissionDigest} ${testId}@${seed}`;
 }

@@ -1,5 +1,5 @@
 import type { LoadedConfig } from '../../config/load-config.ts';
-import type { Cell } from '../../execution/plan.ts';
+import type { PlannedRun } from '../../execution/plan.ts';
 import { isSearch } from '../../testkit/lab-test/lab-test.ts';
 import type { TestOptions } from './test-options.ts';
 
@@ -14,11 +14,11 @@ function choosesRuns({ seed, seeds, inspect, verbose, isReplay }: TestOptions): 
 }
 
 /** The tests of a plan, each with these seeds. A search that was asked for by name keeps its own. */
-export function withSeeds(cells: readonly Cell[], seeds: readonly number[]): Cell[] {
-  return cells.flatMap((cell, place) => {
-    const { test } = cell;
-    if (isSearch(test)) return [cell];
-    return cells[place - 1]?.test === test ? [] : seeds.map((seed) => ({ test, seed }));
+export function withSeeds(plannedRuns: readonly PlannedRun[], seeds: readonly number[]): PlannedRun[] {
+  return plannedRuns.flatMap((plannedRun, place) => {
+    const { test } = plannedRun;
+    if (isSearch(test)) return [plannedRun];
+    return plannedRuns[place - 1]?.test === test ? [] : seeds.map((seed) => ({ test, seed }));
   });
 }
 

@@ -1,6 +1,6 @@
 import { shownPath } from '../../base/shown-path.ts';
 import { namesOneTest } from '../../config/names.ts';
-import type { Cell } from '../../execution/plan.ts';
+import type { PlannedRun } from '../../execution/plan.ts';
 import type { NextStep } from '../../report/closing-lines.ts';
 import type { Submission } from '../../submission/submission.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
@@ -19,21 +19,21 @@ export function whereToStart(entry: LabEntry, submission: Submission): string | 
     : `start with ${stub.function.name}, which is still empty (${file}:${stub.function.line})`;
 }
 
-/** The cells that are not run, because their labs are stubs, and a paragraph about each of these labs. */
+/** The planned runs that are not run, because their labs are stubs, and a paragraph about each of these labs. */
 export interface NotBegun {
-  cells: readonly Cell[];
+  plannedRuns: readonly PlannedRun[];
   notes: readonly string[];
   next: readonly NextStep[];
 }
 
-export const ALL_BEGUN: NotBegun = { cells: [], notes: [], next: [] };
+export const ALL_BEGUN: NotBegun = { plannedRuns: [], notes: [], next: [] };
 
 /**
- * Finds the cells of stubs, whose failures would only say that they are stubs. They run all the same for a user who has
+ * Finds the planned runs of stubs, whose failures would only say that they are stubs. They run all the same for a user who has
  * named a test, has replaced a lab or wants to see printed lines, and for a program that reads a report.
  */
 export function notBegun(
-  cells: readonly Cell[],
+  plannedRuns: readonly PlannedRun[],
   names: readonly string[],
   options: TestOptions,
   { config, submission }: Workspace,
@@ -46,16 +46,16 @@ export function notBegun(
     (run ?? test ?? verbose ?? inspect ?? html ?? report ?? options.with) !== undefined
   )
     return ALL_BEGUN;
-  const stubs = [...new Set(cells.map((cell) => cell.test.entry))].flatMap((entry) => {
+  const stubs = [...new Set(plannedRuns.map((plannedRun) => plannedRun.test.entry))].flatMap((entry) => {
     const start = whereToStart(entry, submission);
     if (start === undefined) return [];
-    const own = cells.filter((cell) => cell.test.entry === entry);
+    const own = plannedRuns.filter((plannedRun) => plannedRun.test.entry === entry);
     const id = own[0]?.test.id ?? '';
     return [{ own, id, note: `Lab ${partOf(id)} (${entry.name}) is not begun: ${start}.` }];
   });
   const sameCode = sameCodeOptions(options);
   return {
-    cells: stubs.flatMap(({ own }) => own),
+    plannedRuns: stubs.flatMap(({ own }) => own),
     notes: stubs.map(({ note }) => note),
     next: stubs.slice(0, 1).map(({ id }) => ({
       command: ['labs test', id, ...sameCode].join(' '),

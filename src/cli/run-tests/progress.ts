@@ -1,7 +1,7 @@
 import chalk from 'chalk';
 import { wrapText } from '../../base/wrap-text.ts';
-import type { Cell } from '../../execution/plan.ts';
-import type { CellResult } from '../../execution/run-cells.ts';
+import type { PlannedRun } from '../../execution/plan.ts';
+import type { FinishedRun } from '../../execution/run-plan.ts';
 import { tokenOf } from '../../execution/token.ts';
 import type { NextStep } from '../../report/closing-lines.ts';
 import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
@@ -17,10 +17,10 @@ import { terminalSpinner } from '../spinner.ts';
 import { windowColumns } from '../window-columns.ts';
 
 export interface Progress {
-  /** @param planned the cell of the plan, if the result is that of a smaller run. */
-  onResult(this: void, result: CellResult, planned?: Cell): void;
+  /** @param planned the planned run of the plan, if the result is that of a smaller run. */
+  onResult(this: void, result: FinishedRun, planned?: PlannedRun): void;
   /** Shows the first failure at once, whatever its place in the plan. */
-  onFailure(this: void, result: CellResult): void;
+  onFailure(this: void, result: FinishedRun): void;
   finish(
     document: ReportDocument,
     next?: readonly NextStep[],
@@ -32,7 +32,7 @@ export interface Progress {
 }
 
 export interface ProgressOptions {
-  cells: readonly Cell[];
+  plannedRuns: readonly PlannedRun[];
   context: RunContext;
   /** Undefined: only the spinner appears, on standard error. */
   style: Style | undefined;
@@ -47,40 +47,40 @@ export interface ProgressOptions {
  * terminal, a spinner shows the progress.
  */
 export async function createProgress({
-  cells,
+  plannedRuns,
   context,
   style,
   title,
   startedAtMs = Date.now(),
 }: ProgressOptions): Promise<Progress> {
-  const waiting = new Map<Cell, CellResult>();
+  const waiting = new Map<PlannedRun, FinishedRun>();
   let printed = 0;
   /** The results of the test whose turn it is, until its line is printed. */
-  let untold: CellResult[] = [];
+  let untold: FinishedRun[] = [];
   let done = 0;
   let hasFailure = false;
   let part = '';
-  const terminal = terminalFor(cells);
-  const spinner = (await terminalSpinner())?.start(`0 of ${cells.length} runs`);
+  const terminal = terminalFor(plannedRuns);
+  const spinner = (await terminalSpinner())?.start(`0 of ${plannedRuns.length} runs`);
 
   function printReady(): void {
     for (;;) {
-      const cell = cells[printed];
-      const result = cell && waiting.get(cell);
-      if (cell === undefined || result === undefined) return;
-      waiting.delete(cell);
-      const isFirst = cells[printed - 1]?.test !== result.cell.test;
-      const isLast = cells[++printed]?.test !== result.cell.test;
+      const plannedRun = plannedRuns[printed];
+      const result = plannedRun && waiting.get(plannedRun);
+      if (plannedRun === undefined || result === undefined) return;
+      waiting.delete(plannedRun);
+      const isFirst = plannedRuns[printed - 1]?.test !== result.plannedRun.test;
+      const isLast = plannedRuns[++printed]?.test !== result.plannedRun.test;
       if (isFirst || untold.length > 0) untold.push(result);
       // A failure is told at once, unless another seed may still change the course's verdict.
       const { status, courseStatus = status } = result.run;
-      if (untold.length === 0 || !(isLast || (courseStatus !== 'passed' && !isSearch(cell.test)))) continue;
+      if (untold.length === 0 || !(isLast || (courseStatus !== 'passed' && !isSearch(plannedRun.test)))) continue;
       tell(untold);
       untold = [];
     }
   }
 
-  function tell(results: readonly CellResult[]): void {
+  function tell(results: readonly FinishedRun[]): void {
     for (const report of makeDocument(results, context).parts) {
       if (part === '' && title !== undefined) write(`${chalk.dim(wrapText('', title, terminal?.columns))}\n`);
       if (report.id !== part) write(`${part === '' ? '' : '\n'}${partHeading(report, chalk)}`);
@@ -96,19 +96,19 @@ export async function createProgress({
   }
 
   return {
-    onResult(result, planned = result.cell) {
+    onResult(result, planned = result.plannedRun) {
       done++;
       waiting.set(planned, result);
       if (style === 'list') printReady();
-      if (spinner !== undefined) spinner.text = `${done} of ${cells.length} runs`;
+      if (spinner !== undefined) spinner.text = `${done} of ${plannedRuns.length} runs`;
     },
-    onFailure({ cell, run: { failure } }) {
+    onFailure({ plannedRun, run: { failure } }) {
       // A list in a pipe tells each failure in its turn.
       const isWanted = style === 'text' || (style === 'list' && spinner !== undefined);
-      if (hasFailure || failure === null || !isWanted || cells.length === 1) return;
+      if (hasFailure || failure === null || !isWanted || plannedRuns.length === 1) return;
       hasFailure = true;
       spinner?.clear();
-      const name = style === 'list' ? tokenOf(cell) : (cell.test.courseName ?? cell.test.id);
+      const name = style === 'list' ? tokenOf(plannedRun) : (plannedRun.test.courseName ?? plannedRun.test.id);
       const sentence = `first failure: ${name}: ${failure.message}`;
       console.error(chalk.red(wrapText('', sentence, windowColumns(process.stderr), 2)));
     },
@@ -128,10 +128,11 @@ export async function createProgress({
   };
 }
 
-function terminalFor(cells: readonly Cell[]): Terminal | undefined {
+function terminalFor(plannedRuns: readonly PlannedRun[]): Terminal | undefined {
   const columns = windowColumns();
   if (columns === undefined) return undefined;
-  const widest = (text: (cell: Cell) => string) => cells.reduce((most, cell) => Math.max(most, text(cell).length), 0);
+  const widest = (text: (plannedRun: PlannedRun) => string) =>
+    plannedRuns.reduce((most, plannedRun) => Math.max(most, text(plannedRun).length), 0);
   return {
     columns,
     labs: labsCommand(process.cwd()),

@@ -8,7 +8,7 @@ import { parseJobs } from '../parse-count.ts';
 import { planReports } from '../reports.ts';
 import type { TestOptions } from './test-options.ts';
 
-/** The work of earlier runs that a command uses. Sandboxed and verbose runs use none of it (`CellRunner`). */
+/** The work of earlier runs that a command uses. Sandboxed and verbose runs use none of it (`TestRunner`). */
 export interface Reuse {
   workers: WorkerSource;
   usesCache: boolean;

@@ -2,8 +2,8 @@ import inspector from 'node:inspector';
 import { pathToFileURL } from 'node:url';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
-import type { Cell } from '../../execution/plan.ts';
-import type { CellResult } from '../../execution/run-cells.ts';
+import type { PlannedRun } from '../../execution/plan.ts';
+import type { FinishedRun } from '../../execution/run-plan.ts';
 import { VmHost } from '../../harness/nodes/vm-host.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import { readBundle } from '../../submission/read-bundle.ts';
@@ -11,30 +11,38 @@ import { BUNDLE_NAME } from '../../submission/typescript/bundle-source-map.ts';
 import { runTest } from '../../testkit/lab-test/run-test.ts';
 
 export interface InspectedRun {
-  cells: readonly Cell[];
+  plannedRuns: readonly PlannedRun[];
   submission: LoadedSubmission;
   /** Address `[host:]port`; true for the default address. */
   address: string | true;
-  onResult(result: CellResult): void;
+  onResult(result: FinishedRun): void;
 }
 
-/** Waits for a debugger and runs the cells in this process, where breakpoints in the student's files are hit. */
-export async function runInspected({ cells, submission, address, onResult }: InspectedRun): Promise<CellResult[]> {
+/** Waits for a debugger and makes the runs in this process, where breakpoints in the student's files are hit. */
+export async function runInspected({
+  plannedRuns,
+  submission,
+  address,
+  onResult,
+}: InspectedRun): Promise<FinishedRun[]> {
   const { host, port } = parseAddress(address);
   process.env.TZ = 'UTC';
   inspector.open(port, host, true);
-  const results: CellResult[] = [];
-  for (const cell of cells) {
-    const entry = cell.test.entry.name;
+  const results: FinishedRun[] = [];
+  for (const plannedRun of plannedRuns) {
+    const entry = plannedRun.test.entry.name;
     const nodes = new VmHost({
       code: debuggableCode(submission, entry),
       fileName: BUNDLE_NAME,
       env: submission.bundleFiles[entry]?.env,
     });
     const startMs = performance.now();
-    const run = await runTest(cell.test, { seed: cell.seed, variation: cell.variation, host: nodes });
+    const run = await runTest(plannedRun.test, { seed: plannedRun.seed, variation: plannedRun.variation, host: nodes });
     nodes.close();
-    const result = { cell, run: submission.explainFailure(entry, { ...run, durationMs: performance.now() - startMs }) };
+    const result = {
+      plannedRun,
+      run: submission.explainFailure(entry, { ...run, durationMs: performance.now() - startMs }),
+    };
     results.push(result);
     onResult(result);
   }

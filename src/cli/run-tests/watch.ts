@@ -9,7 +9,7 @@ import { watchFolder } from '../../ui/student/watch-folder.ts';
 import { printError } from '../print-error.ts';
 
 /** A run that `labs test --watch` may repeat. */
-export interface PlannedRun {
+export interface Round {
   exitCode: number;
   /** The files that went into the build. */
   inputs: string[];
@@ -39,8 +39,8 @@ const QUIET_MS = 80;
  * @param folder the folder with all of the code.
  * @param run runs the tests with the given ids, or all tests if there are none.
  */
-export async function watch(folder: string, run: (only: readonly string[]) => Promise<PlannedRun>): Promise<number> {
-  let last: PlannedRun = { exitCode: 0, inputs: [], failed: [] };
+export async function watch(folder: string, run: (only: readonly string[]) => Promise<Round>): Promise<number> {
+  let last: Round = { exitCode: 0, inputs: [], failed: [] };
   let isFailedOnly = false;
   for (;;) {
     const startMs = Date.now();

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { makeFolder } from '../../base/make-folder.ts';
-import { CellRunner, type CellRunnerOptions } from '../../execution/cell-runner.ts';
 import { type ReplayContext, replayLine } from '../../execution/replay-line.ts';
-import type { CellResult } from '../../execution/run-cells.ts';
+import type { FinishedRun } from '../../execution/run-plan.ts';
+import { TestRunner, type TestRunnerOptions } from '../../execution/test-runner.ts';
 import { tokenOf } from '../../execution/token.ts';
 import { renderRunPage } from '../../pages/render-run-page.ts';
 import { writeOutput } from '../output-file.ts';
@@ -14,29 +14,29 @@ import { writeOutput } from '../output-file.ts';
  * @returns the paths of the pages.
  */
 export async function writeRunPages(
-  results: readonly CellResult[],
+  results: readonly FinishedRun[],
   folder: string,
-  { replay, ...options }: Omit<CellRunnerOptions, 'consoleFd'> & { replay: ReplayContext },
+  { replay, ...options }: Omit<TestRunnerOptions, 'consoleFd'> & { replay: ReplayContext },
 ): Promise<string[]> {
   const failed = results.filter(({ run }) => run.failure !== null && run.events > 0);
   const first = failed.filter(
-    ({ cell }, place) => failed.findIndex((other) => other.cell.test.id === cell.test.id) === place,
+    ({ plannedRun }, place) => failed.findIndex((other) => other.plannedRun.test.id === plannedRun.test.id) === place,
   );
   if (first.length > 0) makeFolder(folder, 'name a folder that can be made with --html');
   const submission = options.submission.withOwnVariables();
-  const runner = new CellRunner({ ...options, submission, consoleFd: undefined });
+  const runner = new TestRunner({ ...options, submission, consoleFd: undefined });
   const paths: string[] = [];
   try {
-    for (const { cell } of first) {
-      const { run, observations } = await runner.judge(cell, 'steps');
+    for (const { plannedRun } of first) {
+      const { run, observations } = await runner.judge(plannedRun, 'steps');
       const { failure } = run;
       const { record } = observations;
       if (failure === null || record === undefined) continue;
-      const { title, entry } = cell.test;
-      const token = tokenOf(cell);
+      const { title, entry } = plannedRun.test;
+      const token = tokenOf(plannedRun);
       const path = join(folder, `${token.replaceAll('/', '-')}.html`);
       const map = submission.sourceMap(entry.name);
-      const command = replayLine(cell, replay, 'explain');
+      const command = replayLine(plannedRun, replay, 'explain');
       writeOutput(path, renderRunPage({ token, command, title, failure, record, submission, map }));
       paths.push(path);
     }

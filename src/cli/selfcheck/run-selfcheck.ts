@@ -8,8 +8,8 @@ import { suggest } from '../../base/suggest.ts';
 import { loadSystemBugs } from '../../compare/system-bug.ts';
 import { type LoadedConfig, loadConfig } from '../../config/load-config.ts';
 import { partsCalled } from '../../config/names.ts';
-import { type Cell, planCells } from '../../execution/plan.ts';
-import { runCells } from '../../execution/run-cells.ts';
+import { type PlannedRun, planRuns } from '../../execution/plan.ts';
+import { runPlan } from '../../execution/run-plan.ts';
 import { type Course, testsOf } from '../../labs/courses/course.ts';
 import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
 import { isSound, type ReferenceReport, type SelfcheckDocument, selfcheckDocument } from '../../selfcheck/document.ts';
@@ -141,16 +141,16 @@ async function checkReferences(
 ): Promise<ReferenceReport[]> {
   const seeds = parseCount('--reference-seeds', options.referenceSeeds, 100_000, 0);
   if (seeds === 0) return [];
-  const cells = planCells({ course: config.course, parts, pattern: undefined, seed: 1, seeds });
-  const onRaft = cells.filter(({ test: { entry } }) => entry === RAFT_ENTRY || entry.observesRaft);
+  const plannedRuns = planRuns({ course: config.course, parts, pattern: undefined, seed: 1, seeds });
+  const onRaft = plannedRuns.filter(({ test: { entry } }) => entry === RAFT_ENTRY || entry.observesRaft);
   const substitutes = new Map([[RAFT_ENTRY, referencePath('second-raft')]]);
   const reports = [
-    await checkReference('labs', cells, config, jobs),
+    await checkReference('labs', plannedRuns, config, jobs),
     await checkReference('second-raft', onRaft, config, jobs, { substitutes }),
   ];
   const { VARIANTS } = await loadReference<{ VARIANTS: readonly Variant[] }>('variants', 'index.ts');
   for (const { id, lab, patches } of VARIANTS) {
-    const ofLab = cells.filter(({ test }) => test.entry.name === lab);
+    const ofLab = plannedRuns.filter(({ test }) => test.entry.name === lab);
     reports.push(await checkReference(id, ofLab, config, jobs, { patches }));
   }
   return reports.filter(({ runs }) => runs > 0);
@@ -158,17 +158,27 @@ async function checkReferences(
 
 async function checkReference(
   id: string,
-  cells: readonly Cell[],
+  plannedRuns: readonly PlannedRun[],
   config: LoadedConfig,
   jobs: number,
   options: LoadOptions = {},
 ): Promise<ReferenceReport> {
-  const entries = [...new Set(cells.map(({ test }) => test.entry))];
+  const entries = [...new Set(plannedRuns.map(({ test }) => test.entry))];
   const submission = await findSubmission(referencePath('labs'), config).load(entries, options);
-  const results = await runCells({ submission, cells, jobs, bail: false, limits: config.limits, consoleFd: undefined });
+  const results = await runPlan({
+    submission,
+    plannedRuns,
+    jobs,
+    bail: false,
+    limits: config.limits,
+    consoleFd: undefined,
+  });
   const failed = results
     .filter(({ run }) => run.status !== 'passed')
-    .map(({ cell, run }) => `${cell.test.id} at seed ${cell.seed}: ${run.failure?.message ?? run.status}`);
+    .map(
+      ({ plannedRun, run }) =>
+        `${plannedRun.test.id} at seed ${plannedRun.seed}: ${run.failure?.message ?? run.status}`,
+    );
   return { id, runs: results.length, failures: failed.length, failed };
 }
 

@@ -1,7 +1,7 @@
 import { realpathSync } from 'node:fs';
 import { findReference } from '../../base/reference-path.ts';
-import { CellRunner } from '../../execution/cell-runner.ts';
-import type { Cell } from '../../execution/plan.ts';
+import type { PlannedRun } from '../../execution/plan.ts';
+import { TestRunner } from '../../execution/test-runner.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
 import type { Workspace } from '../code-options.ts';
 
@@ -10,13 +10,13 @@ import type { Workspace } from '../code-options.ts';
  * itself.
  */
 export async function referenceRunner(
-  cells: readonly Cell[],
+  plannedRuns: readonly PlannedRun[],
   { config, submission: own }: Workspace,
-): Promise<CellRunner | undefined> {
+): Promise<TestRunner | undefined> {
   const folder = findReference('labs');
   if (folder === undefined) return undefined;
   if (realpathSync.native(own.folder) === realpathSync.native(folder)) return undefined;
-  const entries = [...new Set(cells.map(({ test }) => test.entry))];
+  const entries = [...new Set(plannedRuns.map(({ test }) => test.entry))];
   const submission = await findSubmission(folder).load(entries);
-  return new CellRunner({ submission, limits: config.limits, consoleFd: undefined });
+  return new TestRunner({ submission, limits: config.limits, consoleFd: undefined });
 }

@@ -42,7 +42,7 @@ export function openProject(names: readonly string[], options: ProjectOptions): 
     config: workspace.config,
     folder,
     language: workspace.submission.language,
-    cells: [...named, ...others],
+    plannedRuns: [...named, ...others],
     parts: names.length === 0 ? undefined : [...parts],
     jobs: jobs === undefined ? jobsBesideEditor(workspace) : parseJobs(jobs),
     editor,

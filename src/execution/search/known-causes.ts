@@ -1,6 +1,6 @@
 import { signatureOf } from '../../testkit/lab-test/signature.ts';
-import { type CellRun, isFailure } from '../cell-run.ts';
-import type { Cell } from '../plan.ts';
+import type { PlannedRun } from '../plan.ts';
+import { isFailure, type RunResult } from '../run-result.ts';
 
 /**
  * Tells new failures from known ones. Many bugs end in the same violated property, and one bug in several. So the first broken
@@ -10,7 +10,7 @@ export class KnownCauses {
   readonly #keys = new Set<string>();
 
   /** @returns true for a failure with a new cause. */
-  add({ test }: Cell, run: CellRun): boolean {
+  add({ test }: PlannedRun, run: RunResult): boolean {
     if (run.failure === null || !isFailure(run)) return false;
     const keyOf = (text: string) => `${test.entry.name} ${text}`;
     const signature = keyOf(signatureOf(run.failure));

@@ -2,10 +2,10 @@ import { known } from '../../base/assert.ts';
 import { RandomStream } from '../../base/random.ts';
 import type { StrategyName } from '../../harness/strategies/registry.ts';
 import type { LabTest } from '../../testkit/lab-test/lab-test.ts';
-import { type CellRun, isFailure } from '../cell-run.ts';
-import type { Cell } from '../plan.ts';
+import type { PlannedRun } from '../plan.ts';
+import { isFailure, type RunResult } from '../run-result.ts';
 import { Leads } from './leads.ts';
-import { searchCell } from './search-cells.ts';
+import { searchRun } from './search-runs.ts';
 
 /** The way in which a run is disturbed: by chance alone, by faults that are aimed at a premise, or by a strategy. */
 export type Way = 'plain' | 'guided' | StrategyName;
@@ -62,9 +62,9 @@ export class Search {
   readonly #options: SearchOptions;
   readonly #random: RandomStream;
   readonly #leads: ReadonlyMap<LabTest, Leads>;
-  readonly #cells: Cell[] = [];
+  readonly #plannedRuns: PlannedRun[] = [];
   /** By place, until they are learned from. */
-  readonly #results = new Map<number, Pick<CellRun, 'rules'> & { hasFailed: boolean }>();
+  readonly #results = new Map<number, Pick<RunResult, 'rules'> & { hasFailed: boolean }>();
   #learned = 0;
 
   constructor(options: SearchOptions) {
@@ -74,17 +74,17 @@ export class Search {
   }
 
   /** The run at a place, from 0; undefined while that depends on results which have not been noted. */
-  cellAt(place: number): Cell | undefined {
-    for (let next = this.#cells.length; next <= place; next++) {
+  runAt(place: number): PlannedRun | undefined {
+    for (let next = this.#plannedRuns.length; next <= place; next++) {
       const ahead = Math.min(AHEAD.most, Math.max(AHEAD.least, Math.floor(AHEAD.share * next)));
       if (!this.#learnUpTo(next - ahead + 1)) return undefined;
-      this.#cells.push(this.#choose(next));
+      this.#plannedRuns.push(this.#choose(next));
     }
-    return this.#cells[place];
+    return this.#plannedRuns[place];
   }
 
   /** @param run undefined if the place has no result, and will get none. */
-  note(place: number, run: CellRun | undefined): void {
+  note(place: number, run: RunResult | undefined): void {
     this.#results.set(place, {
       ...(run?.rules && { rules: run.rules }),
       hasFailed: run !== undefined && isFailure(run),
@@ -106,14 +106,14 @@ export class Search {
       const result = this.#results.get(this.#learned);
       if (result === undefined) return false;
       this.#results.delete(this.#learned);
-      const test = this.#cells[this.#learned]?.test;
+      const test = this.#plannedRuns[this.#learned]?.test;
       if (test !== undefined && result.rules !== undefined)
         this.#leads.get(test)?.learn(result.rules, result.hasFailed);
     }
     return true;
   }
 
-  #choose(place: number): Cell {
+  #choose(place: number): PlannedRun {
     const { scenarios, tests = [], ways = ['guided', 'plain', 'guided'], holds } = this.#options;
     const random = this.#random;
     const way = known(ways[place % ways.length], 'way to choose a run');
@@ -125,12 +125,12 @@ export class Search {
       const instead = way === 'holds' || own.length === 0 || own.some((each) => each === way) ? way : random.pick(own);
       const seed = known(this.#leads.get(test), 'leads of a scenario').nextSeed(instead === 'guided');
       return instead === 'guided' || instead === 'plain'
-        ? searchCell(test, seed, holds)
+        ? searchRun(test, seed, holds)
         : { test, seed, ...salted(instead) };
     }
     const suited = suitedFor(way, tests);
-    const cell = { test: random.pick(suited.length > 0 ? suited : tests), seed: random.int(0, LAST_SEED) };
-    if (way === 'plain' || suited.length === 0) return cell;
-    return { ...cell, ...salted(way === 'guided' ? random.pick(ORDERS) : way) };
+    const plannedRun = { test: random.pick(suited.length > 0 ? suited : tests), seed: random.int(0, LAST_SEED) };
+    if (way === 'plain' || suited.length === 0) return plannedRun;
+    return { ...plannedRun, ...salted(way === 'guided' ? random.pick(ORDERS) : way) };
   }
 }

@@ -1,4 +1,4 @@
-import type { CellRun } from '../../execution/cell-run.ts';
+import type { RunResult } from '../../execution/run-result.ts';
 import type { Calm } from '../../harness/variation.ts';
 import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 
@@ -12,12 +12,12 @@ const SHORT_MIN = 18;
 
 /** A run that failed, and the faults in it as they were recorded. */
 export interface FailedRun {
-  run: CellRun;
+  run: RunResult;
   faults: RunRecord['faults'];
 }
 
-/** Runs the cell with another future. */
-type RunCalmly = (calm: Calm) => Promise<CellRun>;
+/** Repeats the run with another future. */
+type RunCalmly = (calm: Calm) => Promise<RunResult>;
 
 /** A fault may have been injected at the end of an event, or before the next: so many events are tried one by one. */
 const NEAR = 2;

@@ -1,4 +1,4 @@
-import type { CellResult } from '../../execution/run-cells.ts';
+import type { FinishedRun } from '../../execution/run-plan.ts';
 import { worded } from '../../testkit/lab-test/worded.ts';
 
 /** The amount of help in a failure: none, the mistake and its rule, or also the simplest scenario that shows it. */
@@ -10,8 +10,8 @@ export type HintLevel = 'off' | 'rule' | 'scenario';
  * @param results of all tests that have run.
  */
 export function hintFor(
-  result: CellResult,
-  results: readonly CellResult[],
+  result: FinishedRun,
+  results: readonly FinishedRun[],
   { hints: level }: { hints: HintLevel },
 ): string | undefined {
   const { failure } = result.run;
@@ -21,9 +21,9 @@ export function hintFor(
 }
 
 /** Names the test that needs the fewest events to violate the same property. Its title says what it was written to check. */
-function shortestScenario(result: CellResult, results: readonly CellResult[]): string {
+function shortestScenario(result: FinishedRun, results: readonly FinishedRun[]): string {
   const { test } = results
     .filter(({ run }) => run.failure?.property === result.run.failure?.property)
-    .reduce((shortest, other) => (other.run.events < shortest.run.events ? other : shortest), result).cell;
+    .reduce((shortest, other) => (other.run.events < shortest.run.events ? other : shortest), result).plannedRun;
   return `the shortest test that violates this property: ${test.id}, ${test.title}`;
 }

@@ -1,9 +1,9 @@
 import { findReference } from '../../base/reference-path.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
-import type { CellRun } from '../../execution/cell-run.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
-import type { Cell } from '../../execution/plan.ts';
-import { type CellResult, runCells } from '../../execution/run-cells.ts';
+import type { PlannedRun } from '../../execution/plan.ts';
+import { type FinishedRun, runPlan } from '../../execution/run-plan.ts';
+import type { RunResult } from '../../execution/run-result.ts';
 import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
 import type { Submission } from '../../submission/submission.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
@@ -12,7 +12,7 @@ import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 const SEEDS = 2;
 
 export interface LayerSearch {
-  results: readonly CellResult[];
+  results: readonly FinishedRun[];
   submission: Submission;
   limits: LoadedConfig['limits'];
   jobs: number;
@@ -27,46 +27,46 @@ export interface LayerSearch {
  * only its own Raft has crashes on the reference's. Without the references, which students do not have, there is no
  * answer.
  *
- * @returns sentences for people, by cell. Of the first failing runs of its tests, only the quickest of each lab is examined, and has a sentence if
+ * @returns sentences for people, by planned run. Of the first failing runs of its tests, only the quickest of each lab is examined, and has a sentence if
  * the answer is clear.
  */
-export async function whichLayer({ results, ...search }: LayerSearch): Promise<Map<Cell, string>> {
-  const found = new Map<Cell, string>();
+export async function whichLayer({ results, ...search }: LayerSearch): Promise<Map<PlannedRun, string>> {
+  const found = new Map<PlannedRun, string>();
   const firstFailures = [
     ...new Map(
       results
         .toReversed()
         .filter(({ run }) => breaksProperty(run))
-        .map((result) => [result.cell.test, result]),
+        .map((result) => [result.plannedRun.test, result]),
     ).values(),
   ];
-  const failing = firstFailures.filter(({ cell }) => cell.test.entry.observesRaft);
-  for (const entry of new Set(failing.map(({ cell }) => cell.test.entry))) {
+  const failing = firstFailures.filter(({ plannedRun }) => plannedRun.test.entry.observesRaft);
+  for (const entry of new Set(failing.map(({ plannedRun }) => plannedRun.test.entry))) {
     const [quickest] = failing
-      .filter(({ cell }) => cell.test.entry === entry)
+      .filter(({ plannedRun }) => plannedRun.test.entry === entry)
       .sort((a, b) => a.run.events - b.run.events);
-    const { cell, run } = quickest as CellResult;
-    const sentence = await layerOf(cell, run, search);
-    if (sentence !== undefined) found.set(cell, sentence);
+    const { plannedRun, run } = quickest as FinishedRun;
+    const sentence = await layerOf(plannedRun, run, search);
+    if (sentence !== undefined) found.set(plannedRun, sentence);
   }
   return found;
 }
 
 async function layerOf(
-  cell: Cell,
-  original: CellRun,
+  plannedRun: PlannedRun,
+  original: RunResult,
   { submission, limits, jobs, isolation }: Omit<LayerSearch, 'results'>,
 ): Promise<string | undefined> {
-  const { test, seed } = cell;
+  const { test, seed } = plannedRun;
   const reference = findReference('labs');
   if (reference === undefined) return undefined;
   if (!submission.canReplaceLabs || submission.folder.startsWith(reference)) return undefined;
   const outcomeWith = async (replaced: LabEntry): Promise<'passes' | 'fails alike' | 'unclear'> => {
     const substitutes = new Map([[replaced, reference]]);
-    const cells = Array.from({ length: SEEDS }, (_, i) => ({ ...cell, seed: seed + i }));
-    const results = await runCells({
+    const plannedRuns = Array.from({ length: SEEDS }, (_, i) => ({ ...plannedRun, seed: seed + i }));
+    const results = await runPlan({
       submission: await submission.load([test.entry], { substitutes, sandbox: isolation?.sandbox }),
-      cells,
+      plannedRuns,
       jobs,
       bail: false,
       limits,
@@ -90,12 +90,12 @@ async function layerOf(
 }
 
 /** Tells whether a run shows a fault of the submission's protocol. A crash names the line to look at by itself. */
-function breaksProperty({ status, failure }: CellRun): boolean {
+function breaksProperty({ status, failure }: RunResult): boolean {
   const saysNothing = ['skipped', 'inconclusive', 'harness-error', 'build-error'];
   return failure !== null && failure.kind !== 'crash' && !saysNothing.includes(status);
 }
 
-function failsAlike(run: CellRun, original: CellRun): boolean {
+function failsAlike(run: RunResult, original: RunResult): boolean {
   return (
     breaksProperty(run) &&
     run.failure?.property === original.failure?.property &&

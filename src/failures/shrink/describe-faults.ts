@@ -1,4 +1,4 @@
-import type { CellRun } from '../../execution/cell-run.ts';
+import type { RunResult } from '../../execution/run-result.ts';
 import { kindOf } from '../../harness/faults/registry.ts';
 import { type FaultLine, faultLines } from '../record/fault-lines.ts';
 
@@ -6,7 +6,7 @@ import { type FaultLine, faultLines } from '../record/fault-lines.ts';
 const MAX_LOSSES = 6;
 
 /** The disturbances of the servers and the network in a run, one line each, in the order of time. */
-export function describeFaults(run: CellRun): string[] {
+export function describeFaults(run: RunResult): string[] {
   const { losses, nodes } = run;
   const name = (id: number) => nodes[id] ?? `node ${id}`;
   const lines = linesOf(run);
@@ -30,11 +30,11 @@ export function describeFaults(run: CellRun): string[] {
 }
 
 /** The number of faults in a story. Faults that do the same to several nodes at the same time count as one. */
-export function countFaults(run: Pick<CellRun, 'faults' | 'nodes'>): number {
+export function countFaults(run: Pick<RunResult, 'faults' | 'nodes'>): number {
   return linesOf(run).length;
 }
 
-function linesOf({ faults, nodes }: Pick<CellRun, 'faults' | 'nodes'>): FaultLine[] {
+function linesOf({ faults, nodes }: Pick<RunResult, 'faults' | 'nodes'>): FaultLine[] {
   const name = (id: number) => nodes[id] ?? `node ${id}`;
   const told = faults.map(({ atMs, fault }) => {
     const kind = kindOf(fault);

@@ -1,4 +1,4 @@
-import { type CellRun, isFailure } from '../../execution/cell-run.ts';
+import { isFailure, type RunResult } from '../../execution/run-result.ts';
 import { UNOMITTABLE } from '../../harness/faults/injector.ts';
 import { delaysMessages } from '../../harness/holds.ts';
 import type { Hold } from '../../harness/nodes/hold.ts';
@@ -29,12 +29,12 @@ export interface ShrinkOptions {
   /** The failing run. */
   from: Candidate;
   /** Gives the verdict on a candidate. */
-  run(candidate: Candidate): Promise<CellRun>;
+  run(candidate: Candidate): Promise<RunResult>;
   /**
    * Runs code that is known to be correct. If that code fails in the same way, the candidate makes no sense: a test
    * that relies on its faults blames the servers when the faults are left out. Absent when there is no such code.
    */
-  runCorrect?: ((candidate: Candidate) => Promise<CellRun>) | undefined;
+  runCorrect?: ((candidate: Candidate) => Promise<RunResult>) | undefined;
   /** True: nothing else is changed, so that the result still has a replay token. */
   omitsOnlyFaults?: boolean;
   /** Limit of the number of runs. */
@@ -48,7 +48,7 @@ export interface ShrinkOptions {
 }
 
 export interface Shrunk extends Candidate {
-  run: CellRun;
+  run: RunResult;
   /** Number of runs and of events so far. */
   runs: number;
   events: number;
@@ -84,7 +84,7 @@ class Search {
   #runs = 1;
   #events: number;
 
-  constructor(options: ShrinkOptions, first: CellRun) {
+  constructor(options: ShrinkOptions, first: RunResult) {
     this.#options = options;
     this.#signature = signatureOfRun(first);
     this.#events = first.events;
@@ -124,7 +124,7 @@ class Search {
     return this.#try({ seed, variation: withoutAbsent({ ...variation, ...change }) });
   }
 
-  async #try(candidate: Candidate, isBetter = (run: CellRun): boolean => !this.#isLarger(run)): Promise<boolean> {
+  async #try(candidate: Candidate, isBetter = (run: RunResult): boolean => !this.#isLarger(run)): Promise<boolean> {
     const { run, runCorrect, onProgress } = this.#options;
     const result = await this.#count(run(this.#mayGoOn(candidate)));
     if (!this.#isSame(result) || !isBetter(result)) return false;
@@ -134,7 +134,7 @@ class Search {
     return true;
   }
 
-  #isSame(run: CellRun): boolean {
+  #isSame(run: RunResult): boolean {
     return signatureOfRun(run) === this.#signature;
   }
 
@@ -142,7 +142,7 @@ class Search {
    * Tells whether a run is larger than the best one. Leaving out an early fault may lead to more faults later, in a
    * test that tries again until it succeeds.
    */
-  #isLarger({ faults, virtualMs }: CellRun): boolean {
+  #isLarger({ faults, virtualMs }: RunResult): boolean {
     const { run } = this.best;
     return faults.length > run.faults.length || virtualMs > MOST_GROWTH * run.virtualMs;
   }
@@ -153,7 +153,7 @@ class Search {
     return candidate;
   }
 
-  async #count(running: Promise<CellRun>): Promise<CellRun> {
+  async #count(running: Promise<RunResult>): Promise<RunResult> {
     const run = await running;
     if (this.#options.signal?.aborted) throw new Enough();
     this.#runs++;
@@ -272,7 +272,7 @@ class Search {
 }
 
 /** An invariant holds whatever faults are left out, but a scenario's own check of the same property may rely on them. */
-function signatureOfRun({ status, failure }: CellRun): string | undefined {
+function signatureOfRun({ status, failure }: RunResult): string | undefined {
   return failure === null ? undefined : `${status} ${failure.isBeyondCourse === true} ${signatureOf(failure)}`;
 }
 

@@ -16,9 +16,9 @@ function App({ page }: { page: StudentPage }) {
 
 function Connected({ page }: { page: StudentPage }) {
   useKeys({ ...pageKeys(page), ...listKeys(page) });
-  const cell = page.cell.value;
-  const test = page.test(cell?.test);
-  page.server.useAnswer('focus', cell ?? null);
+  const plannedRun = page.plannedRun.value;
+  const test = page.test(plannedRun?.test);
+  page.server.useAnswer('focus', plannedRun ?? null);
   const failing = page.tests.filter(({ failure }) => failure !== undefined).length;
   const title = `${failing === 0 ? '' : `${failing} failing · `}${page.state.folder.name} · labs`;
   useEffect(() => {
@@ -27,10 +27,10 @@ function Connected({ page }: { page: StudentPage }) {
   return (
     <div class={`ui ${test === undefined ? '' : page.isWide.value ? 'is-open is-wide' : 'is-open'}`}>
       <Sidebar page={page} />
-      {cell === undefined || test === undefined ? (
+      {plannedRun === undefined || test === undefined ? (
         <Home page={page} />
       ) : (
-        <RunPane page={page} cell={cell} test={test} />
+        <RunPane page={page} plannedRun={plannedRun} test={test} />
       )}
       {page.isHelping.value ? <Help page={page} /> : null}
     </div>

@@ -2,10 +2,10 @@ import { join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { LabsError } from '../../base/errors.ts';
 import { LabCode } from '../../class/executors/lab-code.ts';
-import { cellOfSpec } from '../../class/record/grade-spec.ts';
+import { plannedRunOfSpec } from '../../class/record/grade-spec.ts';
 import type { Unit } from '../../class/record/units.ts';
-import { CellRunner } from '../../execution/cell-runner.ts';
 import { requireIsolation } from '../../execution/isolation.ts';
+import { TestRunner } from '../../execution/test-runner.ts';
 import { tokenOf } from '../../execution/token.ts';
 import { renderRunPage } from '../../pages/render-run-page.ts';
 import { shownFailure } from '../../testkit/lab-test/test-run.ts';
@@ -38,26 +38,26 @@ export async function sandboxedRun(
   if ((graded?.bytes ?? 0) > BYTES_MAX)
     throw new LabsError('nothing-to-show', 'the messages of this run are too large to draw');
   const isolation = requireIsolation({ limits, isStrict: spec.host === 'process-per-node', allowWeaker });
-  const cell = cellOfSpec(spec, unit);
-  const { id, title, entry } = cell.test;
+  const plannedRun = plannedRunOfSpec(spec, unit);
+  const { id, title, entry } = plannedRun.test;
   const submission = await new LabCode(join(folder.codeFolder, unit.submissionDigest), entry, spec).load(
     isolation.sandbox,
     true,
   );
   signal.throwIfAborted();
-  const runner = new CellRunner({ submission, limits, consoleFd: undefined, isolation });
+  const runner = new TestRunner({ submission, limits, consoleFd: undefined, isolation });
   signal.addEventListener('abort', () => runner.close());
   const {
     run,
     observations: { record },
-  } = await runner.judge(cell, 'steps').finally(() => runner.close());
+  } = await runner.judge(plannedRun, 'steps').finally(() => runner.close());
   if (record === undefined)
     throw new LabsError(
       'nothing-to-show',
       'this run cannot be shown: the process that ran the submission ended before sending its trace',
     );
   // A student may look at this screen in office hours.
-  const token = unit.isHeldOut ? id : tokenOf(cell);
+  const token = unit.isHeldOut ? id : tokenOf(plannedRun);
   const render = () =>
     renderRunPage({
       token,

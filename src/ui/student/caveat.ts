@@ -1,4 +1,4 @@
-import type { CellRun } from '../../execution/cell-run.ts';
+import type { RunResult } from '../../execution/run-result.ts';
 import type { Variation } from '../../harness/variation.ts';
 
 /** A warning about the answer to a "what if". */
@@ -15,9 +15,9 @@ export interface Caveat {
  * @param runReference runs the same variation with correct code; it gives undefined where there is none.
  */
 export async function caveatOf(
-  run: CellRun,
+  run: RunResult,
   { servers }: Variation,
-  runReference: () => Promise<CellRun | undefined>,
+  runReference: () => Promise<RunResult | undefined>,
 ): Promise<Caveat | undefined> {
   const nothing = (reason: string): Caveat => ({
     text: `${reason} This run says nothing about your code.`,

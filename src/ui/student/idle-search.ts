@@ -3,7 +3,15 @@ import { RunHistory } from '../../execution/run-history.ts';
 import { KnownCauses } from '../../execution/search/known-causes.ts';
 import { Search } from '../../execution/search/search.ts';
 import { isSearch } from '../../testkit/lab-test/lab-test.ts';
-import { cellOf, hasFailed, hasReachedLimit, isCurrent, type ResultGrid, type Row, type Slot } from './result-grid.ts';
+import {
+  hasFailed,
+  hasReachedLimit,
+  isCurrent,
+  plannedRunOf,
+  type ResultGrid,
+  type Row,
+  type Slot,
+} from './result-grid.ts';
 
 /** The page stays open all day, so the search of a part rests after so many runs of the same code. */
 const RUNS_MAX = 1_000;
@@ -23,7 +31,7 @@ export function nextSearchSlot(grid: ResultGrid, isGo: boolean): Slot | undefine
   const search = searchOf(row, isGo);
   // One run goes on at a time. The last one has no result if it was stopped, or had a square already.
   if (search.noted < search.begun) search.runs.note(search.noted++, undefined);
-  const { seed, variation } = known(search.runs.cellAt(search.begun++), 'run of a search without open results');
+  const { seed, variation } = known(search.runs.runAt(search.begun++), 'run of a search without open results');
   if (row.slots.some((slot) => slot.seed === seed)) return nextSearchSlot(grid, isGo);
   const seeksRaces = variation !== undefined && row.slots[0]?.seeksRaces === true;
   return { row, seed, isExtra: true, ...(variation && { variation, seeksRaces }) };
@@ -38,10 +46,10 @@ export function noteSearched(slot: Slot, grid: ResultGrid, folder: string): void
   if (run.uncounted === undefined) search.counted++;
   const causes = new KnownCauses();
   for (const other of grid.rows.flatMap(({ part, slots }) => (part === row.part ? slots.filter(isCurrent) : []))) {
-    if (other.run !== undefined) causes.add(cellOf(other), other.run);
+    if (other.run !== undefined) causes.add(plannedRunOf(other), other.run);
   }
-  const isFind = causes.add(cellOf(slot), run);
-  if (isFind) new RunHistory(folder).remember(cellOf(slot));
+  const isFind = causes.add(plannedRunOf(slot), run);
+  if (isFind) new RunHistory(folder).remember(plannedRunOf(slot));
   const keys = new Set(row.slots.flatMap((each) => each.run?.findings?.map(({ key }) => key) ?? []));
   if (isFind || run.findings?.some(({ key }) => !keys.has(key))) row.slots.push(slot);
 }

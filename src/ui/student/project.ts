@@ -1,5 +1,5 @@
 import type { LoadedConfig } from '../../config/load-config.ts';
-import type { Cell } from '../../execution/plan.ts';
+import type { PlannedRun } from '../../execution/plan.ts';
 import type { ReplayContext } from '../../execution/replay-line.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
@@ -12,7 +12,7 @@ export interface Project {
   folder: string;
   language: string;
   /** All runs that the page lists. */
-  cells: readonly Cell[];
+  plannedRuns: readonly PlannedRun[];
   /** The parts that the student has named; undefined: all parts run, each as soon as it has a chance to pass. */
   parts: readonly string[] | undefined;
   jobs: number;

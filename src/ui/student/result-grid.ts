@@ -1,11 +1,11 @@
 import { known } from '../../base/assert.ts';
-import type { CellRun } from '../../execution/cell-run.ts';
-import type { Cell } from '../../execution/plan.ts';
-import { LIMITS } from '../../execution/run-cells.ts';
+import type { PlannedRun } from '../../execution/plan.ts';
+import { LIMITS } from '../../execution/run-plan.ts';
+import type { RunResult } from '../../execution/run-result.ts';
 import type { Search } from '../../execution/search/search.ts';
 import type { Variation } from '../../harness/variation.ts';
 import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
-import type { CellName, Problem } from '../../pages/student-data.ts';
+import type { Problem, RunName } from '../../pages/student-data.ts';
 import { VERDICTS } from '../../report/points.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { isSearch, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
@@ -49,7 +49,7 @@ export interface Slot {
   /** Was the seed added on the page, or are goroutines held in its run? Then it counts for no points. */
   isExtra: boolean;
   /** The last run, and the code that it ran. It stays until there is a newer one, so that a save does not clear the score. */
-  run?: CellRun;
+  run?: RunResult;
   code?: string;
 }
 
@@ -63,19 +63,19 @@ export class ResultGrid {
   labs: readonly Lab[];
   readonly watched: Set<string>;
   /** The run in view. */
-  focus: CellName | null = null;
+  focus: RunName | null = null;
   /** Parts that the student has asked for. They wait for no other part. */
   readonly #chosen: Set<string>;
-  readonly #verdicts = new LruCache<CellRun>(VERDICTS_MAX);
+  readonly #verdicts = new LruCache<RunResult>(VERDICTS_MAX);
 
-  constructor(cells: readonly Cell[], chosen: readonly string[] | undefined) {
-    this.labs = [...new Set(cells.map(({ test }) => test.entry))].map((entry) => ({ entry, isStale: true }));
+  constructor(plannedRuns: readonly PlannedRun[], chosen: readonly string[] | undefined) {
+    this.labs = [...new Set(plannedRuns.map(({ test }) => test.entry))].map((entry) => ({ entry, isStale: true }));
     const rows = new Map<LabTest, Row>();
-    for (const { test, ...cell } of cells) {
+    for (const { test, ...plannedRun } of plannedRuns) {
       const row = rows.get(test) ?? { test, part: partOf(test.id), lab: this.#labOf(test), slots: [] };
       // The other seeds of a search wait until nothing else is due.
       if (!isSearch(test) || row.slots.length === 0)
-        row.slots.push({ row, ...cell, isExtra: cell.variation !== undefined });
+        row.slots.push({ row, ...plannedRun, isExtra: plannedRun.variation !== undefined });
       rows.set(test, row);
     }
     this.rows = [...rows.values()];
@@ -114,7 +114,7 @@ export class ResultGrid {
     return restored;
   }
 
-  note(slot: Slot, build: LabBuild, run: CellRun): void {
+  note(slot: Slot, build: LabBuild, run: RunResult): void {
     slot.run = this.#verdicts.set(keyOf(slot, build), { ...run, losses: [], holds: [], faults: [], nodes: [] });
     slot.code = build.code;
   }
@@ -189,8 +189,8 @@ export function hasReachedLimit({ slots }: Row): boolean {
   return slots.some((slot) => slot.run !== undefined && isCurrent(slot) && LIMITS.includes(slot.run.status));
 }
 
-/** The cell that a slot runs. */
-export function cellOf({ row: { test }, seed, variation, seeksRaces }: Slot): Cell {
+/** The planned run that a slot runs. */
+export function plannedRunOf({ row: { test }, seed, variation, seeksRaces }: Slot): PlannedRun {
   return { test, seed, ...(variation && { variation }), ...(seeksRaces && { seeksRaces }) };
 }
 

@@ -1,8 +1,8 @@
-import type { CellRun } from '../../execution/cell-run.ts';
-import type { CellRunnerOptions } from '../../execution/cell-runner.ts';
+import type { RunResult } from '../../execution/run-result.ts';
+import type { TestRunnerOptions } from '../../execution/test-runner.ts';
 import { addCauses } from '../../failures/explain/add-causes.ts';
 import type { LabBuild } from './lab-build.ts';
-import { cellOf, isCurrent, type ResultGrid, type Slot } from './result-grid.ts';
+import { isCurrent, plannedRunOf, type ResultGrid, type Slot } from './result-grid.ts';
 
 /** The slots of one lab whose failures or findings are about today's code, and have not been traced to their causes. */
 export function untraced(grid: ResultGrid): Slot[] {
@@ -18,9 +18,11 @@ export async function seekCauses(
   grid: ResultGrid,
   slots: readonly Slot[],
   build: LabBuild,
-  limits: CellRunnerOptions['limits'],
+  limits: TestRunnerOptions['limits'],
 ): Promise<void> {
-  const results = slots.flatMap((slot) => (slot.run === undefined ? [] : { cell: cellOf(slot), run: slot.run }));
+  const results = slots.flatMap((slot) =>
+    slot.run === undefined ? [] : { plannedRun: plannedRunOf(slot), run: slot.run },
+  );
   const traced = await addCauses(
     results,
     { submission: build.submission, limits, consoleFd: undefined },
@@ -33,11 +35,11 @@ export async function seekCauses(
   }
 }
 
-function lacksCause({ failure, findings = [] }: CellRun): boolean {
+function lacksCause({ failure, findings = [] }: RunResult): boolean {
   return [failure ?? [], findings].flat().some(({ rootCause }) => rootCause === undefined);
 }
 
-function withRootCauses(run: CellRun): CellRun {
+function withRootCauses(run: RunResult): RunResult {
   const { failure, findings } = run;
   const unknown = { keys: [], lines: [] };
   return {

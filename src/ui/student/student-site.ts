@@ -15,8 +15,8 @@ import { watchFolder } from './watch-folder.ts';
 
 const MORE_SEEDS = 100;
 
-const CELL = z.strictObject({ test: z.string(), seed: z.int().min(0).max(MAX_SEED) });
-const RUN = CELL.extend({ variation: variation.optional(), code: z.enum(['reference', 'earlier']).optional() });
+const RUN_NAME = z.strictObject({ test: z.string(), seed: z.int().min(0).max(MAX_SEED) });
+const RUN = RUN_NAME.extend({ variation: variation.optional(), code: z.enum(['reference', 'earlier']).optional() });
 
 /** The page for people who write code. @param open reads the config, at the start and whenever it has been saved. */
 export function studentSite(open: () => Project): Site {
@@ -51,7 +51,7 @@ export function studentSite(open: () => Project): Site {
     title: `${nameOf(folder)} · labs`,
     subject: folder,
     actions: {
-      focus: steering(CELL.nullable(), (cell) => (tester.grid.focus = cell)),
+      focus: steering(RUN_NAME.nullable(), (plannedRun) => (tester.grid.focus = plannedRun)),
       watch: steering(z.strictObject({ part: z.string(), isOn: z.boolean() }), ({ part, isOn }) =>
         tester.grid.watch(part, isOn),
       ),

@@ -1,5 +1,5 @@
 import { basename, resolve } from 'node:path';
-import { EMPTY_RUN } from '../../execution/cell-run.ts';
+import { EMPTY_RUN } from '../../execution/run-result.ts';
 import { hasExtraTests } from '../../labs/courses/suite.ts';
 import type { CauseView, Status } from '../../pages/student-data.ts';
 import { causeRows, reachOf } from '../../report/cause-text.ts';
@@ -9,7 +9,7 @@ import { gradedPart } from '../../report/points.ts';
 import { verdictsText } from '../../report/verdicts.ts';
 import { editorLink } from './problem.ts';
 import type { Project } from './project.ts';
-import { cellOf, type Row } from './result-grid.ts';
+import { plannedRunOf, type Row } from './result-grid.ts';
 
 /** The two verdicts and the causes of some tests, as `labs test` would report them. */
 export function studentVerdicts(rows: readonly Row[], project: Project): Pick<Status, 'verdicts' | 'causes' | 'next'> {
@@ -20,7 +20,7 @@ export function studentVerdicts(rows: readonly Row[], project: Project): Pick<St
       slots
         .filter(({ run, isExtra }) => run !== undefined || !isExtra)
         .map((slot) => ({
-          cell: cellOf(slot),
+          plannedRun: plannedRunOf(slot),
           run: slot.run ?? { ...EMPTY_RUN, status: 'skipped' as const, failure: null },
         })),
     );
@@ -38,7 +38,7 @@ export function studentVerdicts(rows: readonly Row[], project: Project): Pick<St
   return {
     verdicts: document.summary.verdicts && verdictsText(document.summary.verdicts, '\n'),
     causes,
-    next: causes.find(({ label }) => label === 'error')?.cell,
+    next: causes.find(({ label }) => label === 'error')?.plannedRun,
   };
 }
 
@@ -54,6 +54,6 @@ function viewOf(cause: Cause, editor: string): CauseView {
     })),
     rows: causeRows(cause),
     reach: reachOf(cause),
-    cell: { test: cause.run.id, seed: cause.run.seed },
+    plannedRun: { test: cause.run.id, seed: cause.run.seed },
   };
 }

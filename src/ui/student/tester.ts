@@ -3,14 +3,14 @@ import { relative, sep } from 'node:path';
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
-import { CellRunner, type CellRunnerOptions } from '../../execution/cell-runner.ts';
 import { IdleWorkers } from '../../execution/idle-workers.ts';
+import { TestRunner, type TestRunnerOptions } from '../../execution/test-runner.ts';
 import type { Change } from '../../pages/student-data.ts';
 import { nextSearchSlot, noteSearched } from './idle-search.ts';
 import { type LabBuild, labBuild } from './lab-build.ts';
 import { problemOf } from './problem.ts';
 import type { Project } from './project.ts';
-import { cellOf, type Lab, ResultGrid, type Row, type Slot } from './result-grid.ts';
+import { type Lab, plannedRunOf, ResultGrid, type Row, type Slot } from './result-grid.ts';
 import { seekCauses, untraced } from './seek-causes.ts';
 
 /** Time for which somebody waits until a run of the board ends by itself. Then that run is stopped, and repeated later. */
@@ -44,7 +44,7 @@ export class Tester extends EventEmitter {
     super();
     this.setMaxListeners(0);
     this.project = project;
-    this.grid = new ResultGrid(project.cells, project.parts);
+    this.grid = new ResultGrid(project.plannedRuns, project.parts);
     // A search takes turns with the student's code and the reference.
     this.workers = new Workers(project.config.limits, Math.max(2, project.jobs));
   }
@@ -192,7 +192,7 @@ export class Tester extends EventEmitter {
     const stop = new AbortController();
     this.running.set(slot, stop);
     try {
-      const { run } = await this.workers.use(build, stop.signal, (runner) => runner.grade(cellOf(slot)));
+      const { run } = await this.workers.use(build, stop.signal, (runner) => runner.grade(plannedRunOf(slot)));
       this.grid.note(slot, build, run);
       noteSearched(slot, this.grid, this.project.folder);
     } catch (error) {
@@ -208,11 +208,11 @@ export class Tester extends EventEmitter {
  * it is loaded, and the reason of an aborted signal.
  */
 class Workers {
-  readonly #limits: CellRunnerOptions['limits'];
+  readonly #limits: TestRunnerOptions['limits'];
   readonly #workers: IdleWorkers;
 
   /** @param size number of idle processes that are kept. */
-  constructor(limits: CellRunnerOptions['limits'], size: number) {
+  constructor(limits: TestRunnerOptions['limits'], size: number) {
     this.#limits = limits;
     this.#workers = new IdleWorkers(size);
   }
@@ -225,10 +225,10 @@ class Workers {
   async use<Result>(
     { submission }: LabBuild,
     signal: AbortSignal,
-    task: (runner: CellRunner) => Promise<Result>,
+    task: (runner: TestRunner) => Promise<Result>,
   ): Promise<Result> {
     signal.throwIfAborted();
-    const runner = new CellRunner({ submission, limits: this.#limits, consoleFd: undefined, workers: this.#workers });
+    const runner = new TestRunner({ submission, limits: this.#limits, consoleFd: undefined, workers: this.#workers });
     const stop = () => runner.close();
     signal.addEventListener('abort', stop);
     try {

@@ -4,7 +4,7 @@ import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { loadCode, openWorkspace } from '../../../src/cli/code-options.ts';
 import { findRun } from '../../../src/cli/find-run.ts';
-import { CellRunner } from '../../../src/execution/cell-runner.ts';
+import { TestRunner } from '../../../src/execution/test-runner.ts';
 import { explainRun } from '../../../src/failures/explain/explain-run.ts';
 import { type SourcePatch, writePatched } from '../../../src/submission/source-patch.ts';
 import { shownFailure } from '../../../src/testkit/lab-test/test-run.ts';
@@ -64,15 +64,17 @@ export async function explanationIn(folder: string, { solution, test }: BuggySol
   const isOld = solution === 'go' || (solution === 'typescript' && !/^(kvraft1|shardkv1|rsm|kvsrv)\//.test(test));
   const options = { submission: folder, course: test.startsWith('kvappend') ? '2024' : isOld ? '2022' : '2026' };
   const workspace = openWorkspace(options);
-  const cells = Array.from({ length: SEEDS }, (_, seed) => findRun(workspace.config.course, `${test}@${seed + 1}v4`));
-  const submission = await loadCode(cells, { ...options, looks: true }, workspace);
-  const runner = new CellRunner({ submission, limits: workspace.config.limits, consoleFd: undefined });
+  const plannedRuns = Array.from({ length: SEEDS }, (_, seed) =>
+    findRun(workspace.config.course, `${test}@${seed + 1}v4`),
+  );
+  const submission = await loadCode(plannedRuns, { ...options, looks: true }, workspace);
+  const runner = new TestRunner({ submission, limits: workspace.config.limits, consoleFd: undefined });
   try {
-    for (const cell of cells) {
-      const { run, observations } = await runner.judge(cell, 'steps');
+    for (const plannedRun of plannedRuns) {
+      const { run, observations } = await runner.judge(plannedRun, 'steps');
       const failure = shownFailure(run);
       if (failure === null) continue;
-      const sources = { submission, map: submission.sourceMap(cell.test.entry.name) };
+      const sources = { submission, map: submission.sourceMap(plannedRun.test.entry.name) };
       const full = observations.record?.code && explainRun(observations.record, failure, sources);
       return full && { ...full, failure };
     }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { CellRunner } from '../../../src/execution/cell-runner.ts';
 import { findIsolation } from '../../../src/execution/isolation.ts';
+import { TestRunner } from '../../../src/execution/test-runner.ts';
 import { parseToken } from '../../../src/execution/token.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
@@ -12,10 +12,10 @@ const TOKENS = ['1/wc@1', '2C/persist-1@1', '3B/snapshot-rpc@1'];
 
 /** The runs that somebody looks at have their nodes in a sandbox, so what they note crosses its pipes. */
 async function expectSameRuns(folder: string, roots: readonly string[][]): Promise<void> {
-  const cells = TOKENS.map((token) => parseToken(findCourse('2022'), token));
-  const entries = cells.map(({ test: { entry } }) => entry);
+  const plannedRuns = TOKENS.map((token) => parseToken(findCourse('2022'), token));
+  const entries = plannedRuns.map(({ test: { entry } }) => entry);
   const runnerOf = async (looks: boolean) =>
-    new CellRunner({
+    new TestRunner({
       submission: await findSubmission(packagePath('reference', folder)).load(entries, { isInstrumented: looks }),
       limits,
       consoleFd: undefined,
@@ -23,9 +23,9 @@ async function expectSameRuns(folder: string, roots: readonly string[][]): Promi
     });
   const [plain, looking] = [await runnerOf(false), await runnerOf(true)];
   try {
-    for (const [position, cell] of cells.entries()) {
-      const { run, observations } = await looking.run(cell, 'steps');
-      expect([run.status, run.digest]).toEqual(['passed', (await plain.run(cell)).run.digest]);
+    for (const [position, plannedRun] of plannedRuns.entries()) {
+      const { run, observations } = await looking.run(plannedRun, 'steps');
+      expect([run.status, run.digest]).toEqual(['passed', (await plain.run(plannedRun)).run.digest]);
       const names = observations.record?.steps.flatMap(({ changes = [] }) =>
         changes.map(([[root = '']]) => root.slice(1)),
       );

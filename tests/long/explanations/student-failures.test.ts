@@ -3,7 +3,7 @@ import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../../src/base/assert.ts';
 import { openWorkspace } from '../../../src/cli/code-options.ts';
 import { planFor } from '../../../src/cli/run-tests/run-tests.ts';
-import { runCells } from '../../../src/execution/run-cells.ts';
+import { runPlan } from '../../../src/execution/run-plan.ts';
 import { addCauses } from '../../../src/failures/explain/add-causes.ts';
 import { Explanation } from '../../../src/failures/explain/explanation.ts';
 import { hintFromExplanation } from '../../../src/failures/explain/hint-from-explanation.ts';
@@ -111,12 +111,12 @@ test('a follower that always truncates fails the search of 3B, also if entries t
     ),
   ];
   const workspace = openWorkspace({ course: '2026' });
-  const cells = planFor(['3B'], { reporter: 'json' }, workspace).filter(
+  const plannedRuns = planFor(['3B'], { reporter: 'json' }, workspace).filter(
     ({ test }) => isSearch(test) || test.name === 'raft/log/basic-agree',
   );
-  const submission = await workspace.submission.load([cells[0].test.entry], { patches });
+  const submission = await workspace.submission.load([plannedRuns[0].test.entry], { patches });
   const code = { submission, limits: workspace.config.limits, consoleFd: undefined };
-  const results = await runCells({ ...code, cells, jobs: 1, bail: true, judges: true });
+  const results = await runPlan({ ...code, plannedRuns, jobs: 1, bail: true, judges: true });
   const found = (await addCauses(results, code)).find(({ isFind }) => isFind)?.run;
   expect(found?.failure?.kind).toBe('safety');
   expect(found?.rules?.broken?.rule).toBe('truncate-on-conflict');

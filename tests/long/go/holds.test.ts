@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
-import { CellRunner } from '../../../src/execution/cell-runner.ts';
+import { TestRunner } from '../../../src/execution/test-runner.ts';
 import { parseToken } from '../../../src/execution/token.ts';
 import { raftStepsOf } from '../../../src/failures/record/raft-steps.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
@@ -66,14 +66,17 @@ describe.skipIf(!hasGo())('holds of goroutines', () => {
       expect(codeAt(cwd, replayed?.failure?.actual ?? '')).toContain('// the gap');
 
       // The holds that were drawn give the same run as a list.
-      const cell = parseToken(findCourse('2022'), token);
-      const submission = await findSubmission(cwd).load([cell.test.entry]);
+      const plannedRun = parseToken(findCourse('2022'), token);
+      const submission = await findSubmission(cwd).load([plannedRun.test.entry]);
       const limits = { memoryMb: 1_024, stepCpuMs: 60_000, cpuS: 600 };
-      const runner = new CellRunner({ submission, limits, consoleFd: undefined });
+      const runner = new TestRunner({ submission, limits, consoleFd: undefined });
       try {
-        const { run: drawn } = await runner.run(cell);
+        const { run: drawn } = await runner.run(plannedRun);
         const list = drawn.holds?.map(({ hold }) => hold) ?? [];
-        const listed = await runner.run({ ...cell, variation: { ...cell.variation, holds: list } }, 'events');
+        const listed = await runner.run(
+          { ...plannedRun, variation: { ...plannedRun.variation, holds: list } },
+          'events',
+        );
         expect([drawn.digest, listed.run.digest]).toEqual([failed.digest, failed.digest]);
 
         // The rules of Raft read a record with the same caution as a run: a held goroutine may go on at any reply.

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
 import { openWorkspace } from '../../../src/cli/code-options.ts';
 import { planFor } from '../../../src/cli/run-tests/run-tests.ts';
-import { CellRunner } from '../../../src/execution/cell-runner.ts';
+import { TestRunner } from '../../../src/execution/test-runner.ts';
 import { tokenOf } from '../../../src/execution/token.ts';
 import { partOf } from '../../../src/testkit/lab-test/lab-test.ts';
 import type { RunFailure } from '../../../src/testkit/lab-test/test-run.ts';
@@ -146,16 +146,19 @@ async function firstFailure(
   const workspace = openWorkspace({ submission: src, course: '2026' });
   const planned = planFor([partOf(token)], { reporter: 'json', ...options }, workspace);
   const first = known(
-    planned.find((cell) => tokenOf(cell) === token),
+    planned.find((plannedRun) => tokenOf(plannedRun) === token),
     `${token} in the plan`,
   );
   const { entry } = first.test;
-  const cells = [first, ...planned.filter((cell) => cell !== first && cell.test.entry === entry)];
+  const plannedRuns = [
+    first,
+    ...planned.filter((plannedRun) => plannedRun !== first && plannedRun.test.entry === entry),
+  ];
   const submission = await workspace.submission.load([entry], { isInstrumented: isRace });
-  const runner = new CellRunner({ submission, limits: workspace.config.limits, consoleFd: undefined });
+  const runner = new TestRunner({ submission, limits: workspace.config.limits, consoleFd: undefined });
   try {
-    for (const cell of cells) {
-      const { run } = await runner.grade({ ...cell, seeksRaces: isRace });
+    for (const plannedRun of plannedRuns) {
+      const { run } = await runner.grade({ ...plannedRun, seeksRaces: isRace });
       const found = run.failure ?? run.findings?.find(({ race }) => race !== undefined);
       if (found !== undefined) return worded(found);
     }

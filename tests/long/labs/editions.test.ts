@@ -29,9 +29,9 @@ const CHANGED = [
 ];
 
 test.each(CHANGED)('a token of %s without an edition plays the run of 0.3.0', async (name, digest) => {
-  const cell = parseToken(course, `${name}@1`);
-  const digestWith = async (variation) => (await runReference(cell.test, [], variation, 1, released)).digest;
-  expect((await digestWith(cell.variation)).slice(0, 12)).toBe(digest);
+  const plannedRun = parseToken(course, `${name}@1`);
+  const digestWith = async (variation) => (await runReference(plannedRun.test, [], variation, 1, released)).digest;
+  expect((await digestWith(plannedRun.variation)).slice(0, 12)).toBe(digest);
   expect((await digestWith({})).slice(0, 12)).not.toBe(digest);
 });
 
@@ -99,8 +99,10 @@ const PORTS_UNTIL_2024 = [
 test.each(sampled(PORTS_UNTIL_2024, everyNth(6)))(
   'a token of %s without an edition keeps its run',
   async (name, digest) => {
-    const cell = parseToken(findCourse('2024'), `${name}@1`);
-    expect((await runReference(cell.test, [], cell.variation, 1, released)).digest.slice(0, 12)).toBe(digest);
+    const plannedRun = parseToken(findCourse('2024'), `${name}@1`);
+    expect((await runReference(plannedRun.test, [], plannedRun.variation, 1, released)).digest.slice(0, 12)).toBe(
+      digest,
+    );
   },
 );
 
@@ -183,8 +185,10 @@ const PORTS_SINCE_2025 = [
 test.each(sampled(PORTS_SINCE_2025, everyNth(8)))(
   'a token of %s without an edition keeps its scenario',
   async (name, digest) => {
-    const cell = parseToken(course, `${name}@1`);
-    expect((await runReference(cell.test, [], cell.variation, 1, released)).digest.slice(0, 12)).toBe(digest);
+    const plannedRun = parseToken(course, `${name}@1`);
+    expect((await runReference(plannedRun.test, [], plannedRun.variation, 1, released)).digest.slice(0, 12)).toBe(
+      digest,
+    );
   },
 );
 

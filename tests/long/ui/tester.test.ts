@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { openProject } from '../../../src/cli/ui/open-project.ts';
-import { EMPTY_RUN } from '../../../src/execution/cell-run.ts';
+import { EMPTY_RUN } from '../../../src/execution/run-result.ts';
 import { unbuiltRun } from '../../../src/execution/submission-fault.ts';
 import type { Status } from '../../../src/pages/student-data.ts';
 import { caveatOf } from '../../../src/ui/student/caveat.ts';
@@ -95,7 +95,7 @@ describe('after a save', () => {
 });
 
 test('a part waits until a test of the parts below it passes, unless the student switches it on', () => {
-  const grid = new ResultGrid(openProject([], OPTIONS).cells, undefined);
+  const grid = new ResultGrid(openProject([], OPTIONS).plannedRuns, undefined);
   const active = () => [...new Set(grid.activeRows().map(({ part }) => part))];
   expect(active()).toEqual(['1', '2A']);
   grid.find('2A/re-election')!.slots[0]!.run = PASSED;
@@ -105,7 +105,7 @@ test('a part waits until a test of the parts below it passes, unless the student
 });
 
 test('a part that is not begun stays off until the student switches it on', () => {
-  const grid = new ResultGrid(openProject([], OPTIONS).cells, undefined);
+  const grid = new ResultGrid(openProject([], OPTIONS).plannedRuns, undefined);
   const row = grid.find('2A/re-election')!;
   row.slots[0]!.run = PASSED;
   row.lab.notBegun = new Set(['2B']);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { expandParts } from '../../../src/config/names.ts';
-import { planCells } from '../../../src/execution/plan.ts';
+import { planRuns } from '../../../src/execution/plan.ts';
 import { MAX_SEED, parseToken, tokenOf } from '../../../src/execution/token.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 
@@ -9,8 +9,8 @@ const course = findCourse('2022');
 describe('a plan', () => {
   it('runs each test with its seeds in order, from the first one', () => {
     const request = { course, pattern: undefined, seed: 7, seeds: 3 };
-    const cells = planCells({ ...request, parts: ['2A/re-election', '2A/initial-election'] });
-    expect(cells.map(({ test, seed }) => `${test.id}@${seed}`)).toEqual([
+    const plannedRuns = planRuns({ ...request, parts: ['2A/re-election', '2A/initial-election'] });
+    expect(plannedRuns.map(({ test, seed }) => `${test.id}@${seed}`)).toEqual([
       ...[7, 8, 9].map((seed) => `2A/re-election@${seed}`),
       ...[7, 8, 9].map((seed) => `2A/initial-election@${seed}`),
     ]);

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { EMPTY_RUN } from '../../../src/execution/cell-run.ts';
-import { planCells } from '../../../src/execution/plan.ts';
-import { withEffort } from '../../../src/execution/run-cells.ts';
+import { planRuns } from '../../../src/execution/plan.ts';
 import { RunHistory } from '../../../src/execution/run-history.ts';
+import { withEffort } from '../../../src/execution/run-plan.ts';
+import { EMPTY_RUN } from '../../../src/execution/run-result.ts';
 import { KnownCauses } from '../../../src/execution/search/known-causes.ts';
 import { Search } from '../../../src/execution/search/search.ts';
-import { withSearchCells } from '../../../src/execution/search/search-cells.ts';
+import { withSearchRuns } from '../../../src/execution/search/search-runs.ts';
 import { parseToken, tokenOf } from '../../../src/execution/token.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 import { aimOf } from '../../../src/testkit/search/counterexamples/aim-of.ts';
@@ -23,7 +23,7 @@ const failed = (property, rules) => ({ ...passed(rules), status: 'failed', failu
 function aimsOf(run, length: number) {
   const search = new Search({ scenarios: [scenario], seed: 1000, holds: false });
   const seeds = Array.from({ length }, (_, place) => {
-    const { seed } = search.cellAt(place);
+    const { seed } = search.runAt(place);
     search.note(place, run);
     return seed;
   });
@@ -50,9 +50,9 @@ test('a rule that was broken without harm gets twelve runs, and one that has don
 
 test('a search waits for results, but not for those of its last few runs', () => {
   const search = new Search({ scenarios: [scenario], seed: 1, holds: false });
-  expect([3, 4].map((place) => search.cellAt(place) !== undefined)).toEqual([true, false]);
+  expect([3, 4].map((place) => search.runAt(place) !== undefined)).toEqual([true, false]);
   search.note(0, undefined);
-  expect(search.cellAt(4)).toBeDefined();
+  expect(search.runAt(4)).toBeDefined();
 });
 
 test('the broken rule tells causes apart, and the property only where there is none', () => {
@@ -78,13 +78,14 @@ test('a note says how hard all runs have tried', () => {
 
 test('a find is remembered for its folder, until it passes', () => {
   const folder = folderWith({});
-  const tests = planCells({ course, parts: ['3B'], pattern: undefined, seed: 1, seeds: 1 });
-  const cells = withSearchCells(tests, course, undefined, false);
+  const tests = planRuns({ course, parts: ['3B'], pattern: undefined, seed: 1, seeds: 1 });
+  const plannedRuns = withSearchRuns(tests, course, undefined, false);
   const find = parseToken(course, '3B/search@77v4~without.2-5');
-  const remembered = (where: string) => [...new RunHistory(where).remembered(cells, course).values()].map(tokenOf);
-  new RunHistory(folder).note([find], [{ cell: find, run: failed('a'), isFind: true }]);
+  const remembered = (where: string) =>
+    [...new RunHistory(where).remembered(plannedRuns, course).values()].map(tokenOf);
+  new RunHistory(folder).note([find], [{ plannedRun: find, run: failed('a'), isFind: true }]);
   expect(remembered(folder)).toEqual([tokenOf(find)]);
   expect(remembered(folderWith({}))).toEqual([]);
-  new RunHistory(folder).note([find], [{ cell: find, run: passed() }]);
+  new RunHistory(folder).note([find], [{ plannedRun: find, run: passed() }]);
   expect(remembered(folder)).toEqual([]);
 });

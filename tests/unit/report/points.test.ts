@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { CellRun } from '../../../src/execution/cell-run.ts';
+import type { RunResult } from '../../../src/execution/run-result.ts';
 import { earnedShare, isDecided, type ScoringRule, VERDICTS } from '../../../src/report/points.ts';
 import { checkProperty } from '../../property.ts';
 
-const STATUSES = Object.keys(VERDICTS) as CellRun['status'][];
+const STATUSES = Object.keys(VERDICTS) as RunResult['status'][];
 
 const statuses = fc.array(fc.constantFrom(...STATUSES), { minLength: 1, maxLength: 8 });
 const rule: fc.Arbitrary<ScoringRule> = fc.oneof(
@@ -15,7 +15,7 @@ const rule: fc.Arbitrary<ScoringRule> = fc.oneof(
 
 describe('a rule', () => {
   it('all: every run has to pass', () => {
-    const share = (...each: CellRun['status'][]) => earnedShare(each, { kind: 'all' });
+    const share = (...each: RunResult['status'][]) => earnedShare(each, { kind: 'all' });
     expect([share('passed', 'passed'), share('passed', 'failed')]).toEqual([1, 0]);
   });
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { EMPTY_RUN } from '../../../src/execution/cell-run.ts';
-import { judgeCell } from '../../../src/execution/judge-cell.ts';
+import { judgeRun } from '../../../src/execution/judge-run.ts';
+import { EMPTY_RUN } from '../../../src/execution/run-result.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { list } from '../../../src/report/formats/list.ts';
 import { runReference } from '../../scenario/services/run-scenario.ts';
@@ -21,7 +21,10 @@ test('the report counts the runs of a search that neither passed nor failed, by 
 
 test('a run of the search that uses up its events is no failure, and has that as its reason', async () => {
   const search = definedTest('raft/election/search');
-  const cell = { test: { ...search, limits: { ...search.limits, events: 20 } }, seed: 1 };
-  const ended = { ...EMPTY_RUN, ...(await runReference(cell.test)) };
-  expect(await judgeCell(cell, ended, async () => ended)).toMatchObject({ status: 'passed', uncounted: 'event-limit' });
+  const plannedRun = { test: { ...search, limits: { ...search.limits, events: 20 } }, seed: 1 };
+  const ended = { ...EMPTY_RUN, ...(await runReference(plannedRun.test)) };
+  expect(await judgeRun(plannedRun, ended, async () => ended)).toMatchObject({
+    status: 'passed',
+    uncounted: 'event-limit',
+  });
 });

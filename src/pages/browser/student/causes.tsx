@@ -4,15 +4,15 @@ import type { StudentPage } from './page.ts';
 
 /** The error to fix first, in full. */
 export function FirstCause({ page, cause }: { page: StudentPage; cause: CauseView }) {
-  const isOld = page.test(cause.cell.test)?.failure?.isOld;
+  const isOld = page.test(cause.plannedRun.test)?.failure?.isOld;
   return (
     <section class={`next ${isOld ? 'old' : ''}`} aria-label="Look at this next">
       <p>
-        Next: <code>{cause.cell.test}</code>
+        Next: <code>{cause.plannedRun.test}</code>
       </p>
       <h2>{capital(cause.sentence)}</h2>
       <Details cause={cause} />
-      <button type="button" onClick={() => page.open(cause.cell)}>
+      <button type="button" onClick={() => page.open(cause.plannedRun)}>
         See where it goes wrong <kbd>n</kbd>
       </button>
     </section>
@@ -25,13 +25,13 @@ export function Causes({ page, causes }: { page: StudentPage; causes: readonly C
   return (
     <section class="causes" aria-label="Further errors and warnings">
       {causes.map((cause) => (
-        <details key={`${cause.cell.test} ${cause.sentence} ${cause.lines[0]?.place}`}>
+        <details key={`${cause.plannedRun.test} ${cause.sentence} ${cause.lines[0]?.place}`}>
           <summary>
             <b class={`is-${cause.label}`}>{cause.label}</b> {capital(cause.sentence)}{' '}
             <small>{[cause.lines[0]?.place, cause.reach ?? 'costs no points'].filter(Boolean).join(' · ')}</small>
           </summary>
           <Details cause={cause} />
-          <button type="button" onClick={() => page.open(cause.cell)}>
+          <button type="button" onClick={() => page.open(cause.plannedRun)}>
             Open its run
           </button>
         </details>

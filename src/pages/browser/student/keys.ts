@@ -4,7 +4,7 @@ import { type StudentPage, toggle } from './page.ts';
 /** The keys that work everywhere, also inside a run. */
 export function pageKeys(page: StudentPage): Keys {
   const always = { n: () => page.openFailure(1), N: () => page.openFailure(-1), '?': () => toggle(page.isHelping) };
-  if (page.cell.value === undefined) return always;
+  if (page.plannedRun.value === undefined) return always;
   return {
     ...always,
     '[': () => page.openSeed(-1),
@@ -29,7 +29,7 @@ export function pageKeys(page: StudentPage): Keys {
 
 /** The keys that a run has its own use for. */
 export function listKeys(page: StudentPage): Keys {
-  if (page.isWide.value && page.cell.value !== undefined) return {};
+  if (page.isWide.value && page.plannedRun.value !== undefined) return {};
   return {
     ArrowDown: () => moveInList(1, 0),
     ArrowUp: () => moveInList(-1, 0),

@@ -1,6 +1,6 @@
 import { batch, signal } from '@preact/signals';
 import { known } from '../../../base/assert.ts';
-import type { CellName, RunRequest, StudentActions, StudentState, TestView } from '../../student-data.ts';
+import type { RunName, RunRequest, StudentActions, StudentState, TestView } from '../../student-data.ts';
 import { Server } from '../live/server.ts';
 
 /** A run that is open. The first tab is the run itself, and the others answer a "what if". */
@@ -13,7 +13,7 @@ export interface Tab {
 export class StudentPage {
   readonly server = new Server<StudentState, StudentActions>();
   /** The run in view, which the page's address names. */
-  readonly cell = signal<CellName | undefined>(undefined);
+  readonly plannedRun = signal<RunName | undefined>(undefined);
   readonly #asked = signal<readonly Tab[]>([]);
   readonly #shown = signal<RunRequest | undefined>(undefined);
   readonly #beside = signal<RunRequest | undefined>(undefined);
@@ -42,12 +42,12 @@ export class StudentPage {
   }
 
   get tabs(): Tab[] {
-    const cell = this.cell.value;
-    if (cell === undefined) return [];
-    const earlier: Tab[] = this.test(cell.test)?.hasEarlier
-      ? [{ label: 'before the change', request: { ...cell, code: 'earlier' } }]
+    const plannedRun = this.plannedRun.value;
+    if (plannedRun === undefined) return [];
+    const earlier: Tab[] = this.test(plannedRun.test)?.hasEarlier
+      ? [{ label: 'before the change', request: { ...plannedRun, code: 'earlier' } }]
       : [];
-    return [{ label: earlier.length > 0 ? 'now' : 'as it is', request: cell }, ...earlier, ...this.#asked.value];
+    return [{ label: earlier.length > 0 ? 'now' : 'as it is', request: plannedRun }, ...earlier, ...this.#asked.value];
   }
 
   get shown(): Tab {
@@ -66,17 +66,17 @@ export class StudentPage {
   }
 
   /** Opens a run, or goes back to the list of failures. The browser's back button undoes it. */
-  open(cell: CellName | undefined): void {
-    this.wantsFocus = !isSame(cell, this.cell.value);
+  open(plannedRun: RunName | undefined): void {
+    this.wantsFocus = !isSame(plannedRun, this.plannedRun.value);
     if (!this.wantsFocus) document.querySelector('iframe')?.focus();
-    else history.pushState(null, '', cell === undefined ? '#' : `#${cell.test}@${cell.seed}`);
+    else history.pushState(null, '', plannedRun === undefined ? '#' : `#${plannedRun.test}@${plannedRun.seed}`);
     this.#followAddress();
   }
 
   /** Opens the next test that fails, or the one before. */
   openFailure(by: 1 | -1): void {
     const tests = by === 1 ? this.tests : this.tests.toReversed();
-    const place = tests.findIndex(({ id }) => id === this.cell.value?.test);
+    const place = tests.findIndex(({ id }) => id === this.plannedRun.value?.test);
     const failing = [...tests.slice(place + 1), ...tests].flatMap(({ id, failure }) =>
       failure === undefined ? [] : { test: id, seed: failure.seed },
     );
@@ -85,8 +85,8 @@ export class StudentPage {
   }
 
   openSeed(by: 1 | -1): void {
-    const cell = this.cell.value;
-    if (cell !== undefined) this.open({ ...cell, seed: Math.max(0, cell.seed + by) });
+    const plannedRun = this.plannedRun.value;
+    if (plannedRun !== undefined) this.open({ ...plannedRun, seed: Math.max(0, plannedRun.seed + by) });
   }
 
   /** Shows a tab, and adds it if it is new. */
@@ -111,10 +111,10 @@ export class StudentPage {
 
   #followAddress(): void {
     const [, test, seed] = /^#(.+)@(\d+)$/.exec(location.hash) ?? [];
-    const cell = test === undefined ? undefined : { test, seed: Number(seed) };
-    if (isSame(cell, this.cell.value)) return;
+    const plannedRun = test === undefined ? undefined : { test, seed: Number(seed) };
+    if (isSame(plannedRun, this.plannedRun.value)) return;
     batch(() => {
-      this.cell.value = cell;
+      this.plannedRun.value = plannedRun;
       this.#asked.value = [];
     });
   }

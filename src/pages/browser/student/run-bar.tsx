@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type { CellName, RunView } from '../../student-data.ts';
+import type { RunName, RunView } from '../../student-data.ts';
 import { titleBeside } from '../run/format.ts';
 import { isSame, keyOf, type StudentPage, type Tab, toggle } from './page.ts';
 import { STATE_WORDS } from './test-row.tsx';
@@ -9,7 +9,7 @@ const COPIED_MS = 1_200;
 
 interface BarProps {
   page: StudentPage;
-  cell: CellName;
+  plannedRun: RunName;
   title: string;
   /** Undefined until the server has told it. */
   replay: string | undefined;
@@ -17,7 +17,7 @@ interface BarProps {
 }
 
 /** The name of the run in view, and what can be done with it. */
-export function RunBar({ page, cell: { test, seed }, title, replay, children }: BarProps) {
+export function RunBar({ page, plannedRun: { test, seed }, title, replay, children }: BarProps) {
   const hasHolds = page.test(test)?.seeds.find((each) => each.seed === seed)?.hasHolds;
   return (
     <div class="bar">

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import type { CellName, RunRequest, RunView, TestView } from '../../student-data.ts';
+import type { RunName, RunRequest, RunView, TestView } from '../../student-data.ts';
 import { RunFrame } from '../live/run-frame.tsx';
 import type { Asked } from '../live/server.ts';
 import { asSentences, capital } from '../run/format.ts';
@@ -12,7 +12,15 @@ import { isBusy, Linked, Problems } from './status.tsx';
 import { WhatIf } from './what-if.tsx';
 
 /** The run in view, and the one with which it is compared. Each save asks for both again. */
-export function RunPane({ page, cell, test: { build, title } }: { page: StudentPage; cell: CellName; test: TestView }) {
+export function RunPane({
+  page,
+  plannedRun,
+  test: { build, title },
+}: {
+  page: StudentPage;
+  plannedRun: RunName;
+  test: TestView;
+}) {
   const { server, shown, beside, counterpart } = page;
   const { status } = page.state;
   const other = beside ?? (counterpart?.request.code === 'earlier' ? counterpart : undefined);
@@ -23,7 +31,7 @@ export function RunPane({ page, cell, test: { build, title } }: { page: StudentP
   const isLost = own.answer?.state === 'failed' && !isBusy(status);
   const certainFrom = server.useAnswer('certainFrom', isLost ? shown.request : undefined, build).answer;
 
-  const views = useMemo<Record<string, RunView>>(() => ({}), [cell, build]);
+  const views = useMemo<Record<string, RunView>>(() => ({}), [plannedRun, build]);
   for (const { answer, last } of [own, theirs]) if (answer && last) views[keyOf(last.request)] = answer;
 
   const [ownRun, setOwnRun] = useDrawn(own.answer);
@@ -43,14 +51,14 @@ export function RunPane({ page, cell, test: { build, title } }: { page: StudentP
   const { caveat, failure } = own.answer ?? {};
   return (
     <main class="pane">
-      <RunBar page={page} cell={cell} title={title} replay={views[keyOf(cell)]?.replay}>
+      <RunBar page={page} plannedRun={plannedRun} title={title} replay={views[keyOf(plannedRun)]?.replay}>
         <Tabs page={page} views={{ ...views }} />
       </RunBar>
       {build === undefined ? <Problems problems={status.problems} /> : null}
       {build !== undefined && own.error !== undefined && isSame(own.last?.request, shown.request) ? (
         <p class="warning">{own.error}</p>
       ) : null}
-      <WhatIf key={keyOf(cell)} page={page} views={{ ...views }} build={build} />
+      <WhatIf key={keyOf(plannedRun)} page={page} views={{ ...views }} build={build} />
       <div aria-live="polite">
         {other && divergence !== undefined ? (
           <Difference divergence={divergence} tabs={[other, shown]} isCompared={beside !== undefined} />

@@ -104,9 +104,9 @@ function Part({ page, part, isListed, isSearched }: PartProps) {
   const { id, title, isWatched, waits } = part;
   const [choice, choose] = useState<boolean>();
   const tests = testsOf(page, part);
-  const cell = page.cell.value;
+  const plannedRun = page.plannedRun.value;
   const isAwake = isWatched && waits === undefined;
-  const isOpen = isSearched || (choice ?? (isAwake || part.tests.includes(cell?.test ?? '')));
+  const isOpen = isSearched || (choice ?? (isAwake || part.tests.includes(plannedRun?.test ?? '')));
   if (!tests.some(isListed)) return null;
   return (
     <section class={`part ${isAwake ? '' : 'asleep'}`}>

@@ -15,8 +15,8 @@ export const STATE_WORDS: Readonly<Record<SeedView['state'], string>> = {
 
 export function TestRow({ page, test }: { page: StudentPage; test: TestView }) {
   const { id, title, goName, isExtra, isFurtherFailure, seeds, failure, points } = test;
-  const cell = page.cell.value;
-  const isHere = cell?.test === id;
+  const plannedRun = page.plannedRun.value;
+  const isHere = plannedRun?.test === id;
   const row = useRef<HTMLLIElement>(null);
   useEffect(() => {
     if (isHere) row.current?.scrollIntoView({ block: 'nearest' });
@@ -46,7 +46,7 @@ export function TestRow({ page, test }: { page: StudentPage; test: TestView }) {
             tabIndex={-1}
             class={`square ${each.state} ${each.isOld ? 'old' : ''} ${each.isRunning ? 'runs' : ''}`}
             title={`${id}, seed ${each.seed}${each.hasHolds ? ', with held goroutines' : ''}: ${describeSeed(each)}`}
-            aria-current={isHere && cell.seed === each.seed}
+            aria-current={isHere && plannedRun.seed === each.seed}
             onClick={() => page.open({ test: id, seed: each.seed })}
           />
         ))}

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { UnitRun } from '../../../../src/class/record/journal-record.ts';
 import { needsRun, unitVerdict } from '../../../../src/class/record/unit-verdict.ts';
-import { EMPTY_RUN } from '../../../../src/execution/cell-run.ts';
+import { EMPTY_RUN } from '../../../../src/execution/run-result.ts';
 import { VERDICTS } from '../../../../src/report/points.ts';
 import { checkProperty } from '../../../property.ts';
 

@@ -13,12 +13,12 @@ export interface Luck {
   failing: number[];
 }
 
-/** The end of a cell, as reported by its worker process or by the parent. */
-export interface CellRun extends Omit<TestRun, 'status'> {
+/** The end of a planned run, as reported by its worker process or by the parent. */
+export interface RunResult extends Omit<TestRun, 'status'> {
   /** `build-error`: the submission does not build, so nothing ran. */
   status: TestRun['status'] | 'skipped' | 'build-error';
-  /** The verdict of the course's tester, where that may be another one (`judge-cell.ts`). */
-  courseStatus?: CellRun['status'];
+  /** The verdict of the course's tester, where that may be another one (`judge-run.ts`). */
+  courseStatus?: RunResult['status'];
   /** Present for a run of the search that does not count. */
   uncounted?: Uncounted;
   /** Present for the first run of a test of the course that has passed by luck (`find-luck.ts`). */
@@ -28,7 +28,7 @@ export interface CellRun extends Omit<TestRun, 'status'> {
 }
 
 /** Tells whether a judged run has failed, and not just ended without a verdict. */
-export function isFailure({ status, failure }: CellRun): boolean {
+export function isFailure({ status, failure }: RunResult): boolean {
   return failure !== null && status !== 'inconclusive';
 }
 

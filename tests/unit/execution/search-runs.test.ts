@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { planCells } from '../../../src/execution/plan.ts';
-import { searchCell, withSearchCells } from '../../../src/execution/search/search-cells.ts';
+import { planRuns } from '../../../src/execution/plan.ts';
+import { searchRun, withSearchRuns } from '../../../src/execution/search/search-runs.ts';
 import { MAX_SEED, parseToken, tokenOf } from '../../../src/execution/token.ts';
 import { COURSES, findCourse } from '../../../src/labs/courses/registry.ts';
 import { definedTest, SEARCHES } from '../../../src/labs/registry.ts';
@@ -9,7 +9,7 @@ import { isSearch, partOf } from '../../../src/testkit/lab-test/lab-test.ts';
 const course = findCourse('2026');
 
 function planned(parts: string[], { seed = 1, seeds = 2, isGo = false } = {}) {
-  return withSearchCells(planCells({ course, parts, pattern: undefined, seed, seeds }), course, undefined, isGo);
+  return withSearchRuns(planRuns({ course, parts, pattern: undefined, seed, seeds }), course, undefined, isGo);
 }
 
 function searched(parts: string[], options = {}) {
@@ -37,7 +37,7 @@ test('the search has valid tokens with the largest seed', () => {
 
 test('in Go, every third seed holds goroutines', () => {
   const { test: search, steered } = planned(['3B'], { isGo: true }).at(-1);
-  expect([1000, 1001, 1002].map((seed) => tokenOf(searchCell(search, seed, steered.holds)))).toEqual([
+  expect([1000, 1001, 1002].map((seed) => tokenOf(searchRun(search, seed, steered.holds)))).toEqual([
     '3B/search@1000v4',
     '3B/search@1001v4',
     '3B/search@1002v4~holds.1',
@@ -59,9 +59,9 @@ test.each([
   ['3B/search@7~without.1-2.4.6-9', [1, 2, 4, 6, 7, 8, 9]],
   ['3B/search@9~holds.1~without.3.5', [3, 5]],
 ])('the token %s names its omitted faults', (token, omittedFaults) => {
-  const cell = parseToken(course, token);
-  expect(cell.variation.omittedFaults).toEqual(omittedFaults);
-  expect(tokenOf(cell)).toBe(token);
+  const plannedRun = parseToken(course, token);
+  expect(plannedRun.variation.omittedFaults).toEqual(omittedFaults);
+  expect(tokenOf(plannedRun)).toBe(token);
 });
 
 test.each(['~without.', '~without.3-', '~without.x', '~without.99999', '~without.1~holds.1'])(

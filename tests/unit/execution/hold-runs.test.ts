@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { withHoldCells } from '../../../src/execution/hold-cells.ts';
-import { planCells } from '../../../src/execution/plan.ts';
+import { withHoldRuns } from '../../../src/execution/hold-runs.ts';
+import { planRuns } from '../../../src/execution/plan.ts';
 import { tokenOf } from '../../../src/execution/token.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 import { definedTests, PARTS, TESTS } from '../../../src/labs/registry.ts';
@@ -8,8 +8,8 @@ import { type LabTest, partOf } from '../../../src/testkit/lab-test/lab-test.ts'
 
 function tokensOf(seeds: number): string[] {
   const parts = ['4A/basic', '4A/leader-failure'];
-  const cells = planCells({ course: findCourse('2026'), parts, pattern: undefined, seed: 7, seeds });
-  return withHoldCells(cells, () => 2).map(tokenOf);
+  const plannedRuns = planRuns({ course: findCourse('2026'), parts, pattern: undefined, seed: 7, seeds });
+  return withHoldRuns(plannedRuns, () => 2).map(tokenOf);
 }
 
 test('runs with holds follow the other runs of their test, with the next seeds', () => {
