@@ -2,18 +2,18 @@ import { known } from '../../base/assert.ts';
 import type { LabTest } from '../../testkit/lab-test/lab-test.ts';
 import { defineSearch } from '../../testkit/search/define-search.ts';
 import { Draws } from '../../testkit/search/draws.ts';
+import type { SearchFault } from '../../testkit/search/search-fault.ts';
+import { OF_MESSAGES, TO_OUTSIDERS } from '../../testkit/search/search-faults.ts';
 import { searchOneServer } from '../../testkit/search/services/one-server-search.ts';
 import { Texts } from '../../testkit/search/services/texts.ts';
 import { appendWorkload } from '../../testkit/search/services/workloads.ts';
-import type { Strike } from '../../testkit/search/strike.ts';
-import { OF_MESSAGES, TO_OUTSIDERS } from '../../testkit/search/strikes.ts';
 import type { KvappendCluster } from './cluster.ts';
 import { KVAPPEND } from './lab.ts';
 import { crowdOfReaders, crowdOfWriters, expectGrowth, type MemoryWork } from './memory.ts';
 import { oneAtATime } from './properties.ts';
 
 /** No request is late or duplicated: a server may forget a request as soon as its clerk says that it has the answer. */
-const FAULTS: Readonly<Record<string, Strike>> = Object.fromEntries(
+const FAULTS: Readonly<Record<string, SearchFault>> = Object.fromEntries(
   ['drop requests', 'drop replies', 'delay replies', 'unreachable', 'replies lost'].map((name) => [
     name,
     known(OF_MESSAGES[name] ?? TO_OUTSIDERS[name], `fault ${name}`),

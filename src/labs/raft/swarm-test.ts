@@ -45,7 +45,7 @@ export function swarmTest(options: SwarmOptions): TestDefinition<RaftScenario> {
  */
 async function swarm(cluster: RaftCluster, { hasCrashes = false, hasCommands = false }: SwarmOptions): Promise<void> {
   const { servers, watch } = cluster;
-  const disturbances = new Swarm(cluster, { crashes: hasCrashes });
+  const randomFaults = new Swarm(cluster, { crashes: hasCrashes });
   const count = drawsHolds(cluster.world.variation) ? COMMANDS_WITH_HOLDS : COMMANDS;
   const propose = () => {
     if (!hasCommands) return;
@@ -60,9 +60,9 @@ async function swarm(cluster: RaftCluster, { hasCrashes = false, hasCommands = f
   };
   await rest(1);
   for (let round = 0; round < ROUNDS; round++) {
-    await disturbances.run(STEPS, propose);
+    await randomFaults.run(STEPS, propose);
     cluster.heal();
     await rest(count);
   }
-  requireMinimum(disturbances.minimums(ROUNDS * STEPS));
+  requireMinimum(randomFaults.minimums(ROUNDS * STEPS));
 }

@@ -27,13 +27,13 @@ export async function keepBusy(cluster: ServerGroup, busy: Busy): Promise<void> 
   const { random, world } = cluster;
   const { burst, size = { operations: 10, everyMs: 250 }, forMs, disturb, isOver = () => false } = busy;
   const endMs = world.nowMs + forMs;
-  let nextDisturbanceMs = world.nowMs;
+  let nextFaultMs = world.nowMs;
   while (world.nowMs < endMs && !isOver()) {
     burst.start(size.operations);
-    if (disturb !== undefined && world.nowMs >= nextDisturbanceMs) {
+    if (disturb !== undefined && world.nowMs >= nextFaultMs) {
       await cluster.elapse(random.between(0, UNDER_WAY_MS));
       await disturb();
-      nextDisturbanceMs = world.nowMs + CALM_MS + random.int(0, 199);
+      nextFaultMs = world.nowMs + CALM_MS + random.int(0, 199);
     }
     await cluster.elapse(random.between(0.5, 1.5) * size.everyMs);
   }

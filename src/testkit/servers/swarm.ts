@@ -1,6 +1,6 @@
 import { known } from '../../base/assert.ts';
 import type { RandomStream } from '../../base/random.ts';
-import { DISTURBANCE_MS_MIN, type Disturbance, type DisturbedNodes } from '../../harness/faults/fault.ts';
+import { type DisturbedNodes, RANDOM_FAULT_MS_MIN, type RandomFault } from '../../harness/faults/fault.ts';
 import type { FaultInjector } from '../../harness/faults/injector.ts';
 import { type AnyFault, FAULT_KINDS } from '../../harness/faults/registry.ts';
 import { drawsHolds } from '../../harness/holds.ts';
@@ -20,20 +20,20 @@ export interface SwarmTarget {
   readonly leader?: SimNode | undefined;
 }
 
-type Draw = (nodes: DisturbedNodes) => Disturbance<AnyFault>;
+type Draw = (nodes: DisturbedNodes) => RandomFault<AnyFault>;
 
-/** Kinds of disturbances in one run: few enough to meet again and again, in ever new order. */
+/** Kinds of random faults in one run: few enough to meet again and again, in ever new order. */
 const KINDS = 5;
-/** Number of disturbances at the same time. */
+/** Number of random faults at the same time. */
 const AT_ONCE = 2;
 /** From the beginning of one to that of the next. */
-const PAUSE_MS = [DISTURBANCE_MS_MIN, 700] as const;
-/** Share of the disturbances that hit the leader instead of any server. */
+const PAUSE_MS = [RANDOM_FAULT_MS_MIN, 700] as const;
+/** Share of the random faults that hit the leader instead of any server. */
 const LEADER_SHARE = 0.9;
 
 /**
  * Disturbs servers with faults of every kind there is, in ways that the seed chooses: a run has some kinds of
- * disturbances only, because all of them together keep each other from doing harm.
+ * random faults only, because all of them together keep each other from doing harm.
  *
  * @see Groce et al. 2012, Swarm Testing
  */
@@ -42,7 +42,7 @@ export class Swarm {
   readonly #random: RandomStream;
   readonly #kinds: readonly (readonly [name: string, draw: Draw])[];
   readonly #ends: (readonly AnyFault[])[] = [];
-  /** In a run with holds of goroutines, these take the place of all other disturbances of a Raft group. */
+  /** In a run with holds of goroutines, these take the place of all other random faults of a Raft group. */
   readonly #leaderChanges: LeaderChanges | undefined;
   #begun = 0;
 
@@ -51,13 +51,13 @@ export class Swarm {
     this.#target = target;
     this.#random = target.world.stream(`swarm of ${idsOf(target.servers)}`);
     const possible = FAULT_KINDS.filter((kind) => crashes || !kind.crashes);
-    const disturbances = possible.flatMap((kind) => Object.entries(kind.disturbances));
-    this.#kinds = this.#random.shuffled(disturbances).slice(0, KINDS);
+    const randomFaults = possible.flatMap((kind) => Object.entries(kind.randomFaults));
+    this.#kinds = this.#random.shuffled(randomFaults).slice(0, KINDS);
     const hasHolds = drawsHolds(target.world.variation) && target instanceof ServerGroup;
     this.#leaderChanges = hasHolds ? new LeaderChanges(target, this.#random, crashes) : undefined;
   }
 
-  /** Begins so many disturbances, one after the other. At the end nothing is disturbed any more. */
+  /** Begins so many random faults, one after the other. At the end nothing is disturbed any more. */
   async run(steps: number, beforeEach?: () => void): Promise<void> {
     if (this.#leaderChanges !== undefined) return this.#leaderChanges.run(steps, beforeEach ?? (() => {}));
     for (let step = 0; step < steps; step++) {
@@ -69,7 +69,7 @@ export class Swarm {
     while (this.#ends.length > 0) this.#endOldest();
   }
 
-  /** The least number of disturbances for a verdict. */
+  /** The least number of random faults for a verdict. */
   minimums(least: number): Minimum[] {
     return [{ what: `disturbances (${this.#kinds.map(([name]) => name).join(', ')})`, least, count: this.#begun }];
   }

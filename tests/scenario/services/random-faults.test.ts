@@ -18,7 +18,7 @@ const hiccup: FaultKind<Hiccup> = {
   inject: () => {
     throw new Error('a server hiccups');
   },
-  disturbances: Object.fromEntries(
+  randomFaults: Object.fromEntries(
     Array.from({ length: 1_000 }, (_, i) => [
       `hiccup ${i}`,
       ({ one }) => ({ begin: [{ kind: 'hiccup', node: one }], end: [] }),

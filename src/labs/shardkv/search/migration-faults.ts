@@ -3,12 +3,12 @@ import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import { Draws } from '../../../testkit/search/draws.ts';
+import type { SearchFault } from '../../../testkit/search/search-fault.ts';
 import { deliverAgain, type SentRequest } from '../../../testkit/search/stale-requests.ts';
-import type { Strike } from '../../../testkit/search/strike.ts';
 import type { Triggers } from '../../../testkit/search/triggers.ts';
 import { type Cluster, idsOf } from '../../../testkit/servers/cluster.ts';
 import type { ServerGroup } from '../../../testkit/servers/server-group.ts';
-import { followersOf, GROUP_STRIKES, RESTARTS } from './group-strikes.ts';
+import { followersOf, GROUP_FAULTS, RESTARTS } from './group-faults.ts';
 
 /** The nodes that take part in the migrations of a lab. */
 export interface Parties {
@@ -19,7 +19,7 @@ export interface Parties {
   /** Tells whether an RPC asks for a configuration again and again. Only a new answer to it is a step. */
   isPoll?(rpc: Rpc): boolean;
   /** The lab's own faults. Each run that has faults draws from them. */
-  ownFaults?: Readonly<Record<string, Strike>>;
+  ownFaults?: Readonly<Record<string, SearchFault>>;
 }
 
 /** Some faults outlast several changes. */
@@ -48,7 +48,7 @@ export class MigrationFaults implements Observer {
   readonly #onStep: () => void;
   readonly #draws: Draws;
   readonly #random: RandomStream;
-  #strikes: readonly Strike[] = [];
+  #searchFaults: readonly SearchFault[] = [];
   #hasOutage = false;
   #hasLaggards = false;
   #shares = NO_FAULTS;
@@ -74,10 +74,10 @@ export class MigrationFaults implements Observer {
   begin({ takesSnapshots }: { takesSnapshots: boolean }): void {
     const random = this.#random;
     const { ownFaults = {} } = this.#parties;
-    const others = [...Object.values(GROUP_STRIKES), this.#loseMessages, this.#loseMessages];
+    const others = [...Object.values(GROUP_FAULTS), this.#loseMessages, this.#loseMessages];
     // The restart of a whole group shows best whether a promise was durable.
     const general = [...(random.chance(0.75) ? Object.values(RESTARTS) : []), ...this.#draws.some(others, 2)];
-    this.#strikes = [...general, ...this.#draws.some(Object.values(ownFaults), 3)];
+    this.#searchFaults = [...general, ...this.#draws.some(Object.values(ownFaults), 3)];
     this.#hasOutage = random.chance(0.1);
     this.#shares = {
       fault: random.pick([0.1, 0.6, 1, 1, 1]),
@@ -150,7 +150,7 @@ export class MigrationFaults implements Observer {
     const weight = stage === 'answered' && group ? PROMISE_SHARE : OTHER_SHARE;
     if (this.#faultsLeft === 0 || !this.#random.chance(weight * this.#shares.fault)) return;
     this.#faultsLeft--;
-    this.#soon(() => this.#shares.fault > 0 && this.#strike(rpc));
+    this.#soon(() => this.#shares.fault > 0 && this.#inject(rpc));
   }
 
   /** Acts right after the current event, or while its consequences are being committed. */
@@ -159,7 +159,7 @@ export class MigrationFaults implements Observer {
     this.#cluster.world.scheduler.scheduleTask(random.chance(0.7) ? 0 : random.between(0, COMMIT_MS), act);
   }
 
-  #strike(rpc: Rpc): void {
+  #inject(rpc: Rpc): void {
     const cluster = this.#cluster;
     const random = this.#random;
     const involved = [rpc.from, rpc.to, rpc.to, rpc.to].filter((node) => this.#groupOf(node) !== undefined);
@@ -181,14 +181,14 @@ export class MigrationFaults implements Observer {
     const { running } = group;
     const outageMs = this.#hasOutage ? random.between(...OUTAGE_MS) : undefined;
     this.#hasOutage = false;
-    const end = outageMs === undefined ? random.pick(this.#strikes)(aim) : void group.crashAll();
+    const end = outageMs === undefined ? random.pick(this.#searchFaults)(aim) : void group.crashAll();
     this.#endLater(() => {
       end?.();
       if (this.#parties.groups().includes(group)) group.restart(...running.filter(({ isAlive }) => !isAlive));
     }, outageMs);
   }
 
-  readonly #loseMessages: Strike = ({ cluster, random, trigger }) => {
+  readonly #loseMessages: SearchFault = ({ cluster, random, trigger }) => {
     if (trigger?.rpc === undefined) return undefined;
     const [callers, callees] = [[trigger.rpc.from.id], [trigger.rpc.to.id]];
     const direction = random.pick(['reply', 'reply', 'request'] as const);

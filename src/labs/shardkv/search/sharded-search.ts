@@ -10,7 +10,7 @@ import { ClientPool } from '../../../testkit/search/services/client-pool.ts';
 import type { StoreWorkload } from '../../../testkit/search/services/workloads.ts';
 import type { Cluster } from '../../../testkit/servers/cluster.ts';
 import type { ServerGroup } from '../../../testkit/servers/server-group.ts';
-import { followersOf, replaySlowly } from './group-strikes.ts';
+import { followersOf, replaySlowly } from './group-faults.ts';
 import { MigrationFaults, type Parties } from './migration-faults.ts';
 import { Sleepers } from './sleepers.ts';
 

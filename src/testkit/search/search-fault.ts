@@ -22,4 +22,4 @@ export interface Aim {
 }
 
 /** Begins a fault. @returns the function that ends it; nothing if it needs no end. */
-export type Strike = (aim: Aim) => (() => void) | undefined;
+export type SearchFault = (aim: Aim) => (() => void) | undefined;

@@ -1,7 +1,7 @@
 import { known } from '../../../base/assert.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
-import type { Strike } from '../../../testkit/search/strike.ts';
-import { DEPOSING } from '../../../testkit/search/strikes.ts';
+import type { SearchFault } from '../../../testkit/search/search-fault.ts';
+import { DEPOSING } from '../../../testkit/search/search-faults.ts';
 import type { ServerGroup } from '../../../testkit/servers/server-group.ts';
 
 /** With this latency a commit takes longer than the pause between two polls for a configuration. */
@@ -9,13 +9,13 @@ const SLOW_MS = 70;
 /** A group with slow links elects a leader in this time. */
 const ELECTION_MS = 3_000;
 
-export const RESTARTS: Readonly<Record<string, Strike>> = {
+export const RESTARTS: Readonly<Record<string, SearchFault>> = {
   'group down': ({ group }) => void group?.crashAll(),
   'group restart': ({ group }) => void group?.restartAll(),
 };
 
 /** Other faults that hit a group as a party of a migration. Their user restarts the crashed servers. */
-export const GROUP_STRIKES: Readonly<Record<string, Strike>> = {
+export const GROUP_FAULTS: Readonly<Record<string, SearchFault>> = {
   'slow group': ({ group, random }) => group && slowDown(group, random.pick([15, 60, SLOW_MS])),
   'group deaf': ({ cluster, node, peers, outsiders }) => cluster.cut(outsiders, [node, ...peers]),
   'group mute': ({ cluster, node, peers, outsiders }) => cluster.cut([node, ...peers], outsiders),

@@ -2,13 +2,13 @@ import type { Interception } from '../../harness/network/interceptor.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { idsOf } from '../servers/cluster.ts';
 import { someOf } from './draws.ts';
-import type { Aim, Strike } from './strike.ts';
+import type { Aim, SearchFault } from './search-fault.ts';
 
 /** A crash point that has not been reached by then is given up. */
 export const CRASH_POINT_MS = 200;
 
 /** Faults after which a Raft group elects another leader, if they hit the leader. */
-export const DEPOSING: Readonly<Record<string, Strike>> = {
+export const DEPOSING: Readonly<Record<string, SearchFault>> = {
   isolate: (aim) => aim.cluster.cutBothWays([aim.node], aim.peers),
   'minority partition'(aim) {
     const { random, node, peers } = aim;
@@ -37,14 +37,14 @@ export const DEPOSING: Readonly<Record<string, Strike>> = {
 };
 
 /** Faults that leave a follower behind. */
-export const LAGGING: Readonly<Record<string, Strike>> = {
+export const LAGGING: Readonly<Record<string, SearchFault>> = {
   isolate: (aim) => aim.cluster.cutBothWays([aim.node], aim.peers),
   deaf: ({ cluster, node, peers }) => cluster.cut(peers, [node]),
   unheard: ({ cluster, node, peers }) => cluster.cut([node], peers),
 };
 
 /** Faults of the links between a server and its peers. */
-export const WITHIN_GROUP: Readonly<Record<string, Strike>> = {
+export const WITHIN_GROUP: Readonly<Record<string, SearchFault>> = {
   'partial partition': (aim) => aim.cluster.cutBothWays([aim.node], someOf(aim.random, aim.peers)),
   'cannot send': ({ cluster, random, node, peers }) => cluster.cut([node], someOf(random, peers)),
   'cannot receive': ({ cluster, random, node, peers }) =>
@@ -53,26 +53,26 @@ export const WITHIN_GROUP: Readonly<Record<string, Strike>> = {
 };
 
 /** Faults of the links between a server, or its whole group, and clients or other groups. */
-export const TO_OUTSIDERS: Readonly<Record<string, Strike>> = {
+export const TO_OUTSIDERS: Readonly<Record<string, SearchFault>> = {
   unreachable: (aim) => aim.cluster.cutBothWays(side(aim), someOf(aim.random, aim.outsiders)),
   'replies lost': (aim) => aim.cluster.cut(side(aim), someOf(aim.random, aim.outsiders)),
   'slow outside link': (aim) => slowDown(aim, someOf(aim.random, aim.outsiders)),
 };
 
 /** Faults of single messages, for an RPC of any name. */
-export const OF_MESSAGES: Readonly<Record<string, Strike>> = {
+export const OF_MESSAGES: Readonly<Record<string, SearchFault>> = {
   'drop requests': intercepting('drop', 'request'),
   'drop replies': intercepting('drop', 'reply'),
   'delay requests': intercepting('delay', 'request'),
   'delay replies': intercepting('delay', 'reply'),
 };
 
-export const DUPLICATING: Readonly<Record<string, Strike>> = {
+export const DUPLICATING: Readonly<Record<string, SearchFault>> = {
   'duplicate requests': intercepting('duplicate', 'request'),
 };
 
 /** Faults of servers that persist their state. The nemesis restarts the crashed ones. */
-export const CRASHING: Readonly<Record<string, Strike>> = {
+export const CRASHING: Readonly<Record<string, SearchFault>> = {
   crash: ({ group, node }) => void group?.crash(node),
   restart: ({ group, node }) => void group?.restart(node),
   'restart several'({ group, random, node, peers }) {
@@ -99,7 +99,7 @@ function slowDown({ cluster, random, node }: Aim, others: readonly SimNode[]): (
 }
 
 /** Hits the RPC of the trigger and its like, or the next RPCs of some method to or from the node. */
-function intercepting(action: Interception['action'], direction: Interception['direction']): Strike {
+function intercepting(action: Interception['action'], direction: Interception['direction']): SearchFault {
   return ({ cluster, random, triggers, trigger, node, peers, outsiders }) => {
     const all = [node, ...peers, ...outsiders];
     const rpc = random.chance(0.6) ? trigger?.rpc : undefined;
