@@ -1,5 +1,5 @@
 import type { RunResult } from '../../execution/run-result.ts';
-import type { Calm } from '../../harness/variation.ts';
+import type { Continuation } from '../../harness/variation.ts';
 import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 
 /** Futures that must all fail. With one or two of them the search goes astray once in six times. */
@@ -17,7 +17,7 @@ export interface FailedRun {
 }
 
 /** Repeats the run with another future. */
-type RunCalmly = (calm: Calm) => Promise<RunResult>;
+type RunContinuation = (calm: Continuation) => Promise<RunResult>;
 
 /** A fault may have been injected at the end of an event, or before the next: so many events are tried one by one. */
 const NEAR = 2;
@@ -28,18 +28,18 @@ class OverBudget extends Error {}
  * Finds the event from which on a run fails whatever chance does, even if nothing disturbs the servers any more. It is the last
  * disturbance that was needed, and not the mistake in the code, which is close by.
  *
- * @param runCorrect runs correct code: where that fails, too, the test relies on its faults, and a calm future says nothing.
+ * @param runCorrect runs correct code: where that fails, too, the test relies on its faults, and a fault-free continuation says nothing.
  * @returns 0 when the run fails without any fault; undefined when the search has found nothing.
  */
 export async function findCertainFrom(
   { run: { failure, events: length, holds }, faults }: FailedRun,
-  run: RunCalmly,
-  runCorrect: RunCalmly,
+  run: RunContinuation,
+  runCorrect: RunContinuation,
 ): Promise<number | undefined> {
-  // A calm future would go on holding goroutines. The failure names the hold that it needs instead.
+  // A fault-free continuation would go on holding goroutines. The failure names the hold that it needs instead.
   if (failure === null || holds !== undefined || length * SHORT_MIN > EVENTS_MAX) return undefined;
   let [runs, events] = [0, 0];
-  const isSame = async (runIt: RunCalmly, calm: Calm) => {
+  const isSame = async (runIt: RunContinuation, calm: Continuation) => {
     if (++runs > RUNS_MAX || events > EVENTS_MAX) throw new OverBudget();
     const other = await runIt(calm);
     events += other.events;

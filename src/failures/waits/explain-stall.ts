@@ -58,9 +58,10 @@ function waitsOf(run: RecordedRun, code: ParsedCode, evidence: RunFailure['evide
       : [...ofCall, ...serverWaits(run).slice(ofCall.length > 1 ? -1 : 0), ...coordinatorWaits(run)];
   // A new leader leaves the entries of its predecessor uncommitted, so a needless election may be where the wait began.
   const fault = lastFault(run);
-  const isCalm = run.record.messages.every(({ sent, lost }) => lost === undefined || sent <= fault);
+  const isFaultFree = run.record.messages.every(({ sent, lost }) => lost === undefined || sent <= fault);
   const elections =
-    waits.length === 0 || (isCalm && ofRaft.length > 0 && liveGroups(run).every(({ leader }) => leader !== undefined))
+    waits.length === 0 ||
+    (isFaultFree && ofRaft.length > 0 && liveGroups(run).every(({ leader }) => leader !== undefined))
       ? needlessElections(run).map(asOfRaft)
       : [];
   const ofGroups = ofRaft.length > 0 || waits.length === 0 ? [] : groupWaits(run, code).slice(0, GROUPS_MAX);

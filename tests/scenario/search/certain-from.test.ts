@@ -12,7 +12,7 @@ const COMMITS_OLD_TERMS: Patch = {
 
 const TEST = raftTest('raft/persistence/figure-8-commit');
 
-test('a calm future leaves the past as it was, and has no new faults', async () => {
+test('a fault-free continuation leaves the past as it was, and has no new faults', async () => {
   const bundle = await raftBundle();
   const eventsOf = async (variation: Variation) => {
     const events: string[] = [];
