@@ -30,7 +30,7 @@ export interface FilledExport {
   /** Reason → the students for whom nothing was written. */
   leftAlone: Map<string, string[]>;
   /** Scores that were not written, because it is unclear whose row is meant. */
-  questions: string[];
+  reviewItems: string[];
 }
 
 export interface FillOptions {
@@ -51,7 +51,7 @@ export function fillGradebook(sheet: Sheet, grades: readonly SubmissionGrade[], 
   const factor = factorOf(sheet, grades[0]?.points ?? 0, options.scale);
   const matches = options.matches ?? new Register(people).findEach(grades.map(keysOf));
   if (matches.every(({ kind }) => kind === 'unknown')) throw nobody(sheet, grades);
-  const filled: Omit<FilledExport, 'text'> = { changes: [], leftAlone: new Map(), questions: [] };
+  const filled: Omit<FilledExport, 'text'> = { changes: [], leftAlone: new Map(), reviewItems: [] };
   const leave = (reason: string, student: string) =>
     filled.leftAlone.set(reason, [...(filled.leftAlone.get(reason) ?? []), student]);
   const cells = new Map<Row, Map<number, string>>();
@@ -64,9 +64,9 @@ export function fillGradebook(sheet: Sheet, grades: readonly SubmissionGrade[], 
     const reason = (person && sheet.whyLocked(person.row)) ?? whyNoMark(grade);
     if (reason !== undefined) leave(reason, student);
     else if (match.kind === 'unknown') leave('graded, but not in the export', student);
-    else if (match.kind === 'unclear') filled.questions.push(`${student}: ${match.reason}`);
+    else if (match.kind === 'unclear') filled.reviewItems.push(`${student}: ${match.reason}`);
     else if (match.by === 'name')
-      filled.questions.push(`${student}: only the name matches ${shownPerson(match.person)}`);
+      filled.reviewItems.push(`${student}: only the name matches ${shownPerson(match.person)}`);
     else {
       const { row } = match.person;
       const score = String(rounded(known(grade.score ?? undefined, 'score') * factor));

@@ -5,7 +5,7 @@ import type { ClassDocument, ClassSummary, SubmissionGrade } from './class-docum
 const HARDEST_TOLD = 5;
 const BAR_CHARS = 40;
 const PROBLEM_CHARS = 100;
-const QUESTION_CHARS = 300;
+const REVIEW_ITEM_CHARS = 300;
 /** Longest id and name: one long name must not push all scores off the screen. */
 const NAME_CHARS = 40;
 
@@ -31,7 +31,7 @@ function submissionLine(grade: SubmissionGrade, width: number, paint: ChalkInsta
     .join('  ');
   const lateness = late === null || late.factor === 1 ? '' : `  late: ${earned} × ${late.factor}`;
   const reason =
-    problem === null ? '' : `  ${cut(problem, grade.question === undefined ? PROBLEM_CHARS : QUESTION_CHARS)}`;
+    problem === null ? '' : `  ${cut(problem, grade.question === undefined ? PROBLEM_CHARS : REVIEW_ITEM_CHARS)}`;
   const others = leftOut.length === 0 ? '' : `  not graded: ${cut(leftOut.join(', '), PROBLEM_CHARS)}`;
   return `  ${name}  ${colour(total.padEnd(14))} ${paint.dim(byPart + talliesOf(grade))}${lateness}${paint.dim(reason + others)}`.trimEnd();
 }

@@ -38,7 +38,7 @@ export function decideLateness(policy: LatePolicy, submittedAtMs: number, extens
 }
 
 /** A question if the policy has no time zone, and summer time in a zone with the deadline's offset would change the decision. */
-export function summerTimeQuestion(
+export function summerTimeReviewItem(
   policy: LatePolicy,
   submittedAtMs: number,
   extension: Extension | null,

@@ -3,7 +3,7 @@ import { shownPerson } from '../people/keys.ts';
 import type { TermDocument } from './term-document.ts';
 
 const NAME_CHARS = 40;
-const QUESTION_CHARS = 300;
+const REVIEW_ITEM_CHARS = 300;
 
 /** The marks of a term as people read them: one line per student, then the open questions. */
 export function termText({ assignments, students }: TermDocument): string {
@@ -20,16 +20,16 @@ export function termText({ assignments, students }: TermDocument): string {
     ]),
   ];
   const widths = (rows[0] ?? []).map((_, i) => Math.max(...rows.map((cells) => cells[i]?.length ?? 0)));
-  const questions = students.flatMap((row) =>
+  const reviewItems = students.flatMap((row) =>
     row.marks.flatMap((mark, i) =>
       mark?.status === 'incomplete'
-        ? `  ${assignments[i]?.id}  ${shownLine(row.id, NAME_CHARS)}: ${shownLine(mark.note || 'not all tests have a verdict', QUESTION_CHARS)}`
+        ? `  ${assignments[i]?.id}  ${shownLine(row.id, NAME_CHARS)}: ${shownLine(mark.note || 'not all tests have a verdict', REVIEW_ITEM_CHARS)}`
         : [],
     ),
   );
   return [
     ...rows.map((cells) => `  ${cells.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join('  ')}`.trimEnd()),
-    ...(questions.length === 0 ? [] : ['', 'open marks', ...questions]),
+    ...(reviewItems.length === 0 ? [] : ['', 'open marks', ...reviewItems]),
     '',
   ].join('\n');
 }

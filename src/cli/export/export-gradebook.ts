@@ -94,7 +94,7 @@ export function exportCanvas(run: string, options: CanvasOptions): number {
   if (isTerm && options.assignment !== undefined) throw forOneAssignment('--assignment', run);
   const gradebooks = readGradebooks(run);
   const table = Table.read(options.roster);
-  const all: FilledExport = { text: '', changes: [], leftAlone: new Map(), questions: [] };
+  const all: FilledExport = { text: '', changes: [], leftAlone: new Map(), reviewItems: [] };
   for (const gradebook of gradebooks) {
     const assignment = options.assignment ?? gradebook.title;
     if (assignment === undefined) {
@@ -103,11 +103,11 @@ export function exportCanvas(run: string, options: CanvasOptions): number {
       });
     }
     const soFar = all.text === '' ? table : new Table(table.file, all.text);
-    const { text, changes, leftAlone, questions } = fillCanvasExport(soFar, gradebook, { ...options, assignment });
+    const { text, changes, leftAlone, reviewItems } = fillCanvasExport(soFar, gradebook, { ...options, assignment });
     const place = isTerm ? `${assignment}: ` : '';
     all.text = text;
     all.changes.push(...changes.map((change) => ({ ...change, student: place + change.student })));
-    all.questions.push(...questions.map((question) => place + question));
+    all.reviewItems.push(...reviewItems.map((question) => place + question));
     for (const [reason, students] of leftAlone) all.leftAlone.set(place + reason, students);
   }
   return deliver(all, table, options);
@@ -120,7 +120,7 @@ function forOneAssignment(what: string, term: string): LabsError {
 }
 
 function deliver(
-  { text, changes, leftAlone, questions }: FilledExport,
+  { text, changes, leftAlone, reviewItems }: FilledExport,
   table: Table,
   { out, dryRun }: FillOptions,
 ): number {
@@ -145,9 +145,9 @@ function deliver(
   );
   printNotes(
     'warning',
-    questions.map((question) => `no score is written for ${question}`),
+    reviewItems.map((question) => `no score is written for ${question}`),
   );
-  if (questions.length === 0) return EXIT.passed;
+  if (reviewItems.length === 0) return EXIT.passed;
   console.error(
     'hint:  give `labs grade` a roster with their id and their canvas_id, login or email; for Canvas, --key names one column to trust',
   );

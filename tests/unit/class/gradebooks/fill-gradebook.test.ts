@@ -31,14 +31,14 @@ it('other points in Canvas are refused, until somebody says what to do', () => {
 
 it('a name that two students have gets no score', () => {
   const rows = 'Wei Wang,1,w1,,\nWei Wang,2,w2,,';
-  const { text, questions } = fill(rows, [passing('a', { name: 'Wei Wang' })], { key: 'Student', by: 'name' });
-  expect([text, questions]).toEqual([rows, ["a (Wei Wang): several students have the same 'Student'"]]);
+  const { text, reviewItems } = fill(rows, [passing('a', { name: 'Wei Wang' })], { key: 'Student', by: 'name' });
+  expect([text, reviewItems]).toEqual([rows, ["a (Wei Wang): several students have the same 'Student'"]]);
 });
 
 it('a namesake does not get the score of a student who has left', () => {
   expect(fill('Wei Wang,1,w1,,', [passing('w2', { name: 'Wei Wang' })])).toMatchObject({
     changes: [],
-    questions: ['w2 (Wei Wang): only the name matches 1 (Wei Wang)'],
+    reviewItems: ['w2 (Wei Wang): only the name matches 1 (Wei Wang)'],
   });
 });
 

@@ -227,7 +227,7 @@ class Play {
 }
 
 test(`each mark of a random term is that of the model or a question, and none changes untold (seed ${SEED})`, async () => {
-  const seen = { marks: 0, reduced: 0, questions: 0 };
+  const seen = { marks: 0, reduced: 0, reviewItems: 0 };
   const terms = fc.asyncProperty(
     policies,
     fc.array(submit, { minLength: 6, maxLength: 9 }),
@@ -255,6 +255,6 @@ test(`each mark of a random term is that of the model or a question, and none ch
   );
   await fc.assert(terms, { seed: SEED, numRuns: 14 });
   // A grader that only asks questions would pass, too.
-  expect(seen.questions).toBeLessThan(seen.marks / 2);
-  expect(Math.min(seen.reduced, seen.questions)).toBeGreaterThan(seen.marks / 20);
+  expect(seen.reviewItems).toBeLessThan(seen.marks / 2);
+  expect(Math.min(seen.reduced, seen.reviewItems)).toBeGreaterThan(seen.marks / 20);
 });
