@@ -6,10 +6,10 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
 import { raftBundle, runRaft } from './raft-run.ts';
 
-/** The first code block of the documentation, which begins with the path of its file. */
+/** The first code block of the documentation, and the file to which it is added. */
 function example(): { path: string; code: string } {
-  const [, path, code] =
-    /```ts\n\/\/ (\S+)\n(.*?)```/s.exec(readFileSync(packagePath('docs/internals/add-a-lab-test.md'), 'utf8')) ?? [];
+  const page = readFileSync(packagePath('docs/internals/add-a-lab-test.md'), 'utf8');
+  const [, path, code] = /`(src\/labs\/\S+)`:\n\n```ts\n(.*?)```/s.exec(page) ?? [];
   return { path: path as string, code: code as string };
 }
 
@@ -19,9 +19,13 @@ test('the lab test that docs/internals/add-a-lab-test.md shows runs, and the ref
   const folder = dirname(packagePath(path));
   writeFileSync(
     file,
-    code.replaceAll(/from '(\..*)'/g, (_, relative: string) => `from '${join(folder, relative)}'`),
+    (readFileSync(packagePath(path), 'utf8') + code).replaceAll(
+      /from '(\..*)'/g,
+      (_, relative: string) => `from '${join(folder, relative)}'`,
+    ),
   );
-  const [labTest] = Object.values((await import(file)) as Record<string, LabTest>) as [LabTest];
+  const labTest: LabTest = (await import(file)).tests.all.at(-1);
+  expect(code).toContain(`name: '${labTest.name}'`);
   const run = await runRaft(await raftBundle(), labTest, 1);
   expect(run).toMatchObject({ status: 'passed', failure: null });
 });
