@@ -29,7 +29,7 @@ export function describeFaults(run: RunResult): string[] {
   return numbered;
 }
 
-/** The number of faults in a story. Faults that do the same to several nodes at the same time count as one. */
+/** The number of faults that a run lists. Faults that do the same to several nodes at the same time count as one. */
 export function countFaults(run: Pick<RunResult, 'faults' | 'nodes'>): number {
   return linesOf(run).length;
 }

@@ -203,7 +203,7 @@ class Search {
     }
   }
 
-  /** Makes the sizes, pauses and distances smaller that the seed has drawn for the ending of the test. */
+  /** Makes the sizes, pauses and distances smaller that the seed has drawn for the final phase of the test. */
   async #lightenWorkload(): Promise<void> {
     if (!this.best.run.failure?.isInEnding) return;
     for (const quantity of QUANTITIES) {

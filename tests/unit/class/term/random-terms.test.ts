@@ -248,7 +248,7 @@ test(`each mark of a random term is that of the model or a question, and none ch
           const isTold = play.term.changes.some((told) => told.assignment === name && told.student.startsWith(id));
           if (old !== mark && !play.runs[name]?.excused.has(who))
             expect(isTold, `${who} in ${name} is told`).toBe(true);
-          if (mark !== '-') seen[isOpen ? 'questions' : mark === 4 || mark === 2 ? 'marks' : 'reduced']++;
+          if (mark !== '-') seen[isOpen ? 'reviewItems' : mark === 4 || mark === 2 ? 'marks' : 'reduced']++;
         }
       }
     },
