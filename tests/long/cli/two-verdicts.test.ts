@@ -115,13 +115,13 @@ describe('the course’s verdict', () => {
 describe('a finding', () => {
   it('of a later part is one note, and its replay line makes it a failure', async () => {
     const folder = buggyReference(followerDoesNotPersist);
-    const { stdout, exitCode } = await test(folder, '3B/basic-agree', '3B/fail-agree');
+    const { stdout, exitCode } = await test(folder, '3B/basic-agree', '3B/fail-agree', '--reporter', 'list');
     expect(exitCode).toBe(0);
     expect(stdout.match(/^NOTE .*/gm)).toEqual([
       expect.stringMatching(/^NOTE 3B\/basic-agree \(costs no points\): server \d replied before it persisted/),
     ]);
     expect(stdout).toContain('1 more test shows this: 3B/fail-agree');
-    const replayed = await labs(/replay +labs (.+)/.exec(stdout)[1].split(' '));
+    const replayed = await labs(/replay +labs (.+)/.exec(stdout)[1].split(' ').concat('--reporter', 'list'));
     expect([replayed.exitCode, replayed.stdout]).toEqual([1, expect.stringContaining('FAIL 3B/basic-agree')]);
   });
 
