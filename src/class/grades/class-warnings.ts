@@ -69,7 +69,7 @@ export function recountWarnings({
     // Each of the two sums may have been rounded.
     if (points - reachable < 0.015 || tests.length === 0) return [];
     const run = assignment === undefined ? 'RUN' : `TERM/${assignment}`;
-    return `the tests of part ${id} give only ${reachable} of its ${points} points, because the config had a wrong test id; the scores need a recount: correct the config, and run \`labs regrade ${run} --recount\``;
+    return `the tests of part ${id} give only ${reachable} of its ${points} points, probably because the config had a wrong test id; the scores need a recount: correct the config, and run \`labs regrade ${run} --recount\``;
   });
 }
 
