@@ -20,7 +20,7 @@ export interface ReplayContext {
 /** The overrides of a line that is read elsewhere, beside a config of which nothing is known. */
 export const ANY_CONFIG: ReplayContext['overrides'] = ['suite', 'strict', 'race'];
 
-/** The command that has a run again: the same test, seed and edition, under the same policy. */
+/** The command that repeats a run: the same test, seed and edition, under the same policy. */
 export function replayLine(
   plannedRun: PlannedRun,
   context: ReplayContext,
