@@ -136,7 +136,7 @@ export interface FaultView {
 export interface RunView {
   /** Path of the run's page; undefined when its process was ended, which leaves no record. */
   page: string | undefined;
-  /** The command that has the run again; undefined for one with other code or other conditions. */
+  /** The command that repeats the run; undefined for one with other code or other conditions. */
   replay: string | undefined;
   state: Verdict;
   failure: { message: string; actual: string; hint: string; stack: Problem['details'] } | undefined;

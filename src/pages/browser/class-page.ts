@@ -23,14 +23,14 @@ function makeSortable(table: HTMLTableElement): void {
       head.setAttribute('aria-sort', isDown ? 'descending' : 'ascending');
       const sign = isDown ? -1 : 1;
       const rows = [...body.rows].sort(
-        (a, b) => sign * compareRuns(a.cells[column], b.cells[column], kind === 'number'),
+        (a, b) => sign * compareCells(a.cells[column], b.cells[column], kind === 'number'),
       );
       body.append(...rows);
     });
   });
 }
 
-function compareRuns(a: HTMLElement | undefined, b: HTMLElement | undefined, isNumber: boolean): number {
+function compareCells(a: HTMLElement | undefined, b: HTMLElement | undefined, isNumber: boolean): number {
   if (isNumber) return Number(a?.dataset.value) - Number(b?.dataset.value);
   return (a?.textContent ?? '').localeCompare(b?.textContent ?? '', 'en', { numeric: true });
 }

@@ -113,7 +113,7 @@ export function drawHeatMap(place: HTMLElement, data: HeatMapData): void {
     body.replaceChildren();
     frame.scrollTop = 0;
     showMore(ROWS_AT_ONCE);
-    takeFirstRun();
+    takeFirstCell();
   }
 
   function tell(target: EventTarget | null): void {
@@ -141,7 +141,7 @@ export function drawHeatMap(place: HTMLElement, data: HeatMapData): void {
   addEventListener('beforeprint', () => showMore(wanted.length));
   table.addEventListener('pointerover', ({ target }) => tell(target));
   table.addEventListener('focusin', ({ target }) => tell(target));
-  const takeFirstRun = moveByArrows(table);
+  const takeFirstCell = moveByArrows(table);
   showColumns();
   sortBy(corner, rowOrders.id);
 }
