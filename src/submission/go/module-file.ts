@@ -6,7 +6,7 @@ import { readSource } from '../glomers/find-programs.ts';
 import { directivesIn } from '../glomers/go-module.ts';
 import { howToGetGo, isLater, minorVersion } from './go-versions.ts';
 import type { HandOut } from './hand-out.ts';
-import { goFiles } from './overlay.ts';
+import { goFiles } from './source-files.ts';
 import type { Toolchain } from './toolchain.ts';
 
 /** The part of a `go.mod` that matters for the build. */

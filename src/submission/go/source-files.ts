@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** The files below a folder that a build may read, in order. */
@@ -13,4 +13,8 @@ export function* sourceFiles(folder: string): Generator<string> {
 
 function isSource(name: string): boolean {
   return (name.endsWith('.go') && !name.endsWith('_test.go')) || ['go.mod', 'go.sum', 'modules.txt'].includes(name);
+}
+
+export function goFiles(folder: string): string[] {
+  return existsSync(folder) ? readdirSync(folder).filter((file) => file.endsWith('.go')) : [];
 }

@@ -7,8 +7,8 @@ import { goNames } from '../../testkit/lab-test/lab-test.ts';
 import { testedFolders } from './go-test/go-package.ts';
 import { packageWord } from './go-test/package-word.ts';
 import { folderOf, type HandOut, labFolders } from './hand-out.ts';
-import { goFiles } from './overlay.ts';
 import { KNOWN_HAND_OUTS } from './signatures/other-signature.ts';
+import { goFiles } from './source-files.ts';
 
 /** Packages of the course that have tests of themselves, which nobody grades. */
 const UNGRADED = ['labgob', 'labrpc', 'shardcfg', 'porcupine'];

@@ -2,7 +2,7 @@ import { accessSync, constants, readdirSync, readFileSync, realpathSync, statSyn
 import { basename, dirname, join, posix, relative, resolve, sep } from 'node:path';
 import { LabsError } from '../../../base/errors.ts';
 import { folderWith, localModules, moduleName } from '../../glomers/go-module.ts';
-import { goFiles } from '../overlay.ts';
+import { goFiles } from '../source-files.ts';
 import { goList, type ListedPackage, type ModuleLister, moduleLister } from './go-list.ts';
 import { packageWord } from './package-word.ts';
 

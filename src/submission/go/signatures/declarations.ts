@@ -1,6 +1,6 @@
 import { lstatSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { goFiles } from '../overlay.ts';
+import { goFiles } from '../source-files.ts';
 
 /** The head of a function or a method. Types are without the names of packages and parameters, and without spaces. */
 export interface Signature {
