@@ -1,0 +1,49 @@
+/** The places of a MapReduce job. Folders are relative to the hand-out's `src`. */
+interface JobLayout {
+  coordinatorFolder: string;
+  /** The tester reads the output here. In 2026 the last eight characters are random. */
+  workerFolder: string;
+  /** The folder that holds the inputs. */
+  inputFolder: string;
+  /** The start of the path of each input, as the coordinator gets it. In 2026 only workers can open such a path. */
+  inputPrefix: string;
+  /** The sizes of the inputs, in the order of their names. */
+  inputBytes: readonly number[];
+}
+
+/** The ways in which the course's testers differ from each other, as far as a solution in Go can tell. */
+interface TesterTraits {
+  /** Does the tester call `Kill`? Otherwise it ends the server's process. */
+  callsKill: boolean;
+  /** Do all servers and clerks run in one process, with one set of package variables and of types registered with gob? */
+  sharesProcess: boolean;
+  job: JobLayout;
+}
+
+const INPUTS = {
+  inputFolder: 'main',
+  inputBytes: [138_885, 453_168, 441_033, 540_174, 594_262, 139_054, 581_863, 412_665],
+};
+
+const OF_2020: TesterTraits = {
+  callsKill: true,
+  sharesProcess: true,
+  job: { ...INPUTS, coordinatorFolder: 'main/mr-tmp', workerFolder: 'main/mr-tmp', inputPrefix: '../' },
+};
+
+/** Each year with its changes. */
+const CHANGES: readonly (readonly [year: number, changes: Partial<TesterTraits>])[] = [
+  [
+    2026,
+    {
+      callsKill: false,
+      sharesProcess: false,
+      job: { ...INPUTS, coordinatorFolder: 'mr', workerFolder: 'mr/mr-tmp-Xq3vT8bK', inputPrefix: '../../main/' },
+    },
+  ],
+];
+
+/** @param year that of a run's variation. */
+export function testerTraits(year = 2022): TesterTraits {
+  return Object.assign({}, OF_2020, ...CHANGES.filter(([since]) => since <= year).map(([, changes]) => changes));
+}
