@@ -1,7 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, readFileSync, statfsSync, statSync } from 'node:fs';
-import { homedir, tmpdir } from 'node:os';
-import { dirname, join, relative, resolve, sep } from 'node:path';
+import { tmpdir } from 'node:os';
+import { dirname, relative, resolve, sep } from 'node:path';
+import { cacheHome } from './cache-home.ts';
 import { childEnvironment } from './child-environment.ts';
 import { LabsError } from './errors.ts';
 import { EXIT } from './exit-code.ts';
@@ -206,10 +207,6 @@ function folderOf(path: string): string {
   while (folder !== dirname(folder) && !(existsSync(folder) && statSync(folder).isDirectory()))
     folder = dirname(folder);
   return folder;
-}
-
-function cacheHome(): string {
-  return join(process.env.XDG_CACHE_HOME || join(process.env.HOME ?? homedir(), '.cache'), 'labs');
 }
 
 /** True for the folder for temporary files, and for what labs makes in it. */

@@ -82,6 +82,6 @@ function setUsedAt(paths: readonly string[], time: Date): void {
 }
 
 /** Another process may have removed it meanwhile: then it was never used. */
-function usedAtMs(path: string): number {
+export function usedAtMs(path: string): number {
   return statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? Number.NEGATIVE_INFINITY;
 }

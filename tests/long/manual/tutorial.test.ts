@@ -72,7 +72,7 @@ test('the commands of the tutorial print what it shows; `npm run manual` updates
   }
   // An update must not turn the tutorial into one whose bug is never found, or never fixed.
   expect(page).toMatch(/: error: .*^✗ .*^```diff.*--seeds 100\n.*^1 passed, 0 failed/ms);
-  expect(page).not.toMatch(/^error: /m);
+  expect(page, page.match(/^error: .*/m)?.[0]).not.toMatch(/^error: /m);
   await expect(page).toMatchFileSnapshot(path);
 });
 

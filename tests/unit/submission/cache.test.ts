@@ -1,11 +1,20 @@
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { changeFiles } from '../../../bench/change-files.mjs';
-import { addToCachedFolder, CachedTable, digestOf, openCachedFolder } from '../../../src/submission/cache.ts';
+import {
+  addToCachedFolder,
+  CachedTable,
+  cacheFolder,
+  digestOf,
+  openCachedFolder,
+  releaseCache,
+} from '../../../src/submission/cache.ts';
 import { cachedBuild } from '../../../src/submission/cached-build.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { LAB_ENTRIES } from '../../../src/submission/lab-entries.ts';
+import { FILES_BYTES_MAX } from '../../../src/submission/prune-cache.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import { folderWith } from '../../cli/labs.ts';
 
@@ -25,6 +34,19 @@ test('a build is used again, unless a new one is asked for', async () => {
   const codeOf = async (isAnew: boolean) => readBundle(await cachedBuild(KEY, isAnew, build)).code;
   const codes = [await codeOf(false), await codeOf(false), await codeOf(true), await codeOf(false)];
   expect(codes).toEqual(['build 1', 'build 1', 'build 2', 'build 2']);
+});
+
+test('in a full cache, grading removes its own builds, but none that another command has found', async () => {
+  const load = (code) => cachedBuild({ ...KEY, settings: code }, false, async () => ({ code, inputs: [], tried: [] }));
+  const [own, shared] = [await load('own'), await load('shared')];
+  // The times of files are coarse.
+  await sleep(20);
+  readBundle(own);
+  await load('shared');
+  writeFileSync(join(cacheFolder(), 'filler'), '');
+  truncateSync(join(cacheFolder(), 'filler'), FILES_BYTES_MAX);
+  releaseCache();
+  expect([own, shared].map(({ codePath }) => existsSync(codePath))).toEqual([false, true]);
 });
 
 test('a build is repeated if a source is saved while it runs', async () => {
