@@ -1,8 +1,7 @@
 import { LabsError } from '../../base/errors.ts';
 import { findTest } from '../../config/names.ts';
-import { findSubmission } from '../../submission/find-submission.ts';
 import { findToolchain } from '../../submission/go/toolchain.ts';
-import type { Places } from '../../submission/submission.ts';
+import { lookInFolder } from '../intake/class-code.ts';
 import { courseOfSpec, type GradeSpec } from '../record/grade-spec.ts';
 import type { Unit } from '../record/units.ts';
 
@@ -25,19 +24,10 @@ export function needsGoIn(
   return ({ submissionDigest, testId }) => {
     const { entry } = findTest(courseOfSpec(spec), testId);
     const name = `${submissionDigest} ${entry.name}`;
-    const places = { entries: spec.entries, labs: [entry], isHandedIn: true };
-    const answer = answers.get(name) ?? isInGo(folderOf(submissionDigest), places);
+    const places = { entries: spec.entries, labs: [entry] };
+    const answer =
+      answers.get(name) ?? lookInFolder(folderOf(submissionDigest), places, ({ language }) => language) === 'Go';
     answers.set(name, answer);
     return answer;
   };
-}
-
-function isInGo(folder: string, places: Places): boolean {
-  try {
-    return findSubmission(folder, places).language === 'Go';
-  } catch (error) {
-    // The build will report what is wrong with the submission.
-    if (error instanceof LabsError || (error as NodeJS.ErrnoException).syscall !== undefined) return false;
-    throw error;
-  }
 }

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
-import type { Submission } from '../../submission/submission.ts';
+import type { Places, Submission } from '../../submission/submission.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 
 /** The class with the slowness of each submission's language, on which its usual number of seeds depends. */
@@ -33,9 +33,13 @@ export function lookAtCode<T>(
   codeFolder: string,
   look: (code: Submission) => T,
 ): T | undefined {
-  if (digest === '') return undefined;
+  return digest === '' ? undefined : lookInFolder(resolve(codeFolder, digest), {}, look);
+}
+
+/** The same for a folder that was handed in. */
+export function lookInFolder<T>(folder: string, places: Places, look: (code: Submission) => T): T | undefined {
   try {
-    return look(findSubmission(resolve(codeFolder, digest), { isHandedIn: true }));
+    return look(findSubmission(folder, { ...places, isHandedIn: true }));
   } catch (error) {
     // The build of this submission will report what is wrong with it.
     if (error instanceof LabsError || (error as NodeJS.ErrnoException).syscall !== undefined) return undefined;

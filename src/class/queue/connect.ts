@@ -3,6 +3,7 @@ import { basename, dirname, join, sep } from 'node:path';
 import type { Redis } from 'ioredis';
 import { LabsError } from '../../base/errors.ts';
 import { packagePath } from '../../base/package-path.ts';
+import { shellWord } from '../../base/shell-word.ts';
 
 const CONNECT_MS = 5_000;
 /** A connection is made anew if an answer takes this long. Workers wait for a job for 10 s at most. */
@@ -157,12 +158,11 @@ export function installCommand(root: string): string {
     peerDependencies: Record<string, string>;
   };
   const packages = ['bullmq', 'ioredis'].map((name) => `${name}@${/\d+/.exec(peerDependencies[name] ?? '')}`).join(' ');
-  const quoted = (path: string) => (/^[\w./:\\-]+$/.test(path) ? path : `"${path}"`);
   const [project = root] = root.split(`${sep}node_modules${sep}`);
   if (root.includes(`${sep}.pnpm${sep}`))
     return root.includes(`${sep}global${sep}`)
       ? `pnpm add --global ${packages}`
-      : `pnpm add --dir ${quoted(project)} ${packages}`;
-  if (existsSync(join(project, 'package.json'))) return `npm install --prefix ${quoted(project)} ${packages}`;
-  return `npm install --global --prefix ${quoted(basename(project) === 'lib' ? dirname(project) : project)} ${packages}`;
+      : `pnpm add --dir ${shellWord(project)} ${packages}`;
+  if (existsSync(join(project, 'package.json'))) return `npm install --prefix ${shellWord(project)} ${packages}`;
+  return `npm install --global --prefix ${shellWord(basename(project) === 'lib' ? dirname(project) : project)} ${packages}`;
 }
