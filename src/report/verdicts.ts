@@ -1,5 +1,4 @@
 import { groupBy } from '../base/group-by.ts';
-import { wilsonInterval } from '../base/wilson-interval.ts';
 import type { TestReport, Verdicts } from './schema.ts';
 
 /** The verdicts of some runs; undefined if their course does not tell its own tests from ours. */
@@ -38,22 +37,19 @@ export function verdictsText({ course, extra, furtherFailures }: Verdicts, betwe
     .join(between);
 }
 
-/** With fewer seeds, the interval of a chance is too wide to say anything. */
-const CHANCE_SEEDS_MIN = 20;
+/** A default run has fewer seeds, and needs no count of them. */
+const COUNTED_SEEDS_MIN = 20;
 
 /**
- * The chance that one run of the course's grader passes, in words. Each seed stands for one run of all its tests.
- * Undefined for too few seeds.
+ * The number of seeds with which all of the course's tests pass, in words; undefined for too few seeds. It predicts nothing
+ * about the course's grader, because a real machine has other rates of rare interleavings.
  */
-export function chanceText(runs: readonly TestReport[]): string | undefined {
+export function seedsText(runs: readonly TestReport[]): string | undefined {
   const own = runs.filter(({ courseStatus }) => courseStatus !== undefined);
   const seeds = new Set(own.map(({ seed }) => seed));
-  if (seeds.size < CHANCE_SEEDS_MIN || own.some(({ status }) => status === 'skipped')) return undefined;
+  if (seeds.size < COUNTED_SEEDS_MIN || own.some(({ status }) => status === 'skipped')) return undefined;
   const passed = seeds.size - new Set(own.filter((run) => !passesCourse(run)).map(({ seed }) => seed)).size;
-  const interval = wilsonInterval(passed, seeds.size);
-  if (interval === undefined) return undefined;
-  const range = `${Math.floor(100 * interval.low)} to ${Math.ceil(100 * interval.high)} %`;
-  return `${passed} of ${seeds.size} seeds pass all of these tests of the course. So one run of them by the course’s grader passes with a chance of ${range}.`;
+  return `In the simulation, ${passed} of ${seeds.size} seeds pass all of these tests of the course.`;
 }
 
 function byTest(runs: readonly TestReport[]): TestReport[][] {

@@ -10,7 +10,7 @@ import type { ReportFormat } from '../format.ts';
 import { pollingNote } from '../polling-note.ts';
 import type { Terminal } from '../test-line.ts';
 import { countVerdicts, outcomesOf, outcomesOfPart, type TestOutcome } from '../test-outcome.ts';
-import { chanceText } from '../verdicts.ts';
+import { seedsText } from '../verdicts.ts';
 
 /** The report for people: the parts, a line for each cause, and the one to fix first in full. */
 export const text: ReportFormat = {
@@ -38,10 +38,10 @@ export function reportText(document: ReportDocument, paint: ChalkInstance, surro
   const runs = document.parts.flatMap(({ tests }) => tests);
   const causes = causesOf(document);
   const hasOutput = causes[0]?.failure.rootCause?.hasOutput;
-  const chance = chanceText(runs);
+  const seedCount = seedsText(runs);
   return [
     document.parts.map((part) => partSummary(part, paint, terminal?.columns)),
-    [...notes, ...(chance === undefined ? [] : [chance])].map(wrapped),
+    [...notes, ...(seedCount === undefined ? [] : [seedCount])].map(wrapped),
     pollingNote(document).map((line) => line.trimEnd()),
     runs.flatMap((run) => luckText(run, paint, terminal)),
     laterCauses(causes, paint, terminal?.columns),

@@ -81,9 +81,10 @@ describe('the course’s verdict', () => {
     expect(runs[0].findings[0].replay).toMatch(/ --course 2026 --strict$/);
   });
 
-  it('gives the chance to pass the course’s grader after many seeds', async () => {
+  it('counts the seeds that pass, and predicts nothing about the course’s grader', async () => {
     const { stdout } = await labs(['test', '2A/initial-election', '--seeds', '20', '--jobs', '1']);
-    expect(stdout).toMatch(/20 of 20 seeds pass .* a chance of 83 to 100 %/);
+    expect(stdout).toContain('In the simulation, 20 of 20 seeds pass all of these tests of the course.\n');
+    expect(stdout).not.toMatch(/chance|grader/);
   });
 
   it('says when a test has passed by luck, with a seed that the course’s tester fails', async () => {
