@@ -79,8 +79,8 @@ test('a number ends where its field ends', () => {
   `);
 });
 
-test('a timer waits for a whole number of milliseconds', () => {
-  const delays = ['', ' ', '-1', '-0', '0.5', 'NaN', 'Infinity', '2147483649', '1e99', 'x', '{}', '0x10', '1\t2'];
+test('a timer waits for a whole number of microseconds', () => {
+  const delays = ['', ' ', '-1', '-0', '0.0005', 'NaN', 'Infinity', '2147483649', '1e99', 'x', '{}', '0x10', '1\t2'];
   expect(verdicts(...delays.map((delay) => `T1\t${delay}\n`))).toMatchInlineSnapshot(`
     [
       "the node sent something that is not a whole number in "T1\\t\\n"",
@@ -98,7 +98,7 @@ test('a timer waits for a whole number of milliseconds', () => {
       "the node sent something that is not a whole number in "T1\\t1\\t2\\n"",
     ]
   `);
-  expect(verdicts('T1\t0\n', 'T1\t2147483648\n')).toEqual(['read', 'read']);
+  expect(verdicts('T1\t0\n', 'T1\t1.125\n', 'T1\t2147483648\n')).toEqual(['read', 'read', 'read']);
 });
 
 test('a name is not empty, not long, and on one line', () => {

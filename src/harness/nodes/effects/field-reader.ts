@@ -44,7 +44,9 @@ export class FieldReader {
 
   /** A timer's delay in whole ms, then the end of the line. */
   lastDelay(): number {
-    const delayMs = this.lastInteger();
+    const text = this.rest();
+    if (!/^\d+(\.\d{1,3})?$/.test(text)) this.#refuse('a delay that is not a number of milliseconds');
+    const delayMs = Number(text);
     if (delayMs > LIMIT.timerDelayMs) this.#refuse(`a timer of ${delayMs} ms`);
     return delayMs;
   }

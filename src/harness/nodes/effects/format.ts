@@ -10,7 +10,7 @@ export const EFFECT = {
   send: 'S',
   /** rpcId ⇥ value JSON */
   reply: 'R',
-  /** timer id ⇥ delay in whole ms */
+  /** timer id ⇥ delay in ms, with up to three decimals */
   setTimer: 'T',
   /** timer id */
   clearTimer: 'C',

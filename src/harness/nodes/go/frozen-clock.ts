@@ -1,9 +1,6 @@
 import { STANDALONE_LATER_S } from '../protocol.ts';
+import { EPOCH_S, type GoClock, ORIGIN_MS } from './go-clock.ts';
 
-/** Go takes a monotonic clock that shows 0 for a broken one: it begins here. */
-const ORIGIN_MS = 1_000_000;
-/** Virtual time zero as a wall-clock time: the first day of the course, 2022-01-11T00:00:00Z. */
-const EPOCH_S = 1_641_859_200;
 const NS_PER_MS = 1e6;
 const NS_PER_S = 1e9;
 /** So many looks at the clock within one step take no time; each further one does: loops that wait for a time end. */
@@ -12,8 +9,8 @@ const READING_NS = 1_000;
 /** Difference between the wall clocks of a program's copies: more than the readings of a step add. */
 const COPY_SKEW_NS = 10_007;
 
-/** The clocks of a Go program. They stand still within a step, at whole milliseconds: a timer fires when it is due. */
-export class GoClock {
+/** The clocks of a Go program up to edition 4. They stand still within a step, at whole milliseconds: a timer fires when it is due. */
+export class FrozenClock implements GoClock {
   nowMs = 0;
   #monotonicNs = ORIGIN_MS * NS_PER_MS;
   #readings = 0;
@@ -28,9 +25,8 @@ export class GoClock {
     this.#skewNs = skewNs;
   }
 
-  /** The clocks of the program's copy with this number, from 1. No two copies read the same wall-clock time. */
   copy(number: number): GoClock {
-    const copy = new GoClock(this.#skewNs + number * COPY_SKEW_NS);
+    const copy = new FrozenClock(this.#skewNs + number * COPY_SKEW_NS);
     copy.nowMs = this.nowMs;
     copy.#monotonicNs = this.#monotonicNs;
     return copy;
@@ -43,7 +39,6 @@ export class GoClock {
     if (this.isStandalone) this.#partNs = Math.round((nowMs - this.nowMs) * NS_PER_MS);
   }
 
-  /** The monotonic clock, without a reading. */
   get monotonicNs(): number {
     return this.#monotonicNs;
   }
@@ -63,7 +58,6 @@ export class GoClock {
     return [this.#epochS + Math.floor(this.#lastWallNs / NS_PER_S), this.#lastWallNs % NS_PER_S];
   }
 
-  /** The time of day for a file, in whole ms since 1970. It is no reading: the program's clocks stay as they are. */
   get wallMs(): number {
     const ns = this.#monotonicNs - ORIGIN_MS * NS_PER_MS + this.#partNs + this.#skewNs;
     return 1_000 * this.#epochS + Math.floor(ns / NS_PER_MS);
@@ -73,7 +67,6 @@ export class GoClock {
     return this.isStandalone ? EPOCH_S + STANDALONE_LATER_S : EPOCH_S;
   }
 
-  /** The time at which a timer is due that a program sets for `delayMs` from now. */
   dueMs(delayMs: number): number {
     return Math.ceil(this.#monotonicNs / NS_PER_MS) - ORIGIN_MS + delayMs;
   }

@@ -48,7 +48,8 @@ export class GoTimers {
     for (const dueMs of wanted) {
       const id = this.#nextTimer++;
       this.#armed.set(dueMs, { id, nodeId });
-      effects += `T${id}\t${Math.max(1, dueMs - this.#clock.nowMs)}\n`;
+      const delayMs = Math.ceil(1_000 * (dueMs - this.#clock.nowMs)) / 1_000;
+      effects += `T${id}\t${Math.max(1, delayMs)}\n`;
     }
     return effects;
   }

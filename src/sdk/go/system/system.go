@@ -57,17 +57,7 @@ func systemCall(id int, operation string, handle, length int) *Node {
 //go:linkname firstStackBytes runtime.startingStackSize
 var firstStackBytes uint32
 
-// The number of processors: each version of Go knows one of these.
-
-//go:linkname processors runtime.numCPUStartup
-var processors int32
-
-//go:linkname oldProcessors runtime.ncpu
-var oldProcessors int32
-
 func init() {
-	// With one, the course's tester would begin every test with a warning. Goroutines take turns all the same.
-	processors, oldProcessors = 2, 2
 	// Testers start several goroutines for each RPC. To use gob, a stack of 2 KiB would be copied twice.
 	firstStackBytes = 8 << 10
 	delays = uint64(first.seed)

@@ -3,7 +3,7 @@ import { NOTE } from '../../effects/format.ts';
 import { USER_ID } from '../files/file-calls.ts';
 import { FileSystem, type ReadReal } from '../files/file-system.ts';
 import { ProcessFiles } from '../files/process-files.ts';
-import { GoClock } from '../go-clock.ts';
+import { type GoClock, ProcessClock } from '../go-clock.ts';
 import { GoProgram } from '../go-program.ts';
 import type { InstancePool } from '../instance-pool.ts';
 import { JS_GLOBAL } from '../js-global.ts';
@@ -48,17 +48,11 @@ const CAPACITY = { bytes: 2 ** 30, names: 1_000_000, dropsContent: false };
 /** @param readReal gives the files that the machine begins with. */
 export function surroundings(skewNs: number, readReal: ReadReal): Surroundings {
   const options = { capacity: CAPACITY, isRoot: false, makesPaths: false, readReal };
-  return { skewNs, files: FileSystem.create(options, new ProcessClock(skewNs).wallMs) };
+  return { skewNs, files: FileSystem.create(options, clockOf('files', skewNs).wallMs) };
 }
 
-/** No two readings are equal. Testers order the operations of a history by them. */
-class ProcessClock extends GoClock {
-  override isStandalone = true;
-  #readings = 0;
-
-  override readMonotonicNs(): number {
-    return super.readMonotonicNs() + ++this.#readings;
-  }
+function clockOf(seed: string, skewNs: number): GoClock {
+  return Object.assign(new ProcessClock(seed, skewNs), { isStandalone: true });
 }
 
 /** A Go program with a `main` of its own, an exit code, and output that is passed on as it is. */
@@ -75,7 +69,7 @@ export class GoProcess extends GoProgram {
     const ids = { pid, getuid: user, geteuid: user, getgid: user, getegid: user };
     const process = table({ ...(JS_GLOBAL.process as JsTable), ...ids });
     const values = new JsValues(table({ ...JS_GLOBAL, process }));
-    super(executable.pool, { ...executable.first, values }, seed, new ProcessClock(skewNs));
+    super(executable.pool, { ...executable.first, values }, seed, () => clockOf(seed, skewNs));
     this.command = command;
     this.instance.collectQuietly(GARBAGE_BYTES);
     this.ownFiles = new ProcessFiles(files);

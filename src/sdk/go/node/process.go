@@ -1,0 +1,56 @@
+package node
+
+import (
+	"math/rand"
+	"syscall"
+	_ "unsafe"
+)
+
+// The number of processors: each version of Go knows one of these.
+
+//go:linkname processors runtime.numCPUStartup
+var processors int32
+
+//go:linkname oldProcessors runtime.ncpu
+var oldProcessors int32
+
+// beginProcess gives the program what tells one process from another, before the submission's packages are initialized.
+func beginProcess() {
+	// With one, the course's tester would begin every test with a warning. Goroutines take turns all the same.
+	processors, oldProcessors = 2, 2
+	program := first.parsed().Program
+	if program == "standalone" {
+		return
+	}
+	syscall.LabsProcessID = 1000*int(1+first.seed%4000) + first.node.id%1000
+	if program != "coordinator" && program != "worker" {
+		shareGenerators()
+	}
+}
+
+// In the course's one process, all servers draw from the global generator and from those of package variables, one after the
+// other. So they get different numbers even from a constant seed. Here each server has its own copy of these generators.
+func shareGenerators() {
+	rand.LabsSourceOffset = first.seed
+	rand.LabsSeed = func(seed int64) int64 {
+		isSeeded = true
+		return seed
+	}
+}
+
+// The program has called rand.Seed in this step.
+var isSeeded bool
+
+// leaveSeed moves the global generator on, as the draws of the other servers would have done since the last step.
+func leaveSeed() {
+	if isSeeded {
+		rand.Seed(rand.Int63() + first.seed)
+		isSeeded = false
+	}
+}
+
+// endInitialization is called when the package variables have their values. Later generators belong to one server.
+func endInitialization() {
+	rand.LabsSourceOffset = 0
+	leaveSeed()
+}
