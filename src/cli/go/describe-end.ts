@@ -16,13 +16,18 @@ export function describeEnd({ end, goroutines }: BinaryEnd, timeout: string, map
   if (end === 'stuck') {
     return [
       `labs: code ran for ${STEP_CPU_MS / 1_000} s of CPU time without a pause, and was killed`,
-      '    hint: look for a loop whose counter never reaches its limit, or for a goto',
+      '    hint: look for an endless loop, also in the modules that you import',
     ];
   }
   if (typeof end === 'number') return [];
   const waiting = goroutines.split('\n\n').filter((text) => /^testing\.tRunner\(/m.test(text));
+  const headlines = {
+    timeout: `panic: test timed out after ${timeout}`,
+    asleep: 'fatal error: all goroutines are asleep - deadlock!',
+    overdue: 'labs: the test was ended: it is past the time limit of its tester, and a goroutine waits for a lock',
+  };
   return [
-    end === 'timeout' ? `panic: test timed out after ${timeout}` : 'fatal error: all goroutines are asleep - deadlock!',
+    headlines[end],
     ...waiting.flatMap((text) => {
       const { frames } = map.mapStack(studentStack(text));
       return frames.length === 0 ? [] : [text.slice(0, text.indexOf('\n')), ...frames.map(indented)];

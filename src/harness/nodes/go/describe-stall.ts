@@ -11,6 +11,8 @@ interface LockEvent {
   /** Virtual time. Of a loop: the number of times that it had to be stopped in a row. */
   since: number;
   stack: string;
+  /** The frame at which the function that took the lock has returned with it. */
+  returned?: string | undefined;
 }
 
 /** A goroutine that waits so long for a lock waits for ever. */
@@ -37,7 +39,14 @@ export const UNPLACED: Diagnostic = { kind: 'unplaced', message: '', actual: '',
 
 /** Finds the lock or the loop that keeps a program from going on; undefined: neither does. */
 export function describeStall(goroutineDump: GoroutineDump): Diagnostic | undefined {
-  const claims = goroutineDump.claims.split('\n\n').flatMap(readLockEvent);
+  const claims = goroutineDump.claims
+    .split('\n\n')
+    .flatMap(readLockEvent)
+    .flatMap((claim, index, all) => {
+      const next = all[index + 1];
+      if (claim.kind === 'returned') return [];
+      return next?.kind === 'returned' ? { ...claim, returned: next.stack.split('\n')[0] } : claim;
+    });
   const loop = claims.find(({ kind, since }) => kind === 'loop' && since >= STOPS_MIN);
   if (loop !== undefined) return { kind: 'standstill', ...LOOP, stack: loop.stack };
   return describeLock(claims, goroutineDump) ?? describeWait(goroutineDump);
@@ -101,7 +110,11 @@ function describeLock(
   const now = goroutines.split('\n\n').find((text) => text.startsWith(`goroutine ${owner?.goroutine} [`));
   const isBusy = now !== undefined && studentStack(now) !== '';
   const others = blocked.filter((other) => other !== first && other.owner?.goroutine === owner?.goroutine);
+  // An owner that is still at its `return` computes the results. One that waits elsewhere may mean to unlock later.
+  const hasLeft = (frame: string) => !isBusy || (isTwice(first) && !studentStack(now).includes(frame));
+  const returned = owner?.returned && hasLeft(owner.returned) ? owner.returned : undefined;
   const places = [
+    ...(returned === undefined ? [] : [`goroutine ${owner?.goroutine} returned without Unlock`, returned]),
     ...(owner === undefined ? [] : [`goroutine ${owner.goroutine} took the lock`, owner.stack]),
     ...(isTwice(first) || !isBusy ? [] : [`goroutine ${owner?.goroutine} is now`, studentStack(now)]),
     ...(wants.stack === '' ? [] : [`goroutine ${wants.goroutine} waits for it`, wants.stack]),
@@ -112,10 +125,14 @@ function describeLock(
       ),
   ];
   const stall = isTwice(first) ? TWICE : !isBusy ? GONE : (OWNERS.find(([pattern]) => pattern.test(now))?.[1] ?? BUSY);
-  return { kind: 'standstill', ...stall, stack: places.filter((text) => text !== '').join('\n') };
+  return {
+    kind: 'standstill',
+    ...(returned === undefined ? stall : returnsLocked(returned)),
+    stack: places.filter((text) => text !== '').join('\n'),
+  };
 }
 
-/** Paragraphs begin with a line: `wants`, `has`, `gap` or `loop`, a goroutine's number, and since when or how often. */
+/** Paragraphs begin with a line: `wants`, `has`, `returned`, `gap` or `loop`, a goroutine's number, and since when or how often. */
 function readLockEvent(paragraph: string): LockEvent[] {
   const [head = '', ...frames] = paragraph.split('\n');
   const [kind = '', goroutine = '', since] = head.split(' ');
@@ -123,7 +140,14 @@ function readLockEvent(paragraph: string): LockEvent[] {
   // The harness, too, waits for a lock when it asks who leads: students look for their own goroutines.
   return kind === ''
     ? []
-    : [{ kind, goroutine, since: Number(since), stack: isOurQuestion(stack.split('\n')) ? '' : stack }];
+    : [
+        {
+          kind,
+          goroutine,
+          since: Number(since),
+          stack: kind !== 'has' && kind !== 'returned' && isOurQuestion(stack.split('\n')) ? '' : stack,
+        },
+      ];
 }
 
 const LOOP: Stall = {
@@ -155,6 +179,15 @@ const GONE: Stall = {
   actual: 'the goroutine that took the lock has returned without Unlock',
   hint: 'write `defer mu.Unlock()` right after the Lock, or look for a return between the two',
 };
+
+function returnsLocked(frame: string): Stall {
+  const [, name = 'a function'] = /\.(?!func\d|\d)(\w+) \(/.exec(frame) ?? [];
+  return {
+    message: `${name} returns with a lock held`,
+    actual: 'nothing has released the lock since that return',
+    hint: 'unlock before every return, or write `defer mu.Unlock()` right after the Lock',
+  };
+}
 
 const BUSY: Stall = {
   message: 'a lock is held for too long',

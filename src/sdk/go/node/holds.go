@@ -141,11 +141,10 @@ func endHoldsAtMessage() {
 	holds.listenerCount = 0
 }
 
-// beginWalk is called by the goroutine that serves a task, which has served others before.
+// beginWalk is called by the goroutine that serves a task.
 func beginWalk(t task) {
 	if isHolding {
-		w := holds.walker(goroutine())
-		w.lastSite, w.isExempt = "", !t.isRPC && t.method == "getState"
+		holds.walker(goroutine()).isExempt = !t.isRPC && t.method == "getState"
 	}
 }
 

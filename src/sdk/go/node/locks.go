@@ -16,6 +16,8 @@ type claim struct {
 	sinceMs   int64
 	frames    [16]uintptr
 	count     int
+	// The place at which the function that took the lock has returned with it, and its caller.
+	returned [2]uintptr
 }
 
 var (
@@ -44,6 +46,7 @@ func noteLock(lock *sync.Mutex, step int) {
 			c := &claims[claimCount]
 			claimCount++
 			c.lock, c.goroutine, c.isHeld, c.sinceMs = lock, self, false, box.now
+			c.returned[0] = 0
 			c.count = runtime.Callers(3, c.frames[:])
 		}
 		return
@@ -69,6 +72,38 @@ func noteLock(lock *sync.Mutex, step int) {
 	}
 }
 
+// Returns is put wherever a function may return with a lock that it has taken. That is legal, so it is only noted.
+//
+//go:noinline
+func Returns() {
+	if claimCount > 0 {
+		noteReturn()
+	}
+}
+
+func noteReturn() {
+	self := goroutine()
+	for i := range claims[:claimCount] {
+		c := &claims[i]
+		if !c.isHeld || c.goroutine != self || c.returned[0] != 0 {
+			continue
+		}
+		runtime.Callers(3, c.returned[:])
+		if !c.wasMadeWithin(c.returned[1]) {
+			c.returned[0] = 0
+		}
+	}
+}
+
+func (c *claim) wasMadeWithin(call uintptr) bool {
+	for _, frame := range c.frames[:c.count] {
+		if frame == call {
+			return true
+		}
+	}
+	return false
+}
+
 func forget(index int) {
 	claimCount--
 	claims[index] = claims[claimCount]
@@ -85,6 +120,9 @@ func appendLocks(text []byte) []byte {
 		for j := range claims[:claimCount] {
 			if has := &claims[j]; has.isHeld && has.lock == wants.lock {
 				text = appendClaim(append(text, "has"...), has)
+				if has.returned[0] != 0 {
+					text = append(appendFrames(append(text, "returned 0 0\n"...), has.returned[:]), '\n')
+				}
 			}
 		}
 	}

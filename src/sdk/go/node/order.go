@@ -29,11 +29,6 @@ var (
 	gap, gapInCall [2]claim
 )
 
-func drawOrder(seed int64) {
-	chance = uint64(seed)
-	sync.LabsLock = orderLock
-}
-
 // mix is the output function of SplitMix64 (Steele, Lea & Flood 2014).
 func mix(x uint64) uint64 {
 	x = (x ^ x>>30) * 0xbf58476d1ce4e5b9
@@ -41,15 +36,26 @@ func mix(x uint64) uint64 {
 	return x ^ x>>31
 }
 
-func oneIn(count uint64) bool {
+// draw returns a number from 0 to count - 1.
+func draw(count uint64) uint64 {
 	chance += 0x9e3779b97f4a7c15
-	return mix(chance)%count == 0
+	return mix(chance) % count
 }
 
-// Yield is put behind every send: the receiver goes on at once, as on a machine with more than one core.
+func oneIn(count uint64) bool { return draw(count) == 0 }
+
+// Yield is put behind every send that can block: the receiver goes on at once, as on a machine with more than one core.
 func Yield() {
 	if box.drawsOrder == 0 || oneIn(2) {
 		runtime.Gosched()
+	}
+}
+
+// Offered is put behind a send in a select with a default. The sender goes on: a real receiver needs microseconds to
+// wake up, and misses what is offered meanwhile.
+func Offered() {
+	if box.drawsOrder != 0 {
+		Yield()
 	}
 }
 

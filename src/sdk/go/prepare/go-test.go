@@ -10,9 +10,6 @@ import (
 // processes and sockets are those of the simulated machine. Nothing else changes.
 func (e *editor) forGoTest(file *ast.File, module string) {
 	ast.Inspect(file, func(node ast.Node) bool {
-		if loop, ok := node.(*ast.ForStmt); ok && (loop.Post == nil || loop.Cond == nil) {
-			e.call(loop.Body, "Poll")
-		}
 		if start, ok := node.(*ast.GoStmt); ok {
 			if literal, ok := start.Call.Fun.(*ast.FuncLit); ok {
 				e.call(literal.Body, "Begin")
@@ -40,11 +37,6 @@ func (e *editor) forGoTest(file *ast.File, module string) {
 			e.insert(file.Name.End(), fmt.Sprintf("; import _ %q", module+"/labssockets"))
 		}
 	}
+	e.announceLimit(file)
 	e.disableDetector(file)
-}
-
-// call lets a block begin with a function of our package node.
-func (e *editor) call(block *ast.BlockStmt, function string) {
-	e.insert(block.Lbrace+1, " labsnode."+function+"(); ")
-	e.callsNode = true
 }

@@ -5,7 +5,6 @@ package node
 import (
 	"encoding/gob"
 	"os"
-	"runtime"
 	"strings"
 	"syscall"
 	"time"
@@ -60,6 +59,7 @@ var firstStackBytes uint32
 func init() {
 	// Testers start several goroutines for each RPC. To use gob, a stack of 2 KiB would be copied twice.
 	firstStackBytes = 8 << 10
+	goroutinesMax, isTimeless = testGoroutinesMax, isInBubble
 	delays = uint64(first.seed)
 	gob.LabsEncoded = encoded
 	wordErrorsAsLinux()
@@ -88,8 +88,6 @@ var (
 	delayed int64
 	// Bytes that have been encoded, and have not taken time yet.
 	unpaidBytes int
-	// Turns that loops have taken in bubbles.
-	bubbleTurns int
 )
 
 const (
@@ -133,24 +131,8 @@ func Begin() {
 	delayed--
 }
 
-// Poll is put into every loop that may spin. In a bubble it only lets the other goroutines run.
-func Poll() {
-	if isInBubble() {
-		if bubbleTurns++; bubbleTurns%turnsMax == 0 {
-			runtime.Gosched()
-		}
-	} else if turns%64 == 63 && isBurst() {
-		letTimePass()
-	} else {
-		Tick()
-	}
-}
-
-// isBurst tells whether Tick would end the program for goroutines that a test may well start.
-func isBurst() bool {
-	count := runtime.NumGoroutine()
-	return count > goroutinesMax && count <= testGoroutinesMax && count-goroutines > startsMax
-}
+// LimitTime tells the machine that the tester fails the test if it takes so many more seconds. 0: it no longer does.
+func LimitTime(seconds int) { Tell("limit", seconds, nil) }
 
 // encoded lets long messages take time. A server that saves its whole log at each entry gets slower, as on a real machine.
 func encoded(bytes int) {
