@@ -1,4 +1,5 @@
 import { power } from '../../base/portable-math.ts';
+import { RETURNS_LOCKED } from '../../harness/nodes/diagnostic.ts';
 import type { SourcePlace } from '../../submission/stack-map.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { FailureValues } from '../../testkit/lab-test/test-run.ts';
@@ -9,7 +10,7 @@ import { blame, examine, type Lead, scaled } from './question.ts';
 import type { Sources } from './sources.ts';
 import { byTime, type Execution, endOf, type Trace } from './trace.ts';
 
-type Failed = Pick<FailureValues, 'event' | 'kind' | 'cause' | 'race' | 'holds'>;
+type Failed = Pick<FailureValues, 'event' | 'kind' | 'cause' | 'race' | 'holds' | 'message'>;
 
 /** The innermost frame is often a small function that indexes a list, and its callers have the wrong index. */
 const FRAMES_MAX = 4;
@@ -22,6 +23,14 @@ const FRAMES_MAX = 4;
 export function leadsOfStacks(sources: Sources, stacks: readonly (readonly SourcePlace[])[], failure: Failed): Lead[] {
   const { trace } = sources;
   const { event } = failure;
+  // The `return` that has kept a lock comes before the stack of its Lock.
+  const [[exit] = [], ...others] = stacks;
+  if (failure.cause === 'deadlock' && failure.message.endsWith(RETURNS_LOCKED) && exit !== undefined) {
+    const stmt = stmtAt(trace, exit);
+    const kept = stmt?.kind === 'return' ? lastExecution(trace, stmt, event) : undefined;
+    const ofLock = leadsOfStacks(sources, others, { ...failure, message: '' });
+    return kept === undefined ? ofLock : [blame(1.5, kept, RETURNS_LOCKED), ...ofLock];
+  }
   return stacks.flatMap((stack, place) => {
     const stmts = stack.flatMap((frame) => stmtAt(trace, frame) ?? []).slice(0, FRAMES_MAX);
     // Go lists an inlined function after its caller.

@@ -3,7 +3,6 @@ package node
 import (
 	"runtime"
 	"sync"
-	_ "unsafe" // go:linkname needs it.
 )
 
 // Calls that a test makes from several goroutines at once may overlap: they then begin in one step, in an order that the
@@ -60,14 +59,3 @@ func contend() {
 	}
 	lastLocker = self
 }
-
-// The number of processors: each version of Go knows one of these.
-
-//go:linkname processors runtime.numCPUStartup
-var processors int32
-
-//go:linkname oldProcessors runtime.ncpu
-var oldProcessors int32
-
-// With one processor, the course's tester would begin every test with a warning. Goroutines take turns all the same.
-func init() { processors, oldProcessors = 2, 2 }

@@ -1,0 +1,6 @@
+export interface LogLine {
+  atMs: number;
+  node: string;
+  level: string;
+  text: string;
+}
