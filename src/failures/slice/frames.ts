@@ -1,5 +1,4 @@
 import { power } from '../../base/portable-math.ts';
-import { RETURNS_LOCKED } from '../../harness/nodes/diagnostic.ts';
 import type { SourcePlace } from '../../submission/stack-map.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { FailureValues } from '../../testkit/lab-test/test-run.ts';
@@ -10,7 +9,7 @@ import { blame, examine, type Lead, scaled } from './question.ts';
 import type { Sources } from './sources.ts';
 import { byTime, type Execution, endOf, type Trace } from './trace.ts';
 
-type Failed = Pick<FailureValues, 'event' | 'kind' | 'cause' | 'race' | 'holds' | 'message'>;
+type Failed = Pick<FailureValues, 'event' | 'kind' | 'cause' | 'race' | 'holds'>;
 
 /** The innermost frame is often a small function that indexes a list, and its callers have the wrong index. */
 const FRAMES_MAX = 4;
@@ -23,13 +22,14 @@ const FRAMES_MAX = 4;
 export function leadsOfStacks(sources: Sources, stacks: readonly (readonly SourcePlace[])[], failure: Failed): Lead[] {
   const { trace } = sources;
   const { event } = failure;
-  // The `return` that has kept a lock comes before the stack of its Lock.
-  const [[exit] = [], ...others] = stacks;
-  if (failure.cause === 'deadlock' && failure.message.endsWith(RETURNS_LOCKED) && exit !== undefined) {
+  // The place at which a function has returned with a lock comes before the stack of that Lock. A closing brace is no statement.
+  const [[exit, caller] = [], ...others] = stacks;
+  if (failure.cause === 'deadlock' && exit !== undefined && caller === undefined && others.length > 0) {
     const stmt = stmtAt(trace, exit);
     const kept = stmt?.kind === 'return' ? lastExecution(trace, stmt, event) : undefined;
-    const ofLock = leadsOfStacks(sources, others, { ...failure, message: '' });
-    return kept === undefined ? ofLock : [blame(1.5, kept, RETURNS_LOCKED), ...ofLock];
+    if (kept !== undefined) return [blame(1.5, kept, 'keeps the lock'), ...leadsOfStacks(sources, others, failure)];
+    if (stmt === undefined || stmt.kind === 'defer' || stmt.kind === 'go')
+      return leadsOfStacks(sources, others, failure);
   }
   return stacks.flatMap((stack, place) => {
     const stmts = stack.flatMap((frame) => stmtAt(trace, frame) ?? []).slice(0, FRAMES_MAX);

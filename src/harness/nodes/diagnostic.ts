@@ -50,6 +50,3 @@ function readDiagnostic(json: string): Diagnostic {
     ...(field !== undefined && { field: String(field) }),
   };
 }
-
-/** Ends the message of a standstill whose first place is such a `return`. */
-export const RETURNS_LOCKED = 'returns with a lock held';

@@ -96,8 +96,9 @@ describe.skipIf(!hasGo())('a program in Go that cannot go on', () => {
       '\trf.mu.Lock()\n\tdefer rf.mu.Unlock()\n',
       '\trf.mu.Lock()\n',
     );
-    expect(message).toMatch(/^server \d is stuck: a lock is never released$/);
-    expect(stack[1]).toMatch(/^at raft\.\(\*Raft\)\.\w+ \(raft\/election\.go:\d+\)$/);
+    expect(message).toMatch(/^server \d is stuck: \w+ returns with a lock held$/);
+    expect(stack[2]).toMatch(/took the lock$/);
+    expect(stack[3]).toMatch(/^at raft\.\(\*Raft\)\.\w+ \(raft\/election\.go:\d+\)$/);
   });
 
   test('because an ApplyMsg has no flag set is told so', () => {

@@ -1,4 +1,4 @@
-import { type Diagnostic, RETURNS_LOCKED } from '../diagnostic.ts';
+import type { Diagnostic } from '../diagnostic.ts';
 import { isOurQuestion, studentStack } from './describe-panic.ts';
 
 /** The texts of a diagnostic, without its places. */
@@ -183,7 +183,7 @@ const GONE: Stall = {
 function returnsLocked(frame: string): Stall {
   const [, name = 'a function'] = /\.(?!func\d|\d)(\w+) \(/.exec(frame) ?? [];
   return {
-    message: `${name} ${RETURNS_LOCKED}`,
+    message: `${name} returns with a lock held`,
     actual: 'nothing has released the lock since that return',
     hint: 'unlock before every return, or write `defer mu.Unlock()` right after the Lock',
   };
