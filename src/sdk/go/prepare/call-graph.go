@@ -6,7 +6,7 @@ import (
 )
 
 // A callGraph has the names that each function of a package calls. It is read from the text, and methods of one name count
-// as one: a wrong guess only adds a call of Turn.
+// as one: a wrong guess only adds a call of Recur.
 type callGraph map[string][]string
 
 // By folder.
@@ -35,14 +35,20 @@ func (graph callGraph) add(text []byte) {
 
 // calledNames returns the words before opening parentheses, outside of line comments.
 func calledNames(text []byte) (names []string) {
-	start, isComment := 0, false
+	start, dots, isComment := 0, 0, false
 	for i, c := range text {
 		if c == '_' || c >= 0x80 || '0' <= c && c <= '9' || 'a' <= c|0x20 && c|0x20 <= 'z' {
 			continue
 		}
 		isComment = isComment && c != '\n' || c == '/' && i > 0 && text[i-1] == '/'
 		if c == '(' && start < i && !isComment {
-			names = append(names, string(text[start:i]))
+			// A method that calls its namesake in a field, as in rf.log.at, only forwards.
+			if name := string(text[start:i]); dots < 2 || len(names) == 0 || name != names[0] {
+				names = append(names, name)
+			}
+		}
+		if dots++; c != '.' {
+			dots = 0
 		}
 		start = i + 1
 	}
