@@ -15,6 +15,9 @@ var callGraphs = map[string]callGraph{}
 // callsAround returns the graph of a file's package. Test files join it one by one.
 func (p *preparation) callsAround(path string, source []byte) callGraph {
 	folder := filepath.Dir(path)
+	if folder == "." {
+		folder = ""
+	}
 	if callGraphs[folder] == nil {
 		callGraphs[folder] = callGraph{}
 		callGraphs[folder].add(p.of(folder).text)
