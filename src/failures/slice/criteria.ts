@@ -2,6 +2,7 @@ import { power } from '../../base/portable-math.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { field as fieldOf } from '../record/describe-step.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
+import { simultaneousCalls } from '../record/simultaneous-calls.ts';
 import { RESULTS } from '../source/effects.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 import { accessOf, exprsOf, type Func, isOperation, operandsOf, type Stmt } from '../source/syntax.ts';
@@ -301,7 +302,9 @@ function ofReceiver(trace: Trace, { sends = [] }: RecordedStep): Lead[] {
 }
 
 function ofBlocked(trace: Trace, step: RecordedStep): Lead[] {
-  const [execution] = trace.executionsIn(step);
+  const [execution] = [step, ...simultaneousCalls(trace.run, step).slice(-1)].flatMap((each) =>
+    trace.executionsIn(each),
+  );
   const last = trace.stepsOf(step.node).findLast((each) => trace.bootOf(each) === trace.bootOf(step));
   return execution && last ? [[1, { kind: 'wait', execution, until: endOf(last) }]] : [];
 }

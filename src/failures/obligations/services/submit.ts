@@ -1,6 +1,7 @@
 import { groupBy } from '../../../base/group-by.ts';
 import { field, shorten } from '../../record/describe-step.ts';
 import { stateAt } from '../../record/saved-state.ts';
+import { simultaneousCalls } from '../../record/simultaneous-calls.ts';
 import type { Trail } from '../../trail/trail.ts';
 import type { Obligation } from '../obligation.ts';
 import { firstOf, mistake, seen, stepsOf } from '../obligation.ts';
@@ -23,7 +24,11 @@ export const submitReturnsOwnResult: Obligation<Trail> = ({ run, failure: { kind
       // The counter of the tests says so when it gets something that is no request.
       const got = typeof result === 'string' ? /doOp got .*/i.exec(result)?.[0] : undefined;
       if (got !== undefined) return [mistake(run, event, `applies the entry, and ${got}`, 'do-op-request')];
-      const entry = run.step(calledAt)?.persists && stateAt(run, node, calledAt).log.at(-1);
+      const called = run.step(calledAt);
+      // Overlapping calls append in one step, so the last entry may be that of any.
+      const isAlone = called !== undefined && simultaneousCalls(run, called).every(({ persists }) => persists);
+      if (!isAlone) return undefined;
+      const entry = called.persists && stateAt(run, node, calledAt).log.at(-1);
       if (!entry?.command) return undefined;
       const applied = stepsOf(run, node, calledAt - 1, event).flatMap(({ applies = [] }) => applies);
       const isApplied = applied.some(
