@@ -301,10 +301,18 @@ function ofReceiver(trace: Trace, { sends = [] }: RecordedStep): Lead[] {
   return execution && callee?.kind === 'field' ? [[1.5, { kind: 'value', execution, expr: callee.of, path: [] }]] : [];
 }
 
+/** Overlapping calls take turns in the step of the last one. The call that gets furthest there stands for all. */
+function furthestOfOverlap(trace: Trace, step: RecordedStep): Execution | undefined {
+  const calls = simultaneousCalls(trace.run, step).map((each) => trace.executionsIn(each));
+  const all = calls[0]?.length === 0 ? (calls.at(-1) ?? []) : [];
+  return all
+    .filter(({ stmt }) => stmt.func === all[0]?.stmt.func)
+    .sort((a, b) => a.stmt.at - b.stmt.at)
+    .at(-1);
+}
+
 function ofBlocked(trace: Trace, step: RecordedStep): Lead[] {
-  const [execution] = [step, ...simultaneousCalls(trace.run, step).slice(-1)].flatMap((each) =>
-    trace.executionsIn(each),
-  );
+  const execution = furthestOfOverlap(trace, step) ?? trace.executionsIn(step)[0];
   const last = trace.stepsOf(step.node).findLast((each) => trace.bootOf(each) === trace.bootOf(step));
   return execution && last ? [[1, { kind: 'wait', execution, until: endOf(last) }]] : [];
 }

@@ -276,15 +276,17 @@ func TestB(t *testing.T) {}`;
           at counter.add (counter_test.go:29)
           at counter.TestHang (counter_test.go:76)
       --- FAIL: TestHang (Ns)
-      labs: a goroutine locks a mutex that it already holds in the process counterd /tmp/one
-          a goroutine is waiting for a lock that it already holds
+      labs: Add returns with a lock held in the process counterd /tmp/one
+          nothing has released the lock since that return
+          goroutine N returned without Unlock
+          at counter.(*Counter).Add (counter.go:22)
           goroutine N took the lock
           at counter.(*Counter).Add (counter.go:20)
           at counter.(*Counter).Serve (counter.go:40)
           goroutine N waits for it
           at counter.(*Counter).Add (counter.go:20)
           at counter.(*Counter).Serve (counter.go:40)
-          hint: Go’s mutexes are not reentrant: unlock before you call a function that locks, or write that function for callers that hold the lock
+          hint: unlock before every return, or write \`defer mu.Unlock()\` right after the Lock
       labs: replay: labs go test -run '^TestHang$' -seed 1 -timeout 1h
       FAIL
       exit status 1
