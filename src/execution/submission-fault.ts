@@ -18,7 +18,7 @@ const FAULTS = new Set([
   ],
 ]);
 
-const OF_ONE_LAB = ['newer-go', 'unknown-go', 'no-go-lab', 'no-download', 'build-budget'];
+const OF_ONE_LAB = ['newer-go', 'unknown-go', 'no-go-lab', 'no-download', 'build-budget', 'not-simulated'];
 /** Codes of the errors that the staff has to mend: this machine's Go and its modules, or the year of the course. */
 const SET_UP = new Set(['no-go', 'old-go', 'bad-go-setting', ...OF_ONE_LAB]);
 

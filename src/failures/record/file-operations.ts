@@ -6,7 +6,7 @@ import { oncePerRun } from './recorded-run.ts';
 export interface FileOperation {
   event: number;
   node: number;
-  /** `read`, `write`, `rename`, `remove` or `list`. */
+  /** `read`, `write`, `rename`, `link`, `remove` or `list`. */
   operation: string;
   name: string;
   /** The name that the file has afterwards. */
@@ -39,21 +39,25 @@ export const fileOperationsOf = oncePerRun(({ record: { steps, texts } }): reado
     requests.map(({ operation, args }) => {
       const text = texts[args] ?? '';
       const [, name = '', second = ''] = NAMES.exec(text) ?? [];
-      const target = operation === 'rename' ? second : name;
+      const target = givesName(operation) ? second : name;
       const isChange = operation !== 'read' && operation !== 'list';
       const isMissing = operation !== 'list' && !files.has(name) && !inputs.has(name);
       const isAppend = operation === 'write' && text.endsWith(',"end"]');
       const isEmptied = operation === 'write' && !PLACE.test(text);
-      const isMoved = operation === 'rename' && !isMissing && name !== target;
+      const isMoved = givesName(operation) && !isMissing && name !== target;
       const lastWrite = isEmptied ? undefined : files.get(name);
       const destroys = isEmptied || isMoved || operation === 'remove' ? files.get(target) : undefined;
       const made = { event, node, operation, name, target, isChange, isAppend, isMissing, args, lastWrite, destroys };
-      if (operation === 'remove' || isMoved) files.delete(name);
+      if (operation === 'remove' || (isMoved && operation !== 'link')) files.delete(name);
       if (operation === 'write' || (isMoved && lastWrite)) files.set(target, (isMoved && lastWrite) || made);
       return made;
     }),
   );
 });
+
+function givesName(operation: string): boolean {
+  return operation === 'rename' || operation === 'link';
+}
 
 /** The inputs of a job are there from the start. A worker reads one just before it calls the map function. */
 function inputsIn(steps: readonly RecordedStep[], texts: readonly string[]): Set<string | undefined> {
@@ -85,7 +89,7 @@ export function textOf(run: RecordedRun, { operation, args }: FileOperation): st
 export function showFileOperation({ operation, name, target, isMissing, isAppend }: FileOperation): string {
   if (operation === 'list') return 'lists the files';
   if (operation === 'write') return `${isAppend && !isMissing ? 'appends to' : 'writes'} ${name}`;
-  const to = operation === 'rename' ? ` to ${target}` : '';
+  const to = givesName(operation) ? ` to ${target}` : '';
   return isMissing
     ? `tries to ${operation} ${name}, which does not exist${to && `,${to}`}`
     : `${operation}s ${name}${to}`;

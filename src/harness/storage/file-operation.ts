@@ -1,13 +1,32 @@
 import { ProtocolViolation } from '../nodes/protocol.ts';
+import type { SimNode } from '../nodes/sim-node.ts';
+import type { Observer } from '../observer.ts';
 
 /** The operations on the files of a shared directory, and the number of their arguments. A write may have one more. */
-const ARGUMENT_COUNTS = { read: 1, write: 2, rename: 2, remove: 1, list: 0 } as const;
+const ARGUMENT_COUNTS = { read: 1, write: 2, rename: 2, link: 2, remove: 1, list: 0 } as const;
 export type FileOperation = keyof typeof ARGUMENT_COUNTS;
 
 /** One name of a directory, nothing that leads elsewhere. */
 const FILE_NAME = /^(?!\.{1,2}$)[^/\\\0]{1,255}$/;
 
 const PLACE = /^(end|\d{1,9})$/;
+
+/** The request id of an operation that no node has sent as such: a device reports what a system call has done. */
+export const REPORTED = -1;
+
+/** The folder of a job's workers, as a test sees it. */
+export interface SharedFolder extends Observer {
+  /** Called at every operation. The function may end the node, and then a write or a rename does not happen. */
+  onOperation: ((node: SimNode, operation: FileOperation, name: string, second: string) => void) | undefined;
+  /** Puts a complete file there, at once. */
+  put(name: string, content: string): void;
+  /** The file's content at this moment; undefined when there is no such file. */
+  read(name: string): string | undefined;
+  /** The node that has last written to a file, under whatever name; undefined when no node has. */
+  lastWriterOf(name: string): SimNode | undefined;
+  /** The names of all files, sorted. */
+  names(): string[];
+}
 
 export interface FileRequest {
   operation: FileOperation;
@@ -34,12 +53,25 @@ export function parseFileOperation(operation: string, json: string): FileRequest
     args.length === ARGUMENT_COUNTS[operation] &&
     args.every((arg) => typeof arg === 'string') &&
     (place === undefined || PLACE.test(place));
-  const names = isWellFormed ? (operation === 'write' ? args.slice(0, 1) : args) : [];
-  if (!isWellFormed || !names.every((name: string) => FILE_NAME.test(name))) {
-    throw new ProtocolViolation(`malformed arguments of the file operation '${operation}': ${json.slice(0, 80)}`);
-  }
+  if (!isWellFormed) throw malformed(operation, json);
   const at = place === undefined || place === 'end' ? place : Number(place);
   return { operation, first: args[0] ?? '', second: args[1] ?? '', at };
+}
+
+/** @throws ProtocolViolation for a name that leads to another directory. */
+export function requirePlainNames({ operation, first, second }: FileRequest, json: string): void {
+  const names = [first, second].slice(0, operation === 'write' ? 1 : ARGUMENT_COUNTS[operation]);
+  if (!names.every((name) => FILE_NAME.test(name))) throw malformed(operation, json);
+}
+
+/** The arguments of a request; none unless they are a list. */
+export function argumentsOf(json: string): unknown[] {
+  const args = parse(json);
+  return Array.isArray(args) ? args : [];
+}
+
+function malformed(operation: string, json: string): ProtocolViolation {
+  return new ProtocolViolation(`malformed arguments of the file operation '${operation}': ${json.slice(0, 80)}`);
 }
 
 function isOperation(name: string): name is FileOperation {

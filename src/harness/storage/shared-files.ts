@@ -1,71 +1,51 @@
-import type { RandomStream } from '../../base/random.ts';
+import { ProtocolViolation } from '../nodes/protocol.ts';
 import type { SimNode } from '../nodes/sim-node.ts';
-import type { Observer } from '../observer.ts';
 import type { DeviceAnswer, World } from '../world.ts';
-import { type FileOperation, type FileRequest, parseFileOperation } from './file-operation.ts';
+import { FileDelays } from './file-delays.ts';
+import { type FileRequest, parseFileOperation, requirePlainNames, type SharedFolder } from './file-operation.ts';
 import { type FileWrite, GrowingFile } from './growing-file.ts';
 
-/** The time of every operation, ms. Reading and writing long files takes longer. */
-const LATENCY_MS = [1, 2] as const;
-/** The speed of reading and writing: about a megabyte a second, slow enough to be interrupted. */
-const CHARS_PER_MS = 1_000;
-/**
- * A process that has waited this long for files gets them at the speed of a real machine's cache. Some solutions open a
- * file for every word, and their tasks must not take longer than the lab's ten seconds for that.
- */
-const SLOW_MS = 6_000;
-const CACHE_SPEEDUP = 100;
 /** Beyond these limits a write fails, as on a disk that is full. */
 const MAX_FILES = 10_000;
 const MAX_CHARS_WRITTEN = 256 * 1024 * 1024;
 
-/** The shortest time that a write of this text takes, without the cache. */
-export function leastWriteMs(text: string): number {
-  return LATENCY_MS[0] + text.length / CHARS_PER_MS;
-}
-
 /**
  * A directory that all nodes share (in the course: the working directory of MapReduce's processes; in the paper: GFS).
+ * Nodes in Go have had `JobFiles` instead since edition 5.
  *
  * Reading and writing take virtual time. A reader of a file that is being written sees the part that is there. A
  * writer that crashes leaves a file that ends early. Renaming and removing are atomic and happen at once; only the
  * answer takes time. A renamed or removed file that somebody still writes keeps its content and its writer, as on Unix.
  */
-export class SharedFiles implements Observer {
+export class SharedFiles implements SharedFolder {
   readonly device = 'files';
-  /** Called before every operation. The function may end the node, and then the operation does not happen. */
-  onOperation: ((node: SimNode, operation: FileOperation, name: string, second: string) => void) | undefined;
+  onOperation: SharedFolder['onOperation'];
   readonly #world: World;
-  readonly #random: RandomStream;
+  readonly #delays: FileDelays;
   readonly #files = new Map<string, GrowingFile>();
   /** Writes in progress, by writer. */
   readonly #writes = new Map<SimNode, Map<FileWrite, GrowingFile>>();
   readonly #lastWriters = new WeakMap<GrowingFile, SimNode>();
-  readonly #waitedMs = new Map<SimNode, number>();
   #charsWritten = 0;
 
   constructor(world: World) {
     this.#world = world;
-    this.#random = world.stream('files');
+    this.#delays = new FileDelays(world);
   }
 
-  /** Puts a complete file there, at once. */
   put(name: string, content: string): void {
     this.#files.set(name, new GrowingFile(content));
   }
 
-  /** The file's content at this moment; undefined when there is no such file. */
   read(name: string): string | undefined {
     return this.#files.get(name)?.contentAt(this.#world.nowMs);
   }
 
-  /** The node that has last written to a file, under whatever name; undefined when no node has. */
   lastWriterOf(name: string): SimNode | undefined {
     const file = this.#files.get(name);
     return file && this.#lastWriters.get(file);
   }
 
-  /** The names of all files, sorted. */
   names(): string[] {
     return [...this.#files.keys()].sort();
   }
@@ -73,6 +53,7 @@ export class SharedFiles implements Observer {
   onRequest(node: SimNode, requestId: number, name: string, args: string): void {
     if (!node.isAlive) return;
     const request = parseFileOperation(name, args);
+    requirePlainNames(request, args);
     const { operation, first, second } = request;
     this.onOperation?.(node, operation, first, second);
     if (!node.isAlive) return;
@@ -97,6 +78,8 @@ export class SharedFiles implements Observer {
       case 'remove':
         this.#files.delete(first);
         return { value: null };
+      case 'link':
+        throw new ProtocolViolation(`there is no file operation '${operation}'`);
       case 'list':
         return { value: this.names() };
     }
@@ -153,9 +136,6 @@ export class SharedFiles implements Observer {
   }
 
   #duration(node: SimNode, text: string): number {
-    const slowMs = this.#random.between(...LATENCY_MS) + text.length / CHARS_PER_MS;
-    const waitedMs = this.#waitedMs.get(node) ?? 0;
-    this.#waitedMs.set(node, waitedMs + slowMs);
-    return waitedMs < SLOW_MS ? slowMs : slowMs / CACHE_SPEEDUP;
+    return this.#delays.drawMs(node, text.length);
   }
 }

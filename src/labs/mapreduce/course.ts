@@ -21,6 +21,7 @@ tests.add(MAPREDUCE_COURSE, {
   holdRuns: 1,
   property: sequentialEquivalence,
   application: 'wc',
+  hasLongInput: true,
   async run(tester) {
     tester.cluster.launchSeveral(3);
     await (tester.year === 2020 ? tester.untilAllEnd() : tester.untilCoordinatorEnds());

@@ -17,6 +17,7 @@ export interface MapReduceScenario<Context = { cluster: MapReduceCluster }> {
   application: ApplicationName | ((world: World) => JobOptions);
   /** The number of reduce tasks; absent: ten, as in Go's coordinator. */
   nReduce?: number;
+  hasLongInput?: boolean;
   /** Is it a failure to map a file or to reduce a key twice? */
   mustRunOnce?: boolean;
   /** A run with fewer faults than these has tested nothing, and gets no verdict. */
@@ -69,8 +70,8 @@ export const MAPREDUCE_COURSE: Lab<MapReduceScenario<CourseTester>> = {
 };
 
 function prepareJob(world: World, scenario: MapReduceScenario<never>) {
-  const { application, nReduce = 10 } = scenario;
-  const job = typeof application === 'string' ? { application, nReduce } : application(world);
+  const { application, nReduce = 10, hasLongInput = false } = scenario;
+  const job = typeof application === 'string' ? { application, nReduce, hasLongInput } : application(world);
   const cluster = new MapReduceCluster(world, job);
   cluster.tasks.mustRunOnce = scenario.mustRunOnce ?? false;
   const finish = async () => {

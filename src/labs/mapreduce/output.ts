@@ -1,4 +1,4 @@
-import type { SharedFiles } from '../../harness/storage/shared-files.ts';
+import type { SharedFolder } from '../../harness/storage/file-operation.ts';
 import type { Evidence } from '../../testkit/lab-test/evidence.ts';
 import { type Property, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { oneReducePerKey } from './properties.ts';
@@ -15,7 +15,7 @@ export function isOutputName(name: string): boolean {
 
 /** A job's output, as the Go script reads it: `sort mr-out* | grep .` */
 export class JobOutput {
-  readonly #files: SharedFiles;
+  readonly #files: SharedFolder;
   /** The last text that was judged, so that a poll of an unchanged output costs little. */
   #judged: { text?: string; isComplete: boolean } = { isComplete: false };
   /** The sorted lines of a sequential run. */
@@ -24,7 +24,7 @@ export class JobOutput {
 
   /** @param witness tells who made the output of a key. */
   constructor(
-    files: SharedFiles,
+    files: SharedFolder,
     expected: readonly string[],
     witness: (key: string) => readonly Evidence[] = () => [],
   ) {

@@ -6,7 +6,8 @@ import { parallelMaps, parallelReduces } from './properties.ts';
  * @throws PropertyViolated unless two workers, which began together, have shared the slow maps of a job.
  */
 export function expectParallelMaps(cluster: MapReduceCluster, written?: readonly string[]): void {
-  const maps = cluster.tasks.callsOf('map').filter(({ name }) => written?.includes(name) ?? true);
+  const inputs = written?.map((key) => cluster.tasks.inputCalled(key));
+  const maps = cluster.tasks.callsOf('map').filter(({ name }) => inputs?.includes(name) ?? true);
   const workers = new Set(maps.map(({ worker }) => worker));
   const overlapping = maps.filter(({ workersBusy }) => workersBusy === 2);
   if (workers.size === 2 && overlapping.length > 0) return;

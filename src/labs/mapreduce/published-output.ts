@@ -1,7 +1,6 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
-import { type FileRequest, parseFileOperation } from '../../harness/storage/file-operation.ts';
-import type { SharedFiles } from '../../harness/storage/shared-files.ts';
+import { type FileRequest, parseFileOperation, type SharedFolder } from '../../harness/storage/file-operation.ts';
 import type { World } from '../../harness/world.ts';
 import { evidence } from '../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
@@ -22,11 +21,11 @@ interface Publication {
 export class PublishedOutput implements Observer {
   readonly device = 'files';
   readonly #world: World;
-  readonly #files: SharedFiles;
+  readonly #files: SharedFolder;
   readonly #publications = new Map<string, Publication>();
 
   /** Must observe the world after `files`, which carry an operation out. */
-  constructor(world: World, files: SharedFiles) {
+  constructor(world: World, files: SharedFolder) {
     this.#world = world;
     this.#files = files;
   }

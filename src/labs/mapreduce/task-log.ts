@@ -41,6 +41,7 @@ export const CALL_STATES: Readonly<Record<TaskCall['state'], string>> = {
  * gives a reason for it, no task may run twice.
  */
 export class TaskLog implements Observer {
+  readonly device = 'files';
   readonly calls: TaskCall[] = [];
   /** Must every file be mapped and every key be reduced just once? */
   mustRunOnce = false;
@@ -48,6 +49,8 @@ export class TaskLog implements Observer {
   readonly excused = new Set<SimNode>();
   readonly #world: World;
   readonly #unmapped: Set<string>;
+  /** The last part of an input's path → the path. */
+  readonly #paths: Map<string, string>;
   readonly #running = new Set<TaskCall>();
   /** Worker → the arrival of its last request, unless it has used a file since. */
   readonly #reportedMs = new Map<SimNode, number>();
@@ -56,6 +59,12 @@ export class TaskLog implements Observer {
   constructor(world: World, fileNames: readonly string[]) {
     this.#world = world;
     this.#unmapped = new Set(fileNames);
+    this.#paths = new Map(fileNames.filter((path) => path.includes('/')).map((path) => [lastPartOf(path), path]));
+  }
+
+  /** The path of an input as the coordinator has got it. A worker may call the file otherwise. */
+  inputCalled(name: string): string {
+    return this.#paths.get(lastPartOf(name)) ?? name;
   }
 
   /** Files that no worker has mapped yet. */
@@ -96,7 +105,7 @@ export class TaskLog implements Observer {
   }
 
   onObserve(worker: SimNode, topic: string, value: string): void {
-    const name = parseName(value);
+    const name = topic.startsWith('map-') ? this.inputCalled(parseName(value)) : parseName(value);
     switch (topic) {
       case 'map-begin':
         this.#begin(worker, 'map', name);
@@ -206,6 +215,10 @@ export class TaskLog implements Observer {
       this.#world.wakeDriver();
     }
   }
+}
+
+function lastPartOf(path: string): string {
+  return path.slice(path.lastIndexOf('/') + 1);
 }
 
 function parseName(json: string): string {

@@ -30,6 +30,18 @@ export function inputTexts(): readonly TextFile[] {
   return texts;
 }
 
+/** The words of a long text take as much room as the course's shortest input. A job's time goes with their number. */
+const LONG_PROSE_CHARS = 139_000;
+
+/** A text of about this size, with a table of numbers after each paragraph. No line is longer than in the other texts. */
+export function longText(title: string, bytes: number): string {
+  const prose = writeText(title, LONG_PROSE_CHARS);
+  const paragraphs = prose.split('\n\n');
+  const row = '1851 1852 1853 1854 1855 1856 1857 1858\n';
+  const rows = Math.floor((bytes - Buffer.byteLength(prose)) / row.length / paragraphs.length);
+  return paragraphs.join(`\n${row.repeat(rows)}\n`);
+}
+
 /** The words of one text. No text has all words. */
 interface Diction {
   random: RandomStream;
@@ -37,11 +49,11 @@ interface Diction {
   verbs: readonly string[];
 }
 
-function writeText(title: string): string {
+function writeText(title: string, length = TEXT_CHARS): string {
   const random = new RandomStream('texts', title);
   const diction = { random, nouns: someOf(NOUNS, random), verbs: someOf(VERBS, random) };
   const paragraphs = [title.toUpperCase().replaceAll('-', ' ')];
-  for (let chars = 0; chars < TEXT_CHARS; chars += known(paragraphs.at(-1), 'paragraph').length) {
+  for (let chars = 0; chars < length; chars += known(paragraphs.at(-1), 'paragraph').length) {
     const sentences = Array.from({ length: random.int(3, 6) }, () => sentence(diction));
     paragraphs.push(sentences.join(' '));
   }

@@ -16,18 +16,34 @@ const LINES_MAX = 12;
 /** Advice on errors that the same code may not have with `go build`. */
 const HINTS: readonly (readonly [RegExp, string])[] = [
   [
-    /\/labsnet\b/,
-    'the network is simulated: coordinator and workers can talk by net/rpc, as in the handout, but not by gRPC or sockets of their own',
-  ],
-  [
-    /undefined: (syscall|unix|windows)\./,
-    'submissions are compiled to WebAssembly (GOOS=js), which lacks this system call: do without it',
-  ],
-  [
     /\bCall\b|labrpc|labgob|tester\./,
     'labrpc, labgob and the tester’s files are replaced by the originals, as in the course’s own grading: your changes to them do not count. If your handout is newer than labs, or from another course, `labs go test` runs it as it is',
   ],
 ];
+
+/** Errors that the same code may not have on Linux: in system calls, in our `net` and `os/exec`, or in another module. */
+const OF_PLATFORM =
+  /\b(syscall|unix|net|http|rpc|exec)\.|\/labs(net|exec)\b|build constraints exclude|@v\d\S*\.go:\d|\bvendor[\\/]\S*\.go:\d/;
+
+/** The error of a build that fails only here. It costs no points. */
+export async function lackOfOurs(build: FailedBuild): Promise<LabsError | undefined> {
+  if (!OF_PLATFORM.test(build.output) || !(await build.compilesForLinux?.())) return undefined;
+  const lines = linesOf(build);
+  const errors = lines.slice(0, LINES_MAX).join('\n');
+  return new LabsError(
+    'not-simulated',
+    `the code compiles for Linux, but uses something that labs lacks\n\n${errors}`,
+    {
+      hint: 'this is no mistake of yours: labs compiles to WebAssembly (GOOS=js), which has fewer system calls. To get a verdict, do without this one, or run the course’s own tests',
+      places: placesOf(lines),
+    },
+  );
+}
+
+function linesOf(build: FailedBuild): string[] {
+  const lines = build.output.split('\n').filter((line) => line !== '' && !/^(# |go: downloading )/.test(line));
+  return lines.map((line) => withPath(line, build));
+}
 
 /** The error for an output of the `go` command that shows a shortage of the machine. */
 export function exhaustedMachine(output: string): LabsError | undefined {
@@ -50,6 +66,8 @@ export interface FailedBuild {
   replace: Readonly<Record<string, string>>;
   /** Output of the `go` command. */
   output: string;
+  /** Compiles the student's own package, without our changes. */
+  compilesForLinux?: () => Promise<boolean>;
 }
 
 /** The path of a module or a package that the build needs, and that this machine lacks. */
@@ -63,9 +81,7 @@ export function missingModule({ output, outside }: FailedBuild): string | undefi
 /** The error of a build, with the student's files and lines, and what to do about it. */
 export function explainBuildError(build: FailedBuild): LabsError {
   const { output, root, module } = build;
-  const lines = output
-    .split('\n')
-    .flatMap((line) => (line === '' || /^(# |go: downloading )/.test(line) ? [] : [withPath(line, build)]));
+  const lines = linesOf(build);
   const missing = missingModule(build);
   if (missing !== undefined) {
     // The line of the import. Go's words about it speak of our settings.
@@ -109,7 +125,7 @@ export function explainBuildError(build: FailedBuild): LabsError {
   const [, dependency] = /^\S*[\\/]mod[\\/](\S+@v[^\\/]+)\S*\.go:\d/m.exec(lines[0] ?? '') ?? [];
   if (dependency !== undefined) {
     return new LabsError('build-error', `the module ${dependency} does not compile here\n\n${lines[0]}`, {
-      hint: 'use a newer version, or do without the module: it may be too old for this Go, or need system calls or assembly, which WebAssembly does not have',
+      hint: 'use a newer version, or do without the module: it may be too old for this Go',
     });
   }
   return new LabsError('build-error', `the submission does not compile\n\n${lines.slice(0, LINES_MAX).join('\n')}`, {

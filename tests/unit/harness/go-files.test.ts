@@ -9,7 +9,7 @@ const CREATE = OPEN_FLAGS.O_RDWR | OPEN_FLAGS.O_CREAT;
 
 function smallFiles(): ProcessFiles {
   const capacity = { bytes: 100, names: 10, dropsContent: false };
-  return new ProcessFiles(FileSystem.create({ capacity, isRoot: false, makesPaths: false }, 0));
+  return new ProcessFiles(FileSystem.create({ capacity, isRoot: false }, 0));
 }
 
 test('a full file system refuses a write, and has room again when a removed file is closed', () => {

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { NodeError } from '../../../src/harness/nodes/node-error.ts';
 import type { SimNode } from '../../../src/harness/nodes/sim-node.ts';
-import { leastWriteMs, SharedFiles } from '../../../src/harness/storage/shared-files.ts';
+import { leastWriteMs } from '../../../src/harness/storage/file-delays.ts';
+import { SharedFiles } from '../../../src/harness/storage/shared-files.ts';
 import type { World } from '../../../src/harness/world.ts';
 import { simulate } from '../harness/small-world.ts';
 

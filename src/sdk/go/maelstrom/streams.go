@@ -13,8 +13,8 @@ import (
 	_ "unsafe"
 )
 
-// The descriptor of standard output. Text that is written to 1 and 2 goes to the log.
-const outputFD = 101
+// The descriptor of standard output (OUTPUT_FD in the host). Text that is written to 1 and 2 goes to the log.
+const outputFD = 99
 
 type streams struct {
 	node *Node
@@ -44,7 +44,7 @@ func init() {
 	startingStackBytes = 8 << 10
 	n, _ := First()
 	s := &streams{node: n, more: make(chan struct{}, 1)}
-	syscall.LabsFiles = s
+	syscall.LabsInput, syscall.LabsOutput = s.read, s.write
 	os.Stdout = os.NewFile(outputFD, "/dev/stdout")
 	js.LabsEvent = s.handle
 	// Maelstrom's library logs every message twice. The simulator shows the time of each line itself.
@@ -98,8 +98,8 @@ func lineIn(args []byte) []byte {
 	return args[1 : len(args)-1]
 }
 
-func (s *streams) Read(fd int, b []byte) (int, error) {
-	if fd != 0 || len(b) == 0 {
+func (s *streams) read(b []byte) (int, error) {
+	if len(b) == 0 {
 		return 0, nil
 	}
 	for s.input.Len() == 0 {
@@ -110,10 +110,7 @@ func (s *streams) Read(fd int, b []byte) (int, error) {
 	return s.input.Read(b)
 }
 
-func (s *streams) Write(fd int, b []byte) (int, error) {
-	if fd != outputFD {
-		return len(b), nil
-	}
+func (s *streams) write(b []byte) (int, error) {
 	signal(listen)
 	for rest := b; ; {
 		end := bytes.IndexByte(rest, '\n')
@@ -157,18 +154,3 @@ func appendQuoted(out, line []byte) []byte {
 	}
 	return append(out, '"')
 }
-
-// Files, such as logs, can be opened and written, and stay empty.
-
-func (s *streams) Getpid() int                                  { return 100 + s.node.ID() }
-func (s *streams) Open(string, int, uint32) (int, error)        { return outputFD + 1, nil }
-func (s *streams) Close(int) error                              { return nil }
-func (s *streams) Pread(int, []byte, int64) (int, error)        { return 0, nil }
-func (s *streams) Pwrite(_ int, b []byte, _ int64) (int, error) { return len(b), nil }
-func (s *streams) Seek(int, int64, int) (int64, error)          { return 0, nil }
-func (s *streams) ReadDirent(int, []byte) (int, error)          { return 0, nil }
-func (s *streams) Fstat(_ int, st *syscall.Stat_t) error        { *st = syscall.Stat_t{}; return nil }
-func (s *streams) Stat(string, *syscall.Stat_t) error           { return syscall.ENOENT }
-func (s *streams) Lstat(string, *syscall.Stat_t) error          { return syscall.ENOENT }
-func (s *streams) Unlink(string) error                          { return syscall.ENOENT }
-func (s *streams) Rename(string, string) error                  { return syscall.ENOENT }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"log"
 	"reflect"
+	"strings"
 	"unicode"
 	"unicode/utf8"
 
@@ -18,16 +19,28 @@ type service struct {
 
 var services = map[string]service{}
 
+// findMethod returns the method that a request names, or else the words of net/rpc.
+var findMethod = func(name string) (receiver reflect.Value, method reflect.Method, failure string) {
+	dot := strings.LastIndexByte(name, '.')
+	if dot < 0 {
+		return receiver, method, "rpc: service/method request ill-formed: " + name
+	}
+	service, ok := services[name[:dot]]
+	if !ok {
+		return receiver, method, "rpc: can't find service " + name
+	}
+	if method, ok = service.methods[name[dot+1:]]; !ok {
+		failure = "rpc: can't find method " + name
+	}
+	return service.receiver, method, failure
+}
+
 // Register follows net/rpc's rules, and complains in its words: the hand-out's programs ignore the error.
 func Register(receiver interface{}) error {
 	name := reflect.Indirect(reflect.ValueOf(receiver)).Type().Name()
 	if name != "" && !isExported(name) {
 		return complain("rpc.Register: type " + name + " is not exported")
 	}
-	return RegisterName(name, receiver)
-}
-
-func RegisterName(name string, receiver interface{}) error {
 	t := reflect.TypeOf(receiver)
 	if name == "" {
 		return complain("rpc.Register: no service name for type " + t.String())

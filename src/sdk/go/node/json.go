@@ -42,18 +42,6 @@ func Quote(s string) string {
 	return string(append(b, '"'))
 }
 
-// Units returns how many units of UTF-16 a text has in the harness, as Quote writes it.
-func Units(s string) int {
-	units := 0
-	for _, r := range s {
-		units++
-		if r >= 0x10000 {
-			units++
-		}
-	}
-	return units
-}
-
 func appendUnit(b []byte, r rune) []byte {
 	return append(b, '\\', 'u', hex[r>>12&15], hex[r>>8&15], hex[r>>4&15], hex[r&15])
 }

@@ -5,8 +5,8 @@ package node
 import (
 	"encoding/gob"
 	"os"
+	"runtime"
 	"strings"
-	"syscall"
 	"time"
 	"unsafe"
 )
@@ -62,21 +62,8 @@ func init() {
 	goroutinesMax, isTimeless = testGoroutinesMax, isInBubble
 	delays = uint64(first.seed)
 	gob.LabsEncoded = encoded
-	wordErrorsAsLinux()
 	// The machine looks for deadlocks while the goroutines are still there.
 	os.LabsExit = func() { <-Ask("exit", 0, "") }
-}
-
-// wordErrorsAsLinux replaces the texts that errors have in WebAssembly. Most differ only in their capital letter.
-func wordErrorsAsLinux() {
-	texts := syscall.LabsErrorTexts()
-	for number, text := range texts {
-		if text != "" {
-			texts[number] = strings.ToLower(text[:1]) + text[1:]
-		}
-	}
-	texts[syscall.EBADF], texts[syscall.EIO] = "bad file descriptor", "input/output error"
-	texts[syscall.ELOOP] = "too many levels of symbolic links"
 }
 
 var (

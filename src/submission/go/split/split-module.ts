@@ -11,7 +11,7 @@ import { numberAt, OP } from '../rewrite/wasm-instructions.ts';
 import { AddressTable } from './address-table.ts';
 
 /** Our packages in the student's module that import none of the student's. */
-const OURS = ['labsnode', 'labscanary', 'labsfiles', 'labsnet', 'labrpc', 'labgob'];
+const OURS = ['labsnode', 'labscanary', 'labsfiles', 'labsnet', 'labssockets', 'labrpc', 'labgob'];
 
 /** The place of Go's first function in the table. The others follow in their order. */
 const FIRST_SLOT = firstPcOf(0) / 2 ** 16;

@@ -6,6 +6,7 @@ import { type EffectSink, placesOf, readEffects } from '../../../harness/nodes/e
 import { EVENT, type NodeEvent, ProtocolViolation, STANDALONE } from '../../../harness/nodes/protocol.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
+import { REPORTED } from '../../../harness/storage/file-operation.ts';
 import type { TraceEntry } from '../../../harness/trace/trace.ts';
 import type { World } from '../../../harness/world.ts';
 import type { RunOptions } from '../run-test.ts';
@@ -197,6 +198,10 @@ export class RunRecorder implements Observer {
     list.push(value);
   }
 
+  onRequest(_node: SimNode, requestId: number, operation: string, args: string): void {
+    if (requestId === REPORTED) (this.#effects.requests ??= []).push({ operation, args: this.#textOf(args) });
+  }
+
   #messageAt(place: number): RecordedMessage {
     return known(this.#messages[place], () => `message ${place}`);
   }
@@ -334,7 +339,9 @@ function timersAndRequests(effects: string): { timers: number[]; requests: { ope
     log: pass,
     error: pass,
     setTimer: (timerId) => timers.push(timerId) > 0,
-    request: (_requestId, operation, args) => requests.push({ operation, args }) > 0,
+    // Of a system call, only the report of its device is recorded.
+    request: (_requestId, operation, args) =>
+      /^(os|socket)\./.test(operation) || requests.push({ operation, args }) > 0,
   };
   try {
     readEffects(effects, sink);

@@ -104,12 +104,12 @@ function integer(value: JsValue): number {
   return value;
 }
 
-function natural(value: JsValue): number {
+export function natural(value: JsValue): number {
   if (integer(value) < 0) throw new FileError('EINVAL');
   return integer(value);
 }
 
-function position(value: JsValue): number | undefined {
+export function position(value: JsValue): number | undefined {
   return value === null ? undefined : natural(value);
 }
 

@@ -8,8 +8,8 @@ export interface FileSystemOptions {
   capacity: Capacity;
   /** True if programs run as root, for whom permissions do not count. */
   isRoot: boolean;
-  /** True if writing a file, or making a folder, also makes whatever is missing of its path. */
-  makesPaths: boolean;
+  /** Tells whether the real machine may have a path that this one lacks. Writing to it then makes whatever is missing. */
+  mayExist?: (path: string, caller: { cwdPath: string }) => boolean;
   /** Gives the files that are there at the start. They are read when a program first asks for them. */
   readReal?: ReadReal;
 }

@@ -23,6 +23,8 @@ interface Descriptor {
   names?: readonly string[];
 }
 
+/** The standard output of a standalone program, which carries its messages (`src/sdk/go/maelstrom`). */
+export const OUTPUT_FD = 99;
 const FIRST_FD = 100;
 /** A logger may open its file for every line, and leave the closing to the garbage collector. */
 const DESCRIPTORS_MAX = 2 ** 18;
@@ -81,7 +83,7 @@ export class ProcessFiles implements Caller {
   open(path: string, flags: number, mode: number): number {
     const { system } = this;
     if (this.#open.size >= DESCRIPTORS_MAX) throw new FileError('EMFILE');
-    const { makesPaths } = system.options;
+    const makesPaths = (writes(flags) || (flags & O_CREAT) !== 0) && this.#mayExist(path);
     const creates = (flags & O_CREAT) !== 0 || (makesPaths && writes(flags));
     const isExclusive = (flags & O_CREAT) !== 0 && (flags & O_EXCL) !== 0;
     const follows = !isExclusive && !(creates && path.endsWith('/'));
@@ -181,7 +183,7 @@ export class ProcessFiles implements Caller {
   }
 
   mkdir(path: string, mode: number): void {
-    const entry = this.system.find(this, path, { makesPath: this.system.options.makesPaths });
+    const entry = this.system.find(this, path, { makesPath: this.#mayExist(path) });
     this.system.add(this, entry, newFolder(entry.folder.ino, this.#masked(mode)));
   }
 
@@ -216,6 +218,14 @@ export class ProcessFiles implements Caller {
     return this.system.pathOf(asFolder(this.system.inodes.at(this.cwd)));
   }
 
+  flagsOf(fd: number): number {
+    return this.#descriptor(fd).flags;
+  }
+
+  #mayExist(path: string): boolean {
+    return this.system.options.mayExist?.(path, this) === true;
+  }
+
   #masked(mode: number): number {
     return mode & MODE_BITS & ~this.umask;
   }
@@ -228,7 +238,7 @@ export class ProcessFiles implements Caller {
 }
 
 function isStream(fd: number): boolean {
-  return fd >= 0 && fd <= 2;
+  return (fd >= 0 && fd <= 2) || fd === OUTPUT_FD;
 }
 
 function writes(flags: number): boolean {

@@ -47,7 +47,7 @@ const CAPACITY = { bytes: 2 ** 30, names: 1_000_000, dropsContent: false };
 
 /** @param readReal gives the files that the machine begins with. */
 export function surroundings(skewNs: number, readReal: ReadReal): Surroundings {
-  const options = { capacity: CAPACITY, isRoot: false, makesPaths: false, readReal };
+  const options = { capacity: CAPACITY, isRoot: false, readReal };
   return { skewNs, files: FileSystem.create(options, clockOf('files', skewNs).wallMs) };
 }
 

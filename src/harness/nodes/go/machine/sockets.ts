@@ -50,6 +50,10 @@ export class Sockets {
     return nearText;
   }
 
+  isOwner(owner: object, handle: number): boolean {
+    return this.#byHandle.get(handle)?.owner === owner;
+  }
+
   /** Answers with the next connection of a listener, or with all bytes of a connection, as soon as there are any. */
   take(handle: number, answer: Answer): void {
     const socket = this.#byHandle.get(handle);

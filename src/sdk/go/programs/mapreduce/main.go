@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"MODULE/labrpc"
-	"MODULE/labsfiles"
 	"MODULE/labsnet"
 	"MODULE/labsnode"
 	"MODULE/mr"
@@ -25,7 +24,7 @@ type workerOptions struct {
 }
 
 // Since 2026 coordinator and workers are told the name of their socket before everything else.
-const socket = "socket"
+const socket = "/tmp/5840-mr-Zk7dQw2LpR9xTb4NcV6h"
 
 func main() { node.Serve(start) }
 
@@ -33,13 +32,13 @@ func start(n *node.Node, config node.Config) node.Program {
 	if config.Program == "coordinator" {
 		var o coordinatorOptions
 		labrpc.Decode(config.Options, &o)
-		net.Connect(n, n.ID())
+		net.Connect(n.ID())
 		go coordinate(o)
 		return node.Program{RPC: net.Answer}
 	}
 	var o workerOptions
 	labrpc.Decode(config.Options, &o)
-	net.Connect(n, o.Coordinator)
+	net.Connect(o.Coordinator)
 	gates := map[string]chan struct{}{}
 	for _, kind := range o.Holds {
 		gates[kind] = make(chan struct{})
@@ -62,7 +61,7 @@ func coordinate(o coordinatorOptions) {
 		time.Sleep(time.Second)
 	}
 	time.Sleep(time.Second)
-	exit()
+	os.Exit(0)
 }
 
 func work(n *node.Node, app application, gates map[string]chan struct{}) {
@@ -85,7 +84,7 @@ func work(n *node.Node, app application, gates map[string]chan struct{}) {
 		observed("reduce", key, app.disturbReduce, func() { result = app.reducef(key, values) })
 		return result
 	})
-	exit()
+	os.Exit(0)
 }
 
 // endWithoutCoordinator makes a panic an ordinary end: a worker notices by a call without an answer that the job is over.
@@ -93,9 +92,4 @@ func endWithoutCoordinator() {
 	if net.IsGone() && recover() != nil {
 		os.Exit(2)
 	}
-}
-
-func exit() {
-	files.Flush()
-	os.Exit(0)
 }

@@ -1,4 +1,4 @@
-import type { GoLibrary } from '../patches/go-library.ts';
+import type { GoLibrary } from './go-library.ts';
 
 /** The types of connections and listeners, by their files. */
 const KINDS = [

@@ -1,0 +1,56 @@
+import { FileError } from '../nodes/go/files/file-error.ts';
+import type { Inode } from '../nodes/go/files/inodes.ts';
+import type { ProcessFiles } from '../nodes/go/files/process-files.ts';
+
+/** A write in progress. */
+export interface SlowWrite {
+  files: ProcessFiles;
+  fd: number;
+  inode: Inode;
+  bytes: Uint8Array;
+  /** Undefined: at the descriptor's offset. */
+  at: number | undefined;
+  appends: boolean;
+  startMs: number;
+  endMs: number;
+  written: number;
+  failure?: FileError;
+}
+
+/** Writes whose bytes reach their files at a steady pace. A reader sees those that have arrived. */
+export class SlowWrites {
+  /** A process has one at a time. */
+  readonly #writes = new Map<ProcessFiles, SlowWrite>();
+
+  begin(write: SlowWrite): void {
+    for (const other of this.#writes.values()) {
+      // Linux never puts what is appended into the middle of another write.
+      const isFirst = other.inode === write.inode && (other.appends || write.appends);
+      if (isFirst || other.files === write.files) this.#advance(other, other.endMs);
+    }
+    this.#writes.set(write.files, write);
+  }
+
+  /** Has to come before any use of the files. */
+  advanceTo(nowMs: number): void {
+    for (const write of this.#writes.values()) this.#advance(write, nowMs);
+  }
+
+  /** The rest of a process's write never arrives. */
+  cutOff(files: ProcessFiles): void {
+    this.#writes.delete(files);
+  }
+
+  #advance(write: SlowWrite, nowMs: number): void {
+    const { files, fd, bytes, at, startMs, endMs, written } = write;
+    if (nowMs >= endMs) this.#writes.delete(files);
+    write.written = nowMs >= endMs ? bytes.length : Math.floor((bytes.length * (nowMs - startMs)) / (endMs - startMs));
+    try {
+      files.write(fd, bytes.subarray(written, write.written), at === undefined ? at : at + written);
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      write.failure = error;
+      this.#writes.delete(files);
+    }
+  }
+}
