@@ -45,6 +45,7 @@ func init() {
 	n, _ := First()
 	s := &streams{node: n, more: make(chan struct{}, 1)}
 	syscall.LabsInput, syscall.LabsOutput = s.read, s.write
+	syscall.LabsProcessID = 100 + n.ID()
 	os.Stdout = os.NewFile(outputFD, "/dev/stdout")
 	js.LabsEvent = s.handle
 	// Maelstrom's library logs every message twice. The simulator shows the time of each line itself.

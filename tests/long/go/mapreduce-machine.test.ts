@@ -1,0 +1,82 @@
+import { execFileSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { IS_GATE, sampled } from '../../gate.ts';
+import { type Changes, changedReference, resultIn } from '../../go/changed-reference.ts';
+import { hasGo } from '../../go/has-go.ts';
+
+const PATCHES = packagePath('tests', 'go', 'mapreduce');
+
+const run = (src: string, name = 'wc', year = '2022') => resultIn(src, [`1/${name}`, '--course', year, '--jobs', '1']);
+
+const DIAL = 'rpc.DialHTTP("unix", socketName())';
+const SERVE = 'go http.Serve(listener, nil)';
+
+/** Correct solutions that use more of the network than the hand-out. */
+const NETWORKS: Record<string, Changes> = {
+  'an http.Server with a ServeMux, over TCP': {
+    'mr/coordinator.go': [
+      'net.Listen("unix", socketName())',
+      'net.Listen("tcp", ":1234")',
+      SERVE,
+      `server, mux := rpc.NewServer(), http.NewServeMux()
+      server.RegisterName("Coordinator", c)
+      mux.Handle("/job", server)
+      go (&http.Server{Handler: mux, ReadHeaderTimeout: time.Second}).Serve(listener)`,
+    ],
+    'mr/rpc.go': [DIAL, 'rpc.DialHTTPPath("tcp", "localhost:1234", "/job")'],
+  },
+  'an Accept loop, and a deadline in another package': {
+    'mr/coordinator.go': [
+      '"net/http"',
+      '',
+      SERVE,
+      'go func() { for { conn, _ := listener.Accept(); go rpc.ServeConn(conn) } }()',
+    ],
+    'mr/rpc.go': ['"net/rpc"', '"6.824/mr/wire"', DIAL, 'wire.Dial(socketName())'],
+    'mr/wire/wire.go': `package wire
+import ("net"; "net/rpc"; "time")
+func Dial(path string) (*rpc.Client, error) {
+  conn, err := (&net.Dialer{Timeout: time.Second}).Dial("unix", path)
+  if err != nil { return nil, err }
+  return rpc.NewClient(conn), conn.SetDeadline(time.Now().Add(time.Minute))
+}`,
+  },
+};
+
+/** Solutions whose workers never reach the coordinator on a real machine. */
+const UNREACHABLE: Record<string, Changes> = {
+  'forgets rpc.HandleHTTP': { 'mr/coordinator.go': ['rpc.HandleHTTP()', ''] },
+  'dials an HTTP server without HTTP': { 'mr/rpc.go': ['rpc.DialHTTP(', 'rpc.Dial('] },
+  'names its socket after the process': { 'mr/rpc.go': ['os.Getuid()', 'os.Getpid()'] },
+};
+
+describe.skipIf(!hasGo())('MapReduce in Go', () => {
+  // The first lines of a patch have its verdict with the course's tester.
+  test.each(sampled(readdirSync(PATCHES), (name) => !name.includes('dial')))('%s has its native verdict', (name) => {
+    const [, year, verdict] = /course: (\d+)\n# expect: (\w+)/.exec(readFileSync(join(PATCHES, name), 'utf8')) ?? [];
+    const src = changedReference({});
+    execFileSync('git', ['apply', join(PATCHES, name)], { cwd: dirname(src) });
+    expect(run(src, 'wc', year).status).toBe(verdict);
+  });
+
+  if (IS_GATE) return;
+
+  test.each(Object.entries(NETWORKS))('%s passes, also when replies are lost', (_, changes) => {
+    const src = changedReference(changes);
+    expect(['crash', 'lost-reply'].map((name) => run(src, name).status)).toEqual(['pass', 'pass']);
+  });
+
+  test.each(Object.entries(UNREACHABLE))('a solution that %s fails', (_, changes) => {
+    expect(run(changedReference(changes)).failure?.message).toContain('did not finish');
+  });
+
+  test('a system call that only Linux has gives no verdict, and a mistyped one does not compile', () => {
+    const using = (name: string) =>
+      changedReference({ 'mr/lock.go': `package mr\nimport "syscall"\nvar _ = syscall.${name}` });
+    expect(run(using('Flock')).status).toBe('inconclusive');
+    expect(() => run(using('Flok'))).toThrow('the submission does not compile');
+  });
+});
