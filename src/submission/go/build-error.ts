@@ -21,9 +21,9 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-/** Errors that the same code may not have on Linux: in system calls, in our `net` and `os/exec`, or in another module. */
+/** Errors that the same code may not have on Linux: in system calls, in our `net`, or in another module. */
 const OF_PLATFORM =
-  /\b(syscall|unix|net|http|rpc|exec)\.|\/labs(net|exec)\b|build constraints exclude|@v\d\S*\.go:\d|\bvendor[\\/]\S*\.go:\d/;
+  /\b(syscall|sys|unix)\.|\/labsnet\b|build constraints exclude|@v\d\S*\.go:\d|\bvendor[\\/]\S*\.go:\d/;
 
 /** The error of a build that fails only here. It costs no points. */
 export async function lackOfOurs(build: FailedBuild): Promise<LabsError | undefined> {

@@ -59,14 +59,14 @@ describe.skipIf(!hasGo())('MapReduce in Go', () => {
     const [, year, verdict] = /course: (\d+)\n# expect: (\w+)/.exec(readFileSync(join(PATCHES, name), 'utf8')) ?? [];
     const src = changedReference({});
     execFileSync('git', ['apply', join(PATCHES, name)], { cwd: dirname(src) });
-    expect(run(src, 'wc', year).status).toBe(verdict);
+    expect(run(src, 'wc', year).status).toBe(`${verdict}ed`);
   });
 
   if (IS_GATE) return;
 
   test.each(Object.entries(NETWORKS))('%s passes, also when replies are lost', (_, changes) => {
     const src = changedReference(changes);
-    expect(['crash', 'lost-reply'].map((name) => run(src, name).status)).toEqual(['pass', 'pass']);
+    expect(['crash', 'lost-reply'].map((name) => run(src, name).status)).toEqual(['passed', 'passed']);
   });
 
   test.each(Object.entries(UNREACHABLE))('a solution that %s fails', (_, changes) => {

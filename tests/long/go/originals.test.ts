@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { RandomStream } from '../../../src/base/random.ts';
 import { GoHost } from '../../../src/harness/nodes/go/go-host.ts';
-import { SharedFiles } from '../../../src/harness/storage/shared-files.ts';
 import { World } from '../../../src/harness/world.ts';
+import { layOut } from '../../../src/labs/mapreduce/lay-out.ts';
 import { findHandOut, type HandOut } from '../../../src/submission/go/hand-out.ts';
 import { loadGo } from '../../../src/submission/go/load-go.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
@@ -50,7 +50,7 @@ describe.skipIf(!hasGo())(
       const host = new GoHost(readBundle(await loadGo(findHandOut(folder) as HandOut, 'mapreduce')));
       const lines: string[] = [];
       const world = new World({ seed: 1, host, onLog: ({ text }) => lines.push(text) });
-      const files = new SharedFiles(world);
+      const files = layOut(world, {}).folder;
       world.observers.add(files);
       world.observers.add({ onExit: (_node, exitCode) => lines.push(`exit code ${exitCode}`) });
       const options = { files: [SEED], nReduce: 2_000 };

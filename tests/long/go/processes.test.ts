@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { GoHost } from '../../../src/harness/nodes/go/go-host.ts';
-import { SharedFiles } from '../../../src/harness/storage/shared-files.ts';
 import { World } from '../../../src/harness/world.ts';
+import { layOut } from '../../../src/labs/mapreduce/lay-out.ts';
 import { findHandOut, type HandOut } from '../../../src/submission/go/hand-out.ts';
 import { loadGo } from '../../../src/submission/go/load-go.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
@@ -14,7 +14,7 @@ describe.skipIf(!hasGo())('processes of a MapReduce job in Go', () => {
     const host = new GoHost(readBundle(await loadGo(handOut, 'mapreduce')));
     const lines: string[] = [];
     const world = new World({ seed: 1, host, onLog: ({ text }) => lines.push(text) });
-    const files = new SharedFiles(world);
+    const files = layOut(world, {}).folder;
     world.observers.add(files);
     world.observers.add({ onExit: (_node, exitCode) => lines.push(`exit code ${exitCode}`) });
     const coordinator = world.addNode({

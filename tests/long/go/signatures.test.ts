@@ -46,7 +46,7 @@ func (rf *Raft) AppendEntries(args *AppendEntriesArgs, reply *AppendEntriesReply
       };
       expect(failureOf('1/wc', changes)).toMatchInlineSnapshot(`
         "the MapReduce job did not finish within the time limit
-        8 files were not mapped; 'a-winter-in-the-observatory.txt' was never passed to the map function; no worker was running any more
+        8 files were not mapped; '../pg-a_winter_in_the_observatory.txt' was never passed to the map function; no worker was running any more
         Coordinator.NextTask is called by RPC, but does not have the signature of a handler: expected func (*Coordinator) NextTask(args *Args, reply *Reply) error, found func (c *Coordinator) NextTask(done Task, next *Task)
         at the declaration of Coordinator.NextTask (mr/handler.go:3)
         A possible cause is the signature of Coordinator.NextTask: net/rpc calls only methods with a capital letter, two parameters, the second one a pointer, and the result error

@@ -32,6 +32,12 @@ function withReplicatedConfiguration(): string {
   return src;
 }
 
+function withSockets(): string {
+  const src = until2024();
+  writeFileSync(join(src, 'mr/more.go'), 'package mr\n\nimport "net"\n\nvar _ net.Conn\n');
+  return src;
+}
+
 function standalone(): string {
   return folderWith({ 'go.mod': 'module 6.824\n\ngo 1.19\n', 'echo/main.go': 'package main\n\nfunc main() {}\n' });
 }
@@ -70,6 +76,7 @@ describe.skipIf(!hasGo())('go vet', () => {
     ...['mapreduce', 'kvappend', 'raft', 'kvraft', 'shardctrler', 'shardkv'].map((lab) => [lab, until2024]),
     ...['raft', 'kvsrv', 'lock', 'rsm', 'kvraft1', 'shardkv1'].map((lab) => [lab, since2025]),
     ['shardkv1', withReplicatedConfiguration],
+    ['mapreduce', withSockets],
     ['probe-files', until2024],
     ['echo', standalone],
     ['go-test', standalone],

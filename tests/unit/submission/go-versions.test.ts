@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { TEST_PATCHES } from '../../../src/submission/go/go-test/test-patches.ts';
+import { NETWORK_PATCHES, TEST_PATCHES } from '../../../src/submission/go/go-test/test-patches.ts';
 import { howToGetGo, isLater, isTested, NEWEST_GO, releaseOf } from '../../../src/submission/go/go-versions.ts';
 import { GoLibrary } from '../../../src/submission/go/patches/go-library.ts';
 import { PATCHES } from '../../../src/submission/go/patches/patches.ts';
@@ -42,6 +42,6 @@ it('a patch finds a function whatever its variables are called, and names one th
 
 it('the manual lists every patch, and the action pins the newest Go', () => {
   const rows = readFileSync(packagePath('docs/internals/go-runtime.md'), 'utf8').matchAll(/^\| `([a-z-]+)` \|/gm);
-  expect([...rows].map(([, name]) => name)).toEqual([...PATCHES, ...TEST_PATCHES].map(({ name }) => name));
+  expect([...rows].map(([, name]) => name)).toEqual([...new Set([...PATCHES, ...TEST_PATCHES, ...NETWORK_PATCHES])].map(({ name }) => name));
   expect(readFileSync(packagePath('action.yml'), 'utf8')).toContain(`default: '${NEWEST_GO}'`);
 });

@@ -3,8 +3,8 @@ package mr
 
 import (
 	"fmt"
-	"net/rpc"
 
+	rpc "6.824/labsnet"
 	"6.824/original"
 )
 

@@ -66,7 +66,7 @@ func (c *Coordinator) CallBack(args *Number, reply *Text) error {
 }
 
 func (*Phone) Ring(args *Text, reply *Text) error {
-	reply.Text = fmt.Sprint("process ", pid, " here")
+	reply.Text = fmt.Sprint("the worker is here: ", args.Text == phoneNumber)
 	return nil
 }
 
@@ -116,6 +116,7 @@ func Worker(socket string, mapf func(string, string) []KeyValue, reducef func(st
 	fmt.Println("go", call.Reply.(*Text).Text, call.Error)
 
 	rpc.Register(&Phone{})
+	rpc.HandleHTTP()
 	l, _ := net.Listen("unix", phoneNumber)
 	go http.Serve(l, nil)
 	for _, number := range []string{phoneNumber, "/var/tmp/nobody"} {
