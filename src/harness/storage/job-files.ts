@@ -231,6 +231,8 @@ export class JobFiles implements SharedFolder {
     const place = appends ? 'end' : String(Math.min(at ?? files.seek(fd, 0, 1), OFFSET_MAX));
     this.#reportWrite(process, inode, bytes.toString(), place);
     const end = () => {
+      // The scheduler rounds times, so this may be just before the write's end.
+      this.#writes.finish(write);
       if (write.failure !== undefined) throw write.failure;
       return String(bytes.length);
     };

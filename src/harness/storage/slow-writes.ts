@@ -26,7 +26,7 @@ export class SlowWrites {
     for (const other of this.#writes.values()) {
       // Linux never puts what is appended into the middle of another write.
       const isFirst = other.inode === write.inode && (other.appends || write.appends);
-      if (isFirst || other.files === write.files) this.#advance(other, other.endMs);
+      if (isFirst || other.files === write.files) this.finish(other);
     }
     this.#writes.set(write.files, write);
   }
@@ -34,6 +34,10 @@ export class SlowWrites {
   /** Has to come before any use of the files. */
   advanceTo(nowMs: number): void {
     for (const write of this.#writes.values()) this.#advance(write, nowMs);
+  }
+
+  finish(write: SlowWrite): void {
+    if (this.#writes.get(write.files) === write) this.#advance(write, write.endMs);
   }
 
   /** The rest of a process's write never arrives. */
