@@ -121,7 +121,7 @@ describe.skipIf(!hasGo())('what students’ Go code does', () => {
 
   test('a log is written whatever its folder and its length, but a long one cannot be read back', async () => {
     const { lines } = await run("write a long log into a folder of the student's machine");
-    expect(lines).toEqual(['10 ms <nil> read /elsewhere/logs/0.log: I/O error']);
+    expect(lines).toEqual(['10 ms <nil> read /elsewhere/logs/0.log: input/output error']);
   });
 
   test('an empty map arrives as one that can be written to, as with gob', async () => {

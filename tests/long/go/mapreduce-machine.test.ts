@@ -73,6 +73,21 @@ describe.skipIf(!hasGo())('MapReduce in Go', () => {
     expect(run(changedReference(changes)).failure?.message).toContain('did not finish');
   });
 
+  test('a job that needs another program gets no verdict', () => {
+    const src = changedReference({
+      'mr/worker.go': [
+        '"os"',
+        '"os"; "os/exec"',
+        'os.Rename(file.Name(), name)',
+        'exec.Command("mv", file.Name(), name).Run()',
+      ],
+    });
+    expect(run(src)).toMatchObject({
+      status: 'inconclusive',
+      failure: { message: expect.stringContaining('os/exec') },
+    });
+  });
+
   test('a system call that only Linux has gives no verdict, and a mistyped one does not compile', () => {
     const using = (name: string) =>
       changedReference({ 'mr/lock.go': `package mr\nimport "syscall"\nvar _ = syscall.${name}` });

@@ -48,8 +48,8 @@ describe.skipIf(!hasGo())('processes of a MapReduce job in Go', () => {
           "call for <nil> <nil>",
           "call for {} reading body gob: attempt to decode into a non-pointer",
           "go hello later <nil>",
-          "call back process 7 here <nil>",
-          "call back  dial unix /var/tmp/nobody: connect: connection refused",
+          "call back the worker is here: true <nil>",
+          "call back  dial unix /var/tmp/nobody: connect: no such file or directory",
           "exit code 3",
         ]
       `);
@@ -57,8 +57,7 @@ describe.skipIf(!hasGo())('processes of a MapReduce job in Go', () => {
         [
           "log",
           "mr-0-0",
-          "out:maps:a",
-          "var:tmp:824-mr-0-7",
+          "out",
         ]
       `);
   });

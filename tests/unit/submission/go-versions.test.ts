@@ -42,6 +42,8 @@ it('a patch finds a function whatever its variables are called, and names one th
 
 it('the manual lists every patch, and the action pins the newest Go', () => {
   const rows = readFileSync(packagePath('docs/internals/go-runtime.md'), 'utf8').matchAll(/^\| `([a-z-]+)` \|/gm);
-  expect([...rows].map(([, name]) => name)).toEqual([...new Set([...PATCHES, ...TEST_PATCHES, ...NETWORK_PATCHES])].map(({ name }) => name));
+  expect([...rows].map(([, name]) => name)).toEqual(
+    [...new Set([...PATCHES, ...TEST_PATCHES, ...NETWORK_PATCHES])].map(({ name }) => name),
+  );
   expect(readFileSync(packagePath('action.yml'), 'utf8')).toContain(`default: '${NEWEST_GO}'`);
 });

@@ -22,6 +22,7 @@ func beginProcess() {
 	if program == "standalone" {
 		return
 	}
+	noteLacks()
 	syscall.LabsProcessID = 1000*int(1+first.seed%4000) + first.node.id%1000
 	if program != "coordinator" && program != "worker" {
 		shareGenerators()

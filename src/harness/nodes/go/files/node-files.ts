@@ -35,7 +35,7 @@ export function nodeFiles(nowMs: number, working?: WorkingFolder): ProcessFiles 
 }
 
 interface LabMachine {
-  /** The working folder, relative to the hand-out. Nothing is known of the student's machine outside of it. */
+  /** The working folder, relative to the hand-out. The student's machine may have anything outside of it and `/tmp`. */
   folder: string;
   capacity: Capacity;
   /** Tells whether the student's machine may have a path within that folder. */
@@ -47,6 +47,7 @@ export function labFiles({ folder, capacity, mayHave }: LabMachine, nowMs: numbe
   const home = posix.join(HAND_OUT, folder, '/');
   const mayExist = (path: string, caller: { cwdPath: string }) => {
     const whole = posix.resolve(path.startsWith('/') ? '/' : caller.cwdPath, path);
+    if (/^(\/var)?\/tmp\//.test(whole)) return LIKE_A_LOG.test(whole.slice(whole.indexOf('tmp/') + 'tmp/'.length));
     return !whole.startsWith(home) || mayHave(whole.slice(home.length));
   };
   const files = new ProcessFiles(FileSystem.create({ capacity, isRoot: true, mayExist }, nowMs)).atTime(nowMs);

@@ -1,0 +1,28 @@
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import type { Observer } from '../../harness/observer.ts';
+import type { TestRun } from './test-run.ts';
+
+/** The property of such a run's failure. */
+export const SIMULATED_CALLS = 'simulated calls';
+const STATEMENT = 'the simulation has everything that the program uses';
+
+/** Notices that a program in Go has used something that Linux has and the simulation lacks, such as `os/exec`. */
+export class LackingCalls implements Observer {
+  #first: string | undefined;
+
+  onObserve({ spec }: SimNode, topic: string, value: string): void {
+    if (topic === 'lacks' && /^"[\w./ ]{1,30}"$/.test(value)) this.#first ??= `${spec.name} used ${value.slice(1, -1)}`;
+  }
+
+  /** A run that has failed after such a call has no verdict. */
+  excuse(run: TestRun): TestRun {
+    if (this.#first === undefined || run.failure === null || run.status === 'harness-error') return run;
+    const message = `${this.#first}, which labs lacks; later, ${run.failure.message}`;
+    const hint = 'this may be no mistake of yours. To get a verdict, do without it, or run the course’s own tests';
+    return {
+      ...run,
+      status: 'inconclusive',
+      failure: { ...run.failure, property: SIMULATED_CALLS, statement: STATEMENT, message, hint },
+    };
+  }
+}
