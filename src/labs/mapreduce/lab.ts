@@ -80,7 +80,9 @@ function prepareJob(world: World, scenario: MapReduceScenario<never>) {
   };
   const conclude = async () => {
     await finish();
-    requireMinimum([...work(cluster), ...faultMinimums(cluster.faults, scenario.minimumFaults)]);
+    // A job in Go may talk through sockets alone, where no reply can be lost.
+    const isOutOfReach = scenario.minimumFaults?.cut && world.sockets && world.network.counters.rpcs === 0;
+    requireMinimum([...work(cluster), ...(isOutOfReach ? [] : faultMinimums(cluster.faults, scenario.minimumFaults))]);
   };
   const observed: Pick<PreparedTest, 'heldUp' | 'stats'> = {
     heldUp: () =>

@@ -28,6 +28,15 @@ const NETWORKS: Record<string, Changes> = {
     ],
     'mr/rpc.go': [DIAL, 'rpc.DialHTTPPath("tcp", "localhost:1234", "/job")'],
   },
+  'RPCs in JSON': {
+    'mr/coordinator.go': [
+      '"net/http"',
+      '"net/rpc/jsonrpc"',
+      SERVE,
+      'go func() { for { conn, _ := listener.Accept(); go jsonrpc.ServeConn(conn) } }()',
+    ],
+    'mr/rpc.go': ['"net/rpc"', '"net/rpc/jsonrpc"', 'rpc.DialHTTP(', 'jsonrpc.Dial('],
+  },
   'an Accept loop, and a deadline in another package': {
     'mr/coordinator.go': [
       '"net/http"',
@@ -64,7 +73,7 @@ describe.skipIf(!hasGo())('MapReduce in Go', () => {
 
   if (IS_GATE) return;
 
-  test.each(Object.entries(NETWORKS))('%s passes, also when replies are lost', (_, changes) => {
+  test.each(Object.entries(NETWORKS))('%s passes the tests with crashes and lost replies', (_, changes) => {
     const src = changedReference(changes);
     expect(['crash', 'lost-reply'].map((name) => run(src, name).status)).toEqual(['passed', 'passed']);
   });

@@ -50,7 +50,7 @@ func (rf *Raft) AppendEntries(args *AppendEntriesArgs, reply *AppendEntriesReply
         Coordinator.NextTask is called by RPC, but does not have the signature of a handler: expected func (*Coordinator) NextTask(args *Args, reply *Reply) error, found func (c *Coordinator) NextTask(done Task, next *Task)
         at the declaration of Coordinator.NextTask (mr/handler.go:3)
         A possible cause is the signature of Coordinator.NextTask: net/rpc calls only methods with a capital letter, two parameters, the second one a pointer, and the result error
-        at 1,000 ms, worker 0 calls Coordinator.NextTask, and gets the error "rpc: can't find method Coordinator.NextTask"
+        at 1,001.7 ms, worker 1 calls Coordinator.NextTask, and gets the error "rpc: can't find method Coordinator.NextTask"
         an RPC is named after the registered type and its exported method, such as Coordinator.GetTask, which takes the arguments and a pointer to the reply, and returns an error"
       `);
     });

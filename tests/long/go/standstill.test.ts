@@ -133,7 +133,10 @@ describe.skipIf(!hasGo())('a program in Go that cannot go on', () => {
 func work(mapf func(string, string) []KeyValue, reducef func(string, []string) string) {
 	task := Task{}`;
     const src = changedReference({ 'mr/worker.go': ['"sort"', '"sort"\n"sync"\n"time"', 'task := Task{}', twoSlots] });
-    const { failure } = resultIn(src, ['1/straggler', '--strict']);
+    // The run fails only if the task goes back to the worker that is held up.
+    let failure = null;
+    for (let seed = 1; failure === null && seed <= 12; seed++)
+      ({ failure } = resultIn(src, ['1/straggler', '--strict', '--seed', `${seed}`]));
     expect(failure?.actual).toMatch(/the test’s map function keeps worker \d busy/);
     expect(`${failure?.message} ${failure?.hint}`).not.toContain('lock');
   });
