@@ -3,13 +3,18 @@ import { ProtocolViolation } from '../nodes/protocol.ts';
 import type { SimNode } from '../nodes/sim-node.ts';
 import type { Observer } from '../observer.ts';
 import { argumentsOf } from '../storage/file-operation.ts';
-import type { World } from '../world.ts';
 
 /** The time until a system call returns. */
 const LATENCY_MS = 0.1;
 /** The memory that open sockets and unread bytes may take, and an estimate for one socket. */
 const [BYTES_MAX, SOCKET_BYTES] = [256 * 2 ** 20, 512];
 const NAME_BYTES_MAX = 300;
+
+/** The part of the world that the device uses. */
+interface World {
+  readonly nodes: readonly SimNode[];
+  answer(node: SimNode, requestId: number, answer: { value: string } | { error: string }, delayMs: number): void;
+}
 
 /** The stream sockets of nodes in Go (`src/sdk/go/node-sockets`). No fault hits them. */
 export class SocketDevice implements Observer {

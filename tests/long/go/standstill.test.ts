@@ -121,8 +121,9 @@ describe.skipIf(!hasGo())('a program in Go that cannot go on', () => {
   });
 
   test('while the test holds up its map function is not blamed for the lock around that function', () => {
+    // No slot asks for a second task, so that the run fails with any seed.
     const twoSlots = `var one sync.Mutex
-	guarded := func(name, text string) []KeyValue { one.Lock(); defer one.Unlock(); return mapf(name, text) }
+	guarded := func(name, text string) []KeyValue { defer time.Sleep(time.Hour); one.Lock(); defer one.Unlock(); return mapf(name, text) }
 	over := make(chan bool)
 	for slot := 0; slot < 2; slot++ {
 		go func(pause time.Duration) { time.Sleep(pause); work(guarded, reducef); over <- true }(time.Duration(slot) * time.Second)
@@ -133,10 +134,7 @@ describe.skipIf(!hasGo())('a program in Go that cannot go on', () => {
 func work(mapf func(string, string) []KeyValue, reducef func(string, []string) string) {
 	task := Task{}`;
     const src = changedReference({ 'mr/worker.go': ['"sort"', '"sort"\n"sync"\n"time"', 'task := Task{}', twoSlots] });
-    // The run fails only if the task goes back to the worker that is held up.
-    let failure = null;
-    for (let seed = 1; failure === null && seed <= 12; seed++)
-      ({ failure } = resultIn(src, ['1/straggler', '--strict', '--seed', `${seed}`]));
+    const { failure } = resultIn(src, ['1/straggler', '--strict']);
     expect(failure?.actual).toMatch(/the test’s map function keeps worker \d busy/);
     expect(`${failure?.message} ${failure?.hint}`).not.toContain('lock');
   });

@@ -65,6 +65,6 @@ test('nonsense in a system call is an error of Linux, or the fault of its node',
 test('a server can write where the student’s machine may have a folder, and nowhere else', () => {
   const section = folderSection({ path: 'raft', folders: ['history'] }).toString('latin1');
   const files = nodeFiles(0, workingFolderOf(`\0asm${section}`));
-  for (const path of ['history/0', 'logs/0', '/home/ada/0', '../0/0', '/tmp/raft/0.log']) files.open(path, CREATE, 0);
+  for (const path of ['history/0', 'logs/0', '/ada/0', '../0/0', '/tmp/raft/0.log']) files.open(path, CREATE, 0);
   for (const path of ['none/0', '/tmp/none/0']) expect(() => files.open(path, CREATE, 0)).toThrow('ENOENT');
 });

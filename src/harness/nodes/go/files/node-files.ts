@@ -4,7 +4,7 @@ import type { Capacity } from './inodes.ts';
 import { ProcessFiles } from './process-files.ts';
 
 /** The place of the hand-out's `src` on a lab's machine. */
-export const HAND_OUT = '/home/student/6.5840/src';
+export const HAND_OUT = '/student/6.5840/src';
 
 /** The working folder of a program on the student's machine, relative to the hand-out, and the folders in it. */
 export interface WorkingFolder {
