@@ -25,6 +25,8 @@ export interface Observer {
   onApplySnapshot?(node: SimNode, index: number, term: number, snapshot: string, applyId: number): void;
   onRole?(node: SimNode, term: number, isLeader: boolean): void;
   onObserve?(node: SimNode, topic: string, value: string): void;
+  /** Unlike an observation, a notice is no part of the trace. */
+  onNotice?(node: SimNode, text: string): void;
   /** The node has asked a device for something; the device answers with `world.answer`. */
   onRequest?(node: SimNode, requestId: number, operation: string, args: string): void;
   /** The node's process ended by itself. */
@@ -58,6 +60,7 @@ export class ObserverList {
   onApplySnapshot: Observer['onApplySnapshot'];
   onRole: Observer['onRole'];
   onObserve: Observer['onObserve'];
+  onNotice: Observer['onNotice'];
   onRequest: Observer['onRequest'];
   onExit: Observer['onExit'];
   onReturn: Observer['onReturn'];

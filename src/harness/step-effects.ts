@@ -1,7 +1,7 @@
 import { shownLine, shownText } from '../base/shown-text.ts';
 import type { Holds } from './holds.ts';
 import type { Network } from './network/network.ts';
-import type { Diagnostic } from './nodes/diagnostic.ts';
+import { type Diagnostic, NOTICE_LEVEL } from './nodes/diagnostic.ts';
 import type { EffectSink } from './nodes/effects/read-effects.ts';
 import { HOLD_LEVEL } from './nodes/hold.ts';
 import { NodeError } from './nodes/node-error.ts';
@@ -163,6 +163,10 @@ export class StepEffects implements EffectSink {
   log(level: string, text: string): boolean {
     if (level === HOLD_LEVEL) {
       this.#world.holds.add(this.#node, String(parse(text)));
+      return true;
+    }
+    if (level === NOTICE_LEVEL) {
+      this.#world.observers.onNotice?.(this.#node, String(parse(text)));
       return true;
     }
     this.#onLog?.(

@@ -17,6 +17,7 @@ export const FINDING_WORDS: Readonly<Record<FindingReason, { label: string; excu
   'data race': { label: 'RACE', excuse: 'the course’s grading does not look for data races' },
   'after Kill': { label: 'PANIC', excuse: 'the test can continue here, but this would abort the course’s tester' },
   suspicion: { label: 'NOTE', excuse: 'labs cannot be sure that this is a bug, and it did no harm in this run' },
+  forgiven: { label: 'NOTE', excuse: 'it works here, but it can fail the course’s own tests' },
 };
 
 /** One bug may break several rules. */

@@ -136,7 +136,8 @@ class GobReader {
     const id = this.#typeId();
     this.#count();
     const value = this.#whole(id, depth);
-    return name === 'int' || name === 'string' ? value : { [name]: value };
+    // Messages name a type without the path of its package.
+    return name === 'int' || name === 'string' ? value : { [name.slice(name.lastIndexOf('/') + 1)]: value };
   }
 
   #zero(id: number): Json {

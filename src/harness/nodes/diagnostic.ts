@@ -19,6 +19,9 @@ export interface Diagnostic {
   field?: string;
 }
 
+/** The level of the notes in which a Go program tells what the course's tester would not forgive. */
+export const NOTICE_LEVEL = 'notice';
+
 /** The level of the notes that are diagnostics. */
 const LEVEL = 'complaint';
 

@@ -14,6 +14,18 @@ const PANICS: readonly (readonly [RegExp, string])[] = [
     'look for an Unlock in a function that also has `defer mu.Unlock()`, or for a cond.Wait() without the lock',
   ],
   [
+    /name not registered for interface/,
+    'each process must call labgob.Register(T{}) before it decodes a T: a server before it starts Raft, which reads the saved log, and a clerk in MakeClerk',
+  ],
+  [
+    /labrpc: the call of \S+ passes arguments/,
+    'pass the type that the handler declares: &args for a struct if the handler takes a pointer, and args if that is a pointer already',
+  ],
+  [
+    /labrpc: the call of |DecodeValue of unassignable/,
+    'Call and Decode fill in a variable of the type that was sent, even if you ignore it: declare `var reply T`, and pass &reply',
+  ],
+  [
     /not registered for interface/,
     'call labgob.Register(T{}) for every type T that you put into an interface, such as a command',
   ],

@@ -7,6 +7,7 @@
  * - `data race`: the course's grading does not look for data races either.
  * - `after Kill`: the server had left the run already, so the test could go on.
  * - `suspicion`: a step seems to break a rule of Raft, but the run shows no harm.
+ * - `forgiven`: the code works in the simulation, but may not with the course's own tester and files.
  */
 export const FINDING_REASONS = [
   'further check',
@@ -15,6 +16,7 @@ export const FINDING_REASONS = [
   'data race',
   'after Kill',
   'suspicion',
+  'forgiven',
 ] as const;
 
 export type FindingReason = (typeof FINDING_REASONS)[number];

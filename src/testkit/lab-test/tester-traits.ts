@@ -17,6 +17,14 @@ interface TesterTraits {
   callsKill: boolean;
   /** Do all servers and clerks run in one process, with one set of package variables and of types registered with gob? */
   sharesProcess: boolean;
+  /** Does labrpc decode a request into the handler's type? Otherwise the caller must pass exactly that type. */
+  convertsArguments: boolean;
+  /** Does the tester of Raft read `applyCh` before `Make` has returned? */
+  readsApplyChEarly: boolean;
+  /** Does it call `CondInstallSnapshot`? That ended in 2023, which runs as 2022 here: the method is called if it exists. */
+  asksBeforeInstalling: boolean;
+  /** Do its tests with snapshots skip a command whose index is too low, such as 0? Otherwise they fail. */
+  skipsOldCommands: boolean;
   job: JobLayout;
 }
 
@@ -28,16 +36,24 @@ const INPUTS = {
 const OF_2020: TesterTraits = {
   callsKill: true,
   sharesProcess: true,
+  convertsArguments: false,
+  readsApplyChEarly: true,
+  asksBeforeInstalling: false,
+  skipsOldCommands: true,
   job: { ...INPUTS, coordinatorFolder: 'main/mr-tmp', workerFolder: 'main/mr-tmp', inputPrefix: '../' },
 };
 
 /** Each year with its changes. */
 const CHANGES: readonly (readonly [year: number, changes: Partial<TesterTraits>])[] = [
+  [2021, { readsApplyChEarly: false, asksBeforeInstalling: true }],
+  [2022, { skipsOldCommands: false }],
+  [2023, { asksBeforeInstalling: false }],
   [
     2026,
     {
       callsKill: false,
       sharesProcess: false,
+      convertsArguments: true,
       job: { ...INPUTS, coordinatorFolder: 'mr', workerFolder: 'mr/mr-tmp-Xq3vT8bK', inputPrefix: '../../main/' },
     },
   ],
@@ -46,4 +62,20 @@ const CHANGES: readonly (readonly [year: number, changes: Partial<TesterTraits>]
 /** @param year that of a run's variation. */
 export function testerTraits(year = 2022): TesterTraits {
   return Object.assign({}, OF_2020, ...CHANGES.filter(([since]) => since <= year).map(([, changes]) => changes));
+}
+
+/** The traits that a program in Go is told, in the order of `src/sdk/go/node/traits.go`. */
+const TOLD = [
+  'callsKill',
+  'sharesProcess',
+  'convertsArguments',
+  'readsApplyChEarly',
+  'asksBeforeInstalling',
+  'skipsOldCommands',
+] as const;
+
+/** A bit for each of these in which a year differs from 2022. */
+export function traitBits(year?: number): number {
+  const [own, usual] = [testerTraits(year), testerTraits(2022)];
+  return TOLD.reduce((bits, name, place) => bits | (Number(own[name] !== usual[name]) << place), 0);
 }

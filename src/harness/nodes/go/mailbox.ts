@@ -42,6 +42,8 @@ export const FIELD = {
   drawsOrder: 21,
   /** Address of the table of the values at which the variables begin. */
   roots: 22,
+  /** `BootConfig.traits`. The mailbox of a frozen program lacks it. */
+  traits: 23,
 } as const;
 
 /** Fields of the mailbox have eight bytes, of which the lower four are used. */

@@ -6,20 +6,42 @@ import (
 	"encoding/gob"
 	"io"
 	"reflect"
-	"sync"
-	_ "unsafe" // go:linkname needs it.
+
+	"MODULE/labsnode"
 )
 
-type LabEncoder struct{ gob *gob.Encoder }
+type LabEncoder struct {
+	gob *gob.Encoder
+	// The writer, if it is a buffer. A snapshot may still have the bytes of a buffer that is used again.
+	buffer *bytes.Buffer
+}
 
-func NewEncoder(w io.Writer) *LabEncoder           { return &LabEncoder{gob.NewEncoder(w)} }
+func NewEncoder(w io.Writer) *LabEncoder {
+	buffer, _ := w.(*bytes.Buffer)
+	return &LabEncoder{gob.NewEncoder(w), buffer}
+}
+
 func (enc *LabEncoder) Encode(e interface{}) error { return enc.EncodeValue(reflect.ValueOf(e)) }
 
 func (enc *LabEncoder) EncodeValue(value reflect.Value) error {
-	if value.IsValid() {
-		Check(value.Type())
+	checkValue(value, "Encode")
+	if enc.buffer == nil {
+		return enc.gob.EncodeValue(value)
 	}
-	return enc.gob.EncodeValue(value)
+	before := enc.buffer.Len()
+	err := enc.gob.EncodeValue(value)
+	if written := enc.buffer.Bytes(); len(written) > before {
+		node.Writes(written[before:])
+	}
+	return err
+}
+
+// checkValue panics for nil, as the course's labgob does.
+func checkValue(value reflect.Value, method string) {
+	if !value.IsValid() {
+		panic("labgob: the argument of " + method + " is nil")
+	}
+	Check(value.Type())
 }
 
 type LabDecoder struct{ gob *gob.Decoder }
@@ -27,41 +49,20 @@ type LabDecoder struct{ gob *gob.Decoder }
 func NewDecoder(r io.Reader) *LabDecoder { return &LabDecoder{gob.NewDecoder(r)} }
 
 func (dec *LabDecoder) Decode(e interface{}) error {
-	if v := reflect.ValueOf(e); v.IsValid() {
-		Check(v.Type())
-		CheckDefault(v)
-	}
+	checkValue(reflect.ValueOf(e), "Decode")
+	CheckDefault(reflect.ValueOf(e))
 	return dec.gob.Decode(e)
 }
 
-// What gob knows of the types that may stand in an interface, also of those that a submission registers with gob itself.
-//
-//go:linkname namesByType encoding/gob.concreteTypeToName
-var namesByType sync.Map
-
-//go:linkname typesByName encoding/gob.nameToConcreteType
-var typesByName sync.Map
-
 // Register makes a type known that is sent or stored as an interface's value.
-func Register(value interface{}) { RegisterName(reflect.TypeOf(value).String(), value) }
+func Register(value interface{}) {
+	checkValue(reflect.ValueOf(value), "Register")
+	gob.Register(value)
+}
 
 func RegisterName(name string, value interface{}) {
 	Check(reflect.TypeOf(value))
 	gob.RegisterName(name, value)
-}
-
-// NameOf returns the name that a type, or pointers to it, are registered by; "": it is not.
-func NameOf(t reflect.Type) string {
-	name, _ := namesByType.Load(t)
-	text, _ := name.(string)
-	return text
-}
-
-// TypeOf is the inverse of NameOf.
-func TypeOf(name string) reflect.Type {
-	t, _ := typesByName.Load(name)
-	typ, _ := t.(reflect.Type)
-	return typ
 }
 
 // Marshal is what gob makes of a value whose type says itself what is sent.

@@ -54,6 +54,7 @@ func encode(b []byte, v reflect.Value) []byte {
 		return append(b, '}')
 	case reflect.Slice, reflect.Array:
 		if v.Type().Elem().Kind() == reflect.Uint8 && v.Kind() == reflect.Slice {
+			node.Reads(v.Bytes())
 			return node.AppendPacked(b, string(v.Bytes()))
 		}
 		b = append(b, '[')

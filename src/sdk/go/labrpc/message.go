@@ -53,6 +53,9 @@ func Decode(json string, target interface{}) {
 	if v.Kind() != reflect.Ptr {
 		refuse("gob: attempt to decode into a non-pointer")
 	}
+	if v.IsNil() {
+		refuse("gob: DecodeValue of unassignable value")
+	}
 	decodeValue(json, v)
 }
 

@@ -5,9 +5,6 @@ import (
 	"sort"
 )
 
-// The tester of 2026 ends a server's process, and never calls Kill. The build changes this line for its hand-outs.
-const testerCallsKill = true
-
 var (
 	// The objects whose Kill the course's tester calls, in its order.
 	victims     [8]interface{}
@@ -18,7 +15,7 @@ var (
 
 // KillsAtEnd names an object whose Kill is called when the node crashes, or the test ends.
 func KillsAtEnd(victim interface{}) {
-	if testerCallsKill && victimCount < len(victims) {
+	if !NeverKills.Holds() && victimCount < len(victims) {
 		victims[victimCount] = victim
 		victimCount++
 	}

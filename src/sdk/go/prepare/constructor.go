@@ -85,8 +85,10 @@ func (p *preparation) adapt(e *editor, folder string, file *ast.File, name strin
 		host.Answer("constructors", file.Name.Name+"."+handOut.name, file.Name.Name+"."+own)
 		// Our files in the same package call it by its name alone.
 		host.Answer("constructors", folder+":= "+handOut.name, ":= "+own)
-		e.insert(function.End(), fmt.Sprintf("; func %s(%s) %s { return %s(%s) }", own, strings.Join(parameters, ", "),
-			e.text(function.Type.Results.List[0].Type), name, strings.Join(arguments, ", ")))
+		change := fmt.Sprintf("%s.%s has another name or more parameters", file.Name.Name, handOut.name)
+		e.callsNode = true
+		e.insert(function.End(), fmt.Sprintf("; func %s(%s) %s { labsnode.ReliesOnChange(`tester`, %q, 0); return %s(%s) }", own, strings.Join(parameters, ", "),
+			e.text(function.Type.Results.List[0].Type), change, name, strings.Join(arguments, ", ")))
 	}
 }
 

@@ -1,11 +1,48 @@
 package main
 
 import (
+	"bytes"
 	"fmt"
 	"go/ast"
+	"go/token"
+	"path/filepath"
+	"strings"
 )
 
-// watchPersister lets every method that changes a persister tell the disk, in the end.
+// The methods that the course's persister has had in any year.
+const persisterMethods = " Copy Checkpoint Save SaveRaftState SaveStateAndSnapshot ReadRaftState ReadSnapshot RaftStateSize SnapshotSize "
+
+// forTester makes the changes for a lab whose servers the course's tester starts and connects with labrpc.
+func (p *preparation) forTester(e *editor, path string, file *ast.File) {
+	if p.IsStandalone || p.Parts[0] == "mr" {
+		return
+	}
+	e.registerEarly(file, p.of(filepath.Dir(path)).text)
+	e.declareStructs(file)
+	p.watchPackageVariables(e, path, file)
+}
+
+// declareStructs lets labrpc find the handler that a call names (labrpc/call-types.go).
+func (e *editor) declareStructs(file *ast.File) {
+	pointers := ""
+	for _, decl := range file.Decls {
+		types, ok := decl.(*ast.GenDecl)
+		for i := 0; ok && i < len(types.Specs); i++ {
+			if spec, ok := types.Specs[i].(*ast.TypeSpec); ok && spec.TypeParams == nil && spec.Name.Name != "_" {
+				if _, isStruct := spec.Type.(*ast.StructType); isStruct {
+					pointers += "(*" + spec.Name.Name + ")(nil), "
+				}
+			}
+		}
+	}
+	if pointers != "" {
+		e.insert(file.Decls[len(file.Decls)-1].End(), "; func init() { labsnode.Declares("+pointers+") }")
+		e.callsNode = true
+	}
+}
+
+// watchPersister lets every method that changes a persister tell the disk, in the end. A method that a student has added
+// to the course's file reports its caller.
 func (e *editor) watchPersister(file *ast.File) {
 	for _, decl := range file.Decls {
 		method, ok := decl.(*ast.FuncDecl)
@@ -17,7 +54,18 @@ func (e *editor) watchPersister(file *ast.File) {
 			continue
 		}
 		receiver := method.Recv.List[0].Names[0].Name
-		if name, ok := star.X.(*ast.Ident); ok && name.Name == "Persister" && assignsTo(method.Body, receiver) {
+		if name, ok := star.X.(*ast.Ident); !ok || name.Name != "Persister" {
+			continue
+		}
+		name := method.Name.Name
+		isOriginal := strings.Contains(persisterMethods, " "+name+" ")
+		isReplaced := filepath.Base(e.files.Position(file.Pos()).Filename) == "persister.go"
+		// A helper of the other methods would go away together with its calls.
+		if isReplaced && !isOriginal && name != "String" && !bytes.Contains(e.source, []byte("."+name+"(")) {
+			e.insert(method.Body.Lbrace+1, fmt.Sprintf(` labsnode.ReliesOnChange("persister.go", "the Persister has the added method %s", 1); `, name))
+			e.callsNode = true
+		}
+		if strings.HasPrefix(name, "Save") || !isOriginal && assignsTo(method.Body, receiver) {
 			e.insert(method.Body.Lbrace+1, fmt.Sprintf(" defer %s.labsSaved(); ", receiver))
 		}
 	}
@@ -42,26 +90,76 @@ func assignsTo(body *ast.BlockStmt, receiver string) bool {
 	return found
 }
 
-// registerEarly makes types known at the start that a function registers, such as StartKVServer: in the course's one process
-// the clerks, which never call it, have them from there.
-func (e *editor) registerEarly(file *ast.File) {
+// registerEarly makes types known at the start that a function registers, such as StartKVServer: where the tester has one
+// process, clerks and restarted servers have them from there.
+func (e *editor) registerEarly(file *ast.File, packageText []byte) {
 	calls := ""
 	ast.Inspect(file, func(node ast.Node) bool {
-		call, ok := node.(*ast.CallExpr)
-		if !ok || len(call.Args) != 1 {
-			return true
+		if function, ok := node.(*ast.FuncDecl); ok {
+			// Nothing calls a private function whose name appears only once.
+			name := function.Name.Name
+			return function.Name.IsExported() || bytes.Count(packageText, []byte(name)) > 1+strings.Count(function.Doc.Text(), name)
 		}
-		if selector, ok := call.Fun.(*ast.SelectorExpr); !ok || selector.Sel.Name != "Register" || !isPackage(selector.X, "labgob", "gob") {
-			return true
+		if loop, ok := node.(*ast.RangeStmt); ok && len(loop.Body.List) == 1 && loop.Tok == token.DEFINE {
+			if only, ok := loop.Body.List[0].(*ast.ExprStmt); ok && registers(only.X) && isSelfContained(loop, file.Scope) {
+				calls += e.text(loop) + "; "
+			}
 		}
-		if isConstant(call.Args[0], file.Scope) {
-			calls += e.text(call) + "; "
+		if registers(node) && isSelfContained(node, file.Scope) {
+			calls += e.text(node) + "; "
 		}
 		return true
 	})
 	if calls != "" {
-		e.insert(file.Decls[len(file.Decls)-1].End(), "; func init() { "+calls+"}")
+		e.insert(file.Decls[len(file.Decls)-1].End(), "; func init() { if !labsnode.HasOwnProcesses.Holds() { "+calls+"} }")
+		e.callsNode = true
 	}
+}
+
+func registers(node ast.Node) bool {
+	call, ok := node.(*ast.CallExpr)
+	if !ok {
+		return false
+	}
+	selector, ok := call.Fun.(*ast.SelectorExpr)
+	return ok && strings.HasPrefix(selector.Sel.Name, "Register") && isPackage(selector.X, "labgob", "gob")
+}
+
+// isSelfContained tells whether code means the same outside of its function.
+func isSelfContained(code ast.Node, scope *ast.Scope) bool {
+	holds := true
+	ast.Inspect(code, func(node ast.Node) bool {
+		if name, ok := node.(*ast.Ident); ok && name.Obj != nil && scope.Lookup(name.Name) != name.Obj {
+			holds = holds && name.Obj.Pos() >= code.Pos() && name.Obj.Pos() < code.End()
+		}
+		return holds
+	})
+	return holds
+}
+
+// awaitService lets a send on applyCh last until the service has the message (labsTaken in raft-observed).
+func (e *editor) awaitService(file *ast.File) {
+	ast.Inspect(file, func(node ast.Node) bool {
+		var statements []ast.Stmt
+		switch node := node.(type) {
+		case *ast.BlockStmt:
+			statements = node.List
+		case *ast.CaseClause:
+			statements = node.Body
+		case *ast.CommClause:
+			statements = node.Body
+		}
+		for _, statement := range statements {
+			if send, ok := statement.(*ast.SendStmt); ok {
+				e.insert(send.Pos(), "{ labsTo := ")
+				e.insert(send.Arrow, "; labsDone := labsTaken(labsTo); labsTo ")
+				// This comes before whatever else follows a send.
+				end := e.files.Position(send.End()).Offset
+				e.inserts[end] = "; if labsDone != nil { <-labsDone } }" + e.inserts[end]
+			}
+		}
+		return true
+	})
 }
 
 // observeRaft lets Raft's constructor and Snapshot begin with calls of ours (raft-observed).
@@ -79,6 +177,7 @@ func (e *editor) observeRaft(file *ast.File, constructor string) {
 			e.insert(function.Body.Lbrace+1, fmt.Sprintf(" labsObserveSnapshot(%s, %s); ", names[0], names[1]))
 		}
 	}
+	e.awaitService(file)
 }
 
 func parameters(function *ast.FuncDecl) []string {

@@ -6,7 +6,7 @@ import { FunctionCode, type HookPlan, type Insertion, type ModuleCode } from './
 import { writeGate } from './gates.ts';
 import { readFunctions } from './module-functions.ts';
 import { lineHooks, storeHooks } from './own-code-hooks.ts';
-import { accessHooks, callHooks, hookedCallers, wayOf } from './race-hooks.ts';
+import { accessHooks, callHooks, copiesBytes, hookedCallers, wayOf } from './race-hooks.ts';
 import { sourceNames } from './source-names.ts';
 
 /** Hooks at the same position stand in this order. A plan sees the watched functions, and the {@link hookedCallers}. */
@@ -73,7 +73,7 @@ function writeCode(bodies: readonly Uint8Array[], module: ModuleCode, out: Write
     map.ways.push(wayOf(code));
     if (code.code === CODE.own) for (const { file } of code.listed.values()) if (code.isOwnFile(file)) files.add(file);
     // Nine in ten functions need no hook, and reading them would take most of the time.
-    const plans = code.isWatched || hooked.has(number) ? PLANS : [];
+    const plans = code.isWatched || hooked.has(number) || copiesBytes(code) ? PLANS : [];
     const insertions = plans.flatMap((plan) => plan(code, addSite)).sort((a, b) => a.at - b.at);
     out.sized(() => writeFunction(body, insertions, module.callees.length, out));
   }

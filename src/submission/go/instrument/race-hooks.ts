@@ -27,9 +27,14 @@ const isWatched = (caller: FunctionCode) => caller.isWatched && !BUFFERS.test(ca
 const orders = ({ name }: FunctionCode) => !PRIMITIVES.test(name) && !IN_SYNC_MAP.test(name) && !BUSY.test(name);
 const recycles = ({ name }: FunctionCode) => RECYCLING.test(name);
 
+/** These copy the caller's bytes into a buffer that may come from a pool, so only the read counts. */
+const READERS = /^(encoding_gob\.encUint8Array|bytes\.__Buffer_\.(Read|Write))$/;
+export const copiesBytes = ({ name }: FunctionCode) => READERS.test(name);
+
 const RULES: readonly Rule[] = [
   [/\.labsRace$/, CALLED.signal, () => true],
   [/^runtime\.memmove$/, CALLED.memmove, isWatched],
+  [/^runtime\.memmove$/, CALLED.output, copiesBytes],
   [/^runtime\.memclr(NoHeap|Has)Pointers$/, CALLED.fill, isWatched],
   [/^runtime\.typedmemmove$/, CALLED.typedMove, isWatched],
   [/^runtime\.typedmemclr$/, CALLED.typedClear, isWatched],
@@ -84,7 +89,9 @@ export function wayOf({ name }: Pick<FunctionCode, 'name'>): number {
  * of a call finds them without reading their instructions.
  */
 export function hookedCallers(bodies: readonly Uint8Array[], callees: readonly Callee[]): Set<number> {
-  const patterns = RULES.filter(([, , counts]) => counts !== isWatched).map(([{ source }]) => source);
+  const patterns = RULES.filter(([, , counts]) => counts !== isWatched && counts !== copiesBytes).map(
+    ([{ source }]) => source,
+  );
   const hooked = new RegExp(patterns.join('|'));
   const isHooked = Uint8Array.from(callees, ({ name }) => Number(hooked.test(name)));
   return new Set(bodies.flatMap((body, number) => (mayCall(body, isHooked) ? [number] : [])));

@@ -1,8 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { known } from '../../../base/assert.ts';
-import { folderOf, type HandOut } from '../hand-out.ts';
-import { testerCallsKill } from '../tester-calls-kill.ts';
+import { folderOf, type HandOut, hasTesterOf2026 } from '../hand-out.ts';
 import { readSignature, type Signature } from './declarations.ts';
 
 const ENDS = 'servers []*labrpc.ClientEnd';
@@ -111,7 +110,7 @@ export interface CalledPackage {
 /** The packages of a lab's program, its own one first. A standalone program has none. */
 export function calledPackages(handOut: HandOut, entry: string): CalledPackage[] {
   const own = handOut.standalone ? undefined : folderOf(handOut, entry);
-  const isOf2026 = handOut.raft === 'raft1' && !testerCallsKill(handOut);
+  const isOf2026 = handOut.raft === 'raft1' && hasTesterOf2026(handOut);
   const ofYear = (text: string) =>
     isOf2026
       ? text.replace('SOCKET ', 'sockname string, ').replace('TESTER ', 'tc *tester.TesterClnt, ')

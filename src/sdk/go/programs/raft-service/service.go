@@ -18,9 +18,10 @@ type raftServer interface {
 type snapshotFunction func(index int, snapshot []byte)
 
 type options struct {
-	Peers      []int
-	Me         int
-	AwaitApply bool
+	Peers          []int
+	Me             int
+	AwaitApply     bool
+	TakesSnapshots bool
 }
 
 func main() { node.Serve(start) }
@@ -30,9 +31,13 @@ func start(n *node.Node, config node.Config) node.Program {
 	labrpc.Decode(config.Options, &o)
 	applyCh := make(chan applyMsg)
 	var rf raftServer
-	// Some solutions apply something before Make returns.
-	go apply(n, &rf, applyCh, o.AwaitApply)
+	if node.ReadsApplyChEarly.Holds() {
+		go apply(n, &rf, applyCh, o)
+	}
 	rf, snapshot := makeRaft(n, config, o, applyCh)
+	if !node.ReadsApplyChEarly.Holds() {
+		go apply(n, &rf, applyCh, o)
+	}
 	node.KillsAtEnd(rf)
 	return node.Program{
 		RPC:   labrpc.Serve(rf),
@@ -46,15 +51,21 @@ type conditional interface {
 	CondInstallSnapshot(lastIncludedTerm int, lastIncludedIndex int, snapshot []byte) bool
 }
 
-func apply(n *node.Node, rf *raftServer, applyCh chan applyMsg, wait bool) {
+// apply is both of the course's readers. The one without snapshots ignores them, and takes any index below 1.
+func apply(n *node.Node, rf *raftServer, applyCh chan applyMsg, o options) {
+	mindsIndex := o.TakesSnapshots && !node.SkipsOldCommands.Holds()
 	for m := range applyCh {
-		index, snapshot := labrpc.ReadApplyMsg(m)
-		if index > 0 {
-			n.Apply(index, commandJSON(m.Command), wait)
-		} else if snapshot != nil && !snapshot.IsOpaque {
-			if c, ok := (*rf).(conditional); !ok || c.CondInstallSnapshot(snapshot.Term, snapshot.Index, snapshot.Data) {
-				n.ApplySnapshot(snapshot.Index, snapshot.Term, snapshot.Data, wait)
+		if snapshot := labrpc.ReadSnapshot(m); snapshot != nil && o.TakesSnapshots {
+			c, asks := (*rf).(conditional)
+			if !asks || node.InstallsWithoutAsking.Holds() || c.CondInstallSnapshot(snapshot.Term, snapshot.Index, snapshot.Data) {
+				node.Reads(snapshot.Data)
+				n.ApplySnapshot(snapshot.Index, snapshot.Term, snapshot.Data, o.AwaitApply)
 			}
+		} else if index, isValid := labrpc.ReadCommand(m); isValid && (index > 0 || mindsIndex) {
+			if index < 0 {
+				panic(fmt.Sprintf("an ApplyMsg has the CommandIndex %d, but the first entry is at index 1", index))
+			}
+			n.Apply(index, commandJSON(m.Command), o.AwaitApply)
 		}
 	}
 }

@@ -10,6 +10,9 @@ type Persister struct {
 
 func MakePersister() *Persister { return &Persister{} }
 
+func (ps *Persister) ReadRaftState() []byte { return ps.raftstate }
+func (ps *Persister) ReadSnapshot() []byte  { return ps.snapshot }
+
 // SaveRaftState is the hand-out's.
 func (ps *Persister) SaveRaftState(state []byte) {
 	ps.mu.Lock()
