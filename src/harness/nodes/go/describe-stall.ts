@@ -68,7 +68,8 @@ function describeWait({ goroutines, runningMs, isOver }: GoroutineDump): Diagnos
     /\.MakeClerk\(|\/mr\./.test(inConstructor)
   )
     return undefined;
-  return { kind: 'standstill', ...CONSTRUCTOR, stack: studentStack(inConstructor) };
+  const hint = /^goroutine \d+ \[chan /.test(inConstructor) ? EARLY_SEND : CONSTRUCTOR.hint;
+  return { kind: 'standstill', ...CONSTRUCTOR, hint, stack: studentStack(inConstructor) };
 }
 
 /** Tells of the last time that a server's term or role changed between two locks of one call (`src/sdk/go/node/order.go`). */
@@ -161,6 +162,8 @@ const NIL_CHANNEL: Stall = {
   actual: 'the channel was never initialized',
   hint: 'a channel is nil until you assign one: make(chan …) in the constructor, the applyCh passed to Make, or a map entry that exists',
 };
+
+const EARLY_SEND = 'wait for a channel only in a goroutine: nobody reads applyCh before Make has returned';
 
 const CONSTRUCTOR: Stall = {
   message: 'the server’s constructor, such as Make, does not return',

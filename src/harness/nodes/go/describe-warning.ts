@@ -3,6 +3,7 @@ import type { Diagnostic } from '../diagnostic.ts';
 /** Warnings of labgob (`src/sdk/go/labgob/check.go`) and net/rpc (`src/sdk/go/net/register.go`), with advice. */
 const WARNINGS: readonly (readonly [RegExp, (...groups: string[]) => string])[] = [
   [/^labgob error: lower-case field (\S+) of (\S*)/, capitalize],
+  [/^labs warning: Decode has failed/, () => 'call labgob.Register before you start Raft or read a snapshot'],
   [
     /rpc\.Register: type (\S+) /,
     (type) =>

@@ -4,8 +4,10 @@ package labgob
 import (
 	"bytes"
 	"encoding/gob"
+	"fmt"
 	"io"
 	"reflect"
+	"strings"
 
 	"MODULE/labsnode"
 )
@@ -51,7 +53,18 @@ func NewDecoder(r io.Reader) *LabDecoder { return &LabDecoder{gob.NewDecoder(r)}
 func (dec *LabDecoder) Decode(e interface{}) error {
 	checkValue(reflect.ValueOf(e), "Decode")
 	CheckDefault(reflect.ValueOf(e))
-	return dec.gob.Decode(e)
+	return warnOfUnregistered(dec.gob.Decode(e))
+}
+
+var hasLostValue bool
+
+// warnOfUnregistered tells once of an error that many solutions ignore. The harness reads the line (describe-warning.ts).
+func warnOfUnregistered(err error) error {
+	if err != nil && !hasLostValue && strings.Contains(err.Error(), "not registered") {
+		hasLostValue = true
+		fmt.Printf("labs warning: Decode has failed: %v\n", err)
+	}
+	return err
 }
 
 // Register makes a type known that is sent or stored as an interface's value.
