@@ -30,6 +30,8 @@ export function suspectsOf(
   failure: RunFailure,
   waits: readonly Wait[],
 ): Suspect[] {
+  // The step in which such a finding was noticed has nothing to do with its cause.
+  if ('reason' in failure && failure.reason === 'forgiven') return [];
   const trustsRaft = explanation.followed !== undefined && !waits.some(({ isOfRaft }) => isOfRaft);
   const inTurn = (weight: number, criteria: readonly Criterion[]) =>
     criteria.flatMap((each, place) => scaled(weight * power(LATER, place), leadsOf(sources, each, trustsRaft)));

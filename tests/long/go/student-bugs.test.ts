@@ -19,6 +19,7 @@ interface StudentBug {
   changes: Changes;
   /** The run that finds the bug with Go 1.26.8. With another version, another run of its part may find it. */
   token: string;
+  course?: string;
   message: RegExp;
   property?: string;
   isRace?: true;
@@ -105,6 +106,7 @@ func (rf *Raft) unusedTicker() {`,
       ],
     },
     token: '4A/shutdown@3v4~holds.1',
+    course: '2025',
     message: /crashed after Kill: .*send on closed channel/,
     line: 'rf.applyCh <- msg',
   },
@@ -141,9 +143,9 @@ func (rf *Raft) unusedTicker() {`,
 /** The first failure or data race among the runs of `labs test` for a token's part. The token's own run comes first. */
 async function firstFailure(
   src: string,
-  { token, options, isRace = false }: StudentBug,
+  { token, options, isRace = false, course = '2026' }: StudentBug,
 ): Promise<RunFailure | undefined> {
-  const workspace = openWorkspace({ submission: src, course: '2026' });
+  const workspace = openWorkspace({ submission: src, course });
   const planned = planFor([partOf(token)], { reporter: 'json', ...options }, workspace);
   const first = known(
     planned.find((plannedRun) => tokenOf(plannedRun) === token),

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"reflect"
 	"unsafe"
+
+	"MODULE/labrpc"
 )
 
 type labsPersister = Persister
@@ -17,6 +19,11 @@ func LabsServices(service interface{}) (*Raft, []interface{}) {
 	s := labsSearch{reach: map[uintptr]bool{}}
 	if !s.reachesRaft(reflect.ValueOf(service)) {
 		panic(fmt.Sprintf("%T has no field of type *raft.Raft, from which the tester takes the service's Raft server", service))
+	}
+	for _, each := range s.services {
+		if _, isRaft := each.(*Raft); !isRaft && each != service {
+			labrpc.Unserved = append(labrpc.Unserved, each)
+		}
 	}
 	return s.raft, s.services
 }
