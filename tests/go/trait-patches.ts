@@ -177,6 +177,7 @@ func (rf *Raft) account() int {
 	labgob.Register(Entry{})
 	guard.Lock()
 	defer guard.Unlock()
+	if latest.IsZero() { latest = time.Now() }
 	fmt.Println(time.Since(latest))
 	latest, majority, terms[rf.me] = time.Now(), len(rf.peers)/2+1, rf.currentTerm
 	return int(atomic.AddInt64(&ids, 1)) + majority + terms[rf.me] + source.Intn(9)

@@ -32,6 +32,9 @@ func (p *preparation) watchPackageVariables(e *editor, path string, file *ast.Fi
 			continue
 		}
 		for _, name := range declaredIn(&ast.DeclStmt{Decl: variables}) {
+			if prints(name.Name) {
+				continue
+			}
 			// An exported variable may be used by other packages alone.
 			if uses := p.of(filepath.Dir(path)).usesOf(name.Name); uses.matters() || uses == nil && name.IsExported() {
 				place := fmt.Sprintf("%s/%s:%d", p.Module, path, e.files.Position(name.Pos()).Line)
@@ -95,10 +98,15 @@ func (u *variableUses) note(use ast.Node, around []ast.Node) {
 		case *ast.ParenExpr, *ast.StarExpr:
 			continue
 		case *ast.SelectorExpr:
-			if node.Sel == use {
+			// A variable that is set at its first use is asked whether it is zero.
+			if node.Sel == use || node.Sel.Name == "IsZero" {
 				return
 			}
 			continue
+		case *ast.BinaryExpr:
+			if isPackage(node.Y, "nil") {
+				return
+			}
 		case *ast.IndexExpr:
 			if node.X == use {
 				continue
@@ -155,9 +163,10 @@ func calledName(call *ast.CallExpr) string {
 	return ""
 }
 
-func prints(function string) bool {
-	name := strings.ToLower(function)
-	for _, word := range []string{"print", "debug", "trace"} {
+// prints tells whether the name of a function or a variable says that it serves the output.
+func prints(name string) bool {
+	name = strings.ToLower(name)
+	for _, word := range []string{"print", "debug", "trace", "logger"} {
 		if strings.Contains(name, word) {
 			return true
 		}
