@@ -168,7 +168,7 @@ describe.skipIf(!hasGo())('what students’ Go code does', () => {
   test('a lock taken twice is a deadlock, told with the places that wait', async () => {
     expect((await run('lock twice')).error).toMatchInlineSnapshot(`
       "all goroutines are asleep: a lock is held forever by a goroutine that is itself blocked
-      goroutine 10 [sync.Mutex.Lock]
+      goroutine 11 [sync.Mutex.Lock]
       at raft.(*Raft).Start.func2 (src/raft/raft.go:91)
       started by raft.(*Raft).Start (src/raft/raft.go:89)"
     `);
