@@ -106,7 +106,9 @@ describe.skipIf(!hasGo())('the preparation tool', () => {
   test('copies a registration of several lines into one, without its comments', async () => {
     const source = 'package raft\n\nfunc f() {\n\tgob.Register(Op{\n\t\tKey: "a", // b\n\t})\n}\n';
     const prepared = await preparedIn(moduleWith({ 'raft/raft.go': source }));
-    expect(String(prepared['raft/raft.go'])).toContain('}; func init() { gob.Register(Op{ Key: "a", }); }\n');
+    expect(String(prepared['raft/raft.go'])).toContain(
+      '}; func init() { if !labsnode.HasOwnProcesses.Holds() { gob.Register(Op{ Key: "a", }); } }\n',
+    );
   });
 
   test('keeps the bytes of a file that is not UTF-8', async () => {
