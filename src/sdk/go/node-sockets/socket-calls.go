@@ -5,7 +5,6 @@ package node
 import (
 	"encoding/base64"
 	"strconv"
-	"unsafe"
 )
 
 // Result is what the machine answers to a system call.
@@ -39,15 +38,6 @@ func socketCall(id int, operation string, handle int, data []byte) {
 
 // NewSignal returns a channel with room for one signal.
 func NewSignal() chan struct{} { return make(chan struct{}, 1) }
-
-// The numbers of src/harness/nodes/go/races/signals.ts.
-const socketReads, socketWrites = 20, 21
-
-// Reads and Writes tell the race detector what a system call does with its buffer.
-func Reads(b []byte) { labsRace(socketReads, 0, *(*uintptr)(unsafe.Pointer(&b)), uintptr(len(b)), 0) }
-func Writes(b []byte) {
-	labsRace(socketWrites, 0, *(*uintptr)(unsafe.Pointer(&b)), uintptr(len(b)), 0)
-}
 
 // Post is Send in two halves, so that another goroutine can wait for the reply.
 func (n *Node) Post(to int, method, args string) (wait func() (string, bool)) {

@@ -5,10 +5,8 @@ package node
 import (
 	"encoding/gob"
 	"os"
-	"runtime"
-	"strings"
 	"time"
-	"unsafe"
+	_ "unsafe"
 )
 
 // Result is what the machine answers to a system call: data, or the reason why it has failed.
@@ -32,13 +30,6 @@ func NewSignal() (signal chan struct{}) {
 	outsideBubble(func() { signal = make(chan struct{}, 1) })
 	return signal
 }
-
-// The numbers of src/harness/nodes/go/races/signals.ts.
-const reads, writes = 20, 21
-
-// Reads and Writes tell the race detector what a system call does with its buffer.
-func Reads(b []byte)  { labsRace(reads, 0, *(*uintptr)(unsafe.Pointer(&b)), uintptr(len(b)), 0) }
-func Writes(b []byte) { labsRace(writes, 0, *(*uintptr)(unsafe.Pointer(&b)), uintptr(len(b)), 0) }
 
 // Tell makes a system call without a result.
 func Tell(operation string, handle int, data []byte) {
