@@ -32,21 +32,16 @@ func beginProcess() {
 // In the course's one process, all servers draw from the global generator and from those of package variables, one after the
 // other. So they get different numbers even from a constant seed. Here each server has its own copy of these generators.
 func shareGenerators() {
-	rand.LabsSourceOffset = first.seed
-	rand.LabsSeed = func(seed int64) int64 {
-		isSeeded = true
-		return seed
-	}
+	rand.LabsSourceOffset, rand.LabsIsSeeded, sharesGenerators = first.seed, false, true
 }
 
-// The program has called rand.Seed in this step.
-var isSeeded bool
+var sharesGenerators bool
 
-// leaveSeed moves the global generator on, as the draws of the other servers would have done since the last step.
+// leaveSeed moves a newly seeded global generator on, as the draws of the other servers would have done.
 func leaveSeed() {
-	if isSeeded {
+	if sharesGenerators && rand.LabsIsSeeded {
 		rand.Seed(rand.Int63() + first.seed)
-		isSeeded = false
+		rand.LabsIsSeeded = false
 	}
 }
 

@@ -13,7 +13,7 @@ export function processIdentity(library: GoLibrary, isFrozen: boolean): void {
   library.prepend('syscall/syscall_js.go', 'Getpid', () => 'if LabsProcessID != 0 { return LabsProcessID }');
   library.append('syscall/syscall_js.go', 'var LabsProcessID int');
   const file = 'math/rand/rand.go';
-  library.prepend(file, 'Seed', ({ parameters: [seed] }) => `if LabsSeed != nil { ${seed} = LabsSeed(${seed}) }`);
+  library.prepend(file, 'Seed', () => 'LabsIsSeeded = true');
   library.prepend(file, 'NewSource', ({ parameters: [seed] }) => `${seed} += LabsSourceOffset`);
-  library.append(file, 'var LabsSeed func(int64) int64\nvar LabsSourceOffset int64');
+  library.append(file, 'var LabsIsSeeded bool\nvar LabsSourceOffset int64');
 }
