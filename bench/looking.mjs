@@ -15,11 +15,11 @@ const ROUNDS = sized(3, 1);
 const SPINS = ['src/raft/raft.go', 'rf.canApply.Wait()', 'rf.mu.Unlock()\n\t\t\trf.mu.Lock()'];
 
 const RUNS = [
-  ['TypeScript, Raft', 'labs', '2C/figure-8-unreliable@1'],
-  ['TypeScript, a service', 'labs', '3A/many-partitions-many-clients@1'],
-  ['Go, Raft', 'go', '2C/figure-8-unreliable@1'],
-  ['Go, a service', 'go', '3A/many-partitions-many-clients@1'],
-  ['Go, a loop that spins', 'go', '2B/basic-agree@1', SPINS],
+  ['TypeScript, Raft', 'labs', '2C/figure-8-unreliable@1v5'],
+  ['TypeScript, a service', 'labs', '3A/many-partitions-many-clients@1v5'],
+  ['Go, Raft', 'go', '2C/figure-8-unreliable@1v5'],
+  ['Go, a service', 'go', '3A/many-partitions-many-clients@1v5'],
+  ['Go, a loop that spins', 'go', '2B/basic-agree@1v5', SPINS],
 ];
 
 /** Planted bugs whose runs are too long for the search that follows an explanation, so that the command ends with the explanation. */
@@ -59,8 +59,8 @@ async function explanations() {
     else cpSync(packagePath('reference', 'labs'), folder, { recursive: true });
     writePatched(folder, patches);
     const commands = [
-      ['replay', `${scenario}@1`, '--hints', 'off'],
-      ['explain', `${scenario}@1`],
+      ['replay', `${scenario}@1v5`, '--hints', 'off'],
+      ['explain', `${scenario}@1v5`],
     ];
     if (test) for (const args of commands) cpuSeconds(args, folder, '2026');
     const [replay, explanation] = medians(commands, folder, '2026');
@@ -80,7 +80,7 @@ function openings() {
       ['replay', each, '--hints', 'off'],
       ['explain', each, '--at', 'end', '--html', join(folder, 'run.html')],
     ];
-    const short = token.startsWith('2') ? '2A/initial-election@1' : '3A/speed@1';
+    const short = token.startsWith('2') ? '2A/initial-election@1v5' : '3A/speed@1v5';
     if (reference === 'go') for (const args of commandsFor(short)) cpuSeconds(args, folder);
     const [replay, open] = medians(commandsFor(token), folder);
     console.log(

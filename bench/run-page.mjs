@@ -39,7 +39,7 @@ async function longPage() {
   const bundle = readBundle(submission.bundleFiles[test.entry.name]);
   const { run, observations } = await observedRun(test, 'steps', () => ({ seed: 1, host: hostFor(bundle) }));
   return renderRunPage({
-    token: `${scenario}@1`,
+    token: `${scenario}@1v5`,
     title: test.title,
     failure: run.failure,
     record: repeated(observations.record, EVENTS),

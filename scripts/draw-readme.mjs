@@ -114,6 +114,6 @@ async function drawTutorial(page) {
   const test = 'maelstrom/lin-kv';
   execFileSync(process.execPath, [LABS, 'demo', '--exercise', cwd]);
   const run = { cwd, path: 'docs/tutorial-run.png', viewport: { width: 1400, height: 960 } };
-  await drawPage(page, ['explain', `${test}@1`], run);
+  await drawPage(page, ['explain', `${test}@1v5`], run);
   await drawLivePage(page, [test], { cwd, path: 'docs/tutorial-ui.png', viewport: { width: 1300, height: 440 } });
 }

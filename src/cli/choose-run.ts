@@ -57,7 +57,7 @@ export function chooseRun<Options extends CodeOptions>(
 function causeOf(last: LastRun | undefined, number = '1'): LastRun['causes'][number] {
   const cause = last?.causes[Number(number) - 1];
   if (cause !== undefined) return cause;
-  const other = 'name a test, such as TestBackup3B, or a replay token, such as 3B/backup@17';
+  const other = 'name a test, such as TestBackup3B, or a replay token, such as 3B/backup@17v5';
   if (last === undefined)
     throw new LabsError('bad-token', 'no `labs test` has run for this folder yet', {
       hint: `run it first; or ${other}`,

@@ -7,7 +7,7 @@ import { folderWith } from './labs.ts';
 /** Most of these commands end at once, since the folder has no code. */
 async function notesOf(command: string): Promise<string[]> {
   const { stderr } = await labs(command.split(' '), { cwd: folderWith({}) });
-  return [...stderr.matchAll(/^note: (.*) has no effect: \S/gm)].map(([, option = '']) => option);
+  return [...stderr.matchAll(/^note: (.*) has no effect(?::| because) \S/gm)].map(([, option = '']) => option);
 }
 
 test.each([

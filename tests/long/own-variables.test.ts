@@ -23,7 +23,7 @@ describe('a student’s own variable in TypeScript', () => {
     const verbose = await output('test', ...ONE, '--verbose');
     expect(verbose).toContain('sees loud and high');
     expect(verbose).toContain('has {"LEVEL":"high","VERBOSE":"loud"}');
-    expect(await output('explain', '2A/initial-election@1')).toContain('sees loud and high');
+    expect(await output('explain', '2A/initial-election@1v5')).toContain('sees loud and high');
     await unseen();
   });
 

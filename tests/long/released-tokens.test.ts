@@ -11,6 +11,7 @@ const installedGo = hasGo() ? findToolchain().version : undefined;
 describe.each([
   ['0.2.0', 'ac786471'],
   ['0.3.0', 'ef122b86'],
+  ['0.4.0', '8ab10a49'],
 ])('in %s', (_, commit) => {
   /** The folder has the references as they were in the release. */
   const cwd = join(oldData(), commit);

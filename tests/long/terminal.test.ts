@@ -51,7 +51,7 @@ function inTerminal(command: string, { columns = 80, cwd = packagePath(), env = 
 describe.skipIf(process.platform !== 'linux' || pathOf('script') === '')('in a terminal', () => {
   test('the first failure is shown before its test has a row in the list', async () => {
     const lines = await inTerminal('labs test 3A --seeds 2 --jobs 1 --reporter list', { cwd: stub() }).screen();
-    expect(lines[0]).toMatch(/^first failure: 3A\/initial-election@1: \w/);
+    expect(lines[0]).toMatch(/^first failure: 3A\/initial-election@1v5: \w/);
   });
 
   test.each([60, 80])('a failure fits into %i columns, also in the list', async (columns) => {
@@ -59,7 +59,7 @@ describe.skipIf(process.platform !== 'linux' || pathOf('script') === '')('in a t
       inTerminal(`labs test 3A --seeds 1 --jobs 1 ${options}`, { columns, cwd: stub() }).screen();
     const [text, list] = [await screenOf(''), await screenOf('--reporter list')];
     expect(text).toContainEqual(expect.stringMatching(/^ {2}fails +TestInitialElection3A/));
-    expect(list).toContain('  replay     labs replay 3A/initial-election@1');
+    expect(list).toContain('  replay     labs replay 3A/initial-election@1v5');
     expect([...text, ...list].filter(({ length }) => length > columns)).toEqual([]);
   });
 

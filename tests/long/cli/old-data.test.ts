@@ -75,27 +75,33 @@ describe('0.2.0', () => {
   });
 });
 
-describe('0.3.0', () => {
+describe.each([
+  ['0.3.0', 'ef122b86'],
+  ['0.4.0', '8ab10a49'],
+])('%s', (release, commit) => {
   test('its term has the same grades when it is reported again', async () => {
-    const grades = () => readFileSync(join(folder, 'ef122b86', 'term', 'grades.csv'), 'utf8');
+    const grades = () => readFileSync(join(folder, commit, 'term', 'grades.csv'), 'utf8');
     const before = grades();
-    expect(await run('ef122b86', 'report', 'term')).toMatch(/^0: /);
+    expect(await run(commit, 'report', 'term')).toMatch(/^0: /);
     expect(grades()).toBe(before);
   });
 
   test('a run with a test that has changed since is verified, and keeps its digests', async () => {
-    const verified = await run('ef122b86', 'verify', 'term/lab3a', '--student', 'alice', ...VERIFY);
+    const verified = await run(commit, 'verify', 'term/lab3a', '--student', 'alice', ...VERIFY);
     expect(verified).toMatch(/^0: /);
-    expect(verified).not.toContain('with labs 0.3.0');
+    expect(verified).not.toContain(`with labs ${release}`);
   });
 });
 
-test.each(['ac786471', 'ef122b86'])('the commands, options and choices of %s are still there', (version) => {
-  const lines = readFileSync(join(folder, version, 'surface.txt'), 'utf8').match(/^labs .*/gm) ?? [];
-  expect(lines.length).toBeGreaterThan(250);
-  const program = makeProgram();
-  expect(lines.filter((line) => !accepts(program, line.split(' ').slice(1)))).toEqual([]);
-});
+test.each(['ac786471', 'ef122b86', '8ab10a49'])(
+  'the commands, options and choices of %s are still there',
+  (version) => {
+    const lines = readFileSync(join(folder, version, 'surface.txt'), 'utf8').match(/^labs .*/gm) ?? [];
+    expect(lines.length).toBeGreaterThan(250);
+    const program = makeProgram();
+    expect(lines.filter((line) => !accepts(program, line.split(' ').slice(1)))).toEqual([]);
+  },
+);
 
 /** @param words a line of `surface.txt`, such as `ci --hints <level> {off,rule,scenario}`. */
 function accepts(command: Command, [word = '', ...rest]: readonly string[]): boolean {

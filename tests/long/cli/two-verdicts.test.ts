@@ -45,7 +45,7 @@ describe('the course’s verdict', () => {
     );
     expect(exitCode).toBe(1);
     expect(stdout).toMatch(
-      /ok +course +TestUnreliableAgree3C .*\n +FAIL +further 3C\/unreliable-agree@1 +persist before/,
+      /ok +course +TestUnreliableAgree3C .*\n +FAIL +further 3C\/unreliable-agree@1v5 +persist before/,
     );
     expect(stdout).toContain('course     TestUnreliableAgree3C passes: this is a further check');
     expect(stable(stdout).split('\n').slice(-2)).toEqual([
@@ -137,7 +137,7 @@ describe('a finding', () => {
     expect((await report(folder, '3B/stale-campaigner', '--strict')).summary.earned).toBe(0);
     const explained = await labs([
       'explain',
-      '3B/stale-campaigner@1',
+      '3B/stale-campaigner@1v5',
       '--strict',
       '--course',
       '2026',

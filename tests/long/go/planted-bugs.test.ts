@@ -38,7 +38,7 @@ describe.skipIf(!hasGo())('a bug planted in the Go reference is found, and calle
       find: ' && rf.log.term(n) == rf.currentTerm',
       replace: '',
     };
-    const explanation = runWith([countsOldTerms], 'explain', '2C/figure-8-commit@1');
+    const explanation = runWith([countsOldTerms], 'explain', '2C/figure-8-commit@1v5');
     expect(explanation).toMatch(/^✗ .*applies index 2, an entry from term 1, as leader of term 3/m);
   });
 
@@ -49,7 +49,9 @@ describe.skipIf(!hasGo())('a bug planted in the Go reference is found, and calle
       replace: 'term(n) > rf.currentTerm',
     };
     const quotes = ['src', 'src/raft', 'src/kvraft'].map((place) =>
-      runWith([never], 'explain', '2B/basic-agree@1', '--submission', place).match(/\d+: .* → (yes|no)$|^ +with .*/gm),
+      runWith([never], 'explain', '2B/basic-agree@1v5', '--submission', place).match(
+        /\d+: .* → (yes|no)$|^ +with .*/gm,
+      ),
     );
     expect(quotes[0].join()).toContain('term(n) > rf.currentTerm');
     expect(quotes.slice(1)).toEqual([quotes[0], quotes[0]]);

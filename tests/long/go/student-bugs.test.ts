@@ -229,7 +229,7 @@ describe.skipIf(!hasGo())('a bug that students have had in Go', () => {
         'args.leaderCommit',
       ],
     });
-    const { stdout } = await labs(['explain', '2B/basic-agree@1'], { cwd });
+    const { stdout } = await labs(['explain', '2B/basic-agree@1v5'], { cwd });
     expect(stdout).toMatch(
       /^\? .* gets AppendEntries, and reads the unexported field leaderCommit, which RPCs do not send/m,
     );
@@ -243,7 +243,7 @@ describe.skipIf(!hasGo())('a bug that students have had in Go', () => {
         'rf.becomeLeader()\nrf.mu.Unlock()\n}\n}\n\n// RequestVote',
       ],
     });
-    const { stdout } = await labs(['explain', '2A/initial-election@1'], { cwd });
+    const { stdout } = await labs(['explain', '2A/initial-election@1v5'], { cwd });
     expect(stdout).toMatch(
       /79: defer rf\.mu\.Unlock\(\) → unlocks a mutex that is not locked\n(.+\n)*.*90: rf\.mu\.Unlock\(\)/,
     );
@@ -251,7 +251,7 @@ describe.skipIf(!hasGo())('a bug that students have had in Go', () => {
 
   test('of counting a stale vote is shown in the goroutine that got the reply, not at the next RPC', async () => {
     const cwd = changedReference({ 'raft/election.go': [' || rf.currentTerm != args.Term', ''] });
-    const { stdout } = await labs(['explain', '2A/late-requests@1'], { cwd });
+    const { stdout } = await labs(['explain', '2A/late-requests@1v5'], { cwd });
     const [mistake = ''] = /^✗.*/m.exec(stdout) ?? [];
     expect(mistake).toMatch(/counts a stale vote/);
     expect(mistake).toContain('election.go');

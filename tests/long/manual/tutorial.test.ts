@@ -88,7 +88,7 @@ async function expectQuotes(page: string, quotes: Record<string, string | undefi
 test('the guide quotes a real failure; `npm run manual` updates it', async () => {
   const cwd = buggyReference(commitsOldTerms);
   const paragraphOf = async (command: string, pattern: RegExp) => {
-    const { stdout } = await labs([command, '3C/figure-8-commit@1', '--course', '2026'], { cwd });
+    const { stdout } = await labs([command, '3C/figure-8-commit@1v5', '--course', '2026'], { cwd });
     const paragraphs = asQuoted(stdout, cwd).replaceAll(' --course 2026', '').split('\n\n');
     return paragraphs.filter((text) => pattern.test(text)).join('\n\n');
   };

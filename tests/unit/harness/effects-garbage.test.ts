@@ -83,19 +83,19 @@ test('a timer waits for a whole number of microseconds', () => {
   const delays = ['', ' ', '-1', '-0', '0.0005', 'NaN', 'Infinity', '2147483649', '1e99', 'x', '{}', '0x10', '1\t2'];
   expect(verdicts(...delays.map((delay) => `T1\t${delay}\n`))).toMatchInlineSnapshot(`
     [
-      "the node sent something that is not a whole number in "T1\\t\\n"",
-      "the node sent something that is not a whole number in "T1\\t \\n"",
-      "the node sent something that is not a whole number in "T1\\t-1\\n"",
-      "the node sent something that is not a whole number in "T1\\t-0\\n"",
-      "the node sent something that is not a whole number in "T1\\t0.5\\n"",
-      "the node sent something that is not a whole number in "T1\\tNaN\\n"",
-      "the node sent something that is not a whole number in "T1\\tInfinity\\n"",
+      "the node sent a delay that is not a number of milliseconds in "T1\\t\\n"",
+      "the node sent a delay that is not a number of milliseconds in "T1\\t \\n"",
+      "the node sent a delay that is not a number of milliseconds in "T1\\t-1\\n"",
+      "the node sent a delay that is not a number of milliseconds in "T1\\t-0\\n"",
+      "the node sent a delay that is not a number of milliseconds in "T1\\t0.0005\\n"",
+      "the node sent a delay that is not a number of milliseconds in "T1\\tNaN\\n"",
+      "the node sent a delay that is not a number of milliseconds in "T1\\tInfinity\\n"",
       "the node sent a timer of 2147483649 ms in "T1\\t2147483649\\n"",
-      "the node sent something that is not a whole number in "T1\\t1e99\\n"",
-      "the node sent something that is not a whole number in "T1\\tx\\n"",
-      "the node sent something that is not a whole number in "T1\\t{}\\n"",
-      "the node sent something that is not a whole number in "T1\\t0x10\\n"",
-      "the node sent something that is not a whole number in "T1\\t1\\t2\\n"",
+      "the node sent a delay that is not a number of milliseconds in "T1\\t1e99\\n"",
+      "the node sent a delay that is not a number of milliseconds in "T1\\tx\\n"",
+      "the node sent a delay that is not a number of milliseconds in "T1\\t{}\\n"",
+      "the node sent a delay that is not a number of milliseconds in "T1\\t0x10\\n"",
+      "the node sent a delay that is not a number of milliseconds in "T1\\t1\\t2\\n"",
     ]
   `);
   expect(verdicts('T1\t0\n', 'T1\t1.125\n', 'T1\t2147483648\n')).toEqual(['read', 'read', 'read']);
