@@ -187,6 +187,40 @@ func (rf *Raft) account() int {
     runs: [[2022, 'TestManyElections2A', 'passes']],
   },
   {
+    name: 'the clerks inside servers take their ids from a package variable',
+    changes: {
+      'shardctrler/client.go': ['rsm.NewOpId()', 'rsm.OpId{ClientId: nextId()}'],
+      'shardctrler/ids.go': `package shardctrler
+import "sync/atomic"
+var clerks int32
+func nextId() int64 { return int64(atomic.AddInt32(&clerks, 1)) }
+`,
+    },
+    runs: [[2022, 'TestJoinLeave', 'passes']],
+  },
+  {
+    name: 'the ticker sleeps, and then asks whether its deadline is past',
+    changes: {
+      'raft/election.go': before(
+        'for !rf.killed() {',
+        `for !rf.killed() {
+  wait := randomElectionTimeout().Truncate(time.Millisecond)
+  rf.mu.Lock(); rf.resetElectionTimer(); rf.mu.Unlock()
+  time.Sleep(wait)
+  rf.mu.Lock()
+  if rf.role != leader && time.Since(rf.lastHeard) > wait { rf.startElection() }
+  rf.mu.Unlock()
+}`,
+      ),
+    },
+    runs: [[2022, 'TestReElection2A', 'passes']],
+  },
+  {
+    name: 'the seed of the election timeouts is the millisecond',
+    changes: { 'raft/election.go': ['rand.Int63n', 'rand.New(rand.NewSource(time.Now().UnixMilli())).Int63n'] },
+    runs: [[2026, 'TestReElection3A', 'passes']],
+  },
+  {
     name: 'the fields of the persister have other names',
     changes: { 'raft/persister.go': ['raftstate', 'kept', 'ps.snapshot', 'ps.image', '\tsnapshot ', '\timage '] },
     runs: [[2022, 'TestSnapshotAllCrash2D', 'passes']],

@@ -40,7 +40,7 @@ async function drawnBy(language: string): Promise<Drawn[]> {
   await world.run(async () => {
     await world.sleep(10);
     for (const server of servers) void world.call(server, 'start', ['draw in every way']);
-    await world.sleep(10);
+    await world.sleep(100);
   });
   host.close();
   return drawn;

@@ -55,7 +55,8 @@ func advance(counter interface{}, by int) {
 	}
 	switch {
 	case v.CanInt():
-		v.SetInt(v.Int() + int64(by))
+		// A narrow counter stays positive.
+		v.SetInt(v.Int() + int64(by)&(1<<(v.Type().Bits()-1)-1))
 	case v.CanUint():
 		v.SetUint(v.Uint() + uint64(by))
 	}

@@ -14,6 +14,9 @@ var processors int32
 //go:linkname oldProcessors runtime.ncpu
 var oldProcessors int32
 
+// The node is a server or a clerk of the course's tester. Those of MapReduce and Gossip Glomers are programs of their own.
+var isOfTester bool
+
 // beginProcess gives the program what tells one process from another, before the submission's packages are initialized.
 func beginProcess() {
 	// With one, the course's tester would begin every test with a warning. Goroutines take turns all the same.
@@ -25,6 +28,7 @@ func beginProcess() {
 	noteLacks()
 	syscall.LabsProcessID = 1000*int(1+first.seed%4000) + first.node.id%1000
 	if program != "coordinator" && program != "worker" {
+		isOfTester = true
 		shareGenerators()
 	}
 }
@@ -32,14 +36,21 @@ func beginProcess() {
 // In the course's one process, all servers draw from the global generator and from those of package variables, one after the
 // other. So they get different numbers even from a constant seed. Here each server has its own copy of these generators.
 func shareGenerators() {
-	rand.LabsSourceOffset, rand.LabsIsSeeded, sharesGenerators = first.seed, false, true
+	rand.LabsSourceOffset, rand.LabsIsSeeded = first.seed, false
 }
 
-var sharesGenerators bool
+// IDCounter takes the address of a package variable that gives out ids. These are unique in the course's one process, so each
+// start of a server continues from a range of its own, beyond those of the clerks and of its earlier starts.
+func IDCounter(variable interface{}) {
+	const clerkRanges, nodesMax = 2000, 1000
+	if isOfTester && box.isMaker == 0 && !HasOwnProcesses.Holds() {
+		advance(variable, (clerkRanges+int(box.now)*nodesMax+first.node.id)*counterRange)
+	}
+}
 
 // leaveSeed moves a newly seeded global generator on, as the draws of the other servers would have done.
 func leaveSeed() {
-	if sharesGenerators && rand.LabsIsSeeded {
+	if isOfTester && rand.LabsIsSeeded {
 		rand.Seed(rand.Int63() + first.seed)
 		rand.LabsIsSeeded = false
 	}

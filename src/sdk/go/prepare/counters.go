@@ -14,9 +14,9 @@ const (
 )
 
 // registerCounters tells our package node of the file's variables from which the package takes ids (node/apart.go).
-func (e *editor) registerCounters(file *ast.File, packageText []byte) {
+func (e *editor) registerCounters(file *ast.File, k *pkg) {
 	has := func(pattern string, name *ast.Ident) bool {
-		return regexp.MustCompile(strings.ReplaceAll(pattern, "NAME", name.Name)).Match(piecesWith(packageText, '{', name.Name))
+		return regexp.MustCompile(strings.ReplaceAll(pattern, "NAME", name.Name)).Match(piecesWith(k.text, '{', name.Name))
 	}
 	for _, decl := range file.Decls {
 		variables, ok := decl.(*ast.GenDecl)
@@ -27,6 +27,9 @@ func (e *editor) registerCounters(file *ast.File, packageText []byte) {
 			for _, name := range spec.(*ast.ValueSpec).Names {
 				if name.Name != "_" && has(countsUp, name) && !has(countsThings, name) {
 					e.insert(decl.End(), "; func init() { labsnode.Counter(&"+name.Name+") }")
+					if k.usesOf(name.Name).givesIDs() {
+						e.insert(decl.End(), "; func init() { labsnode.IDCounter(&"+name.Name+") }")
+					}
 					e.callsNode = true
 				}
 			}

@@ -17,11 +17,18 @@ type variableUses struct {
 	isRead bool
 	// An addition changes the variable, something else may change it, and a condition depends on it.
 	isAddedTo, isSet, isCompared bool
+	// The value is multiplied, as in a backoff.
+	isFactor bool
 }
 
 // matters is false for what is only printed, and for a counter that gives out ids.
 func (u *variableUses) matters() bool {
 	return u != nil && u.isRead && (u.isSet || u.isCompared || !u.isAddedTo)
+}
+
+// givesIDs is true for a counter whose size decides nothing.
+func (u *variableUses) givesIDs() bool {
+	return u != nil && u.isRead && !u.matters() && !u.isFactor
 }
 
 // watchPackageVariables tells our package node of the variables that servers must not share (node/package-variables.go).
@@ -146,8 +153,10 @@ func (u *variableUses) note(use ast.Node, around []ast.Node) {
 		}
 		u.isRead, u.isSet = true, u.isSet || isLent
 		for _, node := range around {
-			comparison, ok := node.(*ast.BinaryExpr)
-			u.isCompared = u.isCompared || ok && comparison.Op.Precedence() == token.EQL.Precedence()
+			if operation, ok := node.(*ast.BinaryExpr); ok {
+				u.isCompared = u.isCompared || operation.Op.Precedence() == token.EQL.Precedence()
+				u.isFactor = u.isFactor || operation.Op == token.MUL
+			}
 		}
 		return
 	}

@@ -36,6 +36,8 @@ var sources = []source{
 func drawInEveryWay() {
 	for _, source := range sources {
 		source.seed()
+		// Right after a common seed, the servers of a real process draw the same numbers, too.
+		time.Sleep(time.Millisecond)
 		numbers := make([]uint64, 5000)
 		for i := range numbers {
 			numbers[i] = source.draw()
