@@ -77,23 +77,23 @@ describe.skipIf(!HAS_SANDBOX)('whatever comes over the pipe is the submission’
 
   it('answers that are no effects of a server', async () => {
     expect(await verdictsOf(EFFECTS)).toMatchInlineSnapshot(`
-        {
-          "applies what is no JSON": "crashed: no uncaught error: server 0 crashed: the node sent a value that is not JSON: "undefined"",
-          "has a role without a term": "failed: term monotonicity: server 0 went back from term 9007199254740991 to term 1",
-          "has an error that is nothing": "crashed: no uncaught error: server 0 crashed: undefined",
-          "makes up an effect": "crashed: no uncaught error: server 0 crashed: unknown effect "Zpassed\\n"",
-          "observes what nobody asked for": "passed",
-          "operates on files that it does not have": "crashed: no uncaught error: server 0 crashed: the request 'rename' to a machine that has no such device",
-          "returns from a call that nobody made": "crashed: no uncaught error: server 0 crashed: server 0 returned from call 77, which it was never given",
-          "says that it has ended": "crashed: no uncaught error: server 0 crashed: the server exited with code 0",
-          "sends JSON too deep to handle": "crashed: no uncaught error: server 0 crashed: the node sent a value that is not JSON: "[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[["",
-          "sends arguments that are no JSON": "crashed: no uncaught error: server 0 crashed: the node sent a value that is not JSON: "{\\"term\\":"",
-          "sends half a million effects": "crashed: no uncaught error: server 0 crashed: one step produced more than 200000 effects",
-          "sends notes that are no JSON": "crashed: no uncaught error: server 0 crashed: the node sent a value that is not JSON: "boom"",
-          "sends to a node that does not exist": "crashed: no uncaught error: server 0 crashed: a message to node 99, which does not exist",
-          "sets a timer for ever": "crashed: no uncaught error: server 0 crashed: the node sent something that is not a whole number in "T1\\tInfinity\\n"",
-        }
-      `);
+      {
+        "applies what is no JSON": "crashed: no uncaught error: server 0 crashed: the node sent a value that is not JSON: "undefined"",
+        "has a role without a term": "failed: term monotonicity: server 0 went back from term 9007199254740991 to term 1",
+        "has an error that is nothing": "crashed: no uncaught error: server 0 crashed: undefined",
+        "makes up an effect": "crashed: no uncaught error: server 0 crashed: unknown effect "Zpassed\\n"",
+        "observes what nobody asked for": "passed",
+        "operates on files that it does not have": "crashed: no uncaught error: server 0 crashed: the request 'rename' to a machine that has no such device",
+        "returns from a call that nobody made": "crashed: no uncaught error: server 0 crashed: server 0 returned from call 77, which it was never given",
+        "says that it has ended": "crashed: no uncaught error: server 0 crashed: the server exited with code 0",
+        "sends JSON too deep to handle": "crashed: no uncaught error: server 0 crashed: the node sent a value that is not JSON: "[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[["",
+        "sends arguments that are no JSON": "crashed: no uncaught error: server 0 crashed: the node sent a value that is not JSON: "{\\"term\\":"",
+        "sends half a million effects": "crashed: no uncaught error: server 0 crashed: one step produced more than 200000 effects",
+        "sends notes that are no JSON": "crashed: no uncaught error: server 0 crashed: the node sent a value that is not JSON: "boom"",
+        "sends to a node that does not exist": "crashed: no uncaught error: server 0 crashed: a message to node 99, which does not exist",
+        "sets a timer for ever": "crashed: no uncaught error: server 0 crashed: the node sent a delay that is not a number of milliseconds in "T1\\tInfinity\\n"",
+      }
+    `);
   });
 
   it('errors and memory without end', async () => {
