@@ -78,12 +78,17 @@ function resolveIn(config: Config, course: Course): ResolvedConfig {
     parts[id ?? key] = id === undefined ? part : resolvePart(names, { key, id }, part);
   }
   for (const lab of Object.keys(config.entries)) names.lab(lab, config.entries);
-  // A command that needs one of these lists refuses it, and the others do not read it.
+  return { parts, problems: [...names.problems, ...listProblems(config, course)] };
+}
+
+/** Checks the lists of parts. A command that needs one of them refuses it, and the others do not read it. */
+export function listProblems(config: Config, course: Course): Problem[] {
+  const names = new Names(course);
   names.list(['ci', 'parts'], config.ci.parts, testsCalled);
   names.list(['grade', 'parts'], config.grade.parts, expandParts);
   for (const [id, { parts }] of Object.entries(config.assignments ?? {}))
     names.list(['assignments', id, 'parts'], parts, expandParts);
-  return { parts, problems: names.problems };
+  return names.problems;
 }
 
 function resolvePart(names: Names, { key, id }: { key: string; id: string }, part: Parts[string]): Parts[string] {

@@ -118,11 +118,28 @@ const suite = z
     'Tests that run and count: those of the course as its tester judges them, the extra ones, or (default) all.',
   );
 
+const handout = z
+  .string()
+  .min(1)
+  .optional()
+  .describe(
+    'Folder of a handout in Go, relative to this file. Its own tests are run and graded, instead of our ports.',
+  );
+
+const studentFiles = z
+  .array(z.string().min(1))
+  .min(1)
+  .optional()
+  .describe(
+    'Patterns of the files that are taken from a student and laid over the handout. MIT’s layouts have defaults.',
+  );
+
 const assignment = z.strictObject({
   title: z.string().min(1).optional().describe('Name in the gradebook; by default the id.'),
   parts: z.array(z.string()).min(1).describe('Parts or labs to grade, with the tests and points of `parts`.'),
   deadline: deadline.describe('Deadline with its time zone: 2026-10-01T23:59:00-04:00.'),
   suite,
+  studentFiles: studentFiles.describe('Students’ files in this assignment.'),
   latePolicy: z
     .strictObject({
       graceMinutes: graceMinutes.unwrap().optional().describe('Grace period of this assignment.'),
@@ -170,6 +187,22 @@ export const configSchema = z.strictObject({
   course: z.enum(COURSE_IDS).optional().describe('Year whose labs are taught; by default that of the handout in Go.'),
   title: z.string().optional().describe('Name of the class, for reports; by default the course’s own.'),
   submission: z.string().default('.').describe('The folder with the code to grade, relative to this file.'),
+  handout,
+  studentFiles,
+  hidden: z
+    .array(z.string().min(1))
+    .optional()
+    .describe(
+      'Tests or test files of the `handout` that show students only names and verdicts; `*` stands for any text.',
+    ),
+  timeoutS: z
+    .int()
+    .min(1)
+    .max(86_400)
+    .optional()
+    .describe(
+      'Virtual time that one of a handout’s own tests may take, in seconds, like `go test -timeout`; by default 600.',
+    ),
   entries: z
     .record(z.string(), z.string())
     .default({})

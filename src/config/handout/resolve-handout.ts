@@ -1,0 +1,140 @@
+import { statSync } from 'node:fs';
+import { LabsError } from '../../base/errors.ts';
+import { shownPath } from '../../base/shown-path.ts';
+import { suggest } from '../../base/suggest.ts';
+import type { Course } from '../../labs/courses/course.ts';
+import { originalCourse } from '../../labs/courses/original-course.ts';
+import { partOf } from '../../testkit/lab-test/lab-test.ts';
+import type { Original } from '../../testkit/lab-test/original.ts';
+import { listProblems, type Problem, type ResolvedConfig, requiredPoints } from '../resolve-config.ts';
+import type { Config } from '../schema.ts';
+import { type ListedTest, listTests } from './list-tests.ts';
+import { nameTests, usualPart } from './name-tests.ts';
+
+export interface ResolvedHandout extends ResolvedConfig {
+  folder: string;
+  course: Course;
+  originals: Original[];
+}
+
+/** What the config says about a test. */
+interface Placed {
+  part: string;
+  points: number;
+  isOptional: boolean;
+}
+
+/** The tests that a name in the config means. A name that means none is reported. */
+type FindTests = (path: Problem['path'], name: string, part?: string) => ListedTest[];
+
+const PART_ID = /^(?!all$)[a-z\d][\w.-]{0,63}$/i;
+
+/**
+ * Makes a course of the tests in a folder, with the config's parts and points. A test that the config does not name is worth
+ * one point, in its usual part.
+ *
+ * @param mayLackTests true if the config may name tests that this folder does not have.
+ * @throws LabsError if the folder has no tests.
+ */
+export function resolveHandout(config: Config, folder: string, mayLackTests: boolean): ResolvedHandout {
+  const listed = listTests(folder, config.race);
+  if (listed.length === 0) throw noTests(folder);
+  const problems: Problem[] = [];
+  const report = (path: Problem['path'], message: string) => problems.push({ path, message, changesScores: true });
+  const find: FindTests = (path, name, part) => {
+    const found = testsMatching(listed, name, part);
+    const names = () => [...new Set(listed.map((test) => (name.endsWith('.go') ? test.file : test.name)))];
+    if (found.length === 0 && !mayLackTests)
+      report(path, `the handout has no test '${name}'; ${suggest(name, names())}`);
+    return found;
+  };
+  const placed = placeTests(config.parts, find, report);
+  const hidden = new Set(config.hidden?.flatMap((name, i) => find(['hidden', i], name)));
+  const graded = listed.filter((test) => test.leftOut === undefined || placed.has(test));
+  if (graded.length === 0) throw noTests(folder);
+  const spelled = (id: string) => Object.keys(config.parts).find((key) => key.toLowerCase() === id.toLowerCase()) ?? id;
+  const named = [...nameTests(graded, (test) => placed.get(test)?.part ?? spelled(usualPart(test)))];
+  const parts: Config['parts'] = {};
+  const isSound = problems.length === 0 && !mayLackTests;
+  for (const [key, part] of Object.entries(config.parts)) {
+    const own = named.filter(([, { id }]) => partOf(id) === key);
+    const tests = Object.fromEntries(own.map(([test, { id }]) => [id, placed.get(test)?.points ?? 1]));
+    const optional = own.flatMap(([test, { id }]) => (placed.get(test)?.isOptional ? id : []));
+    const points = requiredPoints({ tests, optional });
+    const others = own.flatMap(([test]) => (placed.has(test) ? [] : test.name));
+    const aside = others.length === 0 ? '' : `, with one point for each that it does not list: ${others.join(', ')}`;
+    if (isSound && Math.abs(points - part.points) > 1e-9)
+      report(['parts', key, 'points'], `the part has ${part.points} points, but its tests add up to ${points}${aside}`);
+    if (own.length > 0) parts[key] = { ...part, tests, optional, points };
+  }
+  const { timeoutS } = config;
+  const originals = named.map(
+    ([test, original]): Original => ({
+      ...original,
+      ...(hidden.has(test) && { isHidden: true }),
+      ...(timeoutS && { timeoutS }),
+    }),
+  );
+  const course = originalCourse(originals);
+  return {
+    folder,
+    course,
+    originals,
+    parts,
+    problems: [...problems, ...(isSound ? listProblems(config, course) : [])],
+  };
+}
+
+function placeTests(
+  parts: Config['parts'],
+  find: FindTests,
+  report: (path: Problem['path'], message: string) => void,
+): Map<ListedTest, Placed> {
+  const [byName, byPattern] = [new Map<ListedTest, Placed>(), new Map<ListedTest, Placed>()];
+  for (const [part, { tests, optional }] of Object.entries(parts)) {
+    if (!PART_ID.test(part))
+      report(
+        ['parts', part],
+        `expected an id of letters, digits, - and _, such as lab1, and not all, but got '${part}'`,
+      );
+    const bonus = optional.flatMap((name, i) => find(['parts', part, 'optional', i], name, part));
+    for (const [name, points] of Object.entries(tests)) {
+      const path = ['parts', part, 'tests', name];
+      const placed = /\*|\.go$/.test(name) ? byPattern : byName;
+      const found = find(path, name, part);
+      const fullNames = new Set(found.map((test) => `${test.package}/${test.name}`));
+      if (placed === byName && fullNames.size > 1)
+        report(path, `'${name}' is the name of ${fullNames.size} tests; choose one of ${[...fullNames].join(', ')}`);
+      const twice = found.find((test) => placed.has(test));
+      if (twice !== undefined) report(path, `the test ${twice.name} is listed twice`);
+      for (const test of found) placed.set(test, { part, points, isOptional: bonus.includes(test) });
+    }
+    const unlisted = bonus.find((test) => (byName.get(test) ?? byPattern.get(test))?.part !== part);
+    if (unlisted !== undefined) report(['parts', part, 'optional'], `the part's tests do not list ${unlisted.name}`);
+  }
+  return new Map([...byPattern, ...byName]);
+}
+
+/** @param pattern a function or a file, with any number of the folders above it, or an id. `*` stands for any text. */
+function testsMatching(listed: readonly ListedTest[], pattern: string, part: string | undefined): ListedTest[] {
+  const escaped = pattern.replace(/^\.\//, '').replaceAll(/[$()+.?[\\\]^{|}]/g, '\\$&');
+  const end = new RegExp(`(^|/)${escaped.replaceAll('**/', '').replaceAll(/\*+/g, '.*')}$`);
+  const pathsOf = (test: ListedTest) =>
+    pattern.endsWith('.go') ? [test.file] : [test.package, usualPart(test)].map((above) => `${above}/${test.name}`);
+  const found = listed.filter((test) => pathsOf(test).some((path) => end.test(path)));
+  if (found.length === 0 && pattern.startsWith(`${part}/`))
+    return testsMatching(listed, pattern.slice(`${part}/`.length).replace(/\.(?=Test)/, '/'), undefined);
+  const usual = found.filter(({ leftOut }) => leftOut === undefined);
+  return usual.length > 0 ? usual : found;
+}
+
+function noTests(folder: string): LabsError {
+  const isFolder = statSync(folder, { throwIfNoEntry: false })?.isDirectory();
+  return new LabsError(
+    'no-handout',
+    `the handout ${shownPath(folder)} ${isFolder ? 'has no Go tests to run' : 'is not a folder'}`,
+    {
+      hint: 'expected the folder that students start from, with test functions in files named *_test.go',
+    },
+  );
+}

@@ -1,0 +1,14 @@
+/** A test function in a handout's own `_test.go` files. It is plain data, so that a run folder can keep it. */
+export interface Original {
+  /** Part and function: `3B/TestBackup3B`. */
+  id: string;
+  /** The folder of its package, relative to the top of the handout, with slashes: `src/raft1`, or `.`. */
+  package: string;
+  name: string;
+  /** Of the test's file and its tester. A replay line has it, to tell whether the tests are the same. */
+  digest: string;
+  /** Present if students see only its name and verdict. */
+  isHidden?: true;
+  /** Limit of a run's virtual time. Absent: that of `go test`. */
+  timeoutS?: number;
+}
