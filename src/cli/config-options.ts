@@ -5,12 +5,24 @@ import { type Presets, SUITES } from '../testkit/lab-test/policy.ts';
 export interface ConfigOptions extends Presets {
   config?: string;
   course?: string;
+  handout?: string;
+  studentFiles?: string[];
 }
 
 export function addConfigOptions(command: Command): Command {
   return command
     .option('--config <file>', 'config file (default: grading.config.json in this folder or above)')
     .option('--course <year>', 'year of the labs, such as 2026 (default: from the config, or the handout)');
+}
+
+export function addHandoutOptions(command: Command): Command {
+  return command
+    .option('--handout <dir>', 'run this folder’s own Go tests, with the student’s files laid over it')
+    .option(
+      '--student-files <glob>',
+      'files to take from the student; repeat it for more (default: from the config, or those of MIT’s labs)',
+      (glob: string, earlier: string[] = []) => [...earlier, glob],
+    );
 }
 
 /** Adds the options that choose the tests, and the checks that fail them. */

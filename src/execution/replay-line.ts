@@ -9,6 +9,8 @@ export interface ReplayContext {
   submission?: string | undefined;
   config?: string | undefined;
   course?: string | undefined;
+  handout?: string | undefined;
+  studentFiles?: readonly string[] | undefined;
   host?: 'process' | undefined;
   with?: readonly string[] | undefined;
   /** The version of Go. */
@@ -27,7 +29,9 @@ export function replayLine(
   command: 'replay' | 'explain' | 'shrink' = 'replay',
 ): string {
   const options = replayOptions({ ...plannedRun.test.variation, ...plannedRun.variation }, context);
-  return ['labs', command, shellWord(plannedRun.file ?? tokenOf(plannedRun)), ...options].join(' ');
+  const { original } = plannedRun.test;
+  const tester = original === undefined ? [] : ['--tester', original.digest];
+  return ['labs', command, shellWord(plannedRun.file ?? tokenOf(plannedRun)), ...tester, ...options].join(' ');
 }
 
 /** The options with which a command runs the same code under a policy. */
@@ -42,6 +46,8 @@ export function replayOptions({ checks, races }: Policy, context: ReplayContext)
     ...option('--submission', submission),
     ...option('--config', config),
     ...option('--course', course),
+    ...option('--handout', context.handout),
+    ...(context.studentFiles ?? []).flatMap((glob) => option('--student-files', glob)),
     ...option('--suite', suite),
     ...flag('strict', checks === 'strict'),
     ...flag('race', races === 'failure'),
