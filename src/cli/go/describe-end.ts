@@ -1,6 +1,5 @@
 import { shownLine } from '../../base/shown-text.ts';
-import type { BinaryEnd } from '../../execution/go-test/binary-runner.ts';
-import { STEP_CPU_MS } from '../../execution/go-test/messages.ts';
+import { type BinaryEnd, STEP_CPU_MS } from '../../execution/go-test/messages.ts';
 import { studentStack } from '../../harness/nodes/go/describe-panic.ts';
 import type { StackMap } from '../../submission/stack-map.ts';
 
@@ -23,6 +22,8 @@ export function describeEnd({ end, goroutines }: BinaryEnd, timeout: string, map
   const waiting = goroutines.split('\n\n').filter((text) => /^testing\.tRunner\(/m.test(text));
   const headlines = {
     timeout: `panic: test timed out after ${timeout}`,
+    'out-of-memory': 'fatal error: out of memory',
+    'out-of-cpu-time': 'labs: the test has used up its CPU time',
     asleep: 'fatal error: all goroutines are asleep - deadlock!',
     overdue: 'labs: the test was ended: it is past the time limit of its tester, and a goroutine waits for a lock',
   };

@@ -1,5 +1,6 @@
 import type { LabsError } from '../../base/errors.ts';
-import type { BinaryEnd } from '../../execution/go-test/binary-runner.ts';
+import type { BinaryEnd } from '../../execution/go-test/messages.ts';
+import type { Print } from '../../harness/nodes/go/machine/test-reports.ts';
 
 /** The forms of output that `go test` has. */
 export type Style = 'plain' | 'verbose' | 'json';
@@ -8,13 +9,17 @@ export type Style = 'plain' | 'verbose' | 'json';
 const TURN = /^=== (RUN|PAUSE|CONT|NAME) +(\S*)/;
 const ATTRIBUTE = /^=== ATTR +(\S+) (\S+) ?(.*)/;
 const RESULT = /^( *)--- (PASS|FAIL|SKIP): (\S+) \(([\d.]+)s\)$/;
-/** Such a line follows at once on printed text that has no end of line. */
-const BEFORE_OWN_LINE = /(?<=\S *)(?=(?:--- (?:PASS|FAIL|SKIP): \S+ \([\d.]+s\)|=== (?:RUN|PAUSE|CONT|NAME) +\S+)$)/;
 const LOG = /(?<=^ {4})\S+\.go(?=:\d+: )/;
 const INDENT = 4;
-const LOG_GOES_ON = /^ {8}/;
 /** The summary of one binary. A package has one summary for all its tests. */
 const SUMMARY = /^(PASS|FAIL|testing: warning: no tests to run)$/;
+
+/** Only a line of package testing has a meaning. */
+type Line = Pick<Print, 'text' | 'isFramework'>;
+
+function printed(text: string): Line {
+  return { text, isFramework: false };
+}
 
 /** A line of `go test -json`. It has no time of day, as those of Go's cached results. */
 export function jsonLine(Package: string, Action: string, fields: object = {}): string {
@@ -45,13 +50,12 @@ export class Transcript {
   readonly #realPath: (file: string) => string | undefined;
   /** The test or subtest whose turn it is. Empty while `init` and `TestMain` run. */
   #test = '';
-  #unended = '';
+  #unended = printed('');
   /** By test. Without `-v`, Go shows a log only below a failure. */
   readonly #logs = new Map<string, string[]>();
-  #isInLog = false;
   #isFinished = false;
   /** The lines from the test's result on. A data race may still change the result. */
-  readonly #held: string[] = [];
+  readonly #held: Line[] = [];
   /** In JSON, the events of the results whose subtests may still follow, the outermost one first. */
   readonly #results: string[] = [];
 
@@ -71,13 +75,16 @@ export class Transcript {
   }
 
   /** @returns the text to print for more output. */
-  add(output: string): string {
-    const lines = (this.#unended + output).split('\n');
-    this.#unended = lines.pop() ?? '';
-    let text = '';
-    for (const line of lines.flatMap((each) => (LOG.test(each) ? each : each.split(BEFORE_OWN_LINE)))) {
-      const isResult = RESULT.exec(line)?.[3] === this.#name;
-      // Of two such lines, the test has printed the first one itself.
+  add({ text: output, isFramework }: Line): string {
+    let text = isFramework === this.#unended.isFramework ? '' : this.#endLine();
+    const lines = (this.#unended.text + output).split('\n');
+    this.#unended = { text: lines.pop() ?? '', isFramework };
+    // The result of an example quotes its output.
+    const ownLines = isFramework ? (this.#name.startsWith('Example') ? 1 : lines.length) : 0;
+    for (const [index, each] of lines.entries()) {
+      const line = { text: each, isFramework: index < ownLines };
+      const isResult = line.isFramework && RESULT.exec(each)?.[1] === '';
+      // `TestMain` may run the tests twice.
       if (isResult) for (const earlier of this.#held.splice(0)) text += this.#convert(earlier);
       if (isResult || this.#held.length > 0) this.#held.push(line);
       else text += this.#convert(line);
@@ -85,48 +92,51 @@ export class Transcript {
     return text;
   }
 
+  #endLine(): string {
+    return this.#unended.text === '' ? '' : this.add({ ...this.#unended, text: '\n' });
+  }
+
   /**
    * @param before lines to put before the result.
    * @returns the rest of the text, when the binary has ended.
    */
   finish(before: readonly string[], { end, races, nowMs }: BinaryEnd): string {
-    const text = this.#unended === '' ? '' : this.add('\n');
+    const text = this.#endLine();
     this.#isFinished = true;
     const [result, ...after] = this.#held;
-    const failure = result?.replace(/PASS|SKIP/, 'FAIL') ?? `--- FAIL: ${this.#name} (${(nowMs / 1_000).toFixed(2)}s)`;
+    const failure =
+      result?.text.replace(/PASS|SKIP/, 'FAIL') ?? `--- FAIL: ${this.#name} (${(nowMs / 1_000).toFixed(2)}s)`;
     // If `TestMain` fails after a test that has passed, only the package fails.
     const hasFailed = this.hasBegun && (races.length > 0 || (result === undefined && end !== 0));
-    const lines = [...before, ...(hasFailed ? [failure, ...after] : this.#held)];
+    const lines = [
+      ...before.map(printed),
+      ...(hasFailed ? [{ text: failure, isFramework: true }, ...after] : this.#held),
+    ];
     return text + lines.map((line) => this.#convert(line)).join('') + this.#endResults(1);
   }
 
   /** The last text, with lines that are not the binary's. In JSON, nothing of a test follows its result. */
   close(lines: readonly string[]): string {
     if (this.hasBegun) this.#test = this.#name;
-    return lines.map((line) => this.#convert(line)).join('') + this.#endResults(0);
+    return lines.map((line) => this.#convert(printed(line))).join('') + this.#endResults(0);
   }
 
-  /** Results follow that of the test. An earlier line with such a text is the code's own output. */
+  /** Results follow that of the test. An earlier line with such a text is a part of a log. */
   #resultIn(line: string): RegExpExecArray | null {
     return this.#isFinished ? RESULT.exec(line) : null;
-  }
-
-  /** A line about another test is the code's own output, too. */
-  #turnIn(line: string): RegExpExecArray | null {
-    const turn = TURN.exec(line);
-    return ['', this.#name].includes(turn?.[2]?.split('/')[0] ?? '') ? turn : null;
   }
 
   #endResults(depth: number): string {
     return this.#results.splice(depth).reverse().join('');
   }
 
-  #convert(printed: string): string {
-    const line = printed.replace(LOG, (file) => this.#realPath(file) ?? file);
-    if (SUMMARY.test(line)) return '';
-    const [turn, step = '', next] = this.#turnIn(line) ?? [];
-    const [result, indent = '', verdict = '', ended = '', seconds] = this.#resultIn(line) ?? [];
-    const [attribute, owner, Key, Value] = ATTRIBUTE.exec(line) ?? [];
+  #convert({ text, isFramework }: Line): string {
+    const own = isFramework ? text.replace(LOG, (file) => this.#realPath(file) ?? file) : '';
+    const line = own || text;
+    if (SUMMARY.test(own)) return '';
+    const [turn, step = '', next] = TURN.exec(own) ?? [];
+    const [result, indent = '', verdict = '', ended = '', seconds] = this.#resultIn(own) ?? [];
+    const [attribute, owner, Key, Value] = ATTRIBUTE.exec(own) ?? [];
     this.#test = next || ended || owner || this.#test;
     if (this.#style === 'verbose') return `${line}\n`;
     if (this.#style === 'json') {
@@ -142,11 +152,11 @@ export class Transcript {
       this.#results.push(output + event(verdict, { Elapsed: Number(seconds) }));
       return earlier;
     }
-    this.#isInLog = LOG.test(line) || (this.#isInLog && result === undefined && LOG_GOES_ON.test(line));
+    const isInLog = result === undefined && own.startsWith(' ');
     const log = this.#logs.get(this.#test) ?? [];
     this.#logs.set(this.#test, log);
-    if (this.#isInLog) log.push(line);
+    if (isInLog) log.push(line);
     if (verdict === 'FAIL') return [line, ...log.map((entry) => indent + entry), ''].join('\n');
-    return turn !== undefined || result !== undefined || attribute !== undefined || this.#isInLog ? '' : `${line}\n`;
+    return turn !== undefined || result !== undefined || attribute !== undefined || isInLog ? '' : `${line}\n`;
   }
 }

@@ -1,8 +1,8 @@
 import { HarnessBug } from '../../base/assert.ts';
 import { MachineTrouble } from '../../base/machine-trouble.ts';
-import type { MachineEnd } from '../../harness/nodes/go/machine/machine.ts';
-import { type Exchange, WORKERS_MAX, type WorkerDeath, WorkerProcess } from '../worker-process.ts';
-import type { BinaryRun, FoundProgram, FromGoWorker, ToGoWorker } from './messages.ts';
+import type { Print } from '../../harness/nodes/go/machine/test-reports.ts';
+import { type Exchange, WORKERS_MAX, type Worker, type WorkerDeath, WorkerProcess } from '../worker-process.ts';
+import type { BinaryEnd, BinaryRun, FoundProgram, FromGoWorker, ToGoWorker } from './messages.ts';
 
 /** Heap of a worker. The memory of the Go programs is not a part of it. */
 const MEMORY_MB = 2_048;
@@ -11,56 +11,78 @@ export interface BinaryTask {
   run: BinaryRun;
   /** Builds the program at a path of the simulated machine. */
   findProgram(path: string): Promise<FoundProgram>;
-  onOutput(text: string): void;
+  onPrint(print: Print): void;
 }
 
-/** `stuck`: the watchdog has ended code that never let the clock go on. */
-export type BinaryEnd = Omit<MachineEnd, 'end'> & { end: MachineEnd['end'] | 'stuck' };
+type GoWorker = Worker & { readonly isWornOut?: boolean };
 
 /** Runs test binaries in a worker process, and starts another one when it has ended. */
 export class BinaryRunner {
-  #worker: WorkerProcess | undefined;
+  readonly #startWorker: () => GoWorker;
+  #worker: GoWorker | undefined;
   #isClosed = false;
+
+  constructor(startWorker: () => GoWorker = trustedWorker) {
+    this.#startWorker = startWorker;
+  }
 
   /** @throws MachineTrouble when the machine cannot run the binary. */
   async run(task: BinaryTask): Promise<BinaryEnd> {
+    if (this.#worker?.isWornOut) this.#dropWorker();
     let toldChars = 0;
     for (let workers = 1; ; workers++) {
       // A run with the same seed prints the same, so its output goes on where that of an interrupted one has ended.
       let chars = 0;
-      const onOutput = (text: string) => {
-        chars += text.length;
-        if (chars > toldChars) task.onOutput(text.slice(toldChars - chars));
+      const onPrint = (print: Print) => {
+        chars += print.text.length;
+        if (chars > toldChars) task.onPrint({ ...print, text: print.text.slice(toldChars - chars) });
         toldChars = Math.max(toldChars, chars);
       };
-      const outcome = await this.#attempt({ ...task, onOutput });
+      const isReused = this.#worker !== undefined;
+      const outcome = await this.#attempt({ ...task, onPrint }).catch((error: unknown) => {
+        this.#dropWorker();
+        throw error;
+      });
+      if (!('end' in outcome) || outcome.end === 'out-of-memory') this.#dropWorker();
       if ('end' in outcome) return outcome;
-      if (outcome.report !== undefined || this.#isClosed)
-        return { end: 'stuck', nowMs: 0, diagnostics: [], races: [], servers: [], goroutines: '' };
-      if (outcome.isInterrupted && workers < WORKERS_MAX) continue;
-      throw outcome.trouble === undefined ? new HarnessBug(outcome.description) : new MachineTrouble(outcome.trouble);
+      if (outcome.report !== undefined || this.#isClosed) return killed(outcome.report?.death.kind ?? 'stuck');
+      // An earlier run may have used up the memory.
+      if ((outcome.isInterrupted && workers < WORKERS_MAX) || (outcome.isOutOfMemory && isReused)) continue;
+      if (outcome.trouble !== undefined) throw new MachineTrouble(outcome.trouble);
+      if (outcome.isOutOfMemory) return killed('out-of-memory');
+      throw new HarnessBug(outcome.description);
     }
   }
 
-  async #attempt({ run, findProgram, onOutput }: BinaryTask): Promise<MachineEnd | WorkerDeath> {
-    this.#worker ??= new WorkerProcess({ memoryMb: MEMORY_MB, consoleFd: undefined, script: 'go-test/go-worker.cjs' });
-    const worker = this.#worker;
+  async #attempt({ run, findProgram, onPrint }: BinaryTask): Promise<BinaryEnd | WorkerDeath> {
+    const worker = (this.#worker ??= this.#startWorker());
     let next: ToGoWorker = { type: 'run', run };
     for (;;) {
       const outcome: Exchange<FromGoWorker> = await worker.exchange<FromGoWorker>(next);
-      if ('death' in outcome) {
-        this.#worker = undefined;
-        return outcome.death;
-      }
-      const { output, needs, end }: FromGoWorker = outcome.message;
-      if (output !== '') onOutput(output);
+      if ('death' in outcome) return outcome.death;
+      const { prints, needs, end }: FromGoWorker = outcome.message;
+      for (const print of prints) onPrint(print);
       if (end !== undefined) return end;
       next = { type: 'go-on', ...(needs !== undefined && { program: await findProgram(needs) }) };
     }
+  }
+
+  #dropWorker(): void {
+    this.#worker?.close();
+    this.#worker = undefined;
   }
 
   close(): void {
     this.#isClosed = true;
     this.#worker?.close();
   }
+}
+
+function trustedWorker(): Worker {
+  return new WorkerProcess({ memoryMb: MEMORY_MB, consoleFd: undefined, script: 'go-test/go-worker.cjs' });
+}
+
+function killed(end: BinaryEnd['end']): BinaryEnd {
+  const nothing = { diagnostics: [], races: [], servers: [], goroutines: '' };
+  return { end, nowMs: 0, events: 0, digest: '', report: { isDone: false }, ...nothing };
 }

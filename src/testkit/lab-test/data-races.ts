@@ -139,7 +139,7 @@ const WAY_WORDS: Partial<Record<RacingAccess['way'], string>> = {
 };
 
 /** `reads rf.log[3] through labrpc without a lock` */
-function describeAccess({ isWrite, way, lock }: RacingAccess, name: string): string {
+export function describeAccess({ isWrite, way, lock }: RacingAccess, name: string): string {
   const held = lock === undefined ? 'without a lock' : `while it holds ${lock.name || 'a lock'}`;
   const verb = way === 'channel' ? (isWrite ? 'closes' : 'sends on') : isWrite ? 'writes' : 'reads';
   const how = isWrite && way === 'print' ? '' : (WAY_WORDS[way] ?? '');

@@ -1,5 +1,6 @@
 import { FieldReader } from '../../effects/field-reader.ts';
 import { NOTE } from '../../effects/format.ts';
+import { isPanic } from '../describe-panic.ts';
 import { USER_ID } from '../files/file-calls.ts';
 import { FileSystem, type ReadReal } from '../files/file-system.ts';
 import { ProcessFiles } from '../files/process-files.ts';
@@ -7,7 +8,7 @@ import { type GoClock, ProcessClock } from '../go-clock.ts';
 import { GoProgram } from '../go-program.ts';
 import type { InstancePool } from '../instance-pool.ts';
 import { JS_GLOBAL } from '../js-global.ts';
-import { type JsTable, JsValues, table } from '../js-values.ts';
+import { type JsTable, type JsValue, JsValues, table } from '../js-values.ts';
 import type { ProgramImage } from '../program-image.ts';
 
 /** Testers make garbage with every message. */
@@ -18,6 +19,7 @@ const SETTINGS = { GOGC: '300', GODEBUG: 'adaptivestackstart=0,gcshrinkstackoff=
 
 /** The exit code of a Go program that has crashed. */
 const CRASHED = 2;
+const PANIC_CHARS_MAX = 65_536;
 
 /** A compiled program, before Go's runtime has started. */
 export interface Executable {
@@ -34,6 +36,8 @@ export interface Command {
   folder: string;
   /** Takes standard output and standard error. */
   print(text: string): void;
+  /** Takes a report of Go's library (`test-reports.ts`), whose first word is its kind, and answers it. */
+  report(words: readonly string[]): JsValue;
 }
 
 /** The things that all processes of a machine share. */
@@ -62,12 +66,16 @@ export class GoProcess extends GoProgram {
   exitCode: number | undefined;
   /** The timers that it has set, and not cleared. */
   readonly armed = new Set<number>();
+  /** The output of Go's runtime from the beginning of a panic. */
+  #panic = '';
 
   constructor(command: Command, { pid, seed }: { pid: number; seed: string }, { skewNs, files }: Surroundings) {
     const { executable, folder } = command;
     const user = () => USER_ID;
     const ids = { pid, getuid: user, geteuid: user, getgid: user, getegid: user };
-    const process = table({ ...(JS_GLOBAL.process as JsTable), ...ids });
+    const labsReport = (...words: JsValue[]) =>
+      command.report(words.map((word) => Buffer.from(String(word), 'latin1').toString()));
+    const process = table({ ...(JS_GLOBAL.process as JsTable), ...ids, labsReport });
     const values = new JsValues(table({ ...JS_GLOBAL, process }));
     super(executable.pool, { ...executable.first, values }, seed, () => clockOf(seed, skewNs));
     this.command = command;
@@ -90,10 +98,12 @@ export class GoProcess extends GoProgram {
 
   override onRuntimeOutput(text: string): void {
     this.command.print(text);
+    if (this.#panic !== '' || isPanic(text)) this.#panic += text.slice(0, PANIC_CHARS_MAX - this.#panic.length);
   }
 
   override onExit(code: number): void {
     this.exitCode = code;
+    if (code === CRASHED && this.#panic !== '') this.command.report(['panic', this.#panic]);
     super.onExit(code);
   }
 
@@ -105,7 +115,9 @@ export class GoProcess extends GoProgram {
       reader.integer();
       const note = reader.rest();
       if (!isError) continue;
-      this.command.print(`fatal error: ${(JSON.parse(note) as { message: string }).message}\n`);
+      const text = `fatal error: ${(JSON.parse(note) as { message: string }).message}\n`;
+      this.command.print(text);
+      this.command.report(['panic', text]);
       this.exitCode = CRASHED;
     }
   }

@@ -25,7 +25,11 @@ export class MachineRaces {
   watch(pid: number, process: GoProcess): void {
     const { command } = process;
     const startSpare = () => {
-      const spare = new GoProcess({ ...command, print: () => {} }, { pid, seed: 'spare' }, this.#surroundings);
+      const spare = new GoProcess(
+        { ...command, print: () => {}, report: () => false },
+        { pid, seed: 'spare' },
+        this.#surroundings,
+      );
       spare.startRuntime(0);
       return spare;
     };

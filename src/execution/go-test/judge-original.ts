@@ -1,0 +1,136 @@
+import { shownLine, shownText } from '../../base/shown-text.ts';
+import { BLIND, type DataRace } from '../../harness/nodes/data-race.ts';
+import { type Complaint, framesOf } from '../../harness/nodes/go/machine/test-reports.ts';
+import { describeAccess, NO_DATA_RACE } from '../../testkit/lab-test/data-races.ts';
+import { explainDeath } from '../../testkit/lab-test/explain-death.ts';
+import { SIMULATED_CALLS } from '../../testkit/lab-test/lacking-calls.ts';
+import { blamedFirst, raceAdvice } from '../../testkit/lab-test/race-advice.ts';
+import type { RunFailure, RunStatus } from '../../testkit/lab-test/test-run.ts';
+import { type BinaryEnd, STEP_CPU_MS } from './messages.ts';
+
+export interface OriginalVerdict {
+  /** `skipped`: the test has skipped itself, or Go does not compile its file. */
+  status: RunStatus | 'skipped';
+  failure: RunFailure | null;
+}
+
+interface Judged {
+  name: string;
+  cpuS: number;
+  /** Tells whether a line of a stack is in a student's file. */
+  isStudents(frame: string): boolean;
+}
+
+type Fault = Partial<RunFailure> & { status: RunStatus; message: string };
+
+const PROPERTY = {
+  kind: 'safety',
+  name: 'the test passes',
+  statement: 'the course’s own test runs to its end, and reports no failure',
+} as const;
+const MESSAGE_CHARS_MAX = 300;
+
+/** Tells whether a run has reached a real limit, at a point that another run would not repeat. */
+export function isCutOff({ end }: BinaryEnd): boolean {
+  return end === 'stuck' || end === 'out-of-cpu-time' || end === 'out-of-memory';
+}
+
+/** A test passes if package testing has reported that, and the tester has then ended the binary with success. */
+export function judgeOriginal(end: BinaryEnd, test: Judged): OriginalVerdict {
+  const fault = excused(end, limitFault(end, test) ?? withCause(end, testFault(end, test))) ?? raceFault(end);
+  if (fault === undefined) return { status: end.report.result === 'pass' ? 'passed' : 'skipped', failure: null };
+  const { status, message, actual = message, atMs = end.nowMs, ...facts } = fault;
+  const failure: RunFailure = {
+    kind: PROPERTY.kind,
+    property: PROPERTY.name,
+    statement: PROPERTY.statement,
+    message: shownLine(message.split('\n', 1).join(''), MESSAGE_CHARS_MAX),
+    expected: `${test.name} passes`,
+    actual: shownText(actual),
+    hint: '',
+    atMs: Math.round(atMs),
+    event: end.events,
+    stack: '',
+    evidence: [],
+    ...facts,
+  };
+  return { status, failure };
+}
+
+function limitFault({ end }: BinaryEnd, { cpuS }: Judged): Fault | undefined {
+  if (end !== 'stuck' && end !== 'out-of-cpu-time' && end !== 'out-of-memory') return undefined;
+  const nowhere = { atMs: 0, event: 0, stack: '', evidence: [] };
+  const [status, failure] = explainDeath({ kind: end, cpuS, stepCpuMs: STEP_CPU_MS }, { property: PROPERTY }, nowhere);
+  return { status, ...failure, ...(end === 'stuck' && { hint: 'look for an endless loop' }) };
+}
+
+function testFault({ end, report, goroutines, nowMs }: BinaryEnd, { name, isStudents }: Judged): Fault | undefined {
+  const { result, isDone, failure, panic, exit } = report;
+  if (failure !== undefined) return { status: 'failed', ...said(failure, `${name} has failed without a message`) };
+  if (typeof end !== 'number') {
+    const waiting = goroutines.split('\n\n').filter((text) => /^testing\.tRunner\(/m.test(text));
+    const late = `${name} has not ended after ${Math.round(nowMs / 1_000)} s of virtual time`;
+    const message = end === 'asleep' ? 'all goroutines are asleep' : late;
+    return { status: 'timeout', kind: 'liveness', message, stack: framesOf(waiting.join('\n')) };
+  }
+  const isTestersExit = exit?.isOfMain === true && !isStudents(exit.stack.split('\n', 1).join(''));
+  if (end === 0 && isDone && result !== 'fail' && isTestersExit) return undefined;
+  if (panic !== undefined && panic.process === undefined)
+    return { status: 'crashed', kind: 'crash', thrown: shownText(panic.message), ...said(panic, '') };
+  const message = `the program exited with code ${end}${isDone ? ' after' : ' before'} the end of ${name}`;
+  const words = exit && said(end === 0 ? { ...exit, message } : exit, message);
+  return { status: 'failed', message, ...words, actual: message };
+}
+
+function said({ message, stack, atMs, event }: Complaint, otherwise: string): Omit<Fault, 'status'> {
+  return { message: message || otherwise, stack, atMs, event };
+}
+
+/** Adds what the tester cannot see: the panic of a server's process, or else goroutines that are stuck. */
+function withCause({ report: { panic }, diagnostics }: BinaryEnd, fault: Fault | undefined): Fault | undefined {
+  if (fault === undefined) return undefined;
+  const stacks = (title: string, stack: string) => [fault.stack, title, stack].filter(Boolean).join('\n');
+  if (panic?.process !== undefined) {
+    const actual = `the process ${panic.process.split(' ', 1)} has ended with ${panic.message}`;
+    return { ...fault, actual, stack: stacks('goroutine that panicked', panic.stack) };
+  }
+  const stall = diagnostics.find(({ kind }) => kind === 'standstill');
+  if (stall === undefined) return fault;
+  const actual = `${stall.message}: ${stall.actual}`;
+  return { ...fault, actual, hint: shownText(stall.hint), stack: stacks('', stall.stack) };
+}
+
+function excused({ report: { lack } }: BinaryEnd, fault: Fault | undefined): Fault | undefined {
+  if (fault === undefined || lack === undefined) return fault;
+  return {
+    ...fault,
+    status: 'inconclusive',
+    property: SIMULATED_CALLS,
+    statement: 'the simulated machine has everything that the test uses',
+    message: `the test used ${lack}, which labs lacks; later: ${fault.message}`,
+    hint: 'this may be no mistake of yours. To get a verdict, do without it, or run `go test`',
+  };
+}
+
+function raceFault({ races }: BinaryEnd): Fault | undefined {
+  const race = races[0]?.race;
+  if (race !== BLIND) return race && describeRace(race);
+  const hint = '`labs doctor` says which versions of Go work';
+  return { status: 'inconclusive', message: 'the race detector does not work with this version of Go', hint };
+}
+
+function describeRace(race: DataRace): Fault {
+  const { variable } = race;
+  const pair = blamedFirst(race);
+  return {
+    status: 'failed',
+    property: NO_DATA_RACE,
+    statement: 'with -race, a data race fails a test',
+    message: `a data race${variable && ` on ${variable}`}`,
+    actual: `one goroutine ${describeAccess(pair[0], variable || 'some memory')}, and another one ${describeAccess(pair[1], 'it')}`,
+    hint: raceAdvice(pair),
+    stack: pair
+      .flatMap((each) => [`goroutine ${each.goroutine} ${describeAccess(each, 'it')}`, ...each.frames, each.start])
+      .join('\n'),
+  };
+}

@@ -1,0 +1,99 @@
+import { PRINTED_CHARS_MAX } from '../../harness/nodes/effects/format.ts';
+import type { ReadReal } from '../../harness/nodes/go/files/file-system.ts';
+import { unstartedProgram } from '../../harness/nodes/go/go-host.ts';
+import type { Command, Executable } from '../../harness/nodes/go/machine/go-process.ts';
+import { Machine, OWN_NAME } from '../../harness/nodes/go/machine/machine.ts';
+import { type Print, TestReports } from '../../harness/nodes/go/machine/test-reports.ts';
+import type { BinaryRun, FoundProgram, FromGoWorker } from './messages.ts';
+
+/** The ways out of the process that runs a binary. */
+export interface BinaryHost {
+  /** Sends a message to the parent, and resolves to the program in its answer. */
+  tell(message: FromGoWorker): Promise<FoundProgram | undefined>;
+  readReal: ReadReal;
+  readCode(codePath: string): Buffer;
+  onEvent(): void;
+}
+
+/** Real time after which the parent gets the output, and a sign of life. */
+const MESSAGE_EVERY_MS = 50;
+/** The characters that a piece of output counts for, beside its text. */
+const PIECE_CHARS = 40;
+
+/** By the file of the module. */
+const executables = new Map<string, Executable>();
+
+/** Runs a test binary on a machine of its own. The last message has its end. */
+export async function runBinary(run: BinaryRun, host: BinaryHost): Promise<void> {
+  const { codePath, folder, args, env, limitMs, judged, limits, ...options } = run;
+  const programs = new Map<string, FoundProgram>();
+  const reports = new TestReports(judged ?? '');
+  const output = new Output();
+  const startCpu = process.cpuUsage();
+  let toldAtMs = 0;
+  const tell = (message: Omit<FromGoWorker, 'prints'>) => host.tell({ ...message, prints: output.take() });
+  const machine: Machine = new Machine({
+    ...options,
+    limitMs: limitMs || Number.POSITIVE_INFINITY,
+    extraBytesMax: limits && 2 * limits.memoryMb * 2 ** 20,
+    async load(path) {
+      const program = programs.get(path) ?? (await tell({ needs: path })) ?? { refusal: 'no such file or directory' };
+      programs.set(path, program);
+      if ('codePath' in program) return executableOf(program.codePath, host);
+      reports.hear(machine.moment, ['lacks', `the program ${path.slice(path.lastIndexOf('/') + 1)}`]);
+      return program.refusal;
+    },
+    readReal: host.readReal,
+    beforeEvent() {
+      host.onEvent();
+      if (performance.now() - toldAtMs < MESSAGE_EVERY_MS) return undefined;
+      const { user, system } = process.cpuUsage(startCpu);
+      if (limits !== undefined && user + system > 1e6 * limits.cpuS) machine.stop('out-of-cpu-time');
+      return tell({}).then(() => {
+        toldAtMs = performance.now();
+      });
+    },
+  });
+  const print = (text: string, isFramework = false) => {
+    const piece = { ...machine.moment, text, isFramework };
+    reports.onPrint(piece);
+    output.add(piece);
+  };
+  const report: Command['report'] = (words) => {
+    if (words[0] === 'output') print(words[1] ?? '', true);
+    if (words[0] === 'start') return judged && [`^${judged}$`, OWN_NAME, ...args].join('\n');
+    return reports.hear(machine.moment, words);
+  };
+  const executable = executableOf(codePath, host);
+  const end = await machine.run({ executable, path: `${folder}.test`, args, env, folder, print, report });
+  void tell({ end: { ...end, report: reports.report } });
+}
+
+/** The output between two messages. Beyond a limit it is dropped, and that of package testing has a limit of its own. */
+class Output {
+  #prints: Print[] = [];
+  #chars = { framework: 0, code: 0 };
+
+  add(print: Print): void {
+    const writer = print.isFramework ? 'framework' : 'code';
+    const text = print.text.slice(0, Math.max(0, PRINTED_CHARS_MAX - this.#chars[writer]));
+    if (text === '') return;
+    const last = this.#prints.at(-1);
+    const goesOn = last?.event === print.event && !last.isFramework && !print.isFramework;
+    if (goesOn) last.text += text;
+    else this.#prints.push({ ...print, text });
+    this.#chars[writer] += text.length + (goesOn ? 0 : PIECE_CHARS);
+  }
+
+  take(): Print[] {
+    this.#chars = { framework: 0, code: 0 };
+    return this.#prints.splice(0);
+  }
+}
+
+function executableOf(codePath: string, { readCode }: BinaryHost): Executable {
+  const executable =
+    executables.get(codePath) ?? unstartedProgram({ code: readCode(codePath).toString('latin1'), fileName: '' });
+  executables.set(codePath, executable);
+  return executable;
+}

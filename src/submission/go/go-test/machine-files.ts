@@ -1,0 +1,53 @@
+import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { join, relative, sep } from 'node:path';
+
+/** A module as the simulated machine shows it. */
+export interface ShownModule {
+  /** Its real folder. */
+  root: string;
+  /** The name of that folder at the machine's top. */
+  name: string;
+  /** Show only the files that {@link isData} accepts, and follow no link out of the module? */
+  isOnlyData: boolean;
+}
+
+/** Go's resolver finds `localhost` here. */
+const SYSTEM_FILES = new Map<string, Uint8Array | string[]>([
+  ['/etc', ['hosts']],
+  ['/etc/hosts', new TextEncoder().encode('127.0.0.1 localhost\n')],
+]);
+
+/** Sources with their backups, compiled tests, names such as `.git` and `.env`, and the settings of the grading. */
+const NO_DATA = /^\.|\.go($|[.~#])|\.test(\.exe)?$|^grading\.config\.json$/i;
+
+/** Tells whether graded code may see a file or folder, whose path is relative to the module. All of `testdata` is data. */
+export function isData(path: string): boolean {
+  const names = path.split(sep);
+  const end = names.indexOf('testdata');
+  return !(end < 0 ? names : names.slice(0, end)).some((name) => NO_DATA.test(name));
+}
+
+/** The content of a file with which the machine begins, or the names in a folder. */
+export function readMachineFile(module: ShownModule, path: string): Uint8Array | string[] | undefined {
+  if (path === '/') return [module.name, 'etc'];
+  const real = realPathOf(module, path);
+  return (real === undefined ? undefined : read(module, real)) ?? SYSTEM_FILES.get(path);
+}
+
+/** Undefined for a path of the machine outside the module. */
+export function realPathOf({ root, name }: ShownModule, path: string): string | undefined {
+  const real = join(root, path.slice(name.length + 1));
+  return `${path}/`.startsWith(`/${name}/`) && `${real}${sep}`.startsWith(root + sep) ? real : undefined;
+}
+
+function read({ root, isOnlyData }: ShownModule, path: string): Uint8Array | string[] | undefined {
+  const isShown = (each: string) => !isOnlyData || isData(relative(root, each));
+  try {
+    if (!isShown(path) || !isShown(realpathSync.native(path))) return undefined;
+    const stats = statSync(path);
+    if (stats.isDirectory()) return readdirSync(path).filter((name) => isShown(join(path, name)));
+    return stats.isFile() ? new Uint8Array(readFileSync(path)) : undefined;
+  } catch {
+    return undefined;
+  }
+}
