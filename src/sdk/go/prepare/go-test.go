@@ -38,5 +38,6 @@ func (e *editor) forGoTest(file *ast.File, module string) {
 		}
 	}
 	e.announceLimit(file)
+	e.supplyShutdown(file, module)
 	e.disableDetector(file)
 }

@@ -17,7 +17,7 @@ import (
 
 func init() { net.LabsDial, net.LabsListen = dial, listen }
 
-// The machine has one host. So a path names a socket of Unix, and a port one of TCP. Only a further loopback address,
+// The machine has one host. So a path names a socket of Unix, and a port any other. Only a further loopback address,
 // such as 127.0.0.2, follows the port.
 func nameOf(network, address string) (string, error) {
 	if network == "unix" {
@@ -27,11 +27,15 @@ func nameOf(network, address string) (string, error) {
 	if strings.HasPrefix(host, "127.") && host != "127.0.0.1" && net.ParseIP(host) != nil {
 		port += " " + host
 	}
-	return "tcp " + port, err
+	return strings.TrimRight(network, "46") + " " + port, err
 }
 
 func addressOf(name string) net.Addr {
 	network, rest, _ := strings.Cut(name, " ")
+	if network == "file" {
+		_, rest, _ = strings.Cut(rest, " ")
+		network = "unix"
+	}
 	if network == "unix" {
 		return &net.UnixAddr{Net: network, Name: rest}
 	}
@@ -56,21 +60,24 @@ func socketOf(results <-chan node.Result) (socket, bool) {
 	number, rest, _ := strings.Cut(answer, " ")
 	port, name, _ := strings.Cut(rest, " ")
 	handle, _ := strconv.Atoi(number)
-	client := "tcp " + port
-	if strings.HasPrefix(name, "unix ") {
+	address, client := addressOf(name), "tcp "+port
+	if address.Network() == "unix" {
 		client = "unix @"
 	}
-	return socket{handle, addressOf(name), addressOf(client)}, ok
+	return socket{handle, address, addressOf(client)}, ok
 }
 
-// open listens or dials. The file of a Unix socket is an empty one: useFile makes it, or looks for it.
-func open(operation, call, network, address string, refusal syscall.Errno, useFile func(string) error) (socket, error) {
+// open listens or dials. The file of a Unix socket is an empty one: useFile makes it, or looks for it. Its inode
+// leads to the listener, since testers make partitions by linking, renaming and removing such files.
+func open(operation, call, network, address string, refusal syscall.Errno, useFile fileCall) (socket, error) {
 	name, err := nameOf(network, address)
 	if err != nil {
 		return socket{}, &net.OpError{Op: operation, Net: network, Err: err}
 	}
 	if hasFile(network, address) {
-		err = useFile(address)
+		var file syscall.Stat_t
+		err = useFile(address, &file)
+		name = "file " + strconv.FormatUint(file.Ino, 10) + " " + address
 	}
 	if err == nil {
 		if s, ok := socketOf(node.Ask(operation, 0, name)); ok {
@@ -87,15 +94,16 @@ func hasFile(network, address string) bool {
 	return network == "unix" && address != "" && address[0] != '@' && address[0] != 0
 }
 
-func makeFile(path string) error {
+type fileCall func(path string, file *syscall.Stat_t) error
+
+func makeFile(path string, file *syscall.Stat_t) error {
 	fd, err := syscall.Open(path, syscall.O_WRONLY|syscall.O_CREAT|syscall.O_EXCL, 0o755)
 	if err != nil {
 		return err
 	}
-	return syscall.Close(fd)
+	defer syscall.Close(fd)
+	return syscall.Fstat(fd, file)
 }
-
-func findFile(path string) error { return syscall.Stat(path, new(syscall.Stat_t)) }
 
 func (s socket) failure(operation string, err error) error {
 	return &net.OpError{Op: operation, Net: s.address.Network(), Addr: s.address, Err: err}
@@ -104,9 +112,9 @@ func (s socket) failure(operation string, err error) error {
 type listener struct {
 	socket
 	// Guards the fields below.
-	mu       sync.Mutex
-	deadline time.Time
-	isClosed bool
+	mu                  sync.Mutex
+	deadline            time.Time
+	isClosed, keepsFile bool
 }
 
 func listen(network, address string) (net.LabsListener, error) {
@@ -156,6 +164,12 @@ func (l *listener) SetDeadline(deadline time.Time) error {
 	return nil
 }
 
+func (l *listener) SetUnlinkOnClose(unlinks bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.keepsFile = !unlinks
+}
+
 func (l *listener) Close() error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -163,7 +177,7 @@ func (l *listener) Close() error {
 		return l.failure("close", net.ErrClosed)
 	}
 	l.isClosed = true
-	if path := l.address.String(); hasFile(l.address.Network(), path) {
+	if path := l.address.String(); hasFile(l.address.Network(), path) && !l.keepsFile {
 		syscall.Unlink(path)
 	}
 	node.Tell("close", l.handle, nil)
@@ -190,7 +204,7 @@ type connection struct {
 }
 
 func dial(network, address string) (net.LabsConn, error) {
-	s, err := open("dial", "connect", network, address, syscall.ECONNREFUSED, findFile)
+	s, err := open("dial", "connect", network, address, syscall.ECONNREFUSED, syscall.Stat)
 	if err != nil {
 		return nil, err
 	}

@@ -21,6 +21,12 @@ export function sockets(library: GoLibrary): void {
   accept(library, 'net/tcpsock.go', 'TCPConn', 'SetLinger SetKeepAlive SetKeepAlivePeriod SetNoDelay');
   if (library.read('net/tcpsock_unix.go').includes('SetKeepAliveConfig('))
     accept(library, 'net/tcpsock_unix.go', 'TCPConn', 'SetKeepAliveConfig');
+  library.prepend(
+    'net/unixsock_posix.go',
+    'UnixListener.SetUnlinkOnClose',
+    ({ receiver: l, parameters }) =>
+      `if ${l}.ok() && ${l}.fd.labsListener != nil { ${l}.fd.labsListener.SetUnlinkOnClose(${parameters}) }`,
+  );
   for (const [file, kind] of KINDS) {
     passOn(library, file, `${kind}Conn`, 'labsConn', 'CloseRead CloseWrite');
     passOn(library, file, `${kind}Listener`, 'labsListener', 'Close SetDeadline');
@@ -79,7 +85,7 @@ function accept(library: GoLibrary, file: string, type: string, methods: string)
 }
 
 const GLUE = `type LabsConn interface { Conn; CloseRead() error; CloseWrite() error }
-type LabsListener interface { Accept() (LabsConn, error); Close() error; Addr() Addr; SetDeadline(time.Time) error }
+type LabsListener interface { Accept() (LabsConn, error); Close() error; Addr() Addr; SetDeadline(time.Time) error; SetUnlinkOnClose(bool) }
 
 var LabsDial func(network, address string) (LabsConn, error)
 var LabsListen func(network, address string) (LabsListener, error)

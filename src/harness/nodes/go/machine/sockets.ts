@@ -1,16 +1,17 @@
 /** Ends a system call: with its data, or with undefined if it has failed. */
 export type Answer = (data: string | undefined) => void;
 
-/** The first port that the machine chooses for a listener that asks for port 0. */
-const FIRST_FREE_PORT = 32_768;
+/** The ports that the machine chooses in turn, for those who ask for port 0. */
+const FREE_PORTS = { first: 32_768, count: 32_768 } as const;
+const PORT_TRIES_MAX = 1_000;
 /** The ports of the ends that dial. They are only shown, and repeat after the last one. */
 const CLIENT_PORTS = { first: 49_152, count: 16_384 } as const;
 
-/** A listener, or one end of a connection. */
+/** A listener, a socket of UDP, or one end of a connection. */
 interface Socket {
   owner: object;
   name: string;
-  /** The things that have arrived: connections for a listener, bytes for a connection. */
+  /** The things that have arrived: connections for a listener, and bytes for the others. */
   arrived: string[];
   waiting: Answer[];
   isAtEnd: boolean;
@@ -20,27 +21,30 @@ interface Socket {
   peer?: Socket;
 }
 
-/** The stream sockets of a machine (`src/sdk/go/sockets`). Names are `unix PATH`, `tcp PORT` and `tcp PORT HOST`. */
+/**
+ * The sockets of a machine (`src/sdk/go/sockets`). Names are `file INODE PATH`, `unix NAME` for a Unix socket without a file,
+ * `tcp PORT` and `udp PORT`. A host may follow the port.
+ */
 export class Sockets {
   readonly #byHandle = new Map<number, Socket>();
   readonly #listeners = new Map<string, Socket>();
   #nextHandle = 1;
-  #nextPort = FIRST_FREE_PORT;
+  #portsChosen = 0;
 
   /** @returns handle, 0 and name; undefined when the name is taken. */
   listen(owner: object, wanted: string): string | undefined {
-    const name = wanted.replace(/^tcp 0?(?= |$)/, () => `tcp ${this.#nextPort++}`);
-    if (this.#listeners.has(name)) return undefined;
+    const name = this.#withPort(wanted);
+    if (name === undefined || this.#listeners.has(keyOf(name))) return undefined;
     const [listener, text] = this.#open(owner, name, 0);
-    this.#listeners.set(name, listener);
+    this.#listeners.set(keyOf(name), listener);
     return text;
   }
 
   /** @returns handle, the client's port, and name; undefined when nobody listens. */
-  dial(owner: object, name: string): string | undefined {
-    // A listener without a host has every address.
-    const listener = this.#listeners.get(name) ?? this.#listeners.get(name.replace(/^(tcp \d+) .*/, '$1'));
-    if (listener === undefined) return undefined;
+  dial(owner: object, wanted: string): string | undefined {
+    const listener = this.#listenerAt(wanted);
+    if (listener === undefined || isUdp(listener)) return undefined;
+    const name = wanted.startsWith('file ') ? listener.name : wanted;
     const port = CLIENT_PORTS.first + (this.#nextHandle % CLIENT_PORTS.count);
     const [near, nearText] = this.#open(owner, name, port);
     const [far, farText] = this.#open(listener.owner, name, port);
@@ -54,19 +58,20 @@ export class Sockets {
     return this.#byHandle.get(handle)?.owner === owner;
   }
 
-  /** Answers with the next connection of a listener, or with all bytes of a connection, as soon as there are any. */
+  /** Answers with the next connection of a listener, or with all bytes of another socket, as soon as there are any. */
   take(handle: number, answer: Answer): void {
     const socket = this.#byHandle.get(handle);
     if (socket === undefined) answer(undefined);
     else if (socket.arrived.length > 0)
-      answer(socket.peer ? socket.arrived.splice(0).join('') : socket.arrived.shift());
+      answer(socket.peer || isUdp(socket) ? socket.arrived.splice(0).join('') : socket.arrived.shift());
     else if (socket.isAtEnd) answer(undefined);
     else if (socket.isShut) answer('');
     else socket.waiting.push(answer);
   }
 
   write(handle: number, bytes: string): void {
-    const peer = this.#byHandle.get(handle)?.peer;
+    const socket = this.#byHandle.get(handle);
+    const peer = socket && isUdp(socket) ? this.#receiverOf(bytes, socket) : socket?.peer;
     if (peer !== undefined && !peer.isAtEnd && bytes !== '') arrive(peer, bytes);
   }
 
@@ -92,7 +97,8 @@ export class Sockets {
       end(socket.peer);
       return;
     }
-    this.#listeners.delete(socket.name);
+    this.#listeners.delete(keyOf(socket.name));
+    if (isUdp(socket)) return;
     for (const unaccepted of socket.arrived) this.close(Number.parseInt(unaccepted, 10));
   }
 
@@ -101,12 +107,43 @@ export class Sockets {
     for (const [handle, socket] of this.#byHandle) if (socket.owner === owner) this.close(handle);
   }
 
+  /** @returns undefined if the name asks for any port, and no free one is found. */
+  #withPort(wanted: string): string | undefined {
+    const [, network, host = ''] = /^(tcp|udp) 0?( .*)?$/.exec(wanted) ?? [];
+    if (network === undefined) return wanted;
+    for (let tries = 0; tries < PORT_TRIES_MAX; tries++) {
+      const name = `${network} ${FREE_PORTS.first + (this.#portsChosen++ % FREE_PORTS.count)}${host}`;
+      if (!this.#listeners.has(name)) return name;
+    }
+    return undefined;
+  }
+
+  /** A listener without a host has every address. */
+  #listenerAt(name: string): Socket | undefined {
+    return this.#listeners.get(keyOf(name)) ?? this.#listeners.get(name.replace(/^((?:tcp|udp) \d+) .*/, '$1'));
+  }
+
+  /** A datagram's first line names its receiver. It returns to its sender if nobody listens. */
+  #receiverOf(datagram: string, sender: Socket): Socket {
+    const receiver = this.#listenerAt(datagram.slice(0, datagram.indexOf('\n')));
+    return receiver !== undefined && isUdp(receiver) ? receiver : sender;
+  }
+
   #open(owner: object, name: string, clientPort: number): [Socket, string] {
     const socket: Socket = { owner, name, arrived: [], waiting: [], isAtEnd: false };
     const handle = this.#nextHandle++;
     this.#byHandle.set(handle, socket);
     return [socket, `${handle} ${clientPort} ${name}`];
   }
+}
+
+/** A file is the same under each of its paths. */
+function keyOf(name: string): string {
+  return /^file \d+/.exec(name)?.[0] ?? name;
+}
+
+function isUdp({ name }: Socket): boolean {
+  return name.startsWith('udp ');
 }
 
 function arrive(socket: Socket, data: string): void {
