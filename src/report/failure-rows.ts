@@ -1,5 +1,6 @@
 import { showNumber } from '../base/show-number.ts';
 import type { FailureReport } from './document.ts';
+import { HIDDEN } from './hide-tests.ts';
 
 /** Names of the rows below a failure's message, in the order that helps most. */
 export type FailureRowName =
@@ -16,6 +17,7 @@ export type FailureRowName =
 /** The rows below a failure's message. Rows without known content are absent. */
 export function failureRows(failure: FailureReport): (readonly [FailureRowName, string])[] {
   const { property, kind, statement, expected, actual, conditions, stack, event, atMs, replay, layer, hint } = failure;
+  if (kind === HIDDEN) return [];
   const lines = failure.rootCause?.lines.map(({ file, line, text }) => `${file}:${line}: ${text}`) ?? [];
   const rows: (readonly [FailureRowName, string | undefined])[] = [
     ['property', `${property} (${kind}): ${statement}`],

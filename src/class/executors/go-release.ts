@@ -1,8 +1,7 @@
 import { LabsError } from '../../base/errors.ts';
-import { findTest } from '../../config/names.ts';
 import { findToolchain } from '../../submission/go/toolchain.ts';
 import { lookInFolder } from '../intake/class-code.ts';
-import { courseOfSpec, type GradeSpec } from '../record/grade-spec.ts';
+import { type GradeSpec, testOfSpec } from '../record/grade-spec.ts';
 import type { Unit } from '../record/units.ts';
 
 /** The release of Go with which this machine builds; undefined if it has none that works. */
@@ -17,12 +16,13 @@ export function installedGo(): string | undefined {
 
 /** Makes a function that tells whether a unit's code is in Go, so that its verdict depends on the release of Go. */
 export function needsGoIn(
-  spec: Pick<GradeSpec, 'courseId' | 'entries'>,
+  spec: Pick<GradeSpec, 'courseId' | 'handout' | 'entries'>,
   folderOf: (submissionDigest: string) => string,
 ): (unit: Unit) => boolean {
+  if (spec.handout !== undefined) return () => true;
   const answers = new Map<string, boolean>();
   return ({ submissionDigest, testId }) => {
-    const { entry } = findTest(courseOfSpec(spec), testId);
+    const { entry } = testOfSpec(spec, testId);
     const name = `${submissionDigest} ${entry.name}`;
     const places = { entries: spec.entries, labs: [entry] };
     const answer =

@@ -1,9 +1,8 @@
-import { findTest } from '../../config/names.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import type { RunResult } from '../../execution/run-result.ts';
 import { type TaskGroup, WorkerPool } from '../../execution/worker-pool.ts';
 import { releaseCache } from '../../submission/cache.ts';
-import { courseOfSpec, type GradeSpec } from '../record/grade-spec.ts';
+import { type GradeSpec, handoutIn, testOfSpec } from '../record/grade-spec.ts';
 import type { Unit } from '../record/units.ts';
 import { BuildBudget } from './build-budget.ts';
 import { asResult, type Executor } from './executor.ts';
@@ -57,12 +56,16 @@ export class LocalExecutor implements Executor {
     const earlier = this.#codes;
     this.#codes = new Map();
     for (const unit of units) {
-      const { entry } = findTest(courseOfSpec(spec), unit.testId);
+      const { entry } = testOfSpec(spec, unit.testId);
       const name = `${unit.submissionDigest} ${entry.name}`;
       const code =
         this.#codes.get(name) ??
         earlier.get(name)?.again() ??
-        new LabCode(folderOf(unit.submissionDigest), entry, { ...spec, budget: this.#budget });
+        new LabCode(folderOf(unit.submissionDigest), entry, {
+          ...spec,
+          budget: this.#budget,
+          staff: handoutIn(spec, folderOf),
+        });
       this.#codes.set(name, code);
       const group = groups.get(name) ?? { tasks: [], startWorker: () => new UnitWorker(code, spec.limits, isolation) };
       groups.set(name, group);

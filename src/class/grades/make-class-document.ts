@@ -1,7 +1,8 @@
 import { known } from '../../base/assert.ts';
+import { tokenOf } from '../../execution/token.ts';
 import { isDecided, roundPoints, VERDICTS } from '../../report/points.ts';
 import type { ClassResults } from '../record/class-results.ts';
-import { type GradeSpec, specDigest } from '../record/grade-spec.ts';
+import { type GradeSpec, plannedRunOfSpec, specDigest } from '../record/grade-spec.ts';
 import { UnitKeys } from '../record/units.ts';
 import type { ClassDocument, ClassSummary, SubmissionGrade } from './class-document.ts';
 import { gradeSubmission } from './submission-grade.ts';
@@ -31,12 +32,33 @@ export function makeClassDocument(spec: GradeSpec, results: ClassResults): Class
       host: spec.host,
     },
     submissions,
-    summary: summarize(submissions),
+    summary: {
+      ...summarize(submissions),
+      suspects: findSuspects(submissions, (grade) => failedPorts(grade, results, { spec, keys })),
+    },
   };
 }
 
+/**
+ * The tokens of our ports that fail where their originals have passed with every seed. A build error counts: code that
+ * reaches into the handout's tester does not compile with ours.
+ */
+function failedPorts(
+  { digest, tests }: SubmissionGrade,
+  results: ClassResults,
+  { spec, keys }: { spec: GradeSpec; keys: UnitKeys },
+): string[] {
+  const [seed = 0] = spec.seeds;
+  return tests.flatMap(({ id, passed, runs }) => {
+    const testId = spec.handout?.ports?.tests[id];
+    if (testId === undefined || passed < runs) return [];
+    const { status = 'skipped' } = results.verdictOf(keys.keyOf(digest, testId, seed)) ?? {};
+    return VERDICTS[status] === 'failed' ? tokenOf(plannedRunOfSpec(spec, { testId, seed })) : [];
+  });
+}
+
 /** Counts, averages, histogram and pass rates of a class. */
-function summarize(submissions: readonly SubmissionGrade[]): ClassSummary {
+function summarize(submissions: readonly SubmissionGrade[]): Omit<ClassSummary, 'suspects'> {
   const count = (status: SubmissionGrade['status']) => submissions.filter((each) => each.status === status).length;
   const scores = submissions.flatMap(({ score }) => (score === null ? [] : [score])).sort((a, b) => a - b);
   const points = submissions[0]?.points ?? 0;
@@ -49,7 +71,6 @@ function summarize(submissions: readonly SubmissionGrade[]): ClassSummary {
     median: medianOf(scores),
     histogram: histogramOf(scores, points),
     tests: passRates(submissions),
-    suspects: findSuspects(submissions),
   };
 }
 

@@ -12,8 +12,15 @@ const SUSPICIONS: readonly ((
   withSameFiles: readonly SubmissionGrade[],
 ) => string | undefined)[] = [ranDifferently, failsHeldOutOnly, interfered, lostItsProcess, sameFiles];
 
-/** Submissions that a person should look at, with the reasons, in the order of their ids. */
-export function findSuspects(submissions: readonly SubmissionGrade[]): Suspect[] {
+/**
+ * Submissions that a person should look at, with the reasons, in the order of their ids.
+ *
+ * @param failedPorts our ports that a submission fails, although it passes their originals.
+ */
+export function findSuspects(
+  submissions: readonly SubmissionGrade[],
+  failedPorts: (grade: SubmissionGrade) => string[] = () => [],
+): Suspect[] {
   const withCode = submissions.filter(({ digest }) => digest !== '');
   const byDigest = groupBy(withCode, ({ digest }) => digest);
   // A group whose members all have the same files has worked together. A tutorial group has not.
@@ -22,8 +29,10 @@ export function findSuspects(submissions: readonly SubmissionGrade[]): Suspect[]
     const isTeam = group !== '' && members.every((member) => member.digest === digest);
     if (isTeam && byDigest.get(digest)?.length === members.length) byDigest.delete(digest);
   }
+  const failsPorts = (grade: SubmissionGrade) =>
+    reason('passes tests of the handout, but fails our ports of them', failedPorts(grade));
   return submissions.flatMap((grade) =>
-    SUSPICIONS.flatMap((suspicion) => {
+    [failsPorts, ...SUSPICIONS].flatMap((suspicion) => {
       const found = suspicion(grade, byDigest.get(grade.digest) ?? []);
       return found === undefined ? [] : [{ id: grade.id, reason: found }];
     }),

@@ -56,7 +56,13 @@ export async function collectClass(options: CollectOptions, take = takeFiles): P
     const members = joinRosters(options.rosters, options.before, warn);
     const register = new Register(members);
     const isStudent = (id: string) => register.find({ id }).kind !== 'unknown';
-    const found = await findSubmissions(options.paths, { sandbox: options.sandbox, scratch, isStudent, warn });
+    const found = await findSubmissions(options.paths, {
+      sandbox: options.sandbox,
+      layout: options.layout,
+      scratch,
+      isStudent,
+      warn,
+    });
     const { owners, strays } = findOwners(members, openPossibleDownloads(members, found, warn), warn);
     for (const { id } of strays) warn(`${id} is not graded, because the roster does not have this name`);
     // The members of a group in Gradescope's export share their uploads.

@@ -9,9 +9,11 @@ import { gradescopeSubmissions } from './gradescope-export.ts';
 import { GRADESCOPE_LIST, platformName, studentsAmong } from './platform-name.ts';
 import { unpackInSandbox } from './read-in-sandbox.ts';
 import { SOURCE_KINDS } from './source-kinds.ts';
+import type { HandoutLayout } from './student-files.ts';
 
 export interface Search {
   sandbox: Sandbox;
+  layout?: HandoutLayout | undefined;
   /** A folder for unpacked downloads. */
   scratch: string;
   /** True if a student of the class goes by this name. */
@@ -138,10 +140,12 @@ async function asDownload(
 }
 
 /** True for a place that is certainly one student's. Canvas and Blackboard make no folders. */
-function isOwned({ path, name, platform }: Place, { isStudent }: Search): boolean {
+function isOwned({ path, name, platform }: Place, { isStudent, layout }: Search): boolean {
   if (isStudent(name) || platform?.platform === 'Moodle') return true;
   if (!statsOf(path)?.isDirectory()) return platform !== undefined;
-  return readable(path) === undefined || SIGNS.some(([file]) => isFile(join(path, file)));
+  return (
+    readable(path) === undefined || [...SIGNS, ...(layout?.sources ?? [])].some(([file]) => isFile(join(path, file)))
+  );
 }
 
 function requirePlace(path: string): Place {

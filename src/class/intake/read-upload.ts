@@ -6,6 +6,7 @@ import type { Sign } from '../../submission/submission.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
 import { studentsAmong } from './platform-name.ts';
 import { SOURCE_KINDS, unusable } from './source-kinds.ts';
+import { findStudentFiles, type HandoutLayout } from './student-files.ts';
 import { inOrder, readSubmission, type SubmissionFiles, TOLD_MAX } from './submission-files.ts';
 
 /** Archives in archives are opened up to this depth. */
@@ -23,6 +24,8 @@ export interface Upload {
   signs: readonly Sign[];
   /** True for a folder of uploads to Canvas, which numbers files that are handed in again. */
   hasCanvasNumbers?: boolean;
+  /** Present if the upload is laid over the staff's folder. */
+  layout?: HandoutLayout | undefined;
 }
 
 /** Package → its folder in the hand-outs since 2025. Before, each folder was called like its package. */
@@ -59,21 +62,28 @@ const OF_LABS = /labrpc"|^package mr\b|from ['"]labs\/|\bmake(Raft|Coordinator)\
 export async function readUpload(upload: Upload, scratch: string): Promise<SubmissionFiles> {
   const found = await findCode(upload, scratch, 0);
   const names = [...found.files.keys()];
-  if ((glomersFolderIn(found.files) ?? codeFolderIn(names, upload.signs)) !== undefined) return found;
+  if (hasCode(found, upload)) return found;
   // A report without code earns nothing. Anything else may be work in a form that we do not understand.
   const others =
     found.leftOut.length > 0
       ? found.leftOut
       : told(names.filter((name) => !PROSE.test(name) || /\.(go|ts)\./.test(name)));
   if (others.length === 0 && names.length > 0) return found;
+  const wanted = upload.layout?.studentFiles.filter((glob) => !glob.startsWith('!'));
+  const lack = wanted ? `no file for ${told(wanted).join(', ')}` : 'no lab module';
   throw new LabsError(
     'no-code',
-    others.length === 0 ? 'the submission is empty' : `no lab module was found, only ${others.join(', ')}`,
+    others.length === 0 ? 'the submission is empty' : `${lack} was found, only ${others.join(', ')}`,
   );
 }
 
+function hasCode({ files }: SubmissionFiles, { signs, layout }: Pick<Upload, 'signs' | 'layout'>): boolean {
+  if (layout !== undefined) return findStudentFiles(files, layout) !== undefined;
+  return (glomersFolderIn(files) ?? codeFolderIn(files.keys(), signs)) !== undefined;
+}
+
 async function findCode(
-  { path, signs, hasCanvasNumbers }: Upload,
+  { path, signs, hasCanvasNumbers, layout }: Upload,
   scratch: string,
   depth: number,
 ): Promise<SubmissionFiles> {
@@ -92,14 +102,15 @@ async function findCode(
       'the submission looks like a learning platform’s class download; if so, pass it to `labs grade`',
     );
   }
-  const ofGlomers = glomersFolderIn(all.files);
-  if (ofGlomers !== undefined) return partOf(all, ofGlomers, leftOut);
-  const root = codeFolderIn(all.files.keys(), signs);
-  const part = root === undefined ? undefined : partOf(all, root, leftOut);
-  const hasLayout = [...(part?.files.keys() ?? [])].some(
-    (name) => IN_HAND_OUT.test(name) || /\.[cm]?[jt]s$/.test(name),
-  );
-  const arranged = hasLayout ? undefined : arrangeGo(all.files);
+  const own = layout && findStudentFiles(all.files, layout);
+  if (own !== undefined) {
+    const unopened = [...all.files.keys()].filter((name) => archiveEnding(name) !== undefined);
+    return {
+      ...own,
+      leftOut: told([...leftOut, ...unopened.map((name) => `${name} (an archive beside the code)`), ...own.leftOut]),
+    };
+  }
+  const { part, arranged } = layout === undefined ? labsIn(all, signs, leftOut) : {};
   if (part !== undefined && arranged === undefined) return part;
 
   const archives = [...all.files].filter(([name]) => archiveEnding(name) !== undefined);
@@ -114,9 +125,8 @@ async function findCode(
     const copy = join(inner, `archive${archiveEnding(name)}`);
     writeFileSync(copy, content);
     try {
-      const files = await findCode({ path: copy, signs }, join(inner, 'files'), depth + 1);
-      if ((glomersFolderIn(files.files) ?? codeFolderIn(files.files.keys(), signs)) !== undefined)
-        opened.set(name, files);
+      const files = await findCode({ path: copy, signs, layout }, join(inner, 'files'), depth + 1);
+      if (hasCode(files, { signs, layout })) opened.set(name, files);
       else leftOut.push(`${name} (contains no lab module)`, ...files.leftOut);
     } catch (error) {
       if (!(error instanceof LabsError)) throw error;
@@ -134,7 +144,30 @@ async function findCode(
   if (found === undefined && arranged !== undefined)
     return { ...inOrder(arranged), leftOut: told(leftOut), isArranged: true };
   const others = [...all.files.keys()].filter((name) => !opened.has(name));
-  return { ...(found ?? all), leftOut: told([...(found?.leftOut ?? []), ...leftOut, ...others.flatMap(explained)]) };
+  return {
+    ...(found ?? all),
+    leftOut: told([
+      ...(found?.leftOut ?? []),
+      ...leftOut,
+      ...others.filter((name) => !(layout && name.endsWith('.go'))).flatMap(explained),
+    ]),
+  };
+}
+
+/** The folder with code for our own tests, and the Go files in their folders if they came without. */
+function labsIn(
+  all: SubmissionFiles,
+  signs: readonly Sign[],
+  leftOut: readonly string[],
+): { part?: SubmissionFiles | undefined; arranged?: Map<string, Buffer> | undefined } {
+  const ofGlomers = glomersFolderIn(all.files);
+  if (ofGlomers !== undefined) return { part: partOf(all, ofGlomers, leftOut) };
+  const root = codeFolderIn(all.files.keys(), signs);
+  const part = root === undefined ? undefined : partOf(all, root, leftOut);
+  const hasLayout = [...(part?.files.keys() ?? [])].some(
+    (name) => IN_HAND_OUT.test(name) || /\.[cm]?[jt]s$/.test(name),
+  );
+  return { part, arranged: hasLayout ? undefined : arrangeGo(all.files) };
 }
 
 /** The files of one folder. Code and archives that lie elsewhere are named. */

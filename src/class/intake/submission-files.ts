@@ -30,7 +30,7 @@ export interface SubmissionFiles {
  *
  * @throws LabsError for a submission that is too large, or cannot be read.
  */
-export function readSubmission(folder: string): SubmissionFiles {
+export function readSubmission(folder: string, isWanted: (path: string) => boolean = () => true): SubmissionFiles {
   const files = new Map<string, Buffer>();
   const leftOut: string[] = [];
   let totalBytes = 0;
@@ -44,7 +44,7 @@ export function readSubmission(folder: string): SubmissionFiles {
       if (entry.isDirectory()) {
         if (!IGNORED_FOLDERS.has(own)) visit(inside, name, depth + 1);
       } else if (entry.isFile()) {
-        add(inside, name);
+        if (read(() => isWanted(name))) add(inside, name);
       } else {
         leftOut.push(`${name} (${entry.isSymbolicLink() ? 'a link' : 'not a file'})`);
       }

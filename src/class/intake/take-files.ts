@@ -10,6 +10,7 @@ import type { ClassEntry } from '../record/journal-record.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
 import type { FoundSubmission, Upload } from './found-submission.ts';
 import { readInSandbox } from './read-in-sandbox.ts';
+import type { HandoutLayout } from './student-files.ts';
 import { storeFiles, unreadable } from './submission-files.ts';
 
 export interface TakeOptions {
@@ -19,6 +20,8 @@ export interface TakeOptions {
   codeFolder: string;
   /** The sandbox in which submissions are read. */
   sandbox: Sandbox;
+  /** Present if submissions are laid over the staff's folder. */
+  layout?: HandoutLayout | undefined;
 }
 
 /** The files of a submission, or the reason for which there are none. */
@@ -29,7 +32,7 @@ export type TakenFiles =
 /** Reads a submission in the sandbox, and keeps a copy of its code. */
 export async function takeFiles(
   { uploads, problem, platform, isFromPossibleDownload }: FoundSubmission,
-  { codeFolder, entries, sandbox }: TakeOptions,
+  { codeFolder, entries, sandbox, layout }: TakeOptions,
   scratch: string,
 ): Promise<TakenFiles> {
   if (problem !== undefined) return { question: problem };
@@ -40,6 +43,7 @@ export async function takeFiles(
     const configured = Object.values(entries).map((file): Sign => [file.toLowerCase(), file]);
     const upload = {
       path,
+      layout,
       signs: [...SIGNS, ...configured],
       hasCanvasNumbers: platform === 'Canvas' && path === joined,
     };

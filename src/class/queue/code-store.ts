@@ -45,7 +45,8 @@ export class CodeStore {
     const texts = filesSchema.parse(JSON.parse(text.toString()));
     const files = new Map(texts.map(([path, base64]) => [path, Buffer.from(base64, 'base64')]));
     if (digestOf(files) !== digest) throw new Error(`the code in Redis is not that of ${digest}`);
-    storeFiles(files, target);
+    // Another job may have fetched the same code meanwhile.
+    if (!existsSync(target)) storeFiles(files, target);
     return target;
   }
 }

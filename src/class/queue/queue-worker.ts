@@ -1,13 +1,13 @@
 import { randomUUID } from 'node:crypto';
+import { join } from 'node:path';
 import type { Worker } from 'bullmq';
-import { findTest } from '../../config/names.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import { releaseCache } from '../../submission/cache.ts';
 import { BuildBudget } from '../executors/build-budget.ts';
 import { asResult } from '../executors/executor.ts';
 import { LabCode } from '../executors/lab-code.ts';
 import { UnitWorker } from '../executors/unit-worker.ts';
-import { courseOfSpec } from '../record/grade-spec.ts';
+import { handoutIn, testOfSpec } from '../record/grade-spec.ts';
 import { CodeStore } from './code-store.ts';
 import type { Connection } from './connect.ts';
 import {
@@ -112,9 +112,12 @@ export class QueueWorker {
 
   async #process(data: UnitJob): Promise<UnitJobAnswer> {
     const { unit, spec } = data;
-    const folder = await this.#code.fetch(unit.submissionDigest, this.#options.codeFolder);
+    const { codeFolder } = this.#options;
+    const folder = await this.#code.fetch(unit.submissionDigest, codeFolder);
     if (folder === undefined) return null;
-    const { entry } = findTest(courseOfSpec(spec), unit.testId);
+    if (spec.handout && (await this.#code.fetch(spec.handout.digest, codeFolder)) === undefined) return null;
+    const staff = handoutIn(spec, (digest) => join(codeFolder, digest));
+    const { entry } = testOfSpec(spec, unit.testId);
     const name = `${unit.submissionDigest} ${entry.name} ${JSON.stringify(spec)}`;
     // A second run has to confirm a failure in a process that has not seen the first run.
     const known = unit.attempt === 1 ? this.#idle.get(name) : undefined;
@@ -122,7 +125,7 @@ export class QueueWorker {
     const worker =
       known ??
       new UnitWorker(
-        this.#built(name, new LabCode(folder, entry, { ...spec, budget: this.#budget })),
+        this.#built(name, new LabCode(folder, entry, { ...spec, budget: this.#budget, staff })),
         spec.limits,
         this.#options.isolationOf(spec),
       );

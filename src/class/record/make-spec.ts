@@ -7,6 +7,7 @@ import { EDITION } from '../../harness/variation.ts';
 import { type GradedPart, gradedPart, type ScoringRule } from '../../report/points.ts';
 import { type CourseSecret, requireSecret } from './course-secret.ts';
 import { type GradeSpec, type HeldOut, savedCourse } from './grade-spec.ts';
+import { handoutSpec } from './handout-spec.ts';
 
 export interface SpecRequest {
   config: LoadedConfig;
@@ -45,6 +46,7 @@ export function makeSpec({ config, parts, assignment, host, secret }: SpecReques
     version: 2,
     course: config.title,
     ...savedCourse(config.course),
+    ...(config.handout && { handout: handoutSpec(config.handout, specParts) }),
     labsVersion: labsVersion(),
     edition: EDITION,
     ...(config.suite !== undefined && config.suite !== 'all' && { suite: config.suite }),

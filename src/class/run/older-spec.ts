@@ -7,10 +7,14 @@ import { testsOfSpec } from '../record/units.ts';
  * other titles, default seeds and limits from the same config, so then only the staff's own choices are compared.
  */
 export function changedSettings(saved: GradeSpec, today: GradeSpec): string[] {
+  if (saved.handout && today.handout && saved.handout.digest !== today.handout.digest)
+    return ['the files of the handout have changed'];
   if (saved.labsVersion === today.labsVersion && saved.version === today.version) return differencesOf(saved, today);
   const tests = new Set(testsOfSpec(saved).map(({ id }) => id));
   const choicesOf = (spec: GradeSpec) => ({
     courseId: spec.courseId,
+    studentFiles: spec.handout?.studentFiles,
+    hidden: spec.handout?.originals.flatMap(({ id, isHidden }) => (isHidden ? id : [])),
     suite: spec.suite,
     strict: spec.strict,
     race: spec.race,

@@ -52,6 +52,7 @@ export async function concludeRun(
   const config = loadConfig(process.cwd(), {
     path: term.config.path,
     course: courseOfSpec(folder.spec).id,
+    savedHandout: folder.handout,
     names: 'lenient',
   });
   const { classes, changes } = await settleTerm(term.folder, config);

@@ -27,6 +27,8 @@ export function findTarget(options: GradeOptions): Target {
     loadConfig(process.cwd(), {
       path: options.config,
       course: options.course,
+      handout: options.handout,
+      savedHandout: run?.handout,
       courseOf: () => run && courseOfSpec(run.spec).id,
       names: 'lenient',
     });

@@ -1,5 +1,5 @@
 import { Command, Option } from 'commander';
-import { addConfigOptions, addSuiteOptions } from '../config-options.ts';
+import { addConfigOptions, addHandoutOptions, addSuiteOptions } from '../config-options.ts';
 import type { GradeOptions } from './grade-options.ts';
 
 /** Adds the options of all commands that run a class. */
@@ -31,7 +31,7 @@ export function gradeCommand(): Command {
     .option('--timings <file>', 'timings.json of an earlier run, to balance the shards')
     .option('--anonymous', 'replace names by pseudonyms, except in one private file')
     .option('--no-anonymous', 'bring the names of an anonymous run back');
-  return addGradeOptions(command).action(async (paths: string[], options: GradeOptions) => {
+  return addGradeOptions(addHandoutOptions(command)).action(async (paths: string[], options: GradeOptions) => {
     const { runGrade } = await import('./run-grade.ts');
     process.exitCode = await runGrade(paths, options);
   });

@@ -45,6 +45,7 @@ function termFor(run: RunFolder | undefined, options: MergeReportsOptions): Term
   const config = loadConfig(process.cwd(), {
     path: options.config,
     course: courseOfSpec(run.spec).id,
+    savedHandout: run.handout,
     names: 'lenient',
   });
   findAssignment(config, run.spec.assignment);

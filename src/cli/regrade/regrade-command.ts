@@ -16,6 +16,7 @@ export function regradeCommand(): Command {
       ).choices(['run', 'config']),
     )
     .option('--assignment <id>', 'make the new run this assignment of the term in --out')
+    .option('--handout <dir>', 'grade everybody with these corrected tests (default: from the config, or the run’s)')
     .option('--only <parts>', 'only tests of these parts; other results are copied')
     .option('--students <ids>', 'only these students, separated by commas')
     .option('--where <condition>', 'only students to whom this applies: score<max, status=incomplete, …');

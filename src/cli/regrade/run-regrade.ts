@@ -16,12 +16,14 @@ import { makeAnonymous, withNames } from '../../class/run/private-names.ts';
 import { RunFolder } from '../../class/run/run-folder.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
 import { type Assignment, findAssignment } from '../../config/assignments.ts';
-import { type LoadedConfig, loadConfig } from '../../config/load-config.ts';
+import type { LoadedConfig } from '../../config/load-config.ts';
 import { expandParts } from '../../config/names.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { type Conclusion, concludeRun, inTerm, type Term } from '../grade/conclude-run.ts';
 import { gradeWithProgress, hostOf } from '../grade/grade-with-progress.ts';
 import { noteNoEffect, printNotes } from '../grade/print-notes.ts';
+import { takeHandout } from '../grade/take-handout.ts';
+import { regradeConfig } from './regrade-config.ts';
 import type { RegradeOptions } from './regrade-options.ts';
 import { regradeSpec } from './regrade-spec.ts';
 
@@ -32,12 +34,7 @@ import { regradeSpec } from './regrade-spec.ts';
 export async function runRegrade(path: string, options: RegradeOptions): Promise<number> {
   const old = RunFolder.open(path);
   const id = options.assignment ?? old.spec.assignment;
-  const config = loadConfig(process.cwd(), {
-    path: options.config,
-    course: options.course ?? old.spec.courseId,
-    choice: { ...options, assignment: id },
-    savedChoice: old.spec,
-  });
+  const config = regradeConfig(old, options);
   const assignment = id === undefined ? undefined : findAssignment(config, id);
   let folder = options.out === undefined ? TermFolder.of(old) : undefined;
   if (options.assignment !== undefined) folder ??= TermFolder.prepare(options.out ?? 'labs-grades');
@@ -85,6 +82,7 @@ async function regrade(
     });
   }
   cpSync(old.codeFolder, folder.codeFolder, { recursive: true });
+  takeHandout(spec, config, folder.codeFolder);
   const entries = withSlowness(results.entries.map(migratedEntry), folder.codeFolder);
   const newKeys = new Map(unitsOf(spec, entries).map((unit) => [plannedRunOf(unit), unit.key]));
   const carried = results.units.flatMap(({ labsVersion = old.spec.labsVersion, ...record }) => {

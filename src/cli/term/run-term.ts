@@ -29,6 +29,7 @@ export async function runTerm(path: string, options: TermOptions): Promise<numbe
     path: options.config,
     course: options.course,
     courseOf,
+    savedHandout: folder.runs()[0]?.handout,
     names: 'lenient',
   });
   if (assignmentsOf(config).length === 0) {

@@ -20,7 +20,10 @@ export function termWarnings(classes: ReadonlyMap<string, GradedClass>, config: 
     const ids = assignment.parts
       .flatMap((names) => names.split(','))
       .flatMap((name) => partsCalled(config.course, name.trim()));
-    const today = { ...assignment, rule: config.grade.rule, parts: ids.map((part) => gradedPart(part.id, config)) };
+    // Each assignment may have had a handout of its own on the command line.
+    const isOfOtherHandout = ids.length === 0 && (spec.handout ?? config.handout) !== undefined;
+    const parts = isOfOtherHandout ? spec.parts : ids.map((part) => gradedPart(part.id, config));
+    const today = { ...assignment, rule: config.grade.rule, parts };
     const differences = differencesOf(policyOf(spec), policyOf(today));
     return differences.length === 0
       ? []

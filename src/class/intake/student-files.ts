@@ -1,0 +1,164 @@
+import { posix } from 'node:path';
+import { LabsError } from '../../base/errors.ts';
+import { matchesGlobs } from '../../base/globs.ts';
+import { groupBy } from '../../base/group-by.ts';
+import { inOrder, type SubmissionFiles } from './submission-files.ts';
+
+type Files = SubmissionFiles['files'];
+
+/** The facts about the staff's folder by which a student's files are found in an upload. */
+export interface HandoutLayout {
+  studentFiles: readonly string[];
+  /** The Go files, each with the name of its package. */
+  sources: readonly (readonly [path: string, packageName: string])[];
+}
+
+/** A folder of the upload, and the folder of the handout that it stands for. Each is empty or ends in `/`. */
+interface Shift {
+  from: string;
+  to: string;
+}
+
+/** A file of the upload that fits into a package of the handout. */
+interface Fit extends Shift {
+  source: string;
+  target: string;
+  /** The number of folders around the file that are called as in the handout. At 0, only its `package` line fits. */
+  sharedFolders: number;
+}
+
+export function layoutOf(files: Files, studentFiles: readonly string[]): HandoutLayout {
+  const sources = [...files].filter(([path]) => path.endsWith('.go'));
+  return { studentFiles, sources: sources.map(([path, content]) => [path, packageOf(content)]) };
+}
+
+/**
+ * The files of an upload that are graded, under the paths that they have in the handout; undefined if there are none. The
+ * upload may have the handout in any subfolder, only some of its folders, or loose files.
+ *
+ * @throws LabsError if it is unclear which of several folders counts.
+ */
+export function findStudentFiles(files: Files, layout: HandoutLayout): SubmissionFiles | undefined {
+  const sources = [...files].filter(([path]) => isSource(path));
+  const fits = sources.flatMap(([path, content]) => fitsOf(path, packageOf(content), layout));
+  if (fits.length === 0) return undefined;
+  const shift = chooseShift(fits, files);
+  const loose = fits.filter(({ sharedFolders }) => sharedFolders === 0);
+  const targets = shift === undefined ? byPackage(loose, files) : shifted(files, shift);
+  const taken = new Map<string, Buffer>();
+  const leftOut: string[] = [];
+  const staffs = new Set(layout.sources.map(([path]) => path));
+  for (const [path, content] of files) {
+    const target = targets.get(path);
+    if (target !== undefined && isWanted(target, layout)) taken.set(target, content);
+    else if (fits.some(({ source }) => source === path)) leftOut.push(`${path} (not in the folder that is graded)`);
+    else if (isSource(path) && !staffs.has(target ?? '')) leftOut.push(`${path} (not among the files to submit)`);
+  }
+  // Whoever uploads single files leaves out those that they have not changed.
+  const isArranged =
+    loose.length === fits.length && [...staffs].some((path) => isWanted(path, layout) && !taken.has(path));
+  return { ...inOrder(taken), leftOut, isArranged };
+}
+
+function isWanted(path: string, { studentFiles }: HandoutLayout): boolean {
+  return (isSource(path) || !path.endsWith('.go')) && matchesGlobs(studentFiles, path);
+}
+
+/** Go ignores a file whose name begins with `.` or `_`, such as those that macOS adds to an archive. */
+function isSource(path: string): boolean {
+  return path.endsWith('.go') && !path.endsWith('_test.go') && !/^[._]/.test(posix.basename(path));
+}
+
+function packageOf(content: Buffer): string {
+  const code = content.toString().replaceAll(/\/\/.*|\/\*[\s\S]*?(\*\/|$)/g, '');
+  return (/^\s*package\s+(\w+)/.exec(code)?.[1] ?? '').replace(/_test$/, '');
+}
+
+/** The best places for a file. One that lies in a package of the staff's has none, though another may have that name. */
+function fitsOf(source: string, packageName: string, layout: HandoutLayout): Fit[] {
+  const own = foldersOf(source);
+  const packages = groupBy(layout.sources, ([path]) => prefixOf(foldersOf(path)));
+  const fits = [...packages].flatMap(([prefix, sources]) => {
+    const folders = foldersOf(prefix);
+    let shared = 0;
+    while (shared < folders.length && folders.at(-1 - shared) === own.at(-1 - shared)) shared++;
+    if (shared === 0 && !sources.some(([, name]) => name === packageName)) return [];
+    const above = (names: readonly string[]) => prefixOf(names.slice(0, names.length - shared));
+    const target = prefix + posix.basename(source);
+    return [{ source, target, from: above(own), to: above(folders), sharedFolders: shared }];
+  });
+  const wanted = least(fits, ({ sharedFolders }) => -sharedFolders).filter(({ target }) => isWanted(target, layout));
+  return least(wanted, ({ target }) => (layout.sources.some(([path]) => path === target) ? 0 : 1));
+}
+
+/**
+ * The shallowest copy of the handout, and beside others the one that has all their packages. Undefined if the upload has
+ * several packages, and none of the handout's folders.
+ */
+function chooseShift(fits: readonly Fit[], files: Files): Shift | undefined {
+  const named = fits.filter(({ sharedFolders }) => sharedFolders > 0);
+  if (named.length === 0 && packagesOf(fits).size > 1) return undefined;
+  const nearest = least(named.length > 0 ? named : fits, depthOf);
+  const copies = [...groupBy(nearest, ({ from, to }) => `${from}\0${to}`).values()];
+  const complete = copies.filter((copy) => packagesOf(copy).size === packagesOf(nearest).size);
+  const [[chosen] = []] = least(complete, (copy) => -copy.length);
+  if (chosen === undefined) throw unclear(nearest);
+  // A loose file beside the folders may be a later version.
+  const beside = fits.filter((fit) => fit.sharedFolders === 0 && depthOf(fit) <= depthOf(chosen));
+  requireOneVersion([...complete.flat(), ...beside], files);
+  return chosen;
+}
+
+/** Path in the upload → path in the handout. */
+function shifted(files: Files, { from, to }: Shift): Map<string, string> {
+  const inside = [...files.keys()].filter((path) => path.startsWith(from));
+  return new Map(inside.map((path) => [path, to + path.slice(from.length)]));
+}
+
+/** The same by the `package` lines. Each package comes from the shallowest folder that has it. */
+function byPackage(fits: readonly Fit[], files: Files): Map<string, string> {
+  const chosen = [...groupBy(fits, ({ to }) => to).values()].flatMap((own) => least(own, depthOf));
+  requireOneVersion(chosen, files);
+  for (const [source, own] of groupBy(chosen, (fit) => fit.source)) {
+    if (own.length === 1) continue;
+    const targets = own.map(({ target }) => target).join(' or ');
+    throw new LabsError('several-folders', `it is unclear whether ${source} stands for ${targets}`);
+  }
+  return new Map(chosen.map(({ source, target }) => [source, target]));
+}
+
+function requireOneVersion(fits: readonly Fit[], files: Files): void {
+  for (const versions of groupBy(fits, ({ target }) => target).values()) {
+    if (new Set(versions.map(({ source }) => String(files.get(source)))).size > 1) throw unclear(versions);
+  }
+}
+
+function unclear(fits: readonly Fit[]): LabsError {
+  const names = [...new Set(fits.map(({ source }) => posix.dirname(source)))].sort();
+  return new LabsError(
+    'several-folders',
+    `several folders have code, and it is unclear which one to grade: ${names.join(', ')}`,
+  );
+}
+
+function packagesOf(fits: readonly Fit[]): Set<string> {
+  return new Set(fits.map(({ target }) => posix.dirname(target)));
+}
+
+function depthOf({ from }: Shift): number {
+  return foldersOf(from).length;
+}
+
+function foldersOf(path: string): string[] {
+  return path.split('/').slice(0, -1);
+}
+
+function prefixOf(folders: readonly string[]): string {
+  return folders.map((name) => `${name}/`).join('');
+}
+
+/** All items that have the smallest measure. */
+function least<T>(items: readonly T[], measure: (item: T) => number): T[] {
+  const smallest = items.reduce((min, item) => Math.min(min, measure(item)), Number.POSITIVE_INFINITY);
+  return items.filter((item) => measure(item) === smallest);
+}

@@ -1,0 +1,42 @@
+import { join } from 'node:path';
+import { realPath } from '../../base/real-path.ts';
+import type { LoadedConfig } from '../../config/load-config.ts';
+import { findCourse } from '../../labs/courses/registry.ts';
+import type { GradedPart } from '../../report/points.ts';
+import { courseOf } from '../../submission/go/course-of.ts';
+import { findHandOut, folderOf } from '../../submission/go/hand-out.ts';
+import type { Original } from '../../testkit/lab-test/original.ts';
+import { readHandout } from '../intake/staff-files.ts';
+import type { HandoutSpec } from './grade-spec.ts';
+
+/** @throws LabsError if the folder cannot be kept, or the patterns of the students' files do not fit it. */
+export function handoutSpec(handout: NonNullable<LoadedConfig['handout']>, parts: readonly GradedPart[]): HandoutSpec {
+  const { digest, layout } = readHandout(handout);
+  const ids = new Set(parts.flatMap(({ tests }) => tests.map(({ id }) => id)));
+  const originals = handout.originals.filter(({ id }) => ids.has(id));
+  const ports = portsOf(realPath(handout.folder), originals);
+  const hasHidden = handout.originals.some(({ isHidden }) => isHidden);
+  return {
+    digest,
+    studentFiles: layout.studentFiles,
+    originals,
+    ...(hasHidden && { hasHidden }),
+    ...(ports && { ports }),
+  };
+}
+
+function portsOf(top: string, originals: readonly Original[]): HandoutSpec['ports'] {
+  const handOut = findHandOut(top);
+  if (handOut === undefined || !handOut.moduleFolder.startsWith(top)) return undefined;
+  const course = findCourse(courseOf(handOut));
+  const pairs = originals.flatMap((original) => {
+    const port = course.tests.find(
+      ({ courseName, entry, isExtra }) =>
+        !isExtra &&
+        courseName === original.name &&
+        join(handOut.root, folderOf(handOut, entry.name) ?? '') === join(top, original.package),
+    );
+    return port === undefined ? [] : [[original.id, port.id] as const];
+  });
+  return pairs.length === 0 ? undefined : { courseId: course.id, tests: Object.fromEntries(pairs) };
+}

@@ -1,0 +1,45 @@
+import { existsSync } from 'node:fs';
+import { isAbsolute, relative, resolve } from 'node:path';
+import { LabsError } from '../../base/errors.ts';
+import { shownPath } from '../../base/shown-path.ts';
+import { keepHandout, readHandout, type StaffFiles } from '../../class/intake/staff-files.ts';
+import { type GradeSpec, handoutIn } from '../../class/record/grade-spec.ts';
+import type { LoadedConfig } from '../../config/load-config.ts';
+import { printNotes } from './print-notes.ts';
+
+/**
+ * Makes sure that a run has its copy of the staff's files, and returns them; undefined for a run of our own tests.
+ *
+ * @throws LabsError if they are not those of the spec.
+ */
+export function takeHandout(spec: GradeSpec, config: LoadedConfig, codeFolder: string): StaffFiles | undefined {
+  const kept = handoutIn(spec, (digest) => resolve(codeFolder, digest));
+  if (kept === undefined) return undefined;
+  const folder = existsSync(kept.folder) ? kept.folder : (config.handout ?? kept).folder;
+  const files = readHandout({ ...kept, folder });
+  if (files.digest !== spec.handout?.digest) {
+    throw new LabsError('bad-handout', `the files in ${shownPath(folder)} have changed since this run began`, {
+      hint: 'restore them, or grade everybody with the new tests: labs regrade RUN --handout DIR',
+    });
+  }
+  if (files.leftOut.length > 0)
+    printNotes('warning', [`the tests run without these files of the handout: ${files.leftOut.join(', ')}`]);
+  keepHandout(files, codeFolder);
+  return files;
+}
+
+/** @throws LabsError if submissions or results lie in the handout. Students' tests would then count as the staff's. */
+export function requireOutsideHandout(paths: readonly string[], { handout }: LoadedConfig): void {
+  if (handout === undefined) return;
+  for (const path of paths) {
+    const way = relative(handout.folder, path);
+    if (way === '' || way.startsWith('..') || isAbsolute(way)) continue;
+    throw new LabsError(
+      'bad-handout',
+      `${path} lies inside the handout ${shownPath(handout.folder)}, and would become a part of it`,
+      {
+        hint: 'keep the handout in a folder of its own, beside the submissions and --out',
+      },
+    );
+  }
+}

@@ -1,0 +1,70 @@
+import type { FinishedRun } from '../execution/run-plan.ts';
+import { EMPTY_RUN, type RunResult } from '../execution/run-result.ts';
+import type { RunFailure } from '../testkit/lab-test/test-run.ts';
+import { VERDICTS } from './points.ts';
+
+/** Tells whether a path in a report is that of a student's own file. */
+export type IsOwnFile = (path: string) => boolean;
+
+/** The kind of the failure of a hidden test, in reports. */
+export const HIDDEN = 'hidden';
+
+/** Causes that tell nothing about a test, and make a submission a suspect. */
+const CAUSES_KEPT: readonly RunFailure['cause'][] = ['nondeterministic', 'broke-protocol', 'exited'];
+
+const WITHHELD =
+  'Errors in the staff’s files are not shown, because some tests are hidden. Keep the handout’s names and signatures.';
+
+/**
+ * A run as a student may see it, if the handout has hidden tests. Of such a test only the verdict is left: the code under
+ * test could put its inputs into a message, a time, or the way in which it fails.
+ */
+export function forStudent(result: FinishedRun, isOwnFile: IsOwnFile): FinishedRun {
+  const { plannedRun, run } = result;
+  if (run.failure?.kind === 'build') return { ...result, run: { ...run, failure: ownErrors(run.failure, isOwnFile) } };
+  return plannedRun.test.original?.isHidden ? { ...result, run: verdictOnly(run) } : result;
+}
+
+function verdictOnly({ status, failure }: RunResult): RunResult {
+  const hasFailed = VERDICTS[status] === 'failed';
+  return {
+    ...EMPTY_RUN,
+    status: hasFailed ? 'failed' : status,
+    failure: failure && {
+      kind: hasFailed ? 'safety' : 'harness',
+      ...(failure.cause && CAUSES_KEPT.includes(failure.cause) && { cause: failure.cause }),
+      property: 'the test passes',
+      statement: 'a hidden test shows only its verdict',
+      message: hasFailed ? 'this hidden test failed' : 'this hidden test got no verdict',
+      expected: '',
+      actual: '',
+      hint: hasFailed ? '' : 'the staff sees the reason with `labs verify --student`',
+      atMs: 0,
+      event: 0,
+      stack: '',
+      evidence: [],
+    },
+  };
+}
+
+/** The tests of a package are compiled together, so the build error of a public test may quote a hidden one, or its helpers. */
+function ownErrors({ rootCause: _, ...failure }: RunFailure, isOwnFile: IsOwnFile): RunFailure {
+  const censored = (text: string, instead: readonly string[]) => {
+    let isShown = true;
+    const lines = text.split('\n');
+    const shown = lines.filter((line) => {
+      const files = line.match(/[^\s("']+\.go(?=:\d)/g);
+      // A line without a place continues the error above it.
+      if (files !== null) isShown = files.every(isOwnFile) && (isShown || !line.startsWith('\t'));
+      return isShown;
+    });
+    return [...shown, ...(shown.length < lines.length ? instead : [])].join('\n');
+  };
+  return {
+    ...failure,
+    message: censored(failure.message, ['the submission does not build']),
+    actual: censored(failure.actual, [WITHHELD]),
+    hint: censored(failure.hint, []),
+    stack: censored(failure.stack, []),
+  };
+}
