@@ -5,6 +5,7 @@ import { BENCHMARKS } from './benchmarks.mjs';
 // A benchmark measures real runs, in the processes of its command. `edit-loop` measures the cache and the background process.
 process.env.LABS_NO_CACHE = '1';
 process.env.LABS_NO_BACKGROUND = '1';
+process.env.LABS_NO_ORIGINALS = '1';
 
 const names = process.argv.slice(2).filter((word) => word !== '--smallest');
 const last = names.findIndex((name) => /^(bugs|edit-loop|system-bugs|go-test|ports|search|races)$/.test(name));

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import * as z from 'zod';
 import { LabsError } from '../../dist/base/errors.js';
-import { planFor } from '../../dist/cli/run-tests/run-tests.js';
+import { planFor } from '../../dist/cli/run-tests/plan-for.js';
 import { loadConfig } from '../../dist/config/load-config.js';
 import { findSubmission } from '../../dist/submission/find-submission.js';
 import { ownFiles } from './own-files.mjs';

@@ -12,6 +12,8 @@ const lastRunSchema = z.object({
   /** Those of the command that decide a verdict. */
   options: z.object({
     course: z.string().exactOptional(),
+    handout: z.string().exactOptional(),
+    studentFiles: z.array(z.string()).exactOptional(),
     suite: z.enum(SUITES).exactOptional(),
     strict: z.boolean().exactOptional(),
     race: z.boolean().exactOptional(),

@@ -89,19 +89,24 @@ export function findTest(course: Course, id: string): LabTest {
 
 /** One test, or the sections of one test of the hand-out. @throws LabsError for any other name. */
 function testsNamed(course: Course, id: string): LabTest[] {
-  const { tests, fuzzTests, makeTest } = course;
+  const { tests, fuzzTests, unlisted = [], makeTest } = course;
   const wanted = plain(id);
   const test =
     // Grades look up thousands of ids as they are.
     tests.find((candidate) => candidate.id === id) ??
+    unlisted.find((candidate) => candidate.id === id) ??
     makeTest?.(id) ??
-    [...tests, ...fuzzTests].find(({ id, name }) => [plain(id), plain(name)].includes(wanted));
+    [...tests, ...fuzzTests, ...unlisted].find(({ id, name }) => [plain(id), plain(name)].includes(wanted));
   if (test !== undefined) return [test];
   const namesOf = goNamesIn(course);
   const named = tests.filter((candidate) => namesOf(candidate).map(plain).includes(wanted));
   const originals = new Set(named.map(({ id, entry, courseName = id }) => `${entry.name} ${courseName}`));
   if (originals.size > 1) throw ambiguous(id, named);
   if (named.length > 0) return named;
+  // The staff's config may have put a test into another part.
+  const own = [...tests, ...unlisted].filter(({ original }) => original?.name === id.replace(/^.*[/.]/, ''));
+  if (own.length > 1) throw ambiguous(id, own);
+  if (own.length > 0) return own;
   const part = /\d[A-D]?$/.exec(id)?.[0] ?? partOf(id);
   const sameParts = tests.filter((candidate) => partOf(candidate.id) === part);
   throw new LabsError('unknown-test', `there is no test '${id}'`, {

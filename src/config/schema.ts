@@ -195,6 +195,10 @@ export const configSchema = z.strictObject({
     .describe(
       'Tests or test files of the `handout` that show students only names and verdicts; `*` stands for any text.',
     ),
+  originals: z
+    .boolean()
+    .optional()
+    .describe('false: `labs test`, `ci` and `ui` run only our ports, and not the Go tests in the student’s folder.'),
   timeoutS: z
     .int()
     .min(1)

@@ -27,6 +27,8 @@ export interface PlannedRun {
   isTrial?: boolean;
   /** True for a run whose data races are findings. */
   seeksRaces?: boolean;
+  /** Present for a test of the handout that runs only once the ports of its part have passed. */
+  followsPorts?: true;
 }
 
 export interface PlanRequest {
@@ -38,7 +40,7 @@ export interface PlanRequest {
   suite?: Suite | undefined;
   seed: number;
   /** Number of seeds for each test, or what it follows from. */
-  seeds: number | ((part: Part) => number);
+  seeds: number | ((part: Pick<Part, 'seeds'>) => number);
 }
 
 /**
@@ -49,6 +51,15 @@ export interface PlanRequest {
 export function planRuns({ course, parts, pattern, suite, seed, seeds }: PlanRequest): PlannedRun[] {
   const tests = ofSuite(testsCalled(course, parts), suite);
   const wanted = pattern === undefined ? tests : tests.filter(({ id }) => matches(id, pattern));
+  if (tests.length === 0 && course.unlisted !== undefined) {
+    throw new LabsError(
+      'unknown-test',
+      `the handout has no test for ${parts.join(', ')}, and our ports do not fit it`,
+      {
+        hint: '`labs list` shows its tests',
+      },
+    );
+  }
   if (wanted.length === 0) {
     throw new LabsError(
       'unknown-test',
@@ -65,13 +76,18 @@ export function planRuns({ course, parts, pattern, suite, seed, seeds }: PlanReq
     typeof seeds === 'number'
       ? seeds
       : seeds({
-          ...known(
-            course.parts.find(({ id }) => id === partOf(test.id)),
-            `part of ${test.id}`,
-          ),
-          ...(test.isSearch && { seeds: NAMED_SEARCH_SEEDS }),
+          seeds: test.isSearch ? NAMED_SEARCH_SEEDS : usualSeeds(test, course),
         });
   return wanted.flatMap((test) => Array.from({ length: length(test) }, (_, i) => ({ test, seed: seed + i })));
+}
+
+function usualSeeds({ id, original }: LabTest, { parts }: Course): number {
+  return original
+    ? 1
+    : known(
+        parts.find((part) => part.id === partOf(id)),
+        `part of ${id}`,
+      ).seeds;
 }
 
 /** @throws LabsError if none of the tests is in the suite. */

@@ -1,9 +1,9 @@
 import type { ChalkInstance } from 'chalk';
 import { showNumber } from '../base/show-number.ts';
 import { wrapText } from '../base/wrap-text.ts';
-import type { ReportDocument, TestReport } from './document.ts';
+import type { PartReport, ReportDocument, TestReport } from './document.ts';
 import type { Terminal } from './test-line.ts';
-import { countVerdicts, outcomesOf } from './test-outcome.ts';
+import { countVerdicts, outcomesOfPart, type TestOutcome } from './test-outcome.ts';
 
 /** A command that the report recommends. */
 export interface NextStep {
@@ -13,11 +13,19 @@ export interface NextStep {
 
 /** The last line of a report for people. Scripts read it, so its form never changes. */
 export function tallyLine(document: ReportDocument, paint: ChalkInstance): string {
-  const { passed, skipped, failed, undecided } = countVerdicts(outcomesOf(document));
+  const { passed, skipped, failed, undecided } = countVerdicts(document.parts.flatMap(tallied));
   const { earned, points } = document.summary;
   const notPassed = failed + undecided;
   const sums = `${passed} passed, ${notPassed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
   return `${(notPassed > 0 ? paint.red : paint.green)(sums)}   ${showNumber(earned)} of ${showNumber(points)} points`;
+}
+
+/** A test counts once, as its port. The handout's own version of it counts only if it fails. */
+function tallied(part: PartReport): TestOutcome[] {
+  const hasPorts = part.tests.some(({ suite }) => suite === 'course');
+  return outcomesOfPart(part).filter(
+    ({ shown, points }) => !hasPorts || shown.suite !== 'handout' || points > 0 || shown.failure !== null,
+  );
 }
 
 export function nextLines(steps: readonly NextStep[], paint: ChalkInstance, terminal: Terminal | undefined): string[] {

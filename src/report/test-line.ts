@@ -88,8 +88,11 @@ function lineText({ status, kind, name, token, title, tail }: Line, paint: Chalk
 /** The number of seeds with which a test passes. A single run has the figures that the Go labs print. */
 function figuresOf({ shown: test, runs, passed, uncounted }: TestOutcome): string {
   if (runs > 1) return `  ${passed - uncounted} of ${runs - uncounted} seeds`;
+  const time = `${(test.virtualMs / 1000).toFixed(1)} s`.padStart(8);
+  // A handout's own tester keeps its counts to itself.
+  if (test.status === 'passed' && test.peers + test.rpcs === 0) return time;
   return [
-    `${(test.virtualMs / 1000).toFixed(1)} s`.padStart(8),
+    time,
     `${test.peers} peers`.padStart(9),
     ` ${showNumber(test.rpcs)} RPCs`.padStart(12),
     ` ${showNumber(test.bytes)} B`.padStart(13),

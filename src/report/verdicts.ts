@@ -2,13 +2,18 @@ import { groupBy } from '../base/group-by.ts';
 import type { TestReport, Verdicts } from './schema.ts';
 
 /** The verdicts of some runs; undefined if their course does not tell its own tests from ours. */
-export function verdictsOf(runs: readonly TestReport[]): Verdicts | undefined {
+export function verdictsOf(runs: readonly TestReport[], year: number | undefined): Verdicts | undefined {
   if (!runs.some(({ suite }) => suite !== undefined)) return undefined;
   const ofCourse = byTest(runs.filter(({ suite }) => suite === 'course'));
   const extra = byTest(runs.filter(({ suite }) => suite === 'extra'));
+  const handout = byTest(runs.filter(({ suite }) => suite === 'handout'));
   const passing = ofCourse.filter((own) => own.every(passesCourse));
   return {
     course: { passed: passing.length, tests: ofCourse.length },
+    ...(year && { year }),
+    ...(handout.length > 0 && {
+      handout: { passed: handout.filter((own) => own.every(passesCourse)).length, tests: handout.length },
+    }),
     extra: {
       passed: extra.filter((own) => own.every(({ status }) => status === 'passed')).length,
       tests: extra.length,
@@ -22,15 +27,20 @@ export function passesCourse({ courseStatus }: TestReport): boolean {
   return courseStatus === undefined || courseStatus === 'passed';
 }
 
-/** `The course’s tests: 10 of 10. Further checks: 9 of 11.` */
-export function verdictsText({ course, extra, furtherFailures }: Verdicts, between = ' '): string {
+/** Only the tests in the student's folder are called the course's: these may have changed since we ported them. */
+export function portsName(year: number | undefined): string {
+  return `ports of the ${year ?? 'course’s'} tests`;
+}
+
+/** `The course’s tests: 10 of 10. Our ports of the 2026 tests: 10 of 10. Further checks: 9 of 11.` */
+export function verdictsText({ course, year, handout, extra, furtherFailures }: Verdicts, between = ' '): string {
   const further = [
     extra.tests > 0 && `${extra.passed} of ${extra.tests}`,
-    furtherFailures > 0 &&
-      `${furtherFailures} ${furtherFailures === 1 ? 'failure' : 'failures'} within the course’s tests`,
+    furtherFailures > 0 && `${furtherFailures} ${furtherFailures === 1 ? 'failure' : 'failures'} within the ports`,
   ].filter(Boolean);
   return [
-    course.tests > 0 && `The course’s tests: ${course.passed} of ${course.tests}.`,
+    handout && `The course’s tests: ${handout.passed} of ${handout.tests}.`,
+    course.tests > 0 && `Our ${portsName(year)}: ${course.passed} of ${course.tests}.`,
     further.length > 0 && `Further checks: ${further.join(', and ')}.`,
   ]
     .filter(Boolean)
@@ -49,7 +59,8 @@ export function seedsText(runs: readonly TestReport[]): string | undefined {
   const seeds = new Set(own.map(({ seed }) => seed));
   if (seeds.size < COUNTED_SEEDS_MIN || own.some(({ status }) => status === 'skipped')) return undefined;
   const passed = seeds.size - new Set(own.filter((run) => !passesCourse(run)).map(({ seed }) => seed)).size;
-  return `In the simulation, ${passed} of ${seeds.size} seeds pass all of these tests of the course.`;
+  const which = own.some(({ suite }) => suite === 'handout') ? 'tests of the course' : 'ports of the course’s tests';
+  return `In the simulation, ${passed} of ${seeds.size} seeds pass all of these ${which}.`;
 }
 
 function byTest(runs: readonly TestReport[]): TestReport[][] {

@@ -5,6 +5,8 @@ import type { Remark } from '../testkit/lab-test/failure.ts';
 import { withGoNames } from '../testkit/lab-test/go-names.ts';
 import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
 import type { RunFailure } from '../testkit/lab-test/test-run.ts';
+import { codeDigest } from './cached-build.ts';
+import type { Originals } from './go/go-test/originals.ts';
 import { variablesFor } from './own-variables.ts';
 import type { StackMap } from './stack-map.ts';
 
@@ -19,6 +21,8 @@ export interface BundleFiles {
 export interface LabBundle extends BundleFiles {
   /** Every file that went into it, absolute. */
   inputs: readonly string[];
+  /** Present if the bundle is the test binary of a package. */
+  originals?: Originals;
   /** The source map of a bundle in JavaScript, as JSON. */
   map?: string;
   /** Reads what leads from its stacks to the submission's files. */
@@ -73,8 +77,20 @@ export class LoadedSubmission {
   /** The bundles that worker processes read, by lab entry. */
   get bundleFiles(): Record<string, BundleFiles> {
     return Object.fromEntries(
-      [...this.#bundles].map(([entry, { codePath, env }]) => [entry, { codePath, ...(env && { env }) }]),
+      [...this.#bundles]
+        .filter(([, { originals }]) => originals === undefined)
+        .map(([entry, { codePath, env }]) => [entry, { codePath, ...(env && { env }) }]),
     );
+  }
+
+  bundleOf(entry: string): LabBundle {
+    return known(this.#bundles.get(entry), `bundle for '${entry}'`);
+  }
+
+  /** A digest of everything in a bundle that decides its runs, but for its environment. */
+  digestOf(entry: string): string {
+    const { originals, codePath } = this.bundleOf(entry);
+    return originals?.digest ?? codeDigest(codePath);
   }
 
   /** Every file of the submission that is part of a bundle. */
@@ -98,7 +114,7 @@ export class LoadedSubmission {
   sourceMap(entry: string): StackMap {
     let map = this.#maps.get(entry);
     if (map === undefined) {
-      map = known(this.#bundles.get(entry), `bundle for '${entry}'`).readMap();
+      map = this.bundleOf(entry).readMap();
       this.#maps.set(entry, map);
     }
     return map;
@@ -119,6 +135,7 @@ export class LoadedSubmission {
 
   #explained(entry: string, run: FailedRun, failure: RunFailure): RunFailure {
     const shown = this.#shown(entry, failure);
+    if (this.#bundles.get(entry)?.originals !== undefined) return shown;
     const blamed = this.#bundles.get(entry)?.blameDeclaration?.(failure, shown.stack !== '');
     const advice = this.wording.advise({ ...run, failure: blamed ?? failure });
     return { ...(blamed === undefined ? shown : this.#shown(entry, blamed)), ...advice };

@@ -10,7 +10,7 @@ import { readFlags } from '../../src/cli/go/go-test-flags.ts';
 import { EXAMPLES, FIRST_STEPS } from '../../src/cli/help/examples.ts';
 import { makeProgram } from '../../src/cli/main.ts';
 import { fromGoTest } from '../../src/cli/run-tests/go-flags.ts';
-import { planFor } from '../../src/cli/run-tests/run-tests.ts';
+import { planFor } from '../../src/cli/run-tests/plan-for.ts';
 import { testCommand } from '../../src/cli/run-tests/test-command.ts';
 import { labs } from './in-process.ts';
 import { folderWith, IDLE_RAFT, raftModule } from './labs.ts';

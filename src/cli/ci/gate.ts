@@ -48,14 +48,16 @@ export class Gate {
     return listed;
   }
 
+  /** Tells whether a test has to pass. */
+  counts(id: string): boolean {
+    const { tests = {}, optional = [], points = 0 } = this.#parts[partOf(id)] ?? {};
+    // A part without any points is one that has to pass as a whole.
+    return this.#named.has(id) || (!optional.includes(id) && (tests[id] !== 0 || points === 0));
+  }
+
   /** The document with only the tests that have to pass. */
   countingPart(document: ReportDocument): ReportDocument {
-    const counts = (id: string) => {
-      const { tests = {}, optional = [], points = 0 } = this.#parts[partOf(id)] ?? {};
-      // A part without any points is one that has to pass as a whole.
-      return this.#named.has(id) || (!optional.includes(id) && (tests[id] !== 0 || points === 0));
-    };
-    const parts = document.parts.map((part) => ({ ...part, tests: part.tests.filter(({ id }) => counts(id)) }));
+    const parts = document.parts.map((part) => ({ ...part, tests: part.tests.filter(({ id }) => this.counts(id)) }));
     return { ...document, parts };
   }
 }

@@ -7,17 +7,19 @@ import type { LoadedConfig } from '../../config/load-config.ts';
 import { describeMissing, findIsolation } from '../../execution/isolation.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import type { PlannedRun } from '../../execution/plan.ts';
-import type { FinishedRun } from '../../execution/run-plan.ts';
 import { makeDocument, type ReportDocument, statusesOf } from '../../report/document.ts';
 import { distrustWorkingDirectory } from '../../submission/go/toolchain.ts';
 import { isSearch } from '../../testkit/lab-test/lab-test.ts';
-import { loadCode, openWorkspace, replayContext, type Workspace } from '../code-options.ts';
+import { openWorkspace, replayContext, type Workspace } from '../code-options.ts';
 import { checkFiles, planReports, printReport, reportFacts, styleOf, writeReports } from '../reports.ts';
 import { requiredParts } from '../required-parts.ts';
 import { isExpected } from '../run-tests/choose-tests.ts';
-import { type Execution, executePlan, isolationOf, layersOf } from '../run-tests/execute-plan.ts';
+import { isolationOf, layersOf } from '../run-tests/execute-plan.ts';
+import { followPorts } from '../run-tests/follow-ports.ts';
+import { followingRuns, planFor } from '../run-tests/plan-for.ts';
 import { createProgress } from '../run-tests/progress.ts';
-import { planFor, runContext, unbuiltResults } from '../run-tests/run-tests.ts';
+import { runLabs } from '../run-tests/run-labs.ts';
+import { runContext } from '../run-tests/run-tests.ts';
 import type { TestOptions } from '../run-tests/test-options.ts';
 import type { FoundCode } from './find-code.ts';
 import { Gate } from './gate.ts';
@@ -35,7 +37,9 @@ export interface CiOptions extends Omit<TestOptions, 'inspect' | 'watch' | 'chec
  * `labs ci` runs the parts that the config requires, and writes the reports that CI systems read. When a submission
  * does not build, the command still ends normally, and the reports show its tests as failed. Returns the exit code.
  */
-export async function runCi(parts: readonly string[], options: CiOptions): Promise<number> {
+export async function runCi(parts: readonly string[], typed: CiOptions): Promise<number> {
+  // An autograder scores as `labs grade` does, which never runs a student's own tests.
+  const options = typed.findCode ? { ...typed, originals: false } : typed;
   distrustWorkingDirectory();
   const given = openWorkspace(options);
   const found = options.findCode ? await (await import('./find-code.ts')).findCode(given) : undefined;
@@ -65,7 +69,7 @@ export async function runCi(parts: readonly string[], options: CiOptions): Promi
   // Paths are then relative to the copy, whose place means nothing to the readers of the reports.
   if (copy !== undefined) process.chdir(copy);
   const document = await withoutCommands(isText, () =>
-    grade(plannedRuns, options, workspace, { isText, folder, found }),
+    grade(plannedRuns, options, workspace, { isText, folder, found, gate }),
   );
   if (copy !== undefined) process.chdir(home);
   const facts = reportFacts(startedAtMs, config.title, reports);
@@ -95,21 +99,30 @@ async function grade(
   plannedRuns: readonly PlannedRun[],
   options: CiOptions,
   workspace: Workspace,
-  { isText, folder, found }: { isText: boolean; folder: string | undefined; found: FoundCode | undefined },
+  {
+    isText,
+    folder,
+    found,
+    gate,
+  }: { gate: Gate; isText: boolean; folder: string | undefined; found: FoundCode | undefined },
 ): Promise<ReportDocument> {
   // The readers of the reports have the submission, but not this machine's folders and files.
   const replay = replayContext({ with: options.with ?? [], ...(folder && { submission: folder }) }, workspace, true);
   const context = { ...runContext(options, workspace), replay };
   const isolation = await sandboxOrNone(options, workspace.config);
+  const required = plannedRuns.filter(({ test }) => gate.counts(test.id));
+  const following = followingRuns(required, options, workspace);
   // Some systems end a job whose log is silent for long.
-  const progress = await createProgress({ plannedRuns, context, style: isText ? 'list' : undefined });
+  const progress = await createProgress({
+    plannedRuns: [...plannedRuns, ...following],
+    context,
+    style: isText ? 'list' : undefined,
+  });
   const { onResult } = progress;
-  const results: FinishedRun[] = [];
-  // Each lab is loaded separately, so that one lab that does not build leaves the others intact.
-  for (const entry of new Set(plannedRuns.map(({ test }) => test.entry))) {
-    const own = plannedRuns.filter(({ test }) => test.entry === entry);
-    results.push(...(await gradeLab(own, options, workspace, { isolation, onResult })));
-  }
+  const looking = { ...options, looks: true };
+  const results = await runLabs(plannedRuns, looking, workspace, { isolation, onResult });
+  const ported = results.filter(({ plannedRun }) => gate.counts(plannedRun.test.id));
+  results.push(...(await followPorts({ following, ported }, looking, workspace, { isolation, onResult })));
   const made = makeDocument(results, {
     ...context,
     layers: await layersOf(results, options, workspace, isolation),
@@ -117,27 +130,6 @@ async function grade(
   const document = found?.withOriginalPaths(made) ?? made;
   progress.finish(document);
   return document;
-}
-
-async function gradeLab(
-  plannedRuns: readonly PlannedRun[],
-  options: CiOptions,
-  workspace: Workspace,
-  execution: Omit<Execution, 'submission'>,
-): Promise<FinishedRun[]> {
-  try {
-    const submission = await loadCode(
-      plannedRuns,
-      { ...options, looks: true },
-      workspace,
-      execution.isolation?.sandbox,
-    );
-    return await executePlan(plannedRuns, options, workspace, { ...execution, submission });
-  } catch (error) {
-    const results = await unbuiltResults(plannedRuns, error, workspace);
-    for (const result of results) execution.onResult(result);
-    return results;
-  }
 }
 
 /**

@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import { addConfigOptions, addSuiteOptions } from '../config-options.ts';
+import { addConfigOptions, addHandoutOptions, addSuiteOptions } from '../config-options.ts';
 import { allIdle, noteIdleOptions } from '../idle-options.ts';
 import type { ListOptions } from './run-list.ts';
 
@@ -12,8 +12,10 @@ export function listCommand(): Command {
   noteIdleOptions(command, () =>
     allIdle(['strict', 'race'], 'the tests and their points are the same with and without it'),
   );
-  return addSuiteOptions(addConfigOptions(command)).action(async (parts: string[], options: ListOptions) => {
-    const { runList } = await import('./run-list.ts');
-    process.stdout.write(runList(parts, options));
-  });
+  return addSuiteOptions(addHandoutOptions(addConfigOptions(command))).action(
+    async (parts: string[], options: ListOptions) => {
+      const { runList } = await import('./run-list.ts');
+      process.stdout.write(runList(parts, options));
+    },
+  );
 }

@@ -5,7 +5,7 @@ import { expandParts, goNamesIn, partsCalled, testsCalled, testsOfPackage } from
 import type { Course } from '../../labs/courses/course.ts';
 import type { Submission } from '../../submission/submission.ts';
 import { conventionalModule } from '../../submission/typescript/locate.ts';
-import { type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
+import { isPortOf, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { Workspace } from '../code-options.ts';
 
 /**
@@ -19,10 +19,17 @@ export function chooseTests(parts: readonly string[], run: string | undefined, w
   const named = parts.flatMap((name) => (name === 'all' ? allParts(workspace) : [name]));
   if (run === undefined) return parts.length > 0 ? named : idsOf(presentTests(workspace));
   const offered = parts.length > 0 ? testsCalled(course, named) : presentTests(workspace);
+  const offeredParts = new Set(offered.map(({ id }) => partOf(id)));
+  // The others follow their ports.
+  const unported = (course.unlisted ?? []).filter(
+    ({ id, original }) =>
+      original && offeredParts.has(partOf(id)) && !course.tests.some((test) => isPortOf(test, original.name)),
+  );
+  const all = [...offered, ...(workspace.config.originals ? unported : [])];
   const patterns = run.includes('(') ? [run] : run.split('|');
-  const chosen = patterns.flatMap((pattern) => matching(pattern, offered, course));
+  const chosen = patterns.flatMap((pattern) => matching(pattern, all, course));
   // `labs test 3A -run 3B` names something beside the parts, and means both.
-  return chosen.every((test) => offered.includes(test)) ? idsOf(chosen) : [...named, ...idsOf(chosen)];
+  return chosen.every((test) => all.includes(test)) ? idsOf(chosen) : [...named, ...idsOf(chosen)];
 }
 
 function allParts(workspace: Workspace): string[] {

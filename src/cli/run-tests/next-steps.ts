@@ -23,7 +23,12 @@ export function nextSteps(document: ReportDocument, course: Course, options: rea
   }
   const following = course.parts[course.parts.findIndex(({ id }) => id === last.part) + 1];
   return [
-    step(`fuzz ${last.part}`, 'searches for rarer failures'),
+    step(
+      testsOf(course, last.part).some(({ original }) => original)
+        ? `test ${last.part} --seeds 20`
+        : `fuzz ${last.part}`,
+      'searches for rarer failures',
+    ),
     ...(following === undefined ? [] : [step(`test ${following.id}`, `tests the next part (${following.title})`)]),
   ];
 }

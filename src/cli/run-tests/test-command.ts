@@ -1,6 +1,6 @@
 import { Command, Option } from 'commander';
 import type { HintLevel } from '../../failures/explain/hint-for.ts';
-import { addConfigOptions, addSuiteOptions, type ConfigOptions } from '../config-options.ts';
+import { addConfigOptions, addHandoutOptions, addSuiteOptions, type ConfigOptions } from '../config-options.ts';
 import { allIdle, noteIdleOptions } from '../idle-options.ts';
 import { addReportOptions } from '../report-options.ts';
 import type { TestOptions } from './test-options.ts';
@@ -9,9 +9,13 @@ const HINT_LEVELS: HintLevel[] = ['off', 'rule', 'scenario'];
 
 /** Adds the options that decide which code runs. */
 export function addCodeOptions(command: Command): Command {
-  return addSuiteOptions(addConfigOptions(command))
+  return addSuiteOptions(addHandoutOptions(addConfigOptions(command)))
     .option('--submission <dir>', 'folder with the code to test (default: from grading.config.json)')
     .option('--with <lab=dir...>', 'take one lab from another folder, or from the reference solution: raft=reference')
+    .addOption(
+      new Option('--no-originals', 'run only our ports, and not the Go tests in your folder').env('LABS_NO_ORIGINALS'),
+    )
+    .addOption(new Option('--tester <digest>', 'version of the handout’s test, from a replay line').hideHelp())
     .addOption(new Option('--go <version>', 'Go version of the original run, from its replay line').hideHelp());
 }
 

@@ -12,7 +12,7 @@ import {
 } from '../code-options.ts';
 import { parseJobs } from '../parse-count.ts';
 import { whereToStart } from '../run-tests/not-begun.ts';
-import { planFor } from '../run-tests/run-tests.ts';
+import { followingRuns, planFor } from '../run-tests/plan-for.ts';
 
 export interface ProjectOptions extends CodeOptions {
   seeds?: string;
@@ -42,7 +42,11 @@ export function openProject(names: readonly string[], options: ProjectOptions): 
     config: workspace.config,
     folder,
     language: workspace.submission.language,
-    plannedRuns: [...named, ...others],
+    plannedRuns: [
+      ...named,
+      ...others,
+      ...followingRuns([...named, ...others], { ...options, reporter: 'text' }, workspace),
+    ],
     parts: names.length === 0 ? undefined : [...parts],
     jobs: jobs === undefined ? jobsBesideEditor(workspace) : parseJobs(jobs),
     editor,

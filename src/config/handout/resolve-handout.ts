@@ -75,6 +75,11 @@ export function resolveHandout(config: Config, folder: string, mayLackTests: boo
       ...(timeoutS && { timeoutS }),
     }),
   );
+  // The parts are in the order of the config if it has them all, and otherwise in that of their names.
+  const order = [...new Set([...Object.keys(config.parts), ...originals.map(({ id }) => partOf(id))])];
+  if (order.length > Object.keys(config.parts).length)
+    order.sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+  originals.sort((a, b) => order.indexOf(partOf(a.id)) - order.indexOf(partOf(b.id)));
   const course = originalCourse(originals);
   return {
     folder,

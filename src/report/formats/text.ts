@@ -10,7 +10,7 @@ import type { ReportFormat } from '../format.ts';
 import { pollingNote } from '../polling-note.ts';
 import type { Terminal } from '../test-line.ts';
 import { countVerdicts, outcomesOf, outcomesOfPart, type TestOutcome } from '../test-outcome.ts';
-import { seedsText } from '../verdicts.ts';
+import { portsName, seedsText } from '../verdicts.ts';
 
 /** The report for people: the parts, a line for each cause, and the one to fix first in full. */
 export const text: ReportFormat = {
@@ -40,7 +40,9 @@ export function reportText(document: ReportDocument, paint: ChalkInstance, surro
   const hasOutput = causes[0]?.failure.rootCause?.hasOutput;
   const seedCount = seedsText(runs);
   return [
-    document.parts.map((part) => partSummary(part, paint, terminal?.columns)),
+    document.parts.map((part) =>
+      partSummary(part, paint, { columns: terminal?.columns, year: document.summary.verdicts?.year }),
+    ),
     [...notes, ...(seedCount === undefined ? [] : [seedCount])].map(wrapped),
     pollingNote(document).map((line) => line.trimEnd()),
     runs.flatMap((run) => luckText(run, paint, terminal)),
@@ -72,12 +74,17 @@ function laterCauses(causes: readonly Cause[], paint: ChalkInstance, columns: nu
   return [...lines, ...(left === 0 ? [] : [paint.dim(more)])].reverse();
 }
 
-/** A part's title and points, and a line for each kind of its tests. Their numbers add up to the tally. */
-function partSummary(part: PartReport, paint: ChalkInstance, columns?: number): string {
+/** A part's title and points, and a line for each kind of its tests. */
+function partSummary(
+  part: PartReport,
+  paint: ChalkInstance,
+  { columns, year }: Record<'columns' | 'year', number | undefined>,
+): string {
   const outcomes = outcomesOfPart(part);
   const points = `${showNumber(part.earned)} of ${showNumber(part.points)} points`;
   const kinds = [
-    { name: 'the course’s tests', own: outcomes.filter(({ shown }) => shown.suite === 'course') },
+    { name: 'the course’s tests', own: outcomes.filter(({ shown }) => shown.suite === 'handout') },
+    { name: `our ${portsName(year)}`, own: outcomes.filter(({ shown }) => shown.suite === 'course') },
     { name: 'stricter tests', own: outcomes.filter(({ shown }) => shown.suite === 'extra') },
     { name: 'tests', own: outcomes.filter(({ shown }) => shown.suite === undefined) },
   ].filter(({ own }) => own.length > 0);

@@ -24,6 +24,6 @@ export function courseOf({ root, raft, controller }: HandOut): string {
 
 /** The parts of a course that a hand-out contains. */
 export function partsIn(handOut: HandOut, { tests }: Course): string[] {
-  const own = tests.filter(({ entry }) => containsLab(handOut, entry.name));
+  const own = tests.filter(({ entry }) => entry.goPackage !== undefined || containsLab(handOut, entry.name));
   return [...new Set(own.map(({ id }) => partOf(id)))];
 }

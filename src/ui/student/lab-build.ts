@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs';
-import { codeDigest } from '../../submission/cached-build.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import { keyOf } from '../lru-cache.ts';
 
@@ -23,8 +22,6 @@ export function labBuild(submission: LoadedSubmission): LabBuild {
       // The file has been deleted since the build, so the next build is on its way.
     }
   }
-  const code = keyOf(
-    Object.entries(submission.bundleFiles).map(([entry, { codePath }]) => [entry, codeDigest(codePath)]),
-  );
+  const code = keyOf(submission.entries.map(({ name }) => [name, submission.digestOf(name)]));
   return { submission, code, id: keyOf(code, [...texts]), texts };
 }

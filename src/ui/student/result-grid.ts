@@ -46,6 +46,7 @@ export interface Slot {
   /** Absent for the run that follows from test and seed alone. */
   variation?: Variation;
   seeksRaces?: boolean;
+  followsPorts?: true;
   /** Was the seed added on the page, or are goroutines held in its run? Then it counts for no points. */
   isExtra: boolean;
   /** The last run, and the code that it ran. It stays until there is a newer one, so that a save does not clear the score. */
@@ -127,9 +128,9 @@ export class ResultGrid {
     const passing = new Set(
       this.rows.filter(({ slots }) => slots.some(({ run }) => run?.status === 'passed')).map(({ part }) => part),
     );
-    const parts = [...new Map(this.rows.map(({ part, lab }) => [part, lab]))].filter(
-      ([part, lab]) => this.watched.has(part) && lab.problem !== 'absent',
-    );
+    const parts = [
+      ...new Map(this.rows.filter((row) => !followsPorts(row)).map(({ part, lab }) => [part, lab])),
+    ].filter(([part, lab]) => this.watched.has(part) && lab.problem !== 'absent');
     const waits = new Map<string, string>();
     for (const [place, [part, lab]] of parts.entries()) {
       const earlier = (entry: LabEntry) => parts.slice(0, place).filter(([, other]) => other.entry === entry);
@@ -146,9 +147,13 @@ export class ResultGrid {
   /** The tests that run by themselves, those of the lab that was changed last first. */
   activeRows(): Row[] {
     const waits = this.waits();
-    const rows = this.rows.filter(
-      ({ test, part }) => test.id === this.focus?.test || (this.watched.has(part) && !waits.has(part)),
-    );
+    const passes = (slot: Slot) => isCurrent(slot) && !slot.row.lab.isStale && slot.run?.status === 'passed';
+    // The search goes on for ever, so only its finds count.
+    const isOpen = (row: Row) => (isSearch(row.test) ? row.slots.some(hasFailed) : !row.slots.every(passes));
+    const open = new Set(this.rows.filter((row) => !followsPorts(row) && isOpen(row)).map(({ part }) => part));
+    const isDue = (row: Row) =>
+      this.watched.has(row.part) && !waits.has(row.part) && !(followsPorts(row) && open.has(row.part));
+    const rows = this.rows.filter((row) => row.test.id === this.focus?.test || isDue(row));
     return this.labs.flatMap((lab) => rows.filter((row) => row.lab === lab));
   }
 
@@ -173,6 +178,11 @@ export class ResultGrid {
       `lab ${entry.name}`,
     );
   }
+}
+
+/** Is it a test of the handout that waits until the ports of its part pass? */
+export function followsPorts({ slots }: Row): boolean {
+  return slots[0]?.followsPorts === true;
 }
 
 /** Is the slot's verdict about today's code? */

@@ -3,7 +3,7 @@ import { findReference } from '../../base/reference-path.ts';
 import type { Problem, SeedView, Status, StudentState, TestView } from '../../pages/student-data.ts';
 import { earnedShare, roundPoints, VERDICTS } from '../../report/points.ts';
 import { searchedRuns } from './idle-search.ts';
-import { hasFailed, hasReachedLimit, isCurrent, type Row, type Slot } from './result-grid.ts';
+import { followsPorts, hasFailed, hasReachedLimit, isCurrent, type Row, type Slot } from './result-grid.ts';
 import { untraced } from './seek-causes.ts';
 import { studentVerdicts } from './student-verdicts.ts';
 import type { Tester } from './tester.ts';
@@ -16,7 +16,7 @@ export function studentState(tester: Tester, problems: readonly Problem[]): Stud
   const parts = config.course.parts.flatMap(({ id, title }) => {
     const rows = grid.rows.filter(({ part }) => part === id);
     if (rows.length === 0) return [];
-    const reason = rows.every(({ lab }) => lab.problem === 'absent')
+    const reason = rows.every((row) => followsPorts(row) || row.lab.problem === 'absent')
       ? rows[0]?.lab.start === undefined
         ? 'no code yet'
         : 'not begun'

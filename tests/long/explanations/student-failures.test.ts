@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../../src/base/assert.ts';
 import { openWorkspace } from '../../../src/cli/code-options.ts';
-import { planFor } from '../../../src/cli/run-tests/run-tests.ts';
+import { planFor } from '../../../src/cli/run-tests/plan-for.ts';
 import { runPlan } from '../../../src/execution/run-plan.ts';
 import { addCauses } from '../../../src/failures/explain/add-causes.ts';
 import { Explanation } from '../../../src/failures/explain/explanation.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
 import { openWorkspace } from '../../../src/cli/code-options.ts';
-import { planFor } from '../../../src/cli/run-tests/run-tests.ts';
+import { planFor } from '../../../src/cli/run-tests/plan-for.ts';
 import { TestRunner } from '../../../src/execution/test-runner.ts';
 import { tokenOf } from '../../../src/execution/token.ts';
 import { partOf } from '../../../src/testkit/lab-test/lab-test.ts';

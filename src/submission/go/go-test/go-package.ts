@@ -138,7 +138,7 @@ function* foldersBelow(folder: string, depth: number = Number.POSITIVE_INFINITY)
 }
 
 /** The folder with `go.mod`. Without one it is the `src` of a GOPATH, or else the folder with the package's neighbours. */
-function rootOf(folder: string): string {
+export function rootOf(folder: string): string {
   const module = folderWith('go.mod', folder, undefined);
   if (module !== undefined) return module;
   for (let at = folder; at !== dirname(at); at = dirname(at)) if (basename(at) === 'src') return at;

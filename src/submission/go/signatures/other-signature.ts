@@ -2,7 +2,6 @@ import { basename } from 'node:path';
 import { LabsError } from '../../../base/errors.ts';
 import { shownLine } from '../../../base/shown-text.ts';
 import { showPlace } from '../../stack-map.ts';
-import { packageWord } from '../go-test/package-word.ts';
 import { type Difference, differencesIn, isNamedIn } from './differences.ts';
 import type { CalledPackage } from './tester-calls.ts';
 
@@ -29,7 +28,7 @@ export function otherSignature(own: string, packages: readonly CalledPackage[], 
     'missing-function',
     `the package '${basename(folder)}' differs from ${KNOWN_HAND_OUTS}:${lines.map((line) => `\n  ${line}`).join('')}`,
     {
-      hint: `if your handout is newer than labs, or from another course, run its own tests: \`labs go test ${packageWord(own)}\`. If you have changed a name, a parameter or a result yourself, change it back`,
+      hint: `if your handout is newer than labs, or from another course, run its own tests: \`labs test --course handout ${basename(own)}\`. If you have changed a name, a parameter or a result yourself, change it back`,
       places: told.flatMap(({ found }) =>
         found === undefined ? [] : { file: found.file, line: found.line, column: 1 },
       ),

@@ -37,17 +37,22 @@ export async function runTwice(run: (options: Partial<RunOptions>) => Promise<Te
     },
   });
   if (divergence === undefined && second.digest === first.digest) return first;
-  return { ...second, status: 'failed', failure: failureOf(divergence, second, events) };
+  return { ...second, status: 'failed', failure: failureOf(divergence, second, events.length) };
+}
+
+/** The failure of two runs that differ, of which only the digests are known. */
+export function otherDigest(first: TestRun, second: TestRun): RunFailure {
+  return { ...failureOf(undefined, second, first.events), message: 'two runs with the same seed differ' };
 }
 
 function asText({ atMs, node, told: { kind, id, detail, method, json }, effects }: TraceEntry): string {
   return `${atMs} ${node} ${kind} ${id} ${detail} ${method} ${json}\n${effects}`;
 }
 
-function failureOf(divergence: Divergence | undefined, second: TestRun, events: readonly string[]): RunFailure {
+function failureOf(divergence: Divergence | undefined, second: TestRun, events: number): RunFailure {
   const [expected, actual] =
     divergence === undefined
-      ? [`${events.length} events`, `${second.events} events`]
+      ? [`${events} events`, `${second.events} events`]
       : differenceOf(divergence.before, asText(divergence.entry));
   return {
     kind: 'determinism',

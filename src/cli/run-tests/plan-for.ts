@@ -1,0 +1,78 @@
+import { withHoldRuns } from '../../execution/hold-runs.ts';
+import { type PlannedRun, type PlanRequest, planRuns } from '../../execution/plan.ts';
+import { runsAfterPorts } from '../../execution/runs-after-ports.ts';
+import { searchRun, withSearchRuns } from '../../execution/search/search-runs.ts';
+import { seekingRaces } from '../../execution/seeking-races.ts';
+import { parseSeed } from '../../execution/token.ts';
+import type { Submission } from '../../submission/submission.ts';
+import { isSearch, partOf } from '../../testkit/lab-test/lab-test.ts';
+import type { Workspace } from '../code-options.ts';
+import { parseCount } from '../parse-count.ts';
+import { chooseTests } from './choose-tests.ts';
+import { gradedSeeds, withSeeds } from './graded-seeds.ts';
+import type { TestOptions } from './test-options.ts';
+
+/**
+ * The planned runs for the given parts and options. @throws LabsError for an unknown part or test, or an invalid seed or
+ * count.
+ */
+export function planFor(
+  parts: readonly string[],
+  options: TestOptions,
+  { config, submission }: Workspace,
+): PlannedRun[] {
+  const graded = gradedSeeds(options, config);
+  const planned = planRuns({
+    course: config.course,
+    parts: chooseTests(parts, options.run, { config, submission }),
+    pattern: options.test,
+    suite: config.suite,
+    seed: options.seed === undefined ? config.seed : parseSeed(options.seed),
+    seeds:
+      options.seeds === undefined
+        ? (config.seeds ?? usualSeeds(options, submission))
+        : parseCount('--seeds', options.seeds, 100_000),
+  });
+  const plannedRuns = graded === undefined ? planned : withSeeds(planned, graded);
+  return seekingRaces(withFurtherRuns(plannedRuns, options, { config, submission }), config.race, submission.goVersion);
+}
+
+/** The runs of the handout's own tests that follow a plan. Whoever looks into single runs gets no others. */
+export function followingRuns(
+  plannedRuns: readonly PlannedRun[],
+  options: TestOptions,
+  { config }: Workspace,
+): PlannedRun[] {
+  if (!config.originals || options.isReplay || options.verbose || options.checkDeterminism) return [];
+  return runsAfterPorts(
+    plannedRuns,
+    config.course,
+    (options.seeds ?? config.seeds ?? config.grade.seeds) !== undefined,
+  );
+}
+
+/** The number of seeds when nobody has said it. It depends on no clock, so that a command has the same verdict everywhere. */
+function usualSeeds(options: TestOptions, { slowness }: Submission): PlanRequest['seeds'] {
+  // Whoever reads what servers print, or debugs, looks at one run.
+  if (options.verbose || options.inspect !== undefined) return 1;
+  return (part) => Math.ceil(part.seeds / slowness);
+}
+
+/** Adds the search, and in Go the runs with holds of goroutines, if the further checks are wanted. */
+function withFurtherRuns(
+  planned: PlannedRun[],
+  options: TestOptions,
+  { config: { course, suite, seeds: configured }, submission }: Pick<Workspace, 'config' | 'submission'>,
+): PlannedRun[] {
+  const chosenSeeds = options.seeds === undefined ? configured : Number(options.seeds);
+  // Whoever asks for one seed, or reads what servers print, wants one run of each test.
+  if (suite === 'course' || chosenSeeds === 1 || options.verbose || options.inspect !== undefined) return planned;
+  const isGo = submission.language === 'Go';
+  const named = planned.map((plannedRun) =>
+    isSearch(plannedRun.test) ? searchRun(plannedRun.test, plannedRun.seed, isGo) : plannedRun,
+  );
+  const plannedRuns = withSearchRuns(named, course, suite, isGo);
+  if (!isGo) return plannedRuns;
+  const seeds = new Map(course.parts.map(({ id, seeds }) => [id, Math.ceil(seeds / submission.slowness)]));
+  return withHoldRuns(plannedRuns, ({ id }) => seeds.get(partOf(id)) ?? 1);
+}

@@ -1,0 +1,55 @@
+import { groupsOf } from '../../base/group-by.ts';
+import type { PlannedRun } from '../../execution/plan.ts';
+import { type FinishedRun, skippedResult } from '../../execution/run-plan.ts';
+import { isFailure } from '../../execution/run-result.ts';
+import { concernsOneLab, unbuiltRun, unbuiltStatus } from '../../execution/submission-fault.ts';
+import { codeFolderOf, loadCode, type Workspace } from '../code-options.ts';
+import { type Execution, executePlan } from './execute-plan.ts';
+import type { TestOptions } from './test-options.ts';
+
+/** Builds and runs one lab after the other, so that one that does not build leaves the others intact. */
+export async function runLabs(
+  plannedRuns: readonly PlannedRun[],
+  options: TestOptions,
+  workspace: Workspace,
+  execution: Omit<Execution, 'submission'>,
+): Promise<FinishedRun[]> {
+  const results: FinishedRun[] = [];
+  for (const own of groupsOf(plannedRuns, ({ test }) => test.entry)) {
+    const hasBailed = options.bail && results.some(({ run }) => isFailure(run));
+    results.push(...(hasBailed ? own.map(skippedResult) : await runLab(own, options, workspace, execution)));
+  }
+  return results;
+}
+
+async function runLab(
+  plannedRuns: readonly PlannedRun[],
+  options: TestOptions,
+  workspace: Workspace,
+  execution: Omit<Execution, 'submission'>,
+): Promise<FinishedRun[]> {
+  try {
+    const submission = await loadCode(plannedRuns, options, workspace, execution.isolation?.sandbox);
+    return await executePlan(plannedRuns, options, workspace, { ...execution, submission });
+  } catch (error) {
+    const results = await unbuiltResults(plannedRuns, error, workspace);
+    for (const result of results) execution.onResult(result);
+    return results;
+  }
+}
+
+/** The results of a lab's planned runs when it could not be built or loaded. @throws error unless it concerns that lab alone. */
+export async function unbuiltResults(
+  plannedRuns: readonly PlannedRun[],
+  error: unknown,
+  workspace: Workspace,
+): Promise<FinishedRun[]> {
+  if (!concernsOneLab(error)) throw error;
+  const run = { ...unbuiltRun(error.message, error), status: unbuiltStatus(error) };
+  if (run.failure !== null && error.places.length > 0) {
+    const { buildCauseOf } = await import('../../failures/explain/root-cause-of.ts');
+    const { SourceFiles } = await import('../../failures/own-code/source-files.ts');
+    run.failure = { ...run.failure, rootCause: buildCauseOf(error.places, new SourceFiles(codeFolderOf(workspace))) };
+  }
+  return plannedRuns.map((plannedRun) => ({ plannedRun, run }));
+}

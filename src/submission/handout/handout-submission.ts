@@ -1,0 +1,59 @@
+import { relative } from 'node:path';
+import { known } from '../../base/assert.ts';
+import { realPath } from '../../base/real-path.ts';
+import { HANDOUT_COURSE } from '../../labs/courses/original-course.ts';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
+import { GO_WORDING } from '../go/advise.ts';
+import { GO } from '../go/go-submission.ts';
+import { findToolchain } from '../go/toolchain.ts';
+import { type LabBundle, LoadedSubmission } from '../loaded-submission.ts';
+import type { LoadOptions, Places, Submission, SubmissionKind } from '../submission.ts';
+import { layOver } from './lay-over.ts';
+import { originalsBundle } from './originals-bundle.ts';
+
+type Handout = NonNullable<Places['handout']>;
+
+export const HANDOUT: SubmissionKind = {
+  signs: [],
+  find(folder, { handout, labs = [], isHandedIn = false }) {
+    if (handout === undefined) return undefined;
+    // Our ports give a second opinion on the same files.
+    if (labs.some(({ goPackage }) => goPackage === undefined))
+      return GO.find(layOver(folder, handout).top, { isHandedIn });
+    const isOwnCopy = !isHandedIn && relative(realPath(handout.folder), folder) === '';
+    return new HandoutSubmission(folder, isOwnCopy ? undefined : handout);
+  },
+};
+
+/** Code in Go that only a handout's own tests judge. */
+class HandoutSubmission implements Submission {
+  readonly language = 'Go';
+  readonly courseId = HANDOUT_COURSE;
+  readonly slowness = 2;
+  readonly canInspect = false;
+  readonly canReplaceLabs = false;
+  readonly folder: string;
+  readonly #handout: Handout | undefined;
+
+  /** @param handout undefined if the folder has the tests itself. */
+  constructor(folder: string, handout: Handout | undefined) {
+    this.folder = folder;
+    this.#handout = handout;
+  }
+
+  get goVersion(): string {
+    return findToolchain().version;
+  }
+
+  partsIn(): string[] {
+    return ['all'];
+  }
+
+  async load(labs: readonly LabEntry[], options: LoadOptions = {}): Promise<LoadedSubmission> {
+    const from = this.#handout === undefined ? this.folder : layOver(this.folder, this.#handout);
+    const bundles = new Map<string, LabBundle>();
+    for (const { name, goPackage } of labs)
+      bundles.set(name, await originalsBundle(from, known(goPackage, `package of ${name}`), options));
+    return new LoadedSubmission(this.folder, labs, bundles, GO_WORDING);
+  }
+}

@@ -1,0 +1,128 @@
+import { existsSync } from 'node:fs';
+import { join, relative, sep } from 'node:path';
+import { type ListedTest, listTests } from '../../config/handout/list-tests.ts';
+import { nameTests, partInName } from '../../config/handout/name-tests.ts';
+import type { LoadedConfig } from '../../config/load-config.ts';
+import { requiredPoints } from '../../config/resolve-config.ts';
+import { originalCourse } from '../../labs/courses/original-course.ts';
+import { withPolicy } from '../../labs/courses/suite.ts';
+import { isPortOf, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
+import { policyOf } from '../../testkit/lab-test/policy.ts';
+import { folderWith } from '../glomers/go-module.ts';
+import { rootOf } from '../go/go-test/go-package.ts';
+import { containsLab, findHandOut, folderOf, type HandOut, labFolders } from '../go/hand-out.ts';
+import { misfitOf } from '../go/signatures/misfit.ts';
+import { goFiles } from '../go/source-files.ts';
+
+/** The top of the Go code to which a folder belongs. */
+export function topOf(folder: string): string {
+  return findHandOut(folder)?.moduleFolder ?? (goFiles(folder).length > 0 ? rootOf(folder) : folder);
+}
+
+/** Tells whether a folder has Go tests, in a handout or a package for which we have no ports at all. */
+export function lacksPorts(folder: string): boolean {
+  const handOut = findHandOut(folder);
+  const hasTests = (top: string) => listTests(top).some(({ leftOut }) => leftOut === undefined);
+  if (handOut === undefined) {
+    // A home folder may have any number of projects below it.
+    const isProject = folderWith('go.mod', folder, undefined) !== undefined || goFiles(folder).length > 0;
+    return (isProject || existsSync(join(folder, 'src')) || folder.endsWith(`${sep}src`)) && hasTests(folder);
+  }
+  const labs = labFolders(handOut)
+    .map((name) => join(handOut.root, name))
+    .filter((path) => existsSync(path));
+  const isApart = labs.every((lab) => relative(lab, folder).startsWith('..') && relative(folder, lab).startsWith('..'));
+  const isAbout = ({ package: path, leftOut }: ListedTest) =>
+    leftOut === undefined && !relative(folder, join(handOut.moduleFolder, path)).startsWith('..');
+  if (isApart) return listTests(handOut.moduleFolder).some(isAbout);
+  return (
+    containsLab(handOut, 'raft') &&
+    misfitOf(handOut, 'raft')?.getsZeros === false &&
+    hasTests(join(handOut.root, handOut.raft))
+  );
+}
+
+/**
+ * Adds the tests of a student's copy of MIT's handout to the course. They follow the ports of their parts, without points. In a
+ * lab that the ports do not fit, they take their place, with one point each. Every id of a port keeps its meaning.
+ */
+export function withOwnTests(config: LoadedConfig, handOut: HandOut): LoadedConfig {
+  const { course, timeoutS } = config;
+  const labs = labsWithTests(config, handOut);
+  const parts = new Map(
+    labs.flatMap(({ ports, own }) => own.map((test) => [test, partFor(test, ports, own)] as const)),
+  );
+  const named = nameTests([...parts.keys()], (test) => parts.get(test) ?? '');
+  const added = withPolicy(
+    originalCourse([...named.values()].map((each) => ({ ...each, ...(timeoutS && { timeoutS }) }))),
+    policyOf(config),
+  );
+  if (config.originals === false) return { ...config, course: { ...course, unlisted: added.tests } };
+  const misfits = labs.flatMap((lab) => {
+    const misfit = misfitOf(handOut, lab.name);
+    return misfit === undefined ? [] : { ...lab, misfit };
+  });
+  const displaced = ({ entry }: LabTest) => misfits.some(({ name }) => name === entry.name);
+  const newParts = added.parts.filter(({ id }) => !course.parts.some((part) => part.id === id));
+  const alone = added.tests.flatMap((test) => {
+    const reason = misfits.find(({ path }) => path === test.entry.goPackage)?.misfit.text;
+    if (reason !== undefined) return { ...test, misfit: reason };
+    return newParts.some(({ id }) => id === partOf(test.id)) ? { ...test, points: 0 } : [];
+  });
+  const tests = [...course.tests.filter((test) => !displaced(test)), ...alone];
+  const all = [...course.parts, ...newParts].sort((a, b) => (a.id < b.id ? -1 : 1));
+  return {
+    ...config,
+    course: {
+      ...course,
+      parts: all,
+      tests: all.flatMap(({ id }) => tests.filter((test) => partOf(test.id) === id)),
+      fuzzTests: course.fuzzTests.filter((test) => !displaced(test)),
+      unlisted: [
+        ...added.tests.filter(({ id }) => !alone.some((test) => test.id === id)),
+        ...[...course.tests, ...course.fuzzTests].filter(displaced),
+      ],
+    },
+    parts: Object.fromEntries(
+      all.map(({ id }) => [
+        id,
+        pointsOf(
+          config.parts[id],
+          tests.filter((test) => partOf(test.id) === id),
+        ),
+      ]),
+    ),
+  };
+}
+
+function labsWithTests({ course, race }: LoadedConfig, handOut: HandOut) {
+  const listed = listTests(handOut.moduleFolder, race).filter(({ leftOut }) => leftOut === undefined);
+  return [...new Set(course.tests.map(({ entry }) => entry.name))].flatMap((name) => {
+    const folder = name === 'mapreduce' ? undefined : folderOf(handOut, name);
+    const path = folder && relative(handOut.moduleFolder, join(handOut.root, folder)).replaceAll(sep, '/');
+    const own = listed.filter((test) => test.package === path);
+    return own.length === 0 ? [] : { name, path, own, ports: course.tests.filter(({ entry }) => entry.name === name) };
+  });
+}
+
+/** The part in a test's name. If the handout numbers its parts otherwise, or not at all, the ports of its tests decide. */
+function partFor(test: ListedTest, ports: readonly LabTest[], ofPackage: readonly ListedTest[]): string {
+  const ids = ports.map(({ id }) => partOf(id));
+  const written = partInName(test);
+  if (written !== undefined && ids.includes(written)) return written;
+  const alike = written === undefined ? [test] : [test, ...ofPackage.filter((each) => partInName(each) === written)];
+  const [port] = alike.flatMap(({ name }) => ports.filter((each) => isPortOf(each, name)));
+  if (port !== undefined) return partOf(port.id);
+  const last = ids.at(-1) ?? '';
+  return written !== undefined && written[0] === last[0] ? written : last;
+}
+
+type Points = LoadedConfig['parts'][string];
+
+function pointsOf(part: Points | undefined, own: readonly LabTest[]): Points {
+  if (part !== undefined && own.every(({ original }) => original === undefined)) return part;
+  const worth = own.map(({ id, original, points }) => [id, original ? points : part?.tests[id]] as const);
+  const tests = Object.fromEntries(worth.flatMap(([id, points]) => (points === undefined ? [] : [[id, points]])));
+  const optional = part?.optional ?? [];
+  return { requires: [], ...part, tests, optional, points: requiredPoints({ tests, optional }) };
+}
