@@ -21,3 +21,11 @@ export function textOfBytes(bytes: string): string {
 export function withQuotes(message: string): string {
   return message.replaceAll('~\xc0', '\\"');
 }
+
+/** The inverse of {@link unpackedBytes}. */
+export function packedBytes(bytes: string): string {
+  return bytes.replaceAll(/[^ -\xff]|["\\~]/g, (byte) => {
+    const code = byte < ' ' ? byte.charCodeAt(0) : 0x20 + PACKED.indexOf(byte);
+    return `~${String.fromCharCode(FIRST_CODE + code)}`;
+  });
+}

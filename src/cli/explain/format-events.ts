@@ -8,6 +8,7 @@ import { keyRows, turnAt, wordsOf } from '../../failures/explain/key-rows.ts';
 import type { KeyEvent } from '../../failures/obligations/key-event.ts';
 import { decisionIn } from '../../failures/own-code/decision.ts';
 import { describeDifference } from '../../failures/own-code/variable-history.ts';
+import type { RecordedRun } from '../../failures/record/recorded-run.ts';
 import { changesOnTrail } from '../../failures/trail/focus.ts';
 import { windowColumns } from '../window-columns.ts';
 import { hanging, placeOf } from './format-code.ts';
@@ -22,6 +23,7 @@ const TURN = chalk.magenta('●');
 const TEXT_CHARS_MAX = 200;
 /** Changes of the variable that failed, below a step. */
 const CHANGES_MAX = 2;
+const PRINTS_MAX = 12;
 
 /** The lines of an explanation for a terminal: a dozen steps and faults at most. */
 export function formatEvents({
@@ -58,6 +60,23 @@ export function formatEvents({
   const legend = Object.values(MARKS).flatMap(([mark, words]) => (marks.has(mark) ? `${mark} ${words}` : []));
   const count = `(${rows.length} of ${showNumber(explanation.run.record.steps.length)} events)`;
   return [...lines, '', chalk.dim([...legend, count].join('   '))];
+}
+
+/** The last lines that a run has printed, each with its time and its server. */
+export function formatPrints(run: RecordedRun): string[] {
+  const all = run.record.steps
+    .flatMap(({ node, atMs, prints = [] }) =>
+      prints.map((each) => ({ who: run.isClient(node) ? '' : run.name(node), atMs, ...each })),
+    )
+    .sort((a, b) => a.atMs - b.atMs);
+  const last = all.slice(-PRINTS_MAX);
+  const widest = Math.max(...last.map(({ who }) => (who === '' ? 0 : who.length + 2)));
+  const lines = last.map(
+    ({ atMs, who, text }) =>
+      `${`${showNumber(atMs)} ms`.padStart(14)}  ${chalk.bold(who.padEnd(widest))}${shownLine(text, TEXT_CHARS_MAX)}`,
+  );
+  const heading = all.length > last.length ? 'The last output; `labs replay -v` shows more:' : 'Output:';
+  return all.length === 0 ? [] : ['', chalk.bold(heading), ...lines];
 }
 
 /** The row of the step that matters most, for the top of the screen. */

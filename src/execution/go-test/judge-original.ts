@@ -5,7 +5,7 @@ import { describeAccess, NO_DATA_RACE } from '../../testkit/lab-test/data-races.
 import { explainDeath } from '../../testkit/lab-test/explain-death.ts';
 import { SIMULATED_CALLS } from '../../testkit/lab-test/lacking-calls.ts';
 import { blamedFirst, raceAdvice } from '../../testkit/lab-test/race-advice.ts';
-import type { RunFailure, RunStatus } from '../../testkit/lab-test/test-run.ts';
+import { type RunFailure, type RunStatus, TEST_PASSES } from '../../testkit/lab-test/test-run.ts';
 import { type BinaryEnd, STEP_CPU_MS } from './messages.ts';
 
 export interface OriginalVerdict {
@@ -25,7 +25,7 @@ type Fault = Partial<RunFailure> & { status: RunStatus; message: string };
 
 const PROPERTY = {
   kind: 'safety',
-  name: 'the test passes',
+  name: TEST_PASSES,
   statement: 'the course’s own test runs to its end, and reports no failure',
 } as const;
 const MESSAGE_CHARS_MAX = 300;
@@ -92,12 +92,17 @@ function withCause({ report: { panic }, diagnostics }: BinaryEnd, fault: Fault |
   const stacks = (title: string, stack: string) => [fault.stack, title, stack].filter(Boolean).join('\n');
   if (panic?.process !== undefined) {
     const actual = `the process ${panic.process.split(' ', 1)} has ended with ${panic.message}`;
-    return { ...fault, actual, stack: stacks('goroutine that panicked', panic.stack) };
+    return {
+      ...fault,
+      actual,
+      thrown: shownText(panic.message),
+      stack: stacks('goroutine that panicked', panic.stack),
+    };
   }
   const stall = diagnostics.find(({ kind }) => kind === 'standstill');
   if (stall === undefined) return fault;
   const actual = `${stall.message}: ${stall.actual}`;
-  return { ...fault, actual, hint: shownText(stall.hint), stack: stacks('', stall.stack) };
+  return { ...fault, actual, cause: 'deadlock', hint: shownText(stall.hint), stack: stacks('', stall.stack) };
 }
 
 function excused({ report: { lack } }: BinaryEnd, fault: Fault | undefined): Fault | undefined {

@@ -4,6 +4,7 @@ import { unstartedProgram } from '../../harness/nodes/go/go-host.ts';
 import type { Command, Executable } from '../../harness/nodes/go/machine/go-process.ts';
 import { Machine, OWN_NAME } from '../../harness/nodes/go/machine/machine.ts';
 import { type Print, TestReports } from '../../harness/nodes/go/machine/test-reports.ts';
+import { MachineRecorder } from '../../testkit/lab-test/noted-run/machine-recorder.ts';
 import type { BinaryRun, FoundProgram, FromGoWorker } from './messages.ts';
 
 /** The ways out of the process that runs a binary. */
@@ -19,21 +20,25 @@ export interface BinaryHost {
 const MESSAGE_EVERY_MS = 50;
 /** The characters that a piece of output counts for, beside its text. */
 const PIECE_CHARS = 40;
+/** The reports at which a record ends. */
+const ENDINGS = ['fail', 'panic', 'exiting'];
 
 /** By the file of the module. */
 const executables = new Map<string, Executable>();
 
 /** Runs a test binary on a machine of its own. The last message has its end. */
 export async function runBinary(run: BinaryRun, host: BinaryHost): Promise<void> {
-  const { codePath, folder, args, env, limitMs, judged, limits, ...options } = run;
+  const { codePath, folder, args, env, limitMs, judged, limits, records, ...options } = run;
   const programs = new Map<string, FoundProgram>();
   const reports = new TestReports(judged ?? '');
+  const recorder = records && new MachineRecorder(records === 'steps');
   const output = new Output();
   const startCpu = process.cpuUsage();
   let toldAtMs = 0;
   const tell = (message: Omit<FromGoWorker, 'prints'>) => host.tell({ ...message, prints: output.take() });
   const machine: Machine = new Machine({
     ...options,
+    observer: recorder,
     limitMs: limitMs || Number.POSITIVE_INFINITY,
     extraBytesMax: limits && 2 * limits.memoryMb * 2 ** 20,
     async load(path) {
@@ -58,15 +63,17 @@ export async function runBinary(run: BinaryRun, host: BinaryHost): Promise<void>
     const piece = { ...machine.moment, text, isFramework };
     reports.onPrint(piece);
     output.add(piece);
+    if (!isFramework) recorder?.onPrint(text);
   };
   const report: Command['report'] = (words) => {
     if (words[0] === 'output') print(words[1] ?? '', true);
+    if (ENDINGS.includes(words[0] ?? '')) recorder?.finish(machine.moment.atMs);
     if (words[0] === 'start') return judged && [`^${judged}$`, OWN_NAME, ...args].join('\n');
     return reports.hear(machine.moment, words);
   };
   const executable = executableOf(codePath, host);
   const end = await machine.run({ executable, path: `${folder}.test`, args, env, folder, print, report });
-  void tell({ end: { ...end, report: reports.report } });
+  void tell({ end: { ...end, report: reports.report, record: recorder?.finish(end.nowMs) } });
 }
 
 /** The output between two messages. Beyond a limit it is dropped, and that of package testing has a limit of its own. */

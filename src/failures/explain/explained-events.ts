@@ -67,6 +67,7 @@ type Item = RecordedStep | FaultRow;
 const LANDMARKS_MAX = 3;
 /** So many of them are told before the first of these steps, and after the last. */
 const LANDMARKS_AROUND = 3;
+const ENDING_ROWS = 12;
 
 /** So many steps of a trail are told beside its key events: their statements and variables need room, too. */
 const TOUCHES_MAX = { besideMistake: 3, otherwise: 5 };
@@ -266,6 +267,15 @@ export class ExplainedEvents<F extends Followed = Followed> implements Diagnosis
     return new Set(places.slice(0, rowsMax));
   }
 
+  /** The last changes and faults, for a failure that no step is known to show. */
+  #ending(): Set<number> {
+    const isTold = (item: Item) =>
+      isFault(item) ||
+      this.run.record.nodes.length === 1 ||
+      (item.told !== 'output' && !describeStep(this.run, item).isRoutine);
+    return new Set(this.#items.flatMap((item, place) => (isTold(item) ? place : [])).slice(-ENDING_ROWS));
+  }
+
   /** The key events, and the steps of their trail that matter most; undefined if there is no trail to follow. */
   #alongTrail(): Set<number> | undefined {
     if (!this.followed?.touches.length && !this.followed?.trail.isJob) return undefined;
@@ -277,6 +287,7 @@ export class ExplainedEvents<F extends Followed = Followed> implements Diagnosis
 
   /** The key events, what led to each of them, and the leaders and faults near these. */
   #choose(): Set<number> {
+    if (this.keyEvents.length === 0 && this.run.record.original) return this.#ending();
     const steps = new Set<number>();
     for (const keyEvent of this.keyEvents) {
       const sequels = this.isHang ? sequelsOf(this.run, keyEvent) : [];

@@ -124,6 +124,8 @@ function inOrder(keyEvents: readonly KeyEvent[]): readonly KeyEvent[] {
 
 /** The last step that has touched the thing that failed, or else the last one that has changed anything. */
 function lastStep(run: RecordedRun, { event }: ToldFailure, trail: Trail | undefined): KeyEvent[] {
+  // A hand-out's test may fail long after the step that it objects to.
+  if (run.record.original) return [];
   const touches = trail === undefined ? [] : touchesOf(trail, []).sort((a, b) => b.event - a.event);
   // A timer that runs out afterwards says less than the end of a task.
   const touch = touches.find(({ event, text }) => text !== undefined || run.step(event)?.told !== 'timer');

@@ -53,6 +53,8 @@ function reaction(run: RecordedRun, step: RecordedStep): Reaction {
       return message === undefined ? { text: 'gets a reply', isRoutine: true } : reply(run, step, message);
     case 'call':
       return call(run, step);
+    case 'output':
+      return { text: 'prints', isRoutine: true };
     case 'applied':
       return { text: 'continues after an apply', isRoutine: true };
     case 'answer':

@@ -23,6 +23,7 @@ export const raftStepsOf = oncePerRun((run): { groups: readonly RaftSteps[]; mes
   }));
   const stops = new Set(record.stops.map(({ node, event }) => `${node} ${event}`));
   const groups = new Map<number, RaftSteps>();
+  const last = record.steps.findLast(({ told }) => told !== 'output');
   for (const recorded of record.steps) {
     const { node, event, role } = recorded;
     if (role !== undefined && !groups.has(node)) {
@@ -32,7 +33,7 @@ export const raftStepsOf = oncePerRun((run): { groups: readonly RaftSteps[]; mes
     }
     const group = groups.get(node);
     if (group === undefined) continue;
-    const step = stepOf(run, recorded, messages, stops.has(`${node} ${event}`) || recorded === record.steps.at(-1));
+    const step = stepOf(run, recorded, messages, stops.has(`${node} ${event}`) || recorded === last);
     group.steps.push(step);
     group.vocabulary.learn(step);
   }

@@ -47,7 +47,7 @@ export function* wrongAppends(run: RecordedRun): Generator<Damage> {
 
 /** The calls with entries. A run may end with an apply in the step that would have accepted one. */
 function carryingCalls(run: RecordedRun): AnsweredCall[] {
-  const { event, applies } = run.record.steps.at(-1) ?? {};
+  const { event, applies } = run.record.steps.findLast(({ told }) => told !== 'output') ?? {};
   const cut = raftCalls(run).flatMap((call) =>
     applies && event !== undefined && call.arrived === event && call.replied === undefined
       ? { ...call, arrived: event, replied: event, isAccepted: true }

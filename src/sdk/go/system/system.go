@@ -107,6 +107,9 @@ func Begin() {
 	delayed++
 	time.Sleep(time.Duration(ms) * time.Millisecond)
 	delayed--
+	if ms > 0 {
+		Note("resume")
+	}
 }
 
 // LimitTime tells the machine that the tester fails the test if it takes so many more seconds. 0: it no longer does.

@@ -289,7 +289,7 @@ export class RunRecorder implements Observer {
 }
 
 /** To the microsecond: more digits say nothing to people, and make a page longer. */
-function rounded(ms: number): number {
+export function rounded(ms: number): number {
   return Math.round(ms * 1000) / 1000;
 }
 
@@ -306,7 +306,7 @@ function senderKey({ from, fromIncarnation, senderRpcId }: Rpc): string {
 }
 
 /** The length of what two texts have in common at their beginning. Halving compares long pieces, which is quick. */
-function commonLength(a: string, b: string): number {
+export function commonLength(a: string, b: string): number {
   let [same, differs] = [0, Math.min(a.length, b.length) + 1];
   while (differs - same > 1) {
     const middle = (same + differs) >> 1;
@@ -353,7 +353,7 @@ function timersAndRequests(effects: string): { timers: number[]; requests: { ope
 }
 
 /** Keeps every text once, and all of them within limits. */
-class TextTable {
+export class TextTable {
   readonly list: string[] = [];
   readonly #ids = new Map<string, TextId>();
   #chars = 0;

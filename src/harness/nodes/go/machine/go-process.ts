@@ -40,6 +40,16 @@ export interface Command {
   report(words: readonly string[]): JsValue;
 }
 
+/** Watches a machine without changing its run. */
+export interface MachineObserver {
+  /** A process is about to run. */
+  onTurn(process: GoProcess, nowMs: number): void;
+  /** A process has ended, and its memory is still there. */
+  onEnd(process: GoProcess): void;
+  /** The run is over. Its processes end next. */
+  finish(nowMs: number): void;
+}
+
 /** The things that all processes of a machine share. */
 export interface Surroundings {
   /** The time of day at virtual time zero. */
@@ -66,6 +76,7 @@ export class GoProcess extends GoProgram {
   exitCode: number | undefined;
   /** The timers that it has set, and not cleared. */
   readonly armed = new Set<number>();
+  onNote: ((at: number) => void) | undefined;
   /** The output of Go's runtime from the beginning of a panic. */
   #panic = '';
 

@@ -27,6 +27,27 @@ interface Root {
   at: number;
 }
 
+/** The variables of one struct, such as a server that shares its process with others. */
+export function variablesAt(
+  memory: GoMemory,
+  types: GoTypes,
+  { type, at }: Omit<Root, 'name'>,
+): Pick<GoVariables, 'read'> {
+  const [values, name] = [new GoValues(memory, types), receiverOf(type)];
+  const named = new Map([[at, [type, name] as const]]);
+  return {
+    read() {
+      values.begin(named);
+      return { kind: 'struct', keys: [name], items: [values.valueAt(type, at)], placeOf: () => [at, type.size] };
+    },
+  };
+}
+
+function receiverOf(type: GoType): string {
+  const name = type.name.replace(/^\w+\./, '');
+  return RECEIVERS.get(name) ?? name;
+}
+
 /** The variables of a node in Go: the values that its program has named as roots, and all that can be reached from them. */
 export class GoVariables {
   readonly #memory: GoMemory;
@@ -104,10 +125,8 @@ export class GoVariables {
     const [type, at] = given.kind === KIND.pointer ? [types.part(given), types.word(address)] : [given, address];
     if (at === 0 || values.isHidden(type) || this.#roots.some((other) => other.at === at)) return;
     const [text, length] = [types.word(root + ROOT.name), types.word(root + ROOT.name + 8)];
-    const typeName = type.name.replace(/^\w+\./, '');
     const wanted =
-      this.#memory.bytes.toString('utf8', text, text + Math.min(length, NAME_BYTES_MAX)) ||
-      (RECEIVERS.get(typeName) ?? typeName);
+      this.#memory.bytes.toString('utf8', text, text + Math.min(length, NAME_BYTES_MAX)) || receiverOf(type);
     let name = wanted;
     for (let number = 2; this.#roots.some((other) => other.name === name); number++) name = `${wanted}${number}`;
     this.#roots = [...this.#roots, { name, type, at }];

@@ -22,8 +22,7 @@ export interface WatchedProgram {
 }
 
 interface WatchedNode {
-  program: WatchedProgram;
-  variables: GoVariables;
+  variables: Pick<GoVariables, 'read'>;
   before: Compound;
 }
 
@@ -70,17 +69,26 @@ export class GoWatcher {
     instance.listen('line', (_value, g, _sp, site) => {
       if (this.isSampling) sampler ??= g;
       if (g === sampler || this.#look === 'coverage') this.#log.reach(this.#lineOf[site] ?? -1);
-      else this.#onLine(g, site);
+      else this.onLine(g, site);
     });
     if (this.#look === 'coverage') return;
-    instance.listen('store', (address, _g, sp, site) => {
-      const { access, words = 0, removes } = this.#map.sites[site] ?? {};
-      if (access !== undefined) this.#onStore((address >>> 0) + access.offset, access.size, site);
-      for (let word = 1; word <= words; word++) {
-        this.#onStore((instance.words[(sp >>> 2) + 2 * word] ?? 0) + (removes ? 1 : 0), 1, site);
-      }
-    });
-    this.#nodes.set(nodeId, { program, variables: new GoVariables(instance, program.roots, nodeId), before: NOTHING });
+    instance.listen('store', (address, _g, sp, site) => this.onWrite(instance, { address, sp, site }));
+    if (program.roots === 0) this.forget(nodeId);
+    else this.follow(nodeId, new GoVariables(instance, program.roots, nodeId));
+  }
+
+  /** Compares a node's variables after each of its steps. */
+  follow(nodeId: number, variables: WatchedNode['variables']): void {
+    this.#nodes.set(nodeId, { variables, before: NOTHING });
+  }
+
+  /** Takes a call of the hook `store`. */
+  onWrite(instance: GoInstance, { address, sp, site }: { address: number; sp: number; site: number }): void {
+    const { access, words = 0, removes } = this.#map.sites[site] ?? {};
+    if (access !== undefined) this.#onStore((address >>> 0) + access.offset, access.size, site);
+    for (let word = 1; word <= words; word++) {
+      this.#onStore((instance.words[(sp >>> 2) + 2 * word] ?? 0) + (removes ? 1 : 0), 1, site);
+    }
   }
 
   forget(nodeId: number): void {
@@ -96,7 +104,8 @@ export class GoWatcher {
     return { sites, ran, firsts, changes, goroutines };
   }
 
-  #onLine(g: number, site: number): void {
+  /** Takes a call of the hook `line`. */
+  onLine(g: number, site: number): void {
     const [line, kind] = [this.#lineOf[site] ?? -1, this.#map.sites[site]?.line];
     if (g !== this.#goroutine && this.#goroutine !== 0) this.#log.add(MARK.switch);
     if (g !== this.#goroutine) this.#beginTurn(g);
@@ -125,7 +134,6 @@ export class GoWatcher {
   }
 
   #changesOf(node: WatchedNode): Change[] {
-    if (node.program.roots === 0) return [];
     const [before, after] = [node.before, node.variables.read()];
     node.before = after;
     this.#searched = 0;

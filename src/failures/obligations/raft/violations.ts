@@ -1,0 +1,115 @@
+import { commitNeedsMajority } from '../../../labs/raft/properties.ts';
+import type { Evidence } from '../../../testkit/lab-test/evidence.ts';
+import type { Property } from '../../../testkit/lab-test/failure.ts';
+import {
+  applyOrder,
+  electionSafety,
+  leaderNeedsMajority,
+  stateMachineSafety,
+} from '../../../testkit/servers/properties.ts';
+import { showCommand } from '../../record/describe-step.ts';
+import { groupOf, raftCalls } from '../../record/raft-calls.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
+import { consequence, firstOf, seen } from '../obligation.ts';
+import { modelOf } from './suspicions.ts';
+
+/** A tester that checks the order of applies fails within this time. */
+const NOTICED_MS = 1_000;
+
+/** A property of Raft that a run breaks at an event, with the steps that show it. */
+export interface Violation {
+  property: Property;
+  event: number;
+  evidence: Evidence[];
+}
+
+/**
+ * The first violation of each safety property that testers check, in the order of time. Our own tests have invariants for
+ * these. A hand-out's test says only in words what has failed.
+ */
+export function violationsIn(run: RecordedRun): Violation[] {
+  return [secondLeader, leaderOfMinority, secondCommand, commitOfMinority, skippedIndex]
+    .flatMap((find) => find(run) ?? [])
+    .sort((a, b) => a.event - b.event);
+}
+
+function violation(property: Property, last: Evidence, ...before: Evidence[]): Violation {
+  return { property, event: last.event, evidence: [...before, last] };
+}
+
+function secondLeader(run: RecordedRun): Violation | undefined {
+  const firsts = new Map<string, { node: number; event: number }>();
+  return firstOf(run.record.steps, ({ node, event, role }) => {
+    if (!role?.isLeader) return undefined;
+    const [key, leads] = [`${groupOf(run, node)} ${role.term}`, `is leader of term ${role.term}`];
+    const first = firsts.get(key) ?? { node, event };
+    firsts.set(key, first);
+    if (first.node === node) return undefined;
+    return violation(electionSafety, consequence(run, event, `${leads}, too`), seen(run, first.event, leads));
+  });
+}
+
+function leaderOfMinority(run: RecordedRun): Violation | undefined {
+  return firstOf(run.record.steps, ({ node, event, role }) => {
+    if (!role?.isLeader || !run.statusAt(node, event).isCutOff) return undefined;
+    const isUnelected = modelOf(run, node)?.suspicions.some(
+      (each) => each.node === node && each.term === role.term && each.isSure,
+    );
+    const leads = consequence(run, event, `is leader of term ${role.term}, and cannot reach a majority`);
+    return isUnelected ? violation(leaderNeedsMajority, leads) : undefined;
+  });
+}
+
+function secondCommand(run: RecordedRun): Violation | undefined {
+  const firsts = new Map<string, { event: number; command: number }>();
+  return firstOf(run.record.steps, ({ node, event, applies = [] }) =>
+    firstOf(applies, ({ index, command }) => {
+      const key = `${groupOf(run, node)} ${index}`;
+      const first = firsts.get(key) ?? { event, command };
+      firsts.set(key, first);
+      // The record has only the beginning of a very long text.
+      if (first.command === command || run.record.texts[command]?.endsWith('…')) return undefined;
+      const words = (text: number) => `applies ${showCommand(run.value(text))} at index ${index}`;
+      const [is, was] = [consequence(run, event, words(command)), seen(run, first.event, words(first.command))];
+      return violation(stateMachineSafety, { ...is, index }, { ...was, index });
+    }),
+  );
+}
+
+/** A server applies an index that most servers cannot have: no request with it has left them or reached them. */
+function commitOfMinority(run: RecordedRun): Violation | undefined {
+  const arrivals = new Map(raftCalls(run).flatMap((call) => (call.kind === 'vote' ? [] : [[call.arrived, call]])));
+  const reached = new Map<number, number>();
+  return firstOf(run.record.steps, ({ node, event, applies = [] }) => {
+    const call = arrivals.get(event);
+    for (const each of call ? [call.from, call.to] : [])
+      reached.set(each, Math.max(reached.get(each) ?? 0, call?.lastIndex ?? 0));
+    return firstOf(modelOf(run, node)?.isBlind === false ? applies : [], ({ index }) => {
+      const group = groupOf(run, node);
+      const lacking = group.filter((other) => other !== node && (reached.get(other) ?? 0) < index).length;
+      if (lacking * 2 < group.length) return undefined;
+      const what = `applies index ${index}, which ${lacking} of ${group.length} servers have never received`;
+      return violation(commitNeedsMajority, { ...consequence(run, event, what), index });
+    });
+  });
+}
+
+/** Some testers accept an index that is applied again. */
+function skippedIndex(run: RecordedRun): Violation | undefined {
+  const lasts = new Map<number, { event: number; index: number }>();
+  const hasSnapshots = run.record.steps.some(({ observes }) => observes !== undefined);
+  return firstOf(run.record.steps, ({ node, event, told, applies = [], installs }) => {
+    // A step does not tell the order of its snapshots and entries, and a service may refuse a snapshot.
+    if (told === 'boot' || installs) lasts.delete(node);
+    return firstOf(installs ? [] : applies, ({ index }) => {
+      const last = lasts.get(node);
+      lasts.set(node, { event, index });
+      if (last === undefined || index === last.index + 1 || (index <= last.index && !hasSnapshots)) return undefined;
+      // A service may do without the no-ops of its Raft.
+      if (run.record.endMs - (run.step(event)?.atMs ?? 0) > NOTICED_MS) return undefined;
+      const before = last.event === event ? [] : [seen(run, last.event, `applies index ${last.index}`)];
+      const wrong = consequence(run, event, `applies index ${index} after index ${last.index}`);
+      return violation(applyOrder, { ...wrong, role: 'mistake' }, ...before);
+    });
+  });
+}

@@ -1,0 +1,95 @@
+import type { RecordedFault, RecordedNode, RunRecord } from '../observed-run/run-record.ts';
+
+type Moment = Pick<RecordedFault, 'event' | 'atMs'>;
+
+/** The servers that a tester has made, and the faults that it injects with its labrpc. */
+export class NotedCluster {
+  readonly nodes: RecordedNode[] = [];
+  readonly faults: RecordedFault[] = [];
+  readonly stops: RunRecord['stops'][number][] = [];
+  /** The name of an end → the network and the server that it leads to. */
+  readonly #targets = new Map<string, string>();
+  readonly #enabled = new Set<string>();
+  /** The targets of a server's ends → the nodes of its group. */
+  readonly #groups = new Map<string, number[]>();
+  /** Node → the ends of its last incarnation, by the nodes that they lead to. */
+  readonly #ends = new Map<number, ReadonlyMap<number, string>>();
+  readonly #up = new Set<number>();
+  /** The nodes that have reached a majority at some time. Until then the tester is setting them up. */
+  readonly #joined = new Set<number>();
+  #cutOff: readonly number[] = [];
+  #changed: Moment | undefined;
+
+  connect(end: string, target: string): void {
+    this.#targets.set(end, target);
+  }
+
+  enable(end: string, isEnabled: boolean, moment: Moment): void {
+    if (this.#changed?.atMs !== moment.atMs) this.settle();
+    this.#enabled[isEnabled ? 'add' : 'delete'](end);
+    this.#changed = moment;
+  }
+
+  /** The nodes that some ends lead to; undefined unless all of them are the tester's. */
+  groupOf(ends: readonly string[]): readonly number[] | undefined {
+    if (!ends.every((end) => this.#targets.has(end))) return undefined;
+    const key = ends.map((end) => this.#targets.get(end)).join();
+    const prefix = this.#groups.size === 0 ? '' : `group ${this.#groups.size + 1} `;
+    const group =
+      this.#groups.get(key) ??
+      ends.map((_, me) => this.nodes.push({ name: `${prefix}server ${me}`, kind: 'server' }) - 1);
+    this.#groups.set(key, group);
+    return group;
+  }
+
+  /** @returns whether it is a restart. */
+  start(node: number, ends: ReadonlyMap<number, string>, moment: Moment): boolean {
+    const isRestart = this.#ends.has(node);
+    this.settle();
+    this.#ends.set(node, ends);
+    this.#up.add(node);
+    if (isRestart) this.#add('restart', node, moment);
+    this.#changed = moment;
+    return isRestart;
+  }
+
+  stop(node: number, moment: Moment): void {
+    this.settle();
+    this.#up.delete(node);
+    this.stops.push({ ...moment, node });
+    this.#add('crash', node, moment);
+  }
+
+  obstacle(from: number, to: number): 'cut off' | 'down' | undefined {
+    if (!this.#up.has(to)) return 'down';
+    return this.#isOpen(from, to) ? undefined : 'cut off';
+  }
+
+  /** Makes faults of the links that have changed together. */
+  settle(): void {
+    const [moment, before] = [this.#changed, this.#cutOff];
+    if (moment === undefined) return;
+    this.#changed = undefined;
+    this.#cutOff = [...this.#groups.values()].flatMap((group) =>
+      group.filter((one) => {
+        const reached = group.filter(
+          (other) => one === other || (this.#isOpen(one, other) && this.#isOpen(other, one)),
+        );
+        if (reached.length * 2 > group.length) this.#joined.add(one);
+        return reached.length * 2 <= group.length && this.#joined.has(one);
+      }),
+    );
+    for (const node of this.#cutOff) if (!before.includes(node)) this.#add('cut off', node, moment);
+    for (const node of before) if (!this.#cutOff.includes(node)) this.#add('reconnect', node, moment);
+  }
+
+  #isOpen(from: number, to: number): boolean {
+    return this.#enabled.has(this.#ends.get(from)?.get(to) ?? '');
+  }
+
+  #add(kind: 'crash' | 'restart' | 'cut off' | 'reconnect', node: number, moment: Moment): void {
+    const text = `${kind === 'cut off' ? 'no majority can reach' : kind} ${this.nodes[node]?.name}`;
+    const isRepair = kind === 'restart' || kind === 'reconnect';
+    this.faults.push({ ...moment, text, kind, groups: [[node]], isRepair, cutOff: this.#cutOff });
+  }
+}

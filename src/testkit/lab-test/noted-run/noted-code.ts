@@ -1,0 +1,56 @@
+import type { CodeMap } from '../../../harness/nodes/go/hooks/code-map.ts';
+import type { GoNotes } from '../../../harness/nodes/go/machine/go-note.ts';
+import { variablesAt } from '../../../harness/nodes/go/variables/go-variables.ts';
+import { GoWatcher } from '../../../harness/nodes/go/variables/go-watcher.ts';
+import { codeNote } from '../../../harness/nodes/variables/code-note.ts';
+import { CodeRecorder } from '../observed-run/code-recorder.ts';
+import type { RecordedCode, RecordedStep } from '../observed-run/run-record.ts';
+import type { Server } from './noted-steps.ts';
+
+/** Servers call these parts of a tester. */
+const OF_TESTER = /(^|\/)(labgob|labrpc|rpc|tester\d*)\/|_test\.go:/;
+
+/** The statements and variables of servers, if their module is instrumented. */
+export class NotedCode {
+  readonly #recorder = new CodeRecorder();
+  /** By node. Several servers may run in one process. */
+  readonly #watchers = new Map<number, GoWatcher>();
+  /** That of the first server. A record has the sites of one module. */
+  #map: CodeMap | undefined;
+  #isOfTester: readonly boolean[] = [];
+
+  /** @param acting the server of a goroutine, with a step that is open. */
+  watch(
+    { node }: Server,
+    { instance, map }: { instance: GoNotes['instance']; map: CodeMap | undefined },
+    acting: (goroutine: number) => Server | undefined,
+  ): void {
+    if (map === undefined || map !== (this.#map ?? map)) return;
+    if (this.#map === undefined) this.#isOfTester = map.sites.map(({ place }) => OF_TESTER.test(place));
+    this.#map = map;
+    if (!this.#watchers.has(node)) this.#watchers.set(node, new GoWatcher(map, 'steps'));
+    const watcherOf = (g: number, site: number) =>
+      this.#isOfTester[site] ? undefined : this.#watchers.get(acting(g)?.node ?? -1);
+    instance.listen('line', (_value, g, _sp, site) => watcherOf(g, site)?.onLine(g, site));
+    instance.listen('store', (address, g, sp, site) => watcherOf(g, site)?.onWrite(instance, { address, sp, site }));
+  }
+
+  /** Follows the variables of a server whose constructor has returned. */
+  follow({ node, value }: Server, { instance, types }: GoNotes): void {
+    if (value) this.#watchers.get(node)?.follow(node, variablesAt(instance, types, value));
+  }
+
+  endStep({ node, isUp }: Server, step: RecordedStep): void {
+    const watcher = this.#watchers.get(node);
+    if (watcher) Object.assign(step, this.#recorder.add(step.event, codeNote(watcher.endStep(node))));
+    if (!isUp) watcher?.forget(node);
+  }
+
+  /** A page shows every file that has a site. So only the files in which servers have run keep theirs. */
+  get code(): RecordedCode | undefined {
+    const { code } = this.#recorder;
+    const fileOf = (frame = '') => frame.slice(0, frame.lastIndexOf(':'));
+    const files = new Set(code?.reached.map((site) => fileOf(code.sites[site]?.frame)));
+    return code && { ...code, sites: code.sites.map((site) => (files.has(fileOf(site.frame)) ? site : { frame: '' })) };
+  }
+}

@@ -1,0 +1,111 @@
+import { parseMessage } from '../../servers/rules/parse-message.ts';
+import type { RecordedStep } from '../observed-run/run-record.ts';
+import { commonLength, TextTable } from '../observed-run/run-recorder.ts';
+import { type Call, matchCalls, type Side } from './match-calls.ts';
+import { NotedCode } from './noted-code.ts';
+import { NotedSteps, type Server } from './noted-steps.ts';
+import type { Delivery } from './noted-values.ts';
+
+/** Writes what servers do into their steps. A function that a method returns takes the end of what has begun. */
+export class NotedEffects {
+  readonly code: NotedCode | undefined;
+  readonly steps = new NotedSteps((server, step) => this.code?.endStep(server, step));
+  readonly texts = new TextTable();
+  readonly calls: Call[] = [];
+  /** False once something could not be read. The record then has no roles, without which no rule of Raft speaks. */
+  isUnderstood = true;
+  readonly #handlers: Side[] = [];
+  /** By node. */
+  readonly #disks = new Map<number, { state: string; snapshot: string }>();
+  #notes = 0;
+
+  constructor(looksAtCode: boolean) {
+    this.code = looksAtCode ? new NotedCode() : undefined;
+  }
+
+  send(
+    server: Server,
+    { to, method, args }: { to: number; method: string; args: string },
+  ): (reply: string | undefined) => void {
+    const { steps, calls } = this;
+    const fields = Object.values(parseMessage(args) ?? {});
+    const terms = fields.filter((field) => typeof field === 'number');
+    // A request with only numbers asks for a vote, unless the program has a heartbeat of its own.
+    const isLeader = fields.some(Array.isArray)
+      ? true
+      : terms.length === fields.length && terms.length === 4
+        ? false
+        : undefined;
+    steps.sample(server, { isAnswer: false, terms, isLeader });
+    const first = steps.current(server);
+    const message = { from: server.node, to, method, args: this.#textOf(args), sent: first.event };
+    const side = this.#side(first, `${to} ${method.slice(method.lastIndexOf('.') + 1)} ${message.args}`);
+    const call: Call = { ...side, message, place: calls.length, obstacles: [steps.cluster.obstacle(server.node, to)] };
+    (first.sends ??= []).push(calls.push(call) - 1);
+    return (reply) => {
+      call.obstacles.push(steps.cluster.obstacle(server.node, to));
+      this.#end(call, steps.begin(server, 'reply', reply), reply);
+    };
+  }
+
+  handle(server: Server, method: string, args: string): (reply: string) => void {
+    const side = this.#side(this.steps.begin(server, 'rpc', args), `${server.node} ${method} ${this.#textOf(args)}`);
+    this.#handlers.push(side);
+    return (reply) => this.#end(side, this.steps.current(server), reply);
+  }
+
+  start(server: Server, command: string): (result: { index: number; term: number; isLeader: boolean }) => void {
+    const step = this.steps.begin(server, 'call');
+    step.call = { method: 'start', args: this.texts.idOf(`[${command}]`) };
+    return (result) => {
+      const { term, isLeader } = result;
+      this.steps.sample(server, { isAnswer: true, terms: isLeader ? [term] : [], isLeader });
+      const value = this.texts.idOf(JSON.stringify(result));
+      (this.steps.current(server).returns ??= []).push({ method: 'start', value, calledAt: step.event });
+    };
+  }
+
+  takeSnapshot(server: Server, index: number, length: number): void {
+    const value = this.texts.idOf(JSON.stringify({ index, length }));
+    (this.steps.current(server).observes ??= []).push({ topic: 'snapshot', value });
+  }
+
+  save(server: Server, saved: { state?: string | undefined; snapshot?: string | undefined }): void {
+    const before = this.#disks.get(server.node) ?? { state: '', snapshot: '' };
+    const { state = before.state, snapshot = before.snapshot } = saved;
+    this.#disks.set(server.node, { state, snapshot });
+    const kept = commonLength(before.state, state);
+    (this.steps.current(server).persists ??= []).push({
+      kept,
+      rest: this.texts.keep(state.slice(kept)),
+      ...(snapshot !== before.snapshot && { snapshot: this.texts.idOf(snapshot) }),
+    });
+  }
+
+  deliver(server: Server, delivery: Delivery | undefined): void {
+    this.isUnderstood &&= delivery !== undefined;
+    if (typeof delivery !== 'object') return;
+    const step = this.steps.current(server);
+    if ('command' in delivery) (step.applies ??= []).push({ ...delivery, command: this.texts.idOf(delivery.command) });
+    else (step.installs ??= []).push({ ...delivery, snapshot: this.texts.idOf(delivery.snapshot) });
+  }
+
+  /** Completes the messages and the roles, once all servers have left. */
+  finish(): void {
+    if (matchCalls(this.calls, this.#handlers) && this.isUnderstood) this.steps.addRoles();
+  }
+
+  #textOf(json: string): number {
+    const id = this.texts.idOf(json);
+    this.isUnderstood &&= this.texts.list[id]?.length === json.length;
+    return id;
+  }
+
+  #side(first: RecordedStep, key: string): Side {
+    return { key, first, begin: ++this.#notes, end: Number.POSITIVE_INFINITY };
+  }
+
+  #end(side: Side, last: RecordedStep, reply: string | undefined): void {
+    Object.assign(side, { last, end: ++this.#notes }, reply !== undefined && { reply: this.#textOf(reply) });
+  }
+}

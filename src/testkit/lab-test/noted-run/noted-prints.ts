@@ -1,0 +1,49 @@
+import { shownText } from '../../../base/shown-text.ts';
+import type { RecordedNode, RecordedStep, RunRecord } from '../observed-run/run-record.ts';
+
+/** The node of all output that is no server's. */
+export const OUTPUT_NODE: RecordedNode = { name: 'the test', kind: 'client' };
+
+/** At least so many of the last lines are kept. */
+const LINES_KEPT = 10_000;
+const LINE_CHARS_MAX = 1_000;
+/** Go's package `log` begins lines with the machine's date and time. Every view of a record shows the time itself. */
+const LOG_DATE = /^(?:2022\/\d\d\/\d\d )?\d\d:\d\d:\d\d(?:\.\d{6})? /;
+
+/** The last lines of a run's output. */
+export class NotedPrints {
+  readonly #lines: { atMs: number; text: string; step: RecordedStep | undefined }[] = [];
+  #isLineOpen = false;
+
+  add(text: string, atMs: number, step: RecordedStep | undefined): void {
+    const lines = this.#lines;
+    for (const [piece] of text.matchAll(/[^\n]*\n|[^\n]+/g)) {
+      const last = lines.at(-1);
+      const kept = piece.slice(0, LINE_CHARS_MAX);
+      if (this.#isLineOpen && last?.atMs === atMs && last.step === step)
+        last.text = (last.text + kept).slice(0, LINE_CHARS_MAX);
+      else lines.push({ atMs, text: ` ${kept}`.slice(1), step });
+      this.#isLineOpen = !piece.endsWith('\n');
+      if (lines.length === 2 * LINES_KEPT) lines.splice(0, LINES_KEPT);
+    }
+  }
+
+  putIntoSteps(): void {
+    for (const { atMs, text, step } of this.#lines) {
+      const line = { level: 'log', text: shownText(text.trimEnd().replace(LOG_DATE, ''), LINE_CHARS_MAX) };
+      if (step !== undefined) (step.prints ??= []).push(atMs === step.atMs ? line : { ...line, atMs });
+    }
+  }
+
+  /** The output as a run of its own, with a step for each moment. */
+  alone(): Pick<RunRecord, 'nodes' | 'steps'> {
+    const steps: RecordedStep[] = [{ event: 1, atMs: 0, node: 0, told: 'boot' }];
+    for (const line of this.#lines) {
+      if (steps.length === 1 || steps.at(-1)?.atMs !== line.atMs)
+        steps.push({ event: steps.length + 1, atMs: line.atMs, node: 0, told: 'output' });
+      line.step = steps.at(-1);
+    }
+    this.putIntoSteps();
+    return { nodes: [OUTPUT_NODE], steps };
+  }
+}

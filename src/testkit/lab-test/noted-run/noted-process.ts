@@ -1,0 +1,220 @@
+import { type GoNotes, LABELS_MAX, type NotedValue } from '../../../harness/nodes/go/machine/go-note.ts';
+import type { GoProcess } from '../../../harness/nodes/go/machine/go-process.ts';
+import { KIND } from '../../../harness/nodes/go/variables/go-types.ts';
+import type { NotedEffects } from './noted-effects.ts';
+import type { Server } from './noted-steps.ts';
+import { type Delivery, deliveryIn, jsonOf } from './noted-values.ts';
+
+type Values = readonly (NotedValue | undefined)[];
+
+/** A noted function that a goroutine is in. */
+interface Frame {
+  server?: Server;
+  /** The goroutine's label within the function; absent: the one that it has. */
+  label?: number;
+  onReturn?(results: Values): void;
+}
+
+const PEERS_MAX = 64;
+
+/**
+ * Finds the Raft servers of a process in its notes (`src/sdk/go/prepare/notes.go`). A server is the result of a function that
+ * takes ends of the tester's network, its own position among them, and a channel.
+ */
+export class NotedProcess {
+  readonly #process: GoProcess;
+  readonly #notes: GoNotes;
+  readonly #effects: NotedEffects;
+  /** By label. */
+  readonly #servers: Server[] = [];
+  /** By address: the struct of a server, and the things that its constructor was given. An end leads to a node. */
+  readonly #owned = new Map<number, { server: Server; type: number; to?: number }>();
+  /** By goroutine: its frames, each with the label outside of it, and the offers of its `select`. */
+  readonly #frames = new Map<number, (Frame & { outer: number })[]>();
+  readonly #offers = new Map<string, readonly [Server, Delivery | undefined]>();
+  /** By goroutine: the time since which it waits for a service to take a message. */
+  readonly #blocked = new Map<number, { server: Server; sinceMs: number }>();
+
+  constructor(process: GoProcess, notes: GoNotes, effects: NotedEffects) {
+    this.#process = process;
+    this.#notes = notes;
+    this.#effects = effects;
+  }
+
+  get servers(): Server[] {
+    return this.#servers.filter(({ isUp }) => isUp);
+  }
+
+  /** The time since which a server has been waiting for its service; infinite if none is. */
+  get blockedSinceMs(): number {
+    return [...this.#blocked.values()].reduce(
+      (first, { server, sinceMs }) => (server.isUp ? Math.min(first, sinceMs) : first),
+      Number.POSITIVE_INFINITY,
+    );
+  }
+
+  /** The server for which a goroutine works. */
+  serverOf(goroutine: number = this.#notes.instance.goroutine): Server | undefined {
+    const label = this.#notes.labelOf(goroutine);
+    return label >= 0 && this.#servers[label]?.isUp ? this.#servers[label] : undefined;
+  }
+
+  /** @throws RangeError if the note cannot be read. */
+  onNote(at: number): void {
+    const notes = this.#notes;
+    const [kind, values, { goroutine }] = [notes.textAt(at), notes.valuesAt(at), notes.instance];
+    if (kind === 'offer' || kind === 'sent') this.#onSend(goroutine, values);
+    else if (kind === 'resume') {
+      const server = this.serverOf(goroutine);
+      if (server) this.#effects.steps.resume(server);
+    } else if (kind === 'return') {
+      const frame = this.#frames.get(goroutine)?.pop();
+      if (frame?.server?.isUp && !notes.isPanicking(goroutine)) frame.onReturn?.(values);
+      if (frame) notes.setLabel(goroutine, frame.outer);
+    } else {
+      const frames = this.#frames.get(goroutine) ?? [];
+      const frame = { outer: notes.labelOf(goroutine) };
+      this.#frames.set(goroutine, frames);
+      frames.push(frame);
+      const { label }: Frame = Object.assign(frame, this.#enter(kind, values[0]?.bytes ?? '', values.slice(1)));
+      if (label !== undefined) notes.setLabel(goroutine, label);
+    }
+  }
+
+  stop(server: Server): void {
+    const { steps } = this.#effects;
+    steps.leave(server);
+    steps.cluster.stop(server.node, steps.moment);
+  }
+
+  #ownerOf(value: NotedValue | undefined): { server: Server; to?: number } | undefined {
+    const isChannel = value?.type.kind === KIND.chan;
+    const owner = isChannel || value?.type.kind === KIND.pointer ? this.#owned.get(value.address) : undefined;
+    // The first field of a struct has its address. A channel has another type for each direction.
+    return owner?.server.isUp && (isChannel || owner.type === value?.target?.type.address) ? owner : undefined;
+  }
+
+  #enter(kind: string, name: string, values: Values): Frame {
+    const [effects, [receiver, first, second]] = [this.#effects, values];
+    const { cluster, moment } = effects.steps;
+    if (kind === 'make') return this.serverOf() ? {} : this.#make(values);
+    if (kind === 'connect' && /connect/i.test(name))
+      cluster.connect(jsonOf(first), `${receiver?.address} ${jsonOf(second)}`);
+    if (kind === 'enable' && /enable/i.test(name)) cluster.enable(jsonOf(first), second?.scalar === 'true', moment);
+    const { server, to } = this.#ownerOf(receiver) ?? {};
+    if (server === undefined) return {};
+    if (receiver?.address === server.value?.at)
+      return this.serverOf() ? {} : { server, ...this.#method(server, { kind, name }, values.slice(1)) };
+    if (kind === 'save') {
+      const isSnapshot = second === undefined && /snap/i.test(name);
+      effects.save(server, isSnapshot ? { snapshot: first?.bytes } : { state: first?.bytes, snapshot: second?.bytes });
+    }
+    // A service may use the ends of its Raft.
+    if (kind !== 'call' || to === undefined || this.serverOf() !== server) return {};
+    const end = effects.send(server, { to, method: first?.bytes ?? '', args: jsonOf(second) });
+    return {
+      server,
+      label: -1,
+      onReturn: ([ok, reply]) => end(ok?.target?.scalar === 'true' ? jsonOf(reply) : undefined),
+    };
+  }
+
+  /** The tester, its network or a service calls a server. */
+  #method(server: Server, { kind, name }: { kind: string; name: string }, [first, second]: Values): Frame {
+    const [effects, { label }] = [this.#effects, server];
+    const numbersOf = (results: Values) => results.slice(0, -1).map((result) => Number(result?.target?.scalar));
+    const isLeaderIn = (results: Values) => results.at(-1)?.target?.scalar === 'true';
+    switch (kind) {
+      case 'handle': {
+        const end = effects.handle(server, name, jsonOf(first));
+        return { label, onReturn: ([reply]) => end(jsonOf(reply)) };
+      }
+      case 'start': {
+        const end = effects.start(server, jsonOf(first));
+        const onReturn = (results: Values) => {
+          const [index = 0, term = 0] = numbersOf(results);
+          end({ index, term, isLeader: isLeaderIn(results) });
+        };
+        return { label, onReturn };
+      }
+      case 'state':
+        return {
+          onReturn: (results) =>
+            effects.steps.sample(server, {
+              isAnswer: true,
+              terms: numbersOf(results).slice(-1),
+              isLeader: isLeaderIn(results),
+            }),
+        };
+      case 'snapshot':
+        effects.takeSnapshot(server, Number(first?.scalar), second?.bytes?.length ?? 0);
+        return { label };
+      case 'stop':
+        this.stop(server);
+        return {};
+      default:
+        return { label };
+    }
+  }
+
+  #make(values: Values): Frame {
+    const { steps, code } = this.#effects;
+    const ends: NotedValue[] = [];
+    for (const end of values.find((value) => value?.type.kind === KIND.slice)?.items() ?? [])
+      if (ends.push(end) > PEERS_MAX) return {};
+    const names = ends.map((end) =>
+      jsonOf(end.target?.fields.find(([, { type }]) => type.kind === KIND.interface)?.[1].target),
+    );
+    const me = Number(values.find((value) => value?.isInteger && value.type.name !== 'time.Duration')?.scalar);
+    const group = ends[me] && steps.cluster.groupOf(names);
+    const node = group?.[me];
+    if (group === undefined || node === undefined) return {};
+    if (this.#servers.length === LABELS_MAX) throw new RangeError('there are too many servers');
+    for (const earlier of this.servers) if (earlier.node === node) this.stop(earlier);
+    const server: Server = { node, me, label: this.#servers.length, isUp: true };
+    this.#servers.push(server);
+    const own = (value: NotedValue | undefined, more = {}) => {
+      const target = value?.target;
+      const at = target?.type.kind === KIND.chan ? target.address : target !== value && target?.at;
+      if (target && at) this.#owned.set(at, { server, type: target.type.address, ...more });
+    };
+    for (const value of values) own(value);
+    for (const [peer, end] of ends.entries()) own(end, { to: group[peer] });
+    const isRestart = steps.cluster.start(
+      node,
+      new Map(group.map((to, peer) => [to, names[peer] ?? ''])),
+      steps.moment,
+    );
+    Object.assign(steps.begin(server, 'boot'), isRestart && { isRestart });
+    code?.watch(server, this.#process, (goroutine) => {
+      const acting = this.serverOf(goroutine);
+      if (acting) steps.current(acting);
+      return acting;
+    });
+    const onReturn = ([result]: Values) => {
+      const value = result?.target;
+      if (value === undefined) return;
+      steps.current(server);
+      server.value = value;
+      own(result);
+      code?.follow(server, this.#notes);
+      steps.look(server);
+    };
+    return { server, label: server.label, onReturn };
+  }
+
+  /** A send counts at once, because its receiver may end the test. That of a `select` counts when it has been chosen. */
+  #onSend(goroutine: number, [number, channel, message]: Values): void {
+    const key = `${goroutine} ${number?.scalar}`;
+    const [offer, server] = [this.#offers.get(key), this.#ownerOf(channel)?.server];
+    this.#offers.delete(key);
+    if (channel === undefined) {
+      this.#blocked.delete(goroutine);
+      if (offer?.[0].isUp) this.#effects.deliver(...offer);
+    } else if (server !== undefined) {
+      this.#blocked.set(goroutine, { server, sinceMs: this.#effects.steps.nowMs });
+      if (number?.scalar === '0') this.#effects.deliver(server, deliveryIn(message));
+      else this.#offers.set(key, [server, deliveryIn(message)]);
+    }
+  }
+}

@@ -1,0 +1,141 @@
+import type { NotedValue } from '../../../harness/nodes/go/machine/go-note.ts';
+import type { RecordedStep } from '../observed-run/run-record.ts';
+import { rounded } from '../observed-run/run-recorder.ts';
+import { learnRoles, type RoleSample } from './learn-roles.ts';
+import { NotedCluster } from './noted-cluster.ts';
+import { OUTPUT_NODE } from './noted-prints.ts';
+import { type Scalars, scalarsOf } from './noted-values.ts';
+
+/** The longest delay of a new goroutine (`Begin` in `src/sdk/go/system`), and a little more. */
+const START_DELAY_MS = 4.5;
+
+/** One incarnation of a Raft server. */
+export interface Server {
+  node: number;
+  /** Its number in its group. */
+  me: number;
+  /** The label of its goroutines. */
+  label: number;
+  isUp: boolean;
+  /** Its struct; undefined until the constructor has returned. */
+  value?: NotedValue;
+  scalars?: Scalars;
+  /** Its latest step, and the last turn of the machine that belongs to that step. */
+  step?: RecordedStep;
+  turn?: number;
+  /** Its latest request or reply. */
+  input?: { atMs: number; text: string };
+}
+
+/**
+ * Divides the work of servers into steps. The goroutines of a process run in any order, so a server's step lasts until it
+ * gets its next message, or until all goroutines wait.
+ */
+export class NotedSteps {
+  readonly list: RecordedStep[] = [];
+  readonly cluster = new NotedCluster();
+  nowMs = 0;
+  /** The step in which a server has last been seen at work. */
+  active: RecordedStep | undefined;
+  readonly #onEnd: (server: Server, step: RecordedStep) => void;
+  readonly #states = new Map<RecordedStep, readonly [Scalars, me: number]>();
+  readonly #samples: RoleSample[] = [];
+  #turn = 0;
+
+  constructor(onEnd: (server: Server, step: RecordedStep) => void) {
+    this.#onEnd = onEnd;
+  }
+
+  get moment(): { event: number; atMs: number } {
+    return { event: this.list.length, atMs: this.nowMs };
+  }
+
+  /** The machine's next event begins. */
+  nextTurn(nowMs: number): void {
+    this.nowMs = rounded(nowMs);
+    this.#turn++;
+  }
+
+  #add(node: number, told: RecordedStep['told']): RecordedStep {
+    this.cluster.settle();
+    const step = { event: this.list.length + 1, atMs: this.nowMs, node, told };
+    this.list.push(step);
+    return step;
+  }
+
+  /** @param input the content of the request or reply that begins the step. */
+  begin(server: Server, told: RecordedStep['told'], input?: string): RecordedStep {
+    this.look(server);
+    const [step, last] = [this.#next(server, told), server.input];
+    if (input === undefined) return step;
+    if (told === 'reply' && last && last.text !== input && this.nowMs - last.atMs < START_DELAY_MS)
+      step.mayBeLate = true;
+    server.input = { atMs: this.nowMs, text: step.mayBeLate ? '' : input };
+    return step;
+  }
+
+  /** The step to which the server's work belongs now. */
+  current(server: Server): RecordedStep {
+    this.active = server.turn === this.#turn && server.step ? server.step : this.#next(server, 'timer');
+    return this.active;
+  }
+
+  /** The step for output that is no server's. */
+  ofOutput(): RecordedStep {
+    const [{ nodes }, last] = [this.cluster, this.list.at(-1)];
+    if (!nodes.includes(OUTPUT_NODE)) nodes.push(OUTPUT_NODE);
+    return last?.told === 'output' && last.atMs === this.nowMs ? last : this.#add(nodes.indexOf(OUTPUT_NODE), 'output');
+  }
+
+  /** A goroutine has begun after its delay. Its work belongs to the step that has started it. */
+  resume(server: Server): void {
+    const { event = 0, atMs = 0 } = server.step ?? {};
+    this.cluster.settle();
+    if (this.nowMs - atMs < START_DELAY_MS && (this.cluster.faults.at(-1)?.event ?? 0) < event)
+      server.turn = this.#turn;
+  }
+
+  /** Reads the server's variables. */
+  look(server: Server): void {
+    const [before, scalars] = [server.scalars, server.value && scalarsOf(server.value)];
+    if (scalars === undefined || (before && [...scalars].every(([path, text]) => before.get(path) === text))) return;
+    server.scalars = scalars;
+    this.#states.set(this.current(server), [scalars, server.me]);
+  }
+
+  sample(server: Server, sample: Omit<RoleSample, 'scalars' | 'me'>): void {
+    this.look(server);
+    if (server.scalars) this.#samples.push({ ...sample, scalars: server.scalars, me: server.me });
+  }
+
+  /** Ends the last step of a server. */
+  leave(server: Server): void {
+    this.look(server);
+    server.isUp = false;
+    if (server.step) this.#onEnd(server, server.step);
+  }
+
+  /** Gives the steps the terms and roles that they end with, if these can be learned. */
+  addRoles(): void {
+    const roleOf = learnRoles(this.#samples);
+    const roles = new Map<number, RecordedStep['role']>();
+    for (const step of this.list) {
+      if (step.told === 'boot') roles.delete(step.node);
+      const state = this.#states.get(step);
+      const [was, is] = [roles.get(step.node), state && roleOf?.(...state)];
+      if (is === undefined || (is.term === was?.term && is.isLeader === was.isLeader)) continue;
+      step.role = is;
+      roles.set(step.node, is);
+    }
+  }
+
+  #next(server: Server, told: RecordedStep['told']): RecordedStep {
+    server.turn = this.#turn;
+    // A constructor may take time, and has not restored the state before its end.
+    if (server.step && server.value === undefined && told === 'timer') return server.step;
+    if (server.step) this.#onEnd(server, server.step);
+    server.step = this.#add(server.node, told);
+    this.active = server.step;
+    return server.step;
+  }
+}
