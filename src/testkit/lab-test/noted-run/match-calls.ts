@@ -2,6 +2,9 @@ import { known } from '../../../base/assert.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import type { RecordedMessage, RecordedStep, TextId } from '../observed-run/run-record.ts';
 
+/** A call fails at once when its sender is taken down, and the request may arrive so much later. */
+const LATE_MS = 50;
+
 /** One side of an RPC: the sender's call, or the receiver's handler. */
 export interface Side {
   /** The receiver, the method and the arguments. */
@@ -53,8 +56,9 @@ export function matchCalls(calls: readonly Call[], handlers: readonly Side[]): b
 
 /** Gob leaves out zeros, so a reply that is decoded into a used variable may differ from the one that was sent. */
 function handlersFor(call: Call, equal: readonly Side[]): Side[] {
+  const untilMs = (call.last?.atMs ?? Number.POSITIVE_INFINITY) + LATE_MS;
   const during = equal.filter(
-    ({ begin, end }) => begin > call.begin && (call.reply === undefined ? begin : end) < call.end,
+    ({ begin, end, first }) => begin > call.begin && (call.reply === undefined ? first.atMs < untilMs : end < call.end),
   );
   const same = during.filter(({ reply }) => reply !== undefined && reply === call.reply);
   return same.length > 0 ? same : during;
