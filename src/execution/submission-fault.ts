@@ -15,10 +15,19 @@ const FAULTS = new Set([
     'other-module-name',
     'refused-file',
     'refused-replace',
+    'vet-error',
   ],
 ]);
 
-const OF_ONE_LAB = ['newer-go', 'unknown-go', 'no-go-lab', 'no-download', 'build-budget', 'not-simulated'];
+const OF_ONE_LAB = [
+  'newer-go',
+  'unknown-go',
+  'no-go-lab',
+  'no-download',
+  'build-budget',
+  'not-simulated',
+  'unguarded-code',
+];
 /** Codes of the errors that the staff has to mend: this machine's Go and its modules, or the year of the course. */
 const SET_UP = new Set(['no-go', 'old-go', 'bad-go-setting', ...OF_ONE_LAB]);
 

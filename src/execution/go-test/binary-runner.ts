@@ -1,8 +1,9 @@
 import { HarnessBug } from '../../base/assert.ts';
 import { MachineTrouble } from '../../base/machine-trouble.ts';
 import type { Print } from '../../harness/nodes/go/machine/test-reports.ts';
+import type { FoundProgram } from '../../submission/go/go-test/test-programs.ts';
 import { type Exchange, WORKERS_MAX, type Worker, type WorkerDeath, WorkerProcess } from '../worker-process.ts';
-import type { BinaryEnd, BinaryRun, FoundProgram, FromGoWorker, ToGoWorker } from './messages.ts';
+import type { BinaryEnd, BinaryRun, FromGoWorker, ToGoWorker } from './messages.ts';
 
 /** Heap of a worker. The memory of the Go programs is not a part of it. */
 const MEMORY_MB = 2_048;

@@ -26,8 +26,11 @@ const OF_PLATFORM =
   /\b(syscall|sys|unix)\.|\/labsnet\b|build constraints exclude|@v\d\S*\.go:\d|\bvendor[\\/]\S*\.go:\d/;
 
 /** The error of a build that fails only here. It costs no points. */
-export async function lackOfOurs(build: FailedBuild): Promise<LabsError | undefined> {
-  if (!OF_PLATFORM.test(build.output) || !(await build.compilesForLinux?.())) return undefined;
+export async function lackOfOurs(
+  build: FailedBuild,
+  isSuspect = OF_PLATFORM.test(build.output),
+): Promise<LabsError | undefined> {
+  if (!isSuspect || !(await build.compilesForLinux?.())) return undefined;
   const lines = linesOf(build);
   const errors = lines.slice(0, LINES_MAX).join('\n');
   return new LabsError(
