@@ -22,6 +22,8 @@ export const SLOW_FILES = [
   'tests/long/go/student-bugs.test.ts',
   'tests/long/go/versions.test.ts',
   'tests/long/growing-run.test.ts',
+  'tests/long/handout-class-of-10.test.ts',
+  'tests/long/handout-ports.test.ts',
   'tests/long/mechanical-bugs.test.ts',
   'tests/long/pictures.test.ts',
   'tests/long/shards.test.ts',

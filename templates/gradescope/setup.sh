@@ -33,7 +33,11 @@ npm install --global --no-audit --no-fund "$source_folder/labs.tgz"
 labs doctor
 
 # Every submission gets a fresh container. So Go's standard library is compiled now, by testing a stub, which fails.
-if [ -n "${GO_VERSION:-}" ]; then
+if [ -d "$source_folder/handout" ]; then
+  cp -R "$source_folder/handout" stub
+  labs test "${LABS_PARTS%% *}" --config "$source_folder/grading.config.json" --submission stub --seeds 1 --bail \
+    --host process > /dev/null || [ $? -le 2 ]
+elif [ -n "${GO_VERSION:-}" ]; then
   labs init stub --go
   (cd stub && labs test raft/election/initial-election --seeds 1 --host process > /dev/null) || [ $? -eq 1 ]
 fi

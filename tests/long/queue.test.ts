@@ -1,7 +1,6 @@
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
@@ -12,6 +11,7 @@ import { brokenMembers, buggyMembers, correctMembers, writeClass } from '../clas
 import { folderWith, labs } from '../cli/labs.ts';
 import { everyNth, IS_GATE, sampled } from '../gate.ts';
 import { hasGo } from '../go/has-go.ts';
+import { freePort, hasRedis } from '../redis.ts';
 
 const REFERENCE = packagePath('reference', 'labs');
 const CONFIG = {
@@ -26,15 +26,6 @@ const folder = mkdtempSync(join(tmpdir(), 'labs-queue-'));
 const children = new Set<Started>();
 let port = 0;
 let url = '';
-
-function hasRedis(): boolean {
-  try {
-    execFileSync('redis-server', ['--version']);
-    return true;
-  } catch {
-    return false;
-  }
-}
 
 /** A process that a test has started, with all that it has printed so far. */
 interface Started {
@@ -104,16 +95,6 @@ function withGo(script: string) {
   const bin = folderWith({ go: `#!/bin/sh\n${script}\n` });
   chmodSync(join(bin, 'go'), 0o755);
   return { PATH: `${bin}${delimiter}${process.env.PATH}` };
-}
-
-function freePort(): Promise<number> {
-  const server = createServer();
-  return new Promise((resolve) => {
-    server.listen(0, '127.0.0.1', () => {
-      const { port } = server.address() as { port: number };
-      server.close(() => resolve(port));
-    });
-  });
 }
 
 const grade = (out: string, ...more: string[]) =>

@@ -5,6 +5,8 @@ import { packagePath } from '../../base/package-path.ts';
 export interface AutograderParts {
   /** Text of the course's `grading.config.json`. A config inside a submission is ignored. */
   config: string;
+  /** The staff's files, by their paths; absent for our own tests. */
+  handout?: ReadonlyMap<string, Buffer>;
   /** Ids of the parts that the autograder runs. */
   parts: readonly string[];
   /** The packed tool, a tarball of npm. */
@@ -14,6 +16,9 @@ export interface AutograderParts {
   /** The version of Go that decides how submissions in Go run; undefined: none is installed there. */
   goVersion?: string | undefined;
 }
+
+/** The folder of the staff's files, beside the config. */
+export const HANDOUT_NAME = 'handout';
 
 export interface AutograderFile {
   path: string;
@@ -44,12 +49,17 @@ export function autolabAutograder(parts: AutograderParts): { makefile: Autograde
   };
 }
 
-function shared({ config, parts, tool, nodeVersion, goVersion = '' }: AutograderParts): AutograderFile[] {
+function shared({ config, handout, parts, tool, nodeVersion, goVersion = '' }: AutograderParts): AutograderFile[] {
   const settings = `LABS_PARTS="${parts.join(' ')}"\nNODE_VERSION=${nodeVersion}\nGO_VERSION=${goVersion}\n`;
   return [
     { path: 'grading.config.json', content: Buffer.from(config), isExecutable: false },
     { path: 'labs.env', content: Buffer.from(settings), isExecutable: false },
     { path: 'labs.tgz', content: tool, isExecutable: false },
+    ...[...(handout ?? [])].map(([path, content]) => ({
+      path: `${HANDOUT_NAME}/${path}`,
+      content,
+      isExecutable: false,
+    })),
   ];
 }
 

@@ -1,5 +1,6 @@
 import type { ChalkInstance } from 'chalk';
 import { shownLine } from '../../base/shown-text.ts';
+import { portsName } from '../../report/verdicts.ts';
 import type { ClassDocument, ClassSummary, SubmissionGrade } from './class-document.ts';
 
 const HARDEST_TOLD = 5;
@@ -12,8 +13,12 @@ const NAME_CHARS = 40;
 /** The result of a class as people read it: one line per submission, then a summary of the class. */
 export function classText({ submissions, summary }: ClassDocument, paint: ChalkInstance): string {
   const width = Math.max(...submissions.map((grade) => nameOf(grade).length), 0);
+  const verdicts = submissions[0]?.report.summary.verdicts;
   return [
     ...submissions.map((grade) => submissionLine(grade, width, paint)),
+    ...(verdicts?.course.tests
+      ? [paint.dim(`  course: our ${portsName(verdicts.year)}, not the handout’s own (--handout)`)]
+      : []),
     '',
     ...summaryLines(summary, submissions[0]?.points ?? 0, paint),
     '',
@@ -60,7 +65,10 @@ function summaryLines(summary: ClassSummary, points: number, paint: ChalkInstanc
     `${paint.bold(counts.join(', '))}${mean === null ? '' : `   mean ${mean}, median ${median} of ${points}`}`,
     ...(graded > 1 ? histogram.map((bucket) => histogramLine(bucket, most)) : []),
     ...(hardest.length === 0 ? [] : ['', 'hardest tests']),
-    ...hardest.map(({ id, passRate, title }) => `  ${percent(passRate)}  ${id}  ${paint.dim(title)}`),
+    ...hardest.map(
+      ({ id, passRate, title }) =>
+        `  ${percent(passRate)}  ${id}${id.endsWith(`/${title}`) ? '' : `  ${paint.dim(title)}`}`,
+    ),
     ...(suspects.length === 0 ? [] : ['', 'needs review']),
     ...suspects.map(({ id, reason }) => `  ${cut(id, NAME_CHARS)}: ${shownLine(reason)}`),
   ];

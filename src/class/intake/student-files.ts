@@ -101,7 +101,8 @@ function chooseShift(fits: readonly Fit[], files: Files): Shift | undefined {
   const nearest = least(named.length > 0 ? named : fits, depthOf);
   const copies = [...groupBy(nearest, ({ from, to }) => `${from}\0${to}`).values()];
   const complete = copies.filter((copy) => packagesOf(copy).size === packagesOf(nearest).size);
-  const [[chosen] = []] = least(complete, (copy) => -copy.length);
+  const targets = new Set(complete.flat().map(({ target }) => target));
+  const [chosen] = complete.find((copy) => copy.length === targets.size) ?? [];
   if (chosen === undefined) throw unclear(nearest);
   // A loose file beside the folders may be a later version.
   const beside = fits.filter((fit) => fit.sharedFolders === 0 && depthOf(fit) <= depthOf(chosen));

@@ -1,10 +1,12 @@
 import { join } from 'node:path';
 import { realPath } from '../../base/real-path.ts';
+import { remembered } from '../../base/remembered.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { findCourse } from '../../labs/courses/registry.ts';
 import type { GradedPart } from '../../report/points.ts';
 import { courseOf } from '../../submission/go/course-of.ts';
 import { findHandOut, folderOf } from '../../submission/go/hand-out.ts';
+import { misfitOf } from '../../submission/go/signatures/misfit.ts';
 import type { Original } from '../../testkit/lab-test/original.ts';
 import { readHandout } from '../intake/staff-files.ts';
 import type { HandoutSpec } from './grade-spec.ts';
@@ -29,6 +31,7 @@ function portsOf(top: string, originals: readonly Original[]): HandoutSpec['port
   const handOut = findHandOut(top);
   if (handOut === undefined || !handOut.moduleFolder.startsWith(top)) return undefined;
   const course = findCourse(courseOf(handOut));
+  const fits = remembered((lab: string) => misfitOf(handOut, lab) === undefined);
   const pairs = originals.flatMap((original) => {
     const port = course.tests.find(
       ({ courseName, entry, isExtra }) =>
@@ -36,7 +39,7 @@ function portsOf(top: string, originals: readonly Original[]): HandoutSpec['port
         courseName === original.name &&
         join(handOut.root, folderOf(handOut, entry.name) ?? '') === join(top, original.package),
     );
-    return port === undefined ? [] : [[original.id, port.id] as const];
+    return port === undefined || !fits(port.entry.name) ? [] : [[original.id, port.id] as const];
   });
   return pairs.length === 0 ? undefined : { courseId: course.id, tests: Object.fromEntries(pairs) };
 }

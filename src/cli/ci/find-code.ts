@@ -1,9 +1,11 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
 import { groupBy } from '../../base/group-by.ts';
+import { realPath } from '../../base/real-path.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { temporaryFolder } from '../../base/temporary-folder.ts';
 import { submissionAt } from '../../class/intake/find-submissions.ts';
+import { readHandout } from '../../class/intake/staff-files.ts';
 import { IGNORED_FOLDERS } from '../../class/intake/submission-files.ts';
 import { takeFiles } from '../../class/intake/take-files.ts';
 import { findIsolation } from '../../execution/isolation.ts';
@@ -25,16 +27,17 @@ export interface FoundCode {
  * Undefined if the code is in its usual place, or nowhere.
  */
 export async function findCode({
-  config: { entries, limits },
+  config: { entries, limits, handout },
   submission: { folder },
 }: Workspace): Promise<FoundCode | undefined> {
+  const layout = handout === undefined || realPath(handout.folder) === folder ? undefined : readHandout(handout).layout;
   const has = (file: string) => existsSync(join(folder, file));
   const usual = [...SIGNS.map(([file]) => file), ...Object.values(entries)].filter(has);
   // Loose Go files may come with their go.mod.
-  if (usual.some((file) => file !== 'go.mod')) return undefined;
+  if (layout === undefined && usual.some((file) => file !== 'go.mod')) return undefined;
   const codeFolder = temporaryFolder('labs-code-');
   const { sandbox } = findIsolation({ limits, isStrict: false }).isolation;
-  const taken = await takeFiles(submissionAt(folder), { entries, codeFolder, sandbox }, codeFolder);
+  const taken = await takeFiles(submissionAt(folder), { entries, codeFolder, sandbox, layout }, codeFolder);
   if ('digest' in taken) return foundCode(join(codeFolder, taken.digest), folder);
   printNotes('note', [taken.question]);
   return undefined;

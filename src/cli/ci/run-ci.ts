@@ -1,5 +1,6 @@
-import { isAbsolute, join } from 'node:path';
+import { isAbsolute, join, relative, sep } from 'node:path';
 import { exitCodeOf } from '../../base/exit-code.ts';
+import { matchesGlobs } from '../../base/globs.ts';
 import { makeFolder } from '../../base/make-folder.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { findAssignment } from '../../config/assignments.ts';
@@ -8,6 +9,7 @@ import { describeMissing, findIsolation } from '../../execution/isolation.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import type { PlannedRun } from '../../execution/plan.ts';
 import { makeDocument, type ReportDocument, statusesOf } from '../../report/document.ts';
+import type { IsOwnFile } from '../../report/hide-tests.ts';
 import { distrustWorkingDirectory } from '../../submission/go/toolchain.ts';
 import { isSearch } from '../../testkit/lab-test/lab-test.ts';
 import { openWorkspace, replayContext, type Workspace } from '../code-options.ts';
@@ -87,6 +89,15 @@ function folderBelow(folder: string): string | undefined {
   return path === '.' || isAbsolute(path) ? undefined : path;
 }
 
+/** Students read the reports of CI, so these never show more of a hidden test than its verdict. */
+function hidingIn({ config: { handout }, submission }: Workspace): IsOwnFile | undefined {
+  if (!handout?.originals.some(({ isHidden }) => isHidden)) return undefined;
+  return (file) => {
+    const path = relative(submission.folder, file).replaceAll(sep, '/');
+    return !path.startsWith('../') && matchesGlobs(handout.studentFiles ?? [], path);
+  };
+}
+
 function standardReports({ reports }: CiOptions): string[] {
   return [
     `junit=${join(reports, 'junit.xml')}`,
@@ -108,7 +119,7 @@ async function grade(
 ): Promise<ReportDocument> {
   // The readers of the reports have the submission, but not this machine's folders and files.
   const replay = replayContext({ with: options.with ?? [], ...(folder && { submission: folder }) }, workspace, true);
-  const context = { ...runContext(options, workspace), replay };
+  const context = { ...runContext(options, workspace), replay, hiding: hidingIn(workspace) };
   const isolation = await sandboxOrNone(options, workspace.config);
   const required = plannedRuns.filter(({ test }) => gate.counts(test.id));
   const following = followingRuns(required, options, workspace);

@@ -3,6 +3,7 @@ import { basename, dirname, join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { makeFolder } from '../../base/make-folder.ts';
 import { packagePath } from '../../base/package-path.ts';
+import { readJsonText } from '../../base/read-input.ts';
 import { tarball, zip } from '../../class/autograders/archives.ts';
 import {
   type AutograderFile,
@@ -10,14 +11,18 @@ import {
   autolabAutograder,
   classroom50Autograder,
   gradescopeAutograder,
+  HANDOUT_NAME,
 } from '../../class/autograders/autograder.ts';
 import { writeFiles } from '../../class/autograders/write-files.ts';
 import { installedGo } from '../../class/executors/go-release.ts';
+import { readHandout } from '../../class/intake/staff-files.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
-import { loadConfig } from '../../config/load-config.ts';
+import { type LoadedConfig, loadConfig } from '../../config/load-config.ts';
 import { expandParts } from '../../config/names.ts';
+import { parseJson } from '../../config/parse-json.ts';
 import { isTested, NEWEST_GO } from '../../submission/go/go-versions.ts';
 import { printNotes } from '../grade/print-notes.ts';
+import { checkHandoutOptions } from '../grade/take-handout.ts';
 import { packTool } from '../pack-tool.ts';
 import { requiredParts } from '../required-parts.ts';
 
@@ -26,6 +31,8 @@ const ANOTHER_PLACE = 'name another place with --out';
 /** The options as commander delivers them. */
 export interface AutograderOptions {
   config?: string;
+  handout?: string;
+  studentFiles?: string[];
   out: string;
 }
 
@@ -41,7 +48,12 @@ export async function exportGradescope(parts: readonly string[], options: Autogr
 /** `labs export classroom50` */
 export function exportClassroom50(parts: readonly string[], options: AutograderOptions): void {
   makeEmptyFolder(options.out);
-  write(options.out, classroom50Autograder(autograderParts(parts, options)));
+  const contents = autograderParts(parts, options);
+  write(options.out, classroom50Autograder(contents));
+  if (contents.handout !== undefined)
+    printNotes('warning', [
+      'the job runs in the student’s repository, so students can get at every file of the handout: export one without hidden tests and without your solution',
+    ]);
   console.log(`Wrote ${options.out}. Copy it to CLASSROOM/autograders/ASSIGNMENT of the classroom's repository.`);
 }
 
@@ -57,16 +69,27 @@ export async function exportAutolab(parts: readonly string[], options: Autograde
 }
 
 function autograderParts(names: readonly string[], options: AutograderOptions): AutograderParts {
-  const config = loadConfig(process.cwd(), { path: options.config });
+  const { handout, studentFiles } = options;
+  const config = loadConfig(process.cwd(), { path: options.config, handout, studentFiles });
+  checkHandoutOptions([], options, config);
   printNotes('warning', config.warnings);
   const parts = expandParts(config.course, requiredParts(names, config));
   return {
-    config: readFileSync(config.path ?? packagePath(CONFIG_NAME), 'utf8'),
+    ...courseFiles(config),
     parts,
     tool: packTool(),
     nodeVersion: process.versions.node,
     goVersion: pinnedGo(),
   };
+}
+
+/** The config, and the staff's files. The config then names their place in the autograder. */
+function courseFiles({ path, handout }: LoadedConfig): Pick<AutograderParts, 'config' | 'handout'> {
+  if (handout === undefined) return { config: readFileSync(path ?? packagePath(CONFIG_NAME), 'utf8') };
+  const { files, layout } = readHandout(handout);
+  const written = path === undefined ? { version: 1 } : (parseJson(readJsonText('config', path)) as object);
+  const config = { ...written, handout: HANDOUT_NAME, studentFiles: layout.studentFiles };
+  return { config: `${JSON.stringify(config, null, 2)}\n`, handout: files };
 }
 
 /** The installed release, so that the staff sees the same runs. The newest tested one stands in for a later Go. */

@@ -1,4 +1,5 @@
 import { Command, Option } from 'commander';
+import { addHandoutOptions } from '../config-options.ts';
 import type { AutograderOptions } from './export-autograder.ts';
 import type { CanvasOptions, CsvExportOptions, MoodleOptions } from './export-gradebook.ts';
 
@@ -99,7 +100,7 @@ function autolab(): Command {
 }
 
 function autograder(name: string, description: string): Command {
-  return new Command(name)
+  return addHandoutOptions(new Command(name))
     .description(description)
     .argument('[part...]', 'parts to run (default: ci.parts from the config, or all parts)')
     .option('--config <file>', 'config file to include (default: grading.config.json in this folder or above)');

@@ -28,10 +28,22 @@ export function takeHandout(spec: GradeSpec, config: LoadedConfig, codeFolder: s
   return files;
 }
 
-/** @throws LabsError if submissions or results lie in the handout. Students' tests would then count as the staff's. */
-export function requireOutsideHandout(paths: readonly string[], { handout }: LoadedConfig): void {
+/**
+ * @param paths the submissions. Inside the handout, their tests would count as the staff's.
+ * @throws LabsError for patterns without a handout, and for submissions or results inside it.
+ */
+export function checkHandoutOptions(
+  paths: readonly string[],
+  options: { out: string; studentFiles?: string[] },
+  { handout }: LoadedConfig,
+): void {
+  if (options.studentFiles !== undefined && handout === undefined) {
+    throw new LabsError('bad-option', '--student-files needs a handout over which the files are laid', {
+      hint: 'add --handout DIR, the folder with your tests',
+    });
+  }
   if (handout === undefined) return;
-  for (const path of paths) {
+  for (const path of [...paths, options.out]) {
     const way = relative(handout.folder, path);
     if (way === '' || way.startsWith('..') || isAbsolute(way)) continue;
     throw new LabsError(

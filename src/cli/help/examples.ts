@@ -40,6 +40,7 @@ export const EXAMPLES: readonly Example[] = [
   ['labs explain raft/log/backup@17v5 --html run.html', 'as a web page'],
   ['labs grade submissions --parts raft --out week-4', 'one lab of all students'],
   ['labs grade submissions.zip --assignment lab3 --out fall', 'an assignment of a term'],
+  ["labs grade submissions --handout lab1 --student-files 'kv/*.go'", 'with your own tests'],
   ['labs term fall', 'all scores and late days'],
   ['labs grade submissions --shard 2/8 --out shard-2', 'on one of 8 machines'],
   ['labs merge-reports shard-1 shard-2 --out week-4', 'join the run folders'],

@@ -1,5 +1,12 @@
-import { Command } from 'commander';
+import { Command, Option } from 'commander';
 import { allIdle, noteIdleOptions } from '../idle-options.ts';
+
+interface Options {
+  go?: boolean;
+  course?: string;
+  vscode?: boolean;
+  exampleClass?: boolean;
+}
 
 /** `labs init DIR` */
 export function initCommand(): Command {
@@ -8,16 +15,25 @@ export function initCommand(): Command {
     .argument('<dir>', 'folder to create; it must be empty or not exist')
     .option('--course <year>', 'year of the labs, such as 2026 (default: 2022)')
     .option('--go', 'write Go instead of TypeScript, in the layout of the course’s handout')
-    .option('--vscode', 'write only a task for VS Code, into a folder that has your code');
-  noteIdleOptions<{ vscode?: boolean }>(command, ({ vscode = false }) =>
+    .option('--vscode', 'write only a task for VS Code, into a folder that has your code')
+    .addOption(
+      new Option('--example-class', 'for staff: write a small course with its own Go tests, to grade').conflicts([
+        'course',
+        'go',
+        'vscode',
+      ]),
+    );
+  noteIdleOptions<Options>(command, ({ vscode = false }) =>
     allIdle(['go', 'course'], vscode && '--vscode writes only a task, and no workspace'),
   );
-  return command.action(
-    async (folder: string, { go, course, vscode }: { go?: boolean; course?: string; vscode?: boolean }) => {
-      const text = vscode
-        ? (await import('./write-vscode-task.ts')).writeVscodeTask(folder)
-        : (await import('./run-init.ts')).runInit(folder, { isGo: go === true, course });
-      process.stdout.write(text);
-    },
-  );
+  return command.action(async (folder: string, options: Options) => {
+    process.stdout.write(await write(folder, options));
+  });
+}
+
+/** Returns the text for the user. */
+async function write(folder: string, { go, course, vscode, exampleClass }: Options): Promise<string> {
+  if (vscode) return (await import('./write-vscode-task.ts')).writeVscodeTask(folder);
+  if (exampleClass) return (await import('./write-example-class.ts')).writeExampleClass(folder);
+  return (await import('./run-init.ts')).runInit(folder, { isGo: go === true, course });
 }

@@ -39,11 +39,14 @@ export async function sandboxedRun(
     throw new LabsError('nothing-to-show', 'the messages of this run are too large to draw');
   const isolation = requireIsolation({ limits, isStrict: spec.host === 'process-per-node', allowWeaker });
   const plannedRun = plannedRunOfSpec(spec, unit);
-  const { id, title, entry } = plannedRun.test;
-  const submission = await new LabCode(join(folder.codeFolder, unit.submissionDigest), entry, spec).load(
-    isolation.sandbox,
-    true,
-  );
+  const { id, title, entry, original } = plannedRun.test;
+  // A student may look at this screen in office hours.
+  if (original?.isHidden)
+    throw new LabsError('nothing-to-show', 'this test is hidden: `labs verify --student` prints its replay line');
+  const submission = await new LabCode(join(folder.codeFolder, unit.submissionDigest), entry, {
+    ...spec,
+    staff: folder.handout,
+  }).load(isolation.sandbox, true);
   signal.throwIfAborted();
   const runner = new TestRunner({ submission, limits, consoleFd: undefined, isolation });
   signal.addEventListener('abort', () => runner.close());
@@ -56,7 +59,6 @@ export async function sandboxedRun(
       'nothing-to-show',
       'this run cannot be shown: the process that ran the submission ended before sending its trace',
     );
-  // A student may look at this screen in office hours.
   const token = unit.isHeldOut ? id : tokenOf(plannedRun);
   const render = () =>
     renderRunPage({

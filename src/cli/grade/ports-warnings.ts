@@ -1,0 +1,48 @@
+import { firstNames } from '../../base/first-names.ts';
+import { groupBy } from '../../base/group-by.ts';
+import { lookAtCode } from '../../class/intake/class-code.ts';
+import { courseOfSpec, testOfSpec } from '../../class/record/grade-spec.ts';
+import type { ClassEntry } from '../../class/record/journal-record.ts';
+import { testsOfSpec } from '../../class/record/units.ts';
+import type { RunFolder } from '../../class/run/run-folder.ts';
+import { listTests } from '../../config/handout/list-tests.ts';
+import { containsLab, type HandOut } from '../../submission/go/hand-out.ts';
+import { misfitOf } from '../../submission/go/signatures/misfit.ts';
+import { unknownTests } from '../../submission/go/unknown-tests.ts';
+import { handOutOf } from '../code-options.ts';
+
+const TOLD_MAX = 5;
+
+/** Warnings for a class that is graded with our ports, if most of it has a handout that they do not fit. */
+export function portsWarnings({ spec, codeFolder }: RunFolder, entries: readonly ClassEntry[]): string[] {
+  const course = courseOfSpec(spec);
+  if (!/^\d+$/.test(course.id)) return [];
+  const labs = [...new Set(testsOfSpec(spec).map(({ id }) => testOfSpec(spec, id).entry.name))];
+  const withCode = entries.filter(({ digest }) => digest !== '');
+  // What only a few students have is their own.
+  const ofMost = (look: (handOut: HandOut | undefined, folder: string) => string[]) => {
+    const all = withCode.flatMap((entry) => [
+      ...new Set(lookAtCode(entry, codeFolder, (code) => look(handOutOf(code), code.folder))),
+    ]);
+    return [...groupBy(all, (text) => text)].flatMap(([text, { length }]) =>
+      2 * length > withCode.length ? text : [],
+    );
+  };
+  const unknown = ofMost((handOut, folder) =>
+    handOut === undefined
+      ? listTests(folder).map(({ name }) => name)
+      : unknownTests(handOut, course).flatMap(({ lab, names }) => (labs.includes(lab) ? names : [])),
+  );
+  // The tester of MapReduce differs by the year, and ours adapts to it.
+  const misfits = ofMost((handOut) =>
+    labs.flatMap((lab) => {
+      const misfit = handOut && lab !== 'mapreduce' && containsLab(handOut, lab) && misfitOf(handOut, lab);
+      return misfit ? `${misfit.text}${misfit.getsZeros ? ', for which our ports pass zero values' : ''}` : [];
+    }),
+  );
+  const names = firstNames(unknown, TOLD_MAX).join(', ');
+  return [
+    ...(names === '' ? [] : [`most submissions have tests that labs does not know, and does not grade: ${names}`]),
+    ...misfits.map((text) => `in most submissions, ${text}, so correct code may fail`),
+  ].map((text) => `${text}; --handout DIR grades with your handout’s own tests`);
+}
