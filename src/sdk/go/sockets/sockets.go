@@ -83,6 +83,9 @@ func open(operation, call, network, address string, refusal syscall.Errno, useFi
 		if s, ok := socketOf(node.Ask(operation, 0, name)); ok {
 			return s, nil
 		}
+	} else {
+		// A call that fails takes time, too: clients retry without a pause. No socket has the empty name.
+		<-node.Ask("dial", 0, "")
 	}
 	if err == nil || err == syscall.EEXIST {
 		err = refusal

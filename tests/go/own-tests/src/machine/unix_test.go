@@ -7,6 +7,7 @@ import (
 	"os"
 	"syscall"
 	"testing"
+	"time"
 )
 
 // greeter listens at a path, and tells each client its name.
@@ -68,4 +69,12 @@ func TestShutdown(t *testing.T) {
 	t.Log(syscall.Shutdown(int(other.Fd()), syscall.SHUT_WR) == syscall.ENOTSOCK, far.Close())
 	_, err = far.(*net.UnixConn).File()
 	t.Log(errors.Is(err, net.ErrClosed))
+}
+
+func TestFailedDialsTakeTime(t *testing.T) {
+	path, start := t.TempDir()+"/nobody", time.Now()
+	for i := 0; i < 1000; i++ {
+		whoIsAt(path)
+	}
+	t.Log(time.Since(start) > time.Millisecond)
 }
