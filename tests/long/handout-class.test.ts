@@ -1,7 +1,7 @@
 import { appendFileSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { FORMATS } from '../../src/report/registry.ts';
+import { REPORT_FORMATS } from '../../src/report/registry.ts';
 import { labs } from '../cli/labs.ts';
 import {
   CORRECT,
@@ -28,6 +28,7 @@ describe.skipIf(!hasGo())('a class that is graded with the staff’s own tests',
         'two/bob/lab1/counter/hidden_test.go':
           'package counter\nimport "testing"\nfunc TestManyClients(*testing.T) {}\n',
         'two/bob/lab1/link/link.go': EXAMPLE['handout/link/link.go'].replace('< loss', '< 0'),
+        'two/bob/debug.log': 'x'.repeat(21_000_000),
         'two/dan/counter.go': CLASHES,
       },
       { seeds: 1 },
@@ -62,10 +63,21 @@ describe.skipIf(!hasGo())('a class that is graded with the staff’s own tests',
     ),
   )('no report of labs ci quotes a hidden test that %s', async (_, code, told) => {
     const cwd = exampleClass({ 'upload/counter.go': code }, { seeds: 1 });
-    const reports = FORMATS.flatMap(({ name }) => ['--report', `${name}=labs-report/${name}`]);
+    const reports = REPORT_FORMATS.flatMap(({ name }) => ['--report', `${name}=labs-report/${name}`]);
     const { exitCode, stdout, stderr } = await labs(
       ['ci', '--submission', 'upload', '--find-code', '--jobs', '1', ...reports],
-      { cwd },
+      {
+        cwd,
+        env: {
+          CLASSROOM: 'c',
+          ASSIGNMENT: 'a',
+          SUBMISSION_TAG: 't',
+          COMMIT_URL: 'c',
+          RELEASE_URL: 'r',
+          OWNER: 'o',
+          USERNAME: 'u',
+        },
+      },
     );
     expect(exitCode, stderr).toBe(1);
     expect(stdout).toContain(told);

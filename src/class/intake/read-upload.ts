@@ -92,7 +92,7 @@ async function findCode(
   if (kind === undefined) throw new LabsError('no-submission', `${path} is neither a folder nor an archive`);
   mkdirSync(scratch, { recursive: true });
   const { folder, leftOut: notUnpacked } = await kind.open(path, join(scratch, 'unpacked'));
-  const read = readSubmission(folder);
+  const read = readFolder(folder, layout);
   const all = hasCanvasNumbers ? { ...read, ...inOrder(withoutCanvasNumbers(read.files)) } : read;
   const leftOut = [...notUnpacked, ...all.leftOut];
   const tops = new Set([...all.files.keys()].map((name) => name.split('/')[0] ?? ''));
@@ -152,6 +152,19 @@ async function findCode(
       ...others.filter((name) => !(layout && name.endsWith('.go'))).flatMap(explained),
     ]),
   };
+}
+
+/** A clone may be too large only by its logs and programs. That is harmless where nothing but Go files are taken. */
+function readFolder(folder: string, layout: HandoutLayout | undefined): SubmissionFiles {
+  try {
+    return readSubmission(folder);
+  } catch (error) {
+    const takesOnlyGo = layout?.studentFiles.every((glob) => glob.startsWith('!') || glob.endsWith('.go'));
+    if (!takesOnlyGo || !(error instanceof LabsError) || error.code !== 'huge-submission') throw error;
+    const sources = readSubmission(folder, (path) => path.endsWith('.go'));
+    if (sources.files.size === 0) throw error;
+    return sources;
+  }
 }
 
 /** The folder with code for our own tests, and the Go files in their folders if they came without. */

@@ -64,9 +64,9 @@ function readFiles(folder: string): SubmissionFiles {
   }
 }
 
-/** Editors, `make` and a change of points must not turn a handout into another one. */
+/** Editors, `make`, the output of MIT's tests and a change of points must not turn a handout into another one. */
 function mayMatter(folder: string, path: string): boolean {
-  if (/(^|\/)\./.test(path) || path === CONFIG_NAME) return false;
+  if (/(^|\/)(\.|mr-tmp[^/]*\/)/.test(path) || path === CONFIG_NAME) return false;
   const [start, file] = [Buffer.alloc(4), openSync(join(folder, path), 'r')];
   try {
     readSync(file, start);
