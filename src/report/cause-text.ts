@@ -2,6 +2,7 @@ import type { ChalkInstance } from 'chalk';
 import { shownLine } from '../base/shown-text.ts';
 import { wrapText } from '../base/wrap-text.ts';
 import type { QuotedLine } from '../testkit/lab-test/root-cause.ts';
+import { TEST_PASSES } from '../testkit/lab-test/test-run.ts';
 import { type Cause, labelOf, sentenceOf } from './causes.ts';
 import { costText } from './costs.ts';
 import { FINDING_WORDS } from './findings.ts';
@@ -42,12 +43,14 @@ export function causeText(cause: Cause, paint: ChalkInstance, columns?: number, 
 /** The facts below a cause's source lines. */
 export function causeRows(cause: Cause): [name: string, text: string][] {
   const { rootCause, kind, message, expected, actual, conditions, layer, hint } = cause.failure;
+  const isOriginal = cause.failure.property === TEST_PASSES;
   const isKnown = rootCause?.mistake !== undefined;
   return Object.entries({
     result: isKnown ? message : undefined,
     // Nobody needs to be told that code should not crash, hang or race.
     expected: isKnown || kind === 'crash' || kind === 'build' || cause.failure.stack.length > 0 ? undefined : expected,
-    actual: isKnown ? undefined : actual,
+    actual: isKnown || (isOriginal && actual === message) ? undefined : actual,
+    where: isOriginal ? testersPlaces(cause.failure.stack) : undefined,
     when: conditions,
     layer,
     hint: isKnown ? rootCause.rule : hint,
@@ -55,6 +58,13 @@ export function causeRows(cause: Cause): [name: string, text: string][] {
       ? { [labelOf(cause) === 'note' ? 'tests' : 'fails']: failsText(cause.outcomes) }
       : { points: `none are lost: ${FINDING_WORDS[cause.failure.reason].excuse}` }),
   }).filter((row): row is [string, string] => Boolean(row[1]));
+}
+
+/** The line at which a handout's own test has failed, and the line of the test's function that has led there. */
+function testersPlaces(stack: readonly string[]): string {
+  const end = stack.findIndex((frame) => !frame.startsWith('at '));
+  const frames = end < 0 ? stack : stack.slice(0, end);
+  return [...new Set([frames[0], frames.at(-1)])].join('\n');
 }
 
 /** `fails 2 tests`; nothing for a warning. */

@@ -17,6 +17,8 @@ export interface OriginalVerdict {
 interface Judged {
   name: string;
   cpuS: number;
+  /** Does a data race fail the test? Otherwise it is only told beside a failure. */
+  isRace: boolean;
   /** Tells whether a line of a stack is in a student's file. */
   isStudents(frame: string): boolean;
 }
@@ -37,7 +39,8 @@ export function isCutOff({ end }: BinaryEnd): boolean {
 
 /** A test passes if package testing has reported that, and the tester has then ended the binary with success. */
 export function judgeOriginal(end: BinaryEnd, test: Judged): OriginalVerdict {
-  const fault = excused(end, limitFault(end, test) ?? withCause(end, testFault(end, test))) ?? raceFault(end);
+  const own = excused(end, limitFault(end, test) ?? withCause(end, testFault(end, test)));
+  const fault = own ? withRace(end, own) : test.isRace ? raceFault(end) : undefined;
   if (fault === undefined) return { status: end.report.result === 'pass' ? 'passed' : 'skipped', failure: null };
   const { status, message, actual = message, atMs = end.nowMs, ...facts } = fault;
   const failure: RunFailure = {
@@ -115,6 +118,13 @@ function excused({ report: { lack } }: BinaryEnd, fault: Fault | undefined): Fau
     message: `the test used ${lack}, which labs lacks; later: ${fault.message}`,
     hint: 'this may be no mistake of yours. To get a verdict, do without it, or run `go test`',
   };
+}
+
+function withRace({ races }: BinaryEnd, fault: Fault): Fault {
+  const race = races[0]?.race;
+  if (race === undefined || race === BLIND) return fault;
+  const { message, actual, stack = '' } = describeRace(race);
+  return { ...fault, remarks: [{ text: `the run also has ${message}: ${actual}`, stack }] };
 }
 
 function raceFault({ races }: BinaryEnd): Fault | undefined {

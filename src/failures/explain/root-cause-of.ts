@@ -3,7 +3,7 @@ import { shownPath } from '../../base/shown-path.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
 import type { SourcePlace } from '../../submission/stack-map.ts';
 import type { QuotedLine, RootCause } from '../../testkit/lab-test/root-cause.ts';
-import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
+import { type RunFailure, TEST_PASSES } from '../../testkit/lab-test/test-run.ts';
 import type { SourceFiles } from '../own-code/source-files.ts';
 import type { FullExplanation } from './explain-run.ts';
 import { brokenRule } from './hint-from-explanation.ts';
@@ -28,11 +28,13 @@ export function rootCauseOf(failure: RunFailure, files: SourceFiles, full?: Full
     .filter((place) => distinct.get(`${place.file}:${place.line}`) === place)
     .flatMap((place) => quoted(place, files) ?? [])
     .slice(0, LINES_MAX);
-  const broken = full && brokenRule(full.explanation, failure);
+  const broken = full && brokenRule(full.explanation, full.failure ?? failure);
   const { steps = [] } = full?.explanation.run.record ?? {};
   const hasOutput = steps.some(({ prints }) => prints !== undefined);
+  // Different mistakes fail at the same line of a tester.
+  const isOfTester = failure.property === TEST_PASSES && broken !== undefined;
   return {
-    keys: keysOf(failure, broken?.name, [lines[0], own[0] && quoted(own[0], files)]),
+    keys: keysOf(failure, broken?.name, [lines[0], isOfTester ? undefined : own[0] && quoted(own[0], files)]),
     ...(broken && { mistake: { step: broken.step, rule: broken.rule } }),
     lines,
     ...(hasOutput && { hasOutput }),

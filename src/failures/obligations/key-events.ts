@@ -66,6 +66,8 @@ function withMistake(run: RecordedRun, failure: ToldFailure, { repetition, trail
     ?.filter(isStep)
     // A deadlock is the reason why a step is missing.
     .map((each) => (each.isOmission && failure.cause === 'deadlock' ? asConsequence(each) : each));
+  // No invariant has ended a hand-out's test at the first harm, so its end may be far from the wrong step.
+  if (run.record.original && inRaft?.every(({ role }) => role !== 'mistake')) inRaft.push(...(anyRule(facts) ?? []));
   if (inRaft?.length)
     return {
       keyEvents: merged(

@@ -1,4 +1,4 @@
-import { commitNeedsMajority } from '../../../labs/raft/properties.ts';
+import { commitNeedsMajority, leaderCompleteness } from '../../../labs/raft/properties.ts';
 import type { Evidence } from '../../../testkit/lab-test/evidence.ts';
 import type { Property } from '../../../testkit/lab-test/failure.ts';
 import {
@@ -7,6 +7,7 @@ import {
   leaderNeedsMajority,
   stateMachineSafety,
 } from '../../../testkit/servers/properties.ts';
+import { showTip } from '../../../testkit/servers/rules/group-model.ts';
 import { showCommand } from '../../record/describe-step.ts';
 import { groupOf, raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
@@ -24,11 +25,11 @@ export interface Violation {
 }
 
 /**
- * The first violation of each safety property that testers check, in the order of time. Our own tests have invariants for
+ * The first violation of each safety property, in the order of time. Our own tests have invariants for
  * these. A hand-out's test says only in words what has failed.
  */
 export function violationsIn(run: RecordedRun): Violation[] {
-  return [secondLeader, leaderOfMinority, secondCommand, commitOfMinority, skippedIndex]
+  return [secondLeader, leaderOfMinority, secondCommand, commitOfMinority, incompleteLeader, skippedIndex]
     .flatMap((find) => find(run) ?? [])
     .sort((a, b) => a.event - b.event);
 }
@@ -91,6 +92,25 @@ function commitOfMinority(run: RecordedRun): Violation | undefined {
       const what = `applies index ${index}, which ${lacking} of ${group.length} servers have never received`;
       return violation(commitNeedsMajority, { ...consequence(run, event, what), index });
     });
+  });
+}
+
+/** A server is elected without an entry that the leader of an earlier term has applied. */
+function incompleteLeader(run: RecordedRun): Violation | undefined {
+  const applied: { node: number; event: number; term: number; index: number }[] = [];
+  return firstOf(run.record.steps, ({ node, event, role, applies = [] }) => {
+    const [model, { term, isLeader }] = [modelOf(run, node), run.statusAt(node, event)];
+    const { leader, base } = model?.leaderships.get(term) ?? {};
+    if (!isLeader || leader !== node || base === undefined || model?.isBlind !== false) return undefined;
+    for (const { index } of applies) applied.push({ node, event, term, index });
+    const lost = (role ? applied : []).find((each) => {
+      const difference = model.termAt(each.term, each.index) - model.termAt(term, each.index);
+      return model.servers.has(each.node) && each.term < term && Math.abs(difference) > 0;
+    });
+    if (lost === undefined) return undefined;
+    const entry = showTip(model.entryAt(lost.term, lost.index));
+    const elected = consequence(run, event, `becomes leader of term ${term} without ${entry}`);
+    return violation(leaderCompleteness, elected, { ...seen(run, lost.event, `applies ${entry}`), index: lost.index });
   });
 }
 

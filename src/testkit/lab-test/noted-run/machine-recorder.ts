@@ -79,14 +79,14 @@ export class MachineRecorder implements MachineObserver {
       this.#effects.finish();
     });
     const { nodes, faults, stops } = steps.cluster;
-    const empty = { hasGoNames: true, endMs, messages: [], faults: [], stops: [], texts: [], stacks: [] };
-    if (this.#hasGivenUp || nodes.every(({ kind }) => kind === 'client'))
-      return { ...empty, ...this.#prints.alone(), original: {} };
+    if (this.#hasGivenUp || nodes.every(({ kind }) => kind === 'client')) return this.#prints.alone(endMs);
     this.#prints.putIntoSteps();
     const messages = calls.map(({ message }) => message);
     const original = { isServiceStuck, lastActive };
     return {
-      ...empty,
+      hasGoNames: true,
+      endMs,
+      stacks: [],
       nodes,
       steps: steps.list,
       messages,

@@ -88,7 +88,7 @@ export class NotedCluster {
   }
 
   #add(kind: 'crash' | 'restart' | 'cut off' | 'reconnect', node: number, moment: Moment): void {
-    const text = `${kind === 'cut off' ? 'no majority can reach' : kind} ${this.nodes[node]?.name}`;
+    const text = `${kind === 'cut off' ? 'cut off from a majority:' : kind === 'reconnect' ? 'back in a majority:' : kind} ${this.nodes[node]?.name}`;
     const isRepair = kind === 'restart' || kind === 'reconnect';
     this.faults.push({ ...moment, text, kind, groups: [[node]], isRepair, cutOff: this.#cutOff });
   }

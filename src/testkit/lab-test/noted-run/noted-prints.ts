@@ -1,4 +1,5 @@
 import { shownText } from '../../../base/shown-text.ts';
+import type { Print } from '../../../harness/nodes/go/machine/test-reports.ts';
 import type { RecordedNode, RecordedStep, RunRecord } from '../observed-run/run-record.ts';
 
 /** The node of all output that is no server's. */
@@ -36,7 +37,7 @@ export class NotedPrints {
   }
 
   /** The output as a run of its own, with a step for each moment. */
-  alone(): Pick<RunRecord, 'nodes' | 'steps'> {
+  alone(endMs: number): RunRecord {
     const steps: RecordedStep[] = [{ event: 1, atMs: 0, node: 0, told: 'boot' }];
     for (const line of this.#lines) {
       if (steps.length === 1 || steps.at(-1)?.atMs !== line.atMs)
@@ -44,6 +45,23 @@ export class NotedPrints {
       line.step = steps.at(-1);
     }
     this.putIntoSteps();
-    return { nodes: [OUTPUT_NODE], steps };
+    return {
+      endMs,
+      nodes: [OUTPUT_NODE],
+      steps,
+      messages: [],
+      faults: [],
+      stops: [],
+      texts: [],
+      stacks: [],
+      original: {},
+    };
   }
+}
+
+/** The record of a run of which only the output is known. */
+export function recordOfPrints(prints: readonly Print[], endMs: number): RunRecord {
+  const noted = new NotedPrints();
+  for (const { text, atMs, isFramework } of prints) if (!isFramework) noted.add(text, atMs, undefined);
+  return noted.alone(Math.max(endMs, prints.at(-1)?.atMs ?? 0));
 }
