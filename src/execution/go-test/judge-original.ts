@@ -9,7 +9,7 @@ import { type RunFailure, type RunStatus, TEST_PASSES } from '../../testkit/lab-
 import { type BinaryEnd, STEP_CPU_MS } from './messages.ts';
 
 export interface OriginalVerdict {
-  /** `skipped`: the test has skipped itself, or Go does not compile its file. */
+  /** `skipped`: the test has skipped itself. */
   status: RunStatus | 'skipped';
   failure: RunFailure | null;
 }
@@ -76,13 +76,20 @@ function testFault({ end, report, goroutines, nowMs }: BinaryEnd, { name, isStud
     const message = end === 'asleep' ? 'all goroutines are asleep' : late;
     return { status: 'timeout', kind: 'liveness', message, stack: framesOf(waiting.join('\n')) };
   }
+  const skipper = report.skippers?.find(isStudents);
+  if (skipper !== undefined) return { status: 'failed', message: `the submission has skipped ${name}`, stack: skipper };
   const isTestersExit = exit?.isOfMain === true && !isStudents(exit.stack.split('\n', 1).join(''));
-  if (end === 0 && isDone && result !== 'fail' && isTestersExit) return undefined;
+  if (end === 0 && isDone && result !== 'fail' && isTestersExit) return result ? undefined : absence(name);
   if (panic !== undefined && panic.process === undefined)
     return { status: 'crashed', kind: 'crash', thrown: shownText(panic.message), ...said(panic, '') };
   const message = `the program exited with code ${end}${isDone ? ' after' : ' before'} the end of ${name}`;
   const words = exit && said(end === 0 ? { ...exit, message } : exit, message);
   return { status: 'failed', message, ...words, actual: message };
+}
+
+function absence(name: string): Fault {
+  const hint = 'look at the build constraints of its file: tests are built for Linux, without tags';
+  return { status: 'inconclusive', message: `Go finds no test ${name} in the package`, hint };
 }
 
 function said({ message, stack, atMs, event }: Complaint, otherwise: string): Omit<Fault, 'status'> {

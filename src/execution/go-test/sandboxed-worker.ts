@@ -33,7 +33,13 @@ const endSchema = z.looseObject({
   diagnostics: objects,
   races: objects,
   servers: objects,
-  report: z.looseObject({ isDone: z.boolean(), failure: complaint, panic: complaint, exit: complaint }),
+  report: z.looseObject({
+    isDone: z.boolean(),
+    skippers: z.array(z.string()).optional(),
+    failure: complaint,
+    panic: complaint,
+    exit: complaint,
+  }),
 });
 const lineSchema = z.union([
   z.object({

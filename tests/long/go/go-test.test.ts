@@ -51,6 +51,18 @@ describe.skipIf(!hasGo())('labs go test', () => {
     expect((await goTest('.', `${replay.replaceAll("'", '')} -v`)).stdout).toContain(failure);
   });
 
+  test('what a test prints is never taken for the output of package testing', async () => {
+    const printed = 'FAIL\nPASS\n=== RUN   TestIt/sub\n    it_test.go:1: no log\n--- FAIL: TestIt (0.00s)\n';
+    const cwd = folderWith({
+      'go.mod': 'module it\n',
+      'it_test.go': `package it\nimport ("os"; "testing")\nfunc TestIt(t *testing.T) { os.Stdout.WriteString(${JSON.stringify(printed)}) }`,
+    });
+    const line = ['go', 'test', '-vet=off', '-seed=1'];
+    expect(withoutTimes((await labs(line, { cwd })).stdout)).toBe(`${printed}PASS\nok  \tit\tNs\n`);
+    const { stdout } = await labs([...line, '-json'], { cwd });
+    expect(stdout.match(/(?<="Action":")(?!output)\w+/g)).toEqual(['start', 'run', 'pass', 'pass']);
+  });
+
   test('a search that calls a model back reaches its own time limit', async () => {
     expect((await goTest('plain', '-run Callbacks -v')).stdout).toContain('--- PASS: TestCallbacks (1.00s)');
   });

@@ -24,6 +24,7 @@ export function testing(library: GoLibrary): void {
       if (library.read(file).search(pattern) >= 0) library.replace(file, pattern, 'print', replacement);
   library.prepend(TESTING, 'common.log', ({ receiver, parameters: [text] }) => `${receiver}.labsLog(${text})`);
   library.prepend(TESTING, 'common.Fail', ({ receiver }) => `${receiver}.labsFail()`);
+  library.prepend(TESTING, 'common.SkipNow', () => 'labsSkip()');
   library.prepend(TESTING, 'T.report', ({ receiver }) => `${receiver}.labsResult()`);
   library.prepend('testing/fuzz.go', 'F.report', ({ receiver }) => `${receiver}.labsResult()`);
   const example = /\b(\w+) = (\w+)\.processRunResult\(.*/;
@@ -78,6 +79,8 @@ func (c *common) labsLog(text string) {
 func (c *common) labsFail() {
 	if c.level == 1 && labsReport("fail", c.name).Truthy() { labsReport("stack", string(debug.Stack())) }
 }
+
+func labsSkip() { labsReport("skipping", string(debug.Stack())) }
 
 func (c *common) labsResult() {
 	if c.level == 1 { labsResult(c.name, c.Failed(), c.Skipped()) }

@@ -33,6 +33,8 @@ export interface TestReport {
   panic?: Complaint;
   /** The call of `os.Exit` in the first process. */
   exit?: Complaint & { isOfMain: boolean };
+  /** The frames that have skipped the test or a subtest. */
+  skippers?: string[];
   /** The first thing that a process has used, and the machine lacks. */
   lack?: string;
 }
@@ -77,6 +79,8 @@ export class TestReports {
     if (kind === 'log') this.#logged = { event: moment.event, text: shortened(text), place: `(${file}:${line})` };
     if (kind === 'pass' && isOwn) report.result ??= kind;
     if (kind === 'skip' && isOwn && report.result !== 'fail') report.result = kind;
+    if (kind === 'skipping')
+      report.skippers = [...new Set([...(report.skippers ?? []), ...framesOf(text).split('\n', 1)])];
     if (kind === 'done') report.isDone = true;
     if (kind === 'lacks') report.lack ??= shortened(text);
     if (kind === 'exiting') this.#lastWords ||= this.#lastLine(moment);

@@ -1,0 +1,3 @@
+module graded
+
+go 1.19
