@@ -1,3 +1,4 @@
+import type { LabsError } from '../../base/errors.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
 import { BLIND, type DataRace } from '../../harness/nodes/data-race.ts';
 import { type Complaint, framesOf } from '../../harness/nodes/go/machine/test-reports.ts';
@@ -6,6 +7,7 @@ import { explainDeath } from '../../testkit/lab-test/explain-death.ts';
 import { SIMULATED_CALLS } from '../../testkit/lab-test/lacking-calls.ts';
 import { blamedFirst, raceAdvice } from '../../testkit/lab-test/race-advice.ts';
 import { type RunFailure, type RunStatus, TEST_PASSES } from '../../testkit/lab-test/test-run.ts';
+import { isSubmissionFault } from '../submission-fault.ts';
 import { type BinaryEnd, STEP_CPU_MS } from './messages.ts';
 
 export interface OriginalVerdict {
@@ -21,6 +23,8 @@ interface Judged {
   isRace: boolean;
   /** Tells whether a line of a stack is in a student's file. */
   isStudents(frame: string): boolean;
+  /** The error of a program that the test has tried to start. */
+  unbuilt: LabsError | undefined;
 }
 
 type Fault = Partial<RunFailure> & { status: RunStatus; message: string };
@@ -60,6 +64,12 @@ export function judgeOriginal(end: BinaryEnd, test: Judged): OriginalVerdict {
   return { status, failure };
 }
 
+function buildFault({ unbuilt }: Judged): Fault | undefined {
+  if (unbuilt === undefined) return undefined;
+  const { message, hint = '' } = unbuilt;
+  return { status: isSubmissionFault(unbuilt) ? 'failed' : 'inconclusive', kind: 'build', message, hint };
+}
+
 function limitFault({ end }: BinaryEnd, { cpuS }: Judged): Fault | undefined {
   if (end !== 'stuck' && end !== 'out-of-cpu-time' && end !== 'out-of-memory') return undefined;
   const nowhere = { atMs: 0, event: 0, stack: '', evidence: [] };
@@ -71,7 +81,9 @@ function testFault({ end, report, goroutines, nowMs }: BinaryEnd, { name, isStud
   const { result, isDone, failure, panic, exit } = report;
   if (failure !== undefined) return { status: 'failed', ...said(failure, `${name} has failed without a message`) };
   if (typeof end !== 'number') {
-    const waiting = goroutines.split('\n\n').filter((text) => /^testing\.tRunner\(/m.test(text));
+    const waiting = goroutines
+      .split('\n\n')
+      .filter((text) => /^testing\.tRunner\(/m.test(text) && !/^main\.main\(/m.test(text));
     const late = `${name} has not ended after ${Math.round(nowMs / 1_000)} s of virtual time`;
     const message = end === 'asleep' ? 'all goroutines are asleep' : late;
     return { status: 'timeout', kind: 'liveness', message, stack: framesOf(waiting.join('\n')) };

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, symlinkSync } from 'node:fs';
+import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { LabsError } from '../../../src/base/errors.ts';
@@ -92,7 +92,11 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX)('a handout’s own tests', () => {
     for (const name of ['Print', 'Cleanup', 'LogFatal', 'FailNow', 'Panics', 'Server', 'Deadlock']) {
       const { status, failure } = await run(`Test${name}`);
       lines.push(
-        [status, ...new Set([failure?.message, failure?.actual]), failure?.stack.match(/\w+\.go:\d+/g)].join(' | '),
+        [
+          status,
+          ...new Set([failure?.message, failure?.actual]),
+          failure?.stack.match(/(work_test|serverd)\.go:\d+/g),
+        ].join(' | '),
       );
     }
     expect(lines).toMatchInlineSnapshot(`
@@ -103,7 +107,7 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX)('a handout’s own tests', () => {
         "failed | Fatal: no leader | work_test.go:80",
         "crashed | panic: boom | work_test.go:81",
         "failed | exit status 2 | the process serverd has ended with panic: the server is broken | work_test.go:82,serverd.go:3",
-        "timeout | TestDeadlock has not ended after 600 s of virtual time | a goroutine locks a mutex that it already holds: a goroutine is waiting for a lock that it already holds | work_test.go:20,work_test.go:88,work_test.go:87,testing.go:2039,work_test.go:88,testing.go:2039",
+        "timeout | TestDeadlock has not ended after 600 s of virtual time | a goroutine locks a mutex that it already holds: a goroutine is waiting for a lock that it already holds | work_test.go:88,work_test.go:87,work_test.go:88",
       ]
     `);
   });
@@ -188,6 +192,15 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX)('a handout’s own tests', () => {
       [EPOLL, false, 'inconclusive', 'not-simulated'],
     ])('%j (in a module: %s) is %s', async (text, goMod, ...expected) => {
       expect((await outcomeOf({ 'a.go': text }, undefined, goMod)).slice(0, 2)).toEqual(expected);
+    });
+
+    test('a program that does not compile fails the test that starts it', async () => {
+      const broken = (folder: string) => {
+        mkdirSync(join(folder, 'main'));
+        writeFileSync(join(folder, 'main', 'd.go'), 'package main\n\nfunc main() { absent() }\n');
+      };
+      const starts = 'import "os/exec"\nfunc init() { exec.Command("./main/d").Run() }';
+      expect(await outcomeOf({ 'a.go': starts }, broken)).toEqual(['failed']);
     });
 
     test('a build cannot follow a link out of the handout', async () => {
