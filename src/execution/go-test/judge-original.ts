@@ -43,7 +43,7 @@ export function isCutOff({ end }: BinaryEnd): boolean {
 
 /** A test passes if package testing has reported that, and the tester has then ended the binary with success. */
 export function judgeOriginal(end: BinaryEnd, test: Judged): OriginalVerdict {
-  const own = excused(end, limitFault(end, test) ?? withCause(end, testFault(end, test)));
+  const own = buildFault(test) ?? excused(end, limitFault(end, test) ?? withCause(end, testFault(end, test)));
   const fault = own ? withRace(end, own) : test.isRace ? raceFault(end) : undefined;
   if (fault === undefined) return { status: end.report.result === 'pass' ? 'passed' : 'skipped', failure: null };
   const { status, message, actual = message, atMs = end.nowMs, ...facts } = fault;
