@@ -12,7 +12,10 @@ export interface ConfigOptions extends Presets {
 export function addConfigOptions(command: Command): Command {
   return command
     .option('--config <file>', 'config file (default: grading.config.json in this folder or above)')
-    .option('--course <year>', 'year of the labs, such as 2026 (default: from the config, or the handout)');
+    .option(
+      '--course <year>',
+      'year of the labs, such as 2026, or `handout` for the folder’s Go tests alone (default: from the config, or the handout)',
+    );
 }
 
 export function addHandoutOptions(command: Command): Command {

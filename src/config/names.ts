@@ -56,7 +56,9 @@ export function expandParts(course: Course, names: readonly string[]): string[] 
 export function partsCalled({ parts }: Course, text: string): readonly Part[] {
   const called = text.toLowerCase().replace(/^lab[ -]?(?=\d)/, '');
   if (called === 'all') return parts;
-  const exact = parts.filter(({ id, name }) => [id.toLowerCase(), name].includes(called));
+  const exact = parts.filter(
+    ({ id, name }) => [id.toLowerCase(), name].includes(called) || name === text.toLowerCase(),
+  );
   if (exact.length > 0) return exact;
   return parts.filter(
     ({ id, name }) => name.startsWith(`${called}/`) || (/^\d$/.test(called) && id.startsWith(called)),
@@ -104,7 +106,10 @@ function testsNamed(course: Course, id: string): LabTest[] {
   if (originals.size > 1) throw ambiguous(id, named);
   if (named.length > 0) return named;
   // The staff's config may have put a test into another part.
-  const own = [...tests, ...unlisted].filter(({ original }) => original?.name === id.replace(/^.*[/.]/, ''));
+  const [name, folder] = id.split(/[/.]/).reverse();
+  const namesakes = [...tests, ...unlisted].filter(({ original }) => original !== undefined && original.name === name);
+  const inFolder = namesakes.filter(({ entry }) => entry.name.endsWith(`/${folder}`));
+  const own = inFolder.length > 0 ? inFolder : namesakes;
   if (own.length > 1) throw ambiguous(id, own);
   if (own.length > 0) return own;
   const part = /\d[A-D]?$/.exec(id)?.[0] ?? partOf(id);

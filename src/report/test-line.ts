@@ -52,7 +52,8 @@ interface Line {
  * two: the course's verdict, and the failure.
  */
 export function testLine(outcome: TestOutcome, paint: ChalkInstance, terminal?: Terminal): string {
-  const { id, suite, goName, title, status, failure, figures } = outcome.shown;
+  const { id, suite, goName, status, failure, figures } = outcome.shown;
+  const title = outcome.title === goName ? '' : outcome.title;
   const token = failure === null ? id : joinToken(outcome.shown);
   const replay = terminal === undefined && failure !== null ? `  ${failure.replay}` : '';
   const own = { status, kind: suite, name: goName ?? token, token, title, tail: replay };

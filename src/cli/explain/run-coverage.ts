@@ -4,6 +4,7 @@ import { EXIT } from '../../base/exit-code.ts';
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { type PlannedRun, planRuns } from '../../execution/plan.ts';
+import { requirePort } from '../../execution/require-port.ts';
 import { TestRunner } from '../../execution/test-runner.ts';
 import { WorkerPool } from '../../execution/worker-pool.ts';
 import {
@@ -17,7 +18,7 @@ import {
 import { findOwnCode } from '../../failures/own-code/find-own-code.ts';
 import { SourceFiles } from '../../failures/own-code/source-files.ts';
 import type { RecordedCode } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { loadCode, openWorkspace } from '../code-options.ts';
+import { loadCode, openForPorts } from '../code-options.ts';
 import { findRun } from '../find-run.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
 import { parseJobs } from '../parse-count.ts';
@@ -36,7 +37,7 @@ export async function runCoverage(part: string, options: ExplainOptions): Promis
   }
   for (const path of [html, lcov, coverprofile]) if (path !== undefined) checkOutput(path);
   const jobs = parseJobs(options.jobs);
-  const workspace = openWorkspace(options);
+  const workspace = openForPorts(options);
   const { course, limits } = workspace.config;
   if (coverprofile !== undefined && !workspace.submission.language.includes('Go')) {
     throw new LabsError(
@@ -57,6 +58,7 @@ export async function runCoverage(part: string, options: ExplainOptions): Promis
         seed: 1,
         seeds: 1,
       });
+  for (const { test } of plannedRuns) requirePort(test, '--coverage');
   const submission = await loadCode(plannedRuns, { ...options, looks: true }, workspace);
   const reached = new Map<string, RecordedCode>();
   let [done, failed] = [0, 0];

@@ -18,7 +18,7 @@ export function unknownPackageNotes({ submission }: Workspace): string[] {
   const handOut = handOutOf(submission);
   return (handOut === undefined ? [] : unknownPackages(handOut)).map(
     (folder) =>
-      `the package ${shownPath(folder)} belongs to no lab that labs knows. For its tests, run \`labs test\` in that folder`,
+      `the package ${shownPath(folder)} belongs to no lab that labs knows. Run its tests with \`labs test --course handout ${shellWord(basename(folder))}\``,
   );
 }
 

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
+import { shellWord } from '../../base/shell-word.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import type { Course } from '../../labs/courses/course.ts';
 import { goNames } from '../../testkit/lab-test/lab-test.ts';
 import { testedFolders } from './go-test/go-package.ts';
-import { packageWord } from './go-test/package-word.ts';
 import { folderOf, type HandOut, labFolders } from './hand-out.ts';
 import { KNOWN_HAND_OUTS } from './signatures/other-signature.ts';
 import { goFiles } from './source-files.ts';
@@ -55,7 +55,7 @@ export function unknownLayout(code: string, lacking: string, packages: readonly 
     code,
     `labs test does not recognize this handout’s folder layout: ${lacking}, but there are tests in ${names}`,
     {
-      hint: `labs test knows ${KNOWN_HAND_OUTS}. For another handout, run its own tests: \`labs go test ${packageWord(packages[0])}\``,
+      hint: `labs test knows ${KNOWN_HAND_OUTS}. For another handout, run its own tests: \`labs test --course handout ${shellWord(basename(packages[0]))}\``,
     },
   );
 }

@@ -19,7 +19,7 @@ export function topOf(folder: string): string {
   return findHandOut(folder)?.moduleFolder ?? (goFiles(folder).length > 0 ? rootOf(folder) : folder);
 }
 
-/** Tells whether a folder has Go tests, in a handout or a package for which we have no ports at all. */
+/** Tells whether a folder has Go tests, in a handout for which we have no ports at all. */
 export function lacksPorts(folder: string): boolean {
   const handOut = findHandOut(folder);
   const hasTests = (top: string) => listTests(top).some(({ leftOut }) => leftOut === undefined);
@@ -28,18 +28,10 @@ export function lacksPorts(folder: string): boolean {
     const isProject = folderWith('go.mod', folder, undefined) !== undefined || goFiles(folder).length > 0;
     return (isProject || existsSync(join(folder, 'src')) || folder.endsWith(`${sep}src`)) && hasTests(folder);
   }
-  const labs = labFolders(handOut)
-    .map((name) => join(handOut.root, name))
-    .filter((path) => existsSync(path));
-  const isApart = labs.every((lab) => relative(lab, folder).startsWith('..') && relative(folder, lab).startsWith('..'));
-  const isAbout = ({ package: path, leftOut }: ListedTest) =>
-    leftOut === undefined && !relative(folder, join(handOut.moduleFolder, path)).startsWith('..');
-  if (isApart) return listTests(handOut.moduleFolder).some(isAbout);
-  return (
-    containsLab(handOut, 'raft') &&
-    misfitOf(handOut, 'raft')?.getsZeros === false &&
-    hasTests(join(handOut.root, handOut.raft))
-  );
+  const labs = labFolders(handOut).filter((name) => existsSync(join(handOut.root, name)));
+  // MapReduce has only ports, and needs no Raft.
+  const hasOtherRaft = () => !containsLab(handOut, 'mapreduce') && misfitOf(handOut, 'raft')?.getsZeros === false;
+  return (labs.length === 0 || hasOtherRaft()) && hasTests(handOut.moduleFolder);
 }
 
 /**
@@ -105,7 +97,7 @@ function labsWithTests({ course, race }: LoadedConfig, handOut: HandOut) {
   });
 }
 
-/** The part in a test's name. If the handout numbers its parts otherwise, or not at all, the ports of its tests decide. */
+/** The part in a test's name. If the handout numbers its parts otherwise, or not at all, its port decides, or the test above it. */
 function partFor(test: ListedTest, ports: readonly LabTest[], ofPackage: readonly ListedTest[]): string {
   const ids = ports.map(({ id }) => partOf(id));
   const written = partInName(test);
@@ -113,6 +105,8 @@ function partFor(test: ListedTest, ports: readonly LabTest[], ofPackage: readonl
   const alike = written === undefined ? [test] : [test, ...ofPackage.filter((each) => partInName(each) === written)];
   const [port] = alike.flatMap(({ name }) => ports.filter((each) => isPortOf(each, name)));
   if (port !== undefined) return partOf(port.id);
+  const above = ofPackage[ofPackage.indexOf(test) - 1];
+  if (written === undefined && above?.file === test.file) return partFor(above, ports, ofPackage);
   const last = ids.at(-1) ?? '';
   return written !== undefined && written[0] === last[0] ? written : last;
 }

@@ -27,9 +27,9 @@ test('two mistakes are two entries, and the one to fix first comes last', async 
   expect(stderr).toMatch(/^first failure: [^\s@]+: /);
   expect(text).toMatchInlineSnapshot(`
     "1  MapReduce   0 of 1 points
-      ✗ the course’s tests: 0 of 1 pass
+      ✗ our ports of the 2022 tests: 0 of 1 pass
     2A  Raft: leader election   2 of 2 points
-      ✓ the course’s tests: 1 of 1 pass
+      ✓ our ports of the 2022 tests: 1 of 1 pass
     2C  Raft: persistence   0 of 2 points
       ✗ stricter tests: 0 of 1 pass
 
@@ -71,7 +71,7 @@ test('the report says what an edit has fixed and broken, and a passing part is s
   expect((await report(cwd, '2C/figure-8-commit', '--seed', '2')).text).not.toContain('fixed:');
   expect((await report(cwd, '2A')).text).toMatchInlineSnapshot(`
     "2A  Raft: leader election   13 of 13 points
-      ✓ the course’s tests: 3 of 3 pass; stricter tests: 7 of 7 pass
+      ✓ our ports of the 2022 tests: 3 of 3 pass; stricter tests: 7 of 7 pass
 
     next: labs test 2B   # tests the next part (Raft: log)
     10 passed, 0 failed   13 of 13 points   N s"

@@ -49,7 +49,7 @@ describe('the course’s verdict', () => {
     );
     expect(stdout).toContain('course     TestUnreliableAgree3C passes: this is a further check');
     expect(stable(stdout).split('\n').slice(-2)).toEqual([
-      'The course’s tests: 1 of 1. Further checks: 1 of 1, and 1 failure within the course’s tests.',
+      'Our ports of the 2022 tests: 1 of 1. Further checks: 1 of 1, and 1 failure within the ports.',
       '1 passed, 1 failed   1 of 2 points   N s',
     ]);
   });
@@ -83,7 +83,7 @@ describe('the course’s verdict', () => {
 
   it('counts the seeds that pass, and predicts nothing about the course’s grader', async () => {
     const { stdout } = await labs(['test', '2A/initial-election', '--seeds', '20', '--jobs', '1']);
-    expect(stdout).toContain('In the simulation, 20 of 20 seeds pass all of these tests of the course.\n');
+    expect(stdout).toContain('In the simulation, 20 of 20 seeds pass all of these ports of the course’s tests.\n');
     expect(stdout).not.toMatch(/chance|grader/);
   });
 
@@ -95,11 +95,11 @@ describe('the course’s verdict', () => {
       timer('MAX_MS = 800', 'MAX_MS = 150'),
     );
     const { stdout } = await labs(['test', '2A/initial-election', '--jobs', '1', '--submission', silent]);
-    expect(stdout).toContain('the course’s tests: 0 of 1 pass; 1 fails only our stricter checks');
+    expect(stdout).toContain('our ports of the 2022 tests: 0 of 1 pass; 1 fails only our stricter checks');
     const [, replay] = /TestInitialElection2A passed by luck: .* of \d+ further seeds\n +replay +labs (.*)/.exec(
       stdout,
     );
-    expect((await labs(replay.split(' '))).stdout).toContain('The course’s tests: 0 of 1.');
+    expect((await labs(replay.split(' '))).stdout).toContain('Our ports of the 2022 tests: 0 of 1.');
     const strict = await labs(['test', '2A/initial-election', '--jobs', '1', '--submission', silent, '--strict']);
     expect(strict.stdout).toMatch(/passed by luck: .*\n +replay .* --submission \S+ --suite course --no-strict\n/);
   });
@@ -283,7 +283,7 @@ describe('the first hour', () => {
     expect(exitCode).toBe(1);
     expect(stable(stdout)).toMatchInlineSnapshot(`
       "3B  Raft: log   0 of 23 points
-        – the course’s tests: 0 of 10 pass; 10 skipped
+        – our ports of the 2022 tests: 0 of 10 pass; 10 skipped
         – stricter tests: 0 of 11 pass; 11 skipped
 
       Lab 3B (raft) is not begun: start in raft.ts, which is still the stub.

@@ -51,7 +51,7 @@ describe('labs init', () => {
     expect(exitCode).toBe(1);
     expect(stable(stdout, workspace)).toMatchInlineSnapshot(`
       "2A  Raft: leader election   0 of 2 points
-        ✗ the course’s tests: 0 of 1 pass
+        ✗ our ports of the 2022 tests: 0 of 1 pass
 
       raft.ts:32:5: error: server 0 starts and never sends an RPC
               6 │ return new MyRaft(env);

@@ -45,7 +45,7 @@ describe.skipIf(!hasGo())('a submission in Go that cannot be built', () => {
         "a missing function": "error: the package 'raft' differs from MIT’s handouts of 2020 to 2026:
         expected  func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg) *Raft
         found     no function Make
-      hint:  if your handout is newer than labs, or from another course, run its own tests: \`labs go test ./raft\`. If you have changed a name, a parameter or a result yourself, change it back
+      hint:  if your handout is newer than labs, or from another course, run its own tests: \`labs test --course handout raft\`. If you have changed a name, a parameter or a result yourself, change it back
       ",
         "a mistake": "error: the submission does not compile
 
@@ -62,7 +62,7 @@ describe.skipIf(!hasGo())('a submission in Go that cannot be built', () => {
         expected  func (rf *Raft) GetState() (int, bool)
         found     func (rf *Raft) GetState() (term int, err error)
         at        raft/raft.go:174
-      hint:  if your handout is newer than labs, or from another course, run its own tests: \`labs go test ./raft\`. If you have changed a name, a parameter or a result yourself, change it back
+      hint:  if your handout is newer than labs, or from another course, run its own tests: \`labs test --course handout raft\`. If you have changed a name, a parameter or a result yourself, change it back
       ",
       }
     `);
