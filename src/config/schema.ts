@@ -175,7 +175,7 @@ const grade = z.strictObject({
     .max(86_400)
     .default(600)
     .describe(
-      'CPU time of a submission for one part, in seconds. Every run has an equal share, at least 20 s and at most `limits.cpuS`.',
+      'CPU time of a submission for one part, in seconds. Every run has an equal share, at least 20 s and at most `limits.cpuS`. It does not apply to a `handout`.',
     ),
   latePolicy: latePolicy.optional().describe('Late penalties; by default there are none.'),
 });

@@ -21,8 +21,11 @@ const WITHHELD =
  */
 export function forStudent(result: FinishedRun, isOwnFile: IsOwnFile): FinishedRun {
   const { plannedRun, run } = result;
-  if (run.failure?.kind === 'build') return { ...result, run: { ...run, failure: ownErrors(run.failure, isOwnFile) } };
-  return plannedRun.test.original?.isHidden ? { ...result, run: verdictOnly(run) } : result;
+  const ofBuild = run.failure?.kind === 'build' ? run.failure : undefined;
+  // A program that the test starts may fail to build when the test has begun.
+  const hasBegun = ofBuild === undefined || run.events > 0;
+  if (plannedRun.test.original?.isHidden && hasBegun) return { ...result, run: verdictOnly(run) };
+  return ofBuild === undefined ? result : { ...result, run: { ...run, failure: ownErrors(ofBuild, isOwnFile) } };
 }
 
 function verdictOnly({ status, failure }: RunResult): RunResult {

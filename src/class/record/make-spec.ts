@@ -92,12 +92,14 @@ function heldOutSeeds(
 const RUN_CPU_S_MIN = 20;
 
 /** The share of a run does not depend on what other runs have used: a verdict is the same in any order, and on any machine. */
-function limitsOf({ limits, grade }: LoadedConfig, runsOfPart: number): GradeSpec['limits'] {
+function limitsOf({ limits, grade, handout, path }: LoadedConfig, runsOfPart: number): GradeSpec['limits'] {
+  // Our defaults for grading are made for the ports. Only the staff knows what a correct solution needs in their tests.
+  if (handout !== undefined && path === undefined) return limits;
   const shareS = Math.max(RUN_CPU_S_MIN, Math.floor(grade.partCpuS / runsOfPart));
   return {
     memoryMb: grade.limits.memoryMb ?? limits.memoryMb,
     stepCpuMs: grade.limits.stepCpuMs ?? limits.stepCpuMs,
-    cpuS: Math.min(grade.limits.cpuS ?? limits.cpuS, shareS),
+    cpuS: Math.min(grade.limits.cpuS ?? limits.cpuS, handout === undefined ? shareS : Number.POSITIVE_INFINITY),
   };
 }
 
