@@ -16,6 +16,8 @@ import { modelOf } from './suspicions.ts';
 
 /** A tester that checks the order of applies fails within this time. */
 const NOTICED_MS = 1_000;
+/** The rules that a server breaks by leading without a majority of votes. */
+const UNELECTED = ['count-voters', 'late-reply', 'step-down'];
 
 /** A property of Raft that a run breaks at an event, with the steps that show it. */
 export interface Violation {
@@ -29,7 +31,7 @@ export interface Violation {
  * these. A hand-out's test says only in words what has failed.
  */
 export function violationsIn(run: RecordedRun): Violation[] {
-  return [secondLeader, leaderOfMinority, secondCommand, commitOfMinority, incompleteLeader, skippedIndex]
+  return [secondLeader, unelectedLeader, skippedIndex, secondCommand, commitOfMinority, incompleteLeader]
     .flatMap((find) => find(run) ?? [])
     .sort((a, b) => a.event - b.event);
 }
@@ -50,13 +52,13 @@ function secondLeader(run: RecordedRun): Violation | undefined {
   });
 }
 
-function leaderOfMinority(run: RecordedRun): Violation | undefined {
+function unelectedLeader(run: RecordedRun): Violation | undefined {
   return firstOf(run.record.steps, ({ node, event, role }) => {
-    if (!role?.isLeader || !run.statusAt(node, event).isCutOff) return undefined;
+    if (!role?.isLeader) return undefined;
     const isUnelected = modelOf(run, node)?.suspicions.some(
-      (each) => each.node === node && each.term === role.term && each.isSure,
+      (each) => each.node === node && each.term === role.term && each.isSure && UNELECTED.includes(each.rule),
     );
-    const leads = consequence(run, event, `is leader of term ${role.term}, and cannot reach a majority`);
+    const leads = consequence(run, event, `is leader of term ${role.term}`);
     return isUnelected ? violation(leaderNeedsMajority, leads) : undefined;
   });
 }
@@ -118,17 +120,23 @@ function incompleteLeader(run: RecordedRun): Violation | undefined {
 function skippedIndex(run: RecordedRun): Violation | undefined {
   const lasts = new Map<number, { event: number; index: number }>();
   const hasSnapshots = run.record.steps.some(({ observes }) => observes !== undefined);
-  return firstOf(run.record.steps, ({ node, event, told, applies = [], installs }) => {
+  return firstOf(run.record.steps, ({ node, event, told, isRestart, applies = [], installs }) => {
     // A step does not tell the order of its snapshots and entries, and a service may refuse a snapshot.
     if (told === 'boot' || installs) lasts.delete(node);
+    if (told === 'boot' && !(isRestart && hasSnapshots)) lasts.set(node, { event, index: 0 });
     return firstOf(installs ? [] : applies, ({ index }) => {
       const last = lasts.get(node);
       lasts.set(node, { event, index });
       if (last === undefined || index === last.index + 1 || (index <= last.index && !hasSnapshots)) return undefined;
       // A service may do without the no-ops of its Raft.
       if (run.record.endMs - (run.step(event)?.atMs ?? 0) > NOTICED_MS) return undefined;
-      const before = last.event === event ? [] : [seen(run, last.event, `applies index ${last.index}`)];
-      const wrong = consequence(run, event, `applies index ${index} after index ${last.index}`);
+      const before =
+        last.event === event || last.index === 0 ? [] : [seen(run, last.event, `applies index ${last.index}`)];
+      const wrong = consequence(
+        run,
+        event,
+        `applies index ${index} ${last.index === 0 ? 'first' : `after index ${last.index}`}`,
+      );
       return violation(applyOrder, { ...wrong, role: 'mistake' }, ...before);
     });
   });

@@ -93,7 +93,7 @@ export class MachineRecorder implements MachineObserver {
       faults,
       stops,
       texts: texts.list,
-      code: code?.code,
+      code: code?.finish(),
       original,
     };
   }

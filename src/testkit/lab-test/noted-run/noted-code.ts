@@ -7,8 +7,10 @@ import { CodeRecorder } from '../observed-run/code-recorder.ts';
 import type { RecordedCode, RecordedStep } from '../observed-run/run-record.ts';
 import type { Server } from './noted-steps.ts';
 
-/** Servers call these parts of a tester. */
-const OF_TESTER = /(^|\/)(labgob|labrpc|rpc|tester\d*)\/|_test\.go:/;
+/** Servers call these parts of a tester, and the package of its network. */
+const OF_TESTER = /(^|\/)(labgob|tester\d*)\/|_test\.go:/;
+/** A loop that never pauses runs more lines. Following them would take minutes, so its record has no code. */
+const LINES_MAX = 10_000_000;
 
 /** The statements and variables of servers, if their module is instrumented. */
 export class NotedCode {
@@ -17,21 +19,27 @@ export class NotedCode {
   readonly #watchers = new Map<number, GoWatcher>();
   /** That of the first server. A record has the sites of one module. */
   #map: CodeMap | undefined;
+  #lines = 0;
+  readonly #parts = new Map<RecordedStep, ReturnType<CodeRecorder['add']>>();
   #isOfTester: readonly boolean[] = [];
 
   /** @param acting the server of a goroutine, with a step that is open. */
   watch(
-    { node }: Server,
+    { node, network }: { node: number; network: string },
     { instance, map }: { instance: GoNotes['instance']; map: CodeMap | undefined },
     acting: (goroutine: number) => Server | undefined,
   ): void {
     if (map === undefined || map !== (this.#map ?? map)) return;
-    if (this.#map === undefined) this.#isOfTester = map.sites.map(({ place }) => OF_TESTER.test(place));
+    if (this.#map === undefined)
+      this.#isOfTester = map.sites.map(({ place }) => OF_TESTER.test(place) || place.split('/').at(-2) === network);
     this.#map = map;
     if (!this.#watchers.has(node)) this.#watchers.set(node, new GoWatcher(map, 'steps'));
     const watcherOf = (g: number, site: number) =>
       this.#isOfTester[site] ? undefined : this.#watchers.get(acting(g)?.node ?? -1);
-    instance.listen('line', (_value, g, _sp, site) => watcherOf(g, site)?.onLine(g, site));
+    instance.listen('line', (_value, g, _sp, site) => {
+      if (++this.#lines <= LINES_MAX) watcherOf(g, site)?.onLine(g, site);
+      else for (const hook of ['line', 'store'] as const) instance.listen(hook, undefined);
+    });
     instance.listen('store', (address, g, sp, site) => watcherOf(g, site)?.onWrite(instance, { address, sp, site }));
   }
 
@@ -42,15 +50,19 @@ export class NotedCode {
 
   endStep({ node, isUp }: Server, step: RecordedStep): void {
     const watcher = this.#watchers.get(node);
-    if (watcher) Object.assign(step, this.#recorder.add(step.event, codeNote(watcher.endStep(node))));
+    if (watcher && this.#lines <= LINES_MAX)
+      this.#parts.set(step, this.#recorder.add(step.event, codeNote(watcher.endStep(node))));
     if (!isUp) watcher?.forget(node);
   }
 
-  /** A page shows every file that has a site. So only the files in which servers have run keep theirs. */
-  get code(): RecordedCode | undefined {
+  /** Gives the steps their statements and changes, if these are complete. */
+  finish(): RecordedCode | undefined {
     const { code } = this.#recorder;
+    if (!code?.reached.length || code.fullAt !== undefined || this.#lines > LINES_MAX) return undefined;
+    for (const [step, part] of this.#parts) Object.assign(step, part);
+    // A page shows every file that has a site, and must not show a hidden test.
     const fileOf = (frame = '') => frame.slice(0, frame.lastIndexOf(':'));
-    const files = new Set(code?.reached.map((site) => fileOf(code.sites[site]?.frame)));
-    return code && { ...code, sites: code.sites.map((site) => (files.has(fileOf(site.frame)) ? site : { frame: '' })) };
+    const files = new Set(code.reached.map((site) => fileOf(code.sites[site]?.frame)));
+    return { ...code, sites: code.sites.map((site) => (files.has(fileOf(site.frame)) ? site : { frame: '' })) };
   }
 }

@@ -69,8 +69,9 @@ export class NotedProcess {
       if (server) this.#effects.steps.resume(server);
     } else if (kind === 'return') {
       const frame = this.#frames.get(goroutine)?.pop();
-      if (frame?.server?.isUp && !notes.isPanicking(goroutine)) frame.onReturn?.(values);
-      if (frame) notes.setLabel(goroutine, frame.outer);
+      const isPanicking = notes.isPanicking(goroutine);
+      if (frame?.server?.isUp && !isPanicking) frame.onReturn?.(values);
+      if (frame?.label !== undefined) notes.setLabel(goroutine, isPanicking ? -1 : frame.outer);
     } else {
       const frames = this.#frames.get(goroutine) ?? [];
       const frame = { outer: notes.labelOf(goroutine) };
@@ -186,7 +187,8 @@ export class NotedProcess {
       steps.moment,
     );
     Object.assign(steps.begin(server, 'boot'), isRestart && { isRestart });
-    code?.watch(server, this.#process, (goroutine) => {
+    const [network = ''] = ends[me]?.target?.type.name.split('.') ?? [];
+    code?.watch({ node, network }, this.#process, (goroutine) => {
       const acting = this.serverOf(goroutine);
       if (acting) steps.current(acting);
       return acting;

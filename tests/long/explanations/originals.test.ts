@@ -1,0 +1,135 @@
+import { cpSync, mkdtempSync, readFileSync, realpathSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { known } from '../../../src/base/assert.ts';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { OriginalRunner } from '../../../src/execution/go-test/original-runner.ts';
+import { explainRun } from '../../../src/failures/explain/explain-run.ts';
+import { Originals } from '../../../src/submission/go/go-test/originals.ts';
+import { labs } from '../../cli/in-process.ts';
+import { IS_GATE } from '../../gate.ts';
+import { hasGo } from '../../go/has-go.ts';
+
+const top = join(realpathSync(mkdtempSync(join(tmpdir(), 'labs-'))), 'council');
+
+describe.skipIf(!hasGo())('the explanation of a handout’s own test', () => {
+  const runner = new OriginalRunner({ limits: { memoryMb: 1_024, cpuS: 600 } });
+  let originals: Originals;
+  beforeAll(async () => {
+    cpSync(packagePath('tests', 'go', 'council'), top, { recursive: true });
+    originals = await Originals.build({ top, folder: 'council', looks: true });
+  });
+  afterAll(() => runner.close());
+
+  async function explained(name: string, records: 'steps' | 'events' = 'steps') {
+    const run = await runner.run(originals, { name, seed: 1, records });
+    const record = known(run.end.record, 'record');
+    const sources = { submission: { folder: top }, map: originals.stackMap(top) };
+    const full = known(explainRun(record, run.failure, sources), 'explanation');
+    const blamed = full.explanation.keyEvents.filter(({ role, isCause }) => role === 'mistake' || isCause);
+    return { run, record, full, blamed: blamed.map(({ rule, text }) => `${rule}: ${text}`) };
+  }
+
+  test.each(['TestFlawless', 'TestShapes', 'TestRaceAlone'])(
+    '%s passes with the same digest when it is watched',
+    async (name) => {
+      const { status, digest } = await runner.run(originals, { name, seed: 1 });
+      expect(status).toBe('passed');
+      const watched = await runner.run(originals, { name, seed: 1, records: 'steps', seeksRaces: true });
+      expect(watched).toMatchObject({ status, digest });
+    },
+  );
+
+  test('a correct Raft is understood, and is not accused when its test fails', async () => {
+    const { run, record, full, blamed } = await explained('TestUnfair');
+    expect([run.status, blamed, full.waits, full.suspects]).toEqual(['failed', [], [], []]);
+    const appliesOf = (server: number) =>
+      record.steps.flatMap(({ node, applies = [] }) => (node === server ? applies.map(({ index }) => index) : []));
+    expect([0, 1, 2].map((server) => appliesOf(server).join())).toEqual(['1,2', '1,2,3', '1,2,3']);
+    const elections = record.steps.filter(({ role }) => role?.isLeader);
+    expect(elections.map(({ node }) => node)).toEqual([0, 2]);
+    for (const { role, prints } of elections) expect(prints?.[0]?.text).toBe(`I chair era ${role?.term}`);
+    expect(Object.keys(full.code?.code.sources ?? {})).toEqual([join('council', 'council.go')]);
+  });
+
+  test('a wrong vote is named, also without statements', async () => {
+    expect((await explained('TestBacksAnybody', 'events')).blamed).toMatchInlineSnapshot(`
+      [
+        "up-to-date: server 2 votes for server 1, whose log ends with index 1 of term 1, although it has index 2 of term 1",
+      ]
+    `);
+  });
+
+  test('a missing step is named', async () => {
+    expect((await explained('TestIdle')).blamed).toMatchInlineSnapshot(`
+      [
+        "apply: server 1 learns that index 1 is committed, and leaves passed at 0",
+      ]
+    `);
+  });
+
+  test('the rules are silent if an applied value cannot be read', async () => {
+    const { run, record, blamed } = await explained('TestObscure');
+    expect([run.status, record.messages.length > 0, blamed]).toEqual(['failed', true, []]);
+  });
+
+  test('a handler that panics has not replied', async () => {
+    const { run, full } = await explained('TestPanics');
+    const { told, replies } = full.explanation.run.step(full.failure?.event) ?? {};
+    expect([run.status, told, replies]).toEqual(['crashed', 'rpc', undefined]);
+  });
+
+  test('a deadlock is not taken for a broken rule', async () => {
+    const { run, full, blamed } = await explained('TestLocksTwice');
+    expect([run.failure?.cause, full.hint, blamed]).toEqual(['deadlock', run.failure?.hint, []]);
+  });
+
+  const command = async (...words: string[]) => (await labs([...words, '--course', 'handout'], { cwd: top })).stdout;
+
+  test('code that is no Raft has the message, its line, races, output and a replay line', async () => {
+    const told = await command('explain', 'council/TestNoRaft@1');
+    expect(told.replace(/v\d+ --tester.*/s, '').replaceAll(/goroutine \d+/g, 'goroutine')).toMatchInlineSnapshot(`
+   "too few
+     expected  TestNoRaft passes
+     actual    the run also has a data race on count: one goroutine writes count without a lock, and another one reads it without a lock
+     where     at council.TestNoRaft (council/council_test.go:65)
+               goroutine writes it without a lock
+               at council.TestRaceAlone.func1 (council/council_test.go:57)
+               started by council.TestRaceAlone (council/council_test.go:57)
+               goroutine reads it without a lock
+               at council.TestRaceAlone (council/council_test.go:60)
+               at council.TestNoRaft (council/council_test.go:64)
+
+   Output:
+       1,500.1 ms  counted 1
+
+   replay: labs replay council/TestNoRaft@1"
+ `);
+  });
+
+  if (!IS_GATE) {
+    test('the report has the wrong step, its line and the tester’s', async () => {
+      const report = await command('test', 'TestBacksAnybody', '--seeds', '1', '--jobs', '1');
+      expect(/^\S+ error: .*?\n\n/ms.exec(report)?.[0]).toMatchInlineSnapshot(`
+        "council/council.go:106:2: error: server 2 votes for server 1, whose log ends with index 1 of term 1, although it has index 2 of term 1
+              104 │ last := len(m.book) - 1
+              105 │ isInformed := plea.LastEra > m.book[last].Era || plea.LastEra == m.book[last].Era && plea.Length >= last
+        >     106 │ if plea.Era == m.era && m.backs < 0 && (isInformed || flaw == "backs anybody" || flaw == "obscure") {  → yes
+          result    decree 3 is missing
+          where     at council.sit (council/council_test.go:37)
+                    at council.TestBacksAnybody (council/council_test.go:43)
+          hint      vote only for a candidate whose log is at least as up-to-date as your whole log: the higher last term wins, and if those are equal, the longer log (Raft §5.4.1)
+          fails     council/TestBacksAnybody; costs 1 point
+
+        "
+      `);
+    });
+
+    test('the run has a page', async () => {
+      const page = join(top, '..', 'run.html');
+      await command('explain', 'council/TestBacksAnybody@1', '--html', page);
+      expect(readFileSync(page, 'utf8')).toContain('<h1>decree 3 is missing</h1>');
+    });
+  }
+});
