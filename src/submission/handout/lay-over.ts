@@ -44,7 +44,7 @@ export function layOver(student: string, { folder, studentFiles }: NonNullable<P
   if (laid.length === 0) {
     const wanted = studentFiles.filter((glob) => !glob.startsWith('!')).join(', ');
     throw new LabsError('empty-submission', `no file of ${shownPath(student)} matches ${wanted}`, {
-      hint: 'the submission must have the same folders as the handout',
+      hint: 'expected code in the same folders as the handout has; --submission DIR names its top',
     });
   }
   for (const [path, content] of laid) files.set(path, content);
