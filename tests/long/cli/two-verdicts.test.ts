@@ -49,7 +49,7 @@ describe('the course’s verdict', () => {
     );
     expect(stdout).toContain('course     TestUnreliableAgree3C passes: this is a further check');
     expect(stable(stdout).split('\n').slice(-2)).toEqual([
-      'Our ports of the 2022 tests: 1 of 1. Further checks: 1 of 1, and 1 failure within the ports.',
+      'Our ports of the 2026 tests: 1 of 1. Further checks: 1 of 1, and 1 failure within the ports.',
       '1 passed, 1 failed   1 of 2 points   N s',
     ]);
   });
@@ -283,7 +283,7 @@ describe('the first hour', () => {
     expect(exitCode).toBe(1);
     expect(stable(stdout)).toMatchInlineSnapshot(`
       "3B  Raft: log   0 of 23 points
-        – our ports of the 2022 tests: 0 of 10 pass; 10 skipped
+        – our ports of the 2026 tests: 0 of 10 pass; 10 skipped
         – stricter tests: 0 of 11 pass; 11 skipped
 
       Lab 3B (raft) is not begun: start in raft.ts, which is still the stub.

@@ -41,7 +41,11 @@ function misfitIn({ folder, expected, found, part }: Difference): Misfit | undef
     : part === 'parameters' || (part === 'results' && expected.receiver !== '');
   if (isOther) return { text: `${name} differs from MIT’s`, getsZeros: false };
   if (given.length <= length) return undefined;
-  return { text: `${name} has more parameters than MIT’s`, getsZeros: expected.receiver === '' };
+  const areAtEnd = given[length - 1]?.replace('<-', '') === expected.parameters.at(-1);
+  return {
+    text: `${name} has more parameters than MIT’s`,
+    getsZeros: expected.receiver === '' && (areAtEnd || !isRaft),
+  };
 }
 
 /** False for a parameter that may get nothing, and for the one that only the tester of 2026 passes. */
