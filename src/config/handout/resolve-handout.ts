@@ -17,7 +17,7 @@ export interface ResolvedHandout extends ResolvedConfig {
   originals: Original[];
 }
 
-/** What the config says about a test. */
+/** The place of a test in the config. */
 interface Placed {
   part: string;
   points: number;
