@@ -58,7 +58,7 @@ describe.skipIf(!hasGo())('labs go test', () => {
       'it_test.go': `package it\nimport ("os"; "testing")\nfunc TestIt(t *testing.T) { os.Stdout.WriteString(${JSON.stringify(printed)}) }`,
     });
     const line = ['go', 'test', '-vet=off', '-seed=1'];
-    expect(withoutTimes((await labs(line, { cwd })).stdout)).toBe(`${printed}PASS\nok  \tit\tNs\n`);
+    expect(withoutTimes((await labs(line, { cwd })).stdout)).toBe(`${withoutTimes(printed)}PASS\nok  \tit\tNs\n`);
     const { stdout } = await labs([...line, '-json'], { cwd });
     expect(stdout.match(/(?<="Action":")(?!output)\w+/g)).toEqual(['start', 'run', 'pass', 'pass']);
   });
