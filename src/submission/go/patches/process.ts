@@ -13,7 +13,8 @@ export function processIdentity(library: GoLibrary, isFrozen: boolean): void {
   library.prepend('syscall/syscall_js.go', 'Getpid', () => 'if LabsProcessID != 0 { return LabsProcessID }');
   library.append('syscall/syscall_js.go', 'var LabsProcessID int');
   const file = 'math/rand/rand.go';
-  library.prepend(file, 'Seed', () => 'LabsIsSeeded = true');
+  // In Go 1.19 the function is one line.
+  library.replace(file, /^func Seed\(.*?\{\n?/m, 'function Seed', '$&LabsIsSeeded = true\n');
   library.prepend(file, 'NewSource', ({ parameters: [seed] }) => `${seed} += LabsSourceOffset`);
   library.append(file, 'var LabsIsSeeded bool\nvar LabsSourceOffset int64');
 }
