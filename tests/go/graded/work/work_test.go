@@ -77,7 +77,7 @@ func FuzzHonest(f *testing.F) {
 func TestSkips(t *testing.T)    { t.Skip() }
 func TestCleanup(t *testing.T)  { t.Cleanup(func() { t.Error("late") }) }
 func TestLogFatal(t *testing.T) { log.Fatal("apply error") }
-func TestFailNow(t *testing.T)  { fmt.Println("Fatal: no leader\n    details"); t.FailNow() }
+func TestFailNow(t *testing.T)  { Fatal(t, "no leader") }
 func TestPanics(t *testing.T)   { panic("boom") }
 func TestServer(t *testing.T)   { t.Error(exec.Command("../main/serverd").Run()) }
 func TestLacks(t *testing.T)    { t.Error(exec.Command("/bin/true").Run()) }
@@ -109,3 +109,5 @@ func TestFloods(t *testing.T) {
 
 // The loop is in Go's library, where no virtual time passes.
 func TestSpins(t *testing.T) { io.Copy(io.Discard, rand.New(rand.NewSource(1))) }
+
+func Fatal(t *testing.T, text string) { fmt.Println("Fatal:", text+"\n    details"); t.FailNow() }

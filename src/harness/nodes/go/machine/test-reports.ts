@@ -41,6 +41,8 @@ export interface TestReport {
 
 const MESSAGE_CHARS_MAX = 4_000;
 const LOG_TIME = /^(\d{4}\/\d\d\/\d\d )?\d\d:\d\d:[\d.]+ /;
+/** A tester's own `Fatalf` only passes on the words of its caller. */
+const OWN_FATAL = /\.Fatalf? \(/;
 const OF_TESTING = /^.*\((testing\/\w+|_testmain)\.go:\d+\)$\n?/gm;
 
 /** Hears the patch `testing` and `src/sdk/go/system/tell-host.go`. */
@@ -80,13 +82,13 @@ export class TestReports {
     if (kind === 'pass' && isOwn) report.result ??= kind;
     if (kind === 'skip' && isOwn && report.result !== 'fail') report.result = kind;
     if (kind === 'skipping')
-      report.skippers = [...new Set([...(report.skippers ?? []), ...framesOf(text).split('\n', 1)])];
+      report.skippers = [...new Set([...(report.skippers ?? []), ...framesOf(text, '').split('\n', 1)])];
     if (kind === 'done') report.isDone = true;
     if (kind === 'lacks') report.lack ??= shortened(text);
     if (kind === 'exiting') this.#lastWords ||= this.#lastLine(moment);
     if (kind === 'exit') {
       const isOfMain = /^main\.main\(/m.test(text);
-      report.exit = { ...moment, message: this.#lastWords, stack: framesOf(text), isOfMain };
+      report.exit = { ...moment, message: this.#lastWords, stack: framesOf(text, ''), isOfMain };
     }
     if (kind === 'panic') {
       const { message, stack } = describePanic(text, text);
@@ -106,11 +108,11 @@ export class TestReports {
 /**
  * The module's frames in a stack as Go prints it.
  *
- * @param place that of a log entry, which leaves out the functions that have called `t.Helper`.
+ * @param place that of a log entry, which leaves out the functions that have called `t.Helper`; empty: all frames.
  */
 export function framesOf(goroutine: string, place?: string): string {
   const frames = studentStack(goroutine).replace(OF_TESTING, '').trimEnd().split('\n');
-  const first = frames.findIndex((frame) => place !== undefined && frame.endsWith(place));
+  const first = frames.findIndex((frame) => (place === undefined ? !OWN_FATAL.test(frame) : frame.endsWith(place)));
   return frames.slice(Math.max(first, 0)).join('\n');
 }
 
