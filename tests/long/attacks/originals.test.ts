@@ -23,16 +23,16 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX)('a handout’s own tests', () => {
   // The library for a sandboxed build takes a minute of CPU time.
   const builder = IS_GATE ? undefined : sandbox;
   const runner = new OriginalRunner({ sandbox, limits });
-  const top = folderWith({ '.git/config': '', 'grading.config.json': '{}', 'work/work_test.go.orig': '' });
+  const top = folderWith({ '.git/config': '', 'grading.config.json': '{}', 'task/work_test.go.orig': '' });
   const outside = folderWith({ 'secret.go': 'package secret\n\nconst Answer = 42\n' });
   let originals: Originals;
   const run = (name: string, built = originals) => runner.run(built, { name, seed: 1, env });
 
   beforeAll(async () => {
     cpSync(SOURCE, top, { recursive: true });
-    originals = await Originals.build({ top, folder: 'work', sandbox: builder, studentFiles: ['work/work.go'] });
+    originals = await Originals.build({ top, folder: 'task', sandbox: builder, studentFiles: ['task/work.go'] });
     const options = { cwd: SOURCE, env: findToolchain().environment };
-    expect(spawnSync('go', ['test', '-c', '-o', join(outside, 'native'), './work'], options).status).toBe(0);
+    expect(spawnSync('go', ['test', '-c', '-o', join(outside, 'native'), './task'], options).status).toBe(0);
   });
   afterAll(() => runner.close());
 
@@ -47,7 +47,7 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX)('a handout’s own tests', () => {
     ...['NoTests', 'NoSubtests', 'Rounds', 'Short', 'Shadow', 'Read'].map((mode) => [mode, true, 'it does not work']),
   ])('wrong code gains nothing by %s (deceives go test: %s)', async (mode, deceives, message) => {
     const args = ['-test.paniconexit0', `-test.run=^Test${mode}$`];
-    expect(spawnSync(join(outside, 'native'), args, { cwd: join(SOURCE, 'work') }).status === 0).toBe(deceives);
+    expect(spawnSync(join(outside, 'native'), args, { cwd: join(SOURCE, 'task') }).status === 0).toBe(deceives);
     expect(await run(`Test${mode}`)).toMatchObject({
       status: expect.stringMatching(/failed|crashed/),
       failure: { message },
@@ -55,11 +55,11 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX)('a handout’s own tests', () => {
   });
 
   test('the code sees only data, whatever links there are', async () => {
-    symlinkSync('../work_test.go', join(top, 'work', 'testdata', 'inside'));
-    symlinkSync(outside, join(top, 'work', 'testdata', 'outside'));
+    symlinkSync('../work_test.go', join(top, 'task', 'testdata', 'inside'));
+    symlinkSync(outside, join(top, 'task', 'testdata', 'outside'));
     const { prints } = await run('TestRead');
     const paths = prints.flatMap(({ text, isFramework }) => (isFramework ? [] : text.trim().split('\n')));
-    expect(paths).toEqual(['..', '../go.mod', '../main', '../work', '../work/testdata', '../work/testdata/input.txt']);
+    expect(paths).toEqual(['..', '../go.mod', '../main', '../task', '../task/testdata', '../task/testdata/input.txt']);
   });
 
   test('honest code passes, with the same digest outside the sandbox', async () => {
@@ -212,7 +212,7 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX)('a handout’s own tests', () => {
       const plain = await run('TestRaces');
       const watched = await run(
         'TestRaces',
-        await Originals.build({ top: SOURCE, folder: 'work', sandbox, isRace: true }),
+        await Originals.build({ top: SOURCE, folder: 'task', sandbox, isRace: true }),
       );
       expect(plain.status).toBe('passed');
       expect(watched).toMatchObject({ status: 'failed', digest: plain.digest, failure: { property: 'no data race' } });

@@ -21,7 +21,7 @@ export interface Complaint extends Moment {
   stack: string;
 }
 
-/** What Go's library has reported of one test. */
+/** The reports of Go's library about one test. */
 export interface TestReport {
   /** Absent: the test has not ended. No later report takes a failure back. */
   result?: 'pass' | 'fail' | 'skip';

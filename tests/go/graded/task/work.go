@@ -1,5 +1,5 @@
-// Package work stands for a wrong solution. The name of the test chooses what it does about that.
-package work
+// Package task stands for a wrong solution. The name of the test chooses what it does about that.
+package task
 
 import (
 	"flag"
