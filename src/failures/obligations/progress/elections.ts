@@ -136,7 +136,7 @@ export const electionsHaveWinner: Obligation = ({ run }) => {
     const answered = answeredCalls(run).filter(({ to, sent }) => sent >= end && present.includes(to));
     if (answered.some(({ kind, term, replyTerm }) => kind !== 'vote' && !(replyTerm > term))) return undefined;
     const candidacies = candidaciesIn(calls.filter(({ sent }) => sent >= end));
-    return firstOf([wrongVotes, askedInTurn, splitVotes], (find) => find({ run, present, candidacies }));
+    return firstOf([wrongVotes, askedInTurn, splitVotes, deniedVotes], (find) => find({ run, present, candidacies }));
   });
 };
 
@@ -160,6 +160,25 @@ function wrongVotes({ run, present }: Vacancy): KeyEvent[] | undefined {
   if (request?.names.logTerm === undefined || !(request.logTerm < 0)) return told;
   const asks = `asks for votes with ${request.names.logTerm} ${request.logTerm}`;
   return [cause(run, request.sent, asks, { field: request.names.logTerm }), ...told.map(asCause)];
+}
+
+/**
+ * The rules for single steps spare a voter that has led, or that replies with the term which it had before. Its own next
+ * request for votes tells its log.
+ */
+function deniedVotes({ run, candidacies }: Vacancy): KeyEvent[] | undefined {
+  const calls = candidacies.flat();
+  const denied = calls.filter((call) => {
+    const { to, term, isAccepted, arrived = 0, replied, index, logTerm } = call;
+    const isFirstOfTerm =
+      run.statusAt(to, arrived).term === term && replied === arrived && run.statusAt(to, arrived - 1).term < term;
+    const own = isAccepted === false && isFirstOfTerm && calls.find(({ from, sent }) => from === to && sent > arrived);
+    return own && own.term > term && own.index === index && own.logTerm === logTerm;
+  });
+  if (denied.length < TIMES_MIN) return undefined;
+  const { from, to, term, arrived = 0 } = denied[0]!;
+  const what = `denies its vote to ${run.name(from)}, whose log is up-to-date, although it has not voted in term ${term}`;
+  return tell(run, { rule: 'grant-vote', node: to, event: arrived, what, isSure: false });
 }
 
 function askedInTurn({ run, present, candidacies }: Vacancy): KeyEvent[] | undefined {

@@ -105,6 +105,7 @@ export class MachineRecorder implements MachineObserver {
   /** A program's memory may hold anything, and an error within a note would end the program. */
   #read(read: () => void): void {
     if (this.#record !== undefined || this.#hasGivenUp) return;
+    this.#effects.code?.unmute();
     try {
       read();
     } catch {

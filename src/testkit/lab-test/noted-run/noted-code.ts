@@ -1,4 +1,5 @@
 import type { CodeMap } from '../../../harness/nodes/go/hooks/code-map.ts';
+import { switchOf } from '../../../harness/nodes/go/hooks/hooks.ts';
 import type { GoNotes } from '../../../harness/nodes/go/machine/go-note.ts';
 import { variablesAt } from '../../../harness/nodes/go/variables/go-variables.ts';
 import { GoWatcher } from '../../../harness/nodes/go/variables/go-watcher.ts';
@@ -7,10 +8,14 @@ import { CodeRecorder } from '../observed-run/code-recorder.ts';
 import type { RecordedCode, RecordedStep } from '../observed-run/run-record.ts';
 import type { Server } from './noted-steps.ts';
 
+const HOOKS = ['line', 'store'] as const;
 /** Servers call these parts of a tester, and the package of its network. */
 const OF_TESTER = /(^|\/)(labgob|tester\d*)\/|_test\.go:/;
-/** A loop that never pauses runs more lines. Following them would take minutes, so its record has no code. */
-const LINES_MAX = 10_000_000;
+/**
+ * Following a loop that never pauses would take minutes. So of the lines between two notes or turns, only the first are
+ * followed once a run has had too many further ones.
+ */
+const LINES_MAX = { first: 300, further: 1_000_000 } as const;
 
 /** The statements and variables of servers, if their module is instrumented. */
 export class NotedCode {
@@ -19,7 +24,9 @@ export class NotedCode {
   readonly #watchers = new Map<number, GoWatcher>();
   /** That of the first server. A record has the sites of one module. */
   #map: CodeMap | undefined;
-  #lines = 0;
+  readonly #lines = { first: 0, further: 0 };
+  /** The instances whose hooks are off for now. */
+  readonly #muted = new Set<GoNotes['instance']>();
   readonly #parts = new Map<RecordedStep, ReturnType<CodeRecorder['add']>>();
   #isOfTester: readonly boolean[] = [];
 
@@ -37,10 +44,21 @@ export class NotedCode {
     const watcherOf = (g: number, site: number) =>
       this.#isOfTester[site] ? undefined : this.#watchers.get(acting(g)?.node ?? -1);
     instance.listen('line', (_value, g, _sp, site) => {
-      if (++this.#lines <= LINES_MAX) watcherOf(g, site)?.onLine(g, site);
-      else for (const hook of ['line', 'store'] as const) instance.listen(hook, undefined);
+      const [watcher, lines] = [watcherOf(g, site), this.#lines];
+      watcher?.onLine(g, site);
+      if (!watcher || ++lines.first <= LINES_MAX.first || ++lines.further <= LINES_MAX.further) return;
+      this.#muted.add(instance);
+      for (const hook of HOOKS) instance.bytes[switchOf(hook)] = 0;
     });
     instance.listen('store', (address, g, sp, site) => watcherOf(g, site)?.onWrite(instance, { address, sp, site }));
+  }
+
+  /** A note or a turn comes, or a process ends. */
+  unmute(): void {
+    this.#lines.first = 0;
+    if (this.#muted.size === 0) return;
+    for (const { bytes } of this.#muted) for (const hook of HOOKS) bytes[switchOf(hook)] = 1;
+    this.#muted.clear();
   }
 
   /** Follows the variables of a server whose constructor has returned. */
@@ -50,15 +68,14 @@ export class NotedCode {
 
   endStep({ node, isUp }: Server, step: RecordedStep): void {
     const watcher = this.#watchers.get(node);
-    if (watcher && this.#lines <= LINES_MAX)
-      this.#parts.set(step, this.#recorder.add(step.event, codeNote(watcher.endStep(node))));
+    if (watcher) this.#parts.set(step, this.#recorder.add(step.event, codeNote(watcher.endStep(node, true))));
     if (!isUp) watcher?.forget(node);
   }
 
   /** Gives the steps their statements and changes, if these are complete. */
   finish(): RecordedCode | undefined {
     const { code } = this.#recorder;
-    if (!code?.reached.length || code.fullAt !== undefined || this.#lines > LINES_MAX) return undefined;
+    if (!code?.reached.length || code.fullAt !== undefined) return undefined;
     for (const [step, part] of this.#parts) Object.assign(step, part);
     // A page shows every file that has a site, and must not show a hidden test.
     const fileOf = (frame = '') => frame.slice(0, frame.lastIndexOf(':'));

@@ -95,10 +95,12 @@ export class GoWatcher {
     this.#nodes.delete(nodeId);
   }
 
-  endStep(nodeId: number): CodeNote {
+  /** @param mayLackLines true if the node may have run lines that nobody has followed. */
+  endStep(nodeId: number, mayLackLines: boolean = false): CodeNote {
     const [sites, ran, firsts] = [this.#sites, this.#log.takeEntries(), this.#log.takeFirsts()];
     const node = this.#nodes.get(nodeId);
-    const changes = node !== undefined && (ran !== '' || node.before === NOTHING) ? this.#changesOf(node) : [];
+    const changes =
+      node !== undefined && (ran !== '' || mayLackLines || node.before === NOTHING) ? this.#changesOf(node) : [];
     const goroutines = this.#goroutines.splice(0);
     [this.#sites, this.#goroutine, this.#line, this.#storeCount] = [undefined, 0, -1, 0];
     return { sites, ran, firsts, changes, goroutines };
