@@ -5,7 +5,7 @@ import type { Command, Executable } from '../../harness/nodes/go/machine/go-proc
 import { Machine, OWN_NAME } from '../../harness/nodes/go/machine/machine.ts';
 import { type Print, TestReports } from '../../harness/nodes/go/machine/test-reports.ts';
 import type { FoundProgram } from '../../submission/go/go-test/test-programs.ts';
-import { MachineRecorder } from '../../testkit/lab-test/noted-run/machine-recorder.ts';
+import { MachineRecorder } from '../../testkit/servers/noted-run/machine-recorder.ts';
 import type { BinaryRun, FromGoWorker } from './messages.ts';
 
 /** The ways out of the process that runs a binary. */

@@ -1,6 +1,6 @@
 import { GoNotes } from '../../../harness/nodes/go/machine/go-note.ts';
 import type { GoProcess, MachineObserver } from '../../../harness/nodes/go/machine/go-process.ts';
-import type { RunRecord } from '../observed-run/run-record.ts';
+import type { RunRecord } from '../../lab-test/observed-run/run-record.ts';
 import { NotedEffects } from './noted-effects.ts';
 import { NotedPrints } from './noted-prints.ts';
 import { NotedProcess } from './noted-process.ts';

@@ -1,6 +1,6 @@
 import { shownText } from '../../../base/shown-text.ts';
 import type { Print } from '../../../harness/nodes/go/machine/test-reports.ts';
-import type { RecordedNode, RecordedStep, RunRecord } from '../observed-run/run-record.ts';
+import type { RecordedNode, RecordedStep, RunRecord } from '../../lab-test/observed-run/run-record.ts';
 
 /** The node of all output that is no server's. */
 export const OUTPUT_NODE: RecordedNode = { name: 'the test', kind: 'client' };

@@ -4,8 +4,8 @@ import type { GoNotes } from '../../../harness/nodes/go/machine/go-note.ts';
 import { variablesAt } from '../../../harness/nodes/go/variables/go-variables.ts';
 import { GoWatcher } from '../../../harness/nodes/go/variables/go-watcher.ts';
 import { codeNote } from '../../../harness/nodes/variables/code-note.ts';
-import { CodeRecorder } from '../observed-run/code-recorder.ts';
-import type { RecordedCode, RecordedStep } from '../observed-run/run-record.ts';
+import { CodeRecorder } from '../../lab-test/observed-run/code-recorder.ts';
+import type { RecordedCode, RecordedStep } from '../../lab-test/observed-run/run-record.ts';
 import type { Server } from './noted-steps.ts';
 
 const HOOKS = ['line', 'store'] as const;

@@ -1,4 +1,4 @@
-import type { RecordedStep } from '../observed-run/run-record.ts';
+import type { RecordedStep } from '../../lab-test/observed-run/run-record.ts';
 import type { Scalars } from './noted-values.ts';
 
 type Role = NonNullable<RecordedStep['role']>;
