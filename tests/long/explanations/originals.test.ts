@@ -130,6 +130,7 @@ describe.skipIf(!hasGo())('the explanation of a handout’s own test', () => {
       const page = join(top, '..', 'run.html');
       await command('explain', 'council/TestBacksAnybody@1', '--html', page);
       expect(readFileSync(page, 'utf8')).toContain('<h1>decree 3 is missing</h1>');
+      expect(readFileSync(page, 'utf8')).toContain('fails at council.sit (council/council_test.go:37)');
     });
   }
 });
