@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
 import { ClassResults } from '../dist/class/record/class-results.js';
-import { makeSpec } from '../dist/class/record/make-spec.js';
+import { makeSpec } from '../dist/class/run/make-spec.js';
 import { unitsOf } from '../dist/class/record/units.js';
 import { RunFolder } from '../dist/class/run/run-folder.js';
 import { writeGrades } from '../dist/class/run/write-grades.js';

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Executor } from '../../src/class/executors/executor.ts';
-import { makeSpec } from '../../src/class/record/make-spec.ts';
 import { unitsOf } from '../../src/class/record/units.ts';
 import { gradeIntoFolder } from '../../src/class/run/grade-into-folder.ts';
+import { makeSpec } from '../../src/class/run/make-spec.ts';
 import { RunFolder } from '../../src/class/run/run-folder.ts';
 import { replayUnits } from '../../src/class/run/verify-run.ts';
 import { loadConfig } from '../../src/config/load-config.ts';

@@ -30,7 +30,7 @@ const FILES = {
   'submissions/gus/counter/nothing.go': 'package counter\n',
   'submissions/hal/report.md': 'The code is in the archive.',
   'submissions/jo/report.md': 'I ran out of time.',
-  'hal/home/hal/lab1/counter/counter.go': FAILS_HIDDEN,
+  'hal/courses/fall/lab1/counter/counter.go': FAILS_HIDDEN,
   'ida/my solution/counter.go': CORRECT,
   'canvas.csv': [
     'Student,ID,SIS User ID,SIS Login ID,Section,Lab 1 (901)',

@@ -5,8 +5,8 @@ import { ClassResults } from '../../../../src/class/record/class-results.ts';
 import { CourseSecret } from '../../../../src/class/record/course-secret.ts';
 import type { GradeSpec } from '../../../../src/class/record/grade-spec.ts';
 import type { ClassEntry, UnitRecord, UnitRun } from '../../../../src/class/record/journal-record.ts';
-import { makeSpec } from '../../../../src/class/record/make-spec.ts';
 import { type Unit, unitsOf } from '../../../../src/class/record/units.ts';
+import { makeSpec } from '../../../../src/class/run/make-spec.ts';
 import { loadConfig } from '../../../../src/config/load-config.ts';
 import { EMPTY_RUN } from '../../../../src/execution/run-result.ts';
 

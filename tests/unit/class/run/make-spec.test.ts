@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { packagePath } from '../../../../src/base/package-path.ts';
 import { findSecret } from '../../../../src/class/record/course-secret.ts';
-import { makeSpec } from '../../../../src/class/record/make-spec.ts';
+import { makeSpec } from '../../../../src/class/run/make-spec.ts';
 import { RunFolder } from '../../../../src/class/run/run-folder.ts';
 import { loadConfig } from '../../../../src/config/load-config.ts';
 import { folderWith } from '../../../cli/labs.ts';

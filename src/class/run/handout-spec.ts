@@ -9,7 +9,7 @@ import { findHandOut, folderOf } from '../../submission/go/hand-out.ts';
 import { misfitOf } from '../../submission/go/signatures/misfit.ts';
 import type { Original } from '../../testkit/lab-test/original.ts';
 import { readHandout } from '../intake/staff-files.ts';
-import type { HandoutSpec } from './grade-spec.ts';
+import type { HandoutSpec } from '../record/grade-spec.ts';
 
 /** @throws LabsError if the folder cannot be kept, or the patterns of the students' files do not fit it. */
 export function handoutSpec(handout: NonNullable<LoadedConfig['handout']>, parts: readonly GradedPart[]): HandoutSpec {
