@@ -334,6 +334,23 @@ func TestB(t *testing.T) {}`;
     expect(exitCode).toBe(1);
   });
 
+  test('a missing module is named, and not the module that an external test imports', async () => {
+    const cwd = folderWith({
+      'go.mod': 'module a.example/lab\ngo 1.19\n',
+      'lab.go': 'package lab\n',
+      'lab_test.go': 'package lab_test\nimport _ "a.example/lab"\nimport _ "b.example/check"\n',
+    });
+    const { stderr } = await labs(['go', 'test', '-vet=off'], { cwd });
+    expect(stderr).toContain('the package b.example/check is not on this machine');
+  });
+
+  test('a hundred goroutines that redial without a pause make about as many attempts as one', async () => {
+    const { stdout } = await goTest('counter', '-run Redials -v');
+    const [one = 0, hundred] = [...stdout.matchAll(/(\d+) attempts/g)].map(([, count]) => Number(count));
+    expect(one).toBeGreaterThan(100);
+    expect(hundred).toBeLessThan(3 * one);
+  });
+
   test('code that does not compile fails with its line', async () => {
     const cwd = folderWith({ 'src/a/a_test.go': 'package a\n\nvar x int = "text"\n' });
     const { stdout, stderr, exitCode } = await labs(['go', 'test', './a'], { cwd: join(cwd, 'src') });
