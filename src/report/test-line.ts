@@ -52,7 +52,8 @@ interface Line {
  * two: the course's verdict, and the failure.
  */
 export function testLine(outcome: TestOutcome, paint: ChalkInstance, terminal?: Terminal): string {
-  const { id, suite, goName, title, status, failure, figures } = outcome.shown;
+  const { id, suite, goName, status, failure, figures } = outcome.shown;
+  const title = outcome.title === goName ? '' : outcome.title;
   const token = failure === null ? id : joinToken(outcome.shown);
   const replay = terminal === undefined && failure !== null ? `  ${failure.replay}` : '';
   const own = { status, kind: suite, name: goName ?? token, token, title, tail: replay };
@@ -88,8 +89,11 @@ function lineText({ status, kind, name, token, title, tail }: Line, paint: Chalk
 /** The number of seeds with which a test passes. A single run has the figures that the Go labs print. */
 function figuresOf({ shown: test, runs, passed, uncounted }: TestOutcome): string {
   if (runs > 1) return `  ${passed - uncounted} of ${runs - uncounted} seeds`;
+  const time = `${(test.virtualMs / 1000).toFixed(1)} s`.padStart(8);
+  // A handout's own tester keeps its counts to itself.
+  if (test.status === 'passed' && test.peers + test.rpcs === 0) return time;
   return [
-    `${(test.virtualMs / 1000).toFixed(1)} s`.padStart(8),
+    time,
     `${test.peers} peers`.padStart(9),
     ` ${showNumber(test.rpcs)} RPCs`.padStart(12),
     ` ${showNumber(test.bytes)} B`.padStart(13),

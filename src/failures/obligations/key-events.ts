@@ -66,6 +66,8 @@ function withMistake(run: RecordedRun, failure: ToldFailure, { repetition, trail
     ?.filter(isStep)
     // A deadlock is the reason why a step is missing.
     .map((each) => (each.isOmission && failure.cause === 'deadlock' ? asConsequence(each) : each));
+  // No invariant has ended a hand-out's test at the first harm, so its end may be far from the wrong step.
+  if (run.record.original && inRaft?.every(({ role }) => role !== 'mistake')) inRaft.push(...(anyRule(facts) ?? []));
   if (inRaft?.length)
     return {
       keyEvents: merged(
@@ -124,6 +126,8 @@ function inOrder(keyEvents: readonly KeyEvent[]): readonly KeyEvent[] {
 
 /** The last step that has touched the thing that failed, or else the last one that has changed anything. */
 function lastStep(run: RecordedRun, { event }: ToldFailure, trail: Trail | undefined): KeyEvent[] {
+  // A hand-out's test may fail long after the step that it objects to.
+  if (run.record.original) return [];
   const touches = trail === undefined ? [] : touchesOf(trail, []).sort((a, b) => b.event - a.event);
   // A timer that runs out afterwards says less than the end of a task.
   const touch = touches.find(({ event, text }) => text !== undefined || run.step(event)?.told !== 'timer');

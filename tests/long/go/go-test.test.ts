@@ -51,6 +51,18 @@ describe.skipIf(!hasGo())('labs go test', () => {
     expect((await goTest('.', `${replay.replaceAll("'", '')} -v`)).stdout).toContain(failure);
   });
 
+  test('what a test prints is never taken for the output of package testing', async () => {
+    const printed = 'FAIL\nPASS\n=== RUN   TestIt/sub\n    it_test.go:1: no log\n--- FAIL: TestIt (0.00s)\n';
+    const cwd = folderWith({
+      'go.mod': 'module it\n',
+      'it_test.go': `package it\nimport ("os"; "testing")\nfunc TestIt(t *testing.T) { os.Stdout.WriteString(${JSON.stringify(printed)}) }`,
+    });
+    const line = ['go', 'test', '-vet=off', '-seed=1'];
+    expect(withoutTimes((await labs(line, { cwd })).stdout)).toBe(`${withoutTimes(printed)}PASS\nok  \tit\tNs\n`);
+    const { stdout } = await labs([...line, '-json'], { cwd });
+    expect(stdout.match(/(?<="Action":")(?!output)\w+/g)).toEqual(['start', 'run', 'pass', 'pass']);
+  });
+
   test('a search that calls a model back reaches its own time limit', async () => {
     expect((await goTest('plain', '-run Callbacks -v')).stdout).toContain('--- PASS: TestCallbacks (1.00s)');
   });
@@ -320,6 +332,23 @@ func TestB(t *testing.T) {}`;
       "
     `);
     expect(exitCode).toBe(1);
+  });
+
+  test('a missing module is named, and not the module that an external test imports', async () => {
+    const cwd = folderWith({
+      'go.mod': 'module a.example/lab\ngo 1.19\n',
+      'lab.go': 'package lab\n',
+      'lab_test.go': 'package lab_test\nimport _ "a.example/lab"\nimport _ "b.example/check"\n',
+    });
+    const { stderr } = await labs(['go', 'test', '-vet=off'], { cwd });
+    expect(stderr).toContain('the package b.example/check is not on this machine');
+  });
+
+  test('a hundred goroutines that redial without a pause make about as many attempts as one', async () => {
+    const { stdout } = await goTest('counter', '-run Redials -v');
+    const [one = 0, hundred] = [...stdout.matchAll(/(\d+) attempts/g)].map(([, count]) => Number(count));
+    expect(one).toBeGreaterThan(100);
+    expect(hundred).toBeLessThan(3 * one);
   });
 
   test('code that does not compile fails with its line', async () => {

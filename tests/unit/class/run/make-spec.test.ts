@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { packagePath } from '../../../../src/base/package-path.ts';
 import { findSecret } from '../../../../src/class/record/course-secret.ts';
-import { makeSpec } from '../../../../src/class/record/make-spec.ts';
+import { makeSpec } from '../../../../src/class/run/make-spec.ts';
 import { RunFolder } from '../../../../src/class/run/run-folder.ts';
 import { loadConfig } from '../../../../src/config/load-config.ts';
 import { folderWith } from '../../../cli/labs.ts';
@@ -23,8 +23,8 @@ it('a spec names the tests whose points come on top', () => {
 });
 
 it('a run of a later format is not called changed', () => {
-  expect(() => RunFolder.open(folderWith({ 'run.json': '{ "version": 4 }' }))).toThrow(
-    'is in version 4 of its file format',
+  expect(() => RunFolder.open(folderWith({ 'run.json': '{ "version": 5 }' }))).toThrow(
+    'is in version 5 of its file format',
   );
 });
 

@@ -1,0 +1,85 @@
+import type { CodeMap } from '../../../harness/nodes/go/hooks/code-map.ts';
+import { switchOf } from '../../../harness/nodes/go/hooks/hooks.ts';
+import type { GoNotes } from '../../../harness/nodes/go/machine/go-note.ts';
+import { variablesAt } from '../../../harness/nodes/go/variables/go-variables.ts';
+import { GoWatcher } from '../../../harness/nodes/go/variables/go-watcher.ts';
+import { codeNote } from '../../../harness/nodes/variables/code-note.ts';
+import { CodeRecorder } from '../../lab-test/observed-run/code-recorder.ts';
+import type { RecordedCode, RecordedStep } from '../../lab-test/observed-run/run-record.ts';
+import type { Server } from './noted-steps.ts';
+
+const HOOKS = ['line', 'store'] as const;
+/** Servers call these parts of a tester, and the package of its network. */
+const OF_TESTER = /(^|\/)(labgob|tester\d*)\/|_test\.go:/;
+/**
+ * Following a loop that never pauses would take minutes. So of the lines between two notes or turns, only the first are
+ * followed once a run has had too many further ones.
+ */
+const LINES_MAX = { first: 300, further: 1_000_000 } as const;
+
+/** The statements and variables of servers, if their module is instrumented. */
+export class NotedCode {
+  readonly #recorder = new CodeRecorder();
+  /** By node. Several servers may run in one process. */
+  readonly #watchers = new Map<number, GoWatcher>();
+  /** That of the first server. A record has the sites of one module. */
+  #map: CodeMap | undefined;
+  readonly #lines = { first: 0, further: 0 };
+  /** The instances whose hooks are off for now. */
+  readonly #muted = new Set<GoNotes['instance']>();
+  readonly #parts = new Map<RecordedStep, ReturnType<CodeRecorder['add']>>();
+  #isOfTester: readonly boolean[] = [];
+
+  /** @param acting the server of a goroutine, with a step that is open. */
+  watch(
+    { node, network }: { node: number; network: string },
+    { instance, map }: { instance: GoNotes['instance']; map: CodeMap | undefined },
+    acting: (goroutine: number) => Server | undefined,
+  ): void {
+    if (map === undefined || map !== (this.#map ?? map)) return;
+    if (this.#map === undefined)
+      this.#isOfTester = map.sites.map(({ place }) => OF_TESTER.test(place) || place.split('/').at(-2) === network);
+    this.#map = map;
+    if (!this.#watchers.has(node)) this.#watchers.set(node, new GoWatcher(map, 'steps'));
+    const watcherOf = (g: number, site: number) =>
+      this.#isOfTester[site] ? undefined : this.#watchers.get(acting(g)?.node ?? -1);
+    instance.listen('line', (_value, g, _sp, site) => {
+      const [watcher, lines] = [watcherOf(g, site), this.#lines];
+      watcher?.onLine(g, site);
+      if (!watcher || ++lines.first <= LINES_MAX.first || ++lines.further <= LINES_MAX.further) return;
+      this.#muted.add(instance);
+      for (const hook of HOOKS) instance.bytes[switchOf(hook)] = 0;
+    });
+    instance.listen('store', (address, g, sp, site) => watcherOf(g, site)?.onWrite(instance, { address, sp, site }));
+  }
+
+  /** A note or a turn comes, or a process ends. */
+  unmute(): void {
+    this.#lines.first = 0;
+    if (this.#muted.size === 0) return;
+    for (const { bytes } of this.#muted) for (const hook of HOOKS) bytes[switchOf(hook)] = 1;
+    this.#muted.clear();
+  }
+
+  /** Follows the variables of a server whose constructor has returned. */
+  follow({ node, value }: Server, { instance, types }: GoNotes): void {
+    if (value) this.#watchers.get(node)?.follow(node, variablesAt(instance, types, value));
+  }
+
+  endStep({ node, isUp }: Server, step: RecordedStep): void {
+    const watcher = this.#watchers.get(node);
+    if (watcher) this.#parts.set(step, this.#recorder.add(step.event, codeNote(watcher.endStep(node, true))));
+    if (!isUp) watcher?.forget(node);
+  }
+
+  /** Gives the steps their statements and changes, if these are complete. */
+  finish(): RecordedCode | undefined {
+    const { code } = this.#recorder;
+    if (!code?.reached.length || code.fullAt !== undefined) return undefined;
+    for (const [step, part] of this.#parts) Object.assign(step, part);
+    // A page shows every file that has a site, and must not show a hidden test.
+    const fileOf = (frame = '') => frame.slice(0, frame.lastIndexOf(':'));
+    const files = new Set(code.reached.map((site) => fileOf(code.sites[site]?.frame)));
+    return { ...code, sites: code.sites.map((site) => (files.has(fileOf(site.frame)) ? site : { frame: '' })) };
+  }
+}
