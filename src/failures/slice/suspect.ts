@@ -11,3 +11,6 @@ export interface Suspect {
   /** The values that it has changed and read: `rf.commitIndex 3 → 4`, `args.Term = 2`. */
   values: readonly string[];
 }
+
+/** So many suspects are shown as guesses, unless somebody asks for more. */
+export const GUESSES_MAX = 3;

@@ -1,0 +1,21 @@
+/** The changes of the thing that a failure names. It is data, because the script of a run's page reads it, too. */
+export interface History {
+  /** `index 2`, `key "k"`, `mr-0-2`, `rf.nextIndex[1]`. It may hold a student's text. */
+  subject: string;
+  /** In the order of time. */
+  rows: readonly HistoryRow[];
+  /** The student's variable that holds the subject, as `--var` takes it. */
+  variable?: string | undefined;
+}
+
+export interface HistoryRow {
+  event: number;
+  /** The node of the event, and those that have made the same change after it. */
+  nodes: readonly number[];
+  /** A clause without its subject, which is the node. */
+  text: string;
+  /** The line that has made the change. */
+  place?: { file: string; line: number } | undefined;
+  /** True if something is taken back: an entry or a file is removed or replaced, or a number falls. Correct code does that, too. */
+  isLoss?: boolean;
+}
