@@ -7,6 +7,14 @@ export interface QuotedLine {
   text: string;
   /** Its outcome in the run, such as `yes` or `blocked since 3,210 ms`. */
   note?: string;
+  /** Present if the run does not prove that the line has a part in the failure. */
+  isGuess?: true;
+}
+
+/** The place in a heading, which the run proves. */
+export interface ProvedPlace extends Pick<QuotedLine, 'file' | 'line' | 'column'> {
+  /** Present if the proof reaches only the function that has handled the wrong step. `line` is then its first line. */
+  function?: string;
 }
 
 /** The mistake behind a failure, as far as a repetition of its run shows it. */
@@ -15,7 +23,9 @@ export interface RootCause {
   keys: string[];
   /** The wrong step in words, and the rule that it breaks; absent if no rule is known. */
   mistake?: { step: string; rule: string };
-  /** The lines that have led to it, the likeliest first. */
+  /** Absent if the run proves none. */
+  place?: ProvedPlace;
+  /** The lines that have led to it: the proved ones, and then guesses. */
   lines: QuotedLine[];
   /** Present if something was printed in the run. */
   hasOutput?: true;

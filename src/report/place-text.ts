@@ -1,0 +1,14 @@
+import type { ProvedPlace } from '../testkit/lab-test/root-cause.ts';
+
+/** The words below a heading that has no place. */
+export const NO_PLACE = 'unknown: no line of your code is proved wrong';
+
+/** The beginning of a heading, as a compiler writes it: `raft.go:41:2: `. It is empty without a place. */
+export function placeText(place: ProvedPlace | undefined): string {
+  return place === undefined ? '' : `${place.file}:${place.line}:${place.column}: `;
+}
+
+/** A heading's sentence. If the place is a whole function, the sentence says so: `in AppendEntries: server 1 …`. */
+export function sentenceAt(place: ProvedPlace | undefined, sentence: string): string {
+  return place?.function === undefined ? sentence : `in ${place.function}: ${sentence}`;
+}
