@@ -22,7 +22,7 @@ func StartKVServer(servers []*labrpc.ClientEnd, me int, persister *raft.Persiste
 	return &KVServer{rf: &raft.Raft{}}
 }
 
-func (kv *KVServer) Count(_ *int, calls *int) { kv.calls++; *calls = kv.calls }
+func (kv *KVServer) Count(_ int, calls *int) { kv.calls++; *calls = kv.calls }
 
 //go:linkname pages runtime.growMemory
 func pages(more int32) int32
@@ -31,10 +31,10 @@ func pages(more int32) int32
 func tellHost()
 
 // Swap exchanges a number with the last bytes of the memory, far above Go's heap.
-func (kv *KVServer) Swap(number *int, old *int) {
+func (kv *KVServer) Swap(number int, old *int) {
 	last := (*int)(unsafe.Pointer(uintptr(pages(0))<<16 - 8))
 	tellHost()
-	*old, *last = *last, *number
+	*old, *last = *last, number
 }
 
 //go:linkname mailbox 6.824/labsnode.box

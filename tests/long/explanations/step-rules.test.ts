@@ -15,6 +15,7 @@ import { definedTest } from '../../../src/labs/registry.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import { type SourcePatch, writePatched } from '../../../src/submission/source-patch.ts';
+import { testAt } from '../../../src/testkit/lab-test/edition.ts';
 import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
 import { observedRun } from '../../../src/testkit/lab-test/observed-run/observed-run.ts';
 import { RuleWatch, ruleWatchOf } from '../../../src/testkit/servers/rules/rule-watch.ts';
@@ -132,7 +133,7 @@ test('a crash is traced to the delayed AppendEntries that shortened a log which 
     '  log.termAt(server.commitIndex);\n  advanceCommitIndex(server, args',
   );
   // In the run of edition 3, the delayed request has no entries. If it has some, their append is shown instead.
-  const overtaken = { ...definedTest('raft/log/overtaken-append'), edition: 3 };
+  const overtaken = testAt(definedTest('raft/log/overtaken-append'), { edition: 3 });
   expect(await wrongStep(overtaken, 'crash', CUTS, NEVER_SAVES, reads)).toMatchInlineSnapshot(`
     [
       "truncate-on-conflict: server 0 removes index 5 from its log because of an AppendEntries that ends at index 2, although no entry conflicts",

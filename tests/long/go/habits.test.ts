@@ -61,7 +61,7 @@ describe.skipIf(!hasGo())('what students’ Go code does', () => {
   });
 
   test('a constructor may take its time: calls wait for its end', async () => {
-    expect((await run('print', { atMs: 0 })).lines[0]).toBe('5 ms by log');
+    expect((await run('print', { atMs: 0 })).lines[0]).toMatch(/^5\.\d+ ms by log$/);
   });
 
   test('a constructor with another name and more parameters is found, and gets nothing for them', async () => {
@@ -101,8 +101,10 @@ describe.skipIf(!hasGo())('what students’ Go code does', () => {
   });
 
   test('a loop that waits without sleeping lets others go on', async () => {
-    expect((await run('wait for a flag without sleeping')).lines).toEqual(['30 ms the flag is set']);
-    expect((await run('wait for a time by looking at the clock')).lines).toEqual(['15 ms the time is over']);
+    expect((await run('wait for a flag without sleeping')).lines.join()).toMatch(/^30\.\d+ ms the flag is set$/);
+    expect((await run('wait for a time by looking at the clock')).lines.join()).toMatch(
+      /^15(\.\d+)? ms the time is over$/,
+    );
   });
 
   test('its own log files can be written', async () => {

@@ -5,6 +5,7 @@ import { parseToken, tokenOf } from '../../../src/execution/token.ts';
 import { EDITION } from '../../../src/harness/variation.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 import { definedTest, TESTS } from '../../../src/labs/registry.ts';
+import { testAt } from '../../../src/testkit/lab-test/edition.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { everyNth, sampled } from '../../gate.ts';
@@ -201,7 +202,7 @@ test('a test of a lab whose nodes have changed has a new token, and its old scen
 });
 
 test('a change of shared code does not reach a test that does not name its edition', async () => {
-  const { edition: _, ...unmarked } = definedTest(CHANGED[0][0]);
+  const { edition: _, ...unmarked } = testAt(definedTest(CHANGED[0][0]), { edition: 3 });
   expect((await runReference(unmarked, [], {}, 1, released)).digest.slice(0, 12)).toBe(CHANGED[0][1]);
 });
 
