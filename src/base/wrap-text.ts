@@ -1,8 +1,28 @@
 /** Fewest characters of text in a line, however narrow the window is. */
 const ROOM_MIN = 20;
 
+// biome-ignore lint/suspicious/noControlCharactersInRegex: a colour begins with one
+const COLOURS = /\u001b\[[\d;]*m/g;
+/** Characters that take two columns. */
+const WIDE = /[\u1100-\u115F\u2E80-\uA4CF\uAC00-\uD7A3\uF900-\uFAFF\uFF00-\uFF60]/g;
+
+/** A word with the spaces before it. */
+const WORD = / *[^ ]+/g;
+/** The same, but code in backticks and a command with its arguments count as one word each. */
+const PHRASE = / *(?:`[^`]{1,200}`|\b(?:npx )?labs [a-z-]+(?: (?:-[^ ]+|[^ ]{0,80}[\d/][^ ]*))*|[^ ])+/g;
+/** A word of a shell, or an option with its value. */
+const ARGUMENT = / *(?:--[\w-]+ (?!-))?(?:\\.|'[^']*'|"[^"]*"|[^ ])+/g;
+/** What comes before a command that has the rest of its line to itself. */
+const BEFORE_COMMAND = /^(?: *(?:next:|or:|replay:?|\$))? +(?=(?:npx )?labs |node .*labs\.js)/;
+
+/** The columns that a line takes in a terminal. */
+export function widthOf(line: string): number {
+  return line.replace(COLOURS, '').replace(WIDE, '  ').length;
+}
+
 /**
- * Breaks a text between words so that it fits a window. A word that is longer than a line stays whole.
+ * Breaks a text between words so that it fits a window. A word that is longer than a line stays whole. A command within
+ * a sentence moves to the next line as a whole.
  *
  * @param head the beginning of the first line. All other lines are indented by `indent` spaces.
  * @param columns the width of the window; undefined: only the text's own line ends break it.
@@ -11,19 +31,56 @@ export function wrapText(
   head: string,
   text: string,
   columns: number | undefined,
-  indent: number = head.length,
+  indent: number = widthOf(head),
 ): string {
   const room = Math.max(ROOM_MIN, (columns ?? Number.POSITIVE_INFINITY) - indent);
-  const lines: string[] = [];
-  for (let rest of text.split('\n')) {
-    while (rest.length > room) {
-      const before = rest.lastIndexOf(' ', room);
-      const end = before > 0 ? before : rest.indexOf(' ', room);
-      if (end < 0) break;
-      lines.push(rest.slice(0, end));
-      rest = rest.slice(end + 1);
-    }
-    lines.push(rest);
-  }
+  const lines = text.split('\n').flatMap((line) => (widthOf(line) <= room ? line : filled(wordsOf(line, room), room)));
   return head + lines.join(`\n${' '.repeat(indent)}`);
+}
+
+/**
+ * Fits finished output into a window. A line that fits is unchanged. Any other continues below its own indentation, or
+ * below its last column. A line that is a command can still be pasted into a shell.
+ */
+export function layOut(text: string, columns: number | undefined): string {
+  if (columns === undefined) return text;
+  const fitted = (line: string) => {
+    if (widthOf(line) <= columns) return line;
+    const plain = line.replace(COLOURS, '');
+    const label = BEFORE_COMMAND.exec(plain)?.[0];
+    if (label !== undefined) return commandLines(line, label.length, columns);
+    const indent = /^.* {2}(?=[^ ])|^[a-z]+: /.exec(plain.slice(0, columns / 2))?.[0].length ?? 0;
+    return filled(wordsOf(line, columns - indent), columns, indent).join('\n');
+  };
+  return text.split('\n').map(fitted).join('\n');
+}
+
+/** The comment of a long command goes below it. */
+function commandLines(line: string, indent: number, columns: number): string {
+  const words: string[] = line.match(ARGUMENT) ?? [];
+  const mark = words.findIndex((word) => word.replace(COLOURS, '').trim() === '#');
+  const comment = mark < 0 ? [] : [wrapText(' '.repeat(indent), words.splice(mark).join('').trimStart(), columns)];
+  // The shells of Windows have no common way to continue a line.
+  const staysWhole = widthOf(words.join('')) <= columns || process.platform === 'win32';
+  return [staysWhole ? words.join('') : filled(words, columns - 2, indent + 2).join(' \\\n'), ...comment].join('\n');
+}
+
+function wordsOf(line: string, room: number): string[] {
+  return (line.trimEnd().match(PHRASE) ?? []).flatMap((phrase) =>
+    widthOf(phrase.trimStart()) <= room ? phrase : (phrase.match(WORD) ?? []),
+  );
+}
+
+/** Puts as many words into each line as fit. */
+function filled(words: readonly string[], columns: number, indent = 0): string[] {
+  const lines: string[] = [];
+  let line = '';
+  for (const word of words) {
+    if (widthOf(line) <= indent || widthOf(line + word) <= columns) line += word;
+    else {
+      lines.push(line);
+      line = ' '.repeat(indent) + word.trimStart();
+    }
+  }
+  return [...lines, line];
 }

@@ -12,6 +12,7 @@ import type { World } from '../../../harness/world.ts';
 import type { RunOptions } from '../run-test.ts';
 import { shownFailure, type TestRun } from '../test-run.ts';
 import { CodeRecorder } from './code-recorder.ts';
+import { LOG_DATE } from './log-entry.ts';
 import { recordedFault } from './recorded-fault.ts';
 import type { RecordedMessage, RecordedStep, RunRecord, TextId } from './run-record.ts';
 
@@ -22,8 +23,6 @@ const ALL_TEXT_CHARS_MAX = 60_000_000;
 const LATE_TEXT_CHARS = 200;
 /** Length of a printed line that is kept. */
 const PRINT_CHARS_MAX = 2_000;
-/** Go's package `log` begins lines with the simulator's date and time. Every view of a record shows the time itself. */
-const LOG_DATE = /^(?:2022\/01\/11 )?00:\d\d:\d\d(?:\.\d{6})? /;
 /** Printed lines that are kept of one step. */
 const PRINTS_MAX = 50;
 /** Stacks that are kept of one step. */

@@ -1,0 +1,13 @@
+import { format } from 'node:util';
+import { layOut } from '../base/wrap-text.ts';
+import { windowColumns } from './window-columns.ts';
+
+/**
+ * Makes everything that `console` prints fit the terminal's window. So text for people goes through `console`, and a
+ * format for programs is written to the stream itself.
+ */
+export function layOutConsole(): void {
+  const { log, error } = console;
+  console.log = (...values: unknown[]) => log(layOut(format(...values), windowColumns()));
+  console.error = (...values: unknown[]) => error(layOut(format(...values), windowColumns(process.stderr)));
+}
