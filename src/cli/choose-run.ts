@@ -64,8 +64,12 @@ function causeOf(last: LastRun | undefined, number = '1'): LastRun['causes'][num
     });
   const { length } = last.causes;
   if (length === 0)
-    throw new LabsError('bad-token', 'the last `labs test` had no error and no warning', { hint: other });
-  throw new LabsError('bad-token', `the last \`labs test\` has no error or warning with the number ${number}`, {
-    hint: length === 1 ? 'it has only number 1' : `expected a number from 1 to ${length}`,
-  });
+    throw new LabsError('bad-token', `the last \`labs ${last.command}\` had no error and no warning`, { hint: other });
+  throw new LabsError(
+    'bad-token',
+    `the last \`labs ${last.command}\` has no error or warning with the number ${number}`,
+    {
+      hint: length === 1 ? 'it has only number 1' : `expected a number from 1 to ${length}`,
+    },
+  );
 }

@@ -9,6 +9,7 @@ import { SUITES } from '../testkit/lab-test/policy.ts';
 import type { CodeOptions } from './code-options.ts';
 
 const lastRunSchema = z.object({
+  command: z.enum(['test', 'ui']).default('test'),
   /** Those of the command that decide a verdict. */
   options: z.object({
     course: z.string().exactOptional(),
@@ -27,7 +28,7 @@ const lastRunSchema = z.object({
   tests: z.record(z.string(), z.object({ token: z.string(), seed: z.number() }).nullable()),
 });
 
-/** The outcome of the last `labs test` for a folder. It is kept in the cache, never in the folder. */
+/** The outcome of the last `labs test` or `labs ui` for a folder. It is kept in the cache, never in the folder. */
 export type LastRun = z.infer<typeof lastRunSchema>;
 
 /** The names of the tests whose verdict differs from their last one. */
@@ -46,6 +47,7 @@ export function noteLastRun(
   document: ReportDocument,
   found: readonly Cause[],
   given: CodeOptions,
+  command: LastRun['command'] = 'test',
 ): Changes {
   const options = lastRunSchema.shape.options.parse(JSON.parse(JSON.stringify(given)));
   const last = readLastRun(folder);
@@ -70,8 +72,22 @@ export function noteLastRun(
     token: joinToken(run),
     ...(severity === 'warning' && { finding: failure.key, reason: failure.reason }),
   }));
-  writeCached(nameFor(folder), JSON.stringify({ options, causes, tests: Object.fromEntries(tests) }));
+  writeCached(nameFor(folder), JSON.stringify({ command, options, causes, tests: Object.fromEntries(tests) }));
   return changes;
+}
+
+/** Stores the reports of `labs ui`, but only one with other failures: an idle page must not replace a later `labs test`. */
+export function lastRunKeeper(
+  folder: string,
+  given: CodeOptions,
+): (document: ReportDocument, found: readonly Cause[]) => void {
+  let stored: string | undefined;
+  return (document, found) => {
+    const failed = outcomesOf(document).flatMap(({ verdict, shown }) => (verdict === 'failed' ? shown : []));
+    const tokens = [...found.map(({ run }) => run), ...failed].map((run) => joinToken(run)).join();
+    if (tokens !== stored) noteLastRun(folder, document, found, given, 'ui');
+    stored = tokens;
+  };
 }
 
 function nameFor(folder: string): string {

@@ -11,3 +11,8 @@ export function layOutConsole(): void {
   console.log = (...values: unknown[]) => log(layOut(format(...values), windowColumns()));
   console.error = (...values: unknown[]) => error(layOut(format(...values), windowColumns(process.stderr)));
 }
+
+/** Prints a text for people that has its own last line end. */
+export function writeText(text: string, stream: NodeJS.WriteStream = process.stdout): void {
+  stream.write(layOut(text, windowColumns(stream)));
+}

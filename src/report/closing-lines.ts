@@ -1,6 +1,6 @@
 import type { ChalkInstance } from 'chalk';
 import { showNumber } from '../base/show-number.ts';
-import { wrapText } from '../base/wrap-text.ts';
+import { layOut, wrapText } from '../base/wrap-text.ts';
 import type { PartReport, ReportDocument, TestReport } from './document.ts';
 import type { Terminal } from './test-line.ts';
 import { countVerdicts, outcomesOfPart, type TestOutcome } from './test-outcome.ts';
@@ -31,9 +31,7 @@ function tallied(part: PartReport): TestOutcome[] {
 export function nextLines(steps: readonly NextStep[], paint: ChalkInstance, terminal: Terminal | undefined): string[] {
   return steps.map(({ command, purpose }, at) => {
     const typed = `${at === 0 ? 'next:' : 'or:  '} ${asTyped(command, terminal)}`;
-    const fits = terminal === undefined || typed.length + purpose.length + 5 <= terminal.columns;
-    const comment = fits ? `   # ${purpose}` : `\n${wrapText('      ', purpose, terminal.columns)}`;
-    return `${paint.bold(typed)}${paint.dim(comment)}`;
+    return layOut(`${paint.bold(typed)}   ${paint.dim(`# ${purpose}`)}`, terminal?.columns);
   });
 }
 

@@ -1,4 +1,5 @@
 import { Command } from 'commander';
+import { writeText } from '../lay-out-console.ts';
 
 /** `labs cache`, `labs cache --clear` */
 export function cacheCommand(): Command {
@@ -7,6 +8,6 @@ export function cacheCommand(): Command {
     .option('--clear', 'empty it, and end the background process; do not use this while labs runs')
     .action(async (options: { clear?: boolean }) => {
       const { runCache } = await import('./run-cache.ts');
-      process.stdout.write(runCache(options));
+      writeText(runCache(options));
     });
 }

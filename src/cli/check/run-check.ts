@@ -11,6 +11,7 @@ import { JEPSEN_WORKLOADS } from '../../checker/files/workloads/registry.ts';
 import { OBJECTS } from '../../checker/objects.ts';
 import { LEVELS } from '../../checker/registry.ts';
 import type { CheckOptions } from '../../checker/verdict.ts';
+import { writeText } from '../lay-out-console.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
 import { parseCount } from '../parse-count.ts';
 import { windowColumns } from '../window-columns.ts';
@@ -29,7 +30,7 @@ const EXIT_OF = { ok: EXIT.passed, illegal: EXIT.failed, unknown: EXIT.inconclus
 /** `labs check` reads a history, judges it and reports the verdict. Returns the exit code. */
 export async function runCheck(file: string | undefined, options: CheckFileOptions): Promise<number> {
   if (options.list) {
-    process.stdout.write(listSubjects());
+    writeText(listSubjects());
     return EXIT.passed;
   }
   if (file === undefined) {
@@ -45,7 +46,8 @@ export async function runCheck(file: string | undefined, options: CheckFileOptio
   if (options.html !== undefined) checkOutput(options.html);
   const fits = bytesAt(file) < APART_BYTES_MIN && scarceAddresses() === undefined;
   const report = await (fits ? reportOn(file, options) : checkApart({ file, options }));
-  process.stdout.write(options.reporter === 'json' ? asJson(report) : asText(report));
+  if (options.reporter === 'json') process.stdout.write(asJson(report));
+  else writeText(asText(report));
   return EXIT_OF[report.outcome];
 }
 

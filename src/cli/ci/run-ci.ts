@@ -128,10 +128,11 @@ async function grade(
     plannedRuns: [...plannedRuns, ...following],
     context,
     style: isText ? 'list' : undefined,
+    hasLog: options.verbose,
   });
   const { onResult } = progress;
   const looking = { ...options, looks: true };
-  const results = await runLabs(plannedRuns, looking, workspace, { isolation, onResult });
+  const results = await runLabs(plannedRuns, looking, workspace, { isolation, onResult, hidesTests: true });
   const ported = results.filter(({ plannedRun }) => gate.counts(plannedRun.test.id));
   results.push(...(await followPorts({ following, ported }, looking, workspace, { isolation, onResult })));
   const made = makeDocument(results, {

@@ -18,9 +18,8 @@ export function runDiff(before: string, after: string, { reporter }: { reporter:
   if (goWas !== undefined && goIs !== undefined && goWas !== goIs)
     printNotes('note', [`${before} was graded with Go ${goWas}, and ${after} with Go ${goIs}`]);
   printNotes('warning', new Set([...classWarnings(first, one.spec), ...classWarnings(second, other.spec)]));
-  console.log(
-    reporter === 'json' ? JSON.stringify({ version: 1, ...comparison }, null, 2) : comparisonText(comparison),
-  );
+  if (reporter === 'json') process.stdout.write(`${JSON.stringify({ version: 1, ...comparison }, null, 2)}\n`);
+  else console.log(comparisonText(comparison));
   return EXIT.passed;
 }
 

@@ -1,4 +1,5 @@
 import { Command } from 'commander';
+import { writeText } from '../lay-out-console.ts';
 
 /** `labs doctor` */
 export function doctorCommand(): Command {
@@ -8,7 +9,7 @@ export function doctorCommand(): Command {
     .action(async (options: { json?: boolean }) => {
       const { runDoctor } = await import('./run-doctor.ts');
       const { text, exitCode } = await runDoctor(options);
-      process.stdout.write(text);
+      writeText(text);
       process.exitCode = exitCode;
     });
 }

@@ -1,5 +1,6 @@
 import { Command, Option } from 'commander';
 import { allIdle, noteIdleOptions } from '../idle-options.ts';
+import { writeText } from '../lay-out-console.ts';
 
 interface Options {
   go?: boolean;
@@ -27,7 +28,7 @@ export function initCommand(): Command {
     allIdle(['go', 'course'], vscode && '--vscode writes only a task, and no workspace'),
   );
   return command.action(async (folder: string, options: Options) => {
-    process.stdout.write(await write(folder, options));
+    writeText(await write(folder, options));
   });
 }
 

@@ -11,7 +11,7 @@ export interface LogOptions {
   fold?: boolean;
 }
 
-/** Adds `--verbose`, and the filters, each of which implies it. */
+/** Adds `--verbose`, and the filters, each of which implies it. A wrong filter is refused before anything is built. */
 export function addLogOptions(command: Command): Command {
   const filter = (flags: string, description: string) => new Option(flags, description).implies({ verbose: true });
   return command
@@ -23,7 +23,8 @@ export function addLogOptions(command: Command): Command {
     )
     .addOption(filter('--from <time>', 'start the log at this virtual time: 1200 (ms) or 1.2s'))
     .addOption(filter('--to <time>', 'end the log at this virtual time'))
-    .addOption(filter('--no-fold', 'log every repeat of a line'));
+    .addOption(filter('--no-fold', 'log every repeat of a line'))
+    .hook('preAction', () => void logViewOf(command.opts()));
 }
 
 /** @throws LabsError for a filter that cannot match anything. */

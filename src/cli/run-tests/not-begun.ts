@@ -2,7 +2,7 @@ import { shownPath } from '../../base/shown-path.ts';
 import { namesOneTest } from '../../config/names.ts';
 import type { PlannedRun } from '../../execution/plan.ts';
 import type { NextStep } from '../../report/closing-lines.ts';
-import type { Submission } from '../../submission/submission.ts';
+import type { Stub, Submission } from '../../submission/submission.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { sameCodeOptions, type Workspace } from '../code-options.ts';
@@ -12,8 +12,12 @@ import type { TestOptions } from './test-options.ts';
 /** The place to start, in words, for a lab whose code is still the stub; undefined for any other. */
 export function whereToStart(entry: LabEntry, submission: Submission): string | undefined {
   const stub = submission.stubOf?.(entry);
-  if (stub === undefined) return undefined;
+  return stub && startText(stub);
+}
+
+function startText(stub: Stub): string {
   const file = shownPath(stub.path);
+  if (stub.unused !== undefined) return `start with ${stub.unused}, which ${file} does not use yet`;
   return stub.function === undefined
     ? `start in ${file}, which is still the stub`
     : `start with ${stub.function.name}, which is still empty (${file}:${stub.function.line})`;
@@ -24,13 +28,16 @@ export interface NotBegun {
   plannedRuns: readonly PlannedRun[];
   notes: readonly string[];
   next: readonly NextStep[];
+  /** True if a lab that is begun is tested only up to a part that is not. */
+  hasStopped?: boolean;
 }
 
 export const ALL_BEGUN: NotBegun = { plannedRuns: [], notes: [], next: [] };
 
 /**
  * Finds the planned runs of stubs, whose failures would only say that they are stubs. They run all the same for a user who has
- * named a test, has replaced a lab or wants to see printed lines, and for a program that reads a report.
+ * named a test, has replaced a lab or wants to see printed lines, and for a program that reads a report. If nothing is
+ * named, a lab also stops at its first part that is not begun.
  */
 export function notBegun(
   plannedRuns: readonly PlannedRun[],
@@ -47,15 +54,23 @@ export function notBegun(
   )
     return ALL_BEGUN;
   const stubs = [...new Set(plannedRuns.map((plannedRun) => plannedRun.test.entry))].flatMap((entry) => {
-    const start = whereToStart(entry, submission);
-    if (start === undefined) return [];
-    const own = plannedRuns.filter((plannedRun) => plannedRun.test.entry === entry);
-    const id = own[0]?.test.id ?? '';
-    return [{ own, id, note: `Lab ${partOf(id)} (${entry.name}) is not begun: ${start}.` }];
+    const all = plannedRuns.filter((plannedRun) => plannedRun.test.entry === entry);
+    const tests = [...new Set(all.map((plannedRun) => plannedRun.test))];
+    const ofLab = submission.stubOf?.(entry);
+    for (const [position, first] of tests.entries()) {
+      const stub = ofLab ?? (names.length === 0 ? submission.partStubOf?.(first) : undefined);
+      if (stub === undefined) continue;
+      const begun = new Set(tests.slice(0, position).map(({ id }) => partOf(id)));
+      const own = all.filter((plannedRun) => !begun.has(partOf(plannedRun.test.id)));
+      const note = `Lab ${partOf(first.id)} (${entry.name}) is not begun: ${startText(stub)}.`;
+      return [{ own, id: first.id, note, isPart: ofLab === undefined }];
+    }
+    return [];
   });
   const sameCode = sameCodeOptions(options);
   return {
     plannedRuns: stubs.flatMap(({ own }) => own),
+    hasStopped: stubs.some(({ isPart }) => isPart),
     notes: stubs.map(({ note }) => note),
     next: stubs.slice(0, 1).map(({ id }) => ({
       command: ['labs test', id, ...sameCode].join(' '),

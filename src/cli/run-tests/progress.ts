@@ -40,6 +40,8 @@ export interface ProgressOptions {
   startedAtMs?: number;
   /** A line above the first result. */
   title?: string | undefined;
+  /** True if logs are printed. They get no spinner, which would also run into a pipe's reader, such as `grep`. */
+  hasLog?: boolean | undefined;
 }
 
 /**
@@ -51,6 +53,7 @@ export async function createProgress({
   context,
   style,
   title,
+  hasLog,
   startedAtMs = Date.now(),
 }: ProgressOptions): Promise<Progress> {
   const waiting = new Map<PlannedRun, FinishedRun>();
@@ -61,7 +64,7 @@ export async function createProgress({
   let hasFailure = false;
   let part = '';
   const terminal = terminalFor(plannedRuns);
-  const spinner = (await terminalSpinner())?.start(`0 of ${plannedRuns.length} runs`);
+  const spinner = hasLog ? undefined : (await terminalSpinner())?.start(`0 of ${plannedRuns.length} runs`);
 
   function printReady(): void {
     for (;;) {
@@ -92,7 +95,7 @@ export async function createProgress({
   function write(line: string): void {
     if (style === undefined) return;
     spinner?.clear();
-    process.stdout.write(`${line}\n`);
+    console.log(line);
   }
 
   return {

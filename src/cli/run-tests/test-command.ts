@@ -2,6 +2,7 @@ import { Command, Option } from 'commander';
 import type { HintLevel } from '../../failures/explain/hint-for.ts';
 import { addConfigOptions, addHandoutOptions, addSuiteOptions, type ConfigOptions } from '../config-options.ts';
 import { allIdle, noteIdleOptions } from '../idle-options.ts';
+import { addLogOptions } from '../log/log-options.ts';
 import { addReportOptions } from '../report-options.ts';
 import type { TestOptions } from './test-options.ts';
 
@@ -27,10 +28,13 @@ export function idleSuite({ suite }: ConfigOptions): { suite: string | false } {
 /** Adds the options of all commands that run tests and report. */
 export function addExecutionOptions(command: Command): Command {
   noteIdleOptions<TestOptions>(command, ({ verbose, inspect, jobs }) => ({
-    ...allIdle(['verbose', 'bail'], inspect !== undefined && 'with --inspect, the debugger controls the run'),
+    ...allIdle(
+      ['verbose', 'server', 'from', 'to', 'fold', 'bail'],
+      inspect !== undefined && 'with --inspect, the debugger controls the run',
+    ),
     jobs: (verbose || inspect !== undefined) && jobs !== '1' && 'with --verbose or --inspect, one test runs at a time',
   }));
-  return addReportOptions(addCodeOptions(command))
+  addReportOptions(addCodeOptions(command))
     .addOption(
       new Option('--hints <level>', 'how much a failure reveals (default: from the config)').choices(HINT_LEVELS),
     )
@@ -40,8 +44,8 @@ export function addExecutionOptions(command: Command): Command {
         'process',
       ]),
     )
-    .option('--strict-isolation', 'give each server its own sandbox, instead of one per test')
-    .option('-v, --verbose', 'show what the servers print, with server and virtual time');
+    .option('--strict-isolation', 'give each server its own sandbox, instead of one per test');
+  return addLogOptions(command);
 }
 
 /** Adds the options that `test` and `replay` share. */
@@ -58,7 +62,7 @@ export function testCommand(): Command {
     .description('test a part, a lab, or everything')
     .argument(
       '[part...]',
-      'parts (raft/log, or 3B), labs (raft, or 3), tests (raft/log/backup, or TestBackup3B), or all (default: the labs that you have started)',
+      'parts (raft/log, or 3B), labs (raft, or 3), tests (raft/log/backup, or TestBackup3B), or all (default: the parts that you have started)',
     )
     .option('--run <pattern>', 'like go test -run: only tests whose name matches this regular expression')
     .option('--test <pattern>', 'only tests whose name contains this string')

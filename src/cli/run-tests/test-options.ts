@@ -1,10 +1,10 @@
 import type { HintLevel } from '../../failures/explain/hint-for.ts';
 import type { CodeOptions } from '../code-options.ts';
+import type { LogOptions } from '../log/log-options.ts';
 import type { ReportOptions } from '../reports.ts';
 
 /** The options as commander delivers them: text, or a boolean for a flag. */
-export interface TestOptions extends CodeOptions, ReportOptions {
-  verbose?: boolean;
+export interface TestOptions extends CodeOptions, ReportOptions, LogOptions {
   inspect?: string | true;
   /** A regular expression for names of tests, as `go test -run` takes it. */
   run?: string;

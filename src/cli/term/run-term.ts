@@ -39,7 +39,8 @@ export async function runTerm(path: string, options: TermOptions): Promise<numbe
   }
   const { document, classes, changes } = await inTerm({ folder, config }, () => settleTerm(folder, config));
   const isJson = options.reporter === 'json';
-  console.log(isJson ? JSON.stringify(document, null, 2) : `${termText(document)}\n${termFiles(folder)}`);
+  if (isJson) process.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
+  else console.log(`${termText(document)}\n${termFiles(folder)}`);
   printNotes('warning', termWarnings(classes, config));
   if (changes.length > 0) (isJson ? console.error : console.log)(changesText(changes));
   return document.students.some(({ score }) => score === null) ? EXIT.inconclusive : EXIT.passed;

@@ -10,6 +10,7 @@ import {
   replayContext,
   type Workspace,
 } from '../code-options.ts';
+import { lastRunKeeper } from '../last-run.ts';
 import { parseJobs } from '../parse-count.ts';
 import { whereToStart } from '../run-tests/not-begun.ts';
 import { followingRuns, planFor } from '../run-tests/plan-for.ts';
@@ -55,7 +56,8 @@ export function openProject(names: readonly string[], options: ProjectOptions): 
       options.with !== undefined || (names.length > 0 && named.some(({ test }) => test.entry === lab))
         ? undefined
         : whereToStart(lab, workspace.submission),
-    isStub: (test) => options.with === undefined && workspace.submission.isPartStub?.(test) === true,
+    isStub: (test) => options.with === undefined && workspace.submission.partStubOf?.(test) !== undefined,
+    onReport: lastRunKeeper(workspace.submission.folder, options),
     load: async (test) =>
       (await loadCode([{ test, seed: 0 }], { ...options, looks: true }, workspace)).withOwnVariables(),
   };

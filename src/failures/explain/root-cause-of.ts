@@ -30,7 +30,9 @@ export function rootCauseOf(failure: RunFailure, files: SourceFiles, full?: Full
     .slice(0, LINES_MAX);
   const broken = full && brokenRule(full.explanation, full.failure ?? failure);
   const { steps = [] } = full?.explanation.run.record ?? {};
-  const hasOutput = steps.some(({ prints }) => prints !== undefined);
+  const hasOutput = steps.some(
+    ({ prints, told }) => told !== 'output' && prints?.some(({ level }) => level !== 'panic'),
+  );
   // Different mistakes fail at the same line of a tester.
   const isOfTester = failure.property === TEST_PASSES && broken !== undefined;
   return {

@@ -21,7 +21,11 @@ export function runLog(explanation: ExplainedEvents): LogEntry[] {
   const faults = explanation.faults.flatMap(({ moment, atMs, faults: together }) =>
     together.map(({ text }): LogEntry => ({ kind: 'fault', moment, atMs, who: '', text })),
   );
-  return [...prints, ...faults, ...markedSteps(explanation)].sort((a, b) => a.atMs - b.atMs || a.moment - b.moment);
+  return [...prints, ...faults, ...markedSteps(explanation)].sort(byTime);
+}
+
+export function byTime(a: LogEntry, b: LogEntry): number {
+  return a.atMs - b.atMs || a.moment - b.moment;
 }
 
 /** The steps that prove a failure, in the order of time. */

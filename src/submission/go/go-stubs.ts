@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Stub } from '../submission.ts';
 import { folderOf, type HandOut } from './hand-out.ts';
@@ -48,11 +48,21 @@ const FIRST_OF_PART: Readonly<Record<string, Place>> = {
   'raft/snapshots/': ['raft.go', 'Snapshot'],
 };
 
-export function isGoPartStub(handOut: HandOut, lab: string, test: string): boolean {
+export function goPartStub(handOut: HandOut, lab: string, test: string): Stub | undefined {
   const folder = folderOf(handOut, lab);
   const [, place] = Object.entries(FIRST_OF_PART).find(([start]) => test.startsWith(start)) ?? [];
-  if (folder === undefined || place === undefined) return false;
-  return emptyFunction(join(handOut.root, folder, place[0]), place[1]) !== undefined;
+  if (folder === undefined || place === undefined) return undefined;
+  const stub = emptyFunction(join(handOut.root, folder, place[0]), place[1]);
+  return stub?.function?.name === 'persist' && savesState(join(handOut.root, folder)) ? undefined : stub;
+}
+
+/** No tester calls `persist`, so a function of another name may do its work. */
+function savesState(folder: string): boolean {
+  return readdirSync(folder, { withFileTypes: true })
+    .filter(
+      (file) => file.isFile() && file.name.endsWith('.go') && !/^(?:config|server)\.go$|test\.go$/.test(file.name),
+    )
+    .some(({ name }) => /\.Save\w*\(/.test(readFileSync(join(folder, name), 'utf8').replaceAll(/\/\/.*/g, '')));
 }
 
 /** A function is empty if it neither calls, branches nor loops. */

@@ -10,6 +10,7 @@ import { buildSubmission } from './build.ts';
 import { buildInSandbox } from './build-in-sandbox.ts';
 import { BundleSourceMap } from './bundle-source-map.ts';
 import { conventionalModule, usualPlaces } from './locate.ts';
+import { partStub } from './part-stub.ts';
 
 export const TYPESCRIPT: SubmissionKind = {
   signs: LAB_ENTRIES.flatMap(({ name }) => usualPlaces(name).map((place): Sign => [place, name])),
@@ -48,6 +49,11 @@ export class TypeScriptSubmission implements Submission {
     if (path === undefined || this.#places.entries?.[name] !== undefined || !existsSync(stub)) return undefined;
     const read = (file: string) => readFileSync(file, 'utf8').replaceAll(/\r|^ *\/\/.*/gm, '');
     return read(path) === read(stub) ? { path } : undefined;
+  }
+
+  partStubOf({ name, entry }: { name: string; entry: LabEntry }): Stub | undefined {
+    const path = conventionalModule(this.folder, entry.name);
+    return path === undefined || this.#places.entries?.[entry.name] !== undefined ? undefined : partStub(path, name);
   }
 
   changedAtMs({ name }: LabEntry): number {

@@ -1,6 +1,8 @@
 import type { LoadedConfig } from '../../config/load-config.ts';
 import type { PlannedRun } from '../../execution/plan.ts';
 import type { ReplayContext } from '../../execution/replay-line.ts';
+import type { Cause } from '../../report/causes.ts';
+import type { ReportDocument } from '../../report/document.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { LabTest } from '../../testkit/lab-test/lab-test.ts';
@@ -23,6 +25,8 @@ export interface Project {
   whereToStart?(lab: LabEntry): string | undefined;
   /** Is the first function for a test's part still empty? */
   isStub?(test: LabTest): boolean;
+  /** Hears what the page shows, once that is a failure or the end of all runs. */
+  onReport?(document: ReportDocument, causes: readonly Cause[]): void;
   /** Builds the lab of a test. @throws LabsError when it does not build. */
   load(test: LabTest): Promise<LoadedSubmission>;
 }

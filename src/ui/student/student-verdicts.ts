@@ -34,7 +34,10 @@ export function studentVerdicts(rows: readonly Row[], project: Project): Pick<St
     submission: '',
     replay,
   });
-  const causes = causesOf(document).map((cause) => viewOf(cause, project.editor));
+  const found = causesOf(document);
+  const hasEnded = results.length > 0 && results.every(({ run }) => run.status !== 'skipped');
+  if (found.length > 0 || hasEnded) project.onReport?.(document, found);
+  const causes = found.map((cause) => viewOf(cause, project.editor));
   return {
     verdicts: document.summary.verdicts && verdictsText(document.summary.verdicts, '\n'),
     causes,

@@ -12,9 +12,9 @@ export interface LogEntry {
 }
 
 /** Go's package `log` begins lines with the simulator's date and time. Every view of a log shows the time itself. */
-export const LOG_DATE = /^(?:2022\/01\/11 )?00:\d\d:\d\d(?:\.\d{6})? /;
+export const LOG_DATE = /^(?:2022\/\d\d\/\d\d )?\d\d:\d\d:\d\d(?:\.\d{6})? /;
 
-/** A printed line with its level, such as `warn: `. */
+/** A printed line with its level, such as `warn: `. An added print and a panic name themselves. */
 export function printedText({ level, text }: { level: string; text: string }): string {
-  return level === 'log' ? text : `${level}: ${text}`;
+  return ['log', 'added', 'panic'].includes(level) ? text : `${level}: ${text}`;
 }

@@ -1,5 +1,6 @@
 import { shownText } from '../../../base/shown-text.ts';
 import type { Print } from '../../../harness/nodes/go/machine/test-reports.ts';
+import { LOG_DATE } from '../../lab-test/observed-run/log-entry.ts';
 import type { RecordedNode, RecordedStep, RunRecord } from '../../lab-test/observed-run/run-record.ts';
 
 /** The node of all output that is no server's. */
@@ -8,8 +9,6 @@ export const OUTPUT_NODE: RecordedNode = { name: 'the test', kind: 'client' };
 /** At least so many of the last lines are kept. */
 const LINES_KEPT = 10_000;
 const LINE_CHARS_MAX = 1_000;
-/** Go's package `log` begins lines with the machine's date and time. Every view of a record shows the time itself. */
-const LOG_DATE = /^(?:2022\/\d\d\/\d\d )?\d\d:\d\d:\d\d(?:\.\d{6})? /;
 
 /** The last lines of a run's output. */
 export class NotedPrints {
