@@ -96,8 +96,10 @@ export interface Status {
 export interface CauseView {
   label: 'error' | 'warning' | 'note';
   sentence: string;
-  /** The source lines, the likeliest first. */
-  lines: readonly { place: string; link: string; text: string; note: string | undefined }[];
+  /** `raft.go:41`; undefined if the run proves no place. */
+  place: string | undefined;
+  /** The proved source lines, and then guesses. */
+  lines: readonly { place: string; link: string; text: string; note: string | undefined; isGuess: boolean }[];
   rows: readonly (readonly [name: string, text: string])[];
   /** `fails 2 tests`; undefined for a warning. */
   reach: string | undefined;

@@ -4,6 +4,7 @@ import { type ReplayContext, replayLine } from '../../execution/replay-line.ts';
 import type { FinishedRun } from '../../execution/run-plan.ts';
 import { TestRunner, type TestRunnerOptions } from '../../execution/test-runner.ts';
 import { tokenOf } from '../../execution/token.ts';
+import type { HintLevel } from '../../failures/explain/hint-for.ts';
 import { renderRunPage } from '../../pages/render-run-page.ts';
 import { writeOutput } from '../output-file.ts';
 
@@ -16,7 +17,7 @@ import { writeOutput } from '../output-file.ts';
 export async function writeRunPages(
   results: readonly FinishedRun[],
   folder: string,
-  { replay, ...options }: Omit<TestRunnerOptions, 'consoleFd'> & { replay: ReplayContext },
+  { replay, hints, ...options }: Omit<TestRunnerOptions, 'consoleFd'> & { replay: ReplayContext; hints: HintLevel },
 ): Promise<string[]> {
   const failed = results.filter(({ run }) => run.failure !== null && run.events > 0);
   const first = failed.filter(
@@ -37,7 +38,7 @@ export async function writeRunPages(
       const path = join(folder, `${token.replaceAll('/', '-')}.html`);
       const map = submission.sourceMap(entry.name);
       const command = replayLine(plannedRun, replay, 'explain');
-      writeOutput(path, renderRunPage({ token, command, title, failure, record, submission, map }));
+      writeOutput(path, renderRunPage({ token, command, title, failure, hints, record, submission, map }));
       paths.push(path);
     }
   } finally {

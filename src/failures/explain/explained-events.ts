@@ -16,10 +16,7 @@ import { summarise } from './summarise.ts';
 export const DETAIL = { explanation: 0, landmarks: 1, changes: 2, everything: 3 } as const;
 export type Detail = (typeof DETAIL)[keyof typeof DETAIL];
 
-/** In place of a method's name: only the steps that printed something. */
-export const PRINTED = 'printed lines';
-
-/** The steps to show besides the evidence: the requests of a method, those that have {@link PRINTED}, or these events. */
+/** The steps to show besides the evidence: the requests of a method, or these events. */
 export type Filter = string | ReadonlySet<number>;
 
 export type Row = StepRow | FaultRow | FoldRow;
@@ -237,7 +234,6 @@ export class ExplainedEvents<F extends Followed = Followed> implements Diagnosis
     const item = this.#items[place]!;
     if (!isFault(item) && this.#positions.has(item.event)) return true;
     if (typeof filter === 'object') return !isFault(item) && filter.has(item.event);
-    if (filter === PRINTED) return !isFault(item) && item.prints !== undefined;
     if (filter !== undefined) {
       return !isFault(item) && item.told === 'rpc' && this.run.messageOf(item)?.method === filter;
     }

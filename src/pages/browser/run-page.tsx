@@ -4,6 +4,7 @@ import type { RunPageData } from '../run-page-data.ts';
 import { KeyEvents } from './run/key-events.tsx';
 import { onKey } from './run/keys.ts';
 import { Lanes } from './run/lanes.tsx';
+import { Log } from './run/log.tsx';
 import { Overview } from './run/overview.tsx';
 import { PageState } from './run/page-state.ts';
 import { Panel } from './run/panel.tsx';
@@ -50,7 +51,7 @@ function App({ page }: { page: PageState }) {
           <Overview page={page} />
           <Toolbar page={page} />
         </div>
-        <Lanes page={page} />
+        {page.log.isOpen.value ? <Log page={page} /> : <Lanes page={page} />}
       </main>
       <Panel page={page} />
     </div>

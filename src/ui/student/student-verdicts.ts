@@ -5,6 +5,7 @@ import type { CauseView, Status } from '../../pages/student-data.ts';
 import { causeRows, reachOf } from '../../report/cause-text.ts';
 import { type Cause, causesOf, labelOf, sentenceOf } from '../../report/causes.ts';
 import { makeDocument } from '../../report/document.ts';
+import { sentenceAt } from '../../report/place-text.ts';
 import { gradedPart } from '../../report/points.ts';
 import { verdictsText } from '../../report/verdicts.ts';
 import { editorLink } from './problem.ts';
@@ -46,14 +47,17 @@ export function studentVerdicts(rows: readonly Row[], project: Project): Pick<St
 }
 
 function viewOf(cause: Cause, editor: string): CauseView {
+  const { place } = cause.failure.rootCause ?? {};
   return {
     label: labelOf(cause),
-    sentence: sentenceOf(cause),
-    lines: (cause.failure.rootCause?.lines ?? []).map(({ file, line, column, text, note }) => ({
+    sentence: sentenceAt(place, sentenceOf(cause)),
+    place: place && `${basename(place.file)}:${place.line}`,
+    lines: (cause.failure.rootCause?.lines ?? []).map(({ file, line, column, text, note, isGuess = false }) => ({
       place: `${basename(file)}:${line}`,
       link: `${editorLink(editor, resolve(file))}:${line}:${column}`,
       text,
       note,
+      isGuess,
     })),
     rows: causeRows(cause),
     reach: reachOf(cause),

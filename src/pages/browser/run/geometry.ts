@@ -10,6 +10,8 @@ export interface Geometry {
   lane: number;
   /** Of the column with the times. */
   timeWidth: number;
+  /** Of the words of a row, with their margins. */
+  textWidth: number;
   /** Do words stand below the lanes, and not beside them? */
   isNarrow: boolean;
 }
@@ -36,5 +38,6 @@ export function geometryFor(run: RecordedRun, folded: ReadonlySet<number>, avail
     positions.push(isShared(node) ? known(positions.at(-1), 'lane to share') : width + size / 2);
     width += size;
   }
-  return { x: (node) => positions[node] ?? 0, width, lane, timeWidth, isNarrow };
+  const textWidth = available - timeWidth - (isNarrow ? 0 : width);
+  return { textWidth, x: (node) => positions[node] ?? 0, width, lane, timeWidth, isNarrow };
 }

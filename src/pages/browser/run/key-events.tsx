@@ -6,11 +6,12 @@ import { describeStep, field, nameOf } from '../../../failures/record/describe-s
 import type { RecordedRun } from '../../../failures/record/recorded-run.ts';
 import type { Repetition } from '../../../failures/record/repetitions.ts';
 import { type LogEntry, stateAt } from '../../../failures/record/saved-state.ts';
-import type { Suspect } from '../../../failures/slice/suspect.ts';
+import { NO_PLACE } from '../../../report/place-text.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import type { RunPageData } from '../../run-page-data.ts';
 import { Certainty } from './certainty.tsx';
-import { capital, formatMoment, formatSpan, letterOf, termClass, titleBeside } from './format.ts';
+import { Findings } from './findings.tsx';
+import { asSentences, capital, formatMoment, formatSpan, letterOf, termClass, titleBeside } from './format.ts';
 import type { PageState } from './page-state.ts';
 import { fieldsAround } from './server-state.ts';
 import { Coloured, Place } from './source-line.tsx';
@@ -24,16 +25,13 @@ const ENTRIES_SHOWN = 4;
 const RATE_BARS = 48;
 const RATE_HEIGHT = 26;
 
-/** So many lines are quoted at once. The others are a click away. */
-const FINDINGS_SHOWN = 3;
-
 /** The head of the page: the sentence that says what went wrong, and the steps that prove it. */
 export function KeyEvents({ page }: { page: PageState }) {
-  const { token, title, failure } = page.data;
+  const { token, title, failure, hint } = page.data;
   const { keyEvents } = page.explanation;
   if (failure === null) return <Passed page={page} />;
   return (
-    <header class="head">
+    <header class={`head ${page.isAtStory ? '' : 'brief'}`}>
       <p class="test">
         <b>{token}</b> <span>{titleBeside(token, title)}</span>
         <Certainty page={page} />
@@ -61,7 +59,20 @@ export function KeyEvents({ page }: { page: PageState }) {
           <Card key={position} page={page} keyEvent={keyEvent} position={position} />
         ))}
       </ol>
-      <Findings data={page.data} />
+      {page.code === undefined && page.data.place === undefined ? null : (
+        <p class="fact proved">
+          <span class="faint">Place</span>{' '}
+          <span>
+            <ProvedPlace data={page.data} />
+          </span>
+        </p>
+      )}
+      {hint ? (
+        <p class="fact hint">
+          <span class="faint">Hint</span> <span>{asSentences(hint)}</span>
+        </p>
+      ) : null}
+      <Findings page={page} />
     </header>
   );
 }
@@ -245,47 +256,14 @@ function RepetitionRate({ run, repetition }: { run: RecordedRun; repetition: Rep
   );
 }
 
-/** The lines behind a failure, and the waits of a run that hangs. */
-function Findings({ data }: { data: RunPageData }) {
-  const { suspects, waits } = data;
-  const quote = (suspect: Suspect) => <Quote key={`${suspect.file}:${suspect.line}`} {...{ suspect, data }} />;
+/** The line or the function that the run proves wrong. */
+function ProvedPlace({ data }: { data: RunPageData }) {
+  const { place } = data;
+  if (place === undefined) return NO_PLACE;
   return (
-    <>
-      {waits.length === 0 ? null : (
-        <section class="findings waits" aria-labelledby="waits">
-          <h2 id="waits">Still waiting at the end</h2>
-          {waits.map((text, position) => (
-            <p key={position}>{capital(text)}</p>
-          ))}
-        </section>
-      )}
-      {suspects.length === 0 ? null : (
-        <section class="findings suspects" aria-labelledby="suspects">
-          <h2 id="suspects">The lines behind it, the likeliest first</h2>
-          {suspects.slice(0, FINDINGS_SHOWN).map(quote)}
-          {suspects.length <= FINDINGS_SHOWN ? null : (
-            <details>
-              <summary>{suspects.length - FINDINGS_SHOWN} more</summary>
-              {suspects.slice(FINDINGS_SHOWN).map(quote)}
-            </details>
-          )}
-        </section>
-      )}
-    </>
-  );
-}
-
-function Quote({ suspect, data }: { suspect: Suspect; data: RunPageData }) {
-  const { file, line, text, note, values } = suspect;
-  return (
-    <p class="quoted">
-      <code>
-        <span class="faint">
-          <Place {...{ file, line, data }} />
-        </span>{' '}
-        <Coloured text={text} /> {note && <b>→ {note}</b>}
-      </code>
-      {values.length > 0 && <small>{values.join(', ')}</small>}
-    </p>
+    <code>
+      {place.function && `in ${place.function}, `}
+      <Place file={place.file} line={place.line} data={data} /> {!place.function && <Coloured text={place.text} />}
+    </code>
   );
 }

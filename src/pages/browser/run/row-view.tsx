@@ -134,7 +134,7 @@ function Step({ page, row, top, height, geometry }: Props<StepRow>) {
         </span>
       </span>
       {step.prints === undefined ? null : (
-        <span class="prints">
+        <span class="prints" style={{ left: `${geometry.timeWidth + geometry.x(step.node)}px` }}>
           {step.prints.slice(0, PRINTS_SHOWN).map((print, place) => (
             <code key={place} class={print.level} title={print.text}>
               {print.text}

@@ -1,16 +1,21 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
-/** Tells the width of an element, again whenever it changes. The width is 0 before the element is there. */
+/** Tells the width and height of an element, again whenever they change. They are 0 before the element is there. */
 export function useWidth<Type extends HTMLElement>() {
   const ref = useRef<Type>(null);
   const [width, setWidth] = useState(0);
+  const [height, setHeight] = useState(0);
   useLayoutEffect(() => {
     const element = ref.current;
     if (element === null) return undefined;
-    const observer = new ResizeObserver(() => setWidth(element.clientWidth));
+    const measure = () => {
+      setWidth(element.clientWidth);
+      setHeight(element.clientHeight);
+    };
+    const observer = new ResizeObserver(measure);
     observer.observe(element);
-    setWidth(element.clientWidth);
+    measure();
     return () => observer.disconnect();
   }, []);
-  return { ref, width };
+  return { ref, width, height };
 }

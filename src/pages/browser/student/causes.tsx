@@ -28,7 +28,7 @@ export function Causes({ page, causes }: { page: StudentPage; causes: readonly C
         <details key={`${cause.plannedRun.test} ${cause.sentence} ${cause.lines[0]?.place}`}>
           <summary>
             <b class={`is-${cause.label}`}>{cause.label}</b> {capital(cause.sentence)}{' '}
-            <small>{[cause.lines[0]?.place, cause.reach ?? 'costs no points'].filter(Boolean).join(' · ')}</small>
+            <small>{[cause.place, cause.reach ?? 'costs no points'].filter(Boolean).join(' · ')}</small>
           </summary>
           <Details cause={cause} />
           <button type="button" onClick={() => page.open(cause.plannedRun)}>
@@ -43,7 +43,7 @@ export function Causes({ page, causes }: { page: StudentPage; causes: readonly C
 function Details({ cause: { lines, rows } }: { cause: CauseView }) {
   return (
     <dl class="cause">
-      {lines.map(({ place, link, text, note }) => (
+      {lines.map(({ place, link, text, note, isGuess }) => (
         <div key={place}>
           <dt>
             <a href={link} title="Open in the editor">
@@ -53,6 +53,7 @@ function Details({ cause: { lines, rows } }: { cause: CauseView }) {
           <dd>
             <code>{text}</code>
             {note === undefined ? '' : ` → ${note}`}
+            {isGuess ? <small> (a guess)</small> : null}
           </dd>
         </div>
       ))}

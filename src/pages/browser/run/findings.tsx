@@ -1,0 +1,112 @@
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { Suspect } from '../../../failures/slice/suspect.ts';
+import type { History } from '../../../failures/trail/history.ts';
+import type { RunPageData } from '../../run-page-data.ts';
+import { capital, formatMoment } from './format.ts';
+import type { PageState } from './page-state.ts';
+import { Coloured, Place } from './source-line.tsx';
+
+/** So many rows of a history are shown at once. */
+const ROWS_SHOWN = 5;
+
+/** The waits of a run that hangs, the history of what failed, and guesses. Each is shown whole, or folded into its title. */
+export function Findings({ page }: { page: PageState }) {
+  const { data } = page;
+  const { suspects, waits, history } = data;
+  return (
+    <div class="all-findings" ref={useOpenWhileRoom()}>
+      {waits.length === 0 ? null : (
+        <Finding name="waits" title="Still waiting at the end">
+          {waits.map((text, position) => (
+            <p key={position}>{capital(text)}</p>
+          ))}
+        </Finding>
+      )}
+      {history === undefined || history.rows.length === 0 ? null : (
+        <Finding name="history" title={`The history of ${history.subject}`}>
+          <HistoryRows page={page} rows={history.rows} />
+        </Finding>
+      )}
+      {suspects.length === 0 ? null : (
+        <Finding name="suspects" title="Guesses">
+          {suspects.map((suspect) => (
+            <Quote key={`${suspect.file}:${suspect.line}`} {...{ suspect, data }} />
+          ))}
+        </Finding>
+      )}
+    </div>
+  );
+}
+
+/** Opens each finding that leaves the diagram its least height, until the reader opens or closes one. */
+function useOpenWhileRoom() {
+  const ref = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const [box, main] = [ref.current, ref.current?.closest('main')];
+    if (!box || !main) return undefined;
+    const observer = new ResizeObserver(() => {
+      const all = box.querySelectorAll('details');
+      for (const finding of all) finding.open = false;
+      for (const finding of all) {
+        finding.open = true;
+        finding.open = main.scrollHeight <= main.clientHeight;
+      }
+    });
+    for (const part of [main, ...main.querySelectorAll('.deck, .key-events, .verdict')]) observer.observe(part);
+    box.addEventListener('click', () => observer.disconnect());
+    return () => observer.disconnect();
+  }, []);
+  return ref;
+}
+
+function Finding({ name, title, children }: { name: string; title: string; children: ComponentChildren }) {
+  return (
+    <details class={`findings ${name}`} open>
+      <summary>{title}</summary>
+      {children}
+    </details>
+  );
+}
+
+function HistoryRows({ page, rows }: { page: PageState; rows: History['rows'] }) {
+  const { run, data, explanation } = page;
+  const [isWhole, setWhole] = useState(rows.length <= ROWS_SHOWN + 1);
+  const decisive = rows.findLastIndex(({ event }) => event <= explanation.decisiveEvent);
+  const from = Math.max(0, Math.min(decisive - 2, rows.length - ROWS_SHOWN));
+  return (
+    <>
+      {(isWhole ? rows : rows.slice(from, from + ROWS_SHOWN)).map(({ event, nodes, text, place }, position) => (
+        <p key={position}>
+          <button type="button" class="all" title="Go to this event" onClick={() => page.select(event)}>
+            {formatMoment(run.step(event)?.atMs ?? 0, page.digits)}
+          </button>
+          <span>
+            <b>{nodes.map((node) => run.name(node)).join(', ')}</b> {text}
+          </span>
+          <code class="faint">{place && <Place {...place} data={data} />}</code>
+        </p>
+      ))}
+      {isWhole ? null : (
+        <button type="button" class="all" onClick={() => setWhole(true)}>
+          Show all {rows.length} rows
+        </button>
+      )}
+    </>
+  );
+}
+
+function Quote({ suspect, data }: { suspect: Suspect; data: RunPageData }) {
+  const { file, line, text, note, values } = suspect;
+  return (
+    <p class="quoted">
+      <code>
+        <span class="faint">
+          <Place {...{ file, line, data }} />
+        </span>{' '}
+        <Coloured text={text} /> {note && <b>→ {note}</b>}
+      </code>
+      {values.length > 0 && <small>{values.join(', ')}</small>}
+    </p>
+  );
+}
