@@ -16,12 +16,18 @@ export function explainCommand(): Command {
     .option('--at <event>', 'show an event’s statements and variables; `end`: the last variables of each server')
     .option('--var <name>', 'list the changes of a variable on all servers; with --at: show what last wrote it')
     .option('--line <file:line>', 'list the events that ran a line')
+    .option(
+      '--print <place>',
+      "replay with a print, without editing: 'raft.go:272 prev, len(rf.log)'; can be repeated",
+      (print: string, others: readonly string[] = []) => [...others, print],
+    )
     .option('--coverage', 'run the tests of a part, and list the lines that none of them reached')
     .option('--lcov <file>', 'like --coverage, and write the result in the format of lcov')
     .option('--coverprofile <file>', 'like --coverage, and write a profile for `go tool cover`')
     .option('--jobs <n>', 'number of tests that run at the same time for --coverage (default: one per core)');
   noteIdleOptions<ExplainOptions>(command, (options) => ({
     ...(!isCoverage(options) && { ...idleSuite(options), jobs: 'only --coverage runs several tests' }),
+    print: isCoverage(options) && '--coverage shows no log',
     lines:
       (isCoverage(options) || hasQuestion(options)) &&
       '--coverage, --at, --var and --line quote no lines behind a failure',

@@ -5,6 +5,7 @@ export interface Questions {
   at?: string;
   var?: string;
   line?: string;
+  print?: readonly string[];
 }
 
 /** The options of `labs explain`, as commander delivers them. */
@@ -17,6 +18,6 @@ export interface ExplainOptions extends CodeOptions, Questions {
   jobs?: string;
 }
 
-export function hasQuestion({ at, var: name, line }: Questions): boolean {
-  return at !== undefined || name !== undefined || line !== undefined;
+export function hasQuestion({ at, var: name, line, print }: Questions): boolean {
+  return at !== undefined || name !== undefined || line !== undefined || print !== undefined;
 }

@@ -1,4 +1,5 @@
 import { PRINTED_CHARS_MAX } from '../../harness/nodes/effects/format.ts';
+import { isReading } from '../../harness/nodes/go/console-line.ts';
 import type { ReadReal } from '../../harness/nodes/go/files/file-system.ts';
 import { unstartedProgram } from '../../harness/nodes/go/go-host.ts';
 import type { Command, Executable } from '../../harness/nodes/go/machine/go-process.ts';
@@ -61,6 +62,7 @@ export async function runBinary(run: BinaryRun, host: BinaryHost): Promise<void>
     },
   });
   const print = (text: string, isFramework = false) => {
+    if (recorder !== undefined && isReading(text)) return recorder.onPrint(text);
     const piece = { ...machine.moment, text, isFramework };
     reports.onPrint(piece);
     output.add(piece);

@@ -1,13 +1,14 @@
 import { shownLine } from '../../base/shown-text.ts';
 import type { ExplainedEvents } from '../../failures/explain/explained-events.ts';
 import { type LogEntry, printedText } from '../../testkit/lab-test/observed-run/log-entry.ts';
+import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 
 const MARK_CHARS_MAX = 400;
 
 /** The log of a recorded run: prints, faults and marked steps, in the order of time. */
-export function runLog(explanation: ExplainedEvents): LogEntry[] {
+export function runLog(explanation: ExplainedEvents, { steps }: RunRecord = explanation.run.record): LogEntry[] {
   const { run } = explanation;
-  const prints = run.record.steps.flatMap(({ event, atMs, node, told, prints = [] }) =>
+  const prints = steps.flatMap(({ event, atMs, node, told, prints = [] }) =>
     prints.map(
       (print): LogEntry => ({
         kind: 'print',

@@ -33,10 +33,16 @@ let latest: { path: string; module: WasmModule } | undefined;
  * @param root the folder to which the paths in request and answer are relative.
  * @throws LabsError for code that is nested too deeply, and for an untested Go that compiles the tool wrongly.
  */
-export function runTool(path: string, toolchain: Toolchain, root: string, request: ToolRequest): ToolAnswer {
+export function runTool(
+  path: string,
+  toolchain: Toolchain,
+  root: string,
+  request: ToolRequest,
+  read: (path: string) => Buffer = readFileSync,
+): ToolAnswer {
   const rows: Buffer[][] = [];
   const host = table({
-    ...fileCalls(root, toolchain),
+    ...fileCalls(root, toolchain, read),
     request: request as JsTable,
     answer: (...row) => void rows.push(row.map(bytesOf)),
   });
@@ -68,11 +74,11 @@ function bytesOf(value: JsValue): Buffer {
 }
 
 /** `src/sdk/go/prepare/host` */
-function fileCalls(root: string, toolchain: Toolchain): JsTable {
+function fileCalls(root: string, toolchain: Toolchain, read: (path: string) => Buffer): JsTable {
   const full = (path: JsValue) => resolve(root, String(bytesOf(path)));
   return {
     fullPath: full,
-    readFile: (path) => readFileSync(full(path)),
+    readFile: (path) => read(full(path)),
     readFolder: (path) =>
       readdirSync(full(path), { withFileTypes: true })
         .sort((a, b) => Buffer.compare(Buffer.from(a.name), Buffer.from(b.name)))

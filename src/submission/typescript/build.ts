@@ -1,6 +1,7 @@
 import { dirname, join } from 'node:path';
 import { CONFIG_NAME } from '../../config/config-name.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
+import type { ProbedFile } from '../probed-file.ts';
 import type { SourcePatch } from '../source-patch.ts';
 import { type BuiltBundle, bundleSubmission } from './bundle.ts';
 import type { ModuleReplacement } from './bundle-request.ts';
@@ -19,6 +20,7 @@ export interface BuildRequest {
   /** Labs whose modules are taken from another folder. */
   substitutes: readonly (readonly [LabEntry, string])[];
   patches: readonly SourcePatch[];
+  probed?: readonly ProbedFile[] | undefined;
 }
 
 /**
@@ -27,7 +29,7 @@ export interface BuildRequest {
  * @throws LabsError when it is missing or does not build.
  */
 export async function buildSubmission(request: BuildRequest): Promise<BuiltBundle> {
-  const { entry, substitutes, patches, isHandedIn } = request;
+  const { entry, substitutes, patches, probed, isHandedIn } = request;
   const places = isHandedIn ? modulePlaces(request.folder, request.entries) : request;
   const { folder, entries } = places;
   const locate = (wanted: LabEntry) => locateEntry(folder, wanted, entries[wanted.name]);
@@ -45,7 +47,7 @@ export async function buildSubmission(request: BuildRequest): Promise<BuiltBundl
   }
   const entryPath = replacements[entry.name]?.to ?? locate(entry);
   const raftPath = companionPaths.raft;
-  const bundle = { entry, entryPath, root: folder, replacements, raftPath, companionPaths, patches };
+  const bundle = { entry, entryPath, root: folder, replacements, raftPath, companionPaths, patches, probed };
   const built = await bundleSubmission(bundle);
   const choices = decisive(request, folder);
   // The letter case of a module's name does not count, so any new name in these folders could win.

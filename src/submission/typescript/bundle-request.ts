@@ -1,4 +1,5 @@
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
+import type { ProbedFile } from '../probed-file.ts';
 import type { SourcePatch } from '../source-patch.ts';
 
 /** A lab's module of a submission to bundle, and the replacements for parts of it. */
@@ -14,6 +15,7 @@ export interface BundleRequest {
   raftPath?: string | undefined;
   /** Changes of its source files; absent: none. */
   patches?: readonly SourcePatch[];
+  probed?: readonly ProbedFile[] | undefined;
   /** Modules of the entry's companions, by lab name; the others are at one of the usual places. */
   companionPaths?: Readonly<Record<string, string>>;
 }

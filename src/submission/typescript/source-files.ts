@@ -2,6 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { extname, join, relative } from 'node:path';
 import type { Loader, OnLoadResult, Plugin } from 'esbuild';
 import { INPUT_BYTES_MAX, TOO_DEEP, tooDeepAt } from '../../base/read-input.ts';
+import { type ProbedFile, withProbes } from '../probed-file.ts';
 import { applyPatches, type SourcePatch } from '../source-patch.ts';
 
 const SOURCE_BYTES_MAX = INPUT_BYTES_MAX['source file'];
@@ -26,7 +27,7 @@ const MAP_COMMENT = /([/][/*][#@][ \t]*sourceMappingURL)=/g;
  * Reads the files of a submission for the bundler, with their patches: ordinary files of code or data, of a bounded size,
  * and no source maps but our own.
  */
-export function sourceFiles(root: string, patches: readonly SourcePatch[]): Plugin {
+export function sourceFiles(root: string, patches: readonly SourcePatch[], probed: readonly ProbedFile[] = []): Plugin {
   const patched = new Map(patches.map(({ file }) => [join(root, file), file]));
   return {
     name: 'labs-source-files',
@@ -50,7 +51,8 @@ export function sourceFiles(root: string, patches: readonly SourcePatch[]): Plug
             `a module of a submission has at most ${SOURCE_BYTES_MAX}`,
           );
         }
-        const source = readFileSync(path, 'utf8').replace(MAP_COMMENT, '$1 ');
+        const text = readFileSync(path, 'utf8');
+        const source = (withProbes(text, probed) ?? text).replace(MAP_COMMENT, '$1 ');
         // The brackets in the regular expressions of a large package may add up.
         const deep = loader === 'text' || path.includes('node_modules') ? undefined : tooDeepAt(source);
         if (deep !== undefined) {

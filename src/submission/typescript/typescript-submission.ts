@@ -63,12 +63,27 @@ export class TypeScriptSubmission implements Submission {
 
   async load(
     labs: readonly LabEntry[],
-    { substitutes = new Map(), patches = [], showFrom = process.cwd(), sandbox, isAnew = false }: LoadOptions = {},
+    {
+      substitutes = new Map(),
+      patches = [],
+      probed,
+      showFrom = process.cwd(),
+      sandbox,
+      isAnew = false,
+    }: LoadOptions = {},
   ): Promise<LoadedSubmission> {
     const { entries = {}, isHandedIn = false } = this.#places;
     const bundles = new Map<string, LabBundle>();
     for (const entry of labs) {
-      const request = { folder: this.folder, entry, entries, isHandedIn, substitutes: [...substitutes], patches };
+      const request = {
+        folder: this.folder,
+        entry,
+        entries,
+        isHandedIn,
+        substitutes: [...substitutes],
+        patches,
+        probed,
+      };
       const settings = [buildId(), packagePath(), request, sandbox !== undefined];
       const bundle = await cachedBuild({ family: 'bundle', extension: '.js', settings }, isAnew, () =>
         sandbox === undefined ? buildSubmission(request) : buildInSandbox(request, sandbox),

@@ -1,17 +1,27 @@
 import { NOTICE_LEVEL } from '../diagnostic.ts';
 import { HOLD_LEVEL } from '../hold.ts';
+import { READING_LEVEL } from '../variables/reading.ts';
 
-/** Begins a line that is a note of the student (`src/sdk/go/tester1/annotate.go`), a hold or a notice. */
+/** Begins a line that is a note of the student (`src/sdk/go/tester1/annotate.go`), a hold, a notice or a reading. */
 const MARK = '\u0001';
+
+export function consoleLine(level: string, text: string): string {
+  return `${MARK}${level} ${text}`;
+}
 
 /** The level of a line that a program has printed, and its text. */
 export function readConsoleLine(line: string): { level: string; text: string } {
   const level =
-    line.startsWith(MARK) && ['note', HOLD_LEVEL, NOTICE_LEVEL].find((name) => line.startsWith(`${MARK}${name} `));
+    line.startsWith(MARK) &&
+    ['note', HOLD_LEVEL, NOTICE_LEVEL, READING_LEVEL].find((name) => line.startsWith(`${MARK}${name} `));
   return level ? { level, text: line.slice(level.length + 2) } : { level: 'log', text: line };
+}
+
+export function isReading(line: string): boolean {
+  return readConsoleLine(line).level === READING_LEVEL;
 }
 
 /** False for the program's own output. */
 export function isForHarness(level: string): boolean {
-  return level === HOLD_LEVEL || level === NOTICE_LEVEL;
+  return level === HOLD_LEVEL || level === NOTICE_LEVEL || level === READING_LEVEL;
 }

@@ -14,7 +14,10 @@ export interface LogEntry {
 /** Go's package `log` begins lines with the simulator's date and time. Every view of a log shows the time itself. */
 export const LOG_DATE = /^(?:2022\/\d\d\/\d\d )?\d\d:\d\d:\d\d(?:\.\d{6})? /;
 
+/** The level of a print that a replay has added to the student's code. */
+export const ADDED_LEVEL = 'added';
+
 /** A printed line with its level, such as `warn: `. An added print and a panic name themselves. */
 export function printedText({ level, text }: { level: string; text: string }): string {
-  return ['log', 'added', 'panic'].includes(level) ? text : `${level}: ${text}`;
+  return ['log', ADDED_LEVEL, 'panic'].includes(level) ? text : `${level}: ${text}`;
 }

@@ -5,6 +5,7 @@ import type { Rpc } from '../../../harness/network/rpc.ts';
 import { type EffectSink, placesOf, readEffects } from '../../../harness/nodes/effects/read-effects.ts';
 import { EVENT, type NodeEvent, ProtocolViolation, STANDALONE } from '../../../harness/nodes/protocol.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
+import { READING_LEVEL } from '../../../harness/nodes/variables/reading.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import { REPORTED } from '../../../harness/storage/file-operation.ts';
 import type { TraceEntry } from '../../../harness/trace/trace.ts';
@@ -12,6 +13,7 @@ import type { World } from '../../../harness/world.ts';
 import type { RunOptions } from '../run-test.ts';
 import { shownFailure, type TestRun } from '../test-run.ts';
 import { CodeRecorder } from './code-recorder.ts';
+import { LastReadings } from './last-readings.ts';
 import { LOG_DATE } from './log-entry.ts';
 import { recordedFault } from './recorded-fault.ts';
 import type { RecordedMessage, RecordedStep, RunRecord, TextId } from './run-record.ts';
@@ -42,6 +44,7 @@ type Effects = Omit<RecordedStep, 'event' | 'atMs' | 'node' | 'told'>;
 export class RunRecorder implements Observer {
   #world!: World;
   #effects: Effects = {};
+  readonly #readings = new LastReadings();
   readonly #steps: RecordedStep[] = [];
   readonly #messages: RecordedMessage[] = [];
   readonly #faults: RunRecord['faults'][number][] = [];
@@ -68,7 +71,8 @@ export class RunRecorder implements Observer {
     onTrace: (entry) => this.#add(entry),
     onLog: ({ level, text }) => {
       const prints = (this.#effects.prints ??= []);
-      if (prints.length < PRINTS_MAX)
+      if (level === READING_LEVEL) this.#readings.add(prints, text);
+      else if (prints.length - this.#readings.countIn(prints) < PRINTS_MAX)
         prints.push({ level, text: shownText(text.replace(LOG_DATE, ''), PRINT_CHARS_MAX) });
     },
   };

@@ -1,5 +1,7 @@
 import { shownText } from '../../../base/shown-text.ts';
+import { isReading, readConsoleLine } from '../../../harness/nodes/go/console-line.ts';
 import type { Print } from '../../../harness/nodes/go/machine/test-reports.ts';
+import { READINGS_MAX } from '../../../harness/nodes/variables/reading.ts';
 import { LOG_DATE } from '../../lab-test/observed-run/log-entry.ts';
 import type { RecordedNode, RecordedStep, RunRecord } from '../../lab-test/observed-run/run-record.ts';
 
@@ -10,27 +12,47 @@ export const OUTPUT_NODE: RecordedNode = { name: 'the test', kind: 'client' };
 const LINES_KEPT = 10_000;
 const LINE_CHARS_MAX = 1_000;
 
+interface Line {
+  atMs: number;
+  level: string;
+  text: string;
+  step: RecordedStep | undefined;
+}
+
 /** The last lines of a run's output. */
 export class NotedPrints {
-  readonly #lines: { atMs: number; text: string; step: RecordedStep | undefined }[] = [];
+  #lines: Line[] = [];
+  /** By level. */
+  readonly #counts = new Map<string, number>();
   #isLineOpen = false;
 
   add(text: string, atMs: number, step: RecordedStep | undefined): void {
-    const lines = this.#lines;
+    if (isReading(text)) {
+      this.#keep({ atMs, ...readConsoleLine(text.slice(0, LINE_CHARS_MAX)), step }, READINGS_MAX.perRun);
+      this.#isLineOpen = false;
+      return;
+    }
     for (const [piece] of text.matchAll(/[^\n]*\n|[^\n]+/g)) {
-      const last = lines.at(-1);
+      const last = this.#lines.at(-1);
       const kept = piece.slice(0, LINE_CHARS_MAX);
       if (this.#isLineOpen && last?.atMs === atMs && last.step === step)
         last.text = (last.text + kept).slice(0, LINE_CHARS_MAX);
-      else lines.push({ atMs, text: ` ${kept}`.slice(1), step });
+      else this.#keep({ atMs, level: 'log', text: ` ${kept}`.slice(1), step }, LINES_KEPT);
       this.#isLineOpen = !piece.endsWith('\n');
-      if (lines.length === 2 * LINES_KEPT) lines.splice(0, LINES_KEPT);
     }
   }
 
+  /** Readings and output do not push each other out. */
+  #keep(line: Line, least: number): void {
+    let count = (this.#counts.get(line.level) ?? 0) + 1;
+    this.#lines.push(line);
+    if (count === 2 * least) this.#lines = this.#lines.filter(({ level }) => level !== line.level || count-- <= least);
+    this.#counts.set(line.level, count || least);
+  }
+
   putIntoSteps(): void {
-    for (const { atMs, text, step } of this.#lines) {
-      const line = { level: 'log', text: shownText(text.trimEnd().replace(LOG_DATE, ''), LINE_CHARS_MAX) };
+    for (const { atMs, level, text, step } of this.#lines) {
+      const line = { level, text: shownText(text.trimEnd().replace(LOG_DATE, ''), LINE_CHARS_MAX) };
       if (step !== undefined) (step.prints ??= []).push(atMs === step.atMs ? line : { ...line, atMs });
     }
   }

@@ -1,0 +1,26 @@
+import { READING_CHARS, READING_LEVEL } from '../../variables/reading.ts';
+import { showValue, UNREAD } from '../../variables/value.ts';
+import { consoleLine } from '../console-line.ts';
+import { type GoMemory, GoTypes } from './go-types.ts';
+import { GoValues } from './go-values.ts';
+
+/** Offsets in a reading (`src/sdk/go/prints/prints.go`). */
+const AT = { kind: 8, roots: 16, values: 32, count: 40, line: 56, room: 64 } as const;
+const ANY_BYTES = 16;
+const RESULTS_MAX = 8;
+
+/** Words the reading at an address as a line of the console. Returns the place of that line in the program's memory. */
+export function showProbe(memory: GoMemory, at: number): [at: number, length: number] {
+  const word = (offset: number) => memory.view.getUint32(at + offset, true);
+  const types = new GoTypes(memory, word(AT.roots));
+  const values = new GoValues(memory, types);
+  values.begin(new Map());
+  const texts = Array.from({ length: Math.min(word(AT.count), RESULTS_MAX) }, (_, index) => {
+    const [type, address = 0] = types.content(word(AT.values) + index * ANY_BYTES, false) ?? [];
+    if (type === undefined) return 'nil';
+    return values.isHidden(type) ? UNREAD : showValue(values.valueAt(type, address), READING_CHARS);
+  });
+  const text = texts.length > 1 ? `(${texts.join(', ')})` : texts.join();
+  const line = consoleLine(READING_LEVEL, `${word(0)}${String.fromCharCode(word(AT.kind))}${text}`);
+  return [word(AT.line), memory.bytes.write(line, word(AT.line), word(AT.room))];
+}

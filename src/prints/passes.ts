@@ -1,0 +1,81 @@
+import { compareRanks } from '../base/compare-ranks.ts';
+import type { Expr } from '../failures/source/syntax.ts';
+import { READING, READING_LEVEL, READINGS_MAX } from '../harness/nodes/variables/reading.ts';
+import { UNREAD } from '../harness/nodes/variables/value.ts';
+import type { RecordedStep } from '../testkit/lab-test/observed-run/run-record.ts';
+import type { AddedPrint } from './added-print.ts';
+import { decidingOperands, leavesOf } from './deciding-operands.ts';
+import { languageOf } from './languages.ts';
+import type { Probe } from './probe-plan.ts';
+
+/** One time that a node has come to an added print. */
+export interface Pass {
+  print: AddedPrint;
+  /** The position of its first reading among the step's prints. */
+  position: number;
+  condition: Expr | undefined;
+  readings: Map<Probe, { kind: string; text: string }>;
+  /** True if it stands for all further passes of its millisecond, and has no readings. */
+  isTooMany: boolean;
+}
+
+/** A longer value of a line comes after its others. */
+const SHORT_CHARS = 24;
+
+/** Groups the readings of a step. A node may log anything, so a reading of no probe counts as none. */
+export function passesIn({ prints = [] }: RecordedStep, probes: readonly Probe[]): Pass[] {
+  const passes: Pass[] = [];
+  const open = new Map<AddedPrint, Pass>();
+  for (const [position, line] of prints.entries()) {
+    const [, number, kind = '', text = ''] = (line.level === READING_LEVEL && /^(\d+)(.)(.*)$/s.exec(line.text)) || [];
+    const probe = probes[Number(number)];
+    if (probe === undefined) continue;
+    const { print } = probe;
+    const pass = open.get(print);
+    if (probe.kind === 'begin') {
+      const isTooMany = kind === READING.tooMany;
+      const next: Pass = { print, position, condition: probe.condition, readings: new Map(), isTooMany };
+      passes.push(next);
+      open.set(print, next);
+    } else if (pass?.readings.has(probe) || kind === READING.tooMany) {
+      // Another pass goes on, which an operand has interrupted.
+      open.delete(print);
+    } else pass?.readings.set(probe, { kind, text });
+  }
+  return passes;
+}
+
+/** The outcome of a pass's condition, and its values in words. Those that have decided come first. */
+export function describePass({ print, condition, readings, isTooMany }: Pass): { holds?: boolean; values: string[] } {
+  if (isTooMany)
+    return { values: [`runs more than ${READINGS_MAX.perMs} times in this millisecond; the rest is left out`] };
+  if (print.expressions.length > 0) {
+    const { fails } = languageOf(print.file);
+    const values = [...readings].flatMap(([probe, { kind, text }]) => {
+      if (probe.kind !== 'value') return [];
+      return kind === READING.value
+        ? `${probe.text} = ${text}`
+        : `${probe.text} ${fails}: ${text.replace(/^"(.*)"$/, '$1')}`;
+    });
+    return { values };
+  }
+  const known = new Map<Expr, boolean>();
+  for (const [probe, { text }] of readings) if (probe.kind === 'operand') known.set(probe.operand, text === 'true');
+  const decision = condition && decidingOperands(condition, known);
+  // If every operand has a part in the outcome, naming them would only repeat the line.
+  const deciding =
+    condition && decision && decision.operands.length < leavesOf(condition).length ? decision.operands : [];
+  const hasFailed = [...readings.values()].some(({ kind }) => kind === READING.error);
+  const values = [...readings].flatMap(([probe, { kind, text }]) => {
+    if (probe.kind !== 'value' || kind !== READING.value || text === UNREAD) return [];
+    if (deciding.some((operand) => operand.text === probe.text && text === String(known.get(operand)))) return [];
+    const isAside = deciding.length > 0 && !deciding.some((operand) => operand === probe.operand);
+    const ranks = [Number(text.length > SHORT_CHARS), Number(isAside), probe.isBound && hasFailed ? 0 : probe.rank];
+    return probe.isBound && text === 'undefined' ? [] : { text: `${probe.text} = ${text}`, ranks };
+  });
+  const texts = [
+    ...deciding.map((operand) => `${operand.text.replaceAll(/\s+/g, ' ')} is ${known.get(operand)}`),
+    ...values.sort((a, b) => compareRanks(a.ranks, b.ranks)).map(({ text }) => text),
+  ];
+  return { ...(decision && { holds: decision.holds }), values: [...new Set(texts)] };
+}

@@ -1,0 +1,139 @@
+import type { Node } from '@vscode/tree-sitter-wasm';
+import { known } from '../base/assert.ts';
+import { groupBy } from '../base/group-by.ts';
+import { shownLine } from '../base/shown-text.ts';
+import { parse, withTree } from '../failures/source/parse.ts';
+import { Program } from '../failures/source/program.ts';
+import { type Expr, inputsOf, partsOf, type Stmt } from '../failures/source/syntax.ts';
+import type { ProbedFile } from '../submission/probed-file.ts';
+import { type AddedPrint, badPrint } from './added-print.ts';
+import { type Anchor, anchorOf } from './anchor.ts';
+import { leavesOf } from './deciding-operands.ts';
+import { languageOf, type Wrapping } from './languages.ts';
+import { type VariableRead, variablesRead } from './variables-read.ts';
+
+/** An expression whose values a replay logs. Its number is its position in the plan. */
+export type Probe = { print: AddedPrint } & (
+  | { kind: 'begin'; condition: Expr | undefined }
+  | { kind: 'operand'; operand: Expr }
+  | ({ kind: 'value'; operand?: Expr | undefined } & VariableRead)
+);
+
+interface Wrapped {
+  at: number;
+  end: number;
+  wrapping: Wrapping;
+}
+
+/** The probes of some prints, and the insertions that put them into the student's files. */
+export class ProbePlan {
+  readonly probes: Probe[] = [];
+  readonly files: ProbedFile[] = [];
+  /** The user's prints at whose lines nothing runs, each with the nearest line that has a statement. */
+  readonly #unplaced = new Map<AddedPrint, number | undefined>();
+
+  /** @param sources name of a file → its text. */
+  constructor(prints: readonly AddedPrint[], sources: ReadonlyMap<string, string>) {
+    for (const [file, own] of groupBy(prints, (print) => print.file)) {
+      const source = known(sources.get(file), `text of ${file}`);
+      const program = new Program(new Map([[file, source]]));
+      const wrapped = withTree(file, source, (root) => own.flatMap((print) => this.#place(print, program, root)));
+      const end = { at: source.length, end: source.length, wrapping: [languageOf(file).helpers, ''] } as const;
+      if (wrapped.length > 0) this.files.push({ source, insertions: insertionsOf([...wrapped, end]) });
+    }
+  }
+
+  /** @throws LabsError if a print has no place. */
+  requirePlaced(): void {
+    for (const [{ file, line }, nearest] of this.#unplaced)
+      throw badPrint(
+        `cannot print at ${shownLine(file)}:${line}: no statement of a function is on that line`,
+        nearest === undefined ? 'name a file with a function of yours' : `the nearest one is on line ${nearest}`,
+      );
+  }
+
+  #place(print: AddedPrint, program: Program, root: Node): Wrapped[] {
+    const names = namesIn(print);
+    for (const stmt of candidatesFor(print, program)) {
+      const isDeclared = stmt.assignments.some(({ target, declares }) => declares && names.includes(target.text));
+      const anchor = anchorOf(root, stmt, print.statement?.isAfter ?? (isDeclared && stmt.line <= print.line));
+      if (anchor !== undefined) return this.#probesAt(print, { program, stmt, anchor });
+    }
+    if (print.statement !== undefined) return [];
+    const lines = program.stmts.flatMap(({ func, line }) => (func.isTopLevel || line === print.line ? [] : line));
+    this.#unplaced.set(print, lines.sort((a, b) => Math.abs(a - print.line) - Math.abs(b - print.line))[0]);
+    return [];
+  }
+
+  #probesAt(print: AddedPrint, { program, stmt, anchor }: { program: Program; stmt: Stmt; anchor: Anchor }): Wrapped[] {
+    const language = languageOf(print.file);
+    const add = (probe: Probe) => this.probes.push(probe) - 1;
+    const codeOf = (reads: readonly VariableRead[], operand?: Expr) =>
+      [...new Map(reads.map((read) => [read.text, read])).values()].map((read) =>
+        language.probe(add({ print, kind: 'value', operand, ...read }), read.text),
+      );
+    const isHeader = print.line < stmt.line;
+    const named = print.expressions.length === 0 && isHeader ? parametersOf(stmt) : print.expressions;
+    const inputs = named.length > 0 || isHeader ? [] : evaluatedBy(stmt);
+    const condition =
+      stmt.kind === 'case' ? undefined : inputs.find((each) => each === stmt.condition || leavesOf(each).length > 1);
+    const begin = language.operand(add({ print, kind: 'begin', condition })).join('true');
+    const reads = inputs.flatMap((each) => (each === condition ? [] : variablesRead(program, stmt, each)));
+    const first = [begin, ...codeOf([...named.map((text) => ({ text, rank: 0 })), ...reads])];
+    // An earlier operand may guard a variable, or change it.
+    const operands = (condition ? leavesOf(condition) : []).flatMap((operand) => {
+      const values = codeOf(variablesRead(program, stmt, operand), operand);
+      const outer = language.operand(add({ print, kind: 'operand', operand }));
+      const wrappings = values.length > 0 ? [outer, language.before(values.join(' && '))] : [outer];
+      return wrappings.map((wrapping) => ({ at: operand.at, end: operand.end, wrapping }));
+    });
+    return [{ ...anchor, wrapping: anchor.wrap(first.join(' && ')) }, ...operands];
+  }
+}
+
+/** The statements that a line may mean: one that begins there, the first of a function that does, or one around it. */
+function candidatesFor({ line, statement }: AddedPrint, program: Program): Stmt[] {
+  const funcs = program.funcs.filter((func) => !func.isTopLevel && func.firstLine <= line && line <= func.lastLine);
+  const stmts = funcs.flatMap((func) => func.stmts);
+  if (statement !== undefined) return stmts.filter(({ at }) => at === statement.at);
+  return [
+    ...stmts.filter((stmt) => stmt.line === line),
+    ...funcs.flatMap(({ firstLine, body }) => (firstLine === line ? body : [])),
+    ...(funcs.at(-1)?.stmts ?? []).filter((stmt) => stmt.line < line && line <= stmt.lastLine),
+  ];
+}
+
+function namesIn({ file, expressions }: AddedPrint): string[] {
+  const [top] = parse(file, languageOf(file).asArguments(expressions.join())).funcs;
+  const [call] = top?.stmts.flatMap(inputsOf) ?? [];
+  return call?.kind === 'call'
+    ? call.args.flatMap(partsOf).flatMap(({ kind, text }) => (kind === 'name' ? text : []))
+    : [];
+}
+
+function parametersOf({ func }: Stmt): string[] {
+  return func.params.filter((name) => name !== '_' && /^[\p{L}\d_$]+$/u.test(name));
+}
+
+/** The expressions that a statement evaluates next, at the place of its probes. */
+function evaluatedBy(stmt: Stmt): Expr[] {
+  if (stmt.condition !== undefined) return [stmt.condition];
+  // The header of a `switch` or a `case` may declare its own variables.
+  if (/^(switch|case)$/.test(stmt.kind) && stmt.assignments.length > 0) return [];
+  if (stmt.kind === 'loop') return inputsOf(stmt).slice(0, 1);
+  const addresses = stmt.assignments.map(
+    ({ target }): Expr => ({ ...target, kind: 'operation', operator: '&', operands: [target] }),
+  );
+  return [...inputsOf(stmt), ...addresses];
+}
+
+/** Of the pieces that begin or end at one offset, the larger and the earlier ones are outside. */
+function insertionsOf(all: readonly Wrapped[]): ProbedFile['insertions'] {
+  const outerFirst = all.toSorted((a, b) => b.end - b.at - (a.end - a.at));
+  const ends = outerFirst.toReversed().map(({ end, wrapping }) => ({ at: end, text: wrapping[1] }));
+  const starts = outerFirst.map(({ at, wrapping }) => ({ at, text: wrapping[0] }));
+  return [...groupBy([...ends, ...starts], ({ at }) => at)]
+    .map(([at, own]) => ({ at, text: own.map(({ text }) => text).join('') }))
+    .filter(({ text }) => text !== '')
+    .sort((a, b) => a.at - b.at);
+}

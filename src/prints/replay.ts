@@ -1,0 +1,42 @@
+import type { RunResult } from '../execution/run-result.ts';
+import type { Observed } from '../execution/test-runner.ts';
+import { SourceFiles } from '../failures/own-code/source-files.ts';
+import type { LoadedSubmission } from '../submission/loaded-submission.ts';
+import type { ProbedFile } from '../submission/probed-file.ts';
+import type { RunRecord } from '../testkit/lab-test/observed-run/run-record.ts';
+
+/** A recorded run, and the way to make it again with probes. */
+export interface Replay {
+  run: RunResult;
+  record: RunRecord;
+  submission: Pick<LoadedSubmission, 'folder' | 'inputs'>;
+  /** Name → text, for the files of the run's statements; absent if it has none. */
+  sources?: Readonly<Record<string, string>> | undefined;
+  /**
+   * Builds the code with probes, and records the steps of the same planned run. Both happen where they did for the first
+   * run, in a sandbox or not.
+   *
+   * @throws LabsError if the code does not build.
+   */
+  play(probed: readonly ProbedFile[]): Promise<Observed>;
+}
+
+/** Name → text, for the student's source files. A test may be hidden, so its file is not among them. */
+export function sourcesOf({ sources, submission: { folder, inputs } }: Replay): Map<string, string> {
+  if (sources !== undefined) return new Map(Object.entries(sources));
+  const files = new SourceFiles(folder);
+  const own = inputs.flatMap((path) => (/\.(go|[cm]?[jt]s)$(?<!_test\.go)/.test(path) && files.at(path)) || []);
+  return new Map(own.map(({ name, text }) => [name, text]));
+}
+
+export function isSameRun(first: RunResult, second: RunResult): boolean {
+  return first.digest !== '' && first.digest === second.digest;
+}
+
+/** Do two records number their events alike? In that of a handout's own test, a print can be an event. */
+export function hasSameSteps({ steps }: RunRecord, other: RunRecord): boolean {
+  return (
+    steps.length === other.steps.length &&
+    other.steps.every(({ event, node }, place) => event === steps[place]?.event && node === steps[place].node)
+  );
+}

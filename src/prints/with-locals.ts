@@ -1,0 +1,51 @@
+import { LabsError } from '../base/errors.ts';
+import type { Suspect } from '../failures/slice/suspect.ts';
+import { describePass, type Pass, passesIn } from './passes.ts';
+import { ProbePlan } from './probe-plan.ts';
+import { hasSameSteps, isSameRun, type Replay, sourcesOf } from './replay.ts';
+
+type Quoted = Pick<Suspect, 'file' | 'line' | 'event' | 'note' | 'values'>;
+
+const VALUES_MAX = 6;
+
+/**
+ * Gives quoted lines the values that a replay has read there: local variables, and the operands that have decided a
+ * condition. The lines stay as they are unless that replay is the same run.
+ */
+export async function withLocals<Line extends Quoted>(
+  lines: readonly Line[],
+  replay: Replay,
+): Promise<readonly Line[]> {
+  const sources = sourcesOf(replay);
+  const prints = lines.map(({ file, line }) => ({ file, line, expressions: [] }));
+  const plan = new ProbePlan(
+    prints.filter(({ file }) => sources.has(file)),
+    sources,
+  );
+  // Code that was ended for its CPU time would use it up again.
+  if (plan.probes.every(({ kind }) => kind === 'begin') || replay.run.status === 'livelock') return lines;
+  const again = await replay.play(plan.files).catch((error: unknown) => {
+    // Probes are chosen without types, so one may not compile.
+    if (!(error instanceof LabsError)) throw error;
+  });
+  const record = again?.observations.record;
+  if (!again || !record || !isSameRun(replay.run, again.run) || !hasSameSteps(replay.record, record)) return lines;
+  return lines.map((line, place) => {
+    const step = record.steps.find(({ event }) => event === line.event);
+    const passes = (step ? passesIn(step, plan.probes) : []).filter(({ print }) => print === prints[place]);
+    return { ...line, values: valuesOf(line, passes) };
+  });
+}
+
+/** A line that has run several times in its event gets the values of the last time with the quoted outcome. */
+function valuesOf({ note, values }: Quoted, passes: readonly Pass[]): readonly string[] {
+  if (passes.some(({ isTooMany }) => isTooMany)) return values;
+  const outcome = note === 'yes' || note === 'no' ? note === 'yes' : undefined;
+  const read = passes.map(describePass).findLast(({ holds }) => outcome === undefined || holds === outcome)?.values;
+  if (!read?.length) return values;
+  if (passes.length > 1) return read.slice(0, VALUES_MAX);
+  const nameOf = (value: string) => value.split(/ = | is (?:true|false)$/)[0];
+  const others = values.filter((value) => !read.some((each) => nameOf(each) === nameOf(value)));
+  const changes = others.filter((value) => nameOf(value) === value);
+  return [...new Set([...changes, ...read, ...others])].slice(0, VALUES_MAX);
+}

@@ -1,0 +1,17 @@
+import { type ProbedFile, withProbes } from '../probed-file.ts';
+
+// The preparation tool sees a probe as a comment. As a statement after an `Unlock`, it would be one more site of holds.
+
+/** A probe, and the tool's calls before the same statement. A goroutine may wait in those, so they come first. */
+const HIDDEN = /\/\*labs-probe ([\da-f]+)\*\/((?: ?labsnode\.(?:At\("[^"]*"|\w+\()\); )*)/g;
+
+export function withHiddenProbes(source: Buffer, probed: readonly ProbedFile[]): Buffer {
+  const text = withProbes(String(source), probed, (code) => `/*labs-probe ${Buffer.from(code).toString('hex')}*/`);
+  return text === undefined ? source : Buffer.from(text);
+}
+
+/** Turns the comments of {@link withHiddenProbes} into code, in a file that the tool has prepared. */
+export function withRevealedProbes(prepared: string): string {
+  const text = prepared.replaceAll(HIDDEN, (_, code: string, calls: string) => calls + Buffer.from(code, 'hex'));
+  return text === prepared ? text : text.replace(/; import _ ("[^"]*\/labsnode")/, '; import labsnode $1');
+}
