@@ -44,9 +44,9 @@ export function chooseRun<Options extends CodeOptions>(
     };
   };
   if (word === undefined || /^\d+$/.test(word)) {
-    const { token, finding, reason } = causeOf(last, word);
+    const { token, finding, reason, suite } = causeOf(last, word);
     const preset = reason && needsFailure ? presetThatCounts(reason) : undefined;
-    return { ...asReported(token, preset && { [preset]: true }), finding };
+    return { ...asReported(token, suite ? { suite, strict: false } : preset && { [preset]: true }), finding };
   }
   if (!namesOneTest(config.course, word)) return { tokenOrFile: word, options, workspace };
   const test = findTest(config.course, word);

@@ -22,7 +22,12 @@ const lastRunSchema = z.object({
   }),
   /** In the order of their numbers. A warning has the key of its finding, and its reason. */
   causes: z.array(
-    z.object({ token: z.string(), finding: z.string().optional(), reason: z.enum(FINDING_REASONS).optional() }),
+    z.object({
+      token: z.string(),
+      finding: z.string().optional(),
+      reason: z.enum(FINDING_REASONS).optional(),
+      suite: z.literal('course').optional(),
+    }),
   ),
   /** Test id → its first failing run, or null if it has passed. Earlier commands with the same options count, too. */
   tests: z.record(z.string(), z.object({ token: z.string(), seed: z.number() }).nullable()),
@@ -70,6 +75,8 @@ export function noteLastRun(
   }
   const causes = found.map(({ run, severity, failure }) => ({
     token: joinToken(run),
+    // Only a run without the stricter checks gets as far as this failure.
+    ...(failure === run.courseFailure && { suite: 'course' }),
     ...(severity === 'warning' && { finding: failure.key, reason: failure.reason }),
   }));
   writeCached(nameFor(folder), JSON.stringify({ command, options, causes, tests: Object.fromEntries(tests) }));

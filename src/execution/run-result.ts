@@ -19,6 +19,8 @@ export interface RunResult extends Omit<TestRun, 'status'> {
   status: TestRun['status'] | 'skipped' | 'build-error';
   /** The verdict of the course's tester, where that may be another one (`judge-run.ts`). */
   courseStatus?: RunResult['status'];
+  /** The failure of that run, if a stricter check has ended this one before it, and a command has looked for it. */
+  courseFailure?: NonNullable<RunResult['failure']>;
   /** Present for a run of the search that does not count. */
   uncounted?: Uncounted;
   /** Present for the first run of a test of the course that has passed by luck (`find-luck.ts`). */

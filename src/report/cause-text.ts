@@ -1,11 +1,13 @@
 import type { ChalkInstance } from 'chalk';
 import { shownLine } from '../base/shown-text.ts';
 import { wrapText } from '../base/wrap-text.ts';
-import type { QuotedLine } from '../testkit/lab-test/root-cause.ts';
+import type { QuotedLine, RootCause } from '../testkit/lab-test/root-cause.ts';
 import { TEST_PASSES } from '../testkit/lab-test/test-run.ts';
 import { type Cause, labelOf, sentenceOf } from './causes.ts';
 import { costText } from './costs.ts';
 import { FINDING_WORDS } from './findings.ts';
+import { HIDDEN } from './hide-tests.ts';
+import { NO_PLACE, placeText, sentenceAt } from './place-text.ts';
 import type { TestOutcome } from './test-outcome.ts';
 
 /** Width of a row's name with the spaces around it. */
@@ -15,13 +17,13 @@ const ROW_LINES_MAX = 4;
 
 /** `raft.go:41:2: error: …`, as a compiler writes it. Editors need it on one line, so only a window breaks it. */
 export function causeHeading(cause: Cause, paint: ChalkInstance, columns?: number, aside = ''): string {
-  const [first] = cause.failure.rootCause?.lines ?? [];
-  const place = first === undefined ? '' : `${first.file}:${first.line}:${first.column}: `;
+  const proved = cause.failure.rootCause?.place;
+  const place = placeText(proved);
   const label = labelOf(cause);
   const head = `${paint.bold(place)}${(label === 'error' ? paint.red : paint.yellow).bold(`${label}:`)}`;
   // The aside stays whole, because it holds a command.
   const whole = aside.replaceAll(' ', '\u00a0');
-  const words = `${place}${label}: ${shownLine(sentenceOf(cause), 240)} ${whole}`.trimEnd();
+  const words = `${place}${label}: ${sentenceAt(proved, shownLine(sentenceOf(cause), 240))} ${whole}`.trimEnd();
   const text = wrapText('', words, columns, 2).replace(`${place}${label}:`, () => head);
   return aside === '' ? text : text.replace(whole, paint.dim(aside));
 }
@@ -36,8 +38,8 @@ export function causeText(cause: Cause, paint: ChalkInstance, columns?: number, 
   });
   const heading = causeHeading(cause, paint, columns);
   // The output of a compiler names all its lines.
-  const lines = kind === 'build' ? [] : (rootCause?.lines ?? []);
-  return [heading, ...sourceLines(lines, paint, columns), ...rows].join('\n');
+  const lines = kind === 'build' ? [] : sourceLines(rootCause ?? { lines: [] }, paint, columns);
+  return [heading, ...lines, ...rows].join('\n');
 }
 
 /** The facts below a cause's source lines. */
@@ -45,7 +47,14 @@ export function causeRows(cause: Cause): [name: string, text: string][] {
   const { rootCause, kind, message, expected, actual, conditions, layer, hint } = cause.failure;
   const isOriginal = cause.failure.property === TEST_PASSES;
   const isKnown = rootCause?.mistake !== undefined;
+  // Nobody has looked for the place of a stack in the report of a class.
+  const isOfCode =
+    labelOf(cause) !== 'note' &&
+    kind !== 'build' &&
+    kind !== HIDDEN &&
+    (rootCause !== undefined || cause.failure.stack.length === 0);
   return Object.entries({
+    place: isOfCode && rootCause?.place === undefined ? NO_PLACE : undefined,
     result: isKnown ? message : undefined,
     // Nobody needs to be told that code should not crash, hang or race.
     expected: isKnown || kind === 'crash' || kind === 'build' || cause.failure.stack.length > 0 ? undefined : expected,
@@ -74,17 +83,29 @@ export function reachOf(cause: Cause): string | undefined {
   return labelOf(cause) === 'note' ? `${tests} could not be judged` : `fails ${tests}`;
 }
 
-/** The lines in the order of their files, with a mark at the likeliest. */
-function sourceLines(lines: readonly QuotedLine[], paint: ChalkInstance, columns = Number.POSITIVE_INFINITY): string[] {
+/** The lines in the order of their files, with a mark at that of the heading, and at each guess. */
+function sourceLines(
+  { lines, place }: Pick<RootCause, 'lines' | 'place'>,
+  paint: ChalkInstance,
+  columns = Number.POSITIVE_INFINITY,
+): string[] {
   const [first] = lines;
   const files = lines.map(({ file }) => file);
   const placeOf = ({ file, line }: QuotedLine) =>
-    file === first?.file ? `${line}` : `${file.replace(/.*[/\\]/, '')} ${line}`;
-  const width = Math.max(ROW_INDENT - 5, ...lines.map((each) => placeOf(each).length));
+    file === place?.file ? `${line}` : `${file.replace(/.*[/\\]/, '')} ${line}`;
+  const width = Math.max(
+    ROW_INDENT - 5,
+    ...lines.map((each) => placeOf(each).length + (each.isGuess ? 'guess'.length - 1 : 0)),
+  );
   return lines
     .toSorted((a, b) => files.indexOf(a.file) - files.indexOf(b.file) || a.line - b.line)
     .map((each) => {
-      const head = `${each === first && lines.length > 1 ? '>' : ' '} ${placeOf(each).padStart(width)} │ `;
+      const mark = each.isGuess
+        ? 'guess'
+        : each === first && lines.length > 1 && place?.function === undefined
+          ? '>'
+          : '';
+      const head = `${mark} ${placeOf(each).padStart(width + 1 - mark.length)} │ `;
       const note = each.note === undefined ? '' : `  → ${each.note}`;
       const room = Math.max(20, columns - head.length - note.length);
       const text = each.text.length > room ? `${each.text.slice(0, room - 1)}…` : each.text;

@@ -22,9 +22,9 @@ export type Cause = {
  */
 export function causesOf(document: ReportDocument): Cause[] {
   const parts = document.parts.map(({ id }) => id);
-  const rankOf = ({ verdict, shown, part }: TestOutcome) => [
+  const rankOf = ({ outcome: { verdict, shown, part }, run, failure }: Failed) => [
     Number(verdict === 'undecided'),
-    Number(shown.suite !== undefined && passesCourse(shown)),
+    Number((shown.suite !== undefined && passesCourse(shown)) || failure !== (run.courseFailure ?? failure)),
     parts.indexOf(part),
   ];
   const runs = document.parts.flatMap(({ tests }) => tests);
@@ -33,9 +33,11 @@ export function causesOf(document: ReportDocument): Cause[] {
     id.endsWith('/search') ? runs.filter((run) => run.id === id) : [shown];
   const failed = outcomesOf(document)
     .flatMap((outcome) =>
-      runsOf(outcome).flatMap((run) => (run.failure === null ? [] : { outcome, run, failure: run.failure })),
+      runsOf(outcome).flatMap((run) =>
+        [run.courseFailure, run.failure].flatMap((failure) => (failure ? { outcome, run, failure } : [])),
+      ),
     )
-    .sort((a, b) => compareRanks(rankOf(a.outcome), rankOf(b.outcome)));
+    .sort((a, b) => compareRanks(rankOf(a), rankOf(b)));
   const errors = grouped(failed).map((group): Cause => {
     const { outcome, run, failure } = clearestOf(group);
     const others = group.map((each) => each.outcome).filter((each) => each !== outcome);
@@ -66,22 +68,30 @@ export function labelOf(cause: Cause): 'error' | 'warning' | 'note' {
   return cause.severity === 'error' && cause.outcomes[0]?.verdict === 'undecided' ? 'note' : cause.severity;
 }
 
+interface Failed {
+  outcome: TestOutcome;
+  run: TestReport;
+  failure: FailureReport;
+}
+
 interface Member {
   failure: FailureReport & { key?: string };
 }
 
 /**
- * Joins what shares a key, also through others, and keeps the order. A failure of which nothing is known joins the first one
- * with its signature. One that shows no wrong step joins the first that does, and that quotes one of its lines.
+ * Joins what shares a proof, also through others, and keeps the order. Failures without one are listed together if they look
+ * alike, but never with one that has a proof: mending that need not mend them.
  */
 function grouped<Each extends Member>(all: readonly Each[]): Each[][] {
-  const told = all.map(({ failure }) => ({ failure, own: keysOf(failure), likeness: likenessOf(failure) }));
-  const keys = told.map(({ failure, own, likeness }) => {
-    const proved = told.find((other) => isSymptomOf(failure, other.failure));
-    if (own.length > 0) return [...own, ...(proved?.own.slice(0, 1) ?? [])];
-    const alike = told.find((other) => other.likeness === likeness && other.own.length > 0);
-    return [likeness, ...(alike?.own.slice(0, 1) ?? [])];
-  });
+  const proofs = [...new Set(all.flatMap(({ failure }) => keysOf(failure)))];
+  // A run that was repeated without its statements shows the broken rule, but not its place.
+  const placed = (key: string) => {
+    const [only = key, other] = proofs.filter((each) => each.startsWith(`${key} at `));
+    return other === undefined ? only : key;
+  };
+  const keys = all.map(({ failure }) =>
+    keysOf(failure).length > 0 ? keysOf(failure).map(placed) : [likenessOf(failure)],
+  );
   const groupOf = all.map((_, place) => place);
   for (const [place, own] of keys.entries()) {
     const joined = new Set(
@@ -93,16 +103,8 @@ function grouped<Each extends Member>(all: readonly Each[]): Each[][] {
   return [...new Set(groupOf)].map((group) => all.filter((_, place) => groupOf[place] === group));
 }
 
-function isSymptomOf({ rootCause: own, kind }: FailureReport, { rootCause: other }: FailureReport): boolean {
-  if (own === undefined || own.mistake !== undefined || other?.mistake === undefined || kind === 'crash') return false;
-  return own.lines.some((one) => other.lines.some(({ file, line }) => file === one.file && line === one.line));
-}
-
-/** Entries whose headings would differ only in numbers share a key, too. */
-function keysOf({ rootCause, key, message }: Member['failure']): string[] {
-  const [place] = rootCause?.lines ?? [];
-  const heading = place && `${place.file}:${place.line} ${(rootCause?.mistake ?? message).replaceAll(/\d+/g, '')}`;
-  return [...(rootCause?.keys ?? []), heading ?? [], key ?? []].flat();
+function keysOf({ rootCause, key }: Member['failure']): string[] {
+  return [rootCause?.keys ?? [], key ?? []].flat();
 }
 
 /** The compiler's output is one cause, however many labs it concerns. */
@@ -113,8 +115,9 @@ export function likenessOf(failure: FailureReport): string {
 /** The first of those of which most is known. */
 function clearestOf<Each extends Member>(group: readonly Each[]): Each {
   const rankOf = ({ failure: { rootCause } }: Member) => [
-    Number(!rootCause?.lines.length),
+    Number(!rootCause?.place),
     Number(!rootCause?.mistake),
+    Number(!rootCause?.lines.length),
   ];
   return known(group.toSorted((a, b) => compareRanks(rankOf(a), rankOf(b)))[0], 'member of a group');
 }

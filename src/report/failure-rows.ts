@@ -18,7 +18,11 @@ export type FailureRowName =
 export function failureRows(failure: FailureReport): (readonly [FailureRowName, string])[] {
   const { property, kind, statement, expected, actual, conditions, stack, event, atMs, replay, layer, hint } = failure;
   if (kind === HIDDEN) return [];
-  const lines = failure.rootCause?.lines.map(({ file, line, text }) => `${file}:${line}: ${text}`) ?? [];
+  const { place, lines: quoted = [] } = failure.rootCause ?? {};
+  const lines = [
+    ...(place?.function === undefined ? [] : [`${place.file}:${place.line}: in ${place.function}`]),
+    ...quoted.map(({ file, line, text, isGuess }) => `${isGuess ? 'a guess: ' : ''}${file}:${line}: ${text}`),
+  ];
   const rows: (readonly [FailureRowName, string | undefined])[] = [
     ['property', `${property} (${kind}): ${statement}`],
     ['expected', expected],

@@ -58,7 +58,9 @@ export function placeIn(
   // A document's path is relative to the working directory, or absolute if the file lies outside.
   const fromRoot = (file: string) =>
     root === undefined ? file : shownPath(resolve(root.workingFolder, file), root.path);
-  return [...placesIn(frames), ...(rootCause?.lines ?? [])]
+  // A stack may also have the places of warnings, which prove nothing.
+  const proved = rootCause && [rootCause.place ?? [], rootCause.lines.filter(({ isGuess }) => !isGuess)].flat();
+  return (proved ?? placesIn(frames))
     .map(({ file, line, column }) => ({ file: fromRoot(file).replaceAll(sep, '/'), line, ...(column && { column }) }))
     .find(({ file }) => !isAbsolute(file));
 }

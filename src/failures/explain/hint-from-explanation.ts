@@ -24,14 +24,15 @@ export function hintFromExplanation(explanation: Told, failure: RunFailure): str
   if (mistake === undefined) return failure.hint;
   const seen = `at ${showNumber(explanation.run.step(mistake.event)?.atMs ?? 0)} ms, ${shownLine(mistake.text, SEEN_CHARS_MAX)}`;
   const broken = brokenRule(explanation, failure);
-  const hint = broken === undefined ? failure.hint || seen : `${seen}\n${broken.rule}`;
+  // The usual causes are guesses, which a step that was found in the run supersedes.
+  const hint = broken ? `${seen}\n${broken.rule}` : hintNamesStep(explanation, failure) ? seen : failure.hint;
   return mistake.isOfRaft && hasService(explanation.run) ? `${hint}\n${BELOW_SERVICE}` : hint;
 }
 
 /** Does the hint name the wrong step? */
 export function hintNamesStep(explanation: Told, failure: RunFailure): boolean {
   const mistake = mistakeIn(explanation, failure);
-  return mistake !== undefined && (mistake.rule !== undefined || !failure.hint);
+  return mistake !== undefined && (mistake.rule !== undefined || mistake.isSupposed || !failure.hint);
 }
 
 /** The rule that an explanation shows to be broken, and the step that breaks it, in words. */
@@ -45,8 +46,10 @@ export function brokenRule(
   return { name, rule, step: shownLine(text, SEEN_CHARS_MAX) };
 }
 
-function mistakeIn({ keyEvents }: Told, failure: RunFailure): KeyEvent | undefined {
+/** The step that is proved wrong. */
+export function mistakeIn({ keyEvents }: Told, failure: RunFailure): KeyEvent | undefined {
   const found = failure.cause === 'ignored-value' ? undefined : keyEvents.find(({ role }) => role === 'mistake');
+  if (failure.stuck !== undefined) return undefined;
   // A failure with a place of its own knows more than its checker's steps, unless it is a crash that follows from a broken rule.
   return hasOwnPlace(failure) && (failure.kind !== 'crash' || found?.rule === undefined) ? undefined : found;
 }

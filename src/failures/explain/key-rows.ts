@@ -16,10 +16,7 @@ export type KeyRow = (StepRow | FaultRow) & { times?: number };
 export function keyRows(explanation: ExplainedEvents): KeyRow[] {
   const told = explanation.rows().filter((row) => row.kind !== 'fold');
   if (explanation.keyEvents.length === 0) return told.slice(0, ROWS_MAX);
-  const isExplained =
-    explanation.followed !== undefined || explanation.keyEvents.some(({ role }) => role === 'mistake');
-  const more = isExplained ? [] : earlierRows(explanation, ROWS_MAX - told.length);
-  const rows = new Map([...notedRows(explanation), ...more, ...told].map((row) => [row.moment, row]));
+  const rows = new Map([...notedRows(explanation), ...told].map((row) => [row.moment, row]));
   const decisive = explanation.decisiveEvent;
   const byWeight = folded(explanation, [...rows.values()]).sort(
     (a, b) =>
@@ -42,24 +39,6 @@ function folded(explanation: ExplainedEvents, rows: readonly KeyRow[]): KeyRow[]
   return [...alike.values()].map((same) =>
     same.length === 1 ? same[0]! : { ...known(same.at(-1), 'row'), times: same.length },
   );
-}
-
-/** Earlier steps of the nodes that the last key event is about. Of steps that are the same, the last is enough. */
-function earlierRows(explanation: ExplainedEvents, most: number): StepRow[] {
-  const { run, keyEvents } = explanation;
-  const last = run.step(keyEvents.at(-1)?.event);
-  if (last === undefined) return [];
-  const message = run.messageOf(last);
-  const nodes = new Set([last.node, message?.from, message?.to]);
-  const rows = new Map<string, StepRow>();
-  const { steps } = run.record;
-  for (let place = run.positionAt(last.event) - 1; place >= 0 && rows.size < most; place--) {
-    const step = steps[place]!;
-    if (!nodes.has(step.node) || describeStep(run, step).isRoutine) continue;
-    const name = `${step.node} ${describeStep(run, step).text}`;
-    if (!rows.has(name)) rows.set(name, explanation.rowAt(step.event) as StepRow);
-  }
-  return [...rows.values()];
 }
 
 /** The steps that the student has marked in the code. */

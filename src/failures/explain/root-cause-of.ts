@@ -1,13 +1,16 @@
 import type { ErrorPlace } from '../../base/errors.ts';
+import { groupsOf } from '../../base/group-by.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
+import { placesIn } from '../../submission/places-in.ts';
 import type { SourcePlace } from '../../submission/stack-map.ts';
-import type { QuotedLine, RootCause } from '../../testkit/lab-test/root-cause.ts';
-import { type RunFailure, TEST_PASSES } from '../../testkit/lab-test/test-run.ts';
+import type { ProvedPlace, QuotedLine, RootCause } from '../../testkit/lab-test/root-cause.ts';
+import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
+import type { RuleName } from '../obligations/rules.ts';
 import type { SourceFiles } from '../own-code/source-files.ts';
 import type { FullExplanation } from './explain-run.ts';
 import { brokenRule } from './hint-from-explanation.ts';
-import { stacksOf } from './suspects-of.ts';
+import { placesOfStack } from './place-of-stack.ts';
 
 const LINES_MAX = 3;
 const LINE_CHARS_MAX = 200;
@@ -15,30 +18,37 @@ const LINE_CHARS_MAX = 200;
 type NotedPlace = SourcePlace & { note?: string | undefined };
 
 /**
- * The cause of a failure: the first lines of its explanation, or else the places that it names itself.
+ * The cause of a failure. It has a place only with a proof: that of its wrong step, or else one that it names itself.
  *
  * @param full absent for a run that has not been repeated.
  */
 export function rootCauseOf(failure: RunFailure, files: SourceFiles, full?: FullExplanation): RootCause {
-  const suspects = full?.suspects.map(({ file, line, note }) => ({ file: files.pathOf(file), line, note })) ?? [];
-  const own = ownPlaces(failure);
-  const places: NotedPlace[] = suspects.length > 0 && failure.race === undefined ? suspects : own;
-  const distinct = new Map(places.toReversed().map((place) => [`${place.file}:${place.line}`, place]));
-  const lines = places
-    .filter((place) => distinct.get(`${place.file}:${place.line}`) === place)
-    .flatMap((place) => quoted(place, files) ?? [])
-    .slice(0, LINES_MAX);
+  const quote = (places: readonly NotedPlace[]) => places.flatMap((place) => quoted(place, files) ?? []);
+  const inFolder = (places: readonly NotedPlace[]) =>
+    quote(places.map((place) => ({ ...place, file: files.pathOf(place.file) })));
   const broken = full && brokenRule(full.explanation, full.failure ?? failure);
+  const remarked = quote(failure.remarks?.flatMap(({ stack = '' }) => placesIn(stack).slice(0, 1)) ?? []);
+  const own = broken?.name === 'export-fields' ? remarked : quote(placesOfStack(failure));
+  const [ofStep] = inFolder(full?.stepPlace && broken?.name !== 'export-fields' ? [full.stepPlace] : []);
+  const name = ofStep && full?.stepPlace?.function;
+  const place = placeOf(ofStep ?? own[0], name);
+  const guesses = failure.race === undefined ? [...inFolder(full?.suspects ?? []), ...remarked] : [];
+  const proved = [...(ofStep && name === undefined ? [ofStep] : []), ...own];
+  const all = [
+    ...proved.map((each) => ({ ...guesses.find((guess) => keyOf(guess) === keyOf(each)), ...each })),
+    ...guesses.map((each) => ({ ...each, isGuess: true as const })),
+  ];
   const { steps = [] } = full?.explanation.run.record ?? {};
   const hasOutput = steps.some(
     ({ prints, told }) => told !== 'output' && prints?.some(({ level }) => level !== 'panic'),
   );
-  // Different mistakes fail at the same line of a tester.
-  const isOfTester = failure.property === TEST_PASSES && broken !== undefined;
   return {
-    keys: keysOf(failure, broken?.name, [lines[0], isOfTester ? undefined : own[0] && quoted(own[0], files)]),
+    keys: keysOf(failure, broken?.name, place, own[0]),
     ...(broken && { mistake: { step: broken.step, rule: broken.rule } }),
-    lines,
+    ...(place && { place }),
+    lines: groupsOf(all, keyOf)
+      .map(([first]) => first)
+      .slice(0, LINES_MAX),
     ...(hasOutput && { hasOutput }),
   };
 }
@@ -46,25 +56,28 @@ export function rootCauseOf(failure: RunFailure, files: SourceFiles, full?: Full
 /** The cause of a build that has failed: the lines of its first errors, with the compiler's words. */
 export function buildCauseOf(places: readonly ErrorPlace[], files: SourceFiles): RootCause {
   const lines = places.flatMap(({ text, ...place }) => quoted({ ...place, note: text }, files) ?? []);
-  return { keys: lines.slice(0, 1).map(({ file, line }) => `line ${file}:${line}`), lines: lines.slice(0, LINES_MAX) };
+  const place = placeOf(lines[0]);
+  return { keys: lines.slice(0, 1).map(keyOf), ...(place && { place }), lines: lines.slice(0, LINES_MAX) };
 }
 
-/** One mistake breaks its rule in many runs, at whatever line. A line may break several rules, and crash as well. */
-function keysOf(
-  { race, unsentField }: RunFailure,
-  rule: string | undefined,
-  firsts: readonly (QuotedLine | undefined)[],
-): string[] {
+/** Failures share a key only if they share a proof. A crash shares its key only with crashes at the same line. */
+function keysOf(failure: RunFailure, rule?: RuleName, place?: ProvedPlace, own?: ProvedPlace): string[] {
+  const { race, unsentField, thrown, cause, property } = failure;
   if (race !== undefined) return [race.cause, ...(race.object ? [`data race on ${race.object}`] : [])];
-  if (unsentField !== undefined) return [`unsent field ${unsentField}`];
-  const lines = firsts.flatMap((first) => (first ? `line ${first.file}:${first.line}` : []));
-  return [...(rule ? [`rule ${rule}`] : []), ...new Set(lines)];
+  if (thrown !== undefined && cause !== 'deadlock') return own ? [`crash at ${keyOf(own)}`] : [];
+  if (rule === 'export-fields' || (unsentField !== undefined && place === undefined))
+    return [`unsent field ${unsentField}`];
+  if (place === undefined) return rule ? [`rule ${rule}`] : [];
+  // One function may have several mistakes.
+  return [`rule ${rule ?? property} at ${keyOf(place)}`, ...(place.function === undefined ? [keyOf(place)] : [])];
 }
 
-/** The frames of a stack; of several stacks, the innermost frame of each. */
-function ownPlaces(failure: RunFailure): SourcePlace[] {
-  const [first = [], ...others] = stacksOf(failure);
-  return others.length === 0 ? first : [first, ...others].flatMap((stack) => stack.slice(0, 1));
+function keyOf({ file, line }: ProvedPlace): string {
+  return `line ${file}:${line}`;
+}
+
+function placeOf(at: QuotedLine | undefined, name?: string): ProvedPlace | undefined {
+  return at && { file: at.file, line: at.line, column: at.column, ...(name && { function: shownLine(name, 60) }) };
 }
 
 function quoted({ file, line, column, note }: NotedPlace, files: SourceFiles): QuotedLine | undefined {

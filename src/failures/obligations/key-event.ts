@@ -10,6 +10,10 @@ export interface KeyEvent extends Evidence, Focus {
   rule?: RuleName;
   /** Is it one of Raft's obligations that the step breaks? */
   isOfRaft?: true;
+  /** The field or variable that the step had to compare. */
+  concerned?: string | undefined;
+  /** The event whose function is at fault, if that is another one. Null: the run does not show which function is. */
+  handledIn?: number | null;
   /** May the mistake be in the statements of this step, too? */
   isCause?: true;
   /** True for the likeliest of several causes. */

@@ -1,16 +1,21 @@
+import { basename } from 'node:path';
 import { known } from '../../base/assert.ts';
 import { describeHold } from '../../execution/blame-hold.ts';
+import { placesIn } from '../../submission/places-in.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { describeStep, field, nameOf } from '../record/describe-step.ts';
 import { fileOperationsOf } from '../record/file-operations.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Repetition } from '../record/repetitions.ts';
+import { holderOf } from '../slice/locks.ts';
+import { SlicedRun } from '../slice/sliced-run.ts';
+import { endOf } from '../slice/trace.ts';
 import { VALUE_END_CHARS } from '../trail/holdings.ts';
 import { isPassedOn, originsOn } from '../trail/origins.ts';
 import { touchesOf } from '../trail/touches.ts';
 import { namedReads, READ, type Trail } from '../trail/trail.ts';
 import type { KeyEvent } from './key-event.ts';
-import { asConsequence, cause, consequence, firstOf, stepsOf, type ToldFailure } from './obligation.ts';
+import { asConsequence, consequence, firstOf, mistake, stepsOf, type ToldFailure } from './obligation.ts';
 import { brokenInRaft, brokenOnTrail } from './proofs.ts';
 import { focusEvidence } from './raft/focus-evidence.ts';
 import { anyRule } from './raft/step-rules.ts';
@@ -33,9 +38,10 @@ interface Diagnosed {
  */
 export function proofOf(run: RecordedRun, failure: ToldFailure, found: Found): Diagnosed {
   const unsent = readOfUnsent(run, failure, found.code);
-  const first = withMistake(run, failure, found);
+  const first = whileStuck(run, failure) ?? withMistake(run, failure, found);
   // A step that looks wrong may have acted rightly on a message that was incomplete.
-  const proof = unsent ? { ...first, keyEvents: merged(first.keyEvents.map(asConsequence), [unsent]) } : first;
+  const all = unsent ? merged(first.keyEvents.map(asConsequence), [unsent]) : first.keyEvents;
+  const proof = { ...first, keyEvents: fromEarliest(all) };
   if (failure.holds === undefined) return proof;
   const keyEvents = new Map(proof.keyEvents.map((each) => [each.event, each]));
   for (const taken of failure.holds) {
@@ -47,6 +53,30 @@ export function proofOf(run: RecordedRun, failure: ToldFailure, found: Found): D
     keyEvents.set(event, { event, node: hold.node, role: 'before', ...known, text, isHold: true });
   }
   return { ...proof, keyEvents: inOrder([...keyEvents.values()]) };
+}
+
+/** The earliest wrong step is the mistake. Later ones follow from it, and nothing before it does. */
+function fromEarliest(keyEvents: readonly KeyEvent[]): readonly KeyEvent[] {
+  const at = keyEvents.findIndex(({ role }) => role === 'mistake');
+  if (at < 0) return keyEvents;
+  const earlier = keyEvents.slice(0, at).map((each): KeyEvent => ({ ...each, role: 'before' }));
+  return [...earlier, keyEvents[at]!, ...withoutMistake(keyEvents.slice(at + 1))];
+}
+
+/** The step in which a stuck server's lock was last taken. What the other servers do afterwards is beside the point. */
+function whileStuck(run: RecordedRun, { stuck, stack = '' }: ToldFailure): Diagnosed | undefined {
+  if (stuck === undefined || !(run instanceof SlicedRun)) return undefined;
+  const { trace } = run.sources;
+  const places = placesIn(stack);
+  const locks = trace.program.stmts.filter(
+    (stmt) =>
+      places.some(({ file, line }) => line === stmt.line && basename(file) === basename(stmt.func.file)) &&
+      trace.program.effectsOf(stmt).includes('lock'),
+  );
+  const last = trace.stepsOf(stuck.node).at(-1);
+  const { step } = (last && holderOf(trace, endOf(last), locks)) ?? {};
+  if (step === undefined) return undefined;
+  return { keyEvents: [mistake(run, step.event, `${describeStep(run, step).text}, and gets stuck: ${stuck.how}`)] };
 }
 
 function withMistake(run: RecordedRun, failure: ToldFailure, { repetition, trail, code }: Found): Diagnosed {
@@ -168,7 +198,7 @@ function readOfUnsent(
     if (message === undefined || read === undefined) return undefined;
     const gets = `gets ${step.told === 'rpc' ? '' : 'the reply to '}${nameOf(message)}`;
     const what = `${gets}, and reads the unexported field ${unsentField}, which RPCs do not send`;
-    return { ...cause(run, step.event, what, { site: code.siteOf(read.statement) }), isMain: true };
+    return { ...mistake(run, step.event, what, 'export-fields'), site: code.siteOf(read.statement) };
   });
 }
 

@@ -30,6 +30,7 @@ import {
   adoptsTermOfReply,
   adoptsTermOfRequest,
   electionsHaveWinner,
+  followsOwnTerm,
   leaderStays,
   repliesWithTerm,
   skipsItself,
@@ -72,9 +73,7 @@ import { changesAreExecuted, takesEffectOnce, valuesNeverGoBack, writesAreStored
 /** Raft gets on if its calls return, if it has a leader that stays, and if that one's entries get on. */
 const PROGRESS: Proof = [
   skipsItself,
-  leaderStays,
-  adoptsTermOfReply,
-  repliesWithTerm,
+  [leaderStays, followsOwnTerm, adoptsTermOfReply, repliesWithTerm],
   callsReturn,
   adoptsTermOfRequest,
   leaderAcceptsCommands,
@@ -85,7 +84,7 @@ const PROGRESS: Proof = [
   entriesProgress,
   leaderSendsHeartbeats,
 ];
-const STABLE_LEADER: Proof = [skipsItself, leaderStays, adoptsTermOfRequest, followersWait];
+const STABLE_LEADER: Proof = [skipsItself, [leaderStays, followsOwnTerm, adoptsTermOfRequest], followersWait];
 
 /** By the name of a property: Figure 3 rests on Figures 2 and 13. */
 const RAFT: Readonly<Record<string, Proof>> = {

@@ -3,6 +3,7 @@ import { STEP_RULES } from '../../testkit/servers/rules/statements.ts';
 /** The rules that a run can show to be broken, as a hint states them. They fit both languages. */
 export const RULES = {
   ...STEP_RULES,
+  'export-fields': 'an RPC carries only the fields whose names begin with a capital letter',
   // Elections
   'start-election':
     'a follower or candidate starts an election whenever its election timeout elapses without hearing from a leader (Figure 2, Followers and Candidates)',
@@ -14,6 +15,8 @@ export const RULES = {
     'reset the election timer only on an RPC from the current leader, when you grant a vote, and when you start an election (Figure 2, Followers)',
   'keep-leader':
     'a leader sends heartbeats well within the election timeout, and each of them resets the election timer of its receiver (Figure 2, Leaders and Followers)',
+  'follow-leader':
+    'only a term below currentTerm is stale: an AppendEntries of the current term resets the election timer, even if its entries do not fit (Figure 2, AppendEntries and Followers)',
   'stay-leader':
     'only followers and candidates have an election timeout: a leader stays until it sees a higher term (Figure 4)',
   'send-heartbeats':
@@ -88,7 +91,7 @@ export const RULES = {
   'do-every-op':
     'execute every entry that Raft delivers exactly once, on followers too, even if no request is waiting for it',
   'err-maybe':
-    'a request that got no reply or ErrWrongLeader may have been executed: if a retry gets ErrVersion, return ErrMaybe',
+    'whenever a clerk has to send a request again, the earlier one may have been executed: if a retry gets ErrVersion, return ErrMaybe',
   'only-maybe':
     'a clerk retries a put until it gets a reply, and returns ErrMaybe only if that is ErrVersion and the request was sent more than once',
   'lock-maybe': 'after ErrMaybe, read the key again: you hold the lock if and only if the value is your own unique id',

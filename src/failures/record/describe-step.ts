@@ -146,8 +146,9 @@ function request(run: RecordedRun, { event, installs, persists }: RecordedStep, 
   const isGranted = field(value, 'voteGranted');
   if (isGranted === true) return { text: `votes for ${candidate(run, message, args)}`, label };
   if (isGranted === false) return { text: `denies ${candidate(run, message, args)} its vote`, label, isRefusal: true };
+  const it = `${nameOf(message)} from ${message.from === message.to ? 'itself' : run.name(message.from)}`;
   const isDone = field(value, 'success');
-  if (isDone === false) return { text: `rejects it: ${refusal(args, value)}`, label, isRefusal: true };
+  if (isDone === false) return { text: `rejects ${it}${refusal(args, value)}`, label, isRefusal: true };
   const entries = field(args, 'entries');
   if (isDone === true && Array.isArray(entries) && entries.length > 0) {
     const from = Number(field(args, 'prevLogIndex')) + 1;
@@ -155,7 +156,7 @@ function request(run: RecordedRun, { event, installs, persists }: RecordedStep, 
     const last = from + entries.length - 1;
     return { text: `has ${from === last ? `index ${from}` : `index ${from} to ${last}`} in its log`, label };
   }
-  if (isDone === true) return { text: 'acknowledges', label, isRoutine: true };
+  if (isDone === true) return { text: `acknowledges ${it}`, label, isRoutine: true };
   if (isWrongServer(value)) return { text: `says ${showValue(value)}`, label, isRefusal: true, isRoutine: true };
   const snapshotIndex = field(args, 'lastIncludedIndex');
   if (snapshotIndex !== undefined) {
@@ -163,8 +164,8 @@ function request(run: RecordedRun, { event, installs, persists }: RecordedStep, 
     return { text: `${verb} the snapshot of ${run.name(message.from)} up to index ${snapshotIndex}`, label };
   }
   // A call without arguments is no question worth repeating.
-  const to = args === null ? '' : ` to ${nameOf(message)} ${shorten(args, 80)}`;
-  return { text: `replies ${showValue(value)}${to}`, label };
+  const to = args === null ? '' : ` to ${nameOf(message)} ${shorten(run.spelled(message.args), 80)}`;
+  return { text: `replies ${showValue(run.spelled(message.value))}${to}`, label };
 }
 
 function candidate(run: RecordedRun, { from }: RecordedMessage, args: Json): string {
@@ -174,11 +175,12 @@ function candidate(run: RecordedRun, { from }: RecordedMessage, args: Json): str
   return run.record.nodes.some(({ name }) => name === named) ? named : run.name(from);
 }
 
+/** A reply does not say why it is a no, unless it has a higher term. */
 function refusal(args: Json, value: Json): string {
   const [asked, own] = [Number(field(args, 'term')), Number(field(value, 'term'))];
-  if (own > asked) return `it is in term ${own}`;
+  if (own > asked) return `: it is in term ${own}`;
   const index = field(args, 'prevLogIndex');
-  return index === undefined ? showValue(value) : `its log does not match at index ${index}`;
+  return index === undefined ? '' : ` with prevLogIndex ${index}`;
 }
 
 function reply(run: RecordedRun, { event, role, sends = [] }: RecordedStep, message: RecordedMessage): Reaction {
@@ -189,7 +191,10 @@ function reply(run: RecordedRun, { event, role, sends = [] }: RecordedStep, mess
   const label = `${nameOf(message)}: ${outcome(value)}`;
   const next = run.record.messages[sends[0] ?? -1];
   if (!run.isClient(message.from) && isTask(value))
-    return { text: `is given ${shorten(value, 110)}`, label: nameOf(message) };
+    return {
+      text: `is given ${shorten(field(run.spelled(message.value), 'reply') ?? run.spelled(message.value), 110)}`,
+      label: nameOf(message),
+    };
   if (field(value, 'voteGranted') === true && role === undefined) {
     // Votes that come after the majority change nothing.
     const isLate = run.statusAt(message.from, event).isLeader;
@@ -315,9 +320,11 @@ export function showCommand(command: Json, mostChars = 40): string {
   const operation = operationIn(command);
   if (operation === undefined) return shorten(command, mostChars);
   const { op, args, names } = operation;
-  const shown = args.map((part, place) =>
-    typeof part === 'number' ? `${names[place]} ${part}` : showArgument(part, mostChars / 2),
-  );
+  const shown = args.map((part, place) => {
+    // The record has this word in place of a map of Go (`encodeMap`).
+    if (part === 'map' && !/^(key|value)$/i.test(names[place] ?? '')) return `${names[place]} …`;
+    return typeof part === 'number' ? `${names[place]} ${part}` : showArgument(part, mostChars / 2);
+  });
   return `${op}(${shown.join(', ')})`;
 }
 

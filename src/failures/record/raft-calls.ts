@@ -1,6 +1,6 @@
 import type { RecordedMessage } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { parseMessage } from '../../testkit/servers/rules/parse-message.ts';
-import { type Answer, answerTo, type Call } from '../../testkit/servers/rules/vocabulary.ts';
+import { type Answer, answerTo, type Call, hidesEntries } from '../../testkit/servers/rules/vocabulary.ts';
 import { field } from './describe-step.ts';
 import { raftStepsOf } from './raft-steps.ts';
 import type { Json, RecordedRun } from './recorded-run.ts';
@@ -28,6 +28,32 @@ export const answeredCalls = oncePerRun((run): readonly AnsweredCall[] =>
     .filter((call): call is AnsweredCall => call.replied !== undefined)
     .sort((a, b) => a.replied - b.replied),
 );
+
+/** The kinds of requests of which some may have gone unread. Beside votes that are read, a follower's other requests are pre-votes. */
+const unreadKinds = oncePerRun((run): Record<'vote' | 'append', boolean> => {
+  const calls = raftCalls(run);
+  const { groups, messages } = raftStepsOf(run);
+  const read = new Set(calls.map(({ message }) => message));
+  const unread = run.record.messages.filter(
+    ({ from, to }, place) =>
+      !read.has(messages[place]!) && groups.some(({ servers }) => servers.includes(from) && servers.includes(to)),
+  );
+  const isOfLeader = ({ from, sent }: RecordedMessage) =>
+    run.statusAt(from, sent).isLeader && run.step(sent + 1) !== undefined;
+  const isPlaceless = calls.every(({ kind, index }) => kind !== 'append' || Number.isNaN(index));
+  return {
+    vote: !unread.every(isOfLeader) && calls.every(({ kind }) => kind !== 'vote'),
+    append:
+      unread.some(isOfLeader) ||
+      calls.some(hidesEntries) ||
+      (isPlaceless && calls.some(({ entries }) => entries.length > 0)),
+  };
+});
+
+/** Are the requests of candidates understood, or those of leaders? Only then does it mean anything that one is missing. */
+export function understands(run: RecordedRun, kind: 'vote' | 'append'): boolean {
+  return !unreadKinds(run)[kind];
+}
 
 /** The sets of servers that call each other. */
 export const raftGroups = oncePerRun((run): readonly (readonly number[])[] => {

@@ -35,7 +35,10 @@ export const raftStepsOf = oncePerRun((run): { groups: readonly RaftSteps[]; mes
     if (group === undefined) continue;
     const step = stepOf(run, recorded, messages, stops.has(`${node} ${event}`) || recorded === last);
     group.steps.push(step);
-    group.vocabulary.learn(step);
+    // A request before the first term would make all of its kind look like pre-votes.
+    const isEarly =
+      step.sends.length > 0 && run.statusAt(node, event).term === 0 && !run.statusAt(node, event).isLeader;
+    group.vocabulary.learn(isEarly ? { ...step, sends: [] } : step);
   }
   return { groups: [...new Set(groups.values())], messages };
 });

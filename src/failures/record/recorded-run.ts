@@ -87,6 +87,14 @@ export class RecordedRun {
     return value;
   }
 
+  /** A message for people. The record begins the name of each field with a small letter, which in Go would be a mistake. */
+  spelled(text: TextId | undefined): Json {
+    const json = this.record.hasGoNames ? this.record.texts[text ?? -1] : undefined;
+    return json
+      ? readJson(json.replace(/(?<=[{,]")[a-z](?=\w*":)/g, (first) => first.toUpperCase()))
+      : this.value(text);
+  }
+
   /** The state that the node had saved after the event; empty: none. */
   savedAt(node: number, event: number): string {
     this.#saved ??= this.#savedStates();

@@ -72,7 +72,7 @@ export function showTask(run: RecordedRun, { kind, task, given }: TaskAttempt): 
 
 /** The reply of the coordinator, without the wrapper of Go's `net/rpc`. */
 export function showReply(run: RecordedRun, { value }: RecordedMessage): string {
-  return shorten(field(run.value(value), 'reply') ?? run.value(value), 90);
+  return shorten(field(run.spelled(value), 'reply') ?? run.spelled(value), 90);
 }
 
 function stretchesOf(run: RecordedRun): Stretch[] {

@@ -2,7 +2,7 @@ import { groupBy } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
 import { MARK } from '../../harness/nodes/variables/line-log.ts';
 import { nameOf } from '../record/describe-step.ts';
-import { type RaftCall, raftCalls } from '../record/raft-calls.ts';
+import { type RaftCall, raftCalls, understands } from '../record/raft-calls.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import { describeSeries, reactionTo, receiverOf, seriesOf } from './exchange.ts';
 import { type Group, liveGroups, notSending, TIMEOUT_MS_MAX } from './group.ts';
@@ -21,6 +21,7 @@ export function electionWaits(group: Group): Wait[] {
   const hasLed = (node: number) =>
     run.changesOf(node).some(({ at, isLeader }) => isLeader && at > Math.max(since, overdue));
   if (present.some(hasLed)) return interruption(group);
+  if (!understands(run, 'vote')) return [];
   const votes = calls.filter(({ kind }) => kind === 'vote');
   const elections = [...groupBy(votes, ({ from, term }) => `${from} ${term}`).values()];
   const won = wonInVain(group, elections);
@@ -81,7 +82,7 @@ function notStanding({ run, calls, since }: Group, node: number): Wait {
 }
 
 /** False if a step has changed no variable and no timer, and has woken no other goroutine that could. */
-function mayReset(run: RecordedRun, event: number): boolean {
+export function mayReset(run: RecordedRun, event: number): boolean {
   const { ran = -1, changes = [] } = run.step(event) ?? {};
   const path = run.record.code?.paths[ran];
   if (path === undefined) return true;
@@ -122,15 +123,18 @@ function interruption({ run, present, calls, since }: Group): Wait[] {
     (each) => each.kind === 'vote' && msAt(run, each.sent) > settledMs && leaderBefore(each) !== undefined,
   );
   const [leader, step] = [call && leaderBefore(call), run.step(call?.sent)];
-  if (leader === undefined || step === undefined) return [];
+  if (leader === undefined || step === undefined || !understands(run, 'append')) return [];
   const { node, event, atMs } = step;
   const before = calls.filter(({ from, sent }) => from === leader && sent < event);
   const heard = before.findLast(({ to, arrived = event }) => to === node && arrived < event);
+  // Otherwise the timeout may be too short, or the heartbeats too rare.
+  const { arrived = 0 } = heard ?? {};
+  const isUnheeded = !mayReset(run, arrived);
   const candidate: Wait = {
     node,
     text: `starts an election ${showNumber(atMs - msAt(run, heard?.arrived ?? since))} ms after the last RPC from its leader`,
     criteria: heard?.arrived === undefined ? [] : [{ event: heard.arrived, effect: 'clock', isUnchecked: true }],
-    mistake: heard && { event, rule: 'keep-leader', effect: 'send' },
+    mistake: heard && { event, rule: 'keep-leader', effect: 'send', handledIn: isUnheeded ? arrived : null },
   };
   const last = before.at(-1);
   const silenceMs = atMs - msAt(run, last?.sent ?? since);

@@ -69,10 +69,10 @@ export function describeSeries(run: RecordedRun, series: readonly Series[]): str
       unanswered: 'arrived, but got no reply',
       lost: isDown ? 'failed: down' : 'failed: unreachable',
     }[end as string];
-    const reply = showValue(run.value(last.value));
+    const reply = showValue(run.spelled(last.value));
     const isSame =
       outcome !== undefined ||
-      messages.every(({ value }) => value === last.value || showValue(run.value(value)) === reply);
+      messages.every(({ value }) => value === last.value || showValue(run.spelled(value)) === reply);
     const times = isSame ? showTimes(messages.length) : `the last of ${showNumber(messages.length)} replies`;
     return `${nameOf(last)} to ${names.join(', ')} ${outcome ?? `got ${reply}`}${messages.length > 1 ? ` (${times})` : ''}`;
   });
@@ -81,7 +81,7 @@ export function describeSeries(run: RecordedRun, series: readonly Series[]): str
 
 /** A request with the lengths of its lists in their place, so that the numbers around them stay. */
 export function showRequest(run: RecordedRun, message: RecordedMessage): string {
-  const args = run.value(message.args);
+  const args = run.spelled(message.args);
   if (typeof args !== 'object' || args === null) return nameOf(message);
   const fields = Object.entries(args).map(
     ([name, value]) =>

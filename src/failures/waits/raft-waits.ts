@@ -1,7 +1,7 @@
 import { termIn } from '../../testkit/servers/rules/vocabulary.ts';
 import { lacksSnapshot } from '../obligations/progress/replication.ts';
 import { field } from '../record/describe-step.ts';
-import { entriesField } from '../record/raft-calls.ts';
+import { entriesField, understands } from '../record/raft-calls.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Criterion } from '../slice/focus.ts';
 import { electionWaits } from './election-waits.ts';
@@ -21,6 +21,7 @@ export function raftWaits(run: RecordedRun): Wait[] {
 
 function logWaits(group: Group, leader: number): Wait[] {
   const { run, present, calls } = group;
+  if (!understands(run, 'append')) return [];
   const recent = eventBeforeEnd(run, PATIENCE_MS);
   const told = calls.findLast(({ from, sent, kind }) => from === leader && kind === 'append' && sent <= recent);
   const known = isHeldUp(run, leader) ? told?.leaderCommit || 0 : 0;

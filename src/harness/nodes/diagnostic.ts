@@ -7,8 +7,9 @@ export interface Diagnostic {
    * `warning`: the program has printed it. `standstill`: the program cannot go on. `unplaced`: the same, but the places in
    * the code are known only in a run that notes them. `exit`: the program has ended itself with an error. `ignored`: the
    * program has handed over a value that the harness had to drop. `unsent`: an RPC has left out a field that had a value.
+   * `locked`: a lock's owner cannot release it any more, but nobody has waited for it long enough for a `standstill`.
    */
-  kind: 'warning' | 'standstill' | 'unplaced' | 'exit' | 'ignored' | 'unsent';
+  kind: 'warning' | 'standstill' | 'locked' | 'unplaced' | 'exit' | 'ignored' | 'unsent';
   /** One sentence, without a name for the node. */
   message: string;
   actual: string;
@@ -45,7 +46,7 @@ export function diagnosticsIn(notes: string): Diagnostic[] {
 function readDiagnostic(json: string): Diagnostic {
   const { kind, message, actual, hint, stack, field } = JSON.parse(String(JSON.parse(json)));
   return {
-    kind: ['standstill', 'unplaced', 'exit', 'ignored', 'unsent'].includes(kind) ? kind : 'warning',
+    kind: ['standstill', 'locked', 'unplaced', 'exit', 'ignored', 'unsent'].includes(kind) ? kind : 'warning',
     message: String(message),
     actual: String(actual),
     hint: String(hint),

@@ -7,7 +7,7 @@ const PAUSE = 'time.Sleep(10 * time.Millisecond) in the loop, a channel or a syn
 const PANICS: readonly (readonly [RegExp, string])[] = [
   [
     /entry in nil map/,
-    'a map is nil until you make it: initialize it with make(…) in the constructor, and after you read a snapshot',
+    'a map is nil until you make it: initialize it with make(…) in the constructor, and wherever you replace it',
   ],
   [
     /[uU]nlock of unlocked/,

@@ -29,15 +29,18 @@ export function withDiagnostics(
   { heldUp = [], commits = 0, isService = false }: Circumstances = {},
 ): RunFailure {
   const standstills = diagnostics.filter(({ kind }) => kind === 'standstill');
+  const locked = failure.kind === 'liveness' ? diagnostics.filter(({ kind }) => kind === 'locked') : [];
   const excuseOf = (node: SimNode) => heldUp.find((held) => held.node === node)?.text;
-  const trouble = standstills.find(({ node }) => excuseOf(node) === undefined);
+  const trouble = [...standstills, ...locked].find(({ node }) => excuseOf(node) === undefined);
   if (trouble !== undefined && (failure.kind === 'liveness' || failure.kind === 'crash')) {
     const { node, message, actual, hint, stack } = trouble;
     const effect = failure.kind === 'liveness' ? `\nas a result, ${failure.message}; ${failure.actual}` : '';
     return {
       ...failure,
       ...(failure.kind === 'crash' && NO_DEADLOCK),
-      cause: 'deadlock',
+      // Verdicts read the cause, so a short wait changes only the words.
+      ...(trouble.kind === 'standstill' && { cause: 'deadlock' }),
+      stuck: { node: node.id, how: message },
       message: `${node.spec.name} is stuck: ${message}`,
       expected: 'no goroutine stays blocked',
       actual: `${actual}${effect}`,
@@ -70,6 +73,6 @@ export function withDiagnostics(
 
 /** A value that was lost on its way is likelier to matter than a warning about a type. */
 function withUnsent(failure: RunFailure, { message, hint, stack, field = '' }: Diagnostic): RunFailure {
-  const remark = { text: message, hint: `A possible cause is the lost value: ${hint}`, stack };
+  const remark = { text: message, hint: `${message}; ${hint}`, stack };
   return withRemark({ ...failure, unsentField: field }, { ...remark, isLikelyCause: true });
 }

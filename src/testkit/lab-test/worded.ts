@@ -6,7 +6,7 @@ import type { RunFailure } from './test-run.ts';
  * thing that happens to a failure, so no verdict, signature or diagnosis sees a remark.
  */
 export function worded<Failure extends RunFailure>(failure: Failure): Failure {
-  const { remarks = [], unsentField, thrown: _, ...rest } = failure;
+  const { remarks = [], unsentField, thrown: _, stuck: __, ...rest } = failure;
   const around = (own: string, field: 'hint' | 'stack') => {
     const textsOf = (isLikelyCause: Remark['isLikelyCause']) =>
       remarks.filter((remark) => remark.isLikelyCause === isLikelyCause).map((remark) => remark[field]);

@@ -3,7 +3,14 @@ import { showNumber, showTimes } from '../../../base/show-number.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { termIn } from '../../../testkit/servers/rules/vocabulary.ts';
-import { type AnsweredCall, answeredCalls, entriesField, groupOf, type RaftCall } from '../../record/raft-calls.ts';
+import {
+  type AnsweredCall,
+  answeredCalls,
+  entriesField,
+  groupOf,
+  type RaftCall,
+  understands,
+} from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { stateAt } from '../../record/saved-state.ts';
 import type { Focus } from '../../slice/focus.ts';
@@ -33,6 +40,7 @@ type Series = readonly AnsweredCall[];
 
 /** An entry gets from the leader to a follower, is committed, and is applied. */
 export const entriesProgress: Obligation = ({ run }) => {
+  if (!understands(run, 'append')) return undefined;
   const end = endOf(run);
   const calls = answeredCalls(run).filter(
     ({ kind, from, term, replyTerm, returned }) =>
@@ -54,7 +62,7 @@ function isRefused(run: RecordedRun, series: Series): KeyEvent[] | undefined {
   const indices = new Set(refused.map(({ index }) => index));
   if ([...indices].filter((index) => indices.has(index + 1)).length >= TIMES_MIN && last.index > 0) {
     const what = `backs up one entry per rejection by ${run.name(last.to)}, from index ${refused[0]?.index} to ${last.index}`;
-    return [mistake(run, refused[0]?.returned ?? 0, what, 'go-back-fast')];
+    return [{ ...mistake(run, refused[0]?.returned ?? 0, what, 'go-back-fast'), ...setting(run, 'nextIndex') }];
   }
   const same = refused.filter(({ index }) => index === last.index);
   const first = same[0]!;
@@ -96,11 +104,7 @@ function isRefused(run: RecordedRun, series: Series): KeyEvent[] | undefined {
     ];
   }
   const again = `is rejected, and sends ${run.name(to)} the same ${name} ${showTimes(same.length)}`;
-  const rejection = seen(
-    run,
-    replied,
-    `rejects ${name} from ${run.name(from)}: its log does not match at index ${index}`,
-  );
+  const rejection = seen(run, replied, `rejects ${name} from ${run.name(from)} at index ${index}`);
   return [
     { ...rejection, ...conflictHint(run, first) },
     { ...mistake(run, returned, again, 'go-back'), ...setting(run, 'nextIndex') },

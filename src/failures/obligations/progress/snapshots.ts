@@ -1,4 +1,4 @@
-import { raftCalls, raftGroups } from '../../record/raft-calls.ts';
+import { raftCalls, raftGroups, understands } from '../../record/raft-calls.ts';
 import { liveGroups, notSending } from '../../waits/group.ts';
 import { firstOf, mistake, msBetween, type Obligation, stepsOf } from '../obligation.ts';
 import { raftVariables, snapshotTakenIn, valueAt } from '../raft/raft-variables.ts';
@@ -12,7 +12,7 @@ const SHRINK_CHARS_MIN = 6;
 
 /** A follower that lacks entries which its leader has discarded gets a snapshot. */
 export const laggardsGetSnapshot: Obligation = ({ run }) =>
-  firstOf(liveGroups(run), ({ present, calls, since, leader: lasting }) => {
+  firstOf(understands(run, 'append') ? liveGroups(run) : [], ({ present, calls, since, leader: lasting }) => {
     const last = calls.findLast(({ kind }) => kind === 'append');
     if (last === undefined || msBetween(run, since) < PATIENCE_MS || calls.some(({ kind }) => kind === 'snapshot'))
       return undefined;

@@ -82,7 +82,9 @@ function firstDamage(
     if (!of.includes(kind)) return false;
     // A goroutine may be held between two writes that belong together.
     if (past?.has(event) === false || failure.holds?.some((hold) => hold.event === event)) return false;
-    if (blamed === undefined) return true;
+    // Nothing shows that a crash comes from another server's state.
+    if (blamed === undefined)
+      return failure.kind !== 'crash' || run.step(event)?.node === run.step(failure.event)?.node;
     const [node = -1, victim = -1] = [run.step(event)?.node, run.step(blamed.event)?.node];
     const isSymptom = blamed.rule === undefined || SYMPTOMS[kind].includes(blamed.rule);
     const isOwn = kind === 'log' ? groupOf(run, victim).includes(node) : node === victim;

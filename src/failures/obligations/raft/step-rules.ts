@@ -110,7 +110,9 @@ export const logSurvivesUntilCrash: Obligation = ({ run, failure }) => {
   if (loss?.indices === undefined || loss.event < server.restartedIn || server.least.index >= loss.indices[1])
     return undefined;
   const crash = consequence(run, step.event, 'crashes');
-  return [...(loss.event < step.event ? [crash] : []), ...tell(run, loss)];
+  // A server that has changed its term or role since then may crash for any reason.
+  const isDirect = run.changesOf(step.node).every(({ at }) => at <= loss.event || at >= step.event);
+  return isDirect ? [...(loss.event < step.event ? [crash] : []), ...tell(run, loss)] : undefined;
 };
 
 /** No step in the failure's past breaks a rule. Without a closer proof, the run does not show that the failure comes from that one. */
@@ -119,7 +121,7 @@ export const anyRule: Obligation = ({ run, failure }) => {
   return found && tell(run, found).map((each) => (each.role === 'mistake' ? asCause(each) : each));
 };
 
-/** The suspicions in the failure's group that come before the failure, in the order in which they were raised. */
+/** The suspicions in the failure's group that come before the failure, the earliest first. */
 function pastOf(run: RecordedRun, failure: ToldFailure): Suspicion[] {
   const steps = stepsShowing(run, failure);
   const { suspicions = [] } = modelOf(run, steps.at(-1)?.node) ?? {};
@@ -128,7 +130,7 @@ function pastOf(run: RecordedRun, failure: ToldFailure): Suspicion[] {
     run,
     steps.map(({ event }) => event),
   );
-  return suspicions.filter(({ event }) => slice.has(event));
+  return suspicions.filter(({ event }) => slice.has(event)).sort((a, b) => a.event - b.event);
 }
 
 function stepsShowing(run: RecordedRun, { evidence, event }: ToldFailure): RecordedStep[] {

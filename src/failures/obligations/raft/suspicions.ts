@@ -2,7 +2,7 @@ import { checkStep } from '../../../testkit/servers/rules/check-step.ts';
 import { GroupModel } from '../../../testkit/servers/rules/group-model.ts';
 import type { Suspicion } from '../../../testkit/servers/rules/suspicion.ts';
 import { overlaps } from '../../own-code/variable.ts';
-import { answeredCalls, groupOf, raftCalls } from '../../record/raft-calls.ts';
+import { answeredCalls, groupOf, raftCalls, understands } from '../../record/raft-calls.ts';
 import { raftStepsOf } from '../../record/raft-steps.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { oncePerRun } from '../../record/recorded-run.ts';
@@ -21,6 +21,7 @@ const STATES_MAX = 50;
 export const modelsOf = oncePerRun((run): readonly GroupModel[] =>
   raftStepsOf(run).groups.map(({ servers, steps, vocabulary }) => {
     const model = new GroupModel(servers, vocabulary, (node) => run.name(node));
+    model.isBlind = !understands(run, 'append');
     const { log } = raftVariables(run);
     for (const step of steps) {
       const shortensLog = changeOf(run, step.event, log)?.[1] === null;
@@ -49,7 +50,10 @@ export function tell(run: RecordedRun, suspicion: Suspicion): KeyEvent[] {
 }
 
 /** The part of a step that breaks a rule. */
-function focusOf(run: RecordedRun, { rule, event, field, indices, basis }: Suspicion): Focus {
+function focusOf(
+  run: RecordedRun,
+  { rule, event, field, indices, basis }: Suspicion,
+): Focus & Pick<KeyEvent, 'concerned'> {
   const { currentTerm, votedFor, log } = raftVariables(run);
   const { yes: answer, index, logTerm } = raftCalls(run).find(({ replied }) => replied === event)?.names ?? {};
   const answering: Focus = answer === undefined ? { isUnchecked: true } : { effect: 'reply', field: answer };
@@ -58,13 +62,14 @@ function focusOf(run: RecordedRun, { rule, event, field, indices, basis }: Suspi
     return { effect: 'apply', field: rule === 'snapshot-at-start' ? 'CommandIndex' : undefined };
   switch (rule) {
     case 'one-vote':
+      return { ...answering, unconcerned: [index, logTerm], concerned: votedFor && lastName(votedFor) };
     case 'refuse-old-term':
       return { ...answering, unconcerned: [index, logTerm] };
     case 'up-to-date':
-      return { ...answering, unconcerned: [votedFor && lastName(votedFor)] };
+      return { ...answering, unconcerned: [votedFor && lastName(votedFor)], concerned: logTerm };
     case 'grant-vote':
     case 'match-previous':
-      return answering;
+      return { ...answering, concerned: logTerm };
     case 'step-down':
       return run.statusAt(run.step(event)?.node ?? -1, event).isLeader
         ? { variable: currentTerm, effect: 'role', field: 'isLeader' }

@@ -128,6 +128,15 @@ export const answersWhenDeposed: Obligation<Trail> = ({ run }) =>
     if (msBetween(run, deposed.event) < NOTICE_MS) return undefined;
     return [
       { ...seen(run, arrived, `gets ${name} from ${run.name(from)}`), isCause: true },
-      mistake(run, deposed.event, `steps down, and never answers the ${name} from ${run.name(from)}`, 'stop-waiting'),
+      {
+        ...mistake(
+          run,
+          deposed.event,
+          `steps down, and never answers the ${name} from ${run.name(from)}`,
+          'stop-waiting',
+        ),
+        handledIn: arrived,
+        isBlocked: true,
+      },
     ];
   });

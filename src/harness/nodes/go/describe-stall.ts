@@ -39,7 +39,20 @@ export const UNPLACED: Diagnostic = { kind: 'unplaced', message: '', actual: '',
 
 /** Finds the lock or the loop that keeps a program from going on; undefined: neither does. */
 export function describeStall(goroutineDump: GoroutineDump): Diagnostic | undefined {
-  const claims = goroutineDump.claims
+  const claims = readClaims(goroutineDump.claims);
+  const loop = claims.find(({ kind, since }) => kind === 'loop' && since >= STOPS_MIN);
+  if (loop !== undefined) return { kind: 'standstill', ...LOOP, stack: loop.stack };
+  return describeLock(claims, goroutineDump) ?? describeWait(goroutineDump);
+}
+
+/** Finds a lock whose owner has returned or waits for itself. That needs no patience, which a slow clock would stretch. */
+export function describeLostLock(goroutineDump: GoroutineDump): Diagnostic | undefined {
+  const found = describeLock(readClaims(goroutineDump.claims), { ...goroutineDump, isOver: true }, true);
+  return found && { ...found, kind: 'locked' };
+}
+
+function readClaims(text: string): LockEvent[] {
+  return text
     .split('\n\n')
     .flatMap(readLockEvent)
     .flatMap((claim, index, all) => {
@@ -47,9 +60,6 @@ export function describeStall(goroutineDump: GoroutineDump): Diagnostic | undefi
       if (claim.kind === 'returned') return [];
       return next?.kind === 'returned' ? { ...claim, returned: next.stack.split('\n')[0] } : claim;
     });
-  const loop = claims.find(({ kind, since }) => kind === 'loop' && since >= STOPS_MIN);
-  if (loop !== undefined) return { kind: 'standstill', ...LOOP, stack: loop.stack };
-  return describeLock(claims, goroutineDump) ?? describeWait(goroutineDump);
 }
 
 /** Finds a goroutine that waits where none should. */
@@ -95,6 +105,7 @@ export function describeGap(claims: string): Diagnostic[] {
 function describeLock(
   claims: readonly LockEvent[],
   { goroutines, nowMs, isOver }: GoroutineDump,
+  needsProof = false,
 ): Diagnostic | undefined {
   const blocked = claims.flatMap((claim, index) => {
     if (claim.kind !== 'wants' || !(isOver || nowMs - claim.since >= PATIENCE_MS)) return [];
@@ -114,6 +125,7 @@ function describeLock(
   // An owner that is still at its `return` computes the results. One that waits elsewhere may mean to unlock later.
   const hasLeft = (frame: string) => !isBusy || (isTwice(first) && !studentStack(now).includes(frame));
   const returned = owner?.returned && hasLeft(owner.returned) ? owner.returned : undefined;
+  if (needsProof && returned === undefined && !isTwice(first)) return undefined;
   const places = [
     ...(returned === undefined ? [] : [`goroutine ${owner?.goroutine} returned without Unlock`, returned]),
     ...(owner === undefined ? [] : [`goroutine ${owner.goroutine} took the lock`, owner.stack]),

@@ -29,13 +29,13 @@ function Message({ run, message }: { run: RecordedRun; message: RecordedMessage 
         <h2>
           {nameOf(message)} <span>from {run.name(from)}</span>
         </h2>
-        <Value value={run.value(args)} />
+        <Value value={run.spelled(args)} />
       </div>
       <div>
         <h2>
           Reply <span>{value === undefined ? 'none' : `of ${run.name(to)}`}</span>
         </h2>
-        {value === undefined ? null : <Value value={run.value(value)} />}
+        {value === undefined ? null : <Value value={run.spelled(value)} />}
       </div>
       {message.lost === undefined ? null : <p class="lost">{describeLoss(message)}</p>}
       <p class="faint">{times.join(', ')}</p>
@@ -76,7 +76,7 @@ function Sent({ run, sent }: { run: RecordedRun; sent: readonly RecordedMessage[
           <h2>
             Sends {nameOf(message)} <span>to {isWhole ? receivers[place] : receivers.join(', ')}</span>
           </h2>
-          <Value value={run.value(message.args)} />
+          <Value value={run.spelled(message.args)} />
           {message.lost === undefined ? null : <p class="lost">{describeLoss(message)}</p>}
         </div>
       ))}

@@ -1,0 +1,37 @@
+import { placesIn } from '../../submission/places-in.ts';
+import type { SourcePlace } from '../../submission/stack-map.ts';
+import { type FailureValues, TEST_PASSES } from '../../testkit/lab-test/test-run.ts';
+
+/** A place of a stack, and the name of its function. */
+type Frame = SourcePlace & { name: string };
+
+/**
+ * The lines that a failure proves by itself, with that of its heading first: those of a panic, a race or a lock that is
+ * held. The places of its remarks are not among them, because a warning may be harmless.
+ */
+export function placesOfStack({ stack, property, cause, thrown, stuck }: FailureValues): SourcePlace[] {
+  const isOriginal = property === TEST_PASSES;
+  if (isOriginal && cause !== 'deadlock' && thrown === undefined) return [];
+  const all = framesIn(stack);
+  // The tester's own stack comes before the first title.
+  const stacks = all.slice(isOriginal && all.length > 1 ? 1 : 0).filter(({ length }) => length > 0);
+  const [first = [], second] = stacks;
+  if (second === undefined) return first;
+  const innermost = stacks.flatMap((each) => each.slice(0, 1));
+  return stuck || cause === 'deadlock' ? [...whereHeld(first, second), ...innermost] : innermost;
+}
+
+/** The line at which the function that has taken a lock blocks, or calls what blocks. A `return` with the lock comes before its Lock. */
+function whereHeld(taken: readonly Frame[], now: readonly Frame[]): Frame[] {
+  return taken.flatMap((one) => now.filter(({ name, line }) => name === one.name && line > one.line)).slice(0, 1);
+}
+
+function framesIn(text: string): Frame[][] {
+  const stacks: Frame[][] = [[]];
+  for (const frame of text.split('\n')) {
+    const [place] = placesIn(frame);
+    if (place === undefined) stacks.push([]);
+    else stacks.at(-1)?.push({ ...place, name: frame.slice(0, frame.lastIndexOf(place.file)) });
+  }
+  return stacks;
+}

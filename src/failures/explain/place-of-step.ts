@@ -1,0 +1,160 @@
+import { groupsOf } from '../../base/group-by.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
+import type { KeyEvent } from '../obligations/key-event.ts';
+import { changeOf } from '../obligations/raft/suspicions.ts';
+import { nameOf } from '../record/describe-step.ts';
+import { isSameField, type Sources } from '../slice/sources.ts';
+import { byTime, type Execution, endOf, lastOfEach, type Trace } from '../slice/trace.ts';
+import { isOfRaft } from '../source/is-of-raft.ts';
+import { packageOf } from '../source/program.ts';
+import { type Expr, exprsOf, type Func, inputsOf, lastName, partsOf, receiverOf, type Stmt } from '../source/syntax.ts';
+
+/** A line of a file in the submission. With `function`, it stands for the whole function that begins there. */
+export interface StepPlace {
+  file: string;
+  line: number;
+  function?: string;
+}
+
+/** A statement is followed to its caller so often. */
+const CALLS_MAX = 4;
+/** A function with more statements is no mere setter or wrapper. */
+const HELPER_STMTS_MAX = 6;
+
+/** The rules that a written value breaks. Under the others the write is right, and something is missing beside it. */
+const OF_VALUES: readonly KeyEvent['rule'][] = [
+  'term-grows',
+  'one-vote',
+  'match-sent',
+  'match-snapshot',
+  'count-replicas',
+  'more-than-half',
+  'own-term',
+  'follower-commit',
+  'truncate-on-conflict',
+  'leader-append-only',
+  'trim-at-index',
+];
+
+/**
+ * The place of a step that is proved wrong: the statement that has made its wrong value, or else the function that has
+ * handled it. A step that only shows that something is missing has none, because any function may have been meant to do that.
+ */
+export function placeOfStep({ trace, state }: Sources, wrong: KeyEvent): StepPlace | undefined {
+  const { variable, effect, field, method, handledIn = wrong.event } = wrong;
+  const step = handledIn === null ? undefined : trace.run.step(handledIn);
+  if (step === undefined || wrong.missing || (wrong.isOmission && !wrong.isBlocked)) return undefined;
+  const all = trace.executionsIn(step).filter(({ stmt }) => !stmt.func.isTopLevel);
+  const ofLayer = all.filter(({ stmt }) => isOfRaft(stmt.func) === (wrong.isOfRaft ?? false));
+  const ran = ofLayer.length > 0 ? ofLayer : all;
+  const does = (wanted: KeyEvent['effect']) => (stmt: Stmt) =>
+    trace.program.effectsOf(stmt).some((each) => each === wanted);
+  const last = (holds: (stmt: Stmt) => boolean) => ran.findLast(({ stmt }) => holds(stmt));
+  const around = (execution: Execution | undefined) => whole(execution && deciderOf(trace, execution).stmt.func);
+  const handler = () => whole(handlerIn(trace, ran, wrong));
+  if (wrong.isBlocked) return whole(ran.find(({ stmt }) => does('wait')(stmt))?.stmt.func);
+  if (handledIn !== wrong.event) return handler();
+  if (wrong.isNondeterministic) return whole(busiest(ran.filter(({ stmt }) => stmt.kind === 'loop')));
+  if (effect === 'decode') return whole((last(does('decode')) ?? last(does('load')))?.stmt.func);
+  const writer = trace.code.statementAt(wrong.site ?? changeOf(trace.run, step.event, variable)?.[2] ?? -1);
+  const write = all.findLast(({ stmt }) => stmt === trace.stmtOf(writer));
+  if (write !== undefined) {
+    // An assignment that is missing belongs beside the others, also in a helper.
+    if (wrong.unassigned || wrong.rule === 'step-down') return whole(write.stmt.func);
+    return OF_VALUES.includes(wrong.rule) ? lineOf(deciderOf(trace, write).stmt) : around(write);
+  }
+  if (method !== undefined) return whole(last(({ func }) => isSameField(func.name, method))?.stmt.func);
+  if (variable !== undefined) {
+    const writes = state.writesTo(state.packageOf(variable) ?? '', variable.slice(1));
+    return around(last(({ func }) => writes.some(({ stmt }) => stmt.func === func))) ?? handler();
+  }
+  if (field !== undefined && (effect === undefined ? !step.replies : effect !== 'reply' && effect !== 'role'))
+    return fillerOf(trace, step, field, ran[0]?.stmt.func);
+  if (effect === undefined || wrong.isUnchecked || ['reply', 'return', 'role', 'clock'].includes(effect))
+    return handler();
+  // A step may begin after its effect, as with the answer to a request for a file.
+  const act = last(does(effect)) ?? trace.lastBefore(endOf(step), trace.program.stmts.filter(does(effect)));
+  return effect === 'remove' && act ? lineOf(deciderOf(trace, act).stmt) : around(act);
+}
+
+/** The function that has computed a field of a message: the one that has filled it, or the getter that this has asked. */
+function fillerOf(trace: Trace, step: RecordedStep, field: string, near: Func | undefined): StepPlace | undefined {
+  const { program } = trace;
+  const valueIn = (stmt: Stmt) =>
+    [
+      ...exprsOf(stmt).flatMap((expr) => (expr.kind === 'composite' ? expr.items : [])),
+      ...stmt.assignments.map(({ target, value }) => ({ key: target.kind === 'field' ? target.name : '', value })),
+    ].find(({ key = '' }) => isSameField(key, field))?.value;
+  const fillers = near === undefined ? [] : program.stmtsIn(packageOf(near)).filter(valueIn);
+  const { stmt } =
+    fillers
+      .flatMap((each) => trace.lastRun(endOf(step), each) ?? [])
+      .sort(byTime)
+      .at(-1) ?? {};
+  const value = stmt && valueIn(stmt);
+  if (stmt === undefined || value === undefined) return undefined;
+  const [getter] = value.kind === 'call' && value.args.length === 0 ? program.calleesOf(stmt, value) : [];
+  return whole(getter ?? stmt.func);
+}
+
+/** A setter or a wrapper does what it is told, so the call stands for its statement. */
+function deciderOf(trace: Trace, execution: Execution, calls = 0): Execution {
+  const { params, stmts, name } = execution.stmt.func;
+  const isTold = params.length > 0 && name !== '' && stmts.length <= HELPER_STMTS_MAX && !execution.stmt.parent;
+  const caller = isTold && calls < CALLS_MAX ? trace.callerOf(execution)?.execution : undefined;
+  return caller === undefined ? execution : deciderOf(trace, caller, calls + 1);
+}
+
+/**
+ * The function that has compared the value which the broken rule is about, or else has read most of the step's message. That
+ * passes over wrappers and event loops. Without a message it is the first function that decides more than one thing.
+ */
+function handlerIn(
+  { program, run }: Trace,
+  ran: readonly Execution[],
+  { concerned, isOfRaft }: KeyEvent,
+): Func | undefined {
+  const isOneOf = (names: readonly string[]) => (expr: Expr) => names.some((name) => isSameField(name, lastName(expr)));
+  const isConcerned = isOneOf(concerned ? [concerned] : []);
+  const decisions = lastOfEach(ran).filter(
+    ({ stmt }) => stmt.condition || stmt.kind === 'return' || stmt.assignments[0],
+  );
+  const { stmt } = decisions.find((each) => inputsOf(each.stmt).flatMap(partsOf).some(isConcerned)) ?? {};
+  if (stmt !== undefined) {
+    const call = program.callsIn(stmt).find(({ args }) => args.some(isConcerned));
+    return (call && program.calleesOf(stmt, call)[0]) ?? stmt.func;
+  }
+  const step = ran[0]?.step;
+  // A service's step may begin with a message of Raft.
+  const message = step && (isOfRaft || !step.applies) ? run.messageOf(step) : undefined;
+  const isRead = isOneOf(Object.keys(run.value(step?.told === 'rpc' ? message?.args : message?.value) ?? {}));
+  const reads = ({ stmt }: Execution) =>
+    exprsOf(stmt).some(
+      (expr) =>
+        expr.kind === 'field' &&
+        expr.of.kind === 'name' &&
+        expr.of.text !== receiverOf(stmt.func)?.name &&
+        isRead(expr),
+    );
+  const funcs = ran.map((each) => each.stmt.func);
+  const decides = ({ stmts }: Func) => stmts.filter(({ condition }) => condition).length > 1;
+  const first = funcs.find(decides);
+  return step?.told === 'rpc' && message && first === funcs[0] && isSameField(first?.name ?? '', nameOf(message))
+    ? first
+    : (busiest(decisions.filter(reads)) ?? first ?? funcs[0]);
+}
+
+/** The function with most of some executions. */
+function busiest(executions: readonly Execution[]): Func | undefined {
+  return groupsOf(executions, ({ stmt }) => stmt.func).sort((a, b) => b.length - a.length)[0]?.[0].stmt.func;
+}
+
+function lineOf({ func: { file }, line }: Stmt): StepPlace {
+  return { file, line };
+}
+
+/** A function literal counts as a part of the function around it. */
+function whole(func: Func | undefined): StepPlace | undefined {
+  if (func === undefined || func.isTopLevel) return undefined;
+  return func.name === '' ? whole(func.outer?.func) : { file: func.file, line: func.firstLine, function: func.name };
+}
