@@ -1,7 +1,9 @@
 /** The messages between the student's page of `labs ui` and its server. This file imports only types, because both use it. */
+
 import type { Divergence } from '../failures/diff/divergence.ts';
 import type { Variation } from '../harness/variation.ts';
 import type { Verdict } from '../report/points.ts';
+import type { RunPageData } from './run-page-data.ts';
 
 export interface StudentState {
   folder: FolderView;
@@ -148,6 +150,15 @@ export interface RunView {
   caveat: string | undefined;
 }
 
+/** A run with added prints. The other fields are those of `PrintedRun`. */
+export interface PrintedView {
+  /** Path of the run's page. */
+  page: string;
+  isSame: boolean;
+  isAligned: boolean;
+  remarks: readonly string[];
+}
+
 /** The things that the page asks for, with their answers. */
 export interface StudentActions {
   focus(plannedRun: RunName | null): null;
@@ -158,5 +169,8 @@ export interface StudentActions {
   /** Null: the runs are the same. */
   compare(requests: readonly [RunRequest, RunRequest]): Divergence | null;
   shrink(request: RunRequest): RunRequest;
+  /** @param request its prints are written as for `--print`. */
+  print(request: { run: RunRequest; prints: readonly string[] }): PrintedView;
+  locals(request: RunRequest): NonNullable<RunPageData['locals']>;
   certainFrom(request: RunRequest): number | null;
 }

@@ -4,6 +4,7 @@ import { SourceFiles } from '../failures/own-code/source-files.ts';
 import type { LoadedSubmission } from '../submission/loaded-submission.ts';
 import type { ProbedFile } from '../submission/probed-file.ts';
 import type { RunRecord } from '../testkit/lab-test/observed-run/run-record.ts';
+import { endOf } from '../testkit/lab-test/test-run.ts';
 
 /** A recorded run, and the way to make it again with probes. */
 export interface Replay {
@@ -29,8 +30,10 @@ export function sourcesOf({ sources, submission: { folder, inputs } }: Replay): 
   return new Map(own.map(({ name, text }) => [name, text]));
 }
 
+/** A digest has the event of a crash, but not its reason. */
 export function isSameRun(first: RunResult, second: RunResult): boolean {
-  return first.digest !== '' && first.digest === second.digest;
+  const [before, after] = [first, second].map((run) => endOf(run)?.kind === 'crash' && endOf(run)?.message);
+  return first.digest !== '' && first.digest === second.digest && before === after;
 }
 
 /** Do two records number their events alike? In that of a handout's own test, a print can be an event. */

@@ -82,7 +82,8 @@ function compareDigests(first: RunResult, second: RunResult): string {
   const [before, after] = [first, second].map(({ digest }) => digest.slice(0, DIGEST_CHARS));
   if (isSameRun(first, second)) return `This is the same run: its digest is ${before} with and without the prints.`;
   if (before === '' || after === '') return 'This may be another run: a run that had to be stopped has no digest.';
-  return `This is NOT the same run: the prints change its digest from ${before} to ${after}. To keep the run, ${ONLY_READS}.`;
+  const change = first.digest === second.digest ? 'the way it ends' : `its digest from ${before} to ${after}`;
+  return `This is NOT the same run: the prints change ${change}. To keep the run, ${ONLY_READS}.`;
 }
 
 /** The code has compiled without the prints, so every error is theirs. */

@@ -12,7 +12,7 @@ export function replayOf(
 ): Replay {
   const { limits } = config;
   const play: Replay['play'] = async (probed) => {
-    const form = { ...loadOptionsFor([plannedRun], { ...options, looks: true }, config), probed };
+    const form = loadOptionsFor([plannedRun], { ...options, looks: true, probed }, config);
     const submission = (await code.load([plannedRun.test.entry], form)).withOwnVariables();
     // Code that never returns would end its worker, and the record with it.
     const isApart = first.run.status === 'livelock' && !plannedRun.test.original;

@@ -58,8 +58,8 @@ export function openProject(names: readonly string[], options: ProjectOptions): 
         : whereToStart(lab, workspace.submission),
     isStub: (test) => options.with === undefined && workspace.submission.partStubOf?.(test) !== undefined,
     onReport: lastRunKeeper(workspace.submission.folder, options),
-    load: async (test) =>
-      (await loadCode([{ test, seed: 0 }], { ...options, looks: true }, workspace)).withOwnVariables(),
+    load: async (test, probed) =>
+      (await loadCode([{ test, seed: 0 }], { ...options, looks: true, probed }, workspace)).withOwnVariables(),
   };
 }
 

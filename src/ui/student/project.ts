@@ -4,6 +4,7 @@ import type { ReplayContext } from '../../execution/replay-line.ts';
 import type { Cause } from '../../report/causes.ts';
 import type { ReportDocument } from '../../report/document.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
+import type { ProbedFile } from '../../submission/probed-file.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { LabTest } from '../../testkit/lab-test/lab-test.ts';
 
@@ -28,5 +29,5 @@ export interface Project {
   /** Hears what the page shows, once that is a failure or the end of all runs. */
   onReport?(document: ReportDocument, causes: readonly Cause[]): void;
   /** Builds the lab of a test. @throws LabsError when it does not build. */
-  load(test: LabTest): Promise<LoadedSubmission>;
+  load(test: LabTest, probed?: readonly ProbedFile[]): Promise<LoadedSubmission>;
 }

@@ -17,6 +17,7 @@ const MORE_SEEDS = 100;
 
 const RUN_NAME = z.strictObject({ test: z.string(), seed: z.int().min(0).max(MAX_SEED) });
 const RUN = RUN_NAME.extend({ variation: variation.optional(), code: z.enum(['reference', 'earlier']).optional() });
+const PRINTS = z.strictObject({ run: RUN.omit({ code: true }), prints: z.array(z.string()).min(1).max(100) });
 
 /** The page for people who write code. @param open reads the config, at the start and whenever it has been saved. */
 export function studentSite(open: () => Project): Site {
@@ -60,6 +61,8 @@ export function studentSite(open: () => Project): Site {
       run: action(RUN, (request, signal) => queries.view(request, signal)),
       compare: action(z.tuple([RUN, RUN]), (requests, signal) => queries.compare(requests, signal)),
       shrink: action(RUN, (request, signal) => queries.shrink(request, signal)),
+      print: action(PRINTS, ({ run, prints }, signal) => queries.print(run, prints, signal)),
+      locals: action(RUN, (request, signal) => queries.locals(request, signal)),
       certainFrom: action(RUN, (request, signal) => queries.certainFrom(request, signal)),
     } satisfies Record<keyof StudentActions, Action>,
     start(onChange) {

@@ -22,5 +22,5 @@ function isTaken({ ctrlKey, metaKey, altKey, key, target, defaultPrevented }: Ke
   const isIn = (selector: string) => (target as Element).closest(selector) !== null;
   if (ctrlKey || metaKey || altKey || defaultPrevented) return true;
   if (key === 'Enter' || key === ' ') return isIn('button, a, summary, input, select, dialog');
-  return isIn(key.startsWith('Arrow') ? 'input, select, dialog' : '[type=search], dialog');
+  return isIn(key.startsWith('Arrow') ? 'input, select, dialog' : '[type=search], [type=text], dialog');
 }

@@ -31,7 +31,11 @@ export function Findings({ page }: { page: PageState }) {
       {suspects.length === 0 ? null : (
         <Finding name="suspects" title="Guesses">
           {suspects.map((suspect) => (
-            <Quote key={`${suspect.file}:${suspect.line}`} {...{ suspect, data }} />
+            <Quote
+              key={`${suspect.file}:${suspect.line}`}
+              suspect={{ ...suspect, values: page.localsAt(suspect) ?? suspect.values }}
+              data={data}
+            />
           ))}
         </Finding>
       )}

@@ -63,7 +63,8 @@ export function KeyEvents({ page }: { page: PageState }) {
         <p class="fact proved">
           <span class="faint">Place</span>{' '}
           <span>
-            <ProvedPlace data={page.data} />
+            <ProvedPlace data={page.data} />{' '}
+            <small>{page.data.place && page.localsAt(page.data.place)?.join(', ')}</small>
           </span>
         </p>
       )}

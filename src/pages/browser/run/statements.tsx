@@ -5,6 +5,7 @@ import type { OwnFunction, Statement } from '../../../failures/own-code/own-code
 import { type Difference, describeDifference } from '../../../failures/own-code/variable-history.ts';
 import { OUTCOME } from '../../../harness/nodes/variables/line-log.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
+import { AddPrint } from './add-print.tsx';
 import { counted } from './format.ts';
 import { type CodeProps, Coloured, Place } from './source-line.tsx';
 import { trailOfLine } from './trail.ts';
@@ -25,7 +26,12 @@ export function Statements({ page, code, step }: CodeProps) {
   return (
     <section class="statements">
       <h2>
-        Your code <span>{ran.length === 0 ? '' : 'click a line for all events that ran it'}</span>
+        Your code{' '}
+        <span>
+          {ran.length === 0
+            ? ''
+            : `click a line ${page.onPrint.value ? 'for its events, or to print there' : 'for all events that ran it'}`}
+        </span>
       </h2>
       {ran.length > 0 ? null : (
         <p class="faint">
@@ -58,6 +64,7 @@ interface ListingProps extends CodeProps {
 
 function Listing({ page, code, of: { name, file, firstLine, lastLine }, ran, marked, changes }: ListingProps) {
   const [isWhole, setWhole] = useState(false);
+  const onPrint = page.onPrint.value;
   const texts = code.linesOf(file);
   const byLine = groupBy(ran, ({ statement }) => statement.line);
   const statements = groupBy(
@@ -110,6 +117,9 @@ function Listing({ page, code, of: { name, file, firstLine, lastLine }, ran, mar
               ))}
               {written.length > CHANGES_MAX ? <samp>{written.length - CHANGES_MAX} more changes</samp> : null}
             </button>,
+            onPrint && page.trail.value?.place === `${file}:${line}` && (
+              <AddPrint key="print" place={`${file}:${line}`} onPrint={onPrint} />
+            ),
           ];
         })}
         {fold(shown.at(-1) ?? 0, all.at(-1) ?? 0)}

@@ -9,6 +9,8 @@ import { counted } from './format.ts';
 /** The events of a run that changed a variable, or that ran a line. */
 export interface Trail {
   title: string;
+  /** `file:line`; absent for a variable. */
+  place?: string;
   events: ReadonlySet<number>;
   /** The part that a step has in the trail, in a few words. */
   noteOn(step: RecordedStep): string;
@@ -35,6 +37,7 @@ export function trailOfLine(code: CodeOfRun, file: string, line: number): Trail 
   const events = new Set(code.stepsAt(file, line).map(({ event }) => event));
   return {
     title: `${file}:${line} runs in ${counted(events.size, 'event')}`,
+    place: `${file}:${line}`,
     events,
     noteOn: (step) => {
       const own = code.ranIn(step).filter(({ statement }) => statement.file === file && statement.line === line);

@@ -4,6 +4,7 @@ import { RunFrame } from '../live/run-frame.tsx';
 import type { Asked } from '../live/server.ts';
 import { asSentences, capital } from '../run/format.ts';
 import type { RunControl } from '../run/run-control.ts';
+import { useAddedPrints } from './added-prints.tsx';
 import { Difference, moveTogether } from './difference.tsx';
 import { pageKeys } from './keys.ts';
 import { isSame, keyOf, type StudentPage, type Tab } from './page.ts';
@@ -34,7 +35,16 @@ export function RunPane({
   const views = useMemo<Record<string, RunView>>(() => ({}), [plannedRun, build]);
   for (const { answer, last } of [own, theirs]) if (answer && last) views[keyOf(last.request)] = answer;
 
+  const prints = useAddedPrints(page, build);
   const [ownRun, setOwnRun] = useDrawn(own.answer);
+  const locals = server.useAnswer('locals', isLost && ownRun ? shown.request : undefined, build).answer;
+  useEffect(() => {
+    if (ownRun !== undefined && locals !== undefined) ownRun.page.locals.value = locals;
+  }, [ownRun, locals]);
+  const onDrawn = (run: RunControl) => {
+    prints.connect(run);
+    setOwnRun(run);
+  };
   const [theirRun, setTheirRun] = useDrawn(beside && theirs.answer);
   useEffect(() => {
     if (typeof certainFrom === 'number') ownRun?.page.showCertainty(certainFrom);
@@ -65,8 +75,9 @@ export function RunPane({
         ) : null}
         {caveat === undefined ? null : <p class="warning">{caveat}</p>}
       </div>
+      {prints.bar}
       <div class={`stage ${beside === undefined ? '' : 'two'}`}>
-        <Run page={page} tab={shown} asked={own} onDrawn={setOwnRun} />
+        <Run page={page} tab={shown} asked={own} printed={prints.path} onDrawn={onDrawn} />
         {beside === undefined ? null : <Run page={page} tab={beside} asked={theirs} onDrawn={setTheirRun} />}
       </div>
       {failure !== undefined && beside === undefined ? <Advice {...failure} /> : null}
@@ -100,10 +111,12 @@ interface RunProps {
   page: StudentPage;
   tab: Tab;
   asked: Asked<RunRequest, RunView>;
+  /** Path of the same run's page with added prints. */
+  printed?: string | undefined;
   onDrawn(run: RunControl): void;
 }
 
-function Run({ page, tab, asked: { answer, last, error }, onDrawn }: RunProps) {
+function Run({ page, tab, asked: { answer, last, error }, printed, onDrawn }: RunProps) {
   // The run stays in view while the student is in the middle of an edit that does not build.
   if (last === undefined || (error !== undefined && !isSame(last.request, tab.request))) {
     return <p class="message">{error ?? 'Running …'}</p>;
@@ -126,7 +139,7 @@ function Run({ page, tab, asked: { answer, last, error }, onDrawn }: RunProps) {
         </div>
       ) : (
         <RunFrame
-          path={path}
+          path={printed ?? path}
           title={`The run: ${tab.label}`}
           keys={pageKeys(page)}
           head={page.beside === undefined ? 'failure' : 'none'}
