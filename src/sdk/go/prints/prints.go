@@ -84,17 +84,24 @@ func Probe(probe int, show func()) bool {
 	if !isReadingDue(probe) {
 		return true
 	}
-	address := uintptr(asideAt)
-	aside, wasHolding := *(**uint32)(unsafe.Pointer(&address)), isHolding
+	wasHolding := isHolding
 	Mute()
 	keepState(true)
-	runningProbe, isHolding, *aside = probe, false, 1
+	runningProbe, isHolding = probe, false
+	setSwitch(asideAt, 1)
 	showOrRecover(show)
-	runningProbe, isHolding, *aside = -1, wasHolding, 0
+	setSwitch(asideAt, 0)
+	runningProbe, isHolding = -1, wasHolding
 	keepState(false)
 	Unmute()
 	return true
 }
+
+// So low an address must be on no stack that grows: the runtime would take it for a broken pointer.
+//
+//go:nosplit
+//go:noinline
+func setSwitch(address uintptr, value uint32) { **(**uint32)(unsafe.Pointer(&address)) = value }
 
 func keepState(isBefore bool) {
 	for _, keep := range keepers {
