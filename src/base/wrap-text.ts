@@ -59,7 +59,10 @@ export function layOut(text: string, columns: number | undefined): string {
 function commandLines(line: string, indent: number, columns: number): string {
   const words: string[] = line.match(ARGUMENT) ?? [];
   const mark = words.findIndex((word) => word.replace(COLOURS, '').trim() === '#');
-  const comment = mark < 0 ? [] : [wrapText(' '.repeat(indent), words.splice(mark).join('').trimStart(), columns)];
+  const purpose = mark < 0 ? [] : words.splice(mark);
+  const comment = filled(purpose, columns - indent - 2).flatMap((part, at) =>
+    part === '' ? [] : `${' '.repeat(indent)}${at === 0 ? '' : '# '}${part.trimStart()}`,
+  );
   // The shells of Windows have no common way to continue a line.
   const staysWhole = widthOf(words.join('')) <= columns || process.platform === 'win32';
   return [staysWhole ? words.join('') : filled(words, columns - 2, indent + 2).join(' \\\n'), ...comment].join('\n');

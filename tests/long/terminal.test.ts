@@ -63,6 +63,27 @@ describe.skipIf(process.platform !== 'linux' || pathOf('script') === '')('in a t
     expect([...text, ...list].filter(({ length }) => length > columns)).toEqual([]);
   });
 
+  test.each(['lecture', 'lecture 10/dirty-read', 'ui --help', 'test 3A --jobs 1'])(
+    'labs %s fits into 80 columns',
+    async (words) => {
+      const cwd = folderWith({
+        'raft.ts': `import './${'a module that is missing '.repeat(4)}.ts';`,
+        'grading.config.json': '{"version":1,"course":"2026"}',
+      });
+      const lines = await inTerminal(`labs ${words}`, { cwd }).screen();
+      const { stdout, stderr } = await labs(words.split(' '), { cwd });
+      expect(lines.filter(({ length }) => length > 80)).toEqual([]);
+      expect(lines.join(' ').split(/\s+/)).toEqual(expect.arrayContaining((stdout + stderr).split(/\s+/)));
+    },
+  );
+
+  test('no spinner runs while a log is printed', async () => {
+    const cwd = folderWith({ 'raft.ts': raftModule(`console.log('started'); return ${IDLE_RAFT};`) });
+    const terminal = inTerminal('labs replay raft/election/initial-election@1 -v', { cwd });
+    expect(await terminal.screen()).toContain('      0.0 ms  server 0  started');
+    expect(terminal.raw()).not.toContain('of 1 runs');
+  });
+
   test('in a wide window the list has whole titles, and a green part is followed by the next', async () => {
     const text = (await inTerminal('labs test 2A --seeds 1 --jobs 1 --reporter list', { columns: 220 }).screen()).join(
       '\n',

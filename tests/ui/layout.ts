@@ -49,3 +49,39 @@ export async function expectSoundLayout(page: Page): Promise<void> {
     expect(tree.match(/- (button|switch|slider|searchbox|combobox|link|img|heading)(?! ").*/g)).toBeNull();
   }
 }
+
+/** In a browser: parts of the head or of the selected row that are out of view, and red things that are no mistake. */
+const UNSEEN_OR_RED = `(() => {
+  const flaws = [];
+  const boxOf = (selector) => document.querySelector(selector).getBoundingClientRect();
+  const within = (selector, top, bottom) => {
+    const all = [...document.querySelectorAll(selector)];
+    if (all.length === 0) flaws.push('absent: ' + selector);
+    for (const each of all) {
+      const box = each.getBoundingClientRect();
+      if (box.top < top - 1 || box.bottom > bottom + 1 || each.scrollHeight > each.clientHeight + 3) flaws.push('cut: ' + each.textContent);
+    }
+  };
+  within('.key-events strong, .fact, .findings', 0, Math.min(innerHeight, boxOf('.deck').top));
+  within('.row[aria-current="true"], .row[aria-current="true"] .what', boxOf('.lane-names').bottom, innerHeight);
+  const probe = document.body.appendChild(document.createElement('i'));
+  const reds = ['--bad', '--soft-bad'].map((name) => {
+    probe.style.color = 'var(' + name + ')';
+    return getComputedStyle(probe).color;
+  });
+  probe.remove();
+  for (const each of document.querySelectorAll('.app *')) {
+    const style = getComputedStyle(each);
+    const isRed = ['color', 'backgroundColor', 'fill', 'stroke', 'outlineColor'].some((name) => reds.includes(style[name]));
+    if (isRed && !each.closest('.mistake, .unfit, output')) flaws.push('red: ' + each.outerHTML.slice(0, 100));
+  }
+  return flaws;
+})()`;
+
+/** On a small laptop, a run opens with its head and its decisive step whole, and only the mistake is red. */
+export async function expectMistakeInView(page: Page): Promise<void> {
+  const before = page.viewportSize();
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await expect.poll(() => page.frames().at(-1)?.evaluate(UNSEEN_OR_RED), { interval: 300 }).toEqual([]);
+  if (before !== null) await page.setViewportSize(before);
+}

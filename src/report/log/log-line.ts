@@ -1,5 +1,5 @@
 import type { ChalkInstance } from 'chalk';
-import { wrapText } from '../../base/wrap-text.ts';
+import { widthOf, wrapText } from '../../base/wrap-text.ts';
 import type { LogEntry } from '../../testkit/lab-test/observed-run/log-entry.ts';
 import { LOG_MARKS, repeatsText } from './log-view.ts';
 
@@ -15,6 +15,9 @@ export function logLine(entry: LogEntry, paint: ChalkInstance, columns: number |
   const colour = NODE_COLOURS[Number(/\d+$/.exec(who)?.[0]) % NODE_COLOURS.length] ?? 'bold';
   const name = kind === 'fault' ? styled('tester    ') : who && `${paint[colour](who)}  `;
   const head = `${styled(LOG_MARKS[kind])}${`${atMs.toFixed(1)} ms`.padStart(11)}  ${name}`;
-  const repeats = entry.repeats === undefined ? '' : `  ${paint.dim(repeatsText(entry))}`;
-  return wrapText(head, styled(text) + repeats, columns);
+  const words = wrapText(head, styled(text), columns);
+  if (entry.repeats === undefined) return words;
+  const note = repeatsText(entry);
+  const fits = columns === undefined || widthOf(`${words.split('\n').at(-1)} ${note}`) <= columns;
+  return `${words}${fits ? ' ' : '\n'.padEnd(widthOf(head) + 1)}${paint.dim(note)}`;
 }

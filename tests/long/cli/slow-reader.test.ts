@@ -28,7 +28,7 @@ function start(args: readonly string[]) {
   return { stdout: child.stdout, ended };
 }
 
-const VERBOSE = ['test', '2B', '--test', 'agree', '--verbose', '--jobs', '1'];
+const VERBOSE = ['test', '2B', '--test', 'agree', '--verbose', '--no-fold', '--jobs', '1'];
 
 test('whoever reads slowly gets everything, and the same verdicts', async () => {
   const { stdout, ended } = start([...VERBOSE, '--submission', talkative()]);

@@ -10,6 +10,7 @@ import { hasChromium, launchChromium } from '../../chromium.ts';
 import { labs } from '../../cli/in-process.ts';
 import { type CliRun, folderWith } from '../../cli/labs.ts';
 import { buggyReference, votesTwice } from '../../scenario/search/buggy.ts';
+import { expectMistakeInView } from '../../ui/layout.ts';
 
 const TOKEN = '2A/many-elections@1';
 const MESSAGE = 'server 6 voted for two candidates in term 2';
@@ -101,8 +102,7 @@ describe.skipIf(!hasChromium('the page of a run'))('the page of a run', () => {
       ]
     `);
     expect(await page.locator('.answer').innerText()).toContain('return candidateId >= 0;');
-    const { y = 900 } = (await page.locator('.lanes').boundingBox()) ?? {};
-    expect(y).toBeLessThanOrEqual(450);
+    await expectMistakeInView(page);
   });
 
   it('draws a run that passed, and opens at its first election', async () => {

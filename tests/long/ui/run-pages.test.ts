@@ -15,6 +15,7 @@ import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
 import { hasChromium, launchChromium } from '../../chromium.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { faintTexts } from '../../ui/faint-texts.ts';
+import { expectMistakeInView } from '../../ui/layout.ts';
 import { HOSTILE_WORDS } from '../../unit/pages/hostile-words.ts';
 
 /** Planted bugs of all labs, and what each page marks first. R05, R12, R37, K07 and C12 break liveness. */
@@ -92,6 +93,7 @@ describe.skipIf(!hasChromium('the pages of runs'))('the page of a run', () => {
     const marked = page.locator('.key-events button[aria-pressed="true"] strong').last();
     expect((await marked.innerText()).toLowerCase()).toContain(decisive.toLowerCase());
     expect(await page.locator('.panel .grip strong .pin').count()).toBe(1);
+    await expectMistakeInView(page);
     expect(noticed).toEqual([]);
   });
 
@@ -145,6 +147,7 @@ describe.skipIf(!hasChromium('the pages of runs'))('the page of a run', () => {
           - button "Leaders"
           - button "Changes"
           - button "All"
+          - button "Log"
           - combobox "Messages to show":
             - option "All messages" [selected]
             - option "only AppendEntries"
@@ -199,6 +202,8 @@ describe.skipIf(!hasChromium('the pages of runs'))('the page of a run', () => {
     await page.getByRole('button', { name: 'All', exact: true }).click();
     await page.keyboard.press('ArrowUp');
     expect(await page.locator('.panel').innerText()).toContain(name);
+    await page.getByRole('button', { name: 'Log', exact: true }).click();
+    expect(await page.locator('.entry code').first().textContent()).toContain(name);
     expect(await page.evaluate('window.broken')).toBeUndefined();
     expect(noticed).toEqual([]);
   });

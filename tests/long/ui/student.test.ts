@@ -6,7 +6,7 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { hasChromium, launchChromium } from '../../chromium.ts';
 import { folderWith, labs, startLabs } from '../../cli/labs.ts';
 import { commitsOldTerms } from '../../scenario/search/buggy.ts';
-import { expectSoundLayout } from '../../ui/layout.ts';
+import { expectMistakeInView, expectSoundLayout } from '../../ui/layout.ts';
 import { type OpenUi, openUi, PATIENT } from '../../ui/start-ui.ts';
 
 describe.skipIf(!hasChromium('a day of a student'))('a day of a student', () => {
@@ -81,10 +81,10 @@ describe.skipIf(!hasChromium('a day of a student'))('a day of a student', () => 
     await page.getByText('Everything that runs passes').waitFor();
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('Enter');
-    await run().getByRole('combobox').selectOption('Printed lines');
+    await run().getByRole('button', { name: 'Log', exact: true }).click();
     await run().getByRole('searchbox').fill('asked');
     await expect
-      .poll(async () => new Set(await run().locator('.row code').allInnerTexts()), PATIENT)
+      .poll(async () => new Set(await run().locator('.entry code').allInnerTexts()), PATIENT)
       .toEqual(new Set(['<b>asked</b>']));
     await run().getByRole('searchbox').fill('nowhere');
     await run().getByText('No match').waitFor();
@@ -104,13 +104,14 @@ describe.skipIf(!hasChromium('a day of a student'))('a day of a student', () => 
     );
     expect(await run().locator('.answer').innerText()).toContain('while (n > server.commitIndex');
     expect(await button('Copy command').getAttribute('title')).toMatch(/^labs replay \d\w\/[\w-]+@\d+/);
-    // The diagram has half of the window.
-    const [frame, lanes] = [
-      await page.locator('iframe.drawn').boundingBox(),
-      await run().locator('.lanes').boundingBox(),
-    ];
-    expect((frame?.y ?? 0) + (frame?.height ?? 0) - (lanes?.y ?? 900)).toBeGreaterThanOrEqual(450);
+    await expectMistakeInView(page);
     await expectSoundLayout(page);
+  });
+
+  test('labs explain takes the failure that the page shows', async () => {
+    const { stdout, exitCode } = await labs(['explain', '--var', 'commitIndex'], { cwd: folder });
+    expect([exitCode, stdout]).toEqual([1, expect.stringContaining('commitIndex')]);
+    expect((await labs(['explain', '9'], { cwd: folder })).stderr).toContain('the last `labs ui` has no error');
   });
 
   test('before and now stand side by side, and move with the same keys', async () => {

@@ -134,7 +134,7 @@ function Step({ page, row, top, height, geometry }: Props<StepRow>) {
         </span>
       </span>
       {step.prints === undefined ? null : (
-        <span class="prints" style={{ left: `${geometry.timeWidth + geometry.x(step.node)}px` }}>
+        <span class="prints" style={printsStyle(geometry, step.node)}>
           {step.prints.slice(0, PRINTS_SHOWN).map((print, place) => (
             <code key={place} class={print.level} title={print.text}>
               {print.text}
@@ -144,6 +144,17 @@ function Step({ page, row, top, height, geometry }: Props<StepRow>) {
       )}
     </button>
   );
+}
+
+/** Least width of printed lines. */
+const PRINTS_PX = 240;
+
+/** Printed lines begin at their node's lane. Near the right edge they end there. */
+function printsStyle({ x, timeWidth, textWidth, width, isNarrow }: Geometry, node: number) {
+  const room = (isNarrow ? 0 : width) + textWidth - x(node);
+  return room >= Math.min(PRINTS_PX, x(node))
+    ? { left: `${timeWidth + x(node)}px` }
+    : { right: `${room}px`, alignItems: 'flex-end' };
 }
 
 interface ValuesProps extends Pick<Props<StepRow>, 'page' | 'geometry'> {
