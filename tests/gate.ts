@@ -29,6 +29,7 @@ export const SLOW_FILES = [
   'tests/long/shards.test.ts',
   'tests/long/shortcuts.test.ts',
   'tests/long/terminal.test.ts',
+  'tests/long/go/log.test.ts',
   'tests/long/ui/class.test.ts',
   'tests/long/ui/divergence.test.ts',
   'tests/long/ui/go.test.ts',

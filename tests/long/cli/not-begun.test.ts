@@ -1,0 +1,48 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { openWorkspace } from '../../../src/cli/code-options.ts';
+import { notBegun } from '../../../src/cli/run-tests/not-begun.ts';
+import { planFor } from '../../../src/cli/run-tests/plan-for.ts';
+import { partOf } from '../../../src/testkit/lab-test/lab-test.ts';
+import { labs } from '../../cli/in-process.ts';
+import { folderWith } from '../../cli/labs.ts';
+import { changedReference } from '../../go/changed-reference.ts';
+import { hasGo } from '../../go/has-go.ts';
+
+const ELECTIONS = `${readFileSync(packagePath('templates', 'workspace', 'raft.ts'), 'utf8')}\nconst begun = true;`;
+const LOG = ELECTIONS.replace('// Log: your code here.', 'this.append(command);');
+
+function skippedParts(submission: string, names: string[] = [], reporter = 'text'): string {
+  const options = { submission, course: '2022', reporter };
+  const workspace = openWorkspace(options);
+  const { plannedRuns } = notBegun(planFor(names, options, workspace), names, options, workspace);
+  return [...new Set(plannedRuns.map((run) => partOf(run.test.id)))].join(' ');
+}
+
+test.each([
+  ['elections', '2B 2C 2D', ELECTIONS],
+  ['a log', '2C 2D', LOG],
+  ['persistence', '2D', `${LOG} env.persister.save('');`],
+  ['another file', '2D', `${LOG} import './disk.ts';`],
+])('a Raft with %s skips %s, but not if it is named or a program reads the report', (_what, parts, source) => {
+  const folder = folderWith({ 'raft.ts': source });
+  expect(skippedParts(folder)).toBe(parts);
+  expect([skippedParts(folder, ['raft']), skippedParts(folder, [], 'json')]).toEqual(['', '']);
+});
+
+test('a bare labs test says where to go on', async () => {
+  const cwd = folderWith({ 'raft.ts': ELECTIONS });
+  const { stdout } = await labs(['test', '--seeds', '1', '--suite', 'course', '--jobs', '1'], { cwd });
+  expect(stdout).toMatch(/Lab 2B \(raft\) is not begun: start with start\(\), which is still empty \(raft.ts:\d+\)/);
+  expect(stdout).toContain('0 passed, 3 failed, 25 skipped');
+});
+
+test.skipIf(!hasGo())('in Go, an empty persist does not count if another function saves the state', () => {
+  const folder = changedReference({});
+  expect(skippedParts(folder)).toBe('');
+  const file = join(folder, 'raft', 'raft.go');
+  writeFileSync(file, `func (rf *Raft) persist() {\n}\nfunc (rf *Raft) Snapshot() {\n}\n${readFileSync(file, 'utf8')}`);
+  expect(skippedParts(folder)).toBe('2D');
+});
