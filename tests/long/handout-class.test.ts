@@ -65,7 +65,7 @@ describe.skipIf(!hasGo())('a class that is graded with the staff’s own tests',
     const cwd = exampleClass({ 'upload/counter.go': code }, { seeds: 1 });
     const reports = REPORT_FORMATS.flatMap(({ name }) => ['--report', `${name}=labs-report/${name}`]);
     const { exitCode, stdout, stderr } = await labs(
-      ['ci', '--submission', 'upload', '--find-code', '--jobs', '1', ...reports],
+      ['ci', '--verbose', '--submission', 'upload', '--find-code', '--jobs', '1', ...reports],
       {
         cwd,
         env: {

@@ -1,5 +1,6 @@
 import { shownText } from '../../../base/shown-text.ts';
 import { isReading, readConsoleLine } from '../../../harness/nodes/go/console-line.ts';
+import { isPanic } from '../../../harness/nodes/go/describe-panic.ts';
 import type { Print } from '../../../harness/nodes/go/machine/test-reports.ts';
 import { READINGS_MAX } from '../../../harness/nodes/variables/reading.ts';
 import { LOG_DATE } from '../../lab-test/observed-run/log-entry.ts';
@@ -51,8 +52,13 @@ export class NotedPrints {
   }
 
   putIntoSteps(): void {
+    let panicked: RecordedStep | undefined;
     for (const { atMs, level, text, step } of this.#lines) {
-      const line = { level, text: shownText(text.trimEnd().replace(LOG_DATE, ''), LINE_CHARS_MAX) };
+      if (isPanic(text)) panicked = step;
+      const line = {
+        level: step === panicked ? 'panic' : level,
+        text: shownText(text.trimEnd().replace(LOG_DATE, ''), LINE_CHARS_MAX),
+      };
       if (step !== undefined) (step.prints ??= []).push(atMs === step.atMs ? line : { ...line, atMs });
     }
   }
