@@ -10,7 +10,7 @@ export interface Blamed {
   /** The heaviest of them, and the question that has led to it. */
   blame: Asked<'blame'>;
   weight: number;
-  by: Question['kind'] | 'criterion';
+  by: Question | undefined;
   /** The weight of all of them. */
   sum: number;
 }
@@ -68,7 +68,7 @@ function traitsOf(sources: Sources, { blame: { execution, line, note, isProved }
     isDecidedByOne: exprs.some((each) => isOperation(each, '&&', '||') && differ(each)),
     hasLogic: has('&&', '||'),
     computes: has('+', '-', '*', '/', '%', '[:]', '++', '+=', '-='),
-    keepsFromRunning: by === 'missing',
+    keepsFromRunning: by?.kind === 'missing',
     sends: effects.includes('send'),
     assignsLocal: stmt.assignments.some(({ target }) => target.kind === 'name'),
     isInFirstStart: isFirstBoot(step),

@@ -2,7 +2,7 @@ import { remembered } from '../../base/remembered.ts';
 import type { RecordedMessage } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { nameOf } from '../record/describe-step.ts';
 import type { Write } from '../source/program.ts';
-import { ANY_INDEX, accessOf, type Expr, type Func, isOperation, type Stmt } from '../source/syntax.ts';
+import { ANY_INDEX, accessOf, blockOf, type Expr, type Func, isOperation, type Stmt } from '../source/syntax.ts';
 import { type Path, State } from './state.ts';
 import { byTime, type Execution, type Moment, type Trace } from './trace.ts';
 
@@ -120,6 +120,9 @@ export class Sources {
     // A header declares variables for its own condition.
     if (stmt === use.stmt && stmt.kind !== 'plain') return use;
     const found = this.trace.lastRun(use, stmt, { isOwn, since });
+    // The compiler may move a statement behind the use of its value, where a panic keeps it from showing.
+    const isPassed = stmt.kind === 'plain' && stmt.at < use.stmt.at && blockOf(use.stmt).includes(stmt);
+    if (found === undefined && isPassed) return { ...use, stmt, outcome: undefined };
     return found && stmt.func === use.stmt.func ? { ...found, caller: use.caller } : found;
   }
 

@@ -10,6 +10,8 @@ export interface Suspect {
   note?: string;
   /** The values that it has changed and read: `rf.commitIndex 3 → 4`, `args.Term = 2`. */
   values: readonly string[];
+  /** The node's variable through which the failure depends on the line. */
+  variable?: readonly string[] | undefined;
 }
 
 /** So many suspects are shown as guesses, unless somebody asks for more. */

@@ -33,12 +33,12 @@ export function findSuspects(
     .map((blamed) => ({ blamed, likelihood: likelihoodOf(sources, blamed) }))
     .sort((a, b) => b.likelihood - a.likelihood)
     .slice(0, most)
-    .map(({ blamed }) => describeSuspect(sources, blamed.blame));
+    .map(({ blamed: { blame, by } }) => ({ ...describeSuspect(sources, blame), ...(by?.kind === 'variable' && { variable: by.path }) }));
 }
 
 /** Follows leads through the run, the heaviest first. */
 function follow(sources: Sources, leads: readonly Lead[], shareOf: (stmt: Stmt) => number): Blamed[] {
-  const waiting = leads.map(([weight, question]) => ({ weight, question, by: 'criterion' as Blamed['by'] }));
+  const waiting = leads.map(([weight, question]) => ({ weight, question, by: undefined as Blamed['by'] }));
   const asked = new Set<string>();
   const lines = new Map<string, Blamed>();
   while (waiting.length > 0 && asked.size < QUESTIONS_MAX) {
@@ -54,7 +54,7 @@ function follow(sources: Sources, leads: readonly Lead[], shareOf: (stmt: Stmt) 
     } else if (!asked.has(keyOf(question))) {
       asked.add(keyOf(question));
       for (const [share, next] of answer(sources, question))
-        if (share * weight >= WEIGHT_MIN) waiting.push({ weight: share * weight, question: next, by: question.kind });
+        if (share * weight >= WEIGHT_MIN) waiting.push({ weight: share * weight, question: next, by: question });
     }
   }
   return [...lines.values()].sort((a, b) => b.weight - a.weight).slice(0, CANDIDATES_MAX);

@@ -42,8 +42,8 @@ function ofKey(trail: Trail, keyEvents: readonly KeyEvent[]): Touch[] {
   const elected = run.record.steps.findLast(
     ({ node, event, role }) => role?.isLeader && event <= until && groupName(run, node) === groupName(run, server),
   );
-  const [tried, changed] = [folded(run, own), folded(run, handled)];
-  const told = folded(
+  const [tried, changed] = [fatesOf(run, own), fatesOf(run, handled)];
+  const told = fatesOf(
     run,
     requests.filter(({ replied, err }) => err === 'OK' && writes.some(({ event }) => event === replied)),
   );
@@ -51,9 +51,9 @@ function ofKey(trail: Trail, keyEvents: readonly KeyEvent[]): Touch[] {
   return [
     ...tried.slice(-1),
     ...writes.slice(-1).map(withWords),
-    ...earlier.flatMap(({ requests }) => folded(run, requests.filter(({ err }) => err === 'OK').slice(-1))),
+    ...earlier.flatMap(({ requests }) => fatesOf(run, requests.filter(({ err }) => err === 'OK').slice(-1))),
     ...changed.slice(-3).reverse(),
-    ...folded(run, [storedConfiguration(trail, until) ?? []].flat()),
+    ...fatesOf(run, [storedConfiguration(trail, until) ?? []].flat()),
     ...tried.slice(-3, -1).reverse(),
     ...[restore, elected].flatMap((step) => (step !== undefined && step.event > since ? { event: step.event } : [])),
     ...writes.slice(-3, -1).reverse().map(withWords),
@@ -65,7 +65,7 @@ function ofKey(trail: Trail, keyEvents: readonly KeyEvent[]): Touch[] {
 }
 
 /** One touch for all requests that have fared alike, at the last of them. */
-function folded(run: RecordedRun, requests: readonly Request[]): Touch[] {
+export function fatesOf(run: RecordedRun, requests: readonly Request[]): Required<Touch>[] {
   const alike = groupBy(requests, ({ to, args, value, lost }) => `${to} ${args} ${value} ${lost?.what}`);
   const touches = [...alike.values()].map((same) => {
     const { event, text } = fateOf(run, known(same.at(-1), 'request'));

@@ -93,7 +93,7 @@ function partIn(code: ParsedCode, { step, path, site }: Holding, name: string): 
 }
 
 /** The path of a server's list or map of configurations, which are structs with a number and shards. */
-function configsIn({ parts }: Variable, path: readonly string[] = []): readonly string[] | undefined {
+export function configsIn({ parts }: Variable, path: readonly string[] = []): readonly string[] | undefined {
   if (partOf(parts?.get('[0]'), 'num') && partOf(parts?.get('[0]'), 'shards')) return path;
   return firstOf(parts ?? [], ([segment, part]) =>
     segment.startsWith('[') || segment === '.rf' ? undefined : configsIn(part, [...path, segment]),

@@ -1,0 +1,157 @@
+import { showPath } from '../../harness/nodes/variables/value.ts';
+import type { KeyEvent } from '../obligations/key-event.ts';
+import { firstOf, stepsOf, type ToldFailure } from '../obligations/obligation.ts';
+import { configsIn } from '../obligations/services/configurations.ts';
+import type { ParsedCode } from '../own-code/parsed-code.ts';
+import { type Difference, describeDifference } from '../own-code/variable-history.ts';
+import { showCall, showCommand, shorten } from '../record/describe-step.ts';
+import { type FileOperation, fileOperationsOf, showFileOperation, textOf } from '../record/file-operations.ts';
+import { groupOf } from '../record/raft-calls.ts';
+import type { RecordedRun } from '../record/recorded-run.ts';
+import type { Suspect } from '../slice/suspect.ts';
+import { ANY_INDEX } from '../source/syntax.ts';
+import type { History, HistoryRow } from './history.ts';
+import { holdingsOf } from './holdings.ts';
+import { changesOfIndex, indexOf } from './index-history.ts';
+import { fatesOf } from './touches.ts';
+import type { Trail } from './trail.ts';
+
+interface Known {
+  run: RecordedRun;
+  code: ParsedCode;
+  failure: ToldFailure;
+  keyEvents: readonly KeyEvent[];
+  trail: Trail | undefined;
+  suspects: readonly Suspect[];
+}
+
+/** Of a longer history, the rows nearest to a key event are kept. */
+const ROWS_MAX = 60;
+
+/** The history of the file, key, configuration, request or log index that a failure names, or else of its wrong value. */
+export function historyOf(known: Known): History | undefined {
+  const { keyEvents, failure, trail } = known;
+  const isOfCode = failure.kind === 'crash' || failure.evidence.some(({ place }) => place !== undefined);
+  const subjects = trail ? [ofFile, ofService, ofVariable] : isOfCode ? [ofVariable] : [ofIndex, ofVariable];
+  const distance = ({ event }: HistoryRow) => Math.min(...[failure, ...keyEvents].map((each) => Math.abs(each.event - event)));
+  return firstOf(subjects, (find) => {
+    const history = find(known);
+    if (!history?.rows.length) return undefined;
+    const rows = folded(history.rows.toSorted((a, b) => a.event - b.event), keyEvents);
+    const kept = new Set(rows.toSorted((a, b) => distance(a) - distance(b)).slice(0, ROWS_MAX));
+    return { ...history, rows: rows.filter((row) => kept.has(row)) };
+  });
+}
+
+/** Other nodes that make the same change join the first one's row, unless a key event or a loss lies between them. */
+function folded(rows: readonly HistoryRow[], keyEvents: readonly KeyEvent[]): HistoryRow[] {
+  const open = new Map<string, HistoryRow>();
+  return rows.filter((row) => {
+    const name = JSON.stringify([row.text, row.place]);
+    const first = open.get(name);
+    const isApart = keyEvents.some(({ event }) => first && event >= first.event && event <= row.event);
+    if (first !== undefined && !isApart && !first.nodes.includes(row.nodes[0]!)) {
+      first.nodes = [...first.nodes, ...row.nodes];
+      return false;
+    }
+    if (row.isLoss) open.clear();
+    return open.set(name, row);
+  });
+}
+
+function ofChanges({ code }: Known, subject: string, changes: readonly Difference[], others: HistoryRow[] = []): History {
+  const rows = changes.map((change): HistoryRow => {
+    const { step, path, before, after, site } = change;
+    const statement = code.statementAt(site);
+    return {
+      event: step.event,
+      nodes: [step.node],
+      text: `${step.isRestart ? 'restarts: ' : ''}${describeDifference(change, showPath(path.slice(path[1]?.startsWith('.') ? 1 : 0)))}`,
+      place: statement && { file: statement.file, line: statement.line },
+      isLoss: before !== undefined && (after === undefined || Number(after) < Number.parseInt(before, 10)),
+    };
+  });
+  const { path } = changes[rows.findLastIndex(({ isLoss }) => isLoss)] ?? changes[0] ?? {};
+  return { subject, rows: [...rows, ...others], variable: path && showPath(path) };
+}
+
+function ofIndex(known: Known): History | undefined {
+  const { run, code, failure, keyEvents } = known;
+  const index = indexOf(run, failure, keyEvents);
+  if (index === undefined) return undefined;
+  const group = groupOf(run, keyEvents.findLast(({ node }) => !run.isClient(node ?? -1))?.node ?? 0);
+  const isOwn = (node: number) => group.length === 1 || group.includes(node);
+  const applies = run.record.steps.flatMap(({ event, node, applies = [] }) =>
+    applies
+      .filter((each) => each.index === index && isOwn(node))
+      .map(({ command }) => ({ event, nodes: [node], text: `applies ${showCommand(run.value(command))}` })),
+  );
+  return ofChanges(known, `index ${index}`, changesOfIndex(run, code, index).filter(({ step }) => isOwn(step.node)), applies);
+}
+
+/** The variables that hold a key or a configuration, and each copy of the request that has failed. */
+function ofService(known: Known): History | undefined {
+  const { run, code, failure, trail } = known;
+  const { operation, answer, key, holdings = [], isJob } = trail ?? {};
+  if (isJob) return ofChanges(known, 'the task', holdings);
+  if (operation === undefined) return undefined;
+  const { requests, method, args, end = failure.event } = operation;
+  const copies = fatesOf(run, requests.filter(({ err }) => err !== 'ErrWrongLeader')).map(({ event, text }) => ({
+    event,
+    text,
+    nodes: [run.step(event)?.node ?? operation.node],
+  }));
+  const list = typeof failure.subject === 'number' && answer && configsIn(code.variables.at(answer.to, end));
+  if (list) return ofChanges(known, `configuration ${failure.subject}`, holdingsOf(run, code, [[...list, `[${failure.subject}]`]]));
+  const subject = key === undefined ? showCall(run.method(method), run.value(args)) : `key ${shorten(key)}`;
+  return ofChanges(known, subject, holdings.filter(({ step }) => step.event <= end), copies);
+}
+
+/** The variable that a wrong step names, or from which that step or a crash has its value. Without either it would be a guess. */
+function ofVariable(known: Known): History | undefined {
+  const { run, code, failure, keyEvents, suspects } = known;
+  const wrong = keyEvents.find(({ role }) => role === 'mistake');
+  const { node, event = 0 } = run.step(wrong?.event ?? (failure.kind === 'crash' ? failure.event : undefined)) ?? {};
+  const read = suspects.find((each) => each.variable && run.step(each.event)?.node === node)?.variable;
+  const whole = wrong?.variable ?? wrong?.unassigned ?? read;
+  if (whole === undefined || node === undefined || failure.cause === 'deadlock') return undefined;
+  const path = whole.includes(ANY_INDEX) ? whole.slice(0, whole.indexOf(ANY_INDEX)) : whole;
+  const changes = code.variables.of(path).filter(({ step }) => step.node === node && step.event <= event);
+  return { ...ofChanges(known, `${showPath(path)} on ${run.name(node)}`, changes), variable: showPath(path) };
+}
+
+/** The file of a key event, or else one that was missed or emptied after it had been written. Its earlier names count, too. */
+function ofFile(known: Known): History | undefined {
+  const { run, keyEvents, trail } = known;
+  const all = fileOperationsOf(run).filter(({ operation }) => operation !== 'list');
+  const fileIn = (events: readonly KeyEvent[]) => all.findLast((each) => events.some(({ event }) => event === each.event));
+  const isLoss = ({ destroys, operation }: FileOperation) => destroys !== undefined && operation !== 'rename';
+  const lost = new Set(all.filter(isLoss).map(({ name }) => name));
+  const { target: subject } =
+    fileIn(keyEvents.filter(({ role }) => role === 'mistake')) ??
+    trail?.attempt?.files.find(({ isMissing, isChange, name }) => isMissing && !isChange && lost.has(name)) ??
+    all.find((each) => isLoss(each) && each.name.startsWith('mr-out') && textOf(run, each.destroys!) !== '') ??
+    fileIn(keyEvents) ??
+    {};
+  if (subject === undefined) return undefined;
+  const names = new Set(all.flatMap(({ name, target }) => (target === subject ? [name, target] : [])));
+  const rows = all
+    .filter(({ name }) => names.has(name))
+    .map((each) => ({
+      event: each.event,
+      nodes: [each.node],
+      text: each.operation === 'write' && each.destroys ? `overwrites ${each.name}` : showFileOperation(each),
+      place: lineOf(known, each),
+      isLoss: isLoss(each),
+    }));
+  return { subject, rows };
+}
+
+/** A request for a file ends its step. Buffered bytes may be written at an unrelated statement, which is not named. */
+function lineOf({ run, code }: Known, { node, event, operation }: FileOperation): HistoryRow['place'] {
+  const step = stepsOf(run, node, 0, event).findLast((each) => code.ranIn(each).length > 0);
+  const stmt = step && code.stmtOf(code.ranIn(step).at(-1)?.statement);
+  const wanted = operation === 'write' ? ['create', 'print'] : [operation === 'link' ? 'rename' : operation];
+  const isIt = stmt && code.program.effectsOf(stmt).some((each) => wanted.includes(each));
+  return isIt ? { file: stmt.func.file, line: stmt.line } : undefined;
+}
