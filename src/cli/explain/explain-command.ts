@@ -1,5 +1,6 @@
 import { Command } from 'commander';
 import { noteIdleOptions } from '../idle-options.ts';
+import { addLogOptions } from '../log/log-options.ts';
 import { addCodeOptions, idleSuite } from '../run-tests/test-command.ts';
 import { type ExplainOptions, hasQuestion } from './explain-options.ts';
 
@@ -11,8 +12,9 @@ export function explainCommand(): Command {
       '[token]',
       'number of an error or warning of the last labs test (default: 1), name of a test, replay token, or file from labs shrink; or a part, for --coverage',
     )
+    .option('--all', 'show the whole explanation instead of one screen')
     .option('--html <file>', 'also write the whole run as a web page')
-    .option('--lines <n>', 'number of the lines behind a failure to quote with their values, up to 30 (default: 3)')
+    .option('--lines <n>', 'like --all, with so many guesses, up to 30 (default: 3)')
     .option('--at <event>', 'show an event’s statements and variables; `end`: the last variables of each server')
     .option('--var <name>', 'list the changes of a variable on all servers; with --at: show what last wrote it')
     .option('--line <file:line>', 'list the events that ran a line')
@@ -27,12 +29,14 @@ export function explainCommand(): Command {
     .option('--jobs <n>', 'number of tests that run at the same time for --coverage (default: one per core)');
   noteIdleOptions<ExplainOptions>(command, (options) => ({
     ...(!isCoverage(options) && { ...idleSuite(options), jobs: 'only --coverage runs several tests' }),
+    all: isCoverage(options) && '--coverage lists all lines anyway',
+    verbose: isCoverage(options) && '--coverage shows no log',
     print: isCoverage(options) && '--coverage shows no log',
     lines:
       (isCoverage(options) || hasQuestion(options)) &&
       '--coverage, --at, --var and --line quote no lines behind a failure',
   }));
-  return addCodeOptions(command).action(async (token: string | undefined, options: ExplainOptions) => {
+  return addCodeOptions(addLogOptions(command)).action(async (token: string | undefined, options: ExplainOptions) => {
     if (!isCoverage(options)) process.exitCode = await (await import('./run-explain.ts')).runExplain(token, options);
     else if (token === undefined) command.error('error: --coverage needs a part, such as 3B');
     else process.exitCode = await (await import('./run-coverage.ts')).runCoverage(token, options);

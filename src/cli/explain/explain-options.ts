@@ -1,4 +1,5 @@
 import type { CodeOptions } from '../code-options.ts';
+import type { LogOptions } from '../log/log-options.ts';
 
 /** The questions about the student's own code in a run. */
 export interface Questions {
@@ -9,7 +10,8 @@ export interface Questions {
 }
 
 /** The options of `labs explain`, as commander delivers them. */
-export interface ExplainOptions extends CodeOptions, Questions {
+export interface ExplainOptions extends CodeOptions, Questions, LogOptions {
+  all?: boolean;
   html?: string;
   lines?: string;
   coverage?: boolean;

@@ -1,97 +1,122 @@
 import chalk from 'chalk';
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import { wrapText } from '../../base/wrap-text.ts';
 import type { FullExplanation } from '../../failures/explain/explain-run.ts';
 import type { Explanation } from '../../failures/explain/explanation.ts';
 import { keyRows, turnAt, wordsOf } from '../../failures/explain/key-rows.ts';
-import type { KeyEvent } from '../../failures/obligations/key-event.ts';
-import { decisionIn } from '../../failures/own-code/decision.ts';
-import { describeDifference } from '../../failures/own-code/variable-history.ts';
 import type { RecordedRun } from '../../failures/record/recorded-run.ts';
-import { changesOnTrail } from '../../failures/trail/focus.ts';
-import { windowColumns } from '../window-columns.ts';
-import { hanging, placeOf } from './format-code.ts';
+import type { HistoryRow } from '../../failures/trail/history.ts';
+import { markedSteps } from '../../report/log/run-log.ts';
+import type { Paragraph, Rank } from './fit-screen.ts';
+import { hanging } from './format-code.ts';
+import { isSameLine, type Line, type NameLine } from './quoted-lines.ts';
 
-const MARKS = {
-  before: [chalk.green('✓'), 'correct so far'],
-  origin: [chalk.yellow('?'), 'a possible cause'],
-  mistake: [chalk.red.bold('✗'), 'the mistake'],
-  consequence: [chalk.red('→'), 'the consequence'],
-} as const;
+const MARKS: Readonly<Record<string, { sign: string; rank: Rank; legend?: string }>> = {
+  before: { sign: chalk.green('✓'), rank: 'change' },
+  origin: { sign: chalk.yellow('?'), rank: 'line', legend: '? a possible cause' },
+  mistake: { sign: chalk.red.bold('✗'), rank: 'verdict', legend: '✗ the mistake' },
+  consequence: { sign: chalk.red('→'), rank: 'change' },
+};
 const TURN = chalk.magenta('●');
-const TEXT_CHARS_MAX = 200;
-/** Changes of the variable that failed, below a step. */
-const CHANGES_MAX = 2;
-const PRINTS_MAX = 12;
+const TEXT_CHARS_MAX = 240;
+/** A line of the history is quoted early if it is among so many of the first suspects. */
+const SUSPECTED_MAX = 10;
 
-/** The lines of an explanation for a terminal: a dozen steps and faults at most. */
-export function formatEvents({
-  explanation,
-  code,
-  suspects,
-}: Pick<FullExplanation, 'explanation' | 'code' | 'suspects'>): string[] {
-  const rows = keyRows(explanation);
-  const widest = Math.max(0, ...rows.map((row) => wordsOf(explanation, row).who.length));
-  const decisive = explanation.decisiveEvents;
-  const indent = ' '.repeat(18 + widest);
-  const wrapped = (words: string) => wrapText(indent, words, windowColumns()).slice(indent.length);
-  const lines = rows.flatMap((row) => {
-    const { who, text } = wordsOf(explanation, row);
-    const at = `${showNumber(row.atMs)} ms`.padStart(12);
-    const told = shownLine(text, TEXT_CHARS_MAX);
-    if (row.kind === 'fault') return [`  ${at}  ${' '.repeat(widest)}  ${chalk.yellow(wrapped(told))}`];
-    const keyEvent = explanation.keyEvents[row.keyEvent ?? -1];
-    const suspect = decisive.includes(row.moment) ? suspects.find(({ event }) => event === row.moment) : undefined;
-    const isPlaced = code !== undefined && !keyEvent?.isHold && !keyEvent?.isOmission && !explanation.followed;
-    const place = isPlaced ? placeOf(suspect ?? decisionIn(code, row.step)?.decided.statement) : '';
-    const words = wrapped(place === '' ? told : `${told}  [${place}]`);
-    const head = `${markOf(keyEvent, decisive)} ${at}  ${chalk.bold(who.padEnd(widest))}  `;
-    const changes = code && explanation.followed ? changesOnTrail(explanation.followed.trail, code, row.step) : [];
-    return [
-      head + (keyEvent?.role === 'mistake' ? chalk.red(words) : words),
-      ...changes.slice(0, CHANGES_MAX).map((change) => {
-        const writer = placeOf(code?.statementAt(change.site));
-        return chalk.cyan(hanging(`${indent}  `, `${describeDifference(change)}${writer && `  [${writer}]`}`));
-      }),
-    ];
-  });
-  const marks = new Set(explanation.keyEvents.map((each) => markOf(each, decisive)));
-  const legend = Object.values(MARKS).flatMap(([mark, words]) => (marks.has(mark) ? `${mark} ${words}` : []));
-  const count = `(${rows.length} of ${showNumber(explanation.run.record.steps.length)} events)`;
-  return [...lines, '', chalk.dim([...legend, count].join('   '))];
+interface TimedRow extends Omit<Paragraph, 'head'> {
+  moment: number;
+  atMs: number;
+  who: string;
+  mark?: (typeof MARKS)[string] | undefined;
+  /** The statement that has made the change. */
+  quote?: string | undefined;
 }
 
-/** The last lines that a run has printed, each with its time and its server. */
-export function formatPrints(run: RecordedRun): string[] {
-  const all = run.record.steps
-    .flatMap(({ node, atMs, prints = [] }) =>
-      prints.map((each) => ({ who: run.isClient(node) ? '' : run.name(node), atMs, ...each })),
-    )
-    .sort((a, b) => a.atMs - b.atMs);
-  const last = all.slice(-PRINTS_MAX);
-  const widest = Math.max(...last.map(({ who }) => (who === '' ? 0 : who.length + 2)));
-  const lines = last.map(
-    ({ atMs, who, text }) =>
-      `${`${showNumber(atMs)} ms`.padStart(14)}  ${chalk.bold(who.padEnd(widest))}${shownLine(text, TEXT_CHARS_MAX)}`,
+interface EventOptions {
+  name: NameLine;
+  /** The lines that the screen quotes elsewhere. */
+  quoted: readonly Line[];
+  isWhole: boolean;
+}
+
+/** The history of the failure's subject, together with the marked steps and the faults that they need. */
+export function eventsOf(full: FullExplanation, options: EventOptions): { title: string; rows: Paragraph[] } {
+  const steps = stepsOf(full).filter(({ rank }) => options.isWhole || rank !== 'rest');
+  const isTold = ({ event, place }: HistoryRow) =>
+    place === undefined && steps.some(({ moment, mark }) => mark && moment === event);
+  const changes = changesOf(full, full.history?.rows.filter((row) => !isTold(row)) ?? [], options);
+  const others = steps.filter(
+    ({ mark, moment, text }) => mark || !changes.some((each) => each.moment === moment && text.startsWith(each.text)),
   );
-  const heading = all.length > last.length ? 'The last output; `labs replay -v` shows more:' : 'Output:';
-  return all.length === 0 ? [] : ['', chalk.bold(heading), ...lines];
+  const all = [...changes, ...others].sort((a, b) => a.moment - b.moment);
+  const heads = headsOf(all);
+  const rows = all.flatMap(({ mark, quote, ...rest }, place): Paragraph[] => {
+    const row = { ...rest, head: `${mark?.sign ?? ' '} ${heads[place]}` };
+    if (quote === undefined) return [row];
+    return [row, { head: '      ', text: quote, paint: chalk.cyan, rank: row.rank, under: row }];
+  });
+  const legend = [...new Set(all.flatMap(({ mark }) => mark?.legend ?? []))].join(', ');
+  const title = full.history ? `The history of ${shownLine(full.history.subject, 60)}` : 'In the order of time';
+  return { title: `${title}${legend && ` (${legend})`}:`, rows };
 }
 
-/** The row of the step that matters most, for the top of the screen. */
-export function formatDecisive(explanation: Explanation): string[] {
-  const [event] = explanation.decisiveEvents;
-  const [row, keyEvent] = [explanation.rowAt(event ?? -1), explanation.keyEvents.find((each) => each.event === event)];
-  if (row === undefined || keyEvent === undefined || keyEvent.role === 'consequence') return [];
-  const { who, text } = wordsOf(explanation, row);
-  const words = `at ${showNumber(row.atMs)} ms, ${who} ${shownLine(text, TEXT_CHARS_MAX)}`;
-  return [markOf(keyEvent, explanation.decisiveEvents) + hanging('  ', words).slice(1)];
+/** The columns of time and node. */
+export function headsOf(rows: readonly { atMs: number; who: string }[]): string[] {
+  const times = rows.map(({ atMs }) => `${showNumber(atMs)} ms`);
+  const [time = 0, name = 0] = [times, rows.map(({ who }) => who)].map((texts) =>
+    Math.max(...texts.map(({ length }) => length)),
+  );
+  return rows.map(
+    ({ who }, place) => `${times[place]!.padStart(time)}  ${name === 0 ? '' : `${chalk.bold(who.padEnd(name))}  `}`,
+  );
 }
 
-function markOf(keyEvent: KeyEvent | undefined, decisive: readonly number[]): string {
-  if (keyEvent === undefined) return ' ';
-  return MARKS[keyEvent.role === 'before' && decisive.includes(keyEvent.event) ? 'origin' : keyEvent.role][0];
+function stepsOf({ explanation, history, failure }: FullExplanation): TimedRow[] {
+  const kinds = new Map(markedSteps(explanation).map(({ moment, kind }) => [moment, kind]));
+  return keyRows(explanation).map((row): TimedRow => {
+    const { moment, atMs } = row;
+    const words = wordsOf(explanation, row);
+    const [mark, told] = [
+      MARKS[kinds.get(moment) ?? ''],
+      { moment, atMs, who: words.who, text: shownLine(words.text, TEXT_CHARS_MAX) },
+    ];
+    if (mark)
+      return { ...told, mark, rank: mark.rank, rowsMax: 4, paint: mark === MARKS.mistake ? chalk.red : undefined };
+    const isNeeded =
+      row.kind === 'fault'
+        ? explanation.neededFaults.includes(row)
+        : row.step.prints?.some(({ level }) => level === 'note');
+    const rank = isNeeded || failure === null ? 'context' : history ? 'rest' : 'detail';
+    return { ...told, rank, paint: row.kind === 'fault' ? chalk.yellow : undefined };
+  });
+}
+
+/** Each statement is quoted once: at its last loss, or else at its last change, up to the decisive step if there is one. */
+function changesOf(full: FullExplanation, rows: readonly HistoryRow[], { name, quoted }: EventOptions): TimedRow[] {
+  const { explanation, code, suspects } = full;
+  const { run, decisiveEvent } = explanation;
+  const weightOf = ({ isLoss, event }: HistoryRow) => (isLoss ? 2 : 0) + Number(event <= decisiveEvent);
+  const byWeight = rows.toSorted((a, b) => weightOf(a) - weightOf(b));
+  return rows.map((row) => {
+    const { event, nodes, place, isLoss } = row;
+    const isMain = byWeight.findLast((each) => isSameLine(each.place, place)) === row;
+    const isQuoted = isMain && !quoted.some((each) => isSameLine(each, place));
+    const position = isQuoted ? suspects.slice(0, SUSPECTED_MAX).findIndex((each) => isSameLine(each, place)) : -1;
+    const isTelling = position >= 0 || (isMain && isLoss);
+    return {
+      moment: event,
+      atMs: run.step(event)?.atMs ?? 0,
+      who: run.name(nodes[0]!),
+      text: `${shownLine(row.text, TEXT_CHARS_MAX)}${laterNodes(run, nodes)}${place && !isQuoted ? `  [${name(place)}]` : ''}`,
+      quote: place && isQuoted ? `${name(place)}: ${shownLine(code?.textOf(place) ?? '')}` : undefined,
+      rank:
+        position >= 0 && position < 2 ? 'proof' : isTelling ? 'line' : isMain ? 'change' : place ? 'detail' : 'context',
+    };
+  });
+}
+
+function laterNodes(run: RecordedRun, [, ...later]: readonly number[]): string {
+  if (later.length === 0) return '';
+  return ` (then ${later.length === 1 ? run.name(later[0]!) : `${later.length} more`})`;
 }
 
 /**

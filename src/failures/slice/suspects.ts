@@ -33,7 +33,10 @@ export function findSuspects(
     .map((blamed) => ({ blamed, likelihood: likelihoodOf(sources, blamed) }))
     .sort((a, b) => b.likelihood - a.likelihood)
     .slice(0, most)
-    .map(({ blamed: { blame, by } }) => ({ ...describeSuspect(sources, blame), ...(by?.kind === 'variable' && { variable: by.path }) }));
+    .map(({ blamed: { blame, by } }) => ({
+      ...describeSuspect(sources, blame),
+      ...(by?.kind === 'variable' && { variable: by.path }),
+    }));
 }
 
 /** Follows leads through the run, the heaviest first. */

@@ -4,7 +4,7 @@ import { firstOf, stepsOf, type ToldFailure } from '../obligations/obligation.ts
 import { configsIn } from '../obligations/services/configurations.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { type Difference, describeDifference } from '../own-code/variable-history.ts';
-import { showCall, showCommand, shorten } from '../record/describe-step.ts';
+import { shorten, showCall, showCommand } from '../record/describe-step.ts';
 import { type FileOperation, fileOperationsOf, showFileOperation, textOf } from '../record/file-operations.ts';
 import { groupOf } from '../record/raft-calls.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
@@ -33,11 +33,15 @@ export function historyOf(known: Known): History | undefined {
   const { keyEvents, failure, trail } = known;
   const isOfCode = failure.kind === 'crash' || failure.evidence.some(({ place }) => place !== undefined);
   const subjects = trail ? [ofFile, ofService, ofVariable] : isOfCode ? [ofVariable] : [ofIndex, ofVariable];
-  const distance = ({ event }: HistoryRow) => Math.min(...[failure, ...keyEvents].map((each) => Math.abs(each.event - event)));
+  const distance = ({ event }: HistoryRow) =>
+    Math.min(...[failure, ...keyEvents].map((each) => Math.abs(each.event - event)));
   return firstOf(subjects, (find) => {
     const history = find(known);
     if (!history?.rows.length) return undefined;
-    const rows = folded(history.rows.toSorted((a, b) => a.event - b.event), keyEvents);
+    const rows = folded(
+      history.rows.toSorted((a, b) => a.event - b.event),
+      keyEvents,
+    );
     const kept = new Set(rows.toSorted((a, b) => distance(a) - distance(b)).slice(0, ROWS_MAX));
     return { ...history, rows: rows.filter((row) => kept.has(row)) };
   });
@@ -59,7 +63,12 @@ function folded(rows: readonly HistoryRow[], keyEvents: readonly KeyEvent[]): Hi
   });
 }
 
-function ofChanges({ code }: Known, subject: string, changes: readonly Difference[], others: HistoryRow[] = []): History {
+function ofChanges(
+  { code }: Known,
+  subject: string,
+  changes: readonly Difference[],
+  others: HistoryRow[] = [],
+): History {
   const rows = changes.map((change): HistoryRow => {
     const { step, path, before, after, site } = change;
     const statement = code.statementAt(site);
@@ -86,7 +95,12 @@ function ofIndex(known: Known): History | undefined {
       .filter((each) => each.index === index && isOwn(node))
       .map(({ command }) => ({ event, nodes: [node], text: `applies ${showCommand(run.value(command))}` })),
   );
-  return ofChanges(known, `index ${index}`, changesOfIndex(run, code, index).filter(({ step }) => isOwn(step.node)), applies);
+  return ofChanges(
+    known,
+    `index ${index}`,
+    changesOfIndex(run, code, index).filter(({ step }) => isOwn(step.node)),
+    applies,
+  );
 }
 
 /** The variables that hold a key or a configuration, and each copy of the request that has failed. */
@@ -96,15 +110,28 @@ function ofService(known: Known): History | undefined {
   if (isJob) return ofChanges(known, 'the task', holdings);
   if (operation === undefined) return undefined;
   const { requests, method, args, end = failure.event } = operation;
-  const copies = fatesOf(run, requests.filter(({ err }) => err !== 'ErrWrongLeader')).map(({ event, text }) => ({
+  const copies = fatesOf(
+    run,
+    requests.filter(({ err }) => err !== 'ErrWrongLeader'),
+  ).map(({ event, text }) => ({
     event,
     text,
     nodes: [run.step(event)?.node ?? operation.node],
   }));
   const list = typeof failure.subject === 'number' && answer && configsIn(code.variables.at(answer.to, end));
-  if (list) return ofChanges(known, `configuration ${failure.subject}`, holdingsOf(run, code, [[...list, `[${failure.subject}]`]]));
+  if (list)
+    return ofChanges(
+      known,
+      `configuration ${failure.subject}`,
+      holdingsOf(run, code, [[...list, `[${failure.subject}]`]]),
+    );
   const subject = key === undefined ? showCall(run.method(method), run.value(args)) : `key ${shorten(key)}`;
-  return ofChanges(known, subject, holdings.filter(({ step }) => step.event <= end), copies);
+  return ofChanges(
+    known,
+    subject,
+    holdings.filter(({ step }) => step.event <= end),
+    copies,
+  );
 }
 
 /** The variable that a wrong step names, or from which that step or a crash has its value. Without either it would be a guess. */
@@ -124,7 +151,8 @@ function ofVariable(known: Known): History | undefined {
 function ofFile(known: Known): History | undefined {
   const { run, keyEvents, trail } = known;
   const all = fileOperationsOf(run).filter(({ operation }) => operation !== 'list');
-  const fileIn = (events: readonly KeyEvent[]) => all.findLast((each) => events.some(({ event }) => event === each.event));
+  const fileIn = (events: readonly KeyEvent[]) =>
+    all.findLast((each) => events.some(({ event }) => event === each.event));
   const isLoss = ({ destroys, operation }: FileOperation) => destroys !== undefined && operation !== 'rename';
   const lost = new Set(all.filter(isLoss).map(({ name }) => name));
   const { target: subject } =

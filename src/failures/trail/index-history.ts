@@ -3,7 +3,15 @@ import type { KeyEvent } from '../obligations/key-event.ts';
 import { firstOf, type ToldFailure } from '../obligations/obligation.ts';
 import { type Path, raftVariables } from '../obligations/raft/raft-variables.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
-import { applyChange, asValue, fieldsOf, noVariables, overlaps, type Variable, variableAt } from '../own-code/variable.ts';
+import {
+  applyChange,
+  asValue,
+  fieldsOf,
+  noVariables,
+  overlaps,
+  type Variable,
+  variableAt,
+} from '../own-code/variable.ts';
 import type { Difference } from '../own-code/variable-history.ts';
 import { numberIn, raftCalls } from '../record/raft-calls.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
@@ -45,7 +53,9 @@ function changesOfEntry(run: RecordedRun, code: ParsedCode, index: number): Diff
   const { steps, texts, nodes } = run.record;
   const log = logOf(run, code);
   if (log === undefined) return [];
-  const commands = steps.flatMap(({ applies = [] }) => applies.flatMap((each) => (each.index === index && texts[each.command]) || []));
+  const commands = steps.flatMap(({ applies = [] }) =>
+    applies.flatMap((each) => (each.index === index && texts[each.command]) || []),
+  );
   const [roots, trimmed, last] = [nodes.map(noVariables), new Set<number>(), new Map<number, Difference>()];
   return steps.flatMap((step) => {
     const { node, event, told, persists } = step;
@@ -72,7 +82,8 @@ function logOf(run: RecordedRun, code: ParsedCode): { path: Path; firstIndex: nu
   const { log } = raftVariables(run);
   const { node = 0, event = 0, applies: [first] = [] } = run.record.steps.find(({ applies }) => applies) ?? {};
   const found = firstOf(first ? fieldsOf(code.variables.at(node, event)) : [], ([path, { parts }]) => {
-    const isThere = (firstIndex: number) => holds(parts?.get(`[${first!.index - firstIndex}]`), [run.record.texts[first!.command]]);
+    const isThere = (firstIndex: number) =>
+      holds(parts?.get(`[${first!.index - firstIndex}]`), [run.record.texts[first!.command]]);
     const firstIndex = showPath(path) === showPath(log ?? path) ? [1, 0].find(isThere) : undefined;
     return firstIndex === undefined ? undefined : { path, firstIndex };
   });

@@ -1,17 +1,22 @@
 import { stripVTControlCharacters } from 'node:util';
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { formatExplanation, formatFailure } from '../../../src/cli/explain/format-explanation.ts';
+import { type Screen, screenAbove } from '../../../src/cli/explain/fit-screen.ts';
+import { formatExplanation } from '../../../src/cli/explain/format-explanation.ts';
+import { quotedLines } from '../../../src/cli/explain/quoted-lines.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
 import { explainRun, type FullExplanation } from '../../../src/failures/explain/explain-run.ts';
+import { rootCauseOf } from '../../../src/failures/explain/root-cause-of.ts';
+import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
 import { hostFor } from '../../../src/harness/nodes/host-for.ts';
 import type { Variation } from '../../../src/harness/variation.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import { observedRun } from '../../../src/testkit/lab-test/observed-run/observed-run.ts';
-import type { RunFailure } from '../../../src/testkit/lab-test/test-run.ts';
 import { type Bug, buggyReference } from './buggy.ts';
+
+type Explained = FullExplanation & { folder: string };
 
 /** Records a test with statements and variables, on the reference with bugs. */
 export async function explained(
@@ -19,7 +24,7 @@ export async function explained(
   bugs: readonly Bug[],
   seed = 1,
   variation: Variation = {},
-): Promise<FullExplanation & { failure: RunFailure | null }> {
+): Promise<Explained> {
   const { entry } = definedTest(name);
   const config = { ...loadConfig(packagePath()), entries: {} };
   const submission = await findSubmission(buggyReference(...bugs), config).load([entry], { isInstrumented: true });
@@ -31,26 +36,32 @@ export async function explained(
   }));
   const { failure } = submission.explainFailure(entry.name, run);
   const sources = { submission, map: submission.sourceMap(entry.name) };
-  return { ...known(explainRun(known(observations.record, 'record'), failure, sources), 'explanation'), failure };
+  return {
+    ...known(explainRun(known(observations.record, 'record'), failure, sources), 'explanation'),
+    failure,
+    folder: submission.folder,
+  };
 }
 
-/** The lines that `labs explain` prints below the failure, without their indentation. */
+/** The text of `labs explain`, without its commands. @param lines the value of `--lines`. */
+export function textOf(full: Explained, screen: Screen = screenAbove([], false), lines?: number): string {
+  const failure = known(full.failure, 'failure');
+  const { place } = rootCauseOf(failure, new SourceFiles(full.folder), full);
+  const verdict = { failure, hint: full.hint, place, ...quotedLines(full, place, lines) };
+  return stripVTControlCharacters(formatExplanation(verdict, full, screen).join('\n'));
+}
+
+/** The text of `labs explain --lines 10`, without its indentation. */
 export async function screenOf(
   name: string,
   bugs: readonly Bug[],
   seed = 1,
   variation: Variation = {},
 ): Promise<string> {
-  const full = await explained(name, bugs, seed, variation);
-  const lines = formatExplanation([], known(full.failure, `failure of ${name}`), full);
-  return stripVTControlCharacters(lines.join('\n')).replaceAll(/ +/g, ' ');
+  return textOf(await explained(name, bugs, seed, variation), screenAbove([], true), 10).replaceAll(/ +/g, ' ');
 }
 
-/** The first 24 lines of `labs explain` and the marked steps below them, without their indentation. */
+/** The one screen of `labs explain`, without its indentation. */
 export async function firstScreenOf(name: string, bugs: readonly Bug[]): Promise<string> {
-  const full = await explained(name, bugs);
-  const failure = known(full.failure, `failure of ${name}`);
-  const lines = formatExplanation(formatFailure(failure, full.hint), failure, full).join('\n');
-  const isShown = (line: string, place: number) => place < 24 || /^[✗?]/.test(line);
-  return stripVTControlCharacters(lines).split('\n').filter(isShown).join('\n').replaceAll(/ +/g, ' ');
+  return textOf(await explained(name, bugs)).replaceAll(/ +/g, ' ');
 }

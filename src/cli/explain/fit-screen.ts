@@ -1,0 +1,72 @@
+import { layOut, wrapText } from '../../base/wrap-text.ts';
+import { windowColumns } from '../window-columns.ts';
+
+/** A paragraph that competes for the rows of a screen. */
+export interface Paragraph {
+  /** The beginning of its first row. The other rows are indented as far. */
+  head: string;
+  text: string;
+  paint?: ((text: string) => string) | undefined;
+  rank: Rank;
+  /** It is cut to so many rows, unless rows are left over. */
+  rowsMax?: number;
+  /** The paragraph without which it makes no sense, such as its heading. */
+  under?: Paragraph | undefined;
+}
+
+/** Paragraphs get their rows in this order. One of the rank `rest` is shown only for another one, or with `--all`. */
+const RANKS = ['verdict', 'proof', 'line', 'value', 'change', 'context', 'detail', 'rest'] as const;
+export type Rank = (typeof RANKS)[number];
+
+export interface Screen {
+  /** Infinite for no limit. */
+  rows: number;
+  /** Undefined for a pipe. It gets the paragraphs that fit the smallest window, without breaking their lines. */
+  columns: number | undefined;
+}
+
+const SMALLEST_WINDOW = { rows: 24, columns: 80 } as const;
+/** The rows of `next:` and `or:`, or of the address of a page. */
+const FOOT_ROWS = 2;
+
+/** The part of the window that some last lines and the shell's prompt leave free. */
+export function screenAbove(foot: readonly string[], isWhole: boolean): Screen {
+  const columns = windowColumns();
+  const height = Math.max(SMALLEST_WINDOW.rows, (columns && process.stdout.rows) || 0);
+  const taken = Math.max(FOOT_ROWS, layOut(foot.join('\n'), columns).split('\n').length) + 1;
+  return { rows: isWhole ? Number.POSITIVE_INFINITY : height - taken, columns };
+}
+
+/** The lines of the paragraphs that fit, in their given order. Within a rank, later paragraphs are preferred. */
+export function fitScreen(paragraphs: readonly Paragraph[], { rows, columns }: Screen): string[] {
+  const width = columns ?? SMALLEST_WINDOW.columns;
+  const heightOf = ({ head, text }: Paragraph) => wrapText(head, text, width).split('\n').length;
+  const leastOf = (each: Paragraph) => Math.min(heightOf(each), each.rowsMax ?? 2);
+  const given = new Map<Paragraph, number>();
+  const missing = (each?: Paragraph): Paragraph[] => (each && !given.has(each) ? [each, ...missing(each.under)] : []);
+  let left = rows;
+  for (const rank of RANKS.filter((each) => each !== 'rest' || !Number.isFinite(rows))) {
+    for (const paragraph of paragraphs.filter((each) => each.rank === rank).reverse()) {
+      const needed = missing(paragraph);
+      const cost = needed.reduce((sum, each) => sum + leastOf(each), 0);
+      if (cost > left && rank !== 'verdict') continue;
+      for (const each of needed) given.set(each, leastOf(each));
+      left -= cost;
+    }
+    // Whole sentences matter more than details.
+    for (const [each, has] of RANKS.indexOf(rank) >= RANKS.indexOf('context') ? given : []) {
+      if (heightOf(each) - has > left) continue;
+      left -= heightOf(each) - has;
+      given.set(each, heightOf(each));
+    }
+  }
+  return paragraphs.flatMap((paragraph) => {
+    const { head, text, paint = String } = paragraph;
+    const most = given.get(paragraph);
+    if (most === undefined) return [];
+    const linesIn = (room: number | undefined) => wrapText(head, text, room).slice(head.length).split('\n');
+    const isCut = linesIn(columns).length > most;
+    const lines = isCut ? linesIn(columns && columns - 2).slice(0, most) : linesIn(columns);
+    return `${head}${paint(lines.join('\n'))}${isCut ? ' …' : ''}`.split('\n');
+  });
+}

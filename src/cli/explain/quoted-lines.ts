@@ -1,0 +1,80 @@
+import { normalize, resolve, sep } from 'node:path';
+import chalk from 'chalk';
+import { shownLine } from '../../base/shown-text.ts';
+import type { FullExplanation } from '../../failures/explain/explain-run.ts';
+import { GUESSES_MAX, type Suspect } from '../../failures/slice/suspect.ts';
+import type { ProvedPlace } from '../../testkit/lab-test/root-cause.ts';
+import type { Paragraph, Rank } from './fit-screen.ts';
+
+export type Line = Pick<Suspect, 'file' | 'line'>;
+
+/** Names a line as `raft.go:12`. */
+export type NameLine = (line: Line) => string;
+
+const QUOTE_CHARS_MAX = 400;
+
+export function isSameLine(a: Line | undefined, b: Line | undefined): boolean {
+  return a !== undefined && a.file === b?.file && a.line === b.line;
+}
+
+/** Names lines without the folders that all files of the run share. */
+export function shortNames(files: readonly string[]): NameLine {
+  const folders = files[0]?.match(/[^/\\]*[/\\]/g) ?? [];
+  while (!files.every((file) => file.startsWith(folders.join('')))) folders.pop();
+  return ({ file, line }) => shownLine(`${file.slice(folders.join('').length)}:${line}`);
+}
+
+/** The lines that are quoted with their values. */
+export interface QuotedLines {
+  /** Absent if nothing, or only a function, is proved wrong. */
+  proved?: Suspect | undefined;
+  guesses: readonly Suspect[];
+}
+
+/**
+ * The statement at the proved place, and the first suspects that neither it nor the history shows already.
+ *
+ * @param most the value of `--lines`, which leaves no suspect out.
+ */
+export function quotedLines(full: FullExplanation, place: ProvedPlace | undefined, most?: number): QuotedLines {
+  const { code, suspects, history, explanation, failure } = full;
+  if (code === undefined) return { guesses: [] };
+  const stmtAt = (line: Line) => code.stmtOf(code.code.statements.find((each) => isSameLine(each, line)));
+  // A place has a path from the current folder.
+  const [at] = Object.keys(code.code.sources)
+    .sort((a, b) => b.length - a.length)
+    .flatMap((file) =>
+      place && !place.function && resolve(place.file).endsWith(sep + normalize(file)) ? { file, line: place.line } : [],
+    );
+  const stmt = at && stmtAt(at);
+  const same = suspects.filter((each) => isSameLine(each, at) || (stmt !== undefined && stmtAt(each) === stmt));
+  const event = explanation.decisiveEvents[0] ?? failure?.event ?? 0;
+  const proved = at && { event, values: [], ...same[0], ...at, text: code.textOf(at) };
+  // A finding says more than a row of the history.
+  const isInHistory = (each: Suspect) =>
+    each.note === undefined && history?.rows.some((row) => isSameLine(row.place, each));
+  const others = suspects.filter((each) => most !== undefined || !(same.includes(each) || isInHistory(each)));
+  return { proved, guesses: others.slice(0, most ?? GUESSES_MAX) };
+}
+
+/** A line with its outcome, and its values below. */
+export function quoteOf(suspect: Suspect, name: string, form: Omit<Paragraph, 'text'>, ofValues: Rank): Paragraph[] {
+  const { text, note, values } = suspect;
+  const quote = {
+    ...form,
+    text: shownLine(`${name}: ${text}${note === undefined ? '' : ` → ${note}`}`, QUOTE_CHARS_MAX),
+  };
+  if (values.length === 0) return [quote];
+  const head = ' '.repeat(Math.max(6, form.head.length));
+  return [
+    quote,
+    {
+      head,
+      text: shownLine(values.join(', '), QUOTE_CHARS_MAX),
+      paint: chalk.cyan,
+      rank: ofValues,
+      rowsMax: 1,
+      under: quote,
+    },
+  ];
+}
