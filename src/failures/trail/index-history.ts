@@ -1,4 +1,5 @@
 import { showPath, showValue } from '../../harness/nodes/variables/value.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
 import { firstOf, type ToldFailure } from '../obligations/obligation.ts';
 import { type Path, raftVariables } from '../obligations/raft/raft-variables.ts';
@@ -15,8 +16,9 @@ import {
 import type { Difference } from '../own-code/variable-history.ts';
 import { numberIn, raftCalls } from '../record/raft-calls.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
+import { accessOf } from '../source/syntax.ts';
 
-const ENTRY_CHARS = 40;
+const ENTRY_CHARS = 56;
 
 /** The log index that a failure is about: one that is named, disputed, wrongly applied, or never agreed on. */
 export function indexOf(run: RecordedRun, { kind }: ToldFailure, keyEvents: readonly KeyEvent[]): number | undefined {
@@ -72,9 +74,20 @@ function changesOfEntry(run: RecordedRun, code: ParsedCode, index: number): Diff
     const after = entry && showValue(asValue(entry), ENTRY_CHARS);
     if (after === earlier?.after || (trimmed.has(node) && commands.length === 0)) return [];
     const path = segment === undefined ? earlier!.path : [...log.path, segment];
-    last.set(node, { step, path, before: earlier?.after, after, site: entry?.writer.site ?? changes.at(-1)![2] });
-    return last.get(node)!;
+    const site = (earlier?.after && cutterIn(code, step, log.path)) || (entry?.writer.site ?? changes[0]![2]);
+    const change = { step, path, before: earlier?.after, after, site };
+    last.set(node, change);
+    return change;
   });
+}
+
+/** A record names only a step's last writer of the log. An entry is lost to the first one, which cuts before another appends. */
+function cutterIn(code: ParsedCode, step: RecordedStep, log: Path): number | undefined {
+  const first = code.ranIn(step).find(({ statement }) => {
+    const stmt = step.isRestart ? undefined : code.stmtOf(statement);
+    return stmt && code.program.writesOf(stmt).some(({ target }) => accessOf(target).path.includes(log.at(-1) ?? ''));
+  });
+  return first && code.siteOf(first.statement);
 }
 
 /** The list that holds the first command when that is applied, and the index of its first element. */
