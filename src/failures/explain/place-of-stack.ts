@@ -2,21 +2,21 @@ import { placesIn } from '../../submission/places-in.ts';
 import type { SourcePlace } from '../../submission/stack-map.ts';
 import { type FailureValues, TEST_PASSES } from '../../testkit/lab-test/test-run.ts';
 
-/** A place of a stack, and the name of its function. */
-type Frame = SourcePlace & { name: string };
+/** A place of a stack, the name of its function, and what the stack's title says that the goroutine has done there. */
+type Frame = SourcePlace & { name: string; note: string | undefined };
 
 /**
  * The lines that a failure proves by itself, with that of its heading first: those of a panic, a race or a lock that is
  * held. The places of its remarks are not among them, because a warning may be harmless.
  */
-export function placesOfStack({ stack, property, cause, thrown, stuck }: FailureValues): SourcePlace[] {
+export function placesOfStack({ stack, property, cause, thrown, stuck }: FailureValues): Frame[] {
   const isOriginal = property === TEST_PASSES;
   if (isOriginal && cause !== 'deadlock' && thrown === undefined) return [];
   const all = framesIn(stack);
   // The tester's own stack comes before the first title.
   const stacks = all.slice(isOriginal && all.length > 1 ? 1 : 0).filter(({ length }) => length > 0);
   const [first = [], second] = stacks;
-  if (second === undefined) return first;
+  if (second === undefined) return first.map((each) => ({ ...each, note: undefined }));
   const innermost = stacks.flatMap((each) => each.slice(0, 1));
   return stuck || cause === 'deadlock' ? [...whereHeld(first, second), ...innermost] : innermost;
 }
@@ -28,10 +28,13 @@ function whereHeld(taken: readonly Frame[], now: readonly Frame[]): Frame[] {
 
 function framesIn(text: string): Frame[][] {
   const stacks: Frame[][] = [[]];
+  let note: string | undefined;
   for (const frame of text.split('\n')) {
     const [place] = placesIn(frame);
-    if (place === undefined) stacks.push([]);
-    else stacks.at(-1)?.push({ ...place, name: frame.slice(0, frame.lastIndexOf(place.file)) });
+    if (place === undefined) {
+      stacks.push([]);
+      note = /^goroutine \d+ ([\w ]+)$/.exec(frame)?.[1]?.replace(/^is now$/, 'blocks with the lock');
+    } else stacks.at(-1)?.push({ ...place, note, name: frame.slice(0, frame.lastIndexOf(place.file)) });
   }
   return stacks;
 }

@@ -1,8 +1,9 @@
 import { groupsOf } from '../../base/group-by.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
+import { stepsOf } from '../obligations/obligation.ts';
 import { changeOf } from '../obligations/raft/suspicions.ts';
-import { nameOf } from '../record/describe-step.ts';
+import { nameOf, operationIn } from '../record/describe-step.ts';
 import { isSameField, type Sources } from '../slice/sources.ts';
 import { byTime, type Execution, endOf, lastOfEach, type Trace } from '../slice/trace.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
@@ -53,9 +54,18 @@ export function placeOfStep({ trace, state }: Sources, wrong: KeyEvent): StepPla
   const around = (execution: Execution | undefined) => whole(execution && deciderOf(trace, execution).stmt.func);
   const handler = () => whole(handlerIn(trace, ran, wrong));
   if (wrong.isBlocked) return whole(ran.find(({ stmt }) => does('wait')(stmt))?.stmt.func);
-  if (handledIn !== wrong.event) return handler();
-  if (wrong.isNondeterministic) return whole(busiest(ran.filter(({ stmt }) => stmt.kind === 'loop')));
+  if (handledIn !== wrong.event) return whole(ran.find(({ stmt }) => does('propose')(stmt))?.stmt.func) ?? handler();
+  // A configuration is computed before it is stored.
+  const part = variable?.at(-2)?.startsWith('[') && !wrong.isOfRaft ? variable.at(-1)?.slice(1) : undefined;
+  const setsPart = ({ assignments }: Stmt) =>
+    assignments.some(({ target }) => target.kind === 'index' && isSameField(lastName(target.of), part ?? '.'));
+  if (effect === undefined && (part !== undefined || wrong.isNondeterministic)) return whole(last(setsPart)?.stmt.func);
   if (effect === 'decode') return whole((last(does('decode')) ?? last(does('load')))?.stmt.func);
+  // A service's state may have been spoiled when it was restored.
+  const isRestored = stepsOf(trace.run, step.node, 0, step.event).some(
+    ({ isRestart, installs }) => isRestart || installs,
+  );
+  if (isRestored && wrong.isUnchecked && !isOfRaft(ran[0]?.stmt.func)) return undefined;
   const writer = trace.code.statementAt(wrong.site ?? changeOf(trace.run, step.event, variable)?.[2] ?? -1);
   const write = all.findLast(({ stmt }) => stmt === trace.stmtOf(writer));
   if (write !== undefined) {
@@ -100,14 +110,15 @@ function fillerOf(trace: Trace, step: RecordedStep, field: string, near: Func | 
 /** A setter or a wrapper does what it is told, so the call stands for its statement. */
 function deciderOf(trace: Trace, execution: Execution, calls = 0): Execution {
   const { params, stmts, name } = execution.stmt.func;
-  const isTold = params.length > 0 && name !== '' && stmts.length <= HELPER_STMTS_MAX && !execution.stmt.parent;
+  const isTold =
+    params.length > 0 && name !== '' && stmts.length <= HELPER_STMTS_MAX && stmts.every(({ kind }) => kind !== 'if');
   const caller = isTold && calls < CALLS_MAX ? trace.callerOf(execution)?.execution : undefined;
   return caller === undefined ? execution : deciderOf(trace, caller, calls + 1);
 }
 
 /**
- * The function that has compared the value which the broken rule is about, or else has read most of the step's message. That
- * passes over wrappers and event loops. Without a message it is the first function that decides more than one thing.
+ * The function that has compared the value which the broken rule is about, or else the one that was called. If that is only
+ * a wrapper, it is the one that has read most of the step's message or command. Undefined if nothing tells several apart.
  */
 function handlerIn(
   { program, run }: Trace,
@@ -127,7 +138,8 @@ function handlerIn(
   const step = ran[0]?.step;
   // A service's step may begin with a message of Raft.
   const message = step && (isOfRaft || !step.applies) ? run.messageOf(step) : undefined;
-  const isRead = isOneOf(Object.keys(run.value(step?.told === 'rpc' ? message?.args : message?.value) ?? {}));
+  const content = message ? (step?.told === 'rpc' ? message.args : message.value) : step?.applies?.at(-1)?.command;
+  const isRead = isOneOf((!message && operationIn(run.value(content))?.names) || Object.keys(run.value(content) ?? {}));
   const reads = ({ stmt }: Execution) =>
     exprsOf(stmt).some(
       (expr) =>
@@ -136,12 +148,11 @@ function handlerIn(
         expr.of.text !== receiverOf(stmt.func)?.name &&
         isRead(expr),
     );
-  const funcs = ran.map((each) => each.stmt.func);
-  const decides = ({ stmts }: Func) => stmts.filter(({ condition }) => condition).length > 1;
-  const first = funcs.find(decides);
-  return step?.told === 'rpc' && message && first === funcs[0] && isSameField(first?.name ?? '', nameOf(message))
-    ? first
-    : (busiest(decisions.filter(reads)) ?? first ?? funcs[0]);
+  const funcs = [...new Set(ran.map((each) => each.stmt.func))];
+  const deciding = funcs.filter(({ stmts }) => stmts.filter(({ kind }) => kind === 'if').length > (isOfRaft ? 1 : 0));
+  const called = step?.told === 'rpc' && message ? nameOf(message) : step?.returns?.at(-1)?.method;
+  const named = step?.applies && !isOfRaft ? undefined : deciding.find(({ name }) => isSameField(name, called ?? '.'));
+  return named ?? busiest(decisions.filter(reads)) ?? (deciding.length > 1 ? undefined : (deciding[0] ?? funcs[0]));
 }
 
 /** The function with most of some executions. */

@@ -225,6 +225,8 @@ function isOwnFault(trail: Trail, { event, index, client }: KeyEvent): boolean {
   const value = field(run.value(answer.value), 'value');
   const own = holdings.filter(({ step }) => step.node === answer.to && step.event <= event);
   const since = own.findLastIndex(({ step }) => step.event < (answer.arrived ?? 0));
+  // An empty answer is wrong if the key has had a value all the time.
+  if (value === '') return since >= 0 && own.slice(since).every(({ after = '""' }) => !after.includes('""'));
   const isStored = own
     .slice(Math.max(0, since))
     .some(({ whole = '' }) => whole.includes(String(value).slice(-VALUE_END_CHARS)));

@@ -73,6 +73,10 @@ export function asCause({ rule: _, ...keyEvent }: KeyEvent): KeyEvent {
   return { ...keyEvent, role: 'before', isCause: true };
 }
 
+export function asMistake(keyEvent: KeyEvent): KeyEvent {
+  return { ...keyEvent, role: 'mistake', isSupposed: true };
+}
+
 /** A step in which something wrong was made, although the run does not prove the step wrong. */
 export function cause(run: RecordedRun, event: number, what: string, focus: Focus = {}): KeyEvent {
   return { ...seen(run, event, what), isCause: true, ...focus };

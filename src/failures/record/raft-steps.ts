@@ -23,6 +23,7 @@ export const raftStepsOf = oncePerRun((run): { groups: readonly RaftSteps[]; mes
   }));
   const stops = new Set(record.stops.map(({ node, event }) => `${node} ${event}`));
   const groups = new Map<number, RaftSteps>();
+  const begun = new Set<RaftSteps>();
   const last = record.steps.findLast(({ told }) => told !== 'output');
   for (const recorded of record.steps) {
     const { node, event, role } = recorded;
@@ -35,10 +36,9 @@ export const raftStepsOf = oncePerRun((run): { groups: readonly RaftSteps[]; mes
     if (group === undefined) continue;
     const step = stepOf(run, recorded, messages, stops.has(`${node} ${event}`) || recorded === last);
     group.steps.push(step);
-    // A request before the first term would make all of its kind look like pre-votes.
-    const isEarly =
-      step.sends.length > 0 && run.statusAt(node, event).term === 0 && !run.statusAt(node, event).isLeader;
-    group.vocabulary.learn(isEarly ? { ...step, sends: [] } : step);
+    // A request before the first election would make all of its kind look like pre-votes.
+    if (role !== undefined && (recorded.told !== 'boot' || step.sends.length > 0)) begun.add(group);
+    group.vocabulary.learn(begun.has(group) ? step : { ...step, sends: [] });
   }
   return { groups: [...new Set(groups.values())], messages };
 });

@@ -116,6 +116,8 @@ export function divergencesOf(run: RecordedRun, variables: readonly Path[]): Div
     if (index > 0 && run.step(event)?.node !== node) compare(node, event, index);
   };
   let isLagging = false;
+  /** The sites that execute entries. A leader's service, too, may be busy when Raft delivers one. */
+  const applying = new Set<number>();
   const isRead = ({ event }: RecordedStep) => event < (recorded?.fullAt ?? Number.POSITIVE_INFINITY);
   for (const step of variables.length === 0 ? [] : steps.filter(isRead)) {
     const { node, event, told, applies, installs, isRestart } = step;
@@ -126,7 +128,11 @@ export function divergencesOf(run: RecordedRun, variables: readonly Path[]): Div
     const changes = step.changes?.filter(([path]) => variables.some((variable) => overlaps(variable, path))) ?? [];
     for (const change of changes) applyChange(roots[node]!, change, event);
     isLagging ||=
-      changes.length > 0 && told === 'timer' && !applies && !installs && !run.statusAt(node, event).isLeader;
+      told === 'timer' &&
+      !applies &&
+      !installs &&
+      changes.some(([, , site]) => applying.has(site) || !run.statusAt(node, event).isLeader);
+    for (const [, , site] of applies ? changes : []) applying.add(site);
   }
   const end = steps.at(-1)?.event ?? 0;
   for (const node of recorded?.fullAt === undefined ? nodes.keys() : [])

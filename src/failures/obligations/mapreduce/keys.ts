@@ -16,7 +16,7 @@ import type { Effect } from '../../source/effects.ts';
 import type { Trail } from '../../trail/trail.ts';
 import type { KeyEvent } from '../key-event.ts';
 import type { Obligation } from '../obligation.ts';
-import { cause, consequence, firstOf, mistake, seen } from '../obligation.ts';
+import { asMistake, cause, consequence, firstOf, mistake, seen } from '../obligation.ts';
 import { coordinatorOf, exitsOf } from './job-steps.ts';
 import { endingOf } from './order.ts';
 
@@ -53,7 +53,7 @@ export const reducesKeyOnce: Obligation<Trail> = (trail) => {
   if (shared !== undefined)
     return [reading(run, second.attempt, shared, `, which ${showTask(run, first.attempt)} has read, too`)];
   const what = `puts ${key} into ${two.naming.target}, but ${showTask(run, one.maker)} has put it into ${one.naming.target}`;
-  return [partitioning(trail, two.maker, what)];
+  return [asMistake(partitioning(trail, two.maker, what))];
 };
 
 /** A reduce task needs one file from each map task. */
@@ -62,7 +62,8 @@ function readsOneTaskTwice(trail: Trail, attempt: TaskAttempt): KeyEvent[] | und
   const sources = sourcesOf(trail, attempt);
   const all = productsOf(trail, 'map');
   return firstOf(sources, (source) => {
-    if (sources.filter((each) => each === source).length > 1) return [reading(run, attempt, source, ' twice')];
+    if (sources.filter((each) => each === source).length > 1)
+      return [asMistake(reading(run, attempt, source, ' twice'))];
     const other = sources.find(
       ({ maker, naming }) => maker.task === source.maker.task && naming.target !== source.naming.target,
     );
@@ -133,7 +134,7 @@ export const keyReachesOutput: Obligation<Trail> = (trail) => {
     if (reader === undefined || source === undefined) return maps[0] && lostInMap(trail, maps[0], key);
     const step = reader.steps.findLast(({ observes }) => observes);
     const what = `has read ${key} in ${source.naming.target}, but never calls the reduce function for it`;
-    if (step !== undefined) return [cause(run, step.event, what, { effect: 'callback' })];
+    if (step !== undefined) return [asMistake(cause(run, step.event, what, { effect: 'callback' }))];
     const effect = 'decode';
     return [writing(trail, source), cause(run, lastWith(trail, reader, effect), what, { effect })];
   }
@@ -148,7 +149,21 @@ export const keyReachesOutput: Obligation<Trail> = (trail) => {
   const line =
     lines.find((each) => each.startsWith(`${failure.subject} `)) ??
     lines.find((each) => each.includes(`${failure.subject}`));
-  if (line === undefined) return [cause(run, end.event, `reduces ${key}, but writes no line for it`, printing)];
+  const silent = cause(run, end.event, `reduces ${key}, but writes no line for it`, printing);
+  // The record has only the beginning of a very long text.
+  if (line === undefined)
+    return [attempt.report && !lines.some((each) => each.includes('…')) ? asMistake(silent) : silent];
+  const hasLine = (write: FileOperation) => `\n${textOf(run, write)}`.includes(`\n${line}\n`);
+  const emptying = attempt.files.find(
+    ({ operation, destroys }) => operation === 'write' && writesUpTo(destroys).some(hasLine),
+  );
+  if (product === undefined && emptying !== undefined)
+    return [
+      {
+        ...mistake(run, emptying.event, `empties ${emptying.name}, which holds the line for ${key}`),
+        effect: 'create',
+      },
+    ];
   if (!line.startsWith(`${failure.subject} `) || lines.length === 1)
     return [{ ...mistake(run, end.event, `writes ${shorten(line, 48)} for ${key}`, 'line-format'), ...printing }];
   if (product !== undefined && !isOutputName(product.naming.target)) {

@@ -11,7 +11,7 @@ import type { Focus } from '../../slice/focus.ts';
 import type { Trail } from '../../trail/trail.ts';
 import type { KeyEvent } from '../key-event.ts';
 import type { Obligation } from '../obligation.ts';
-import { cause, consequence, firstOf, mistake, msBetween, seen, stepsOf } from '../obligation.ts';
+import { asMistake, cause, consequence, firstOf, mistake, msBetween, seen, stepsOf } from '../obligation.ts';
 import { coordinatorOf, exitsOf, lastDone } from './job-steps.ts';
 
 const END = Number.POSITIVE_INFINITY;
@@ -77,7 +77,10 @@ export const reducesAfterMaps: Obligation<Trail> = (trail) => {
     if (kind !== 'reduce' || (open === undefined && named === undefined && maps.length > 0)) return undefined;
     const state = open ? `${showTask(run, open)} has not been reported` : 'a file has not been mapped';
     const what = `gives ${run.name(given.from)} ${showReply(run, given)}, although ${state}`;
-    return [...surplusReport(trail, replied), cause(run, replied, what, partingFrom(trail, 'map', replied))];
+    const gives = cause(run, replied, what, partingFrom(trail, 'map', replied));
+    // A coordinator may also learn of a task's end from its files, or in a way that is not understood.
+    const isProved = open?.steps.some(({ event }) => event > replied) && maps.some(({ report }) => report);
+    return [...surplusReport(trail, replied), isProved ? asMistake(gives) : gives];
   });
 };
 
@@ -147,7 +150,8 @@ function surplusReport({ run, code }: Trail, until: number): KeyEvent[] {
       .findLast(({ site, after }) => !giving.has(site) && !after?.startsWith('at '));
     if (change === undefined) return [];
     const what = `gets a second report of ${showTask(run, attempt)}, and changes ${describeDifference(change)}`;
-    return [cause(run, step.event, what, { site: change.site })];
+    const counts = cause(run, step.event, what, { site: change.site });
+    return [Math.abs(Number(change.after) - Number(change.before)) === 1 ? asMistake(counts) : counts];
   });
   return found.sort((a, b) => a.event - b.event).slice(-1);
 }

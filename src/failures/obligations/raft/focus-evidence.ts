@@ -5,8 +5,8 @@ import { raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { Focus } from '../../slice/focus.ts';
 import type { KeyEvent } from '../key-event.ts';
-import type { ToldFailure } from '../obligation.ts';
-import { raftVariables } from './raft-variables.ts';
+import { stepsOf, type ToldFailure } from '../obligation.ts';
+import { hasSnapshots, raftVariables } from './raft-variables.ts';
 import { changeOf } from './suspicions.ts';
 
 /** A step that a checker of Raft has named, with the value in it that the checker objects to. */
@@ -19,7 +19,12 @@ export function focusEvidence(run: RecordedRun, { property, cause, event }: Told
     return { ...keyEvent, ...(step.applies && { effect: 'apply' }), ...(isSuspect && { isCause: true }) };
   }
   const focus = cause === 'ignored-value' ? ofStart(run, step) : FOCI[property]?.(run, step);
-  return focus === undefined ? keyEvent : { ...keyEvent, ...focus, isCause: true };
+  // A snapshot or a restart also sets the place at which a server goes on applying.
+  const isShared =
+    focus?.effect === 'apply' && (hasSnapshots(run) || stepsOf(run, step.node).some(({ isRestart }) => isRestart));
+  return focus === undefined
+    ? keyEvent
+    : { ...keyEvent, ...focus, isCause: true, ...(isShared && { handledIn: null }) };
 }
 
 function ofStart(_run: RecordedRun, { call }: RecordedStep): Focus | undefined {

@@ -54,7 +54,9 @@ export const confirmsAppliedWrites: Obligation<Trail> = (trail) => {
       {
         ...mistake(run, taken.replied, `confirms ${showRequest(run, taken)}, although no server has applied it`),
         // A request that waits for the log is answered by whoever wakes it.
-        ...(run.step(taken.replied)?.applies ? { effect: 'wake', isUnchecked: true } : { field: 'err' }),
+        ...(run.step(taken.replied)?.applies
+          ? { effect: 'wake', isUnchecked: true, handledIn: taken.arrived ?? null }
+          : { field: 'err' }),
       },
     ];
   });

@@ -13,7 +13,7 @@ import type { Trail } from '../../trail/trail.ts';
 import { READ } from '../../trail/trail.ts';
 import type { KeyEvent } from '../key-event.ts';
 import type { Obligation } from '../obligation.ts';
-import { cause, firstOf, mistake, seen, stepsOf } from '../obligation.ts';
+import { asMistake, cause, firstOf, mistake, seen, stepsOf } from '../obligation.ts';
 
 /** So many configurations up to the wrong one are followed. */
 const CONFIGS_MAX = 40;
@@ -66,7 +66,15 @@ export const configurationsAreRight: Obligation<Trail> = (trail) => {
     return ignored(run, change);
   const part = failure.property === membership.name ? 'groups' : 'shards';
   const what = `${applying(run, made.step)}makes configuration ${query.num}`;
-  return [cause(run, made.step.event, what, partIn(code, made, part))];
+  const making = cause(run, made.step.event, what, partIn(code, made, part));
+  // The other properties compare this configuration with something that may be the wrong one.
+  const isProved =
+    !isCompared &&
+    failure.property !== exactlyOnce.name &&
+    changesIn(run, made.step).length === 1 &&
+    !made.step.isRestart &&
+    !made.step.installs;
+  return [isProved ? asMistake({ ...making, text: `${making.text} with the wrong ${part}` }) : making];
 };
 
 /** In the order of their returns. */
@@ -155,7 +163,7 @@ function repetition(run: RecordedRun, histories: Histories): KeyEvent[] | undefi
     return first ? { ...first, num, changes: changesIn(run, first.step) } : [];
   });
   // A request may be wrapped in a command with an id of its own.
-  const isSame = (a: Change, b: Change) => a.id === b.id || (a.text === b.text && !/"map"|…/.test(a.text));
+  const isSame = (a: Change, b: Change) => a.id === b.id || (a.text === b.text && !a.text.includes('…'));
   const earlier = ({ step, changes }: (typeof made)[number]) =>
     made.findLast(
       (each) => each.step.event < step.event && each.changes.some((a) => changes.some((b) => isSame(a, b))),
@@ -200,6 +208,5 @@ function changesIn(run: RecordedRun, { node, event }: RecordedStep): Change[] {
 function applying(run: RecordedRun, step: RecordedStep): string {
   const [first, ...rest] = step.told === 'boot' ? [] : changesIn(run, step);
   if (first === undefined) return '';
-  // The record has no content of a map in Go.
-  return `applies ${rest.length > 0 ? `${rest.length + 1} changes` : first.text.replace('("map")', '(…)')}, and `;
+  return `applies ${rest.length > 0 ? `${rest.length + 1} changes` : first.text}, and `;
 }
