@@ -38,7 +38,10 @@ export async function withPrints(wanted: readonly AddedPrint[], replay: Replay):
   });
   const { record } = observations;
   if (record === undefined)
-    throw badPrint(`with the prints, the run ends without any events: ${run.failure?.message}`, ONLY_READS);
+    throw badPrint(
+      `with the prints, the run ends without any events: ${run.failure?.message}`,
+      `print fewer or smaller values; ${ONLY_READS}`,
+    );
   const isSame = isSameRun(replay.run, run);
   const passes = record.steps.map((step) => passesIn(step, plan.probes));
   // The first record has the statements and variables of the code as the student wrote it.

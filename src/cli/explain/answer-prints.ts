@@ -14,6 +14,7 @@ import { formatLog } from '../log/format-log.ts';
 import { type LogOptions, logViewOf } from '../log/log-options.ts';
 import { stepAt } from './answer-questions.ts';
 import type { Questions } from './explain-options.ts';
+import { screenAbove } from './fit-screen.ts';
 import { hanging } from './format-code.ts';
 
 /** The lines of the log that are shown unless somebody asks for more: added prints, and others between them. */
@@ -48,46 +49,55 @@ export async function answerPrints(
   const log = runLog(explanation, record).filter(
     ({ moment, atMs }) => step === undefined || (isAligned ? moment === step.event : atMs === step.atMs),
   );
-  const isWhole = options.verbose || options.all || step !== undefined;
-  for (const line of isWhole ? formatLog(log, logViewOf(options)) : formatExcerpt(log, record)) console.log(line);
-  if (step !== undefined && log.length === 0) console.log(`Nothing is printed in event ${step.event}.`);
-  console.log('');
-  for (const remark of remarks) console.log((isSame ? chalk.dim : chalk.yellow)(hanging('', remark)));
   const subject = isSame ? 'The run' : 'With the prints, the run';
-  console.log(
-    failure
-      ? chalk.red.bold(hanging('', `${subject} ${run.failure ? 'fails' : 'has a warning'}: ${failure.message}`))
-      : `${subject} passes.`,
-  );
+  const verdict = failure && `${subject} ${run.failure ? 'fails' : 'has a warning'}: ${failure.message}`;
+  const foot = [
+    '',
+    ...(step !== undefined && log.length === 0 ? [`Nothing is printed in event ${step.event}.`] : []),
+    ...remarks.map((remark) => (isSame ? chalk.dim : chalk.yellow)(hanging('', remark))),
+    verdict ? chalk.red.bold(hanging('', verdict)) : `${subject} passes.`,
+  ];
+  const isWhole = options.verbose || options.all || step !== undefined;
+  const lines = isWhole
+    ? formatLog(log, logViewOf(options))
+    : formatExcerpt(log, record, screenAbove(foot, false).rows);
+  for (const line of [...lines, ...foot]) console.log(line);
   return { record, failure };
 }
 
-/** The last added prints before the mistake and before the failure, with the marked steps and the last other lines. */
-function formatExcerpt(log: readonly LogEntry[], { steps }: RunRecord): string[] {
+/** The last added prints before the mistake and before the failure, with these two steps and the last other lines. */
+function formatExcerpt(log: readonly LogEntry[], { steps }: RunRecord, rows: number): string[] {
   const all = [...viewed(log, {})];
-  const texts = new Set(
-    steps.flatMap(({ prints = [] }) => prints.flatMap(({ level, text }) => (level === ADDED_LEVEL ? text : []))),
-  );
-  const isAdded = ({ kind, text }: LogEntry) => kind === 'print' && texts.has(text);
-  const added = all.filter(isAdded);
+  const levels = new Map(steps.flatMap(({ prints = [] }) => prints.map(({ text, level }) => [text, level] as const)));
+  const added = new Set(all.filter(({ text }) => levels.get(text) === ADDED_LEVEL));
   const mistake = all.find(({ kind }) => kind === 'mistake');
   const consequence = all.findLast(({ kind }) => kind === 'consequence');
-  const until = (end: LogEntry | undefined) => added.filter(({ moment }) => end === undefined || moment <= end.moment);
+  const [beforeMistake = [], beforeFailure = []] = [mistake ?? consequence, consequence].map((end) =>
+    [...added].filter(({ moment }) => end === undefined || moment <= end.moment).reverse(),
+  );
   const byNearness = [
-    ...until(mistake ?? consequence).slice(-SHOWN.added / 2),
-    ...until(consequence).reverse(),
-    ...added,
+    ...new Set([...beforeFailure.flatMap((entry, at) => [beforeMistake[at] ?? entry, entry]), ...added]),
   ];
-  const near = [...new Set(byNearness)].slice(0, SHOWN.added);
-  const from = all.findIndex((entry) => near.includes(entry));
-  const others = all.filter((entry, place) => place >= from && !isAdded(entry));
-  // The stack of a panic would push the faults out.
-  const between = others.filter(({ kind, moment }) => kind !== 'print' || moment !== all.at(-1)?.moment);
-  const shown = new Set([...near, mistake, consequence, ...between.slice(-SHOWN.others)]);
+  for (let count: number = SHOWN.added; ; count--) {
+    const near = byNearness.slice(0, count);
+    const from = all.findIndex((entry) => near.includes(entry));
+    const others = all.filter((entry, at) => at >= from && !added.has(entry) && levels.get(entry.text) !== 'panic');
+    const shown = new Set([...near, mistake, consequence, ...others.slice(-Math.min(count, SHOWN.others))]);
+    const lines = formatShown(all, shown, added);
+    if (count === 1 || lines.join('\n').split('\n').length <= rows) return lines;
+  }
+}
+
+/** Some entries of a log, with dots where added prints are left out between them. */
+function formatShown(
+  all: readonly LogEntry[],
+  shown: ReadonlySet<LogEntry | undefined>,
+  added: ReadonlySet<LogEntry>,
+): string[] {
   const lines: string[] = [];
   let [count, hasGap] = [0, false];
   for (const entry of all) {
-    hasGap ||= count > 0 && !shown.has(entry) && isAdded(entry);
+    hasGap ||= count > 0 && !shown.has(entry) && added.has(entry);
     if (!shown.has(entry)) continue;
     lines.push(...(hasGap ? [chalk.dim('…'.padStart(9))] : []), ...formatLog([entry], { folds: false }));
     [count, hasGap] = [count + 1, false];

@@ -62,7 +62,7 @@ export async function runBinary(run: BinaryRun, host: BinaryHost): Promise<void>
     },
   });
   const print = (text: string, isFramework = false) => {
-    if (recorder !== undefined && isReading(text)) return recorder.onPrint(text);
+    if (isReading(text)) return recorder?.onPrint(text);
     const piece = { ...machine.moment, text, isFramework };
     reports.onPrint(piece);
     output.add(piece);

@@ -85,7 +85,7 @@ describe.skipIf(!hasGo())('go vet', () => {
     const program = { main: 'echo', otherMains: [], ...(entry === 'go-test' && { goTest: 'tests' }) };
     const handOut = findHandOut(root) ?? { root, moduleFolder: root, standalone: program };
     const [toolchain, workFolder] = [findToolchain(), folderWith({})];
-    const request = { handOut, entry, toolchain, workFolder, module: '6.824', extras: [] };
+    const request = { handOut, entry, toolchain, workFolder, module: '6.824', extras: [], probed: [] };
     const { replace } = makeOverlay({ ...request, preparationTool: await preparationTool(toolchain, true) });
 
     const packages = new Set<string>();

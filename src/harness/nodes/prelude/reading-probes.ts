@@ -1,11 +1,9 @@
 import type { Outbox } from '../effects/outbox.ts';
-import { READING, READING_CHARS, READING_LEVEL, READINGS_MAX } from '../variables/reading.ts';
+import { READING, READING_CHARS, READING_ITEMS, READING_LEVEL, READINGS_MAX } from '../variables/reading.ts';
 import { quoted, showValue, UNREAD, type Value } from '../variables/value.ts';
 import { Probes } from './probes.ts';
 
 const DEPTH_MAX = 5;
-/** No more items of one object fit into a reading. */
-const ITEMS_MAX = READING_CHARS / 2;
 const VALUES_MAX = 2_000;
 
 /** The probes of a bundle, with the function that added prints call (`src/prints/languages.ts`). */
@@ -57,7 +55,7 @@ export class ReadingProbes extends Probes {
     if (value instanceof Date) return `Date ${value.getTime()}`;
     if (ArrayBuffer.isView(value)) return `${value.byteLength} bytes`;
     if (depth === DEPTH_MAX || this.#valuesLeft-- <= 0) return UNREAD;
-    const inner = (item: unknown, place: number) => (place < ITEMS_MAX ? this.#valueOf(item, depth + 1) : UNREAD);
+    const inner = (item: unknown, place: number) => (place < READING_ITEMS ? this.#valueOf(item, depth + 1) : UNREAD);
     if (Array.isArray(value) || value instanceof Set)
       return { kind: 'list', keys: [], items: [...value].reverse().map(inner).reverse() };
     if (value instanceof Map) {

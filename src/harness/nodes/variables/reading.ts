@@ -15,3 +15,5 @@ export const READINGS_MAX = {
 
 /** The approximate length of a value's text. */
 export const READING_CHARS = 160;
+/** No more items of a collection fit into that text. */
+export const READING_ITEMS = 54;

@@ -35,6 +35,7 @@ export class GoValues {
   readonly #memory: GoMemory;
   readonly #types: GoTypes;
   readonly #cells: Cells;
+  readonly #itemsMax: number;
   readonly #shownFields = new WeakMap<GoType, readonly GoField[]>();
   readonly #layouts = new WeakMap<GoType, BucketLayout | undefined>();
   /** Addresses of the structs that are being read, outermost first. */
@@ -43,7 +44,9 @@ export class GoValues {
   /** Address of a struct that is shown under a name of its own → its type and that name. */
   #named: ReadonlyMap<number, readonly [GoType, string]> = new Map();
 
-  constructor(memory: GoMemory, types: GoTypes) {
+  /** @param itemsMax of a list only about so many last items are read, and of a map so many first ones. */
+  constructor(memory: GoMemory, types: GoTypes, itemsMax: number = READ_MAX.items) {
+    this.#itemsMax = itemsMax;
     this.#memory = memory;
     this.#types = types;
     this.#cells = new Cells(memory);
@@ -141,8 +144,8 @@ export class GoValues {
   #list(element: GoType, at: number, length: number, capacityBytes: number): Value | GoCompound {
     if (length > READ_MAX.items) return `${length} elements`;
     const { size } = element;
-    const items: Value[] = [];
-    for (let first = 0; first < length; first += PIECE_ITEMS) {
+    const items = new Array<Value>(Math.max(0, length - this.#itemsMax)).fill(UNREAD);
+    for (let first = items.length; first < length; first += PIECE_ITEMS) {
       const [start, count] = [at + first * size, Math.min(PIECE_ITEMS, length - first)];
       const piece = this.#cells.valueAt(start, count * size, -element.address - count / 64, () => ({
         kind: 'list',
@@ -171,6 +174,10 @@ export class GoValues {
         );
         if (typeof part === 'string') return `${count} keys`;
         map.addAll(part as GoCompound);
+        const { keys, items } = map.compound;
+        if (items.length <= this.#itemsMax) continue;
+        const rest = new Array<string>(Math.max(0, count - items.length)).fill(UNREAD);
+        return { ...map.compound, keys: keys.concat(rest), items: items.concat(rest) };
       }
       return map.compound;
     });

@@ -1,4 +1,4 @@
-import { READING_CHARS, READING_LEVEL } from '../../variables/reading.ts';
+import { READING_CHARS, READING_ITEMS, READING_LEVEL } from '../../variables/reading.ts';
 import { showValue, UNREAD } from '../../variables/value.ts';
 import { consoleLine } from '../console-line.ts';
 import { type GoMemory, GoTypes } from './go-types.ts';
@@ -9,11 +9,15 @@ const AT = { kind: 8, roots: 16, values: 32, count: 40, line: 56, room: 64 } as 
 const ANY_BYTES = 16;
 const RESULTS_MAX = 8;
 
+const typesByProgram = new WeakMap<object, GoTypes>();
+
 /** Words the reading at an address as a line of the console. Returns the place of that line in the program's memory. */
-export function showProbe(memory: GoMemory, at: number): [at: number, length: number] {
+export function showProbe(memory: GoMemory & { owner: object }, at: number): [at: number, length: number] {
   const word = (offset: number) => memory.view.getUint32(at + offset, true);
-  const types = new GoTypes(memory, word(AT.roots));
-  const values = new GoValues(memory, types);
+  const types = typesByProgram.get(memory.owner) ?? new GoTypes(memory, word(AT.roots));
+  typesByProgram.set(memory.owner, types);
+  // Nothing is remembered between readings: a string on a stack changes behind the same pointer.
+  const values = new GoValues(memory, types, READING_ITEMS);
   values.begin(new Map());
   const texts = Array.from({ length: Math.min(word(AT.count), RESULTS_MAX) }, (_, index) => {
     const [type, address = 0] = types.content(word(AT.values) + index * ANY_BYTES, false) ?? [];
