@@ -108,7 +108,7 @@ describe.skipIf(!hasChromium('the page of a run'))('the page of a run', () => {
   it('draws a run that passed, and opens at its first election', async () => {
     const good = join(folder, 'good.html');
     const { exitCode, stdout } = await labs(['explain', 'raft/election/initial-election@1', '--html', good]);
-    expect(stdout).toMatch(/passes.*starts an election.*votes for.*becomes leader.*The whole run is in/s);
+    expect(stdout).toMatch(/starts an election.*votes for.*becomes leader.*passes.*The whole run is in/s);
     expect(exitCode).toBe(0);
     const page = await browser.newPage();
     await page.goto(pathToFileURL(good).href);

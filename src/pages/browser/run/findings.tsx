@@ -80,17 +80,20 @@ function HistoryRows({ page, rows }: { page: PageState; rows: History['rows'] })
   const from = Math.max(0, Math.min(decisive - 2, rows.length - ROWS_SHOWN));
   return (
     <>
-      {(isWhole ? rows : rows.slice(from, from + ROWS_SHOWN)).map(({ event, nodes, text, place }, position) => (
-        <p key={position}>
-          <button type="button" class="all" title="Go to this event" onClick={() => page.select(event)}>
-            {formatMoment(run.step(event)?.atMs ?? 0, page.digits)}
-          </button>
-          <span>
-            <b>{nodes.map((node) => run.name(node)).join(', ')}</b> {text}
-          </span>
-          <code class="faint">{place && <Place {...place} data={data} />}</code>
-        </p>
-      ))}
+      {(isWhole ? rows : rows.slice(from, from + ROWS_SHOWN)).map(
+        ({ event, nodes: [node = 0, ...later], text, place }, position) => (
+          <p key={position}>
+            <button type="button" class="all" title="Go to this event" onClick={() => page.select(event)}>
+              {formatMoment(run.step(event)?.atMs ?? 0, page.digits)}
+            </button>
+            <span>
+              <b>{run.name(node)}</b> {text}
+              {later.length > 0 && ` (then ${later.map((each) => run.name(each)).join(', ')})`}
+            </span>
+            <code class="faint">{place && <Place {...place} data={data} />}</code>
+          </p>
+        ),
+      )}
       {isWhole ? null : (
         <button type="button" class="all" onClick={() => setWhole(true)}>
           Show all {rows.length} rows
