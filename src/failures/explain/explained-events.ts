@@ -311,6 +311,7 @@ export class ExplainedEvents<F extends Followed = Followed> implements Diagnosis
     });
     const [first = 0, last = 0] = [inOrder[0], inOrder.at(-1)];
     for (const place of landmarks.filter((landmark) => landmark < first).slice(-LANDMARKS_AROUND)) told.add(place);
+    if (this.keyEvents.at(-1)?.isBlocked) return told;
     for (const place of landmarks.filter((landmark) => landmark > last).slice(0, LANDMARKS_AROUND)) told.add(place);
     if (this.isHang) for (const place of [...told]) told.add(this.#endOfLeadership(this.#items[place]!) ?? place);
     return told;

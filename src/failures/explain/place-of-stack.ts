@@ -11,7 +11,8 @@ type Frame = SourcePlace & { name: string; note: string | undefined };
  */
 export function placesOfStack({ stack, property, cause, thrown, stuck }: FailureValues): Frame[] {
   const isOriginal = property === TEST_PASSES;
-  if (isOriginal && cause !== 'deadlock' && thrown === undefined) return [];
+  // The busiest line of a slow run may be innocent.
+  if (cause === 'cpu-limit' || (isOriginal && cause !== 'deadlock' && thrown === undefined)) return [];
   const all = framesIn(stack);
   // The tester's own stack comes before the first title.
   const stacks = all.slice(isOriginal && all.length > 1 ? 1 : 0).filter(({ length }) => length > 0);

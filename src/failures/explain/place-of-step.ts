@@ -80,7 +80,7 @@ export function placeOfStep({ trace, state }: Sources, wrong: KeyEvent): StepPla
   }
   if (field !== undefined && (effect === undefined ? !step.replies : effect !== 'reply' && effect !== 'role'))
     return fillerOf(trace, step, field, ran[0]?.stmt.func);
-  if (effect === undefined || wrong.isUnchecked || ['reply', 'return', 'role', 'clock'].includes(effect))
+  if (effect === undefined || wrong.isUnchecked || ['reply', 'return', 'role', 'clock', 'put'].includes(effect))
     return handler();
   // A step may begin after its effect, as with the answer to a request for a file.
   const act = last(does(effect)) ?? trace.lastBefore(endOf(step), trace.program.stmts.filter(does(effect)));

@@ -26,7 +26,9 @@ export function rootCauseOf(failure: RunFailure, files: SourceFiles, full?: Full
   const quote = (places: readonly NotedPlace[]) => places.flatMap((place) => quoted(place, files) ?? []);
   const inFolder = (places: readonly NotedPlace[]) =>
     quote(places.map((place) => ({ ...place, file: files.pathOf(place.file) })));
-  const broken = full && brokenRule(full.explanation, full.failure ?? failure);
+  // A heading at the line of a crash speaks of the crash.
+  const isCrash = failure.thrown !== undefined && full?.stepPlace === undefined;
+  const broken = full && !isCrash ? brokenRule(full.explanation, full.failure ?? failure) : undefined;
   const remarked = quote(failure.remarks?.flatMap(({ stack = '' }) => placesIn(stack).slice(0, 1)) ?? []);
   const own = broken?.name === 'export-fields' ? remarked : quote(placesOfStack(failure));
   const [ofStep] = inFolder(full?.stepPlace && broken?.name !== 'export-fields' ? [full.stepPlace] : []);

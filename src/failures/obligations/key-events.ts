@@ -76,7 +76,8 @@ function whileStuck(run: RecordedRun, { stuck, stack = '' }: ToldFailure): Diagn
   const last = trace.stepsOf(stuck.node).at(-1);
   const { step } = (last && holderOf(trace, endOf(last), locks)) ?? {};
   if (step === undefined) return undefined;
-  return { keyEvents: [mistake(run, step.event, `${describeStep(run, step).text}, and gets stuck: ${stuck.how}`)] };
+  const what = `${describeStep(run, step).text}, and gets stuck: ${stuck.how}`;
+  return { keyEvents: [{ ...mistake(run, step.event, what), isBlocked: true }] };
 }
 
 function withMistake(run: RecordedRun, failure: ToldFailure, { repetition, trail, code }: Found): Diagnosed {

@@ -25,7 +25,7 @@ describe('a wrong output leads', () => {
   test('to the map task that has put the key into another partition', async () => {
     const shifted = bug('mapreduce/run-map', 'ihash(pair.key) %', '(ihash(pair.key) + number) %');
     expect(await causesOf('mapreduce/wc', shifted)).toMatch(
-      /^worker \d puts "\w+" into mr-\d-\d, but the map of .* \| .*ihash/,
+      /^✗ worker \d puts "\w+" into mr-\d-\d, but the map of .* \| .*ihash/,
     );
   });
 
@@ -59,7 +59,7 @@ describe('a wrong configuration leads', () => {
       'Math.max(1, Math.floor(shards.length / gids.length))',
     );
     expect(await causesOf('shardctrler/more-groups-than-shards', greedy)).toMatch(
-      /^controller \d applies (join|leave)\(.*, and makes configuration \d+ \| \S/,
+      /^✗ controller \d applies (join|leave)\(.*, and makes configuration \d+ with the wrong shards \| \S/,
     );
   });
 

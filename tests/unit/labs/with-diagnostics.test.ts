@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { describeLostLock, describeStall } from '../../../src/harness/nodes/go/describe-stall.ts';
 import { describeWarning } from '../../../src/harness/nodes/go/describe-warning.ts';
 import type { SimNode } from '../../../src/harness/nodes/sim-node.ts';
 import { conditionsOf } from '../../../src/testkit/lab-test/conditions.ts';
@@ -33,6 +34,17 @@ test('a value that an RPC has lost is a possible cause, however much the program
   expect(failure).toMatchObject({ cause: 'unsent-field', stack: 'field term of Entry' });
   expect(failure.hint).toMatch(/^A possible cause.*capitalize the field term of the struct Entry.*\nits own hint$/);
   expect(failure.actual).not.toContain('gid');
+});
+
+test('a lock whose owner has returned needs no long wait to be named, and changes no verdict', () => {
+  const frame = (name, line) => `raft.${name}()\n\t6.824/raft/raft.go:${line}`;
+  const held = `wants 2 990\n${frame('ticker', 9)}\n\nhas 1 980\n${frame('Vote', 3)}\n\n`;
+  const dump = { claims: `${held}returned 0 0\n${frame('Vote', 5)}`, goroutines: '', nowMs: 1_000, isOver: false };
+  expect([describeStall(dump), describeLostLock({ ...dump, claims: held })]).toEqual([undefined, undefined]);
+  const failure = withDiagnostics(FAILURE, [
+    { ...describeLostLock(dump), node: { id: 0, spec: { name: 'server 0' } } },
+  ]);
+  expect([failure.message, failure.cause]).toEqual(['server 0 is stuck: Vote returns with a lock held', undefined]);
 });
 
 test('a lost value changes neither the subject nor the signature, and a slow clock still excuses the failure', () => {

@@ -1,7 +1,11 @@
 import { Chalk } from 'chalk';
 import { expect, test } from 'vitest';
+import { rootCauseOf } from '../../../src/failures/explain/root-cause-of.ts';
+import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
 import { causesOf } from '../../../src/report/causes.ts';
+import { github } from '../../../src/report/formats/github.ts';
 import { reportText } from '../../../src/report/formats/text.ts';
+import { folderWith } from '../../cli/labs.ts';
 import { documentOf, failure, part, run } from './nasty-document.ts';
 
 const at = (line) => [{ file: 'raft.go', line, column: 2, text: 'x++' }];
@@ -30,32 +34,51 @@ test('failures are one cause if they share a key, also through a third one', () 
   expect(testsOf(part('2A', runs))).toEqual([['2A/a', '2A/b', '2A/d'], ['2A/c']]);
 });
 
-test('a failure of which nothing is known joins one with its signature, and does not join two causes', () => {
+test('failures without a proof are listed together if they look alike, and join no proved cause', () => {
   const runs = [
     failed('2A/a', ['x']),
     failed('2A/b', ['y']),
     failed('2A/c', []),
     failed('2A/d', [], { property: 'p' }),
+    failed('2A/e', []),
   ];
-  expect(testsOf(part('2A', runs))).toEqual([['2A/a', '2A/c'], ['2A/b'], ['2A/d']]);
+  expect(testsOf(part('2A', runs))).toEqual([['2A/a'], ['2A/b'], ['2A/c', '2A/e'], ['2A/d']]);
 });
 
-test('failures with the same line and sentence are one cause, whatever their keys', () => {
-  const told = (id, key, message) => failed(id, [key], { message, rootCause: { keys: [key], lines: at(99) } });
-  const runs = [told('2A/a', 'x', 'server 1 hangs'), told('2A/b', 'y', 'server 2 hangs'), told('2A/c', 'z', 'a panic')];
-  expect(testsOf(part('2A', runs))).toEqual([['2A/a', '2A/b'], ['2A/c']]);
+test('a quoted line joins no failures', () => {
+  const told = (id, keys, mistake) => failed(id, keys, { rootCause: { keys, lines: at(99), mistake } });
+  expect(testsOf(part('2A', [told('2A/a', ['x'], 'votes twice'), told('2A/b', [])]))).toEqual([['2A/a'], ['2A/b']]);
 });
 
-test('a failure without a wrong step joins the first cause that quotes one of its lines, unless it is a crash', () => {
-  const told = (id, lines, mistake, kind = 'safety') =>
-    failed(id, [id], { kind, rootCause: { keys: [id], lines: lines.flatMap(at), mistake } });
-  const runs = [
-    told('2A/a', [1, 2], 'commits too early'),
-    told('2A/b', [3, 2], 'votes twice'),
-    told('2A/c', [4, 2, 3]),
-    told('2A/d', [5, 2], undefined, 'crash'),
-  ];
-  expect(testsOf(part('2A', runs))).toEqual([['2A/a', '2A/c'], ['2A/b'], ['2A/d']]);
+test('a broken rule without a place joins that rule only if it has one place', () => {
+  const runs = [failed('2A/a', ['rule x']), failed('2A/b', ['rule x at 1']), failed('2A/c', ['rule x at 2'])];
+  expect(testsOf(part('2A', runs.slice(0, 2)))).toHaveLength(1);
+  expect(testsOf(part('2A', runs))).toHaveLength(3);
+});
+
+test('a crash stays apart from another error with the same wrong step', () => {
+  const files = new SourceFiles(folderWith({ 'raft.go': 'truncate()\nsend()\n' }));
+  const keyEvents = [{ role: 'mistake', rule: 'truncate-on-conflict', text: 'removes index 5' }];
+  const full = { stepPlace: { file: 'raft.go', line: 1 }, explanation: { keyEvents, run: { record: {} } } };
+  const crash = { kind: 'crash', thrown: 'panic', stack: `at send (${files.pathOf('raft.go')}:2)` };
+  const runs = [{ kind: 'safety', stack: '' }, crash, crash].map((each, place) =>
+    failed(`2A/${place}`, rootCauseOf(each, files, place < 2 ? full : undefined).keys),
+  );
+  expect(testsOf(part('2A', runs))).toEqual([['2A/0'], ['2A/1', '2A/2']]);
+});
+
+test.each([
+  ['a line', { line: 7 }, /^raft\.go:7:1: error: it hangs$/m, /^::error file=raft\.go,line=7,.*::it hangs/],
+  ['a function', { line: 5, function: 'f' }, /^raft\.go:5:1: error: in f: it hangs$/m, /,line=5,.*::in f: it hangs/],
+  ['no place', undefined, /^error: it hangs\nguess .*\n {2}place +unknown: /m, /^::error title=/],
+])('a heading and an annotation with %s take none from a guess or a warning', (_, place, heading, annotation) => {
+  const lines = [{ ...at(99)[0], isGuess: true }];
+  const rootCause = { keys: [], lines, place: place && { file: 'raft.go', column: 1, ...place } };
+  const document = documentOf([
+    part('2A', [failed('2A/a', [], { message: 'it hangs', stack: ['at g (raft.go:98)'], rootCause })]),
+  ]);
+  expect(reportText(document, new Chalk({ level: 0 }))).toMatch(heading);
+  expect(github.render(document, {})).toMatch(annotation);
 });
 
 test('a run without a verdict is a note, and no error', () => {

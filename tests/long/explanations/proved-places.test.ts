@@ -1,0 +1,148 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
+import { keyRows, wordsOf } from '../../../src/failures/explain/key-rows.ts';
+import { rootCauseOf } from '../../../src/failures/explain/root-cause-of.ts';
+import { modelsOf } from '../../../src/failures/obligations/raft/suspicions.ts';
+import { RULES } from '../../../src/failures/obligations/rules.ts';
+import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
+import { describeStep, showCommand } from '../../../src/failures/record/describe-step.ts';
+import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
+import { advise } from '../../../src/submission/go/advise.ts';
+import { NO_UNCAUGHT_ERROR } from '../../../src/testkit/lab-test/failure.ts';
+import { labs } from '../../cli/in-process.ts';
+import { everyNth, IS_GATE, sampled } from '../../gate.ts';
+import { changedReference, resultIn } from '../../go/changed-reference.ts';
+import { hasGo } from '../../go/has-go.ts';
+import { type Bug, buggyReference, followerDoesNotPersist } from '../../scenario/search/buggy.ts';
+import { explained } from '../../scenario/search/explained.ts';
+import { explanationIn } from './explain-bug.ts';
+
+const bug = (file: string, from: string, to: string): Bug => ({ file: `${file}.ts`, from, to });
+const lineAt = (file: string, line: number) => readFileSync(file, 'utf8').split('\n')[line - 1].trim();
+
+function plantedAs(name: string): [test: string, bugs: Bug[]] {
+  const { scenario, patches } = LAB_BUGS.find(({ id }) => id === name);
+  return [scenario, patches.map(({ file, find, replace }) => ({ file, from: find, to: replace }))];
+}
+
+/** The heading's function, the text of its line, or `none`. */
+function placeIn(full, folder: string = full.folder): string {
+  const { place } = rootCauseOf(full.failure, new SourceFiles(folder), full);
+  return place === undefined ? 'none' : (place.function ?? lineAt(place.file, place.line));
+}
+
+test.each(
+  sampled(
+    [
+      ['a wrong value has the line that gave it to a setter', 'R22', /^recordMatch\(.*lastIndex/],
+      ['a wrong vote has the function that compared the logs', 'R07', /^isUpToDate$/],
+      ['a missing step has no place', 'R53', /^none$/],
+      ['an election that a rare heartbeat may have caused has no place', 'R61', /^none$/],
+      ['a clerk’s wrong result has its function', 'P01', /^put$/],
+      ['a file that is removed too early has its line', 'M16', /files\.remove/],
+      ['a wrong answer without a wrong step has no place', 'Q03', /^none$/],
+    ] as const,
+    everyNth(2),
+  ),
+)('%s', async (_, id, place) => {
+  expect(placeIn(await explained(...plantedAs(id)))).toMatch(place);
+});
+
+test('a follower that rejects its own term is the mistake, and the election follows from it', async () => {
+  const strict = bug('raft/append-entries', 'args.term < server', 'args.term <= server');
+  const full = await explained('raft/election/initial-election', [strict]);
+  const { run, keyEvents } = full.explanation;
+  const [wrong, ...later] = keyEvents.filter(({ role }) => role !== 'before');
+  expect(wrong).toMatchObject({ role: 'mistake', rule: 'follow-leader' });
+  expect(later.map(({ role, text }) => `${role}: ${text}`).join()).toMatch(/^consequence: .*starts an election/);
+  expect(placeIn(full)).toBe('onAppendEntries');
+  // Its log does match, so the step's words give no reason.
+  expect(describeStep(run, run.step(wrong.event)).text).toMatch(
+    /^rejects AppendEntries from server \d with prevLogIndex 0$/,
+  );
+  const inGo = new RecordedRun({ ...run.record, hasGoNames: true });
+  expect(inGo.spelled(run.messageOf(run.step(wrong.event)).value)).toEqual({ Term: 1, Success: false });
+});
+
+test('no commit is called unacknowledged if the entries travel in a struct of their own', async () => {
+  const { failure, explanation } = await explained('raft/log/basic-agree', [
+    bug(
+      'raft/leader',
+      "'AppendEntries', args)",
+      "'AppendEntries', { term: args.term, leaderCommit: commitIndex, cargo: args })",
+    ),
+    bug('raft/append-entries', '  if (args.term < server', '  args = args.cargo;\n  if (args.term < server'),
+  ]);
+  expect(failure).toBeNull();
+  expect(modelsOf(explanation.run).map(({ suspicions }) => suspicions)).toEqual([[]]);
+});
+
+test('an output file that is made anew for each key is the reduce task’s mistake', async () => {
+  const full = await explained('mapreduce/wc', [
+    bug('mapreduce/run-reduce', 'output += `', 'await env.files.write(`part-` + number, output);\noutput = `'),
+  ]);
+  expect(full.hint).toMatch(/^at .* empties part-\d, which holds the line for "\w+"$/);
+  expect(placeIn(full)).toBe('runReduce');
+});
+
+test('what the course’s tester would fail comes first, although a stricter check ends the run earlier', async () => {
+  const cwd = buggyReference(followerDoesNotPersist);
+  const { stdout } = await labs(
+    ['test', '2C/persist-2', '--seeds', '1', '--reporter', 'json=out.json', '--reporter', 'text'],
+    { cwd },
+  );
+  const [{ failure, courseFailure }] = JSON.parse(readFileSync(join(cwd, 'out.json'), 'utf8')).parts[0].tests;
+  expect(failure.property).toBe('persist before reply');
+  expect(courseFailure.event).toBeGreaterThan(failure.event);
+  expect(courseFailure.replay).toContain('--suite course');
+  expect(stdout.slice(stdout.lastIndexOf('error: '))).toContain(courseFailure.message);
+  expect((await labs(['replay'], { cwd })).stdout).toContain(courseFailure.message);
+  expect((await labs(['replay', '2'], { cwd })).stdout).toContain(failure.message);
+});
+
+test('a map in a command is not shown as a text', () => {
+  expect(showCommand({ op: 'Join', servers: 'map' })).toBe('Join(servers …)');
+  expect(showCommand({ op: 'Get', key: 'map' })).toBe('Get("map")');
+});
+
+test('the hints that a single server can get speak of neither leaders nor snapshots', () => {
+  const { hint } = advise({ failure: { property: NO_UNCAUGHT_ERROR, thrown: 'assignment to entry in nil map' } });
+  for (const text of [hint, RULES['err-maybe']]) expect(text).not.toMatch(/leader|snapshot/i);
+});
+
+if (!IS_GATE) {
+  describe.skipIf(!hasGo())('in Go', () => {
+    test('a forgotten Unlock is named at its return, also on a server with a slow clock', async () => {
+      const head = 'reply *AppendEntriesReply) {\n\trf.mu.Lock()\n\tdefer';
+      const early = head.replace(
+        'defer',
+        'if args.Term < rf.currentTerm {\nreply.Term = rf.currentTerm\nreturn\n}\ndefer',
+      );
+      const cwd = changedReference({ 'raft/replication.go': [head, early] });
+      const { failure } = resultIn(cwd, ['2A/later-term']);
+      expect(failure.message).toMatch(/^server \d is stuck: AppendEntries returns with a lock held$/);
+      const { file, line } = failure.rootCause.place;
+      expect(lineAt(join(cwd, file), line)).toBe('return');
+    });
+
+    test('the story of a stuck server has the call that blocks, and none of the later elections', async () => {
+      const end = 'return rf.log.lastIndex(), rf.currentTerm, true';
+      const folder = changedReference({ 'raft/raft.go': [end, `make(chan int) <- 1\n${end}`] });
+      const full = await explanationIn(folder, { solution: 'go', test: '2B/basic-agree', patches: [] });
+      const rows = keyRows(full.explanation).map((row) => wordsOf(full.explanation, row).text);
+      expect(placeIn(full, folder)).toBe('make(chan int) <- 1');
+      expect(rows.at(-1)).toMatch(/^calls Start.*, and gets stuck/);
+    });
+
+    test('a field that RPCs lose is one error, at its declaration', async () => {
+      const cwd = changedReference({ 'raft/election.go': ['VoteGranted', 'voteGranted'] });
+      const { stdout } = await labs(['test', '2A/initial-election', '2A/re-election', '--seeds', '1'], { cwd });
+      expect(stdout.match(/^.*error: .*/gm)).toEqual([
+        expect.stringMatching(/^raft.election\.go:23:.*unexported field voteGranted/),
+      ]);
+      expect(stdout).not.toContain('possible cause');
+    });
+  });
+}
