@@ -4,8 +4,11 @@ import { shownLine } from '../../base/shown-text.ts';
 import type { FullExplanation } from '../../failures/explain/explain-run.ts';
 import type { Explanation } from '../../failures/explain/explanation.ts';
 import { keyRows, turnAt, wordsOf } from '../../failures/explain/key-rows.ts';
-import type { RecordedRun } from '../../failures/record/recorded-run.ts';
+import { isFirstBoot, type RecordedRun } from '../../failures/record/recorded-run.ts';
+import { GUESSES_MAX } from '../../failures/slice/suspect.ts';
+import { isOfRaft } from '../../failures/source/is-of-raft.ts';
 import type { HistoryRow } from '../../failures/trail/history.ts';
+import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
 import { markedSteps } from '../../report/log/run-log.ts';
 import type { Paragraph, Rank } from './fit-screen.ts';
 import { hanging } from './format-code.ts';
@@ -19,6 +22,7 @@ const MARKS: Readonly<Record<string, { sign: string; rank: Rank; legend?: string
 };
 const TURN = chalk.magenta('●');
 const TEXT_CHARS_MAX = 240;
+const CONDITIONS_MAX = 7;
 /** A line of the history is quoted early if it is among so many of the first suspects. */
 const SUSPECTED_MAX = 10;
 
@@ -27,8 +31,9 @@ interface TimedRow extends Omit<Paragraph, 'head'> {
   atMs: number;
   who: string;
   mark?: (typeof MARKS)[string] | undefined;
-  /** The statement that has made the change. */
+  /** The statement that has made the change, or the way that the step has taken. */
   quote?: string | undefined;
+  quoteRank?: Rank;
 }
 
 interface EventOptions {
@@ -40,22 +45,29 @@ interface EventOptions {
 
 /** The history of the failure's subject, together with the marked steps and the faults that they need. */
 export function eventsOf(full: FullExplanation, options: EventOptions): { title: string; rows: Paragraph[] } {
-  const steps = stepsOf(full).filter(({ rank }) => options.isWhole || rank !== 'rest');
+  const steps = stepsOf(full, options.name).filter(({ rank }) => options.isWhole || rank !== 'rest');
   const isTold = ({ event, place }: HistoryRow) =>
     place === undefined && steps.some(({ moment, mark }) => mark && moment === event);
   const changes = changesOf(full, full.history?.rows.filter((row) => !isTold(row)) ?? [], options);
-  const others = steps.filter(
-    ({ mark, moment, text }) => mark || !changes.some((each) => each.moment === moment && text.startsWith(each.text)),
-  );
-  const all = [...changes, ...others].sort((a, b) => a.moment - b.moment);
+  // A step and a change that begin with the same words are one row.
+  const others = changes.filter(({ moment, text, quote, rank }) => {
+    const same = steps.find((each) => each.moment === moment && each.text.startsWith(text));
+    if (same) Object.assign(same, { quote, quoteRank: rank });
+    return same === undefined;
+  });
+  const all = [...others, ...steps].sort((a, b) => a.moment - b.moment);
   const heads = headsOf(all);
   const rows = all.flatMap(({ mark, quote, ...rest }, place): Paragraph[] => {
     const row = { ...rest, head: `${mark?.sign ?? ' '} ${heads[place]}` };
     if (quote === undefined) return [row];
-    return [row, { head: '      ', text: quote, paint: chalk.cyan, rank: row.rank, under: row }];
+    // A change is not shown without its line.
+    if (mark === undefined) row.rank = 'rest';
+    return [row, { head: '      ', text: quote, paint: chalk.cyan, rank: rest.quoteRank ?? rest.rank, under: row }];
   });
   const legend = [...new Set(all.flatMap(({ mark }) => mark?.legend ?? []))].join(', ');
-  const title = full.history ? `The history of ${shownLine(full.history.subject, 60)}` : 'In the order of time';
+  const title = full.history
+    ? `The history of ${shownLine(full.history.subject, 60)}${options.isWhole ? '' : ', in short'}`
+    : 'In the order of time';
   return { title: `${title}${legend && ` (${legend})`}:`, rows };
 }
 
@@ -70,22 +82,41 @@ export function headsOf(rows: readonly { atMs: number; who: string }[]): string[
   );
 }
 
-function stepsOf({ explanation, history, failure }: FullExplanation): TimedRow[] {
+function stepsOf(full: FullExplanation, name: NameLine): TimedRow[] {
+  const { explanation, history, failure } = full;
   const kinds = new Map(markedSteps(explanation).map(({ moment, kind }) => [moment, kind]));
   return keyRows(explanation).map((row): TimedRow => {
     const { moment, atMs } = row;
     const words = wordsOf(explanation, row);
-    const [mark, told] = [
-      MARKS[kinds.get(moment) ?? ''],
-      { moment, atMs, who: words.who, text: shownLine(words.text, TEXT_CHARS_MAX) },
-    ];
-    if (mark)
-      return { ...told, mark, rank: mark.rank, rowsMax: 4, paint: mark === MARKS.mistake ? chalk.red : undefined };
+    const mark = MARKS[kinds.get(moment) ?? ''];
+    const crashes =
+      failure?.thrown !== undefined &&
+      moment === failure.event &&
+      mark === MARKS.consequence &&
+      !explanation.run.record.original;
+    const told = {
+      moment,
+      atMs,
+      who: words.who,
+      text: `${shownLine(words.text, TEXT_CHARS_MAX)}${crashes ? '; the crash follows' : ''}`,
+    };
+    if (mark) {
+      const paint = mark === MARKS.mistake ? chalk.red : undefined;
+      return {
+        ...told,
+        mark,
+        paint,
+        rank: mark.rank,
+        rowsMax: 4,
+        quote: pathOf(full, moment, name),
+        quoteRank: 'change',
+      };
+    }
     const isNeeded =
       row.kind === 'fault'
         ? explanation.neededFaults.includes(row)
         : row.step.prints?.some(({ level }) => level === 'note');
-    const rank = isNeeded || failure === null ? 'context' : history ? 'rest' : 'detail';
+    const rank = isNeeded || failure === null ? 'context' : history && !explanation.followed ? 'rest' : 'detail';
     return { ...told, rank, paint: row.kind === 'fault' ? chalk.yellow : undefined };
   });
 }
@@ -94,24 +125,52 @@ function stepsOf({ explanation, history, failure }: FullExplanation): TimedRow[]
 function changesOf(full: FullExplanation, rows: readonly HistoryRow[], { name, quoted }: EventOptions): TimedRow[] {
   const { explanation, code, suspects } = full;
   const { run, decisiveEvent } = explanation;
-  const weightOf = ({ isLoss, event }: HistoryRow) => (isLoss ? 2 : 0) + Number(event <= decisiveEvent);
+  const server = run.step(decisiveEvent)?.node ?? -1;
+  const weightOf = ({ isLoss, event, nodes }: HistoryRow) =>
+    (isLoss ? 4 : 0) + (event <= decisiveEvent ? 2 : 0) + Number(nodes.includes(server));
   const byWeight = rows.toSorted((a, b) => weightOf(a) - weightOf(b));
   return rows.map((row) => {
     const { event, nodes, place, isLoss } = row;
     const isMain = byWeight.findLast((each) => isSameLine(each.place, place)) === row;
     const isQuoted = isMain && !quoted.some((each) => isSameLine(each, place));
     const position = isQuoted ? suspects.slice(0, SUSPECTED_MAX).findIndex((each) => isSameLine(each, place)) : -1;
+    const isNear = nodes.includes(server) && !isFirstBoot(run.step(event)!);
+    const path = place ? undefined : pathOf(full, event, name);
+    const usual = path || (isMain && isNear) ? 'change' : isMain || isNear ? 'context' : 'detail';
     const isTelling = position >= 0 || (isMain && isLoss);
     return {
       moment: event,
       atMs: run.step(event)?.atMs ?? 0,
       who: run.name(nodes[0]!),
       text: `${shownLine(row.text, TEXT_CHARS_MAX)}${laterNodes(run, nodes)}${place && !isQuoted ? `  [${name(place)}]` : ''}`,
-      quote: place && isQuoted ? `${name(place)}: ${shownLine(code?.textOf(place) ?? '')}` : undefined,
-      rank:
-        position >= 0 && position < 2 ? 'proof' : isTelling ? 'line' : isMain ? 'change' : place ? 'detail' : 'context',
+      quote: place && isQuoted ? `${name(place)}: ${shownLine(code?.textOf(place) ?? '')}` : path,
+      rank: position >= 0 && position < GUESSES_MAX ? 'proof' : isTelling ? 'line' : usual,
     };
   });
+}
+
+/** The outcomes of the conditions in the function that has handled a wrong step, or in a service that answers. */
+function pathOf({ code, explanation, stepPlace }: FullExplanation, event: number, name: NameLine): string | undefined {
+  const step = explanation.run.step(event);
+  if (code === undefined || step === undefined) return undefined;
+  const isAnswer = explanation.followed?.trail.operation?.requests.some(({ replied }) => replied === event);
+  const { file, line = 0 } = (event === explanation.decisiveEvent ? stepPlace : undefined) ?? {};
+  const func = code.program.funcs.find(
+    (each) => !each.isTopLevel && each.file === file && each.firstLine <= line && line <= each.lastLine,
+  );
+  const isInside = (at: Line) =>
+    func ? at.file === file && at.line >= func.firstLine && at.line <= func.lastLine : isAnswer && !isOfRaft(at);
+  const conditions = code
+    .ranIn(step)
+    .filter(
+      ({ statement, outcome }) =>
+        outcome !== OUTCOME.none && code.stmtOf(statement)?.kind === 'if' && isInside(statement),
+    );
+  const words = conditions.slice(0, CONDITIONS_MAX).map(({ statement, outcome }, place) => {
+    const at = conditions[place - 1]?.statement.file === statement.file ? `:${statement.line}` : name(statement);
+    return `${at} ${outcome === OUTCOME.yes ? 'yes' : 'no'}`;
+  });
+  return words.length === 0 ? undefined : `via ${words.join(', ')}${conditions.length > words.length ? ', …' : ''}`;
 }
 
 function laterNodes(run: RecordedRun, [, ...later]: readonly number[]): string {

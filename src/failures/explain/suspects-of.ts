@@ -46,17 +46,16 @@ export function suspectsOf(
     .filter((each) => !wrong.includes(each) && (each.role !== 'before' || each.effect))
     .reverse();
   const isKnown = wrong.length > 0 || ofWaits.length > 0 || ofStacks.length > 0;
-  // Without a wrong step, the result that the test has refused is a lead of its own.
-  const isProved = failure.kind !== 'safety' || explanation.keyEvents.some(({ role }) => role === 'mistake');
-  const leads = [
-    ...inTurn(isMarked || ofWaits.length + ofStacks.length === 0 ? 1 : BESIDE_MISTAKE.waits, wrong),
-    ...scaled(isMarked ? BESIDE_MISTAKE.waits : 1, ofWaits),
-    ...scaled(isMarked ? LATER : 1, ofStacks),
-    ...(isProved || !explanation.run.step(failure.event)?.returns
-      ? []
-      : inTurn(1, [{ event: failure.event, effect: 'return' }])),
-    ...inTurn(isKnown ? BESIDE_MISTAKE.others : 1, others),
-  ];
+  // A stuck lock and a crash depend on their own statements, whatever else was going on.
+  const isOwn = ofStacks.length > 0 && (failure.cause === 'deadlock' || (failure.kind === 'crash' && !isMarked));
+  const leads = isOwn
+    ? ofStacks
+    : [
+        ...inTurn(isMarked || ofWaits.length + ofStacks.length === 0 ? 1 : BESIDE_MISTAKE.waits, wrong),
+        ...scaled(isMarked ? BESIDE_MISTAKE.waits : 1, ofWaits),
+        ...scaled(isMarked ? LATER : 1, ofStacks),
+        ...inTurn(isKnown ? BESIDE_MISTAKE.others : 1, others),
+      ];
   const unconcerned = keyEventAt(explanation.decisiveEvent)?.unconcerned ?? [];
   const shareOf = (stmt: Stmt) =>
     trustsRaft && isOfRaft(stmt.func) ? KEPT.trusted : isOnlyAbout(stmt, unconcerned) ? KEPT.unconcerned : 1;

@@ -35,8 +35,6 @@ export class CodeOfRun {
   readonly variables: VariableHistory;
   readonly #record: RunRecord;
   readonly #lines = new Map<string, readonly string[]>();
-  /** Site → number of the steps in which it changes something. */
-  #writes: Map<number, number> | undefined;
   readonly #parts = new WeakMap<RecordedStep, readonly Ran[]>();
   readonly #ranOn = remembered((path: number): readonly Ran[] => this.#readPath(path));
 
@@ -112,17 +110,6 @@ export class CodeOfRun {
       isAfterGap = false;
     }
     return list;
-  }
-
-  /** The number of steps in which a site changes something. */
-  timesWriting(site: number): number {
-    if (this.#writes === undefined) {
-      const writes = (this.#writes = new Map<number, number>());
-      for (const { changes } of this.#record.steps) {
-        for (const each of new Set(changes?.map((change) => change[2]))) writes.set(each, (writes.get(each) ?? 0) + 1);
-      }
-    }
-    return this.#writes.get(site) ?? 0;
   }
 
   /** The functions of a step that only return a value: they neither branch nor change a variable, and another one calls them. */

@@ -1,10 +1,9 @@
-import { isOfHandOut } from '../source/effects.ts';
-import type { Program } from '../source/program.ts';
+import { type Program, packageOf } from '../source/program.ts';
 import { blockOf, type Func, lastName, parentsOf, type Stmt, subtreeOf } from '../source/syntax.ts';
 import { type Asked, blame, examine, finding, type Lead, scaled } from './question.ts';
 import type { Sources } from './sources.ts';
 import { byTime, type Trace } from './trace.ts';
-import { isBlocked, lastChangeOf } from './waits.ts';
+import { isBlocked } from './waits.ts';
 
 /** A condition on which it depends whether a statement runs. */
 interface Guard {
@@ -28,8 +27,12 @@ export function whyReached({ trace }: Sources, { execution, isLocal }: Asked<'re
     return examine(share, { ...last, outcome: isExit ? last.outcome : way, caller: execution.caller }, execution);
   });
   const caller = isLocal ? undefined : trace.callerOf(execution)?.execution;
-  // The start of a goroutine that serves for ever says nothing about one of its rounds.
-  if (caller === undefined || (caller.step.told === 'boot' && caller.step !== execution.step)) return leads;
+  // The start of a goroutine in an earlier step says nothing about what it does now.
+  if (
+    caller === undefined ||
+    (caller.step !== execution.step && (caller.step.told === 'boot' || caller.stmt.kind === 'go'))
+  )
+    return leads;
   return [...leads, blame(0.8 * weight, caller), [0.85 * weight, { kind: 'reach', execution: caller }]];
 }
 
@@ -100,25 +103,17 @@ function ofCallers(sources: Sources, asked: Asked<'missing'>): Lead[] {
   const sites = used.length > 0 ? used : all;
   if (sites.length > 0)
     return sites.map((site): Lead => [0.95 / Math.sqrt(sites.length), { ...asked, stmt: site.stmt }]);
-  const isHandler = func.file.endsWith('.go')
-    ? /^[A-Z]/.test(func.name) && func.params.length === 2
-    : func.outer !== undefined;
-  if (trace.hasRun(func) || isHandler || func.name === '' || isOfHandOut(func.name)) return [];
-  // Without types, a call into another package may be unresolved.
-  if (
-    trace.program.stmts.some((each) => trace.program.callsIn(each).some(({ callee }) => lastName(callee) === func.name))
-  )
-    return [];
-  const note = `nothing calls ${func.name}()`;
-  const leads = [finding(1.5, { ...until, stmt }, note)];
-  // A loop belongs with the other goroutines of the start. Anything else is due when a variable changes that it reads.
+  // A loop that nobody starts belongs with the other goroutines of the start. Without types, a call may be unresolved.
+  const isCalled = (each: Stmt) => trace.program.callsIn(each).some(({ callee }) => lastName(callee) === func.name);
   const boot = trace.bootOf(until.step);
-  const starts = boot && isServing(func) ? trace.executionsIn(boot) : [];
-  const start = starts.findLast((each) => each.stmt.kind === 'go');
-  const write = start ?? lastChangeOf(sources, func.stmts, until);
-  return write
-    ? [...leads, finding(1.6, start ?? trace.lastInBlock(write), `${note} ${start ? 'here' : 'after this'}`)]
-    : leads;
+  if (!boot || !isServing(func) || func.params.length > 0 || trace.hasRun(func) || trace.program.stmts.some(isCalled))
+    return [];
+  const start = trace
+    .executionsIn(boot)
+    .findLast((each) => each.stmt.kind === 'go' && packageOf(each.stmt.func) === packageOf(func));
+  return func.name === ''
+    ? []
+    : [finding(1.6, start ?? { ...until, stmt }, `nothing calls ${func.name}()${start ? ' here' : ''}`)];
 }
 
 /** Is it the body of a goroutine that serves for ever? */

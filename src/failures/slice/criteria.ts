@@ -5,13 +5,22 @@ import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import { simultaneousCalls } from '../record/simultaneous-calls.ts';
 import { RESULTS } from '../source/effects.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
-import { accessOf, exprsOf, type Func, isOperation, operandsOf, type Stmt } from '../source/syntax.ts';
-import { evaluate, resultOf } from './evaluate.ts';
+import {
+  accessOf,
+  type Expr,
+  exprsOf,
+  type Func,
+  isOperation,
+  lastName,
+  operandsOf,
+  type Stmt,
+} from '../source/syntax.ts';
 import type { Criterion } from './focus.ts';
 import { replierOf, senderOf, sendIn } from './messages.ts';
 import { notAssigned, notDecoded } from './omissions.ts';
 import { blame, examine, type Lead, ofWrite, scaled } from './question.ts';
-import type { Sources } from './sources.ts';
+import { resultOf } from './returns.ts';
+import { isSameField, type Sources } from './sources.ts';
 import { type Execution, endOf, lastOfEach, type Trace } from './trace.ts';
 import { notRestored } from './variables.ts';
 
@@ -30,13 +39,14 @@ export function leadsOf(sources: Sources, criterion: Criterion, trustsRaft: bool
     ...ofVariable(sources, step, criterion),
     ...ofMethod(trace, step, criterion),
     ...(criterion.missing ? ofMissing(trace, step, criterion) : ofEffect(trace, step, criterion, trustsRaft)),
-    ...(criterion.isUnchecked ? ofChecks(trace, step, trustsRaft) : []),
+    ...(criterion.isUnchecked ? ofChecks(trace, step, trustsRaft, criterion) : []),
+    ...ofConcerned(trace, step, criterion),
     ...(criterion.isNondeterministic ? sourcesOfChance(sources, step) : []),
     ...(criterion.isMisdirected ? ofReceiver(trace, step) : []),
     ...(criterion.isBlocked ? ofBlocked(trace, step) : []),
   ];
   const isSilent = criterion.missing !== undefined || criterion.isBlocked || criterion.isMisdirected;
-  return [...named, ...(isSilent ? [] : scaled(named.length > 0 ? 0.25 : 0.8, ofWholeStep(trace, step)))];
+  return isSilent || named.length > 0 ? named : scaled(0.8, ofWholeStep(trace, step));
 }
 
 function ofSite(trace: Trace, step: RecordedStep, { site = -1 }: Criterion): Lead[] {
@@ -160,9 +170,8 @@ function ofEffect(trace: Trace, step: RecordedStep, { effect, field, method }: C
       ...(execution ? [[field === undefined ? 1 : 0.45, { kind: 'reach', execution }] as const] : []),
     ];
   }
-  if (effect === 'role') return ofRole(trace, step, field);
   if (effect === 'return' || effect === undefined) return ofReturn(trace, step, field);
-  if (effect === 'reply') return [];
+  if (effect === 'reply' || effect === 'role') return [];
   const all = trace.program.stmts.filter((stmt) => trace.program.effectsOf(stmt).includes(effect));
   const stmts = all.filter(({ func }) => !trustsRaft || !isOfRaft(func));
   const executions = executionsOf(trace, step, stmts);
@@ -173,32 +182,6 @@ function ofEffect(trace: Trace, step: RecordedStep, { effect, field, method }: C
     ...stmts.map((stmt): Lead => [0.9 / Math.sqrt(stmts.length), { kind: 'missing', stmt, since, until }]),
     ...(effect === 'decode' && trustsRaft ? notDecoded(trace, step) : []),
   ];
-}
-
-/** The result of GetState after a step, which the harness asks for outside the record. */
-function ofRole(trace: Trace, step: RecordedStep, field: string | undefined): Lead[] {
-  const returns = funcsNamed(trace, 'getstate').flatMap(({ stmts }) => stmts.filter(({ kind }) => kind === 'return'));
-  const assignments = returns.flatMap(({ func }) =>
-    func.stmts.flatMap((stmt) => stmt.assignments.map((each) => ({ stmt, ...each }))),
-  );
-  return returns.flatMap((stmt) => {
-    const execution = { ...endOf(step), stmt };
-    const place = RESULTS.getstate?.indexOf(field?.toLowerCase() ?? '');
-    const { value, path } = resultOf(execution, stmt.func.file.endsWith('.go') ? [`#${place}`] : [`.${field}`]);
-    const own = assignments.filter(({ target }) => target.text === value?.text);
-    const pairs =
-      own.length > 0
-        ? own.map((each) => [each.stmt, each.stmt.parent?.condition ?? each.value] as const)
-        : [[stmt, value] as const];
-    return pairs.flatMap(([at, expr]): Lead[] =>
-      expr
-        ? [
-            blame(0.4, { ...execution, stmt: at }),
-            [1, { kind: 'value', execution: { ...execution, stmt: at }, expr, path }],
-          ]
-        : [],
-    );
-  });
 }
 
 /** The last `return` of the method that has returned in a step, or else the last statement of the step. */
@@ -271,8 +254,13 @@ function ofMissing(trace: Trace, step: RecordedStep, { effect, missing }: Criter
 }
 
 /** The conditions of the goroutine that has got the step's message, the last ones first. */
-function ofChecks(trace: Trace, step: RecordedStep, trustsRaft: boolean): Lead[] {
-  const all = trace.executionsIn(step).filter(({ stmt }) => !trustsRaft || isOfService(trace, step, stmt));
+function ofChecks(trace: Trace, step: RecordedStep, trustsRaft: boolean, { site = -1 }: Criterion): Lead[] {
+  const ran = trace.executionsIn(step).filter(({ stmt }) => !trustsRaft || isOfService(trace, step, stmt));
+  // A check after the wrong write could not have prevented it.
+  const all = ran.slice(
+    0,
+    ran.findIndex(({ stmt }) => stmt === trace.stmtOf(trace.code.statementAt(site))) + 1 || undefined,
+  );
   const first = all.find(({ stmt }) => stmt.condition !== undefined) ?? all[0];
   const own = all.filter((each) => first !== undefined && (trustsRaft || trace.turnAt(each) === trace.turnAt(first)));
   const depthOf = ({ position }: Execution) => trace.code.ranIn(step)[position]?.depth ?? 0;
@@ -291,6 +279,15 @@ function ofChecks(trace: Trace, step: RecordedStep, trustsRaft: boolean): Lead[]
   );
   // The step's first change is the one that a check should have prevented.
   return change ? [...checks, [0.95, { kind: 'reach', execution: change, isLocal: true }]] : checks;
+}
+
+/** The comparisons of the field that the broken rule is about. */
+function ofConcerned(trace: Trace, step: RecordedStep, { concerned = '.' }: Criterion): Lead[] {
+  const compares = (expr: Expr) =>
+    expr.kind === 'operation' && expr.operands.some((each) => isSameField(lastName(each), concerned));
+  return lastOfEach(trace.executionsIn(step)).flatMap((each) =>
+    exprsOf(each.stmt).some(compares) ? [blame(1.2, each)] : [],
+  );
 }
 
 /** The choice of the node to which a step has sent its last request. */
@@ -333,7 +330,9 @@ function ofWholeStep(trace: Trace, step: RecordedStep): Lead[] {
         ? scaled(0.8, ofChange(trace, each))
         : each.stmt.condition && each.stmt.kind !== 'loop'
           ? examine(0.55, each)
-          : [blame(0.3, each)],
+          : each.stmt.kind === 'return'
+            ? [blame(0.3, each)]
+            : [],
     ),
     ...(step.replies && isOwnReply ? ofEffect(trace, step, { event: step.event, effect: 'reply' }) : []),
     ...(step.returns ? ofReturn(trace, step, undefined) : []),
@@ -358,9 +357,6 @@ function sourcesOfChance(sources: Sources, step: RecordedStep): Lead[] {
     const { stmt } = execution;
     if (trace.program.effectsOf(stmt).includes('chance')) return [blame(1.5, execution, 'is random')];
     const [over] = exprsOf(stmt).flatMap((expr) => (isOperation(expr, 'range', 'keys') ? operandsOf(expr) : []));
-    if (over === undefined || !stmt.func.file.endsWith('.go')) return [];
-    const text = evaluate(sources, execution, over)?.text;
-    if (text === undefined) return [blame(0.8, execution)];
-    return text.startsWith('{') ? [blame(1.2, execution, 'goes through a map in random order')] : [];
+    return over !== undefined && stmt.func.file.endsWith('.go') ? [blame(1, execution)] : [];
   });
 }

@@ -1,24 +1,14 @@
 import { power } from '../../base/portable-math.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 import { packageOf } from '../source/program.ts';
-import {
-  ANY_INDEX,
-  accessOf,
-  type Call,
-  type Expr,
-  exprsOf,
-  type Func,
-  isOperation,
-  lastName,
-  operandsOf,
-} from '../source/syntax.ts';
+import { ANY_INDEX, accessOf, type Call, type Expr, exprsOf, type Func, lastName } from '../source/syntax.ts';
 import { ofPromise, ofReceive } from './channels.ts';
-import { evaluate, resultOf, returnOf, segmentFor } from './evaluate.ts';
 import { type Asked, blame, examine, finding, type Lead, ofWrite, scaled } from './question.ts';
-import { lastWith, ofDecode } from './saved-values.ts';
+import { resultOf, returnOf } from './returns.ts';
+import { ofDecode } from './saved-values.ts';
 import { isSameField, type Source, type Sources } from './sources.ts';
 import type { Path } from './state.ts';
-import { byTime, type Execution, endOf, type Trace } from './trace.ts';
+import { byTime, endOf } from './trace.ts';
 
 /** Library functions whose result is an element of their receiver, holds their argument as one, or has the parts of their input. */
 const GETS_ELEMENT = /^(get|at|find|findLast|pop|shift)$/;
@@ -28,15 +18,15 @@ const COPIES = /^(slice|concat|structuredClone|Clone|copy|parse|stringify|race|t
 /** Follows the value of an expression one step back. @see Korel & Laski 1988, dynamic slicing. */
 export function whyValue(sources: Sources, asked: Asked<'value'>): Lead[] {
   const { execution, expr } = asked;
-  const { base, path: own, indices } = accessOf(expr, (index) => segmentFor(evaluate(sources, execution, index)));
+  const { base, path: own, indices } = accessOf(expr);
   const path = [...own, ...asked.path];
   const getter = sources.trace.program.getterOf(execution.stmt, expr);
   if (getter !== undefined) return ofReturn(sources, asked, [getter], undefined, asked.path);
   return [...indices.map((index) => part(0.8, asked, index)), ...ofBase(sources, asked, base, path)];
 }
 
-function part(weight: number, { execution, until }: Asked<'value'>, expr: Expr, path: Path = [], wanted?: Expr): Lead {
-  return [weight, { kind: 'value', execution, expr, path, until, wanted }];
+function part(weight: number, { execution, until }: Asked<'value'>, expr: Expr, path: Path = []): Lead {
+  return [weight, { kind: 'value', execution, expr, path, until }];
 }
 
 function ofBase(sources: Sources, asked: Asked<'value'>, base: Expr, path: Path): Lead[] {
@@ -92,34 +82,13 @@ function ofOperation(
   path: Path,
 ): Lead[] {
   const { operator, operands } = expr;
-  const [first, second] = operands;
+  const [first] = operands;
   if (first === undefined) return [];
   if (operator === '<-') return ofReceive(sources, asked, first, path);
-  if (operator === '&&' || operator === '||') {
-    // Only the operands that have decided the result matter.
-    const values = operands.map((each) => evaluate(sources, asked.execution, each)?.plain);
-    const isDecided = values.includes(operator === '||');
-    return operands.flatMap((each, place) =>
-      place > 0 && isShortCircuited(sources.trace, asked.execution, each)
-        ? []
-        : [part(isDecided && values[place] !== (operator === '||') ? 0.3 : 1, asked, each)],
-    );
-  }
-  if ((operator === '==' || operator === '!=') && second !== undefined) {
-    const isUnequal = evaluate(sources, asked.execution, expr)?.plain === (operator === '!=');
-    return [part(1, asked, first, [], isUnequal ? second : undefined), part(1, asked, second)];
-  }
   const inner = operator === 'range' ? [ANY_INDEX, ...path] : ['await', '[:]', '??'].includes(operator) ? path : [];
   return operands.map((each, place) =>
     part(1, asked, each, operator === '?:' ? (place > 0 ? path : []) : place === 0 ? inner : []),
   );
-}
-
-/** Is an operand the call of a function that has not run in the step? */
-function isShortCircuited(trace: Trace, { stmt, step }: Execution, operand: Expr): boolean {
-  const [call] = isOperation(operand, '!') ? operandsOf(operand) : [operand];
-  const stmts = call?.kind === 'call' ? trace.program.calleesOf(stmt, call).flatMap((func) => func.stmts) : [];
-  return stmts.some((each) => !trace.isSilent(each)) && !stmts.some((each) => trace.stmtsIn(step).includes(each));
 }
 
 function ofSource(
@@ -127,10 +96,10 @@ function ofSource(
   source: Source,
   { skipped, shown }: { skipped: number; shown: string },
 ): Lead[] {
-  const { execution: use, wanted } = asked;
+  const { execution: use } = asked;
   switch (source.kind) {
     case 'state':
-      return [[1, { kind: 'variable', moment: use, package: packageOf(use.stmt.func), path: source.path, wanted }]];
+      return [[1, { kind: 'variable', moment: use, package: packageOf(use.stmt.func), path: source.path }]];
     case 'message':
       return source.side === 'request' && source.message.from === use.step.node ? [] : [[0.8, source]];
     case 'skipped':
@@ -165,7 +134,7 @@ function ofSource(
           accessOf(value).path.length === 0 && accessOf(value).base.kind === 'name' ? 0.4 : 1,
           { kind: 'blame', execution, line },
         ],
-        [0.97, { kind: 'value', execution, expr: value, path, wanted }],
+        [0.97, { kind: 'value', execution, expr: value, path }],
       ];
     }
     case 'definition':
@@ -176,10 +145,9 @@ function ofSource(
         source.execution.stmt.func.params.includes(source.write.value?.text ?? '') &&
         /^[[{]/.test(source.write.value?.text ?? '')
       )
-        return ofWrite(source.execution, source.write, source.path, { until: use, wanted, control: 0 }).slice(1);
+        return ofWrite(source.execution, source.write, source.path, { until: use, control: 0 }).slice(1);
       return ofWrite(source.execution, source.write, source.path, {
         until: use,
-        wanted,
         control: source.write.declares ? 0 : 0.85,
       });
   }
@@ -198,7 +166,6 @@ function ofCall(sources: Sources, asked: Asked<'value'>, call: Call, path: Path)
     const message = execution.step.goroutines ? undefined : sources.replyTo(execution, until ?? endOf(execution.step));
     return message ? [[0.8, { kind: 'message', message, side: 'reply', path }]] : [];
   }
-  if (effects.includes('load')) return lastWith(trace, execution, 'save', 0.7);
   const name = lastName(call.callee);
   if (name === 'Promise') return ofPromise(trace, asked, path);
   const receiver = call.callee.kind === 'field' ? [call.callee.of] : [];
@@ -225,9 +192,7 @@ function ofReturn(
   const isChosen = execution.stmt.func.stmts.filter(({ kind }) => kind === 'return').length > 1;
   return [
     blame(0.95, execution),
-    ...(value
-      ? [[0.95, { kind: 'value', execution, expr: value, path, until: asked.until, wanted: asked.wanted }] as const]
-      : []),
+    ...(value ? [[0.95, { kind: 'value', execution, expr: value, path, until: asked.until }] as const] : []),
     [isChosen ? 1.2 : 0, { kind: 'reach', execution, isLocal: true }],
   ];
 }

@@ -31,4 +31,5 @@ export interface Focus {
 /** A step, and what is wrong in it. */
 export interface Criterion extends Focus {
   event: number;
+  concerned?: string | undefined;
 }

@@ -2,8 +2,7 @@ import { power } from '../../base/portable-math.ts';
 import type { SourcePlace } from '../../submission/stack-map.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { FailureValues } from '../../testkit/lab-test/test-run.ts';
-import { type Expr, exprsOf, isOperation, operandsOf, type Stmt, subtreeOf } from '../source/syntax.ts';
-import { evaluate } from './evaluate.ts';
+import { exprsOf, isOperation, operandsOf, type Stmt, subtreeOf } from '../source/syntax.ts';
 import { holderOf, whyHeld, whyUnlocked } from './locks.ts';
 import { blame, examine, type Lead, scaled } from './question.ts';
 import type { Sources } from './sources.ts';
@@ -86,15 +85,6 @@ function ofFrame(sources: Sources, execution: Execution, isHolder: boolean, isCr
     return subtreeOf(stmt).map((each, place) =>
       blame(power(0.95, place), { ...execution, stmt: each, outcome: undefined }, 'in the loop'),
     );
-  const isNil = (expr: Expr) => /^(nil|null|undefined)$/.test(evaluate(sources, execution, expr)?.text ?? '');
-  const nil = exprsOf(stmt).flatMap((expr) => ('of' in expr && isCrash && isNil(expr.of) ? expr.of : []))[0];
-  if (nil !== undefined)
-    return [
-      blame(0.8, execution, 'fails here'),
-      [1.5, { kind: 'value', execution, expr: nil, path: [] }],
-      ...examine(0.4, execution),
-      [0.7, { kind: 'reach', execution }],
-    ];
   // An index out of range, or a division by zero, comes from these operands.
   const risky = exprsOf(stmt).flatMap((expr) =>
     expr.kind === 'index' ? [expr.index] : isOperation(expr, '[:]', '/', '%') ? operandsOf(expr).slice(1) : [],

@@ -1,7 +1,6 @@
 import { log, power } from '../../base/portable-math.ts';
 import { isFirstBoot } from '../record/recorded-run.ts';
-import { type Expr, exprsOf, isOperation, operandsOf } from '../source/syntax.ts';
-import { evaluate } from './evaluate.ts';
+import { exprsOf, isOperation } from '../source/syntax.ts';
 import type { Asked, Question } from './question.ts';
 import type { Sources } from './sources.ts';
 
@@ -25,9 +24,7 @@ const FACTORS = {
   /** The slice has found something missing there. */
   hasFinding: 1.5,
   compares: 1.35,
-  /** One operand of `&&` or `||` was true, and the other false. */
-  isDecidedByOne: 1.15,
-  hasLogic: 1.1,
+  hasLogic: 1.15,
   computes: 1.1,
   keepsFromRunning: 1.07,
   sends: 0.8,
@@ -56,16 +53,11 @@ function traitsOf(sources: Sources, { blame: { execution, line, note, isProved }
   const { stmt, step } = execution;
   const exprs = exprsOf(stmt).filter((each) => line === undefined || each.line === line || stmt.line === stmt.lastLine);
   const has = (...operators: string[]) => exprs.some((each) => isOperation(each, ...operators));
-  const differ = (expr: Expr) => {
-    const [a, b] = operandsOf(expr).map((each) => evaluate(sources, execution, each)?.plain);
-    return a !== undefined && b !== undefined && a !== b;
-  };
   const effects = trace.program.effectsOf(stmt);
   return {
     isConstant: stmt.kind === 'if' && trace.isSilent(stmt),
     hasFinding: note !== undefined && !isProved,
     compares: has('<', '<=', '>', '>='),
-    isDecidedByOne: exprs.some((each) => isOperation(each, '&&', '||') && differ(each)),
     hasLogic: has('&&', '||'),
     computes: has('+', '-', '*', '/', '%', '[:]', '++', '+=', '-='),
     keepsFromRunning: by?.kind === 'missing',

@@ -8,17 +8,16 @@ import type { Execution, Moment } from './trace.ts';
 export type Question =
   /** @property note the finding about it, if there is more than its having run. `isProved`: that finding is a defect, whatever has led to it. */
   | { kind: 'blame'; execution: Execution; line?: number | undefined; note?: string | undefined; isProved?: true }
-  /** The origin of an expression's value. `until`: its calls have returned by then. `wanted`: a constant that it should equal. */
+  /** The origin of an expression's value. `until`: its calls have returned by then. */
   | {
       kind: 'value';
       execution: Execution;
       expr: Expr;
       path: Path;
       until?: Moment | undefined;
-      wanted?: Expr | undefined;
     }
   /** The origin of the value of a node's variable. */
-  | { kind: 'variable'; moment: Moment; package: string; path: Path; wanted?: Expr | undefined }
+  | { kind: 'variable'; moment: Moment; package: string; path: Path }
   /** The origin of the value in a field of a message. */
   | { kind: 'message'; message: RecordedMessage; side: 'request' | 'reply'; path: Path }
   /** The reason why a statement has run. `isLocal`: its caller is not in question. */
@@ -60,7 +59,7 @@ export function ofWrite(
   execution: Execution,
   { value, target }: Write,
   path: Path,
-  { until, wanted, control }: { until?: Moment; wanted?: Expr | undefined; control: number },
+  { until, control }: { until?: Moment; control: number },
 ): Lead[] {
   const isWhole = value?.kind === 'composite' || isOperation(value, '&');
   const indices = [
@@ -69,7 +68,7 @@ export function ofWrite(
   ];
   return [
     blame(isWhole && path.length > 0 ? 0.3 : 1, execution),
-    ...(value === undefined ? [] : [[0.92, { kind: 'value', execution, expr: value, path, until, wanted }] as const]),
+    ...(value === undefined ? [] : [[0.92, { kind: 'value', execution, expr: value, path, until }] as const]),
     ...indices.map((expr): Lead => [0.6, { kind: 'value', execution, expr, path: [] }]),
     [control, { kind: 'reach', execution }],
   ];

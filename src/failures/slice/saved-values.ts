@@ -2,7 +2,7 @@ import { groupName } from '../record/requests.ts';
 import type { Effect } from '../source/effects.ts';
 import { packageOf } from '../source/program.ts';
 import type { Call, Func, Stmt } from '../source/syntax.ts';
-import { blame, examine, type Lead } from './question.ts';
+import { blame, type Lead } from './question.ts';
 import type { Path } from './state.ts';
 import { byTime, type Execution, endOf, type Moment, type Trace } from './trace.ts';
 
@@ -28,16 +28,6 @@ export function ofDecode(trace: Trace, execution: Execution, call: Call, path: P
     blame(0.8, encoded),
     ...twin.call.args.map((expr): Lead => [0.7, { kind: 'value', execution: encoded, expr, path }]),
   ];
-}
-
-/** The last execution with an effect on a node, also before its restart. */
-export function lastWith(trace: Trace, moment: Moment, effect: Effect, weight: number): Lead[] {
-  const last = lastAnywhere(
-    trace,
-    moment,
-    trace.program.stmts.filter((stmt) => trace.program.effectsOf(stmt).includes(effect)),
-  );
-  return last === undefined ? [] : examine(weight, last);
 }
 
 /** The last execution on a node in any of its lives, or else on another node of its group. */

@@ -8,8 +8,8 @@ import { byTime, type Execution, type Moment, type Trace } from './trace.ts';
 
 /** A place from which a variable has its value. `path` leads from the value there to the part that was asked for. */
 export type Source =
-  | { kind: 'definition'; execution: Execution; write: Write; path: Path; isWhole: boolean }
-  | { kind: 'argument'; execution: Execution; value: Expr; path: Path; isWhole: boolean }
+  | { kind: 'definition'; execution: Execution; write: Write; path: Path }
+  | { kind: 'argument'; execution: Execution; value: Expr; path: Path }
   | { kind: 'state'; path: Path }
   | { kind: 'message'; message: RecordedMessage; side: 'request' | 'reply'; path: Path }
   /** An assignment that has not run since the variable was declared. */
@@ -51,14 +51,8 @@ export class Sources {
     const [func, isLocal] = 'kind' in declaration ? [declaration.func, true] : [declaration, false];
     if (isLocal && func.isTopLevel) {
       const writes = trace.program.writesOf(declaration as Stmt).filter(({ target }) => target.text === name.text);
-      const isConstant = this.#definitions(declaration)(name.text).length <= 1;
-      return writes.map((write) => ({
-        kind: 'definition',
-        execution: { ...use, stmt: declaration as Stmt, outcome: undefined },
-        write,
-        path,
-        isWhole: isConstant,
-      }));
+      const execution = { ...use, stmt: declaration as Stmt, outcome: undefined };
+      return writes.map((write) => ({ kind: 'definition', execution, write, path }));
     }
     const home = this.#homeOf(use, func);
     const start = (isLocal ? this.#runOf(home, declaration as Stmt) : undefined) ?? trace.entryOf(home);
@@ -83,7 +77,7 @@ export class Sources {
       const message = write.rpc && this.replyTo(execution, use);
       if (message && write.rpc) sources.push({ kind: 'message', message, side: write.rpc, path: rest });
       if (write.rpc === undefined)
-        sources.push({ kind: 'definition', execution, write, path: [...write.part, ...rest], isWhole });
+        sources.push({ kind: 'definition', execution, write, path: [...write.part, ...rest] });
       if (write.rpc === 'request' || !isWhole) continue;
       if (!own.some((each) => each.write.rpc === 'reply') && rest[0]?.startsWith('.') && isBlank(write.value))
         sources.push({ kind: 'unset', others });
@@ -141,7 +135,7 @@ export class Sources {
       // A callback gets the elements of a list, or the value of a promise.
       const isIt = (arg: Expr) => arg.kind === 'function' && arg.func === func;
       const { callee } = trace.program.callsIn(execution.stmt).find(({ args }) => args.some(isIt)) ?? {};
-      return callee?.kind === 'field' ? [{ kind: 'argument', execution, value: callee.of, path, isWhole: false }] : [];
+      return callee?.kind === 'field' ? [{ kind: 'argument', execution, value: callee.of, path }] : [];
     }
     const value =
       place >= 0
@@ -149,9 +143,7 @@ export class Sources {
         : call.callee.kind === 'field' && func.receiver?.name === name
           ? call.callee.of
           : undefined;
-    // All goroutines of a loop are started before the first one runs.
-    const isWhole = execution.stmt.kind !== 'go' || execution.stmt.parent === undefined;
-    return value === undefined ? [] : [{ kind: 'argument', execution, value, path, isWhole }];
+    return value === undefined ? [] : [{ kind: 'argument', execution, value, path }];
   }
 
   #findDefinitions(declaration: Stmt | Func, name: string, calls: number): Definition[] {

@@ -92,35 +92,25 @@ export class State {
     );
   }
 
-  /**
-   * A variable as it was at a moment, or else the nearest one around it.
-   *
-   * @returns `isExact` false if the path leads further, or if the step has written the variable before the moment and after it.
-   */
-  at({ step, position }: Moment, path: Path): { variable: Variable; isExact: boolean } | undefined {
+  /** A variable as it was at a moment, or else the nearest one around it. */
+  at({ step, position }: Moment, path: Path): Variable | undefined {
     const trace = this.#trace;
     const [root, boot] = [noVariables(), trace.bootOf(step)?.event ?? 0];
     const end = path.findIndex((segment) => segment.startsWith('['));
-    let isExact = true;
     for (const [{ event }, change] of this.#changesOf(step.node, end < 0 ? path : path.slice(0, end))) {
       if (event < boot || event > step.event) continue;
       const stmt = event === step.event ? trace.stmtOf(trace.code.statementAt(change[2])) : undefined;
       const isLater = stmt !== undefined && trace.stmtsIn(step).lastIndexOf(stmt) >= position;
       if (!isLater) applyChange(root, trace.code.variables.shown(change), event);
-      if (event !== step.event || !overlaps(change[0], path) || position >= trace.stmtsIn(step).length) continue;
-      const writers = stmt && this.writesTo(packageOf(stmt.func), path.slice(1)).map((each) => each.stmt);
-      const earlier = trace.stmtsIn(step).slice(0, position);
-      if (writers === undefined || (isLater && earlier.some((each) => each && writers.includes(each)))) isExact = false;
     }
     const length = path.findLastIndex((_, last) => variableAt(root, path.slice(0, last + 1))) + 1;
-    const variable = variableAt(root, path.slice(0, length));
-    return variable && length > 1 ? { variable, isExact: isExact && length === path.length } : undefined;
+    return length > 1 ? variableAt(root, path.slice(0, length)) : undefined;
   }
 
   /** The execution that has last changed a variable, or a part of it. */
   writerOf(moment: Moment, path: Path): Execution | undefined {
     const trace = this.#trace;
-    const { event, site = -1 } = this.at(moment, path)?.variable.writer ?? {};
+    const { event, site = -1 } = this.at(moment, path)?.writer ?? {};
     const [step, stmt] = [trace.run.step(event), trace.stmtOf(trace.code.statementAt(site))];
     return step && stmt && trace.lastBefore(step === moment.step ? moment : endOf(step), [stmt]);
   }

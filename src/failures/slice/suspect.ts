@@ -8,7 +8,7 @@ export interface Suspect {
   event: number;
   /** The outcome of a condition, or what is missing there. */
   note?: string;
-  /** The values that it has changed and read: `rf.commitIndex 3 → 4`, `args.Term = 2`. */
+  /** Its change, as in `rf.commitIndex 3 → 4`. A replay with probes adds the values that it has read. */
   values: readonly string[];
   /** The node's variable through which the failure depends on the line. */
   variable?: readonly string[] | undefined;

@@ -13,7 +13,7 @@ import { whyWaiting } from './waits.ts';
 
 type Blame = Asked<'blame'>;
 
-const QUESTIONS_MAX = 700;
+const QUESTIONS_MAX = 400;
 /** A lead with a smaller share of the suspicion is dropped. */
 const WEIGHT_MIN = 0.04;
 /** So many of the lines with the heaviest leads are looked at closely. */
@@ -49,6 +49,7 @@ function follow(sources: Sources, leads: readonly Lead[], shareOf: (stmt: Stmt) 
     const { weight, question, by } = known(waiting.splice(place, 1)[0], 'lead');
     if (question.kind === 'blame') {
       const { stmt } = question.execution;
+      if (question.note === undefined && decidesNothing(sources, question.execution)) continue;
       const key = `${stmt.func.file}:${question.line ?? stmt.line}`;
       const share = (question.isProved ? Math.sqrt(weight) : weight) * shareOf(stmt);
       const before = lines.get(key);
@@ -61,6 +62,13 @@ function follow(sources: Sources, leads: readonly Lead[], shareOf: (stmt: Stmt) 
     }
   }
   return [...lines.values()].sort((a, b) => b.weight - a.weight).slice(0, CANDIDATES_MAX);
+}
+
+/** An endless loop, and an assertion that has held, are on the way to every statement after them. */
+function decidesNothing({ trace }: Sources, { stmt, outcome }: Blame['execution']): boolean {
+  const ends = (each: Stmt) => each.text.startsWith('throw') || trace.program.effectsOf(each).includes('exit');
+  if (stmt.kind === 'loop') return stmt.assignments.length === 0 && (stmt.condition?.text ?? 'true') === 'true';
+  return stmt.kind === 'if' && outcome === false && stmt.children.length === 1 && stmt.children.every(ends);
 }
 
 function answer(sources: Sources, question: Exclude<Question, Blame>): Lead[] {

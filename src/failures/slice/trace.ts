@@ -165,14 +165,6 @@ export class Trace {
     return this.after(execution).position < this.endOfTurn(execution).position;
   }
 
-  /** The last one of the assignments that follow an execution without a break. */
-  lastInBlock(execution: Execution): Execution {
-    const later = blockOf(execution.stmt).filter(({ at }) => at >= execution.stmt.at);
-    const end = later.findIndex(({ kind, assignments }) => kind !== 'plain' || assignments.length === 0);
-    const stmt = (end < 0 ? later : later.slice(0, end)).at(-1);
-    return (stmt && this.lastRun(this.endOfTurn(execution), stmt, { since: execution })) ?? execution;
-  }
-
   /** The last execution of one of some statements before a moment, on its node and since its boot. */
   lastBefore(moment: Moment, stmts: readonly Stmt[], filter: Filter = {}): Execution | undefined {
     let [last, since] = [

@@ -1,15 +1,14 @@
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
-import type { Write } from '../source/program.ts';
 import { packageOf } from '../source/program.ts';
-import { accessOf, type Expr, partsOf, type Stmt } from '../source/syntax.ts';
+import { accessOf } from '../source/syntax.ts';
 import { type Asked, blame, examine, type Lead, ofWrite, scaled } from './question.ts';
 import type { Sources } from './sources.ts';
 import type { Path } from './state.ts';
 import { fieldsIn } from './state.ts';
-import { type Execution, endOf, type Trace } from './trace.ts';
+import { type Execution, endOf } from './trace.ts';
 
 /** Follows a variable to its last writer, and to the assignments that have not run since. @see Gyimóthy et al. 1999, relevant slicing. */
-export function whyVariable(sources: Sources, { moment, path, wanted, package: name }: Asked<'variable'>): Lead[] {
+export function whyVariable(sources: Sources, { moment, path, package: name }: Asked<'variable'>): Lead[] {
   const { trace, state } = sources;
   const writes = state.writesTo(name, path.slice(1));
   const recorded = state.writerOf(moment, path);
@@ -27,10 +26,9 @@ export function whyVariable(sources: Sources, { moment, path, wanted, package: n
   const others = writes.filter(
     ({ stmt }) => !writers.some((each) => each.stmt === stmt) && !trace.stmtsIn(boot).includes(stmt),
   );
-  const targets = wanted && settersOf(trace, others, wanted);
-  const skipped = targets?.length ? targets : [...new Set(others.map(({ stmt }) => stmt))];
+  const skipped = [...new Set(others.map(({ stmt }) => stmt))];
   const since = recorded ?? { step: boot, position: 0 };
-  const share = (isInitial || targets?.length ? 0.8 : 0.45) / Math.sqrt(skipped.length);
+  const share = (isInitial ? 0.8 : 0.45) / Math.sqrt(skipped.length);
   const weight = !isInitial ? 0.8 : boot.isRestart && others.length > 0 ? 0.7 : others.length > 0 ? 0.25 : 0.35;
   return [
     ...writers.flatMap((execution) => {
@@ -58,7 +56,7 @@ export function notRestored({ trace, state }: Sources, boot: RecordedStep, name:
   const [first] = trace.stepsOf(boot.node);
   if (!boot.isRestart || first === undefined) return [];
   const before = trace.stepsOf(boot.node).findLast(({ event }) => event < boot.event) ?? first;
-  if (state.at(endOf(before), path)?.variable.writer.event === trace.bootOf(before)?.event) return [];
+  if (state.at(endOf(before), path)?.writer.event === trace.bootOf(before)?.event) return [];
   const restoring = trace
     .executionsIn(boot)
     .filter(({ stmt }) => packageOf(stmt.func) === name && !trace.stmtsIn(first).includes(stmt));
@@ -68,14 +66,4 @@ export function notRestored({ trace, state }: Sources, boot: RecordedStep, name:
   const last = restoring.filter((each) => trace.turnAt(each) === 0).findLast(stores);
   if (last === undefined || restoring.some(({ stmt }) => writers.includes(stmt))) return [];
   return [blame(1.2, last, `the restart does not set ${fieldsIn(path).slice(1).slice(-2).join('').slice(1)}`)];
-}
-
-/** The statements that would give a variable a constant: they assign it, or pass it to a function that assigns. */
-function settersOf({ program }: Trace, writes: readonly { stmt: Stmt; write: Write }[], { text }: Expr): Stmt[] {
-  const names = (exprs: readonly Expr[]) => exprs.flatMap(partsOf).some((each) => each.text === text);
-  return writes.flatMap(({ stmt, write }) =>
-    write.value && names([write.value])
-      ? stmt
-      : program.callSitesOf(stmt.func).flatMap((site) => (site.call && names(site.call.args) ? site.stmt : [])),
-  );
 }

@@ -10,9 +10,8 @@ import {
   type Stmt,
 } from '../source/syntax.ts';
 import { sendsOn } from './channels.ts';
-import { evaluate } from './evaluate.ts';
 import { whyLocked } from './locks.ts';
-import { type Asked, blame, examine, finding, type Lead } from './question.ts';
+import { type Asked, blame, examine, type Lead } from './question.ts';
 import type { Sources } from './sources.ts';
 import { byTime, type Execution, type Moment, type Trace } from './trace.ts';
 
@@ -86,21 +85,19 @@ function partnersOf(trace: Trace, stmt: Stmt, cases: readonly Stmt[], isSend: bo
 function ofCondition(sources: Sources, end: Execution, wait: Execution, condition: Expr): Lead[] {
   const { trace } = sources;
   const checked = trace.lastBefore(wait, [end.stmt], { isOwn: true });
-  const holds = evaluate(sources, end, condition)?.plain;
-  const write =
-    holds === true || !trace.program.effectsOf(wait.stmt).includes('wait')
-      ? undefined
-      : lastChangeOf(sources, [end.stmt], end);
+  const write = trace.program.effectsOf(wait.stmt).includes('wait')
+    ? lastChangeOf(sources, [end.stmt], end)
+    : undefined;
   const note = `nothing then wakes the goroutine that waits in line ${wait.stmt.line}`;
   return [
-    ...(write && byTime(write, wait) > 0 ? [(holds === false ? finding : blame)(1.6, write, note)] : []),
+    ...(write && byTime(write, wait) > 0 ? [blame(1.6, write, note)] : []),
     [0.8, { kind: 'value', execution: end, expr: condition, path: [] }],
     ...(checked ? [blame(0.7, checked)] : []),
   ];
 }
 
 /** The last execution that has changed a variable which some statements read, also in the functions that they call. */
-export function lastChangeOf({ trace, state }: Sources, stmts: readonly Stmt[], until: Moment): Execution | undefined {
+function lastChangeOf({ trace, state }: Sources, stmts: readonly Stmt[], until: Moment): Execution | undefined {
   const { program } = trace;
   const readers = new Set(stmts);
   for (let calls = 0; calls < CALLS_MAX; calls++)

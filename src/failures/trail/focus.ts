@@ -1,8 +1,4 @@
-import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
-import type { ParsedCode } from '../own-code/parsed-code.ts';
-import type { Difference } from '../own-code/variable-history.ts';
-import { serviceChanges } from './holdings.ts';
 import { storedConfiguration, type Trail } from './trail.ts';
 
 const FOCI_MAX = 2;
@@ -29,22 +25,4 @@ function originsOf(trail: Trail): Events {
   if (operation === undefined) return [move?.replied, move?.returned];
   const isMoved = answer?.err === 'ErrWrongGroup';
   return [answer?.replied, isMoved ? (move?.returned ?? storedConfiguration(trail, failure.event)?.sent) : undefined];
-}
-
-/** The changes that a step makes to the thing of a trail. A step that moves a shard also changes the variables around the key. */
-export function changesOnTrail(
-  { holdings, marks, requests, isJob }: Trail,
-  code: ParsedCode,
-  step: RecordedStep,
-): Difference[] {
-  // An object that can be reached in two ways is shown once.
-  const own = [
-    ...new Map(holdings.filter((holding) => holding.step === step).map((each) => [each.whole, each])).values(),
-  ];
-  const isMove = requests.some(({ shard, replied }) => shard >= 0 && replied === step.event);
-  if (!isMove || isJob) return own;
-  const changes = code.variables.differencesIn({ ...step, changes: serviceChanges(code, step) });
-  const isAround = (path: readonly string[]) =>
-    path.includes(marks.at(-1) ?? '') && !path.some((segment) => segment.startsWith('["'));
-  return [...own, ...changes.filter(({ path }) => isAround(path))];
 }

@@ -66,7 +66,7 @@ function folded(rows: readonly HistoryRow[], keyEvents: readonly KeyEvent[]): Hi
 function ofChanges(
   { code }: Known,
   subject: string,
-  changes: readonly Difference[],
+  changes: readonly (Difference & Pick<HistoryRow, 'isLoss'>)[],
   others: HistoryRow[] = [],
 ): History {
   const rows = changes.map((change): HistoryRow => {
@@ -77,7 +77,7 @@ function ofChanges(
       nodes: [step.node],
       text: `${step.isRestart ? 'restarts: ' : ''}${describeDifference(change, showPath(path.slice(path[1]?.startsWith('.') ? 1 : 0)))}`,
       place: statement && { file: statement.file, line: statement.line },
-      isLoss: before !== undefined && (after === undefined || Number(after) < Number.parseInt(before, 10)),
+      isLoss: change.isLoss ?? (after === undefined || Number(after) < Number(before)),
     };
   });
   const { path } = changes[rows.findLastIndex(({ isLoss }) => isLoss)] ?? changes[0] ?? {};

@@ -62,7 +62,8 @@ function changesOfEntry(run: RecordedRun, code: ParsedCode, index: number): Diff
   return steps.flatMap((step) => {
     const { node, event, told, persists } = step;
     if (told === 'boot') roots[node] = noVariables();
-    if (step.installs || persists?.some(({ snapshot = -1 }) => texts[snapshot])) trimmed.add(node);
+    const isTrim = step.installs || persists?.some(({ snapshot = -1 }) => texts[snapshot]);
+    if (isTrim) trimmed.add(node);
     const changes = step.changes?.filter(([path]) => overlaps(path, log.path)) ?? [];
     if (changes.length === 0) return [];
     for (const change of changes) applyChange(roots[node]!, change, event);
@@ -75,7 +76,7 @@ function changesOfEntry(run: RecordedRun, code: ParsedCode, index: number): Diff
     if (after === earlier?.after || (trimmed.has(node) && commands.length === 0)) return [];
     const path = segment === undefined ? earlier!.path : [...log.path, segment];
     const site = (earlier?.after && cutterIn(code, step, log.path)) || (entry?.writer.site ?? changes[0]![2]);
-    const change = { step, path, before: earlier?.after, after, site };
+    const change = { step, path, before: earlier?.after, after, site, isLoss: earlier?.after !== undefined && !isTrim };
     last.set(node, change);
     return change;
   });

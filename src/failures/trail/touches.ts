@@ -2,66 +2,33 @@ import { known } from '../../base/assert.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
 import type { KeyEvent, Touch } from '../obligations/key-event.ts';
-import { stepsOf } from '../obligations/obligation.ts';
 import { field, showValue } from '../record/describe-step.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
-import { attemptsOf, groupName, type Request, showRequest } from '../record/requests.ts';
+import { type Request, showRequest } from '../record/requests.ts';
 import { attemptAt, showReply, type TaskAttempt, taskAttemptsOf } from '../record/task-attempts.ts';
-import { storedConfiguration, type Trail } from './trail.ts';
+import type { Trail } from './trail.ts';
 
 /** A request that takes longer to arrive is called late. */
 const LATE_MS = 100;
 
 /** The steps of a trail that are worth telling beside its key events, the most telling first. */
 export function touchesOf(trail: Trail, keyEvents: readonly KeyEvent[]): Touch[] {
-  const touches = trail.isJob ? touchesInJob(trail, keyEvents) : ofKey(trail, keyEvents);
+  const touches = trail.isJob ? touchesInJob(trail, keyEvents) : ofKey(trail);
   return [...groupBy(touches, ({ event }) => event).values()].map(
     (same) => same.find(({ text }) => text !== undefined) ?? same[0]!,
   );
 }
 
-function ofKey(trail: Trail, keyEvents: readonly KeyEvent[]): Touch[] {
-  const { run, operation, answer, requests, entries, holdings, failure } = trail;
-  const wrong = keyEvents.find(({ role }) => role === 'mistake');
-  const last = failure.kind === 'liveness' ? failure.event : (answer?.replied ?? failure.event);
-  const until = (wrong && keyEvents.find((each) => each.isCause || each === wrong)?.event) ?? last;
-  const since = keyEvents.find(({ role }) => role === 'before')?.event ?? 0;
-  const isRefused = ({ err, replied }: Request) => replied === undefined || err === 'ErrWrongLeader';
-  const moves = requests.filter((request) => !run.isClient(request.from) && (request.replied ?? request.sent) <= until);
-  const handled = moves.filter((move) => !isRefused(move));
-  const all =
-    (attemptsOf(run).find(({ end }) => end === until) ?? operation)?.requests ??
-    moves.slice(moves.findLastIndex((move) => !isRefused(move)) + 1);
+/** The last requests of the operation that failed, and the last moves of its shard. The history has the writes. */
+function ofKey({ run, operation, answer, requests, failure }: Trail): Touch[] {
+  const until = failure.kind === 'liveness' ? failure.event : (answer?.replied ?? failure.event);
+  const isHandled = ({ err, replied }: Request) => replied !== undefined && err !== 'ErrWrongLeader';
+  const moves = requests.filter(({ from, sent, replied = sent }) => !run.isClient(from) && replied <= until);
+  const all = operation?.requests ?? moves.slice(moves.findLastIndex(isHandled) + 1);
   // Of an operation that has ended, the requests that a follower has turned away say nothing.
   const own = all.filter(({ err }) => failure.kind === 'liveness' || err !== 'ErrWrongLeader');
-  const server = (run.isClient(wrong?.node ?? -1) ? undefined : wrong?.node) ?? answer?.to ?? -1;
-  const held = holdings.filter(({ step }) => step.node === server && step.event <= until).map(({ step }) => step);
-  const writes = held.length > 0 ? held : entries.filter(({ event }) => event <= until);
-  const earlier = attemptsOf(run).filter(({ end }) => keyEvents.some(({ event }) => event === end));
-  const restore = stepsOf(run, server, 0, until).findLast(({ isRestart, installs }) => isRestart || installs);
-  const elected = run.record.steps.findLast(
-    ({ node, event, role }) => role?.isLeader && event <= until && groupName(run, node) === groupName(run, server),
-  );
-  const [tried, changed] = [fatesOf(run, own), fatesOf(run, handled)];
-  const told = fatesOf(
-    run,
-    requests.filter(({ replied, err }) => err === 'OK' && writes.some(({ event }) => event === replied)),
-  );
-  const withWords = ({ event }: Touch) => told.find((touch) => touch.event === event) ?? { event };
-  return [
-    ...tried.slice(-1),
-    ...writes.slice(-1).map(withWords),
-    ...earlier.flatMap(({ requests }) => fatesOf(run, requests.filter(({ err }) => err === 'OK').slice(-1))),
-    ...changed.slice(-3).reverse(),
-    ...fatesOf(run, [storedConfiguration(trail, until) ?? []].flat()),
-    ...tried.slice(-3, -1).reverse(),
-    ...[restore, elected].flatMap((step) => (step !== undefined && step.event > since ? { event: step.event } : [])),
-    ...writes.slice(-3, -1).reverse().map(withWords),
-    ...changed
-      .slice(-6, -3)
-      .filter(({ event }) => event > since)
-      .reverse(),
-  ];
+  const [tried = [], moved = []] = [own, moves.filter(isHandled)].map((each) => fatesOf(run, each).reverse());
+  return [...tried.slice(0, 1), ...moved.slice(0, 3), ...tried.slice(1, 3)];
 }
 
 /** One touch for all requests that have fared alike, at the last of them. */
@@ -92,7 +59,7 @@ export function fateOf(run: RecordedRun, request: Request): Required<Touch> {
 }
 
 /** The steps that hand out and end the task of a job's key events. */
-function touchesInJob({ run, holdings, failure, attempt }: Trail, keyEvents: readonly KeyEvent[]): Touch[] {
+function touchesInJob({ run, failure, attempt }: Trail, keyEvents: readonly KeyEvent[]): Touch[] {
   const causes = keyEvents.filter(({ role, isCause }) => role === 'mistake' || isCause);
   // The task of a worker's step says enough about it.
   if (causes.length > 0)
@@ -116,16 +83,10 @@ function touchesInJob({ run, holdings, failure, attempt }: Trail, keyEvents: rea
     const times = attempts.length > 2 && given === attempt.given ? ` (${attempts.length} times in all)` : '';
     return { event: given.replied ?? 0, text: `gives ${run.name(node)} ${showReply(run, given)}${times}` };
   };
-  const until = failure.kind === 'liveness' ? failure.event : (attempt.given.replied ?? 0);
-  const writers = holdings.filter(({ step }) => step.event <= until && step.told !== 'boot');
   return [
     givingOf(attempt),
     ...(failure.kind === 'liveness' ? endOf(attempt) : []),
     ...(first === attempt ? [] : endOf(first)),
-    ...writers
-      .slice(-2)
-      .reverse()
-      .map(({ step }) => ({ event: step.event })),
     ...(first === attempt ? [] : [givingOf(first)]),
   ];
 }
