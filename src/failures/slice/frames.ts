@@ -21,14 +21,10 @@ const FRAMES_MAX = 4;
 export function leadsOfStacks(sources: Sources, stacks: readonly (readonly SourcePlace[])[], failure: Failed): Lead[] {
   const { trace } = sources;
   const { event } = failure;
-  // The place at which a function has returned with a lock comes before the stack of that Lock. A closing brace is no statement.
-  const [[exit, caller] = [], ...others] = stacks;
-  if (failure.cause === 'deadlock' && exit !== undefined && caller === undefined && others.length > 0) {
-    const stmt = stmtAt(trace, exit);
-    const kept = stmt?.kind === 'return' ? lastExecution(trace, stmt, event) : undefined;
-    if (kept !== undefined) return [blame(1.5, kept, 'keeps the lock'), ...leadsOfStacks(sources, others, failure)];
-    if (stmt === undefined || stmt.kind === 'defer' || stmt.kind === 'go')
-      return leadsOfStacks(sources, others, failure);
+  // The place at which a function has returned with a lock comes before the stack of that Lock, and is no guess.
+  if (failure.cause === 'deadlock' && stacks[0]?.length === 1 && stacks.length > 1) {
+    const { kind = 'return' } = stmtAt(trace, stacks[0][0]!) ?? {};
+    if (['return', 'defer', 'go'].includes(kind)) return leadsOfStacks(sources, stacks.slice(1), failure);
   }
   return stacks.flatMap((stack, place) => {
     const stmts = stack.flatMap((frame) => stmtAt(trace, frame) ?? []).slice(0, FRAMES_MAX);

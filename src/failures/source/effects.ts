@@ -55,10 +55,3 @@ export const RESULTS: Readonly<Record<string, readonly string[]>> = {
   get: ['value', 'version', 'err'],
   submit: ['err', 'value'],
 };
-
-/** Does the tester, or the lab above, call a function of this name? */
-export function isOfHandOut(name: string): boolean {
-  return /^(getState|start|snapshot|condInstallSnapshot|persistBytes|kill|killed|done|submit|doOp|restore|raft|make\w*|start\w*Server\w*)$/i.test(
-    name,
-  );
-}

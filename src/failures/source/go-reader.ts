@@ -12,8 +12,6 @@ const KINDS: Readonly<Record<string, Stmt['kind']>> = {
 };
 
 export class GoReader extends TreeReader {
-  #iota = 0;
-
   protected readBlock(node: Node | null, block: Block): void {
     for (const child of childrenOf(node)) this.#readStmt(child, block);
   }
@@ -69,11 +67,11 @@ export class GoReader extends TreeReader {
     }
   }
 
-  /** A constant without a value repeats the last one, with the next `iota`. */
+  /** A constant without a value repeats the last one. */
   #readConstants(node: Node, block: Block): void {
     let value: Node | null = null;
-    for (const [place, spec] of childrenOf(node).entries()) {
-      [value, this.#iota] = [spec.childForFieldName('value') ?? value, place];
+    for (const spec of childrenOf(node)) {
+      value = spec.childForFieldName('value') ?? value;
       this.addStmt(spec, 'plain', block, null, (stmt) => {
         const values = this.#listOf(value);
         for (const [at, name] of fieldsNamed(spec, 'name').entries())
@@ -213,8 +211,6 @@ export class GoReader extends TreeReader {
     switch (node.type) {
       case 'identifier':
         return { ...span, kind: 'name' };
-      case 'iota':
-        return { ...unread, text: String(this.#iota) };
       case 'parenthesized_expression':
       case 'literal_element':
       case 'variadic_argument':

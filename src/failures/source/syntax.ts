@@ -129,14 +129,14 @@ export interface Access {
   indices: readonly Expr[];
 }
 
-export function accessOf(expr: Expr, segmentFor: (index: Expr) => string = () => ANY_INDEX): Access {
+export function accessOf(expr: Expr): Access {
   if (expr.kind === 'field' || expr.kind === 'index') {
-    const { base, path, indices } = accessOf(expr.of, segmentFor);
+    const { base, path, indices } = accessOf(expr.of);
     if (expr.kind === 'field') return { base, path: [...path, `.${expr.name}`], indices };
-    return { base, path: [...path, segmentFor(expr.index)], indices: [...indices, expr.index] };
+    return { base, path: [...path, ANY_INDEX], indices: [...indices, expr.index] };
   }
   const [operand] = isTransparent(expr) ? operandsOf(expr) : [];
-  return operand === undefined ? { base: expr, path: [], indices: [] } : accessOf(operand, segmentFor);
+  return operand === undefined ? { base: expr, path: [], indices: [] } : accessOf(operand);
 }
 
 /** Does an operation have the value of its operand? */

@@ -8,12 +8,14 @@ import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import { groupName, requestsOf } from '../record/requests.ts';
 import { stateAt } from '../record/saved-state.ts';
-import { CONFIGURATION_NUMBER } from '../trail/numbers.ts';
 import { callWaits, coordinatorWaits, ignoredValueWaits, isHeard, pendingCalls, serverWaits } from './call-waits.ts';
 import { needlessElections } from './election-waits.ts';
 import { liveGroups } from './group.ts';
 import { raftWaits } from './raft-waits.ts';
 import { eventBeforeEnd, lastEventOf, lastFault, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
+
+/** The number of the configuration that a group of the older lab is in. */
+const CONFIGURATION_NUMBER = /^[^[]*\.(?!\w*(prev|last|old|pre))\w*(conf|cfg)\w*\.?num$/i;
 
 const WAITS_MAX = 3;
 const GROUPS_MAX = 3;
