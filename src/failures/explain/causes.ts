@@ -14,7 +14,7 @@ const ELECTION_MAX = 4;
 
 /**
  * The events that led to a key event, and are worth telling: what caused it, one step after the other; the beginning of the operation
- * that it ends; the election that it wins; and where the state comes from on which it is based.
+ * that it ends; and the election that it wins.
  */
 export function causesOf(run: RecordedRun, { event, isSupposed }: Pick<KeyEvent, 'event' | 'isSupposed'>): number[] {
   const step = run.step(event);
@@ -25,8 +25,6 @@ export function causesOf(run: RecordedRun, { event, isSupposed }: Pick<KeyEvent,
     ...electionOf(run, step),
     // One wrong vote alone elects nobody.
     ...(isSupposed ? votesBeside(run, step) : []),
-    ...snapshotsOf(run, step),
-    ...restoredFrom(run, step),
   ];
 }
 
@@ -82,27 +80,4 @@ function votesBeside(run: RecordedRun, step: RecordedStep): number[] {
     const isBeside = from === message.from && args === message.args && value === message.value;
     return isBeside && replied !== undefined && replied !== step.event ? [replied] : [];
   });
-}
-
-/** The steps in which the snapshots were made that the step hands to its service. */
-function snapshotsOf({ record: { steps } }: RecordedRun, { event, installs = [] }: RecordedStep): number[] {
-  return installs.flatMap(({ snapshot }) => {
-    const made = steps.find(({ persists }) => persists?.some((saved) => saved.snapshot === snapshot));
-    return made === undefined || made.event >= event ? [] : [made.event];
-  });
-}
-
-/**
- * The origins of a server's state, if the server has not made it step by step: the snapshot of another server, or the last state on its
- * own disk before it started again.
- */
-function restoredFrom({ record: { steps } }: RecordedRun, { node, event }: RecordedStep): number[] {
-  const own = steps.filter((step) => step.node === node && step.event < event);
-  const installed = own.findLast(({ installs }) => installs !== undefined);
-  const restart = own.findLast(({ isRestart }) => isRestart);
-  const before = own.filter((step) => step.event < (restart?.event ?? 0));
-  const saved =
-    before.findLast(({ persists }) => persists?.some(({ snapshot }) => snapshot !== undefined)) ??
-    before.findLast(({ persists }) => persists !== undefined);
-  return [installed, saved].flatMap((step) => (step === undefined ? [] : [step.event]));
 }

@@ -12,6 +12,7 @@ import type { Suspect } from '../slice/suspect.ts';
 import { findSuspects } from '../slice/suspects.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 import { exprsOf, isOperation, lastName, type Stmt } from '../source/syntax.ts';
+import type { History } from '../trail/history.ts';
 import type { Wait } from '../waits/wait.ts';
 import type { Explanation } from './explanation.ts';
 
@@ -28,7 +29,7 @@ export function suspectsOf(
   explanation: Explanation,
   sources: Sources,
   failure: RunFailure,
-  waits: readonly Wait[],
+  { waits, history }: { waits: readonly Wait[]; history: History | undefined },
 ): Suspect[] {
   // The step in which such a finding was noticed has nothing to do with its cause.
   if ('reason' in failure && failure.reason === 'forgiven') return [];
@@ -46,6 +47,9 @@ export function suspectsOf(
     .filter((each) => !wrong.includes(each) && (each.role !== 'before' || each.effect))
     .reverse();
   const isKnown = wrong.length > 0 || ofWaits.length > 0 || ofStacks.length > 0;
+  // Without a wrong step, the last loss of the subject is the best lead.
+  const isProved = explanation.keyEvents.some(({ role }) => role === 'mistake');
+  const losses = history?.rows.filter(({ isLoss, site }) => isLoss && site !== undefined && !isProved) ?? [];
   // A stuck lock and a crash depend on their own statements, whatever else was going on.
   const isOwn = ofStacks.length > 0 && (failure.cause === 'deadlock' || (failure.kind === 'crash' && !isMarked));
   const leads = isOwn
@@ -54,6 +58,7 @@ export function suspectsOf(
         ...inTurn(isMarked || ofWaits.length + ofStacks.length === 0 ? 1 : BESIDE_MISTAKE.waits, wrong),
         ...scaled(isMarked ? BESIDE_MISTAKE.waits : 1, ofWaits),
         ...scaled(isMarked ? LATER : 1, ofStacks),
+        ...inTurn(ofWaits.length > 0 ? BESIDE_MISTAKE.waits : 1.3, losses.slice(-1)),
         ...inTurn(isKnown ? BESIDE_MISTAKE.others : 1, others),
       ];
   const unconcerned = keyEventAt(explanation.decisiveEvent)?.unconcerned ?? [];

@@ -1,6 +1,6 @@
 import { showPath } from '../../harness/nodes/variables/value.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
-import { firstOf, stepsOf, type ToldFailure } from '../obligations/obligation.ts';
+import { stepsOf, type ToldFailure } from '../obligations/obligation.ts';
 import { configsIn } from '../obligations/services/configurations.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { type Difference, describeDifference } from '../own-code/variable-history.ts';
@@ -8,11 +8,13 @@ import { shorten, showCall, showCommand } from '../record/describe-step.ts';
 import { type FileOperation, fileOperationsOf, showFileOperation, textOf } from '../record/file-operations.ts';
 import { groupOf } from '../record/raft-calls.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
+import { taskAttemptsOf } from '../record/task-attempts.ts';
 import type { Suspect } from '../slice/suspect.ts';
 import { ANY_INDEX } from '../source/syntax.ts';
 import type { History, HistoryRow } from './history.ts';
 import { holdingsOf } from './holdings.ts';
 import { changesOfIndex, indexOf } from './index-history.ts';
+import { statesOf } from './job-trail.ts';
 import { fatesOf } from './touches.ts';
 import type { Trail } from './trail.ts';
 
@@ -22,35 +24,34 @@ interface Known {
   failure: ToldFailure;
   keyEvents: readonly KeyEvent[];
   trail: Trail | undefined;
-  suspects: readonly Suspect[];
 }
 
 /** Of a longer history, the rows nearest to a key event are kept. */
 const ROWS_MAX = 60;
 
-/** The history of the file, key, configuration, request or log index that a failure names, or else of its wrong value. */
+/** The history of the file, task, key, configuration, request or log index that a failure names. */
 export function historyOf(known: Known): History | undefined {
-  const { keyEvents, failure, trail } = known;
-  const isOfCode = failure.kind === 'crash' || failure.evidence.some(({ place }) => place !== undefined);
-  const subjects = trail ? [ofFile, ofService, ofVariable] : isOfCode ? [ofVariable] : [ofIndex, ofVariable];
-  const distance = ({ event }: HistoryRow) =>
-    Math.min(...[failure, ...keyEvents].map((each) => Math.abs(each.event - event)));
-  return firstOf(subjects, (find) => {
-    const history = find(known);
-    if (!history?.rows.length) return undefined;
-    const rows = folded(
-      history.rows.toSorted((a, b) => a.event - b.event),
-      keyEvents,
-    );
-    const kept = new Set(rows.toSorted((a, b) => distance(a) - distance(b)).slice(0, ROWS_MAX));
-    return { ...history, rows: rows.filter((row) => kept.has(row)) };
-  });
+  const { failure, trail } = known;
+  if (trail !== undefined) return inShort(known, trail.isJob ? (ofFile(known) ?? ofTask(known)) : ofService(known));
+  return failure.kind === 'crash' || failure.evidence.some(({ place }) => place)
+    ? undefined
+    : inShort(known, ofIndex(known));
+}
+
+function inShort({ keyEvents, failure }: Known, history: History | undefined): History | undefined {
+  if (!history?.rows.length) return undefined;
+  const events = [failure, ...keyEvents].map(({ event }) => event);
+  const distance = ({ event }: HistoryRow) => Math.min(...events.map((each) => Math.abs(each - event)));
+  const rows = folded(history.rows, keyEvents);
+  const kept = new Set(rows.toSorted((a, b) => distance(a) - distance(b)).slice(0, ROWS_MAX));
+  return { ...history, rows: rows.filter((row) => kept.has(row)) };
 }
 
 /** Other nodes that make the same change join the first one's row, unless a key event or a loss lies between them. */
 function folded(rows: readonly HistoryRow[], keyEvents: readonly KeyEvent[]): HistoryRow[] {
   const open = new Map<string, HistoryRow>();
-  return rows.filter((row) => {
+  const inOrder = rows.toSorted((a, b) => a.event - b.event);
+  return inOrder.filter((row) => {
     const name = JSON.stringify([row.text, row.place]);
     const first = open.get(name);
     const isApart = keyEvents.some(({ event }) => first && event >= first.event && event <= row.event);
@@ -77,6 +78,7 @@ function ofChanges(
       nodes: [step.node],
       text: `${step.isRestart ? 'restarts: ' : ''}${describeDifference(change, showPath(path.slice(path[1]?.startsWith('.') ? 1 : 0)))}`,
       place: statement && { file: statement.file, line: statement.line },
+      site,
       isLoss: change.isLoss ?? (after === undefined || Number(after) < Number(before)),
     };
   });
@@ -95,48 +97,32 @@ function ofIndex(known: Known): History | undefined {
       .filter((each) => each.index === index && isOwn(node))
       .map(({ command }) => ({ event, nodes: [node], text: `applies ${showCommand(run.value(command))}` })),
   );
-  return ofChanges(
-    known,
-    `index ${index}`,
-    changesOfIndex(run, code, index).filter(({ step }) => isOwn(step.node)),
-    applies,
-  );
+  const changes = changesOfIndex(run, code, index).filter(({ step }) => isOwn(step.node));
+  return ofChanges(known, `index ${index}`, changes, applies);
 }
 
 /** The variables that hold a key or a configuration, and each copy of the request that has failed. */
 function ofService(known: Known): History | undefined {
   const { run, code, failure, trail } = known;
-  const { operation, answer, key, holdings = [], isJob } = trail ?? {};
-  if (isJob) return ofChanges(known, 'the task', holdings);
+  const { operation, answer, key, holdings = [] } = trail ?? {};
   if (operation === undefined) return undefined;
   const { requests, method, args, end = failure.event } = operation;
-  const copies = fatesOf(
-    run,
-    requests.filter(({ err }) => err !== 'ErrWrongLeader'),
-  ).map(({ event, text }) => ({
-    event,
-    text,
-    nodes: [run.step(event)?.node ?? operation.node],
+  const heard = requests.filter(({ err }) => err !== 'ErrWrongLeader');
+  const copies = fatesOf(run, heard).map((each) => ({
+    ...each,
+    nodes: [run.step(each.event)?.node ?? operation.node],
   }));
   const list = typeof failure.subject === 'number' && answer && configsIn(code.variables.at(answer.to, end));
-  if (list)
-    return ofChanges(
-      known,
-      `configuration ${failure.subject}`,
-      holdingsOf(run, code, [[...list, `[${failure.subject}]`]]),
-    );
+  const configs = list && holdingsOf(run, code, [[...list, `[${failure.subject}]`]]);
+  if (configs) return ofChanges(known, `configuration ${failure.subject}`, configs);
   const subject = key === undefined ? showCall(run.method(method), run.value(args)) : `key ${shorten(key)}`;
-  return ofChanges(
-    known,
-    subject,
-    holdings.filter(({ step }) => step.event <= end),
-    copies,
-  );
+  const changes = holdings.filter(({ step }) => step.event <= end);
+  return ofChanges(known, subject, changes, copies);
 }
 
 /** The variable that a wrong step names, or from which that step or a crash has its value. Without either it would be a guess. */
-function ofVariable(known: Known): History | undefined {
-  const { run, code, failure, keyEvents, suspects } = known;
+export function historyOfValue(known: Known, suspects: readonly Suspect[]): History | undefined {
+  const { run, code, failure, keyEvents } = known;
   const wrong = keyEvents.find(({ role }) => role === 'mistake');
   const { node, event = 0 } = run.step(wrong?.event ?? (failure.kind === 'crash' ? failure.event : undefined)) ?? {};
   const read = suspects.find((each) => each.variable && run.step(each.event)?.node === node)?.variable;
@@ -144,7 +130,17 @@ function ofVariable(known: Known): History | undefined {
   if (whole === undefined || node === undefined || failure.cause === 'deadlock') return undefined;
   const path = whole.includes(ANY_INDEX) ? whole.slice(0, whole.indexOf(ANY_INDEX)) : whole;
   const changes = code.variables.of(path).filter(({ step }) => step.node === node && step.event <= event);
-  return { ...ofChanges(known, `${showPath(path)} on ${run.name(node)}`, changes), variable: showPath(path) };
+  const variable = showPath(path);
+  return inShort(known, { ...ofChanges(known, `${variable} on ${run.name(node)}`, changes), variable });
+}
+
+/** The coordinator's variables for the task that a key event hands out, or is a part of. */
+function ofTask(known: Known): History | undefined {
+  const isKey = (event: number | undefined) => known.keyEvents.some((each) => each.event === event);
+  const attempt = taskAttemptsOf(known.run).find(
+    ({ given, steps }) => isKey(given.replied) || steps.some(({ event }) => isKey(event)),
+  );
+  return attempt && ofChanges(known, 'the task', statesOf(known, attempt));
 }
 
 /** The file of a key event, or else one that was missed or emptied after it had been written. Its earlier names count, too. */

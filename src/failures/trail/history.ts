@@ -16,6 +16,7 @@ export interface HistoryRow {
   text: string;
   /** The line that has made the change. */
   place?: { file: string; line: number } | undefined;
+  site?: number;
   /** True if something is taken back: an entry or a file is removed or replaced, or a number falls. Correct code does that, too. */
   isLoss?: boolean;
 }

@@ -9,7 +9,7 @@ import { changeOutOfOrder } from './config-changes.ts';
 import { costlyStep } from './costly-step.ts';
 import { type Holding, VALUE_END_CHARS } from './holdings.ts';
 import { fateOf } from './touches.ts';
-import { mainWriteIn, missedWrites, namedReads, overwritesOf, READ, type Trail } from './trail.ts';
+import { mainWriteIn, missedWrites, namedReads, READ, type Trail } from './trail.ts';
 
 const ORIGINS_MAX = 2;
 
@@ -86,19 +86,9 @@ function ofResult(trail: Trail): KeyEvent[] {
   const isWrite = ({ written, err, replied = until }: Request) =>
     written !== undefined && err === 'OK' && replied < until;
   const write = (missedWrites(trail).at(-1)?.requests ?? trail.requests).findLast(isWrite);
-  const since = write?.replied ?? 0;
-  const overwrite = overwritesOf(trail).find(
-    ({ step }) => step.event > (write?.replied ?? until) && step.event <= until,
-  );
-  const stored = holdings.findLast(({ step }) => step.node === write?.to && step.event <= since);
   // A read returns what the last write, or a later restore or move, has left.
-  return [
-    ...told(trail, overwrite?.step.event, { site: overwrite?.site ?? -1 }),
-    ...writer.filter(({ event }) => event > since),
-    ...(isFaithful(held, content) ? [] : reply),
-    ...told(trail, write?.replied, stored === undefined ? {} : { site: stored.site }),
-    ...reply,
-  ];
+  if (held?.whole !== undefined && !isFaithful(held, content)) return reply;
+  return [...writer, ...told(trail, write?.replied, {}), ...reply];
 }
 
 function isFaithful(held: Holding | undefined, content: unknown): boolean {

@@ -54,6 +54,9 @@ export function divergenceCauses(trail: Trail): KeyEvent[] | undefined {
   if (last === undefined) return undefined;
   const { step, side, site } = last;
   const [own, others, peer] = side === 0 ? [has, due, divergence.other] : [due, has, divergence.odd];
+  // A service that was blocked takes its entry some time after Raft has delivered it.
+  const next = code.variables.of(path).find((each) => each.step.node === peer.node && each.step.event > peer.event);
+  if (next?.after === own) return undefined;
   const command = step.applies?.length === 1 ? showCommand(run.value(step.applies[0]!.command)) : 'entries';
   const how = step.applies === undefined ? 'changes its state without applying an entry' : `applies ${command}`;
   const what = `${how}; at index ${divergence.index}, ${showPath(path)} is ${own}, but ${others} on ${run.name(peer.node)}`;
