@@ -26,6 +26,7 @@ export const SLOW_FILES = [
   'tests/long/handout-ports.test.ts',
   'tests/long/mechanical-bugs.test.ts',
   'tests/long/pictures.test.ts',
+  'tests/long/prints/go.test.ts',
   'tests/long/shards.test.ts',
   'tests/long/shortcuts.test.ts',
   'tests/long/terminal.test.ts',
@@ -34,6 +35,7 @@ export const SLOW_FILES = [
   'tests/long/ui/divergence.test.ts',
   'tests/long/ui/go.test.ts',
   'tests/long/ui/lecture.test.ts',
+  'tests/long/ui/prints.test.ts',
   'tests/long/ui/run-pages.test.ts',
   'tests/long/whole-term.test.ts',
 ];

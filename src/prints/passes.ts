@@ -65,13 +65,20 @@ export function describePass({ print, condition, readings, isTooMany }: Pass): {
   // If every operand has a part in the outcome, naming them would only repeat the line.
   const deciding =
     condition && decision && decision.operands.length < leavesOf(condition).length ? decision.operands : [];
-  const hasFailed = [...readings.values()].some(({ kind }) => kind === READING.error);
+  const exists = (expression: string | undefined) =>
+    [...readings].some(
+      ([probe, { kind, text }]) =>
+        probe.kind === 'value' && probe.text === expression && kind === READING.value && text !== 'undefined',
+    );
   const values = [...readings].flatMap(([probe, { kind, text }]) => {
     if (probe.kind !== 'value' || kind !== READING.value || text === UNREAD) return [];
     if (deciding.some((operand) => operand.text === probe.text && text === String(known.get(operand)))) return [];
     const isAside = deciding.length > 0 && !deciding.some((operand) => operand === probe.operand);
-    const ranks = [Number(text.length > SHORT_CHARS), Number(isAside), probe.isBound && hasFailed ? 0 : probe.rank];
-    return probe.isBound && text === 'undefined' ? [] : { text: `${probe.text} = ${text}`, ranks };
+    const ranks = [Number(text.length > SHORT_CHARS), Number(isAside), probe.rank];
+    // A length tells nothing about an element that is there.
+    return probe.bounds && (exists(probe.bounds) || !exists(probe.text))
+      ? []
+      : { text: `${probe.text} = ${text}`, ranks };
   });
   const texts = [
     ...deciding.map((operand) => `${operand.text.replaceAll(/\s+/g, ' ')} is ${known.get(operand)}`),

@@ -1,6 +1,7 @@
 import type { Program } from '../failures/source/program.ts';
 import { accessOf, type Stmt } from '../failures/source/syntax.ts';
 import type { AddedPrint } from './added-print.ts';
+import { isLocal } from './variables-read.ts';
 
 /** The prints that follow the local variables of a name: at each assignment, and where a function takes it as a parameter. */
 export function printsOfLocal(name: string, program: Program): AddedPrint[] {
@@ -8,8 +9,7 @@ export function printsOfLocal(name: string, program: Program): AddedPrint[] {
     stmt.kind !== 'switch' &&
     stmt.assignments.some(({ target }) => {
       const { base } = accessOf(target);
-      const declaration = base.text === name ? program.declarationOf(stmt, base) : undefined;
-      return declaration !== undefined && !('func' in declaration && declaration.func.isTopLevel);
+      return base.text === name && isLocal(program, stmt, base);
     });
   return (name === '_' ? [] : program.funcs).flatMap(({ file, params, body: [first], stmts, firstLine }) => {
     const print = { file, expressions: [name] };

@@ -69,7 +69,7 @@ export class ProbePlan {
     const language = languageOf(print.file);
     const add = (probe: Probe) => this.probes.push(probe) - 1;
     const codeOf = (reads: readonly VariableRead[], operand?: Expr) =>
-      [...new Map(reads.map((read) => [read.text, read])).values()].map((read) =>
+      [...new Map(reads.map((read) => [`${read.text} ${read.bounds}`, read])).values()].map((read) =>
         language.probe(add({ print, kind: 'value', operand, ...read }), read.text),
       );
     const isHeader = print.line < stmt.line;

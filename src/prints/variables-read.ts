@@ -5,10 +5,10 @@ import { languageOf } from './languages.ts';
 /** An expression that can be evaluated once more without any effect. */
 export interface VariableRead {
   text: string;
-  /** Lower ranks tell more: local variables and the lengths of sliced lists, then fields, then other lengths. */
+  /** Lower ranks tell more: local variables, then the lengths of lists, then fields. */
   rank: number;
-  /** True for the length of something that is indexed. */
-  isBound?: true;
+  /** For a length: the element or the slice that it bounds. */
+  bounds?: string;
 }
 
 /** The variables that an expression of a statement reads, with the length of each list that it indexes. */
@@ -18,8 +18,7 @@ export function variablesRead(program: Program, stmt: Stmt, whole: Expr): Variab
   const isVariable = (expr: Expr) => {
     const { base } = accessOf(expr);
     if (base.kind !== 'name' || base.text === '_' || !isPure(expr) || expr.text.includes('\n')) return false;
-    const declaration = program.declarationOf(stmt, base);
-    return isReceiver(base) || (declaration !== undefined && !('func' in declaration && declaration.func.isTopLevel));
+    return isReceiver(base) || isLocal(program, stmt, base);
   };
   /** The reads that lead to a variable, without its own value. */
   const within = (expr: Expr): VariableRead[] => {
@@ -27,9 +26,7 @@ export function variablesRead(program: Program, stmt: Stmt, whole: Expr): Variab
     if (of === undefined) return [];
     if (expr.kind === 'field') return within(of);
     if (expr.kind !== 'index' && !isOperation(expr, '[:]')) return read(expr);
-    const length = isVariable(of)
-      ? [{ text: lengthOf(of.text), rank: expr.kind === 'index' ? 2 : 0, isBound: true as const }]
-      : [];
+    const length = isVariable(of) ? [{ text: lengthOf(of.text), rank: 1, bounds: expr.text }] : [];
     return [...within(of), ...indices.flatMap(read), ...length];
   };
   const read = (expr: Expr): VariableRead[] => {
@@ -37,9 +34,9 @@ export function variablesRead(program: Program, stmt: Stmt, whole: Expr): Variab
     const operands = operandsOf(expr);
     if (expr.kind === 'name') return isVariable(expr) && !isReceiver(expr) ? [{ text, rank: 0 }] : [];
     if (expr.kind === 'field' || expr.kind === 'index')
-      return [...(isVariable(expr) ? [{ text, rank: 1 }] : []), ...within(expr)];
+      return [...(isVariable(expr) ? [{ text, rank: 2 }] : []), ...within(expr)];
     if (expr.kind === 'call') {
-      if (isPure(expr) && expr.args.every(isVariable)) return [{ text, rank: 1 }];
+      if (isPure(expr) && expr.args.every(isVariable)) return [{ text, rank: 2 }];
       return [...within(expr.callee), ...expr.args.flatMap(read)];
     }
     if (isOperation(expr, '[:]')) return within(expr);
@@ -47,6 +44,14 @@ export function variablesRead(program: Program, stmt: Stmt, whole: Expr): Variab
     return operands.flatMap(isOperation(expr, '&', '<-') && operands.length === 1 ? within : read);
   };
   return read(whole);
+}
+
+export function isLocal(program: Program, stmt: Stmt, name: Expr): boolean {
+  // The value of the variable of a `for … of` spans the whole loop, so its body sees no declaration.
+  for (let outer = stmt.parent ?? stmt.func.outer; outer !== undefined; outer = outer.parent ?? outer.func.outer)
+    if (outer.kind === 'loop' && outer.assignments.some(({ target }) => target.text === name.text)) return true;
+  const declaration = program.declarationOf(stmt, name);
+  return declaration !== undefined && !('func' in declaration && declaration.func.isTopLevel);
 }
 
 function isPure(expr: Expr): boolean {

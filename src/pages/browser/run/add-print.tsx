@@ -19,7 +19,7 @@ export function AddPrint({ place, onPrint }: Props) {
         ref={field}
         type="text"
         aria-label={`Expressions to print at ${place}`}
-        placeholder="its variables, or: a, b + 1"
+        placeholder="expressions (optional)"
         autocomplete="off"
         autocapitalize="off"
         spellcheck={false}
