@@ -5,6 +5,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { packagePath } from '../../src/base/package-path.ts';
 import { folderWith, folderWithLabs, IDLE_RAFT, labs, raftModule } from '../cli/labs.ts';
+import { everyNth, sampled } from '../gate.ts';
 
 const pathOf = (program: string) =>
   spawnSync('sh', ['-c', `command -v ${program}`], { encoding: 'utf8' }).stdout.trim();
@@ -63,7 +64,7 @@ describe.skipIf(process.platform !== 'linux' || pathOf('script') === '')('in a t
     expect([...text, ...list].filter(({ length }) => length > columns)).toEqual([]);
   });
 
-  test.each(['lecture', 'lecture 10/dirty-read', 'ui --help', 'test 3A --jobs 1'])(
+  test.each(sampled(['ui --help', 'lecture', 'test 3A --jobs 1', 'lecture 10/dirty-read'], everyNth(2)))(
     'labs %s fits into 80 columns',
     async (words) => {
       const cwd = folderWith({

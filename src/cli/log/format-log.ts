@@ -4,14 +4,16 @@ import { wrapText } from '../../base/wrap-text.ts';
 import { logLine } from '../../report/log/log-line.ts';
 import { type LogView, namesNode, viewed } from '../../report/log/log-view.ts';
 import type { LogEntry } from '../../testkit/lab-test/observed-run/log-entry.ts';
+import { endBusy } from '../spinner.ts';
 import { windowColumns } from '../window-columns.ts';
 
-/** The lines of a run's log, and a note for each filter that has matched nothing. */
+/** The lines of a run's log, and a note for each filter that has matched nothing. A spinner would run into them, so it ends. */
 export function* formatLog(
   entries: Iterable<LogEntry>,
   view: LogView,
   stream: NodeJS.WriteStream = process.stdout,
 ): Generator<string> {
+  endBusy();
   const columns = windowColumns(stream);
   const printers = new Set<string>();
   let lastMs: number | undefined;

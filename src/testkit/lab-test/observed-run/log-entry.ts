@@ -12,7 +12,7 @@ export interface LogEntry {
 }
 
 /** Go's package `log` begins lines with the simulator's date and time. Every view of a log shows the time itself. */
-export const LOG_DATE = /^(?:2022\/\d\d\/\d\d )?\d\d:\d\d:\d\d(?:\.\d{6})? /;
+export const LOG_DATE = /^(?:20\d\d\/\d\d\/\d\d )?\d\d:\d\d:\d\d(?:\.\d{6})? /;
 
 /** The level of a print that a replay has added to the student's code. */
 export const ADDED_LEVEL = 'added';
