@@ -90,7 +90,7 @@ test('an output file that is made anew for each key is the reduce task’s mista
 test('what the course’s tester would fail comes first, although a stricter check ends the run earlier', async () => {
   const cwd = buggyReference(followerDoesNotPersist);
   const { stdout } = await labs(
-    ['test', '2C/persist-2', '--seeds', '1', '--reporter', 'json=out.json', '--reporter', 'text'],
+    ['test', '2C/persist-2', '--seeds', '1', '--report', 'json=out.json'],
     { cwd },
   );
   const [{ failure, courseFailure }] = JSON.parse(readFileSync(join(cwd, 'out.json'), 'utf8')).parts[0].tests;
