@@ -53,13 +53,17 @@ export function placeOfStep({ trace, state }: Sources, wrong: KeyEvent): StepPla
   const last = (holds: (stmt: Stmt) => boolean) => ran.findLast(({ stmt }) => holds(stmt));
   const around = (execution: Execution | undefined) => whole(execution && deciderOf(trace, execution).stmt.func);
   const handler = () => whole(handlerIn(trace, ran, wrong));
-  if (wrong.isBlocked) return whole(ran.find(({ stmt }) => does('wait')(stmt))?.stmt.func);
-  if (handledIn !== wrong.event) return whole(ran.find(({ stmt }) => does('propose')(stmt))?.stmt.func) ?? handler();
-  // A configuration is computed before it is stored.
+  if (wrong.isBlocked || handledIn !== wrong.event) {
+    const waiter = all.findLast(({ stmt }) => !isOfRaft(stmt.func) && (does('wait')(stmt) || does('propose')(stmt)));
+    return whole(waiter?.stmt.func) ?? (wrong.isBlocked ? undefined : handler());
+  }
+  // A configuration is computed before it is stored, and a function with one loop only moves what others have chosen.
   const part = variable?.at(-2)?.startsWith('[') && !wrong.isOfRaft ? variable.at(-1)?.slice(1) : undefined;
-  const setsPart = ({ assignments }: Stmt) =>
-    assignments.some(({ target }) => target.kind === 'index' && isSameField(lastName(target.of), part ?? '.'));
-  if (effect === undefined && (part !== undefined || wrong.isNondeterministic)) return whole(last(setsPart)?.stmt.func);
+  const { func: setter } =
+    last(({ assignments }) => assignments.some(({ target }) => target.kind === 'index' && lastName(target.of) === part))
+      ?.stmt ?? {};
+  if (effect === undefined && (part !== undefined || wrong.isNondeterministic))
+    return setter?.stmts.filter(({ kind }) => kind === 'loop')[1] && whole(setter);
   if (effect === 'decode') return whole((last(does('decode')) ?? last(does('load')))?.stmt.func);
   // A service's state may have been spoiled when it was restored.
   const isRestored = stepsOf(trace.run, step.node, 0, step.event).some(
@@ -120,11 +124,8 @@ function deciderOf(trace: Trace, execution: Execution, calls = 0): Execution {
  * The function that has compared the value which the broken rule is about, or else the one that was called. If that is only
  * a wrapper, it is the one that has read most of the step's message or command. Undefined if nothing tells several apart.
  */
-function handlerIn(
-  { program, run }: Trace,
-  ran: readonly Execution[],
-  { concerned, isOfRaft }: KeyEvent,
-): Func | undefined {
+function handlerIn(trace: Trace, ran: readonly Execution[], { concerned, isOfRaft }: KeyEvent): Func | undefined {
+  const { program, run } = trace;
   const isOneOf = (names: readonly string[]) => (expr: Expr) => names.some((name) => isSameField(name, lastName(expr)));
   const isConcerned = isOneOf(concerned ? [concerned] : []);
   const decisions = lastOfEach(ran).filter(
@@ -152,7 +153,9 @@ function handlerIn(
   const deciding = funcs.filter(({ stmts }) => stmts.filter(({ kind }) => kind === 'if').length > (isOfRaft ? 1 : 0));
   const called = step?.told === 'rpc' && message ? nameOf(message) : step?.returns?.at(-1)?.method;
   const named = step?.applies && !isOfRaft ? undefined : deciding.find(({ name }) => isSameField(name, called ?? '.'));
-  return named ?? busiest(decisions.filter(reads)) ?? (deciding.length > 1 ? undefined : (deciding[0] ?? funcs[0]));
+  const turns = new Set(ran.filter((each) => deciding.includes(each.stmt.func)).map((each) => trace.turnAt(each)));
+  const isShared = deciding.length > 1 && (turns.size > 1 || step?.applies !== undefined);
+  return named ?? busiest(decisions.filter(reads)) ?? (isShared ? undefined : (deciding[0] ?? funcs[0]));
 }
 
 /** The function with most of some executions. */

@@ -8,7 +8,7 @@ import {
 } from '../../labs/raft/properties.ts';
 import { replicasAgree } from '../../labs/rsm/properties.ts';
 import { logIsTrimmed } from '../../testkit/key-value/properties.ts';
-import { applyOrder, stateMachineSafety, termStability } from '../../testkit/servers/properties.ts';
+import { applyOrder, stateMachineSafety, termMonotonic, termStability } from '../../testkit/servers/properties.ts';
 import { followsPaper } from '../../testkit/servers/rules/statements.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import type { Trail } from '../trail/trail.ts';
@@ -89,6 +89,7 @@ const STABLE_LEADER: Proof = [skipsItself, [leaderStays, followsOwnTerm, adoptsT
 /** By the name of a property: Figure 3 rests on Figures 2 and 13. */
 const RAFT: Readonly<Record<string, Proof>> = {
   ...Object.fromEntries(OF_ELECTIONS.map((name) => [name, [electionRules]])),
+  [termMonotonic.name]: [electionRules, adoptsTermOfRequest],
   [termStability.name]: STABLE_LEADER,
   [stateMachineSafety.name]: [logRules],
   [commitNeedsMajority.name]: [logRules],

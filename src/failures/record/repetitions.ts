@@ -20,7 +20,7 @@ const LAST_PART = 0.9;
 
 /**
  * Finds what was repeated until the end of a run, the most frequent first: requests that were refused for the same reason, votes that
- * were refused, requests that nobody replied to, and heartbeats to a server that lacks committed entries.
+ * were refused, and requests that nobody replied to.
  */
 export function findRepetitions(run: RecordedRun): Repetition[] {
   const series = new Map<string, Repetition & { events: number[] }>();
@@ -46,11 +46,7 @@ function patternOf(run: RecordedRun, message: RecordedMessage): { key: string; t
   if (replied === undefined) return { key: ends, text: `${receiver} never replied to ${nameOf(message)} of ${sender}` };
   if (value === undefined) return undefined;
   // Most replies refuse nothing, and need not be read.
-  if (!run.record.texts[value]?.includes('false')) {
-    const lacks = lackingAfter(run, message);
-    const text = `${sender} sent ${receiver} only heartbeats, although index ${(lacks ?? 0) + 1} is committed and ${receiver} lacks it`;
-    return lacks === undefined ? undefined : { key: `${ends} ${lacks}`, text };
-  }
+  if (!run.record.texts[value]?.includes('false')) return undefined;
   const reply = run.value(value);
   if (field(reply, 'voteGranted') === false) {
     return { key: `${to} vote`, text: `${receiver} denied its vote` };
@@ -58,16 +54,6 @@ function patternOf(run: RecordedRun, message: RecordedMessage): { key: string; t
   if (field(reply, 'success') !== false) return undefined;
   const text = `${receiver} rejected the same ${nameOf(message)} from ${sender}`;
   return { key: `${ends} ${shapeOf(run, message)} ${value}`, text };
-}
-
-/** The last index that a server has, if a leader sends it nothing more and knows that more is committed. */
-function lackingAfter(run: RecordedRun, { args }: RecordedMessage): number | undefined {
-  const sent = run.value(args);
-  const entries = field(sent, 'entries');
-  const [previous, committed] = [field(sent, 'prevLogIndex'), field(sent, 'leaderCommit')];
-  const isHeartbeat = entries === null || (Array.isArray(entries) && entries.length === 0);
-  if (!isHeartbeat || typeof previous !== 'number' || typeof committed !== 'number') return undefined;
-  return committed > previous ? previous : undefined;
 }
 
 /** Arguments without their lists: a leader that repeats itself may have more to send each time. */

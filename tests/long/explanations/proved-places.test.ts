@@ -66,6 +66,11 @@ test('a follower that rejects its own term is the mistake, and the election foll
   expect(inGo.spelled(run.messageOf(run.step(wrong.event)).value)).toEqual({ Term: 1, Success: false });
 });
 
+test('a snapshot whose term is ignored has its handler, and not the function that reports the term', async () => {
+  const deaf = bug('raft/install-snapshot', 'recogniseLeader(server, args.term);', 'server.electionTimer.restart();');
+  expect(placeIn(await explained('raft/snapshots/snapshot-in-turn', [deaf]))).toBe('onInstallSnapshot');
+});
+
 test('no commit is called unacknowledged if the entries travel in a struct of their own', async () => {
   const { failure, explanation } = await explained('raft/log/basic-agree', [
     bug(
@@ -88,11 +93,8 @@ test('an output file that is made anew for each key is the reduce task’s mista
 });
 
 test('what the course’s tester would fail comes first, although a stricter check ends the run earlier', async () => {
-  const cwd = buggyReference(followerDoesNotPersist);
-  const { stdout } = await labs(
-    ['test', '2C/persist-2', '--seeds', '1', '--report', 'json=out.json'],
-    { cwd },
-  );
+  const cwd = buggyReference(followerDoesNotPersist, bug('raft/append-entries', 'args.leaderCommit, args', '0, args'));
+  const { stdout } = await labs(['test', '2C/persist-2', '--seeds', '1', '--report', 'json=out.json'], { cwd });
   const [{ failure, courseFailure }] = JSON.parse(readFileSync(join(cwd, 'out.json'), 'utf8')).parts[0].tests;
   expect(failure.property).toBe('persist before reply');
   expect(courseFailure.event).toBeGreaterThan(failure.event);

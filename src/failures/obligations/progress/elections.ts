@@ -113,15 +113,16 @@ export const adoptsTermOfReply: Obligation = ({ run }) => {
 };
 
 /** A server that accepts a request of a higher term is in that term afterwards. */
-export const adoptsTermOfRequest: Obligation = ({ run }) => {
+export const adoptsTermOfRequest: Obligation = ({ run, failure }) => {
   const unheeded = answeredCalls(run).filter(
     ({ to, term, replied, kind, isAccepted }) =>
       (kind !== 'vote' || isAccepted) && run.statusAt(to, replied).term < term,
   );
   // A server reports its term only if no goroutine holds its lock.
   const call = unheeded.find(({ to, term }) => run.changesOf(to).every((status) => status.term < term));
-  if (call === undefined || unheeded.length < TIMES_MIN || msBetween(run, call.replied) < TIMEOUT_MS_MIN)
-    return undefined;
+  const lasts = call && unheeded.length >= TIMES_MIN && msBetween(run, call.replied) >= TIMEOUT_MS_MIN;
+  const last = run.step(failure.event);
+  if (!call || !(lasts || (last?.node === call.to && last.returns?.[0]?.method === 'getState'))) return undefined;
   const what = `answers ${nameOf(call)} of term ${call.term}, but stays in term ${run.statusAt(call.to, call.replied).term}`;
   return [
     { ...mistake(run, call.replied, what, 'step-down'), variable: raftVariables(run).currentTerm, isUnchecked: true },
