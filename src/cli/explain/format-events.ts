@@ -6,10 +6,10 @@ import type { Explanation } from '../../failures/explain/explanation.ts';
 import { keyRows, turnAt, wordsOf } from '../../failures/explain/key-rows.ts';
 import { isFirstBoot, type RecordedRun } from '../../failures/record/recorded-run.ts';
 import { GUESSES_MAX } from '../../failures/slice/suspect.ts';
-import { isOfRaft } from '../../failures/source/is-of-raft.ts';
 import type { HistoryRow } from '../../failures/trail/history.ts';
 import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
 import { markedSteps } from '../../report/log/run-log.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { Paragraph, Rank } from './fit-screen.ts';
 import { hanging } from './format-code.ts';
 import { isSameLine, type Line, type NameLine } from './quoted-lines.ts';
@@ -22,7 +22,6 @@ const MARKS: Readonly<Record<string, { sign: string; rank: Rank; legend?: string
 };
 const TURN = chalk.magenta('●');
 const TEXT_CHARS_MAX = 240;
-const CONDITIONS_MAX = 7;
 /** A line of the history is quoted early if it is among so many of the first suspects. */
 const SUSPECTED_MAX = 10;
 
@@ -108,7 +107,7 @@ function stepsOf(full: FullExplanation, name: NameLine): TimedRow[] {
         paint,
         rank: mark.rank,
         rowsMax: 4,
-        quote: pathOf(full, moment, name),
+        quote: paint && row.kind === 'step' ? pathOf(full, row.step, name) : undefined,
         quoteRank: 'change',
       };
     }
@@ -135,42 +134,32 @@ function changesOf(full: FullExplanation, rows: readonly HistoryRow[], { name, q
     const isQuoted = isMain && !quoted.some((each) => isSameLine(each, place));
     const position = isQuoted ? suspects.slice(0, SUSPECTED_MAX).findIndex((each) => isSameLine(each, place)) : -1;
     const isNear = nodes.includes(server) && !isFirstBoot(run.step(event)!);
-    const path = place ? undefined : pathOf(full, event, name);
-    const usual = path || (isMain && isNear) ? 'change' : isMain || isNear ? 'context' : 'detail';
+    const isReply = place === undefined && explanation.followed && run.step(event)?.replies;
+    const usual = isReply || (isMain && isNear) ? 'change' : isMain || isNear ? 'context' : 'detail';
     const isTelling = position >= 0 || (isMain && isLoss);
     return {
       moment: event,
       atMs: run.step(event)?.atMs ?? 0,
       who: run.name(nodes[0]!),
       text: `${shownLine(row.text, TEXT_CHARS_MAX)}${laterNodes(run, nodes)}${place && !isQuoted ? `  [${name(place)}]` : ''}`,
-      quote: place && isQuoted ? `${name(place)}: ${shownLine(code?.textOf(place) ?? '')}` : path,
+      quote: place && isQuoted ? `${name(place)}: ${shownLine(code?.textOf(place) ?? '')}` : undefined,
       rank: position >= 0 && position < GUESSES_MAX ? 'proof' : isTelling ? 'line' : usual,
     };
   });
 }
 
-/** The outcomes of the conditions in the function that has handled a wrong step, or in a service that answers. */
-function pathOf({ code, explanation, stepPlace }: FullExplanation, event: number, name: NameLine): string | undefined {
-  const step = explanation.run.step(event);
-  if (code === undefined || step === undefined) return undefined;
-  const isAnswer = explanation.followed?.trail.operation?.requests.some(({ replied }) => replied === event);
-  const { file, line = 0 } = (event === explanation.decisiveEvent ? stepPlace : undefined) ?? {};
-  const func = code.program.funcs.find(
-    (each) => !each.isTopLevel && each.file === file && each.firstLine <= line && line <= each.lastLine,
-  );
-  const isInside = (at: Line) =>
-    func ? at.file === file && at.line >= func.firstLine && at.line <= func.lastLine : isAnswer && !isOfRaft(at);
-  const conditions = code
-    .ranIn(step)
-    .filter(
-      ({ statement, outcome }) =>
-        outcome !== OUTCOME.none && code.stmtOf(statement)?.kind === 'if' && isInside(statement),
-    );
-  const words = conditions.slice(0, CONDITIONS_MAX).map(({ statement, outcome }, place) => {
-    const at = conditions[place - 1]?.statement.file === statement.file ? `:${statement.line}` : name(statement);
-    return `${at} ${outcome === OUTCOME.yes ? 'yes' : 'no'}`;
+/** The outcomes of the conditions in the function that has handled the wrong step, each once. */
+function pathOf({ code, stepPlace }: FullExplanation, step: RecordedStep, name: NameLine): string | undefined {
+  if (code === undefined || stepPlace === undefined) return undefined;
+  const { file, line } = stepPlace;
+  const ways = code.ranIn(step).flatMap(({ statement, outcome }) => {
+    const { kind, func } = code.stmtOf(statement) ?? {};
+    const isInside = func?.file === file && func.firstLine <= line && line <= func.lastLine;
+    return kind === 'if' && isInside && outcome !== OUTCOME.none
+      ? `:${statement.line} ${outcome === OUTCOME.yes ? 'yes' : 'no'}`
+      : [];
   });
-  return words.length === 0 ? undefined : `via ${words.join(', ')}${conditions.length > words.length ? ', …' : ''}`;
+  return ways.length === 0 ? undefined : `via ${name(stepPlace).replace(/:\d+$/, '')}${[...new Set(ways)].join(', ')}`;
 }
 
 function laterNodes(run: RecordedRun, [, ...later]: readonly number[]): string {

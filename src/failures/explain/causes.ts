@@ -28,14 +28,6 @@ export function causesOf(run: RecordedRun, { event, isSupposed }: Pick<KeyEvent,
   ];
 }
 
-/** The event that came of a key event in a run that hangs: the other side learns of a refusal. */
-export function sequelsOf(run: RecordedRun, { event }: KeyEvent): number[] {
-  const step = run.step(event);
-  const learned = step?.told === 'rpc' ? run.step(run.messageOf(step)?.returned) : undefined;
-  if (step === undefined || learned === undefined) return [];
-  return describeStep(run, step).isRefusal && !describeStep(run, learned).isRoutine ? [learned.event] : [];
-}
-
 /** The sending of the message, the request for it, and so on; but not the setting of an election's timer. */
 function chainTo(run: RecordedRun, keyEvent: RecordedStep): number[] {
   const causes: number[] = [];

@@ -5,7 +5,7 @@ import { describeStep } from '../record/describe-step.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Repetition } from '../record/repetitions.ts';
 import { groupName } from '../record/requests.ts';
-import { causesOf, sequelsOf } from './causes.ts';
+import { causesOf } from './causes.ts';
 import { neededFaults } from './needed-faults.ts';
 import { summarise } from './summarise.ts';
 
@@ -286,8 +286,7 @@ export class ExplainedEvents<F extends Followed = Followed> implements Diagnosis
     if (this.keyEvents.length === 0 && this.run.record.original) return this.#ending();
     const steps = new Set<number>();
     for (const keyEvent of this.keyEvents) {
-      const sequels = this.isHang ? sequelsOf(this.run, keyEvent) : [];
-      for (const cause of [keyEvent.event, ...causesOf(this.run, keyEvent), ...sequels]) {
+      for (const cause of [keyEvent.event, ...causesOf(this.run, keyEvent)]) {
         const place = this.#placeOf(cause);
         if (place !== undefined) steps.add(place);
       }

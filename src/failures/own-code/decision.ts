@@ -6,13 +6,10 @@ import type { Statement } from './own-code.ts';
 export interface Decision {
   /** The statement that decided. */
   decided: Ran;
-  /** That one with the condition before it, and with the statement that acted on it, as far as there are any. */
+  /** That one, and the statement that acted on it. */
   shown: readonly Ran[];
   wrote: Ran | undefined;
 }
-
-/** A condition so few statements before the one that decided is a part of the decision. */
-const NEAR_MAX = 2;
 
 /**
  * The last change of the step's first goroutine that makes one, or else its last condition. This says where the step took its
@@ -29,21 +26,14 @@ export function decisionIn(code: CodeOfRun, step: RecordedStep): Decision | unde
   return decided && { decided, shown: [decided], wrote: undefined };
 }
 
-/** Each line once. */
-function distinct(ran: readonly Ran[]): Ran[] {
-  const places = ran.map(({ statement }) => `${statement.file}:${statement.line}`);
-  return ran.filter((_each, position) => places.indexOf(places[position]!) === position);
-}
-
 /** The last execution of a statement, with the condition that led to it. */
 export function decisionFor(ran: readonly Ran[], statement: Statement): Decision | undefined {
   const position = ran.findLastIndex((each) => each.statement === statement);
   const wrote = ran[position];
   if (wrote === undefined) return undefined;
-  const guard = guardOf(ran, position);
-  const before = guard < 0 ? -1 : guardOf(ran, guard);
-  const chain = [ran[guard - before <= NEAR_MAX ? before : -1], ran[guard], wrote].filter((each) => each !== undefined);
-  return { decided: ran[guard] ?? wrote, shown: distinct(chain), wrote };
+  const decided = ran[guardOf(ran, position)] ?? wrote;
+  const isOneLine = decided.statement.line === statement.line && decided.statement.file === statement.file;
+  return { decided, shown: isOneLine ? [decided] : [decided, wrote], wrote };
 }
 
 /** A place begins with the module's name, and a statement's file with the folders above the module. */

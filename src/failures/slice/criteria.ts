@@ -268,9 +268,7 @@ function ofChecks(trace: Trace, step: RecordedStep, trustsRaft: boolean, { site 
   const silent = [...new Set(own.map(({ stmt }) => stmt.func))]
     .flatMap(({ stmts }) => stmts.filter((stmt) => stmt.kind === 'if' && trace.isSilent(stmt)))
     .flatMap((stmt) => (first && trace.lastRun(endOf(step), stmt, { since: { step, position: 0 } })) ?? []);
-  const conditions = [...own.filter(({ stmt }) => stmt.kind === 'if'), ...silent].sort(
-    (a, b) => b.position - a.position,
-  );
+  const conditions = [...own.filter(isCheck), ...silent].sort((a, b) => b.position - a.position);
   const top = Math.min(...conditions.map(depthOf));
   const writers = trace.writersIn(step);
   const change = own.find(({ stmt }) => writers.has(stmt));
@@ -279,6 +277,12 @@ function ofChecks(trace: Trace, step: RecordedStep, trustsRaft: boolean, { site 
   );
   // The step's first change is the one that a check should have prevented.
   return change ? [...checks, [0.95, { kind: 'reach', execution: change, isLocal: true }]] : checks;
+}
+
+/** Could a condition have turned the message away? One that has only skipped some assignments could not. */
+function isCheck({ stmt, outcome }: Execution): boolean {
+  const turns = ({ kind, isElse }: Stmt) => isElse || kind === 'return' || kind === 'jump';
+  return stmt.kind === 'if' && (outcome !== false || stmt.children.some(turns));
 }
 
 /** The comparisons of the field that the broken rule is about. */

@@ -90,7 +90,7 @@ function ofFrame(sources: Sources, execution: Execution, isHolder: boolean, isCr
     blame(0.8, execution, isCrash ? 'fails here' : undefined),
     ...examine(risky.length > 0 ? 0.7 : 1, execution),
     ...[...risky, ...targets].map((expr): Lead => [1, { kind: 'value', execution, expr, path: [] }]),
-    [0.9, { kind: 'reach', execution }],
+    [0.9, { kind: 'reach', execution, isLocal: risky.length > 0 }],
   ];
 }
 

@@ -1,25 +1,12 @@
 import { groupBy } from '../../base/group-by.ts';
-import type { ToldFailure } from '../obligations/obligation.ts';
-import type { ParsedCode } from '../own-code/parsed-code.ts';
+import type { Facts } from '../obligations/obligation.ts';
 import { fileOperationsOf } from '../record/file-operations.ts';
-import type { Json, RecordedRun } from '../record/recorded-run.ts';
+import type { Json } from '../record/recorded-run.ts';
 import { type TaskAttempt, taskAttemptsOf } from '../record/task-attempts.ts';
 import { type Holding, holdingsOf, pathsMarked } from './holdings.ts';
 
-interface FailedJob {
-  run: RecordedRun;
-  failure: ToldFailure;
-  code: ParsedCode | undefined;
-}
-
-/** The attempt that a failed job's trail follows, and the coordinator's variables for its task. */
-export function jobTrail(trail: FailedJob): { attempt?: TaskAttempt; holdings?: Holding[] } {
-  const attempt = failedAttempt(trail);
-  return attempt === undefined ? {} : { attempt, holdings: statesOf(trail, attempt) };
-}
-
 /** The changes of the coordinator's variables for a task. They are found by the numbers and names in its reply. */
-export function statesOf({ run, code }: FailedJob, attempt: TaskAttempt): Holding[] {
+export function statesOf({ run, code }: Facts, attempt: TaskAttempt): Holding[] {
   const marks = leavesOf(run.value(attempt.given.value)).map((leaf) => `[${JSON.stringify(leaf)}]`);
   const givings = taskAttemptsOf(run).flatMap(
     ({ task, given }) => (task === attempt.task && run.step(given.replied)) || [],
@@ -31,7 +18,7 @@ export function statesOf({ run, code }: FailedJob, attempt: TaskAttempt): Holdin
 }
 
 /** The last attempt of the task that the checker names; else of one that has missed a file, was never reported, or was repeated. */
-function failedAttempt({ run, failure: { evidence, kind } }: FailedJob): TaskAttempt | undefined {
+export function failedAttempt({ run, failure: { evidence, kind } }: Facts): TaskAttempt | undefined {
   const attempts = taskAttemptsOf(run);
   const named = attempts.find(({ steps }) => steps.some(({ event }) => event === evidence.at(-1)?.event));
   const tasks = [...groupBy(attempts, ({ task }) => task).values()].reverse();

@@ -20,7 +20,7 @@ import {
 import type { TaskAttempt } from '../record/task-attempts.ts';
 import type { Focus } from '../slice/focus.ts';
 import { type Holding, holdingsOf, pathsMarked } from './holdings.ts';
-import { jobTrail } from './job-trail.ts';
+import { failedAttempt } from './job-trail.ts';
 import { type Divergence, divergencesOf, replicatedVariables } from './replicas.ts';
 
 /** The thing that failed outside Raft, and everything in the run that has touched it. It is recognized by its content. */
@@ -79,7 +79,7 @@ export function trailOf(run: RecordedRun, failure: ToldFailure, code: ParsedCode
     state: [],
     divergences: [],
   };
-  if (isJob) return { ...empty, ...jobTrail(empty) };
+  if (isJob) return { ...empty, attempt: failedAttempt(empty) };
   const operation = failedOperation(run, failure);
   if (operation !== undefined) return ofKey(empty, operation);
   const last = run.step(failure.evidence.at(-1)?.event);

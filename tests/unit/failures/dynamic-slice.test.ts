@@ -3,7 +3,6 @@ import { GoStatements } from '../../../src/failures/own-code/go-statements.ts';
 import { ParsedCode } from '../../../src/failures/own-code/parsed-code.ts';
 import { StatementTable } from '../../../src/failures/own-code/statement-table.ts';
 import { guardsOf } from '../../../src/failures/slice/control-dependences.ts';
-import { evaluate } from '../../../src/failures/slice/evaluate.ts';
 import { examine } from '../../../src/failures/slice/question.ts';
 import { SlicedRun } from '../../../src/failures/slice/sliced-run.ts';
 import { findSuspects } from '../../../src/failures/slice/suspects.ts';
@@ -89,30 +88,25 @@ describe('a dynamic slice', () => {
   });
 });
 
-describe('the value of a local variable', () => {
+describe('the lines behind a statement', () => {
   const source = `package raft
-const (
-	a = iota + 1
-	b
-)
-func twice(n int) int { return 2 * n }
-func f(flag bool) int {
-	x := twice(b) - 1
-	y := 5
-	if flag {
-		y = 6
+func f(next int, log []int) {
+	for true {
+		prev := next - 1
+		send(log[prev])
 	}
-	return x + y
 }`;
-  const { sources, execution } = executionOf(13, [[1, [8, 6, 8, 9, 10, 13]]], source);
-  const [x, y] = execution.stmt.values[0].operands;
+  const linesBehind = (ran, leadsOf) => {
+    const { sources, execution } = executionOf(5, [[1, ran]], source);
+    return findSuspects(sources, leadsOf(execution), { most: 30 }).map(({ line }) => line);
+  };
 
-  test('is computed through constants and calls', () => {
-    expect(evaluate(sources, execution, x)?.plain).toBe(3);
+  test('include a declaration whose code the compiler has moved behind a panic', () => {
+    expect(linesBehind([3, 5], (execution) => examine(1, execution))).toContain(4);
   });
 
-  test('is unknown if a conditional move may have changed it', () => {
-    expect(evaluate(sources, execution, y)).toBeUndefined();
+  test('do not include an endless loop', () => {
+    expect(linesBehind([3, 4, 5], (execution) => [[1, { kind: 'reach', execution }]])).toEqual([]);
   });
 });
 
