@@ -26,6 +26,8 @@ export function shortNames(files: readonly string[]): NameLine {
 
 /** The lines that are quoted with their values. */
 export interface QuotedLines {
+  /** The proved place, with its path in the submission. */
+  place?: ProvedPlace | undefined;
   /** Absent if nothing, or only a function, is proved wrong. */
   proved?: Suspect | undefined;
   guesses: readonly Suspect[];
@@ -41,11 +43,10 @@ export function quotedLines(full: FullExplanation, place: ProvedPlace | undefine
   if (code === undefined) return { guesses: [] };
   const stmtAt = (line: Line) => code.stmtOf(code.code.statements.find((each) => isSameLine(each, line)));
   // A place has a path from the current folder.
-  const [at] = Object.keys(code.code.sources)
+  const [own] = Object.keys(code.code.sources)
     .sort((a, b) => b.length - a.length)
-    .flatMap((file) =>
-      place && !place.function && resolve(place.file).endsWith(sep + normalize(file)) ? { file, line: place.line } : [],
-    );
+    .flatMap((file) => (place && resolve(place.file).endsWith(sep + normalize(file)) ? { ...place, file } : []));
+  const at = own?.function === undefined ? own : undefined;
   const stmt = at && stmtAt(at);
   const same = suspects.filter((each) => isSameLine(each, at) || (stmt !== undefined && stmtAt(each) === stmt));
   const event = explanation.decisiveEvents[0] ?? failure?.event ?? 0;
@@ -54,7 +55,7 @@ export function quotedLines(full: FullExplanation, place: ProvedPlace | undefine
   const isInHistory = (each: Suspect) =>
     each.note === undefined && history?.rows.some((row) => isSameLine(row.place, each));
   const others = suspects.filter((each) => most !== undefined || !(same.includes(each) || isInHistory(each)));
-  return { proved, guesses: others.slice(0, most ?? GUESSES_MAX) };
+  return { place: own ?? place, proved, guesses: others.slice(0, most ?? GUESSES_MAX) };
 }
 
 /** A line with its outcome, and its values below. */

@@ -312,15 +312,7 @@ export class ExplainedEvents<F extends Followed = Followed> implements Diagnosis
     for (const place of landmarks.filter((landmark) => landmark < first).slice(-LANDMARKS_AROUND)) told.add(place);
     if (this.keyEvents.at(-1)?.isBlocked) return told;
     for (const place of landmarks.filter((landmark) => landmark > last).slice(0, LANDMARKS_AROUND)) told.add(place);
-    if (this.isHang) for (const place of [...told]) told.add(this.#endOfLeadership(this.#items[place]!) ?? place);
     return told;
-  }
-
-  /** Position of the step in which a server stops leading; undefined unless the item is its election. */
-  #endOfLeadership(item: Item): number | undefined {
-    if (isFault(item) || !item.role?.isLeader) return undefined;
-    const end = this.run.changesOf(item.node).find(({ at, isLeader }) => at > item.event && !isLeader);
-    return end && this.#placeOf(end.at);
   }
 
   /** The key events, leaders and faults between them, and then what is nearest to a key event. */

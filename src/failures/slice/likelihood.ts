@@ -32,6 +32,8 @@ const FACTORS = {
   isInFirstStart: 0.8,
   isCase: 0.75,
   locks: 0.75,
+  /** Not fitted: it only passes on a value that another function of the student's has made. */
+  forwards: 0.7,
   // These grow with the logarithm of a number.
   size: 1.17,
   leads: 1.06,
@@ -54,6 +56,7 @@ function traitsOf(sources: Sources, { blame: { execution, line, note, isProved }
   const exprs = exprsOf(stmt).filter((each) => line === undefined || each.line === line || stmt.line === stmt.lastLine);
   const has = (...operators: string[]) => exprs.some((each) => isOperation(each, ...operators));
   const effects = trace.program.effectsOf(stmt);
+  const isCall = !note && trace.program.callsIn(stmt).some((call) => trace.program.calleesOf(stmt, call).length > 0);
   return {
     isConstant: stmt.kind === 'if' && trace.isSilent(stmt),
     hasFinding: note !== undefined && !isProved,
@@ -66,6 +69,7 @@ function traitsOf(sources: Sources, { blame: { execution, line, note, isProved }
     isInFirstStart: isFirstBoot(step),
     isCase: ['case', 'switch', 'select'].includes(stmt.kind),
     locks: effects.includes('lock') || effects.includes('unlock'),
+    forwards: by?.kind !== 'reach' && isCall && exprs.every(({ kind }) => kind !== 'operation' && kind !== 'composite'),
     size: log(1 + exprs.length),
     leads: log(sum / weight),
     earlierRuns: log(1 + trace.runsBefore(execution)),

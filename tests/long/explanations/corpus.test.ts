@@ -11,10 +11,12 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { labs } from '../../cli/in-process.ts';
 import { everyNth, sampled } from '../../gate.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { textOf } from '../../scenario/search/explained.ts';
 import { type BuggySolution, explanationIn, planted } from './explain-bug.ts';
 import { renameIdentifiers } from './rename.ts';
 
-const QUOTED = 10;
+/** A row of the screen that quotes a line. */
+const QUOTE = /^ +(?:place +)?(\S+\.(?:go|ts):\d+): .*/gm;
 /** So many lines are in the report of `labs test`. */
 const REPORTED = 3;
 /** The bugs whose renamed copies get other lines. In R02, only its name tells that a number on the disk is the vote. */
@@ -57,15 +59,17 @@ describe.each([
 ])('planted bugs in %s', (_, bugs, canRun, isStored) => {
   test.skipIf(!isStored).each(sampled(bugs, everyNth(60)))('%s is explained as stored', async (name, bug) => {
     const { folder, faults } = planted(bug);
-    const { failure, hint = '', suspects = [] } = (await explanationIn(folder, bug)) ?? {};
-    const quotes = suspects.slice(0, QUOTED).map(({ file, line, text, note }) => {
-      const place = `${file}:${line}`;
-      return `${faults.includes(place) ? '>' : ' '} ${place}: ${text}${note ? ` → ${note}` : ''}`;
-    });
+    const full = await explanationIn(folder, bug);
+    const { failure, hint = '', history } = full ?? {};
+    const quotes = [...(full ? textOf(full) : '').matchAll(QUOTE)].map(
+      ([quote, place]) =>
+        `${faults.some((fault) => `/${fault}`.endsWith(`/${place}`)) ? '>' : ' '} ${quote.trim().replace(/^place +/, 'place ')}`,
+    );
     const lines = [
       `fault: ${faults.join(' ')}`,
       failure?.message ?? 'no failure with statements',
       ...hint.split('\n', 1),
+      ...(history ? [`history of ${history.subject}`] : []),
       ...quotes,
     ];
     await expect(`${lines.join('\n').trim()}\n`).toMatchFileSnapshot(
@@ -91,10 +95,10 @@ test.skipIf(!hasGo())('the lines are the same from every folder of the hand-out'
   const { test: name, patches } = UNTIL_2024.find(({ id }) => id === 'vote-never-forgotten');
   const { folder } = planted({ solution: 'go', test: name, patches });
   const linesFrom = async (...path: string[]) => {
-    const { stdout } = await labs(['explain', `${name}@1v5`], { cwd: join(folder, ...path) });
+    const { stdout } = await labs(['explain', `${name}@1v5`, '--lines', '10'], { cwd: join(folder, ...path) });
     return stdout.match(/(?<=^ {2}\S*?)\w+\.go:\d+: .*/gm);
   };
   const lines = await linesFrom();
-  expect(lines).toHaveLength(QUOTED);
+  expect(lines).toHaveLength(10);
   expect([await linesFrom('src', 'raft'), await linesFrom('src', 'mr')]).toEqual([lines, lines]);
 });

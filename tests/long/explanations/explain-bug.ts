@@ -76,7 +76,7 @@ export async function explanationIn(folder: string, { solution, test }: BuggySol
       if (failure === null) continue;
       const sources = { submission, map: submission.sourceMap(plannedRun.test.entry.name) };
       const full = observations.record?.code && explainRun(observations.record, failure, sources);
-      return full && { ...full, failure };
+      return full && { ...full, failure, folder: submission.folder };
     }
     return undefined;
   } finally {

@@ -93,7 +93,7 @@ describe('in Raft', () => {
       ),
     ]);
     expect(screen).toMatch(
-      /✗ .* applies index \d+, [\d.]+ s after it has learned that index \d+ is committed \[raft\/apply/,
+      /✗ .* applies index \d+, [\d.]+ s after it has learned that index \d+ is committed\n(.*\n)* place raft\/apply/,
     );
     expect(screen).toContain('setTimeout(done, 250)');
   });
@@ -106,7 +106,7 @@ describe('in Raft', () => {
       ),
     ]);
     expect(screen.match(/^✗ +\d.*/gm)).toEqual([expect.stringContaining('no snapshot, although')]);
-    expect(screen).toMatch(/first:\n.*if \(nextIndex < 0\) .* → no/);
+    expect(screen).toMatch(/depends on:\n.*if \(nextIndex < 0\) .* → no/);
   });
 
   test('a follower that has the entry is not said to lack it if the leader leaves nextIndex behind', async () => {
@@ -171,8 +171,8 @@ describe('in Raft', () => {
     const screen = await firstScreenOf('raft/log/basic-agree', [
       leader('if (n === server.commitIndex || ', 'if (n >= server.commitIndex || '),
     ]);
-    expect(screen).toMatch(/✗ .* still sends leaderCommit 0 \[raft\/leader\.ts:\d+\]/);
-    expect(screen).toMatch(/first:\n.*if \(n >= server.commitIndex .* → yes/);
+    expect(screen).toMatch(/✗ .* still sends leaderCommit 0\n via raft\/leader\.ts:\d+ yes/);
+    expect(screen).toMatch(/depends on:\n.*if \(n >= server.commitIndex .* → yes/);
   });
 });
 

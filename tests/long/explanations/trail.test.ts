@@ -78,7 +78,7 @@ describe('the explanation of a service follows its key', () => {
   test('to the snapshot that lacks the duplicate table, with none of the lines of Raft', async () => {
     const screen = await screenOf('kvraft/snapshots/retry-after-restore', [forgetsSessions]);
     expect(screen).toMatch(
-      /sessions: \{\} \}.*✗ .* saves a snapshot without \S+sessions\.latest.*data\["k"\] "x start yx once y" → "x start yx once yx once y"/s,
+      /✗ .* saves a snapshot without \S+sessions\.latest.*data\["k"\] "x start yx once y" → "x start yx once yx once y".*sessions: \{\} \}/s,
     );
     expect(screen).not.toMatch(/\braft\//);
   });
@@ -114,7 +114,7 @@ describe('the explanation of a sharded service follows the shard', () => {
       ),
     ]);
     expect(screen).toMatch(
-      /return \{ err: 'ErrOutdated' \}; → yes.*replies ErrOutdated to InstallShard\(shard \d+, num \d+\) from controller/s,
+      /replies ErrOutdated to InstallShard\(shard \d+, num \d+\) from controller.*return \{ err: 'ErrOutdated' \}; → yes/s,
     );
     expect(screen).not.toContain('✗');
   });
@@ -171,8 +171,8 @@ describe('the explanation of a sharded service follows the shard', () => {
 
 test('a crash names the last writer of the variable that its line uses', async () => {
   const drops = inFile('mapreduce/task-table.ts')('this.completed++;', 'this.tasks = null as never;');
-  expect(await screenOf('mapreduce/wc', [drops])).toMatch(
-    /fails here\n this\.tasks = null(.*\n){1,3} mapreduce\/task-table\.ts:\d+: this\.tasks = null as never;\n.*tasks .* → null/,
+  expect(await firstScreenOf('mapreduce/wc', [drops])).toMatch(
+    /tasks .* → null\n mapreduce\/task-table\.ts:\d+: this\.tasks = null as never;\n(.*\n)* place .* fails here/,
   );
 });
 
@@ -187,9 +187,9 @@ test('of many submissions, the one that got OK is marked, with the fault that it
   expect(screen).toContain('partition');
 });
 
-test('the mistake and its line come before the explanation', async () => {
+test('the mistake and its line come before the verdict', async () => {
   const screen = await firstScreenOf('kvraft/snapshots/retry-after-restore', [forgetsSessions]);
-  expect(screen).toMatch(/saves a snapshot without.*sessions: \{\}.*In the order of time/s);
+  expect(screen).toMatch(/saves a snapshot without.*sessions: \{\}.*an append took effect twice/s);
 });
 
 const ACCUSATIONS_MAX = 20;

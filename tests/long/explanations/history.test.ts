@@ -1,0 +1,93 @@
+import { describe, expect, test } from 'vitest';
+import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
+import { widthOf } from '../../../src/base/wrap-text.ts';
+import { answerQuestions } from '../../../src/cli/explain/answer-questions.ts';
+import { nextCommand } from '../../../src/cli/explain/next-command.ts';
+import { type Bug, forgetsSessions, inFile } from '../../scenario/search/buggy.ts';
+import { explained, textOf } from '../../scenario/search/explained.ts';
+
+const [leader, follower] = ['raft/leader.ts', 'raft/append-entries.ts'].map(inFile);
+const WINDOW = { rows: 21, columns: 80 };
+
+/** Explains a run, and checks what holds for every screen. */
+async function shown(name: string, bugs: readonly Bug[]) {
+  const full = await explained(name, bugs);
+  const rows = textOf(full, WINDOW).split('\n');
+  expect(rows.length).toBeLessThanOrEqual(WINDOW.rows);
+  expect(rows.filter((row) => widthOf(row) > WINDOW.columns && !row.includes(full.folder))).toEqual([]);
+  const text = textOf(full);
+  expect(text.match(/^\S.*/gm).at(-1)).toBe(full.failure.message);
+  expect(text.match(/^ {2}\S+:\d+: /gm).length).toBeLessThanOrEqual(3);
+  const [next] = nextCommand('labs explain 1', full, false);
+  const [, option, value] = /--(at|var) '?(.*?)'?$/.exec(next);
+  const closer = answerQuestions({ [option]: value }, full.code, full.explanation.run).join('\n');
+  return { history: full.history, screen: text.replaceAll(/ +/g, ' '), next, closer };
+}
+
+describe('the screen has the history of', () => {
+  test('a log index, with the statement that cuts the entry instead of the one that appends afterwards', async () => {
+    const { history, screen } = await shown('raft/persistence/figure-8-commit', [
+      leader('return server.log.termAt(index) === server.currentTerm;', 'return index > 0;'),
+    ]);
+    expect(history.subject).toBe('index 2');
+    expect(screen).toMatch(/"command 2"\} → \{term: \d+, command: "command 3"\}.*\n raft\/log\.ts:\d+: (?!.*push)/);
+    expect(history.rows.map(({ text }) => text)).toEqual(
+      expect.arrayContaining(['commitIndex 1 → 2', 'applies "command 3"']),
+    );
+  });
+
+  test('a commitIndex that falls, which is not called a mistake', async () => {
+    const { screen } = await shown('raft/log/fail-agree', [
+      follower(
+        'export function onAppendEntries(',
+        'export function onAppendEntries(server: Server, args: AppendEntriesArgs) {\nif (server.commitIndex === 2) server.commitIndex = 1;\nif (server.commitIndex < server.lastApplied) throw new Error("behind");\nreturn handle(server, args);\n}\nfunction handle(',
+      ),
+    ]);
+    expect(screen).toMatch(/^ \S+ ms server \d commitIndex 2 → 1/m);
+    expect(screen).toContain('server.commitIndex = 1;');
+  });
+
+  test('the variable behind a crash, through a local one, and next: lists its changes', async () => {
+    const { screen, next, closer } = await shown('raft/log/basic-agree', [
+      leader('Math.max(server.nextIndex[peer]!, server.matchIndex[peer] + 1)', 'server.nextIndex[peer]! + 7'),
+    ]);
+    expect(screen).toMatch(/nextIndex\[\d\] 1 → 8.*\n raft\/leader\.ts:\d+: .* \+ 7;/);
+    expect(next).toBe('next: labs explain 1 --var server.nextIndex');
+    expect(closer).toContain('1 → 8');
+  });
+
+  test('a key, on each server', async () => {
+    const { history, screen } = await shown('kvraft/snapshots/retry-after-restore', [forgetsSessions]);
+    expect(screen).toMatch(/^The history of key "k".*kv-store\.ts:\d+: this\.data\.set/s);
+    const doubled = history.rows.filter(({ text }) => text.endsWith('→ "x start yx once yx once y"'));
+    expect(doubled.flatMap(({ nodes }) => nodes).sort()).toEqual([0, 1, 2]);
+  });
+
+  test('each copy of a request', async () => {
+    const { history } = await shown(labBug('P01').scenario, [
+      inFile('kvsrv/clerk.ts')("isRetry && reply.err === 'ErrVersion' ? 'ErrMaybe' : reply.err", 'reply.err'),
+    ]);
+    expect(history.rows.map(({ text }) => text).join('\n')).toMatch(
+      /replies OK to Put.*the reply is lost.*replies ErrVersion to Put/s,
+    );
+  });
+
+  test('a file, from its temporary name to its removal', async () => {
+    const reduce = inFile('mapreduce/run-reduce.ts');
+    const { history, screen } = await shown('mapreduce/crash-in-write', [
+      reduce(
+        'for (const { key, value } of pairs) {',
+        'await files.remove(intermediateName(map, reduce));\nfor (const { key, value } of pairs) {',
+      ),
+      reduce(
+        'await files.read(intermediateName(map, reduce))',
+        "await files.read(intermediateName(map, reduce)).catch(() => '[]')",
+      ),
+    ]);
+    expect(history.rows.map(({ text }) => text.split(' ')[0]).join(' ')).toMatch(
+      /^writes renames.* reads removes tries/,
+    );
+    expect(history.rows.find(({ isLoss }) => isLoss).place.file).toBe('mapreduce/run-reduce.ts');
+    expect(screen).toMatch(/^The history of (mr-\d-\d).*removes \1.*await files\.remove/s);
+  });
+});
