@@ -33,12 +33,12 @@ test('two mistakes are two entries, and the one to fix first comes last', async 
     2C  Raft: persistence   0 of 2 points
       ✗ stricter tests: 0 of 1 pass
 
-    raft/leader.ts:124:3: error: server 3 applies index 2, an entry from term 1, as leader of term 4 (fails 1 test; labs explain 2)
+    raft/leader.ts:126:3: error: server 3 applies index 2, an entry from term 1, as leader of term 4 (fails 1 test; labs explain 2)
 
-    mapreduce/run-reduce.ts:14:3: error: worker 1 crashed: Error: not written yet
-    >           14 │ throw new Error('not written yet');
-      worker.ts 23 │ case 'reduce':  → yes
-      worker.ts 24 │ await runReduce(env, assignment);
+    mapreduce/run-reduce.ts:14:9: error: worker 1 crashed: Error: not written yet
+    >               14 │ throw new Error('not written yet');
+    guess worker.ts 23 │ case 'reduce':  → yes
+    guess worker.ts 24 │ await runReduce(env, assignment);
       actual    Error: not written yet
       fails     1/wc; costs 1 point
 

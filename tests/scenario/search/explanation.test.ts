@@ -106,7 +106,7 @@ test('a leader that repeats itself until the test gives up is one repetition', a
   const { repetitions, keyEvents } = new Explanation(recorded, run.failure as RunFailure);
   expect(keyEvents.map(({ role, text }) => `${role}: ${text}`)).toMatchInlineSnapshot(`
     [
-      "before: server 0 rejects AppendEntries from server 1: its log does not match at index 2",
+      "before: server 0 rejects AppendEntries from server 1 at index 2",
       "mistake: server 1 is rejected, and sends server 0 the same AppendEntries 3,239 times",
       "consequence: server 0 rejects the same AppendEntries from server 1 again, after 3,239 rejections",
     ]

@@ -28,11 +28,11 @@ test('a service that completes no operation keeps its own place and hint', () =>
   expect({ hint, stack }).toEqual({ hint: 'its own hint', stack: '' });
 });
 
-test('a value that an RPC has lost is a possible cause, however much the program has got done', () => {
+test('a value that an RPC has lost leads the hint as a fact, however much the program has got done', () => {
   const lost = describeWarning('labs warning: an RPC has lost the value of the field term of Entry');
   const failure = worded(withDiagnostics(FAILURE, [...WARNINGS, { ...lost, node: {} as SimNode }], { commits: 30 }));
   expect(failure).toMatchObject({ cause: 'unsent-field', stack: 'field term of Entry' });
-  expect(failure.hint).toMatch(/^A possible cause.*capitalize the field term of the struct Entry.*\nits own hint$/);
+  expect(failure.hint).toMatch(/^an RPC has lost.*capitalize the field term of the struct Entry.*\nits own hint$/);
   expect(failure.actual).not.toContain('gid');
 });
 
