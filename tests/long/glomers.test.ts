@@ -37,9 +37,11 @@ describe.skipIf(!hasGo())('Gossip Glomers in Go', () => {
     expect(run.exitCode).toBe(1);
 
     const replay = failure?.replay.replaceAll("'", '').split(' ').slice(2) ?? [];
-    const explanation = (await labs(['explain', ...replay], { cwd })).stdout;
-    expect(explanation).toMatch(/^✗ .* sends gossip \(message \d+\) to n\d; it is lost.*main\.go:\d+/m);
-    expect(explanation).toMatch(/first:\n {2}main\.go:\d+: if .* → yes\n {2}main\.go:\d+: send\(node\.\(string\)/);
+    const explanation = (await labs(['explain', '--lines', '10', ...replay], { cwd })).stdout;
+    expect(explanation).toMatch(/^✗ .* sends gossip \(message \d+\) to n\d; it is lost.*main\.go:\d+/ms);
+    expect(explanation).toMatch(
+      /depends on:\n {2}main\.go:\d+: if .* → yes\n( {6}.*\n)? {2}main\.go:\d+: send\(node\.\(string\)/,
+    );
     // No raw message is shown: the field is named only by the source line that writes it.
     const withField = explanation.split('\n').filter((line) => line.includes('"src"'));
     expect(withField).toEqual([expect.stringMatching(/^ +main\.go:\d+: json\.NewEncoder\(/)]);

@@ -24,9 +24,11 @@ test('Figure 8 shrinks to its partitions, and the file shows the same failure', 
   expect(messageOf(replayed.stdout)).toBe(messageOf(shrunk.stdout));
   expect(replayed.stdout).toContain(`replay     labs replay ${file} --submission`);
 
-  const explained = await labs(['explain', file, ...options], { cwd });
+  const explained = await labs(['explain', file, '--all', ...options], { cwd });
   expect(explained.exitCode).toBe(1);
-  expect(explained.stdout).toMatch(/^→ .* ms {2}server \d {2}applies "command \d+" at index 2 .*raft\/\w+\.ts:\d+\]/m);
+  expect(explained.stdout).toMatch(
+    /^→ .* ms {2}server \d {2}applies "command \d+" at index 2$.*raft\/[\w-]+\.ts:\d+: /ms,
+  );
 });
 
 test('a fault that the test relies on is not left out', async () => {

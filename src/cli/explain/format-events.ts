@@ -4,6 +4,7 @@ import { shownLine } from '../../base/shown-text.ts';
 import type { FullExplanation } from '../../failures/explain/explain-run.ts';
 import type { Explanation } from '../../failures/explain/explanation.ts';
 import { keyRows, turnAt, wordsOf } from '../../failures/explain/key-rows.ts';
+import { decisionIn } from '../../failures/own-code/decision.ts';
 import { isFirstBoot, type RecordedRun } from '../../failures/record/recorded-run.ts';
 import { GUESSES_MAX } from '../../failures/slice/suspect.ts';
 import type { HistoryRow } from '../../failures/trail/history.ts';
@@ -88,6 +89,8 @@ function stepsOf(full: FullExplanation, name: NameLine): TimedRow[] {
     const { moment, atMs } = row;
     const words = wordsOf(explanation, row);
     const mark = MARKS[kinds.get(moment) ?? ''];
+    const at = row.kind === 'step' && row.step.named && full.code && decisionIn(full.code, row.step)?.decided.statement;
+    const named = at && row.step.named?.endsWith(`:${at.line}`) ? `  [${name(at)}]` : '';
     const crashes =
       failure?.thrown !== undefined &&
       moment === failure.event &&
@@ -97,7 +100,7 @@ function stepsOf(full: FullExplanation, name: NameLine): TimedRow[] {
       moment,
       atMs,
       who: words.who,
-      text: `${shownLine(words.text, TEXT_CHARS_MAX)}${crashes ? '; the crash follows' : ''}`,
+      text: `${shownLine(words.text, TEXT_CHARS_MAX)}${crashes ? '; the crash follows' : ''}${named}`,
     };
     if (mark) {
       const paint = mark === MARKS.mistake ? chalk.red : undefined;

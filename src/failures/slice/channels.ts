@@ -1,12 +1,12 @@
+import { groupName } from '../record/requests.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 import type { Program } from '../source/program.ts';
 import { packageOf } from '../source/program.ts';
 import { type Expr, isOperation, lastName, operandsOf, type Stmt } from '../source/syntax.ts';
 import { type Asked, type Lead, ofWrite } from './question.ts';
-import { lastAnywhere } from './saved-values.ts';
 import { isSameField, type Sources } from './sources.ts';
 import type { Path } from './state.ts';
-import { endOf, type Trace } from './trace.ts';
+import { byTime, type Execution, endOf, type Moment, type Trace } from './trace.ts';
 
 /** The statements that send on a channel. Without types, those are the sends on a channel of the same name, or else of any. */
 export function sendsOn(program: Program, stmt: Stmt, channel: Expr): Stmt[] {
@@ -69,4 +69,22 @@ export function ofPromise(trace: Trace, { execution, until }: Asked<'value'>, pa
         [0.6, { kind: 'reach', execution: last }],
       ]
     : [];
+}
+
+/** The last execution on a node in any of its lives, or else on another node of its group. */
+function lastAnywhere(trace: Trace, { step, position }: Moment, stmts: readonly Stmt[]): Execution | undefined {
+  const { run } = trace;
+  const group = [...run.record.nodes.keys()].filter((node) => groupName(run, node) === groupName(run, step.node));
+  const lastOn = (node: number) => {
+    const [first] = trace.stepsOf(node);
+    const end = node === step.node ? { step, position } : { step: { ...step, node }, position: 0 };
+    return first && trace.lastBefore(end, stmts, { since: { step: first, position: 0 } });
+  };
+  return (
+    lastOn(step.node) ??
+    group
+      .flatMap((node) => lastOn(node) ?? [])
+      .sort(byTime)
+      .at(-1)
+  );
 }

@@ -5,7 +5,6 @@ import { ANY_INDEX, accessOf, type Call, type Expr, exprsOf, type Func, lastName
 import { ofPromise, ofReceive } from './channels.ts';
 import { type Asked, blame, examine, finding, type Lead, ofWrite, scaled } from './question.ts';
 import { resultOf, returnOf } from './returns.ts';
-import { ofDecode } from './saved-values.ts';
 import { isSameField, type Source, type Sources } from './sources.ts';
 import type { Path } from './state.ts';
 import { byTime, endOf } from './trace.ts';
@@ -169,14 +168,13 @@ function ofCall(sources: Sources, asked: Asked<'value'>, call: Call, path: Path)
   const name = lastName(call.callee);
   if (name === 'Promise') return ofPromise(trace, asked, path);
   const receiver = call.callee.kind === 'field' ? [call.callee.of] : [];
-  const inputs = [...receiver, ...call.args].map((each) => {
+  return [...receiver, ...call.args].map((each) => {
     const isHolder = receiver.includes(each) || (name === 'append' && each === call.args[0]);
     if (GETS_ELEMENT.test(name)) return part(0.9, asked, each, isHolder ? [ANY_INDEX, ...path] : []);
     if (ADDS_ELEMENT.test(name))
       return part(isHolder ? 0.6 : 1, asked, each, isHolder ? path : path.slice(Number(path[0]?.startsWith('['))));
     return part(0.9, asked, each, callees.length > 0 || COPIES.test(name) ? path : []);
   });
-  return effects.includes('decode') ? [...ofDecode(trace, execution, call, path), ...scaled(0.5, inputs)] : inputs;
 }
 
 function ofReturn(

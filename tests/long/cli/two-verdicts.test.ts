@@ -137,6 +137,7 @@ describe('a finding', () => {
     expect((await report(folder, '3B/stale-campaigner', '--strict')).summary.earned).toBe(0);
     const explained = await labs([
       'explain',
+      '--all',
       '3B/stale-campaigner@1v5',
       '--strict',
       '--course',
@@ -144,7 +145,7 @@ describe('a finding', () => {
       '--submission',
       folder,
     ]);
-    expect(explained.stdout).toMatch(/^ {2}conditions +the clock of server \d runs at 0.4 times.* ms +run the clock/ms);
+    expect(explained.stdout).toMatch(/ ms +run the clock.*^ {2}conditions +the clock of server \d runs at 0.4 times/ms);
   });
 
   it('is advice if the failure needs a copy of a request that the clerk’s next one has overtaken', async () => {

@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { formatSuspects } from '../../../src/cli/explain/format-explanation.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
 import { explainRun } from '../../../src/failures/explain/explain-run.ts';
 import { hostFor } from '../../../src/harness/nodes/host-for.ts';
@@ -31,11 +30,12 @@ async function stallWith(name: string, ...patches: readonly SourcePatch[]) {
   const sources = { submission, map: submission.sourceMap(lab.entry.name) };
   const { explanation, waits, suspects } = known(explainRun(record, failure, sources), 'explanation');
   const waiting = waits.map(({ node, text }) => `${explanation.run.name(node)} ${text}`);
-  const lines = waits.length === 0 ? [] : [...waiting, ...formatSuspects(suspects, true, 3).slice(1, -1)];
+  const guesses = suspects.slice(0, 3).map(({ file, text, note }) => `  ${file}: ${text}${note ? ` → ${note}` : ''}`);
+  const lines = waits.length === 0 ? [] : [...waiting, ...guesses];
   return {
     failure,
     quoted: suspects.slice(0, 10).map(({ text }) => text),
-    text: lines.join('\n').replaceAll(/(?<=\.ts):\d+/g, ''),
+    text: lines.join('\n'),
   };
 }
 

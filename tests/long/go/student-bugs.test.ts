@@ -245,7 +245,7 @@ describe.skipIf(!hasGo())('a bug that students have had in Go', () => {
     });
     const { stdout } = await labs(['explain', '2A/initial-election@1v5'], { cwd });
     expect(stdout).toMatch(
-      /79: defer rf\.mu\.Unlock\(\) → unlocks a mutex that is not locked\n(.+\n)*.*90: rf\.mu\.Unlock\(\)/,
+      /^(?=.*79: defer rf\.mu\.Unlock\(\) → unlocks a mutex that is not locked).*90: rf\.mu\.Unlock\(\)/s,
     );
   });
 
@@ -254,7 +254,7 @@ describe.skipIf(!hasGo())('a bug that students have had in Go', () => {
     const { stdout } = await labs(['explain', '2A/late-requests@1v5'], { cwd });
     const [mistake = ''] = /^✗.*/m.exec(stdout) ?? [];
     expect(mistake).toMatch(/counts a stale vote/);
-    expect(mistake).toContain('election.go');
+    expect(stdout).toMatch(/^ {2}place +\S*election\.go/m);
     expect(stdout).toContain('if rf.role != candidate || !reply.VoteGranted {');
     expect(stdout).not.toContain('Raft.AppendEntries');
   });
