@@ -12,7 +12,7 @@ const WORD = / *[^ ]+/g;
 const PHRASE = / *(?:`[^`]{1,200}`|\b(?:npx )?labs [a-z-]+(?: (?:-[^ ]+|[^ ]{0,80}[\d/][^ ]*))*|[^ ])+/g;
 /** A word of a shell, or an option with its value. */
 const ARGUMENT = / *(?:--[\w-]+ (?!-))?(?:\\.|'[^']*'|"[^"]*"|[^ ])+/g;
-/** What comes before a command that has the rest of its line to itself. */
+/** The label before a command that has the rest of its line to itself. */
 const BEFORE_COMMAND = /^(?: *(?:next:|or:|replay:?|\$))? +(?=(?:npx )?labs |node .*labs\.js)/;
 
 /** The columns that a line takes in a terminal. */
