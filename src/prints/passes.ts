@@ -65,10 +65,10 @@ export function describePass({ print, condition, readings, isTooMany }: Pass): {
   // If every operand has a part in the outcome, naming them would only repeat the line.
   const deciding =
     condition && decision && decision.operands.length < leavesOf(condition).length ? decision.operands : [];
-  const exists = (expression: string | undefined) =>
+  const exists = (expression: string) =>
     [...readings].some(
       ([probe, { kind, text }]) =>
-        probe.kind === 'value' && probe.text === expression && kind === READING.value && text !== 'undefined',
+        probe.kind === 'value' && probe.text.startsWith(expression) && kind === READING.value && text !== 'undefined',
     );
   const values = [...readings].flatMap(([probe, { kind, text }]) => {
     if (probe.kind !== 'value' || kind !== READING.value || text === UNREAD) return [];

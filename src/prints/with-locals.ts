@@ -41,9 +41,12 @@ export async function withLocals<Line extends Quoted>(
 function valuesOf({ note, values }: Quoted, passes: readonly Pass[]): readonly string[] {
   if (passes.some(({ isTooMany }) => isTooMany)) return values;
   const outcome = note === 'yes' || note === 'no' ? note === 'yes' : undefined;
-  const read = passes.map(describePass).findLast(({ holds }) => outcome === undefined || holds === outcome)?.values;
+  const alike = passes.map(describePass).filter(({ holds }) => outcome === undefined || holds === outcome);
+  const read = alike.at(-1)?.values;
   if (!read?.length) return values;
-  if (passes.length > 1) return read.slice(0, VALUES_MAX);
+  const varies = alike.some((each) => each.values.join() !== read.join());
+  if (passes.length > 1)
+    return [...read.slice(0, VALUES_MAX), ...(varies ? [`the last of ${alike.length} times`] : [])];
   const nameOf = (value: string) => value.split(/ = | is (?:true|false)$/)[0];
   const others = values.filter((value) => !read.some((each) => nameOf(each) === nameOf(value)));
   const changes = others.filter((value) => nameOf(value) === value);

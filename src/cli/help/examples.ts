@@ -36,6 +36,7 @@ export const EXAMPLES: readonly Example[] = [
   ['labs explain raft/log/backup@17v5', 'the run of a replay token'],
   ['labs explain raft/log/backup@17v5 --at 120', 'your statements and variables in an event'],
   ['labs explain raft/log/backup@17v5 --var commitIndex', 'every change of a variable'],
+  ['labs explain --print raft.go:272', 'the values at a line, without editing it'],
   ['labs explain raft/log --coverage', 'the lines that no test reaches'],
   ['labs explain raft/log/backup@17v5 --html run.html', 'as a web page'],
   ['labs grade submissions --parts raft --out week-4', 'one lab of all students'],
