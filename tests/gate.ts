@@ -32,6 +32,7 @@ export const SLOW_FILES = [
   'tests/long/terminal.test.ts',
   'tests/long/go/log.test.ts',
   'tests/long/ui/class.test.ts',
+  'tests/long/ui/course-failure.test.ts',
   'tests/long/ui/divergence.test.ts',
   'tests/long/ui/go.test.ts',
   'tests/long/ui/lecture.test.ts',

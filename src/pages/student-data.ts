@@ -83,7 +83,7 @@ export interface Status {
   change: Change | undefined;
   isPaused: boolean;
   /** The failure to look at first. */
-  next: RunName | undefined;
+  next: RunRequest | undefined;
   /** The course's verdict and that of the further checks, in words. */
   verdicts: string | undefined;
   /** The one to fix first comes first. */
@@ -105,8 +105,8 @@ export interface CauseView {
   rows: readonly (readonly [name: string, text: string])[];
   /** `fails 2 tests`; undefined for a warning. */
   reach: string | undefined;
-  /** The run that shows it. */
-  plannedRun: RunName;
+  /** The run that shows it. A failure that a stricter check hides has a variation without that check. */
+  plannedRun: RunRequest;
 }
 
 /** The last save. */

@@ -16,7 +16,10 @@ import { watchFolder } from './watch-folder.ts';
 const MORE_SEEDS = 100;
 
 const RUN_NAME = z.strictObject({ test: z.string(), seed: z.int().min(0).max(MAX_SEED) });
-const RUN = RUN_NAME.extend({ variation: variation.optional(), code: z.enum(['reference', 'earlier']).optional() });
+const RUN = RUN_NAME.extend({
+  variation: variation.extend({ checks: z.literal('course').optional() }).optional(),
+  code: z.enum(['reference', 'earlier']).optional(),
+});
 const PRINTS = z.strictObject({ run: RUN.omit({ code: true }), prints: z.array(z.string()).min(1).max(100) });
 
 /** The page for people who write code. @param open reads the config, at the start and whenever it has been saved. */

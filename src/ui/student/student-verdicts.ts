@@ -61,6 +61,10 @@ function viewOf(cause: Cause, editor: string): CauseView {
     })),
     rows: causeRows(cause),
     reach: reachOf(cause),
-    plannedRun: { test: cause.run.id, seed: cause.run.seed },
+    plannedRun: {
+      test: cause.run.id,
+      seed: cause.run.seed,
+      ...(cause.failure === cause.run.courseFailure && { variation: { checks: 'course' } }),
+    },
   };
 }

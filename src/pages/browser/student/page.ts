@@ -66,11 +66,13 @@ export class StudentPage {
   }
 
   /** Opens a run, or goes back to the list of failures. The browser's back button undoes it. */
-  open(plannedRun: RunName | undefined): void {
+  open(plannedRun: RunRequest | undefined): void {
     this.wantsFocus = !isSame(plannedRun, this.plannedRun.value);
     if (!this.wantsFocus) document.querySelector('iframe')?.focus();
     else history.pushState(null, '', plannedRun === undefined ? '#' : `#${plannedRun.test}@${plannedRun.seed}`);
     this.#followAddress();
+    if (plannedRun?.variation?.checks === 'course')
+      this.show({ label: 'the course’s checks only', request: plannedRun });
   }
 
   /** Opens the next test that fails, or the one before. */
