@@ -4,6 +4,7 @@ import type { KeyEvent } from '../obligations/key-event.ts';
 import { stepsOf } from '../obligations/obligation.ts';
 import { changeOf } from '../obligations/raft/suspicions.ts';
 import { nameOf, operationIn } from '../record/describe-step.ts';
+import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import { isSameField, type Sources } from '../slice/sources.ts';
 import { byTime, type Execution, endOf, lastOfEach, type Trace } from '../slice/trace.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
@@ -43,7 +44,8 @@ const OF_VALUES: readonly KeyEvent['rule'][] = [
  */
 export function placeOfStep({ trace, state }: Sources, wrong: KeyEvent): StepPlace | undefined {
   const { variable, effect, field, method, handledIn = wrong.event } = wrong;
-  const step = handledIn === null ? undefined : trace.run.step(handledIn);
+  // A standalone program's wrong answer may come from any earlier step.
+  const step = handledIn === null || speaksMaelstrom(trace.run) ? undefined : trace.run.step(handledIn);
   if (step === undefined || wrong.missing || (wrong.isOmission && !wrong.isBlocked)) return undefined;
   const all = trace.executionsIn(step).filter(({ stmt }) => !stmt.func.isTopLevel);
   const ofLayer = all.filter(({ stmt }) => isOfRaft(stmt.func) === (wrong.isOfRaft ?? false));

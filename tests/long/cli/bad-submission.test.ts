@@ -173,7 +173,7 @@ describe('a submission that misbehaves while it runs fails its test, with the re
       "2A  Raft: leader election   0 of 2 points
         ✗ our ports of the 2022 tests: 0 of 1 pass
 
-      DIR/raft.ts:4:5: error: server 0 crashed: RangeError: too far
+      DIR/raft.ts:4:11: error: server 0 crashed: RangeError: too far
               4 │ throw new RangeError('too far');
         actual    RangeError: too far
         fails     TestInitialElection2A; costs 2 points
@@ -190,7 +190,7 @@ describe('a submission that misbehaves while it runs fails its test, with the re
     const { stdout, status, failure } = await failingRaft(source);
     expect([status, failure.message]).toEqual(['crashed', 'server 0 crashed: Error: lost']);
     expect(failure.stack[0]).toContain('raft.ts:4:11');
-    expect(stdout).toContain('raft.ts:4:5: error: ');
+    expect(stdout).toContain('raft.ts:4:11: error: ');
   });
 
   it('returns garbage from its API', async () => {

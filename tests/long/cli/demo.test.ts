@@ -10,9 +10,9 @@ test('labs demo plants a bug in a program that passes, and the explanation names
   expect((await labs(['test', 'maelstrom/lin-kv', ...original], { cwd })).exitCode).toBe(0);
   const { exitCode, stdout, stderr } = await labs(['demo'], { cwd });
   expect(exitCode, stderr).toBe(0);
-  expect(stdout).toMatch(/: error: .*\n(.*\n)* {2}fails +maelstrom\/lin-kv; costs 1 point/);
+  expect(stdout).toMatch(/\nerror: .*\n(.*\n)* {2}fails +maelstrom\/lin-kv; costs 1 point/);
   expect(stdout).toMatch(
-    /likeliest first:\n {2}lin-kv\.js:\d+: if .*request\.type === 'read'.*\n(.*\n)*✓ .* write .*\n(.*\n)*✗ .* answers read .*lin-kv\.js:\d+/,
+    /the failure depends on:\n {2}lin-kv\.js:\d+: if .*request\.type === 'read'.*\n(.*\n)*✓ .* write .*\n(.*\n)*✗ .* answers read .*lin-kv\.js:\d+/,
   );
   expect(readFileSync(join(cwd, 'labs-demo.html'), 'utf8')).toContain('are not linearizable');
 });

@@ -53,10 +53,11 @@ describe('labs init', () => {
       "2A  Raft: leader election   0 of 2 points
         ✗ our ports of the 2022 tests: 0 of 1 pass
 
-      raft.ts:32:5: error: server 0 starts and never sends an RPC
-              6 │ return new MyRaft(env);
-      >      32 │ this.env = env;
-             47 │ return { term: this.currentTerm, isLeader: this.isLeader };
+      error: server 0 starts and never sends an RPC
+      guess  raft.ts 6 │ return new MyRaft(env);
+      guess raft.ts 32 │ this.env = env;
+      guess raft.ts 47 │ return { term: this.currentTerm, isLeader: this.isLeader };
+        place     unknown: no line of your code is proved wrong
         result    no leader was elected
         hint      a follower or candidate starts an election whenever its election timeout elapses without hearing from a leader (Figure 2, Followers and Candidates)
         fails     TestInitialElection2A; costs 2 points

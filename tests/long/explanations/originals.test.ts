@@ -90,22 +90,21 @@ describe.skipIf(!hasGo())('the explanation of a handout’s own test', () => {
   test('code that is no Raft has the message, its line, races, output and a replay line', async () => {
     const told = await command('explain', 'council/TestNoRaft@1');
     expect(told.replace(/v\d+ --tester.*/s, '').replaceAll(/goroutine \d+/g, 'goroutine')).toMatchInlineSnapshot(`
-   "too few
-     expected  TestNoRaft passes
-     actual    the run also has a data race on count: one goroutine writes count without a lock, and another one reads it without a lock
-     where     at council.TestNoRaft (council/council_test.go:65)
-               goroutine writes it without a lock
-               at council.TestRaceAlone.func1 (council/council_test.go:57)
-               started by council.TestRaceAlone (council/council_test.go:57)
-               goroutine reads it without a lock
-               at council.TestRaceAlone (council/council_test.go:60)
-               at council.TestNoRaft (council/council_test.go:64)
-
-   Output:
-       1,500.1 ms  counted 1
-
-   replay: labs replay council/TestNoRaft@1"
- `);
+      "The last output:
+        1,500.1 ms  counted 1
+      too few
+        expected  TestNoRaft passes
+        actual    the run also has a data race on count: one goroutine writes count without a lock, and another one reads it without a lock
+        place     unknown: no line of your code is proved wrong
+        where     at council.TestNoRaft (council/council_test.go:65)
+                  goroutine writes it without a lock
+                  at council.TestRaceAlone.func1 (council/council_test.go:57)
+                  started by council.TestRaceAlone (council/council_test.go:57)
+                  goroutine reads it without a lock
+                  at council.TestRaceAlone (council/council_test.go:60)
+                  at council.TestNoRaft (council/council_test.go:64)
+      replay: labs replay council/TestNoRaft@1"
+    `);
   });
 
   if (!IS_GATE) {

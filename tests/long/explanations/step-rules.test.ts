@@ -80,8 +80,8 @@ test('a matchIndex beyond what was sent is blamed where it is written', async ()
     [
       "match-sent: server 2 sets matchIndex[0] to 3, although server 0 has acknowledged only index 1 in term 1",
       "server.matchIndex[peer] = Math.max(server.matchIndex[peer]!, index);",
-      "recordMatch(server, peer, server.log.lastIndex);",
       "if (reply.success) {",
+      "recordMatch(server, peer, server.log.lastIndex);",
     ]
   `);
 });
@@ -97,8 +97,8 @@ test('a leader that has skipped entries is blamed for that, not for how it backs
     [
       "match-sent: server 1 sets matchIndex[0] to 6, although server 0 has acknowledged only index 1 in term 4",
       "server.matchIndex[peer] = Math.max(server.matchIndex[peer]!, index);",
-      "recordMatch(server, peer, server.log.lastIndex);",
       "if (reply.success) {",
+      "recordMatch(server, peer, server.log.lastIndex);",
     ]
   `);
 });
@@ -108,9 +108,9 @@ test('a miscounted vote is shown with the checks of the function that got the re
   expect(await wrongStep(scenario, 'safety', ...patches)).toMatchInlineSnapshot(`
     [
       "count-voters: server 4 counts the vote of server 3 twice in term 3",
-      "if (server.role !== 'candidate') throw new Error(\`a \${server.role} does not become leader\`);",
       "else if (reply.voteGranted && isStillCandidate(server, election)) countVote(server, election, peer);",
       "if (reply.term > server.currentTerm) becomeFollower(server, reply.term);",
+      "if (reply === undefined || server.killed) return;",
     ]
   `);
 });
