@@ -126,7 +126,7 @@ export function historyOfValue(known: Known, suspects: readonly Suspect[]): Hist
   const wrong = keyEvents.find(({ role }) => role === 'mistake');
   const { node, event = 0 } = run.step(wrong?.event ?? (failure.kind === 'crash' ? failure.event : undefined)) ?? {};
   const read = suspects.find((each) => each.variable && run.step(each.event)?.node === node)?.variable;
-  const whole = wrong?.variable ?? wrong?.unassigned ?? read;
+  const whole = wrong?.variable ?? wrong?.unassigned ?? code.variables.find(wrong?.concerned ?? '')[0] ?? read;
   if (whole === undefined || node === undefined || failure.cause === 'deadlock') return undefined;
   const path = whole.includes(ANY_INDEX) ? whole.slice(0, whole.indexOf(ANY_INDEX)) : whole;
   const changes = code.variables.of(path).filter(({ step }) => step.node === node && step.event <= event);

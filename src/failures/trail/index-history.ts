@@ -59,6 +59,7 @@ function changesOfEntry(run: RecordedRun, code: ParsedCode, index: number): Diff
     applies.flatMap((each) => (each.index === index && texts[each.command]) || []),
   );
   const [roots, trimmed, last] = [nodes.map(noVariables), new Set<number>(), new Map<number, Difference>()];
+  const held = new Map<number, Variable | undefined>();
   return steps.flatMap((step) => {
     const { node, event, told, persists } = step;
     if (told === 'boot') roots[node] = noVariables();
@@ -72,8 +73,12 @@ function changesOfEntry(run: RecordedRun, code: ParsedCode, index: number): Diff
       ? [...(entries ?? [])].find(([, each]) => holds(each, commands))?.[0]
       : `[${index - log.firstIndex}]`;
     const [entry, earlier] = [entries?.get(segment ?? ''), last.get(node)];
+    const before = held.get(node);
+    held.set(node, entry && structuredClone(entry));
     const after = entry && showValue(asValue(entry), ENTRY_CHARS);
-    if (after === earlier?.after || (trimmed.has(node) && commands.length === 0)) return [];
+    // The log may still have an entry whose command nobody has applied, or that is no plain value.
+    const isUnknown = trimmed.has(node) && !entry && !holds(before, commands);
+    if (after === earlier?.after || isUnknown) return [];
     const path = segment === undefined ? earlier!.path : [...log.path, segment];
     const site = (earlier?.after && cutterIn(code, step, log.path)) || (entry?.writer.site ?? changes[0]![2]);
     const change = { step, path, before: earlier?.after, after, site, isLoss: earlier?.after !== undefined && !isTrim };
