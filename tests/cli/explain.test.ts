@@ -7,10 +7,10 @@ test('labs explain tells two votes in one term, and the line of code that gave t
   const { stdout, exitCode } = await labs(['explain', '2A/many-elections@1', '--submission', '.'], { cwd });
   expect(exitCode).toBe(1);
   expect(stdout.replace(/^(next| {2}or): .* explain/gm, '$1: labs explain')).toMatchInlineSnapshot(`
-    "The history of server.currentTerm on server 6, in short (✗ the mistake):
-      843.3 ms  server 6  currentTerm 1 → 2
-          raft/roles.ts:23: server.currentTerm = term;
+    "The history of server.votedFor on server 6, in short (✗ the mistake):
     ✓ 843.3 ms  server 6  votes for candidate 3 in term 2
+      940.6 ms  server 6  votedFor 3 → 4
+          raft/request-vote.ts:39: server.votedFor = candidateId;
     ✗ 940.6 ms  server 6  also votes for candidate 4 in term 2
           via raft/request-vote.ts:38 yes
     Guesses, from the lines that the failure depends on:

@@ -19,7 +19,9 @@ export function returnOf(
   const silent = returns.length === 1 ? returns : returns.filter((each) => trace.isSilent(each));
   const [only] = callees.length === 1 && silent.length === 1 ? silent : [];
   const later = only && until && trace.lastBefore(until, [only], { since: use, isOwn: true });
-  const execution = found ?? later ?? (only && { step: use.step, position: trace.after(use).position - 1, stmt: only });
+  // A call behind `&&` or `||` may not have been made.
+  const made = only && (trace.isSilent(only) || trace.stmtsIn(use.step).includes(only)) ? only : undefined;
+  const execution = found ?? later ?? (made && { step: use.step, position: trace.after(use).position - 1, stmt: made });
   return execution && { ...execution, caller: { execution: use, call } };
 }
 

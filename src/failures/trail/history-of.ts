@@ -9,6 +9,7 @@ import { type FileOperation, fileOperationsOf, showFileOperation, textOf } from 
 import { groupOf } from '../record/raft-calls.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import { taskAttemptsOf } from '../record/task-attempts.ts';
+import { fieldsIn } from '../slice/state.ts';
 import type { Suspect } from '../slice/suspect.ts';
 import { ANY_INDEX } from '../source/syntax.ts';
 import type { History, HistoryRow } from './history.ts';
@@ -125,7 +126,14 @@ export function historyOfValue(known: Known, suspects: readonly Suspect[]): Hist
   const { run, code, failure, keyEvents } = known;
   const wrong = keyEvents.find(({ role }) => role === 'mistake');
   const { node, event = 0 } = run.step(wrong?.event ?? (failure.kind === 'crash' ? failure.event : undefined)) ?? {};
-  const read = suspects.find((each) => each.variable && run.step(each.event)?.node === node)?.variable;
+  const writers = suspects.filter((each) => each.variable && run.step(each.event)?.node === node);
+  // Of a list and an index into it, the index has more often gone astray.
+  const isIndex = ({ event: at, variable = [] }: Suspect) =>
+    run.step(at)?.told !== 'boot' &&
+    run
+      .step(at)
+      ?.changes?.some(([path, value]) => Number(value) > 0 && `${fieldsIn(path)}` === `${fieldsIn(variable)}`);
+  const read = ((wrong ? undefined : writers.find(isIndex)) ?? writers[0])?.variable;
   const whole = wrong?.variable ?? wrong?.unassigned ?? code.variables.find(wrong?.concerned ?? '')[0] ?? read;
   if (whole === undefined || node === undefined || failure.cause === 'deadlock') return undefined;
   const path = whole.includes(ANY_INDEX) ? whole.slice(0, whole.indexOf(ANY_INDEX)) : whole;
@@ -174,7 +182,8 @@ function ofFile(known: Known): History | undefined {
 /** A request for a file ends its step. Buffered bytes may be written at an unrelated statement, which is not named. */
 function lineOf({ run, code }: Known, { node, event, operation }: FileOperation): HistoryRow['place'] {
   const step = stepsOf(run, node, 0, event).findLast((each) => code.ranIn(each).length > 0);
-  const stmt = step && code.stmtOf(code.ranIn(step).at(-1)?.statement);
+  const stmts = step ? code.ranIn(step).map(({ statement }) => code.stmtOf(statement)) : [];
+  const stmt = stmts.findLast((each) => each && code.program.effectsOf(each).length > 0);
   const wanted = operation === 'write' ? ['create', 'print'] : [operation === 'link' ? 'rename' : operation];
   const isIt = stmt && code.program.effectsOf(stmt).some((each) => wanted.includes(each));
   return isIt ? { file: stmt.func.file, line: stmt.line } : undefined;

@@ -52,10 +52,8 @@ test('an entry that is never committed leads to the condition that says no', asy
   expect(text).toMatchInlineSnapshot(`
     "server 2 has applied nothing, although it is leader and has index 1 in its log
       raft/leader.ts: if (n === server.commitIndex || !mayCommitByCounting(server, n)) return; → yes
-          server.commitIndex = 0
-      raft/leader.ts: while (n > server.commitIndex && !isOnMajority(server, n)) n -= 1;
-      raft/leader.ts: let n = server.log.lastIndex;
-          server.log.lastIndex = 1"
+      raft/leader.ts: return server.log.termAt(index) === server.currentTerm;
+      raft/leader.ts: while (n > server.commitIndex && !isOnMajority(server, n)) n -= 1;"
   `);
 });
 
@@ -67,7 +65,6 @@ test('a server that never stands shows the statement that keeps resetting its ti
     server 1 has won none of its elections since 2,598 ms, one every 611 ms: RequestVote to server 0 got {term: 35, voteGranted: false} (the last of 32 replies); RequestVote to server 2 failed: unreachable (210 times)
     server 0 rejects RequestVote {term: 35, candidateId: 1, lastLogIndex: 1, lastLogTerm: 1}
       raft/election-timer.ts: return ELECTION_TIMEOUT_MIN_MS + Math.random() * (ELECTION_TIMEOUT_MAX_MS - ELECTION_TIMEOUT_MIN_MS);
-          ELECTION_TIMEOUT_MIN_MS = 400, ELECTION_TIMEOUT_MAX_MS = 800
       raft/election-timer.ts: const ELECTION_TIMEOUT_MIN_MS = 400;
       raft/election-timer.ts: const ELECTION_TIMEOUT_MAX_MS = 800;"
   `);
@@ -86,11 +83,9 @@ test('a follower that stays behind shows the leader’s variables for it', async
 test('a clerk that asks a server which is down shows its repeated RPCs, and a healthy Raft is not mentioned', async () => {
   expect((await stallOf('K21')).text).toMatchInlineSnapshot(`
     "clerk 0 has been in append("k", "x 0 y") since 440 ms: PutAppend to server 2 failed: down (183 times)
-      kvraft/clerk.ts: append: (key, value) => write('append', key, value),
+      rsm/server-group.ts: if (this.isObsolete && (await this.isObsolete(args, Date.now() - sinceMs))) return { err: 'ErrNotReady' } as R; → no
       rsm/server-group.ts: this.requests += 1;
-          servers.requests 37 → 38
-      kvraft/clerk.ts: await session.perform((id) => servers.callUntilAnswered('PutAppend', { ...id, op, key, value }));
-          op = "append""
+      kvraft/clerk.ts: await session.perform((id) => servers.callUntilAnswered('PutAppend', { ...id, op, key, value }));"
   `);
 });
 
@@ -100,9 +95,7 @@ test('a request that is never answered shows the line at which it waits', async 
     server 2 has not replied to PutAppend {clientId: "9wctolut", seq: 2, op: "append", key: "k", value: "x 0 y"} since 441 ms, although it steps down at 2,468 ms
       rsm/replicated-state-machine.ts: if (this.waiters.size >= 0) return; → yes
       rsm/replicated-state-machine.ts: if (!isLeader) return Promise.resolve(undefined); → no
-          isLeader = true
-      rsm/replicated-state-machine.ts: this.waiters.set(index, { command, term, resolve });
-          replica.waiters[2] = {command: {clientId: "9wctolut", seq: 2, op: "append", key: "k", value: "x 0 y"}, …}, index = 2, term = 1"
+      rsm/replicated-state-machine.ts: this.waiters.set(index, { command, term, resolve });"
   `);
 });
 
@@ -113,11 +106,8 @@ test('a leader whose service the test has stopped is not said to apply nothing',
     "server 1 has not brought server 0 up to date since 9,568 ms: AppendEntries to server 0 got {term: 3, success: false, xLen: 23} (13,670 times)
     server 0 rejects AppendEntries {term: 3, leaderId: 1, prevLogIndex: 23, prevLogTerm: 3, entries: [… 7], leaderCommit: 30}
       raft/append-entries.ts: if (args.prevLogIndex < log.lastIncludedIndex) return { term: server.currentTerm, success: false, xLen: args.prevLogIndex }; → yes
-          args.prevLogIndex = 23, log.lastIncludedIndex = 29
       raft/append-entries.ts: if (args.term < server.currentTerm) return { term: server.currentTerm, success: false }; → no
-          args.term = 3, server.currentTerm = 3
-      raft/roles.ts: if (term > server.currentTerm) adoptTerm(server, term); → no
-          term = 3, server.currentTerm = 3"
+      raft/pacing.ts: return this.waiting !== null && call.sentAtMs - this.waiting.sentAtMs >= OVERTAKEN_MS;"
   `);
 });
 
@@ -130,11 +120,8 @@ test('an index from start() that is not the applied one is reported with the sta
   expect(text).toMatchInlineSnapshot(`
     "server 2 returns the index that the test waits for from start()
       raft.ts: return { index: server.log.lastIndex + 1, term, isLeader };
-          server.log.lastIndex = 1, term = 1, isLeader = true
       raft.ts: if (!isLeader || server.killed) return { index: -1, term, isLeader: false }; → no
-          isLeader = true, server.killed = false
-      raft.ts: return { term: server.currentTerm, isLeader: server.role === 'leader' };
-          server.currentTerm = 1, server.role = "leader""
+      raft.ts: return { term: server.currentTerm, isLeader: server.role === 'leader' };"
   `);
 });
 
