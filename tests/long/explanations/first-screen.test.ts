@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { inFile } from '../../scenario/search/buggy.ts';
-import { firstScreenOf } from '../../scenario/search/explained.ts';
+import { firstScreenOf, screenOf } from '../../scenario/search/explained.ts';
 
 const [raft, leader, apply] = ['raft.ts', 'raft/leader.ts', 'raft/apply.ts'].map(inFile);
 const follower = inFile('raft/append-entries.ts');
@@ -55,8 +55,8 @@ describe('in Raft', () => {
     expect(screen).toMatch(/✗ .* drops the entries up to index \d from .* while it is the leader/);
   });
 
-  test('a state that is too large for another reason than its log leads to its encoding', async () => {
-    const screen = await firstScreenOf('raft/snapshots/snapshot-basic', [
+  test('a state that is too large for another reason than its log leads to its encoding, with --lines 10', async () => {
+    const screen = await screenOf('raft/snapshots/snapshot-basic', [
       inFile('raft/server.ts')('write({ currentTerm,', "write({ ...{ more: 'x'.repeat(3000) }, currentTerm,"),
     ]);
     expect(screen).toMatch(/\? .* saves its state, with a log of length/);

@@ -52,8 +52,8 @@ test('an entry that is never committed leads to the condition that says no', asy
   expect(text).toMatchInlineSnapshot(`
     "server 2 has applied nothing, although it is leader and has index 1 in its log
       raft/leader.ts: if (n === server.commitIndex || !mayCommitByCounting(server, n)) return; → yes
-      raft/leader.ts: return server.log.termAt(index) === server.currentTerm;
-      raft/leader.ts: while (n > server.commitIndex && !isOnMajority(server, n)) n -= 1;"
+      raft/leader.ts: server.nextIndex[peer] = Math.max(server.nextIndex[peer]!, server.matchIndex[peer] + 1);
+      raft/leader.ts: server.matchIndex[peer] = Math.max(server.matchIndex[peer]!, index);"
   `);
 });
 
