@@ -184,9 +184,7 @@ function refusal(args: Json, value: Json): string {
 }
 
 function reply(run: RecordedRun, { event, role, sends = [] }: RecordedStep, message: RecordedMessage): Reaction {
-  if (message.returned !== event) {
-    return { text: `gets no reply to ${nameOf(message)}`, label: '', isRoutine: true };
-  }
+  if (message.returned !== event) return { text: `gets no reply to ${nameOf(message)}`, isRoutine: true };
   const value = field(run.value(message.value), 'reply') ?? run.value(message.value);
   const label = `${nameOf(message)}: ${outcome(value)}`;
   const next = run.record.messages[sends[0] ?? -1];

@@ -12,7 +12,7 @@ test('labs demo plants a bug in a program that passes, and the explanation names
   expect(exitCode, stderr).toBe(0);
   expect(stdout).toMatch(/\nerror: .*\n(.*\n)* {2}fails +maelstrom\/lin-kv; costs 1 point/);
   expect(stdout).toMatch(
-    /the failure depends on:\n {2}lin-kv\.js:\d+: if .*request\.type === 'read'.*\n(.*\n)*✓ .* write .*\n(.*\n)*✗ .* answers read .*lin-kv\.js:\d+/,
+    /✓ .* write .*\n(.*\n)*✗ .* answers read .*\n(.*\n)*Guesses.*\n {2}lin-kv\.js:\d+: if .*request\.type === 'read'/,
   );
   expect(readFileSync(join(cwd, 'labs-demo.html'), 'utf8')).toContain('are not linearizable');
 });

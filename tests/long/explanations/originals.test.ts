@@ -111,10 +111,10 @@ describe.skipIf(!hasGo())('the explanation of a handout’s own test', () => {
     test('the report has the wrong step, its line and the tester’s', async () => {
       const report = await command('test', 'TestBacksAnybody', '--seeds', '1', '--jobs', '1');
       expect(/^\S+ error: .*?\n\n/ms.exec(report)?.[0]).toMatchInlineSnapshot(`
-        "council/council.go:106:2: error: server 2 votes for server 1, whose log ends with index 1 of term 1, although it has index 2 of term 1
-              104 │ last := len(m.book) - 1
-              105 │ isInformed := plea.LastEra > m.book[last].Era || plea.LastEra == m.book[last].Era && plea.Length >= last
-        >     106 │ if plea.Era == m.era && m.backs < 0 && (isInformed || flaw == "backs anybody" || flaw == "obscure") {  → yes
+        "council/council.go:100:1: error: in Hear: server 2 votes for server 1, whose log ends with index 1 of term 1, although it has index 2 of term 1
+        guess 104 │ last := len(m.book) - 1
+        guess 105 │ isInformed := plea.LastEra > m.book[last].Era || plea.LastEra == m.book[last].Era && plea.Length >= last
+        guess 106 │ if plea.Era == m.era && m.backs < 0 && (isInformed || flaw == "backs anybody" || flaw == "obscure") {  → yes
           result    decree 3 is missing
           where     at council.sit (council/council_test.go:37)
                     at council.TestBacksAnybody (council/council_test.go:43)
