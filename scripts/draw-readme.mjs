@@ -105,7 +105,12 @@ async function drawUi(page) {
     writeFileSync(file, readFileSync(file, 'utf8').replace(' && rf.log.term(n) == rf.currentTerm', ''));
     await page.getByText('See where it goes wrong').click();
     for (const text of ['Your last change', 'Up to date']) await page.getByText(text).waitFor();
-    await page.locator('iframe.drawn').waitFor();
+    // The local variables come last, from a replay.
+    await page
+      .locator('iframe.drawn')
+      .contentFrame()
+      .locator('.proved', { hasText: /\bn = \d/ })
+      .waitFor();
   });
 }
 

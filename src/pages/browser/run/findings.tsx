@@ -13,9 +13,13 @@ const ROWS_SHOWN = 5;
 /** The waits of a run that hangs, the history of what failed, and guesses. Each is shown whole, or folded into its title. */
 export function Findings({ page }: { page: PageState }) {
   const { data } = page;
-  const { suspects, waits, history } = data;
+  const { place, waits, history } = data;
+  // The proved line is no guess.
+  const suspects = data.suspects.filter(
+    ({ file, line }) => place?.function || file !== place?.file || line !== place.line,
+  );
   return (
-    <div class="all-findings" ref={useOpenWhileRoom()}>
+    <div class="all-findings" ref={useOpenWhileRoom(page.locals.value)}>
       {waits.length === 0 ? null : (
         <Finding name="waits" title="Still waiting at the end">
           {waits.map((text, position) => (
@@ -44,11 +48,12 @@ export function Findings({ page }: { page: PageState }) {
 }
 
 /** Opens each finding that leaves the diagram its least height, until the reader opens or closes one. */
-function useOpenWhileRoom() {
+function useOpenWhileRoom(content: unknown) {
+  const isChosen = useRef(false);
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const [box, main] = [ref.current, ref.current?.closest('main')];
-    if (!box || !main) return undefined;
+    if (!box || !main || isChosen.current) return undefined;
     const observer = new ResizeObserver(() => {
       const all = box.querySelectorAll('details');
       for (const finding of all) finding.open = false;
@@ -58,9 +63,12 @@ function useOpenWhileRoom() {
       }
     });
     for (const part of [main, ...main.querySelectorAll('.deck, .key-events, .verdict')]) observer.observe(part);
-    box.addEventListener('click', () => observer.disconnect());
+    box.addEventListener('click', () => {
+      isChosen.current = true;
+      observer.disconnect();
+    });
     return () => observer.disconnect();
-  }, []);
+  }, [content]);
   return ref;
 }
 

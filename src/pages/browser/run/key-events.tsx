@@ -8,7 +8,6 @@ import type { Repetition } from '../../../failures/record/repetitions.ts';
 import { type LogEntry, stateAt } from '../../../failures/record/saved-state.ts';
 import { NO_PLACE } from '../../../report/place-text.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
-import type { RunPageData } from '../../run-page-data.ts';
 import { Certainty } from './certainty.tsx';
 import { Findings } from './findings.tsx';
 import { asSentences, capital, formatMoment, formatSpan, letterOf, termClass, titleBeside } from './format.ts';
@@ -63,8 +62,7 @@ export function KeyEvents({ page }: { page: PageState }) {
         <p class="fact proved">
           <span class="faint">Place</span>{' '}
           <span>
-            <ProvedPlace data={page.data} />{' '}
-            <small>{page.data.place && page.localsAt(page.data.place)?.join(', ')}</small>
+            <ProvedPlace page={page} /> <small>{page.data.place && page.localsAt(page.data.place)?.join(', ')}</small>
           </span>
         </p>
       )}
@@ -258,13 +256,17 @@ function RepetitionRate({ run, repetition }: { run: RecordedRun; repetition: Rep
 }
 
 /** The line or the function that the run proves wrong. */
-function ProvedPlace({ data }: { data: RunPageData }) {
+function ProvedPlace({ page }: { page: PageState }) {
+  const { data } = page;
   const { place } = data;
   if (place === undefined) return NO_PLACE;
+  const quoted = data.suspects.find(({ file, line }) => !place.function && file === place.file && line === place.line);
+  const values = quoted && (page.localsAt(quoted) ?? quoted.values).join(', ');
   return (
     <code>
       {place.function && `in ${place.function}, `}
       <Place file={place.file} line={place.line} data={data} /> {!place.function && <Coloured text={place.text} />}
+      {values && <span class="faint"> · {values}</span>}
     </code>
   );
 }
