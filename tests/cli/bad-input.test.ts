@@ -70,7 +70,7 @@ describe('bad input gets a clear error and exit 2', () => {
   it('a bad token', async () => {
     expect(await refusal('replay', '2B/backup@')).toMatchInlineSnapshot(`
       "error: '2B/backup@' is not a replay token
-      hint:  expected a test and a seed, such as 3B/backup@17; the replay line of a failure has one"
+      hint:  expected a test and a seed, such as 3B/backup@17v5; the replay line of a failure has one"
     `);
     expect(await refusal('replay', '2B/bakcup@3')).toContain("did you mean '2B/backup'?");
   });
@@ -86,7 +86,7 @@ describe('bad input gets a clear error and exit 2', () => {
     expect(await withConfig('{"version": 1, "seeds": "many", "colour": "red"}')).toMatchInlineSnapshot(`
       "error: grading.config.json is not a valid config:
         seeds: Invalid input: expected number, received string
-        top level: Unrecognized key: "colour"; known: $schema, version, course, title, submission, entries, seed, seeds, suite, strict, race, limits, hints, ci, parts, grade, assignments
+        top level: Unrecognized key: "colour"; known: $schema, version, course, title, submission, handout, studentFiles, hidden, originals, timeoutS, entries, seed, seeds, suite, strict, race, limits, hints, ci, parts, grade, assignments
       hint:  docs/reference/config.md describes every key of the config"
     `);
     expect(
