@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { matchesGlobs } from '../../../src/base/globs.ts';
 import { type ConfigRequest, loadConfig } from '../../../src/config/load-config.ts';
@@ -23,6 +24,13 @@ function load(config: object, files: Record<string, string> = FILES, request: Co
 
 const pointsOf = (...given: Parameters<typeof load>) =>
   Object.assign({}, ...Object.values(load(...given).parts).map((part) => part.tests));
+
+test('inside the handout, the code to test is the handout’s own', () => {
+  const config = JSON.stringify({ version: 1, handout: 'lab' });
+  const top = folderWith({ 'lab/kv/kv_test.go': tests('TestBasic'), 'grading.config.json': config });
+  expect(loadConfig(join(top, 'lab', 'kv')).submissionFolder).toBe(join(top, 'lab'));
+  expect(loadConfig(top).submissionFolder).toBe(top);
+});
 
 describe('the tests of a handout', () => {
   test('have one point each, in the part of their name or their package', () => {
