@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { symlinkSync, writeFileSync } from 'node:fs';
+import { symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
@@ -156,6 +156,8 @@ func TestB(t *testing.T) {}`;
       'b/b.go': 'package b',
       'b/malformed.go': '//go:build (\n\npackage b',
     });
+    // Go lists older files from its index.
+    for (const name of ['b.go', 'malformed.go']) utimesSync(join(cwd, 'b', name), 1, 1);
     const { stderr, exitCode } = await labs(['go', 'test'], { cwd });
     expect([stderr, exitCode]).toEqual([expect.stringContaining('malformed.go: parsing //go:build line'), 1]);
   });

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"go/build/constraint"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -51,13 +50,5 @@ func forAllSystems(path string, source []byte) (string, []byte) {
 	if strings.HasSuffix(path, "_test.go") {
 		suffix = "_test.go"
 	}
-	return strings.TrimSuffix(path, suffix) + "_labs" + suffix, constraintLine.ReplaceAllFunc(source, keepIfMalformed)
-}
-
-// keepIfMalformed leaves a malformed constraint for the go command to report.
-func keepIfMalformed(line []byte) []byte {
-	if _, err := constraint.Parse(string(line)); err != nil {
-		return line
-	}
-	return nil
+	return strings.TrimSuffix(path, suffix) + "_labs" + suffix, constraintLine.ReplaceAll(source, nil)
 }
