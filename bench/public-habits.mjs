@@ -91,7 +91,7 @@ func callAgain(method string, args, reply any) bool {
   [
     'election timeouts are those of the paper, drawn anew every 10 ms, and only heartbeats repair a log',
     'raft',
-    ['log/stale-campaigner', 'election/split-votes', 'snapshots/snapshot-install-unreliable'],
+    ['log/stale-campaigner', 'election/split-votes', 'snapshots/snapshot-install'],
     {
       'raft/election.go': [
         '400 * time',
@@ -114,8 +114,9 @@ func callAgain(method string, args, reply any) bool {
       'raft/raft.go': ['rf.replicate(peer)', '_ = peer'],
     },
     3,
-    // Leaders change too often to repair a long log. The course's own tester fails this, too: in 3 of 40 runs.
-    ['raft/persistence/figure-8-unreliable'],
+    // Leaders change too often on a lossy network. The course's own tester finds no agreement either, in 3 of 40 runs of the
+    // first test and 10 of 120 of the second.
+    ['raft/persistence/figure-8-unreliable', 'raft/snapshots/snapshot-install-unreliable'],
   ],
   [
     'a context ends a call after 200 ms',
