@@ -101,7 +101,8 @@ describe.skipIf(!hasChromium('the page of a run'))('the page of a run', () => {
       votedFor 3 → 4",
       ]
     `);
-    expect(await page.locator('.answer').innerText()).toContain('return candidateId >= 0;');
+    expect(await page.locator('.answer').innerText()).toContain('raft/request-vote.ts');
+    expect(await page.locator('.suspects').textContent()).toContain('return candidateId >= 0;');
     await expectMistakeInView(page);
   });
 
