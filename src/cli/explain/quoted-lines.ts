@@ -12,6 +12,8 @@ export type Line = Pick<Suspect, 'file' | 'line'>;
 export type NameLine = (line: Line) => string;
 
 const QUOTE_CHARS_MAX = 400;
+/** A longer value, such as a whole server, would take the rows of the history. */
+const VALUE_CHARS_MAX = 100;
 
 export function isSameLine(a: Line | undefined, b: Line | undefined): boolean {
   return a !== undefined && a.file === b?.file && a.line === b.line;
@@ -60,7 +62,8 @@ export function quotedLines(full: FullExplanation, place: ProvedPlace | undefine
 
 /** A line with its outcome, and its values below. */
 export function quoteOf(suspect: Suspect, name: string, form: Omit<Paragraph, 'text'>, ofValues: Rank): Paragraph[] {
-  const { text, note, values } = suspect;
+  const { text, note } = suspect;
+  const values = suspect.values.filter((value, place) => place === 0 || value.length <= VALUE_CHARS_MAX);
   const quote = {
     ...form,
     text: shownLine(`${name}: ${text}${note === undefined ? '' : ` → ${note}`}`, QUOTE_CHARS_MAX),

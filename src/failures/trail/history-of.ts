@@ -134,7 +134,9 @@ export function historyOfValue(known: Known, suspects: readonly Suspect[]): Hist
       .step(at)
       ?.changes?.some(([path, value]) => Number(value) > 0 && `${fieldsIn(path)}` === `${fieldsIn(variable)}`);
   const read = ((wrong ? undefined : writers.find(isIndex)) ?? writers[0])?.variable;
-  const whole = wrong?.variable ?? wrong?.unassigned ?? code.variables.find(wrong?.concerned ?? '')[0] ?? read;
+  const written = run.step(event)?.changes?.find(([, , site]) => site === wrong?.site)?.[0];
+  const whole =
+    wrong?.variable ?? wrong?.unassigned ?? code.variables.find(wrong?.concerned ?? '')[0] ?? written ?? read;
   if (whole === undefined || node === undefined || failure.cause === 'deadlock') return undefined;
   const path = whole.includes(ANY_INDEX) ? whole.slice(0, whole.indexOf(ANY_INDEX)) : whole;
   const changes = code.variables.of(path).filter(({ step }) => step.node === node && step.event <= event);

@@ -71,8 +71,8 @@ test('the commands of the tutorial print what it shows; `npm run manual` updates
     page += language === undefined ? piece : `\`\`\`${language}\n${await follow(terminal, language, block)}\`\`\``;
   }
   // An update must not turn the tutorial into one whose bug is never found, or never fixed.
-  expect(page).toMatch(/: error: .*^✗ .*^```diff.*--seeds 100\n.*^1 passed, 0 failed/ms);
-  expect(page, page.match(/^error: .*/m)?.[0]).not.toMatch(/^error: /m);
+  expect(page).toMatch(/^error: .*^✗ .*^```diff.*--seeds 100\n.*^1 passed, 0 failed/ms);
+  expect(page.match(/^error: .*/gm)).toEqual([expect.stringContaining('not linearizable')]);
   await expect(page).toMatchFileSnapshot(path);
 });
 
@@ -89,7 +89,7 @@ test('the guide quotes a real failure; `npm run manual` updates it', async () =>
   const cwd = buggyReference(commitsOldTerms);
   const paragraphOf = async (command: string, pattern: RegExp) => {
     const { stdout } = await labs([command, '3C/figure-8-commit@1v5', '--course', '2026'], { cwd });
-    const paragraphs = asQuoted(stdout, cwd).replaceAll(' --course 2026', '').split('\n\n');
+    const paragraphs = asQuoted(stdout, cwd).replaceAll(' --course 2026', '').trimEnd().split('\n\n');
     return paragraphs.filter((text) => pattern.test(text)).join('\n\n');
   };
   await expectQuotes('docs/guide/debugging.md', {
