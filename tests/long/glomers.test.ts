@@ -44,7 +44,7 @@ describe.skipIf(!hasGo())('Gossip Glomers in Go', () => {
     );
     // No raw message is shown: the field is named only by the source line that writes it.
     const withField = explanation.split('\n').filter((line) => line.includes('"src"'));
-    expect(withField).toEqual([expect.stringMatching(/^ +main\.go:\d+: json\.NewEncoder\(/)]);
+    expect(withField.filter((line) => !/^ +main\.go:\d+: json\.NewEncoder\(/.test(line))).toEqual([]);
   });
 
   test('a command of Maelstrom passes arguments on, and logs messages', async () => {

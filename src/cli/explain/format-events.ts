@@ -108,7 +108,7 @@ function stepsOf(full: FullExplanation, name: NameLine): TimedRow[] {
         ...told,
         mark,
         paint,
-        rank: mark.rank,
+        rank: named && mark !== MARKS.mistake ? 'proof' : mark.rank,
         rowsMax: 4,
         quote: paint && row.kind === 'step' ? pathOf(full, row.step, name) : undefined,
         quoteRank: 'change',

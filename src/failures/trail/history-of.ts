@@ -1,13 +1,12 @@
 import { showPath } from '../../harness/nodes/variables/value.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
-import { stepsOf, type ToldFailure } from '../obligations/obligation.ts';
+import { type Facts, stepsOf } from '../obligations/obligation.ts';
 import { configsIn } from '../obligations/services/configurations.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { type Difference, describeDifference } from '../own-code/variable-history.ts';
 import { shorten, showCall, showCommand } from '../record/describe-step.ts';
 import { type FileOperation, fileOperationsOf, showFileOperation, textOf } from '../record/file-operations.ts';
 import { groupOf } from '../record/raft-calls.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
 import { taskAttemptsOf } from '../record/task-attempts.ts';
 import { fieldsIn } from '../slice/state.ts';
 import type { Suspect } from '../slice/suspect.ts';
@@ -19,10 +18,8 @@ import { statesOf } from './job-trail.ts';
 import { fatesOf } from './touches.ts';
 import type { Trail } from './trail.ts';
 
-interface Known {
-  run: RecordedRun;
+interface Known extends Facts {
   code: ParsedCode;
-  failure: ToldFailure;
   keyEvents: readonly KeyEvent[];
   trail: Trail | undefined;
 }
@@ -128,16 +125,16 @@ export function historyOfValue(known: Known, suspects: readonly Suspect[]): Hist
   const { node, event = 0 } = run.step(wrong?.event ?? (failure.kind === 'crash' ? failure.event : undefined)) ?? {};
   const writers = suspects.filter((each) => each.variable && run.step(each.event)?.node === node);
   // Of a list and an index into it, the index has more often gone astray.
-  const isIndex = ({ event: at, variable = [] }: Suspect) =>
-    run.step(at)?.told !== 'boot' &&
-    run
-      .step(at)
-      ?.changes?.some(([path, value]) => Number(value) > 0 && `${fieldsIn(path)}` === `${fieldsIn(variable)}`);
+  const isIndex = ({ event: at, variable = [] }: Suspect) => {
+    const { told, changes = [] } = run.step(at) ?? {};
+    const fields = fieldsIn(variable).join();
+    return told !== 'boot' && changes.some(([path, value]) => Number(value) > 0 && fieldsIn(path).join() === fields);
+  };
   const read = ((wrong ? undefined : writers.find(isIndex)) ?? writers[0])?.variable;
   const written = run.step(event)?.changes?.find(([, , site]) => site === wrong?.site)?.[0];
   const whole =
     wrong?.variable ?? wrong?.unassigned ?? code.variables.find(wrong?.concerned ?? '')[0] ?? written ?? read;
-  if (whole === undefined || node === undefined || failure.cause === 'deadlock') return undefined;
+  if (whole === undefined || node === undefined || failure.cause === 'deadlock' || wrong?.place) return undefined;
   const path = whole.includes(ANY_INDEX) ? whole.slice(0, whole.indexOf(ANY_INDEX)) : whole;
   const changes = code.variables.of(path).filter(({ step }) => step.node === node && step.event <= event);
   const variable = showPath(path);

@@ -63,7 +63,7 @@ describe.skipIf(!hasGo())('a split module', () => {
     const split = await seenWith('on');
     expect(split.failure.stack.join()).toContain('becomeLeader');
     expect(JSON.stringify(split.findings)).toContain('currentTerm');
-    expect(split.explanation).toMatch(/ rf\.currentTerm = 2\n.* raft\/election\.go:\d+: rf\.currentTerm\+\+/s);
+    expect(split.explanation).toMatch(/ election\.go:\d+: rf\.currentTerm\+\+.* rf\.currentTerm = 2\n/s);
     expect(split).toEqual(await seenWith('off'));
   });
 });

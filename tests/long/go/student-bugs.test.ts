@@ -231,9 +231,9 @@ describe.skipIf(!hasGo())('a bug that students have had in Go', () => {
     });
     const { stdout } = await labs(['explain', '2B/basic-agree@1v5'], { cwd });
     expect(stdout).toMatch(
-      /^\? .* gets AppendEntries, and reads the unexported field leaderCommit, which RPCs do not send/m,
+      /^✗ .* gets AppendEntries, and reads the unexported field leaderCommit, which RPCs do not send/m,
     );
-    expect(stdout).not.toContain('✗');
+    expect(stdout.match(/^✗/gm)).toHaveLength(1);
   });
 
   test('of unlocking twice is shown with the deferred call and the other one', async () => {
