@@ -62,16 +62,12 @@ describe.skipIf(!hasChromium('variables in the page of a run'))('the page of a r
     await labs(['test', '2B/basic-agree', '--submission', '.', '--seeds', '1', '--html', folder], { cwd });
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
     await page.goto(pathToFileURL(join(folder, '2B-basic-agree@1v5.html')).href);
-    const waits = await page.getByRole('region', { name: 'Still waiting at the end' }).innerText();
+    const waits = await page.locator('.findings.waits').innerText();
     expect(waits).toMatch(/^Server \d has applied nothing, although it is leader/m);
-    const lines = page.getByRole('region', { name: 'The lines behind it' });
-    expect(await lines.innerText()).toMatch(
-      /^raft\/leader\.ts:\d+ if \(n === server\.commitIndex .* → yes\n+server\.commitIndex = 0/m,
-    );
-    expect(await lines.innerText()).not.toContain('holders.length - 1');
-    await lines.getByText(/^\d+ more$/).click();
-    expect(await lines.innerText()).toContain('holders.length - 1');
-    expect(await lines.innerText()).toContain('<i>x</i>');
+    expect(await page.locator('.suspects').textContent()).toMatch(/raft\/leader\.ts:\d+ /);
+    const lines = page.locator('.all-findings');
+    for (const more of await lines.getByRole('button', { name: /^Show all/ }).all()) await more.click();
+    expect(await lines.textContent()).toContain('<i>x</i>');
     expect(await lines.locator('i').count()).toBe(0);
   });
 

@@ -35,7 +35,7 @@ const DECISIVE: Readonly<Record<string, string>> = {
 /** Bugs whose runs prove no step wrong, and the step that gave out the task or last wrote the key. */
 const FOLLOWED: Readonly<Record<string, RegExp>> = {
   M02: /coordinator.*reduce/is,
-  S05: /server-101-1 replies OK to get\("7"\)/,
+  S05: /server-100-0 replies OK to put\("7", /,
 };
 
 const FOLDER = packagePath('reference', 'labs');

@@ -260,13 +260,10 @@ function ProvedPlace({ page }: { page: PageState }) {
   const { data } = page;
   const { place } = data;
   if (place === undefined) return NO_PLACE;
-  const quoted = data.suspects.find(({ file, line }) => !place.function && file === place.file && line === place.line);
-  const values = quoted && (page.localsAt(quoted) ?? quoted.values).join(', ');
   return (
     <code>
       {place.function && `in ${place.function}, `}
       <Place file={place.file} line={place.line} data={data} /> {!place.function && <Coloured text={place.text} />}
-      {values && <span class="faint"> · {values}</span>}
     </code>
   );
 }
