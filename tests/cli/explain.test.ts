@@ -17,8 +17,8 @@ test('labs explain tells two votes in one term, and the line of code that gave t
       raft/request-vote.ts:38: if (server.votedFor !== candidateId) { → yes
           candidateId = 4, server.votedFor = 3
       raft/request-vote.ts:19: const voteGranted = args.term === server.currentTerm && isVoteFree(server, args.candidateId) && isUpToDate(server, args);
+          args.term = 2, server.currentTerm = 2, args.candidateId = 4, args = {term: 2, candidateId: 4, lastLogIndex: 0, lastLogTerm: 0}
       raft/request-vote.ts:27: return candidateId >= 0;
-          candidateId = 4
     server 6 voted for two candidates in term 2
       expected  no vote for candidate 4: server 6 has voted for candidate 3 in term 2
       actual    server 6 granted its vote to candidate 4 too
