@@ -46,8 +46,11 @@ interface EventOptions {
 /** The history of the failure's subject, together with the marked steps and the faults that they need. */
 export function eventsOf(full: FullExplanation, options: EventOptions): { title: string; rows: Paragraph[] } {
   const steps = stepsOf(full, options.name).filter(({ rank }) => options.isWhole || rank !== 'rest');
-  const isTold = ({ event, place }: HistoryRow) =>
-    place === undefined && steps.some(({ moment, mark }) => mark && moment === event);
+  const isTold = ({ event, place, text }: HistoryRow) => {
+    const marked = steps.find(({ moment, mark }) => mark && moment === event);
+    const isQuoted = options.quoted.some((each) => isSameLine(each, place));
+    return marked !== undefined && (place === undefined || (isQuoted && marked.text.startsWith(text)));
+  };
   const changes = changesOf(full, full.history?.rows.filter((row) => !isTold(row)) ?? [], options);
   // A step and a change that begin with the same words are one row.
   const others = changes.filter(({ moment, text, quote, rank }) => {

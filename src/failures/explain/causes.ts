@@ -21,7 +21,7 @@ export function causesOf(run: RecordedRun, { event, isSupposed }: Pick<KeyEvent,
   if (step === undefined) return [];
   return [
     ...chainTo(run, step),
-    ...callsOf(step),
+    ...(step.returns ?? []).map(({ calledAt }) => calledAt),
     ...electionOf(run, step),
     // One wrong vote alone elects nobody.
     ...(isSupposed ? votesBeside(run, step) : []),
@@ -44,11 +44,6 @@ function chainTo(run: RecordedRun, keyEvent: RecordedStep): number[] {
     step = taken ?? cause;
   }
   return causes;
-}
-
-/** The calls of operations that end with the step. */
-function callsOf({ returns = [] }: RecordedStep): number[] {
-  return returns.map(({ calledAt }) => calledAt);
 }
 
 /** The steps by which a server was elected: its candidacy, and the votes that it got. */

@@ -30,11 +30,8 @@ export class Explanation extends ExplainedEvents<WholeTrail> {
 function diagnose(run: RecordedRun, failure: ToldFailure, code: ParsedCode | undefined): Diagnosis<WholeTrail> {
   const isHang = failure.kind === 'liveness';
   const repetitions = isHang ? findRepetitions(run) : [];
-  const { keyEvents, trail } = proofOf(run, failure, {
-    repetition: repetitions[0],
-    trail: trailOf(run, failure, code),
-    code,
-  });
+  const found = { repetition: repetitions[0], trail: trailOf(run, failure, code), code };
+  const { keyEvents, trail } = proofOf(run, failure, found);
   // Healthy servers repeat things, too.
   // And a repetition is beside the point when another mistake is known.
   const isExplained = keyEvents.some(({ rule }) => rule !== undefined && rule !== 'go-back');

@@ -50,6 +50,7 @@ export function brokenRule(
 export function mistakeIn({ keyEvents }: Told, failure: RunFailure): KeyEvent | undefined {
   const found = failure.cause === 'ignored-value' ? undefined : keyEvents.find(({ role }) => role === 'mistake');
   if (failure.stuck !== undefined) return undefined;
-  // A failure with a place of its own knows more than its checker's steps, unless it is a crash that follows from a broken rule.
-  return hasOwnPlace(failure) && (failure.kind !== 'crash' || found?.rule === undefined) ? undefined : found;
+  // A failure with a place of its own knows more than its checker's steps, unless a process has ended over a broken rule.
+  const hasEnded = failure.kind === 'crash' || (failure.kind === 'liveness' && !failure.cause && !failure.holds);
+  return hasOwnPlace(failure) && (!hasEnded || found?.rule === undefined) ? undefined : found;
 }

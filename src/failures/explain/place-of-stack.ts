@@ -27,7 +27,8 @@ function whereHeld(taken: readonly Frame[], now: readonly Frame[]): Frame[] {
   return taken.flatMap((one) => now.filter(({ name, line }) => name === one.name && line > one.line)).slice(0, 1);
 }
 
-function framesIn(text: string): Frame[][] {
+/** The stacks in a text, each with its innermost frame first. */
+export function framesIn(text: string): Frame[][] {
   const stacks: Frame[][] = [[]];
   let note: string | undefined;
   for (const frame of text.split('\n')) {

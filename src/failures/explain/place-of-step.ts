@@ -5,7 +5,7 @@ import { stepsOf } from '../obligations/obligation.ts';
 import { changeOf } from '../obligations/raft/suspicions.ts';
 import { nameOf, operationIn } from '../record/describe-step.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
-import { isSameField, type Sources } from '../slice/sources.ts';
+import { isSameField, type Sources, valueGiven } from '../slice/sources.ts';
 import { byTime, type Execution, endOf, lastOfEach, type Trace } from '../slice/trace.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 import { packageOf } from '../source/program.ts';
@@ -95,19 +95,17 @@ export function placeOfStep({ trace, state }: Sources, wrong: KeyEvent): StepPla
 
 /** The function that has computed a field of a message: the one that has filled it, or the getter that this has asked. */
 function fillerOf(trace: Trace, step: RecordedStep, field: string, near: Func | undefined): StepPlace | undefined {
-  const { program } = trace;
-  const valueIn = (stmt: Stmt) =>
-    [
-      ...exprsOf(stmt).flatMap((expr) => (expr.kind === 'composite' ? expr.items : [])),
-      ...stmt.assignments.map(({ target, value }) => ({ key: target.kind === 'field' ? target.name : '', value })),
-    ].find(({ key = '' }) => isSameField(key, field))?.value;
-  const fillers = near === undefined ? [] : program.stmtsIn(packageOf(near)).filter(valueIn);
-  const { stmt } =
-    fillers
-      .flatMap((each) => trace.lastRun(endOf(step), each) ?? [])
-      .sort(byTime)
-      .at(-1) ?? {};
-  const value = stmt && valueIn(stmt);
+  const { program, run } = trace;
+  const fillers = near === undefined ? [] : program.stmtsIn(packageOf(near)).filter((each) => valueGiven(each, field));
+  if (fillers.length === 0) {
+    // A field that is never set belongs with the others of its message.
+    const names = Object.keys(run.value(run.record.messages[step.sends?.[0] ?? -1]?.args) ?? {});
+    const fills = ({ stmts }: Func) => names.filter((name) => stmts.some((each) => valueGiven(each, name))).length > 1;
+    return whole(trace.executionsIn(step).findLast(({ stmt }) => fills(stmt.func))?.stmt.func);
+  }
+  const runs = fillers.flatMap((each) => trace.lastRun(endOf(step), each) ?? []);
+  const { stmt } = runs.sort(byTime).at(-1) ?? {};
+  const value = stmt && valueGiven(stmt, field);
   if (stmt === undefined || value === undefined) return undefined;
   const [getter] = value.kind === 'call' && value.args.length === 0 ? program.calleesOf(stmt, value) : [];
   return whole(getter ?? stmt.func);
@@ -126,7 +124,7 @@ function deciderOf(trace: Trace, execution: Execution, calls = 0): Execution {
  * The function that has compared the value which the broken rule is about, or else the one that was called. If that is only
  * a wrapper, it is the one that has read most of the step's message or command. Undefined if nothing tells several apart.
  */
-function handlerIn(trace: Trace, ran: readonly Execution[], { concerned, isOfRaft }: KeyEvent): Func | undefined {
+function handlerIn(trace: Trace, ran: readonly Execution[], { concerned, isOfRaft, rule }: KeyEvent): Func | undefined {
   const { program, run } = trace;
   const isOneOf = (names: readonly string[]) => (expr: Expr) => names.some((name) => isSameField(name, lastName(expr)));
   const isConcerned = isOneOf(concerned ? [concerned] : []);
@@ -154,7 +152,8 @@ function handlerIn(trace: Trace, ran: readonly Execution[], { concerned, isOfRaf
   const funcs = [...new Set(ran.map((each) => each.stmt.func))];
   const deciding = funcs.filter(({ stmts }) => stmts.filter(({ kind }) => kind === 'if').length > (isOfRaft ? 1 : 0));
   const called = step?.told === 'rpc' && message ? nameOf(message) : step?.returns?.at(-1)?.method;
-  const named = step?.applies && !isOfRaft ? undefined : deciding.find(({ name }) => isSameField(name, called ?? '.'));
+  const handlers = rule === 'read-through-log' ? funcs : deciding;
+  const named = step?.applies && !isOfRaft ? undefined : handlers.find(({ name }) => isSameField(name, called ?? '.'));
   const turns = new Set(ran.filter((each) => deciding.includes(each.stmt.func)).map((each) => trace.turnAt(each)));
   const isShared = deciding.length > 1 && (turns.size > 1 || step?.applies !== undefined);
   return named ?? busiest(decisions.filter(reads)) ?? (isShared ? undefined : (deciding[0] ?? funcs[0]));

@@ -1,5 +1,5 @@
 import type { ErrorPlace } from '../../base/errors.ts';
-import { groupsOf } from '../../base/group-by.ts';
+import { uniqueBy } from '../../base/group-by.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
 import { placesIn } from '../../submission/places-in.ts';
@@ -8,6 +8,7 @@ import type { ProvedPlace, QuotedLine, RootCause } from '../../testkit/lab-test/
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { RuleName } from '../obligations/rules.ts';
 import type { SourceFiles } from '../own-code/source-files.ts';
+import { isAssertion } from '../slice/frames.ts';
 import type { FullExplanation } from './explain-run.ts';
 import { brokenRule } from './hint-from-explanation.ts';
 import { placesOfStack } from './place-of-stack.ts';
@@ -30,7 +31,9 @@ export function rootCauseOf(failure: RunFailure, files: SourceFiles, full?: Full
   const isCrash = failure.thrown !== undefined && full?.stepPlace === undefined;
   const broken = full && !isCrash ? brokenRule(full.explanation, full.failure ?? failure) : undefined;
   const remarked = quote(failure.remarks?.flatMap(({ stack = '' }) => placesIn(stack).slice(0, 1)) ?? []);
-  const own = broken?.name === 'export-fields' ? remarked : quote(placesOfStack(failure));
+  const frames = placesOfStack(failure);
+  const isTold = frames.length > 1 && full?.code !== undefined && isAssertion(full.code, frames[0]!);
+  const own = broken?.name === 'export-fields' ? remarked : quote(frames.slice(Number(isTold)));
   const [ofStep] = inFolder(full?.stepPlace && broken?.name !== 'export-fields' ? [full.stepPlace] : []);
   const name = ofStep && full?.stepPlace?.function;
   const place = placeOf(ofStep ?? own[0], name);
@@ -41,16 +44,13 @@ export function rootCauseOf(failure: RunFailure, files: SourceFiles, full?: Full
     ...guesses.map((each) => ({ ...each, isGuess: true as const })),
   ];
   const { steps = [] } = full?.explanation.run.record ?? {};
-  const hasOutput = steps.some(
-    ({ prints, told }) => told !== 'output' && prints?.some(({ level }) => level !== 'panic'),
-  );
+  const prints = steps.flatMap(({ prints = [], told }) => (told === 'output' ? [] : prints));
+  const hasOutput = prints.some(({ level }) => level !== 'panic');
   return {
-    keys: keysOf(failure, broken?.name, place, own[0]),
+    keys: keysOf(failure, broken?.name, place, quote(frames)[0]),
     ...(broken && { mistake: { step: broken.step, rule: broken.rule } }),
     ...(place && { place }),
-    lines: groupsOf(all, keyOf)
-      .map(([first]) => first)
-      .slice(0, LINES_MAX),
+    lines: uniqueBy(all, keyOf).slice(0, LINES_MAX),
     ...(hasOutput && { hasOutput }),
   };
 }

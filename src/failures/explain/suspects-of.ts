@@ -1,6 +1,4 @@
 import { power } from '../../base/portable-math.ts';
-import { placesIn } from '../../submission/places-in.ts';
-import type { SourcePlace } from '../../submission/stack-map.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import { worded } from '../../testkit/lab-test/worded.ts';
 import { leadsOf } from '../slice/criteria.ts';
@@ -15,6 +13,7 @@ import { exprsOf, isOperation, lastName, type Stmt } from '../source/syntax.ts';
 import type { History } from '../trail/history.ts';
 import type { Wait } from '../waits/wait.ts';
 import type { Explanation } from './explanation.ts';
+import { framesIn } from './place-of-stack.ts';
 
 export const SUSPECTS_MAX = 30;
 /** Each further step or wait has this share of the suspicion of the one before. */
@@ -37,7 +36,8 @@ export function suspectsOf(
   const inTurn = (weight: number, criteria: readonly Criterion[]) =>
     criteria.flatMap((each, place) => scaled(weight * power(LATER, place), leadsOf(sources, each, trustsRaft)));
   const ofWaits = waits.flatMap(({ criteria }, place) => inTurn(power(LATER, place / 2), criteria));
-  const ofStacks = leadsOfStacks(sources, stacksOf(failure), failure);
+  const stacks = framesIn(worded(failure).stack).filter(({ length }) => length > 0);
+  const ofStacks = leadsOfStacks(sources, stacks, failure);
   const keyEventAt = (event: number) => explanation.keyEvents.find((each) => each.event === event);
   // An omission has no statement, so the waits say more about it than a step that is only near it.
   const decisive = explanation.decisiveEvents.map((event) => keyEventAt(event) ?? { event, isOmission: undefined });
@@ -71,15 +71,4 @@ function isOnlyAbout(stmt: Stmt, names: readonly (string | undefined)[]): boolea
   const exprs = exprsOf(stmt);
   const isAbout = exprs.some((expr) => names.some((name) => name && isSameField(name, lastName(expr))));
   return isAbout && !exprs.some((expr) => isOperation(expr, '&&', '||'));
-}
-
-/** The stacks of a failure and of its remarks, each with its innermost frame first. */
-export function stacksOf(failure: RunFailure): SourcePlace[][] {
-  const stacks: SourcePlace[][] = [[]];
-  for (const frame of worded(failure).stack.split('\n')) {
-    const [place] = placesIn(frame);
-    if (place === undefined) stacks.push([]);
-    else stacks.at(-1)?.push(place);
-  }
-  return stacks.filter(({ length }) => length > 0);
 }

@@ -9,6 +9,7 @@ import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Repetition } from '../record/repetitions.ts';
 import { holderOf } from '../slice/locks.ts';
 import { SlicedRun } from '../slice/sliced-run.ts';
+import { valueGiven } from '../slice/sources.ts';
 import { endOf } from '../slice/trace.ts';
 import { VALUE_END_CHARS } from '../trail/holdings.ts';
 import { isPassedOn, originsOn } from '../trail/origins.ts';
@@ -37,7 +38,7 @@ interface Diagnosed {
  * else what was repeated until the end.
  */
 export function proofOf(run: RecordedRun, failure: ToldFailure, found: Found): Diagnosed {
-  const unsent = readOfUnsent(run, failure, found.code);
+  const unsent = readOfUnsent(run, failure);
   const first = whileStuck(run, failure) ?? withMistake(run, failure, found);
   // A step that looks wrong may have acted rightly on a message that was incomplete.
   const all = unsent ? merged(first.keyEvents.map(asConsequence), [unsent]) : first.keyEvents;
@@ -99,13 +100,8 @@ function withMistake(run: RecordedRun, failure: ToldFailure, { repetition, trail
     .map((each) => (each.isOmission && failure.cause === 'deadlock' ? asConsequence(each) : each));
   // No invariant has ended a hand-out's test at the first harm, so its end may be far from the wrong step.
   if (run.record.original && inRaft?.every(({ role }) => role !== 'mistake')) inRaft.push(...(anyRule(facts) ?? []));
-  if (inRaft?.length)
-    return {
-      keyEvents: merged(
-        ending,
-        inRaft.map((each) => (each.rule ? { ...each, isOfRaft: true } : each)),
-      ),
-    };
+  const ofRaft = (each: KeyEvent): KeyEvent => (each.rule ? { ...each, isOfRaft: true } : each);
+  if (inRaft?.length) return { keyEvents: merged(ending, inRaft.map(ofRaft)) };
   const focused = named.map((each) => focusEvidence(run, failure, each));
   const shown =
     named.length > 0 ? focused : lastStep(run, failure, trail).map((each) => focusEvidence(run, failure, each));
@@ -186,17 +182,19 @@ function keyEvent(run: RecordedRun, event: number, role: KeyEvent['role']): KeyE
  * The first step that gets a message and reads a field whose value gob has left out of an RPC. Undefined if there is none: a
  * sender may keep something for itself in such a field.
  */
-function readOfUnsent(
-  run: RecordedRun,
-  { unsentField }: ToldFailure,
-  code: ParsedCode | undefined,
-): KeyEvent | undefined {
-  if (unsentField === undefined || code === undefined) return undefined;
+function readOfUnsent(run: RecordedRun, { unsentField }: ToldFailure): KeyEvent | undefined {
+  if (unsentField === undefined || !(run instanceof SlicedRun)) return undefined;
+  const { trace } = run.sources;
+  const { code, program } = trace;
+  const setters = program.stmts.filter((stmt) => valueGiven(stmt, unsentField));
   const readers = code.readersOf(unsentField);
   return firstOf(run.record.steps, (step) => {
     const message = run.messageOf(step);
     const read = message && code.ranIn(step).find(({ statement }) => readers.includes(statement));
     if (message === undefined || read === undefined) return undefined;
+    // If the sender has never set the field, the receiver reads a value of its own.
+    const sent = run.step(run.causeOf(step));
+    if (setters.length > 0 && !setters.some((stmt) => sent && trace.lastRun(endOf(sent), stmt))) return undefined;
     const gets = `gets ${step.told === 'rpc' ? '' : 'the reply to '}${nameOf(message)}`;
     const what = `${gets}, and reads the unexported field ${unsentField}, which RPCs do not send`;
     return { ...mistake(run, step.event, what, 'export-fields'), site: code.siteOf(read.statement) };

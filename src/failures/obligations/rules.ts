@@ -131,6 +131,7 @@ export const RULES = {
   'group-by-key':
     'a reduce task sorts or groups the pairs of all its files by key, and calls the reduce function once for each key',
   'line-format': 'a line of the output is the key, one space and the result of the reduce function',
+  'keep-inputs': 'keep a task’s input files until the job is finished: another worker may have to run the task again',
   'write-and-rename':
     'write to a temporary file whose name does not begin with mr-out, and rename it when it is complete: workers crash, and two may run the same task',
 } as const;

@@ -28,8 +28,10 @@ export function leadsOfStacks(sources: Sources, stacks: readonly (readonly Sourc
   }
   return stacks.flatMap((stack, place) => {
     const stmts = stack.flatMap((frame) => stmtAt(trace, frame) ?? []).slice(0, FRAMES_MAX);
+    // All frames of a stack are on one node.
+    const { step } = (stmts[0] && lastExecution(trace, stmts[0], event)) ?? {};
+    const frames = stmts.flatMap((stmt) => lastExecution(trace, stmt, event, step?.node) ?? []);
     // Go lists an inlined function after its caller.
-    const frames = stmts.flatMap((stmt) => lastExecution(trace, stmt, event) ?? []);
     const [inner, ...outer] = frames
       .filter(({ stmt }) => stmt.kind !== 'go')
       .sort((a, b) => Number(isCaller(trace, a.stmt, b.stmt)) - Number(isCaller(trace, b.stmt, a.stmt)));
@@ -47,6 +49,13 @@ export function leadsOfStacks(sources: Sources, stacks: readonly (readonly Sourc
     );
     return scaled(power(0.6, place), [...own, ...callers]);
   });
+}
+
+/** Tells whether a frame is in a helper such as `assert`, which ends the program when its caller tells it to. */
+export function isAssertion(code: Pick<Trace, 'program'>, frame: SourcePlace): boolean {
+  const stmt = stmtAt(code, frame);
+  if (stmt === undefined || stmt.func.params.length === 0 || stmt.func.stmts.length > 3) return false;
+  return stmt.func.receiver === undefined && code.program.effectsOf(stmt).includes('exit');
 }
 
 function isCaller({ program }: Trace, caller: Stmt, { func }: Stmt): boolean {
@@ -110,7 +119,7 @@ function ofPause(trace: Trace, execution: Execution): Lead[] {
 }
 
 /** Go puts the frame of a deferred call at the end of its function, or at a `return`. */
-function stmtAt({ program }: Trace, { file, line, column }: SourcePlace): Stmt | undefined {
+function stmtAt({ program }: Pick<Trace, 'program'>, { file, line, column }: SourcePlace): Stmt | undefined {
   const own = program.stmts.filter(
     ({ func }) => `/${file}`.endsWith(`/${func.file}`) || func.file.endsWith(`/${file}`),
   );
@@ -129,12 +138,12 @@ function stmtAt({ program }: Trace, { file, line, column }: SourcePlace): Stmt |
 }
 
 /** On the node of an event, or else on any: the test may notice later that a process is stuck or gone. */
-function lastExecution(trace: Trace, stmt: Stmt, event: number): Execution | undefined {
+function lastExecution(trace: Trace, stmt: Stmt, event: number, on?: number): Execution | undefined {
   const { run } = trace;
   const lastOn = (step: RecordedStep | undefined) => step && trace.lastRun(endOf(step), stmt);
   const own = lastOn(run.step(event));
   if (own?.step.event === event) return own;
-  const all = [...run.record.nodes.keys()].flatMap(
+  const all = (on === undefined ? [...run.record.nodes.keys()] : [on]).flatMap(
     (node) => lastOn(trace.stepsOf(node).findLast((step) => step.event <= event)) ?? [],
   );
   // A server that has been killed has no steps.

@@ -2,7 +2,16 @@ import { remembered } from '../../base/remembered.ts';
 import type { RecordedMessage } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { nameOf } from '../record/describe-step.ts';
 import type { Write } from '../source/program.ts';
-import { ANY_INDEX, accessOf, blockOf, type Expr, type Func, isOperation, type Stmt } from '../source/syntax.ts';
+import {
+  ANY_INDEX,
+  accessOf,
+  blockOf,
+  type Expr,
+  exprsOf,
+  type Func,
+  isOperation,
+  type Stmt,
+} from '../source/syntax.ts';
 import { type Path, State } from './state.ts';
 import { byTime, type Execution, type Moment, type Trace } from './trace.ts';
 
@@ -198,6 +207,14 @@ export function handlerOf(trace: Trace, message: RecordedMessage): Func | undefi
 /** Messages spell their fields with a small letter. */
 export function isSameField(a: string, b: string): boolean {
   return a.toLowerCase() === b.toLowerCase();
+}
+
+/** The value that a statement gives to a field, in a literal or an assignment. */
+export function valueGiven(stmt: Stmt, field: string): Expr | undefined {
+  return [
+    ...exprsOf(stmt).flatMap((expr) => (expr.kind === 'composite' ? expr.items : [])),
+    ...stmt.assignments.map(({ target, value }) => ({ key: target.kind === 'field' ? target.name : '', value })),
+  ].find(({ key = '' }) => isSameField(key, field))?.value;
 }
 
 function mayOverlap(a: Path, b: Path): boolean {

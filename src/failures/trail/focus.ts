@@ -9,16 +9,11 @@ export function fociOf(trail: Trail, keyEvents: readonly KeyEvent[]): { event: n
   const events = marked.length > 0 ? marked.toReversed().map(({ event }) => event) : originsOf(trail);
   const steps = [...new Set(events)].flatMap((event) => trail.run.step(event) ?? []);
   // The last step of a run that hangs is no nearer to its cause than any other.
-  const shown =
-    steps.length > 0 || trail.failure.kind === 'liveness'
-      ? steps
-      : [trail.run.step(keyEvents.at(-1)?.event) ?? []].flat();
-  return shown.slice(0, FOCI_MAX).map(({ event }) => ({ event }));
+  const last = trail.failure.kind === 'liveness' ? undefined : trail.run.step(keyEvents.at(-1)?.event);
+  return (steps.length === 0 && last ? [last] : steps).slice(0, FOCI_MAX).map(({ event }) => ({ event }));
 }
 
-type Events = (number | undefined)[];
-
-function originsOf(trail: Trail): Events {
+function originsOf(trail: Trail): (number | undefined)[] {
   const { run, failure, operation, answer, requests } = trail;
   if (trail.isJob) return [];
   const move = requests.findLast(({ from, err }) => !run.isClient(from) && err && err !== 'ErrWrongLeader');

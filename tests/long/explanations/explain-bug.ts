@@ -65,7 +65,7 @@ export async function explanationIn(folder: string, { solution, test }: BuggySol
   const options = { submission: folder, course: test.startsWith('kvappend') ? '2024' : isOld ? '2022' : '2026' };
   const workspace = openWorkspace(options);
   const plannedRuns = Array.from({ length: SEEDS }, (_, seed) =>
-    findRun(workspace.config.course, `${test}@${seed + 1}v4`),
+    findRun(workspace.config.course, `${test}@${seed + 1}v5`),
   );
   const submission = await loadCode(plannedRuns, { ...options, looks: true }, workspace);
   const runner = new TestRunner({ submission, limits: workspace.config.limits, consoleFd: undefined });

@@ -6,6 +6,7 @@ import { keyRows, wordsOf } from '../../../src/failures/explain/key-rows.ts';
 import { rootCauseOf } from '../../../src/failures/explain/root-cause-of.ts';
 import { modelsOf } from '../../../src/failures/obligations/raft/suspicions.ts';
 import { RULES } from '../../../src/failures/obligations/rules.ts';
+import { wrongRestore } from '../../../src/failures/obligations/services/restored-state.ts';
 import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
 import { describeStep, showCommand } from '../../../src/failures/record/describe-step.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
@@ -43,6 +44,7 @@ test.each(
       ['a clerk’s wrong result has its function', 'P01', /^put$/],
       ['a file that is removed too early has its line', 'M16', /files\.remove/],
       ['a wrong answer without a wrong step has no place', 'Q03', /^none$/],
+      ['a read that bypasses the log has its handler, and not the store', 'K01', /^Get$/],
     ] as const,
     everyNth(2),
   ),
@@ -104,6 +106,16 @@ test('what the course’s tester would fail comes first, although a stricter che
   expect((await labs(['replay', '2'], { cwd })).stdout).toContain(failure.message);
 });
 
+test('a snapshot that takes a service back is told as such, and the service’s decoder is not blamed', () => {
+  const steps = [
+    { event: 1, node: 0, atMs: 1, told: 'rpc', applies: [{ index: 5, command: 0 }] },
+    { event: 2, node: 0, atMs: 2, told: 'rpc', installs: [{ index: 4, term: 1, snapshot: 0 }] },
+  ];
+  const run = new RecordedRun({ nodes: [{ name: 'server 0' }], steps, texts: ['{}'], messages: [] });
+  const text = 'server 0 installs a snapshot up to index 4, although it has applied index 5; k is lost';
+  expect(wrongRestore(run, steps[1], 'k is lost')).toMatchObject([{ role: 'mistake', text, handledIn: null }]);
+});
+
 test('a map in a command is not shown as a text', () => {
   expect(showCommand({ op: 'Join', servers: 'map' })).toBe('Join(servers …)');
   expect(showCommand({ op: 'Get', key: 'map' })).toBe('Get("map")');
@@ -136,6 +148,39 @@ if (!IS_GATE) {
       const rows = keyRows(full.explanation).map((row) => wordsOf(full.explanation, row).text);
       expect(placeIn(full, folder)).toBe('make(chan int) <- 1');
       expect(rows.at(-1)).toMatch(/^calls Start.*, and gets stuck/);
+    });
+
+    test('a field that is never set has the function that fills the rest of its message', async () => {
+      const folder = changedReference({
+        'raft/election.go': ['LastLogIndex: rf.log.lastIndex(),\n\t\tLastLogTerm:  rf.log.lastTerm(),', ''],
+      });
+      const full = await explanationIn(folder, { solution: 'go', test: '2B/rejoin', patches: [] });
+      expect(placeIn(full, folder)).toBe('startElection');
+    });
+
+    test('a failed assertion has the line that made it, with the values of its own clerk', async () => {
+      const call = 'ck.servers.CallUntilAnswered("KVServer.PutAppend", &args)';
+      const folder = changedReference({
+        'kvraft/client.go': [call, `${call}\nmust(args.Key != "1")\n}\nfunc must(ok bool) {\nif !ok {\npanic(1)\n}`],
+      });
+      const full = await explanationIn(folder, { solution: 'go', test: '3A/concurrent', patches: [] });
+      expect(placeIn(full, folder)).toBe('must(args.Key != "1")');
+      const { run } = full.explanation;
+      const outermost = full.suspects.find(({ text }) => text.includes('ck.write('));
+      expect(run.step(outermost.event).node).toBe(run.step(full.failure.event).node);
+    });
+
+    test('a field that a coordinator keeps for itself is no mistake, although its replies lose it', async () => {
+      const folder = changedReference({
+        'mr/rpc.go': ['NReduce int', 'NReduce int\nlent *state'],
+        'mr/coordinator.go': [
+          ...['c.lend(&tasks[number])', 'next.lent = &tasks[number]\nc.lend(next.lent)'],
+          ...['10 * time.Second', 'time.Second'],
+        ],
+      });
+      const full = await explanationIn(folder, { solution: 'go', test: '1/job-count', patches: [] });
+      expect(full.failure.unsentField).toBe('lent');
+      expect(full.explanation.keyEvents.map(({ rule }) => rule)).not.toContain('export-fields');
     });
 
     test('a field that RPCs lose is one error, at its declaration', async () => {

@@ -75,7 +75,7 @@ function spoilerOf(run: RecordedRun, use: FileOperation): KeyEvent[] | undefined
   if (use.isMissing) {
     if (use.isChange || last === undefined || last.isMissing) return undefined;
     const what = `${showFileOperation(last)}, which another attempt of the task needs`;
-    return [{ ...mistake(run, last.event, what), effect: 'remove' as const }, ...uses];
+    return [{ ...mistake(run, last.event, what, 'keep-inputs'), effect: 'remove' as const }, ...uses];
   }
   const makerOf = (write: FileOperation | undefined) => attemptAt(run, write?.event);
   const writes = writesUpTo(use.isChange ? use : use.lastWrite);

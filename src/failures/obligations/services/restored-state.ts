@@ -142,6 +142,11 @@ export function restoreBeyond(
 export function wrongRestore(run: RecordedRun, restore: RecordedStep, result: string): KeyEvent[] {
   const saved = savingOf(run, restore);
   const what = `${restoring(restore)} a snapshot; ${result}`;
+  const [index, applied] = [restore.installs?.at(-1)?.index, run.appliedAt(restore.node, restore.event - 1)];
+  if (index !== undefined && index < applied && !restore.isRestart) {
+    const goesBack = `installs a snapshot up to index ${index}, although it has applied index ${applied}; ${result}`;
+    return [{ ...mistake(run, restore.event, goesBack, 'skip-old-snapshot'), handledIn: null }];
+  }
   if (saved === undefined) return [mistake(run, restore.event, `restarts; ${result}`)];
   if (saved.persists?.findLast(({ snapshot }) => snapshot !== undefined && run.record.texts[snapshot] === ''))
     return [

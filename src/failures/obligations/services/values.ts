@@ -1,4 +1,4 @@
-import { groupBy, groupsOf } from '../../../base/group-by.ts';
+import { groupBy, groupsOf, uniqueBy } from '../../../base/group-by.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import { exactlyOnce } from '../../../testkit/key-value/properties.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
@@ -88,7 +88,7 @@ export const changesAreExecuted: Obligation<Trail> = (trail) => {
   const { site = -1 } = key === undefined && failure.property === exactlyOnce.name ? storing(trail) : {};
   const write = code?.statementAt(site);
   if (code === undefined || write === undefined) return undefined;
-  const firsts = groupsOf(entries, ({ command }) => command).map(([first]) => first);
+  const firsts = uniqueBy(entries, ({ command }) => command);
   return firstOf(firsts, ({ event, index, command }) => {
     const step = run.step(event);
     if (step === undefined || code.ranIn(code.partFor(step, index)).some(({ statement }) => statement === write))
