@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { folderSection, workingFolderOf } from '../../../src/harness/nodes/go/files/folder-section.ts';
 import { nodeFiles } from '../../../src/harness/nodes/go/files/node-files.ts';
 import { OPEN_FLAGS } from '../../../src/harness/nodes/go/files/process-files.ts';
@@ -12,7 +12,9 @@ const FD = 100;
 
 /** A job whose workers are paused, so that the test makes their system calls. */
 function job() {
-  const world = new World({ seed: 1, host: new VmHost({ code: '', fileName: '' }) });
+  const host = new VmHost({ code: '', fileName: '' });
+  onTestFinished(() => host.close());
+  const world = new World({ seed: 1, host });
   const files = new JobFiles(world, { coordinatorFolder: 'mr', workerFolder: 'mr/tmp' });
   world.observers.add(files);
   const open = (flags = CREATE) => {
