@@ -24,7 +24,7 @@ export function causesOf(document: ReportDocument): Cause[] {
   const parts = document.parts.map(({ id }) => id);
   const rankOf = ({ outcome: { verdict, shown, part }, run, failure }: Failed) => [
     Number(verdict === 'undecided'),
-    Number((shown.suite !== undefined && passesCourse(shown)) || failure !== (run.courseFailure ?? failure)),
+    Number((shown.suite !== undefined && passesCourse(shown)) || failure !== leadOf(run)),
     parts.indexOf(part),
   ];
   const runs = document.parts.flatMap(({ tests }) => tests);
@@ -55,6 +55,15 @@ export function causesOf(document: ReportDocument): Cause[] {
       return { severity: 'warning', run, failure, tests: [...new Set(group.flatMap(({ tests }) => tests))] };
     });
   return [...errors, ...warnings];
+}
+
+/**
+ * The failure of a run to fix first. That is the one of the course's tester, unless only the earlier one of a stricter check has a
+ * proof: then the tester may have seen no more than its consequence.
+ */
+function leadOf({ failure, courseFailure }: TestReport): FailureReport | null {
+  if (failure === null || courseFailure === undefined) return failure;
+  return keysOf(courseFailure).length === 0 && keysOf(failure).length > 0 ? failure : courseFailure;
 }
 
 /** The sentence of a cause: the wrong step if it is known, else what has come of it. */
