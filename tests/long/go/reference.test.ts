@@ -19,14 +19,18 @@ function run(folder: string, ...args: string[]): TestOfReport[] {
   return runIn({ root: REFERENCE, env: process.env }, folder, ...args);
 }
 
-function runIn({ root, env }: { root: string; env: NodeJS.ProcessEnv }, folder: string, ...args: string[]) {
+function runIn(
+  { root, env, note = '' }: { root: string; env: NodeJS.ProcessEnv; note?: string },
+  folder: string,
+  ...args: string[]
+) {
   const command = [packagePath('bin', 'labs.js'), 'test', ...args, '--seeds', '1', '--no-race', '--reporter', 'json'];
   const { stdout, stderr } = spawnSync(process.execPath, command, {
     cwd: join(root, 'src', folder),
     env,
     encoding: 'utf8',
   });
-  expect(stderr).toBe('');
+  expect(stderr).toBe(note);
   const { parts } = JSON.parse(stdout) as { parts: { tests: TestOfReport[] }[] };
   return parts.flatMap(({ tests }) => tests).map(({ id, status, digest }) => ({ id, status, digest }));
 }
@@ -81,7 +85,15 @@ describe.skipIf(!hasGo())('the Go reference', () => {
     const server = join(root, 'src', 'shardkv1', 'shardgrp', 'server.go');
     const text = readFileSync(server, 'utf8');
     writeFileSync(server, text.replace('maxraftstate int) []any', 'maxraftstate int, log func(string)) []any'));
-    const results = runIn({ root, env: process.env }, 'kvraft1', 'TestBasic4A', 'TestSnapshotRPC4C', 'TestJoinBasic5A');
+    const note =
+      'note: shardgrp.StartServerShardGrp has more parameters than MIT’s. Our ports pass zero values for them, so correct code may fail\n';
+    const results = runIn(
+      { root, env: process.env, note },
+      'kvraft1',
+      'TestBasic4A',
+      'TestSnapshotRPC4C',
+      'TestJoinBasic5A',
+    );
     expect(results.map(({ id, status }) => [id, status])).toEqual([
       ['4A/basic', 'passed'],
       ['4C/snapshot-rpc', 'passed'],
@@ -89,7 +101,7 @@ describe.skipIf(!hasGo())('the Go reference', () => {
     ]);
 
     const controller = join(root, 'src', 'shardkv1', 'shardctrler', 'shardctrler.go');
-    const run5A = () => runIn({ root, env: process.env }, 'shardkv1', 'TestJoinBasic5A')[0]?.status;
+    const run5A = () => runIn({ root, env: process.env, note }, 'shardkv1', 'TestJoinBasic5A')[0]?.status;
     const edit = (path: string, change: (text: string) => string) => {
       const text = readFileSync(path, 'utf8');
       expect(change(text)).not.toBe(text);
