@@ -57,6 +57,7 @@ function traitsOf(sources: Sources, { blame: { execution, line, note, isProved }
   const has = (...operators: string[]) => exprs.some((each) => isOperation(each, ...operators));
   const effects = trace.program.effectsOf(stmt);
   const isCall = !note && trace.program.callsIn(stmt).some((call) => trace.program.calleesOf(stmt, call).length > 0);
+  const addsValue = exprs.some(({ kind, text }) => kind === 'operation' || kind === 'composite' || /^\d/.test(text));
   return {
     isConstant: stmt.kind === 'if' && trace.isSilent(stmt),
     hasFinding: note !== undefined && !isProved,
@@ -69,7 +70,7 @@ function traitsOf(sources: Sources, { blame: { execution, line, note, isProved }
     isInFirstStart: isFirstBoot(step),
     isCase: ['case', 'switch', 'select'].includes(stmt.kind),
     locks: effects.includes('lock') || effects.includes('unlock'),
-    forwards: by?.kind !== 'reach' && isCall && exprs.every(({ kind }) => kind !== 'operation' && kind !== 'composite'),
+    forwards: by?.kind !== 'reach' && isCall && !addsValue,
     size: log(1 + exprs.length),
     leads: log(sum / weight),
     earlierRuns: log(1 + trace.runsBefore(execution)),
