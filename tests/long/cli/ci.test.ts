@@ -69,15 +69,20 @@ describe('labs ci', () => {
     );
   });
 
-  it('annotates the line that broke a safety property', async () => {
+  it('annotates the function that broke a safety property, apart from the crash that follows', async () => {
     const { env } = step({});
     const cwd = buggyReference(votesTwice);
     const { stdout } = await labs(['ci', '2A', '--seeds', '1'], {
       cwd,
       env: { ...env, GITHUB_WORKSPACE: cwd },
     });
-    expect(commands(stdout)[0]?.split('%0A')[0]).toMatchInlineSnapshot(
-      `"::error file=raft/request-vote.ts,line=27,col=3,title=2A/many-elections [TestManyElections2A] and 4 more tests (costs 6 points)::server 6 voted for two candidates in term 2"`,
+    expect(commands(stdout).map((each) => each.split('%0A')[0])).toMatchInlineSnapshot(
+      `
+      [
+        "::error file=raft/roles.ts,line=30,col=39,title=2A/many-elections [TestManyElections2A] (costs 2 points)::server 3 crashed: Error: a leader does not stand for election",
+        "::error file=raft/request-vote.ts,line=37,col=1,title=2A/many-elections [TestManyElections2A] and 4 more tests (costs 6 points)::in grantVote: server 6 voted for two candidates in term 2",
+      ]
+    `,
     );
   });
 

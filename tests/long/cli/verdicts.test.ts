@@ -37,9 +37,10 @@ describe('labs test', () => {
         property   one vote per term (safety): a server votes for at most one candidate in a term, even across restarts (Raft §5.2)
         expected   no vote for candidate 4: server 6 has voted for candidate 3 in term 2
         actual     server 6 granted its vote to candidate 4 too
-        where      DIR/raft/request-vote.ts:19: const voteGranted =
-                   DIR/raft/request-vote.ts:22: return { term: server.currentTerm, voteGranted };
-                   DIR/raft/request-vote.ts:27: return true;
+        where      DIR/raft/request-vote.ts:37: in grantVote
+                   a guess: DIR/raft/request-vote.ts:38: if (server.votedFor !== candidateId) {
+                   a guess: DIR/raft/request-vote.ts:19: const voteGranted =
+                   a guess: DIR/raft/request-vote.ts:22: return { term: server.currentTerm, voteGranted };
         noticed    event 65, at 940.6 ms of virtual time
         replay     labs replay 2A/many-elections@1v5 --submission DIR
         hint       at 940.6 ms, server 6 also votes for candidate 4 in term 2

@@ -90,7 +90,7 @@ test('a wrong question is told what there is', async () => {
   expect(answers).toMatchInlineSnapshot(`
     [
       "error: --at expects the number of an event, or end, but got 'x'
-    hint:  without --at, the last line names an event to begin with",
+    hint:  --var and --line list events with their numbers",
       "error: this run has no server event 9999
     hint:  the nearest event is 65, and the last one 65",
       "error: no server of this run has a variable 'votedFro'

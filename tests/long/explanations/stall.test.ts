@@ -107,7 +107,7 @@ test('a leader whose service the test has stopped is not said to apply nothing',
     server 0 rejects AppendEntries {term: 3, leaderId: 1, prevLogIndex: 23, prevLogTerm: 3, entries: [… 7], leaderCommit: 30}
       raft/append-entries.ts: if (args.prevLogIndex < log.lastIncludedIndex) return { term: server.currentTerm, success: false, xLen: args.prevLogIndex }; → yes
       raft/append-entries.ts: if (args.term < server.currentTerm) return { term: server.currentTerm, success: false }; → no
-      raft/pacing.ts: return this.waiting !== null && call.sentAtMs - this.waiting.sentAtMs >= OVERTAKEN_MS;"
+      raft/roles.ts: server.currentTerm = term;"
   `);
 });
 
