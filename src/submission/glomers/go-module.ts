@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
+import { isOutside } from '../../base/is-outside.ts';
 import type { HandOut } from '../go/hand-out.ts';
 import { GO_MAIN, readSource } from './find-programs.ts';
 
@@ -75,7 +76,7 @@ export function localModules(root: string, top: string | undefined): Record<stri
   return Object.fromEntries(
     named.flatMap(({ name, path }) => {
       const folder = existsSync(path + sep) ? realpathSync.native(path) : root;
-      if (folder === root || (top !== undefined && relative(top, folder).startsWith('..'))) return [];
+      if (folder === root || (top !== undefined && isOutside(top, folder))) return [];
       const module = name ?? moduleName(folder);
       return module === undefined || module === moduleName(root) ? [] : [[module, folder]];
     }),

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { basename, dirname, join, relative } from 'node:path';
+import { basename, dirname, join } from 'node:path';
+import { isOutside } from '../../../base/is-outside.ts';
 import { GO_MAIN } from '../../glomers/find-programs.ts';
 import { goFiles } from '../source-files.ts';
 
@@ -21,7 +22,7 @@ export class TestPrograms {
   /** @param path a real one; undefined for a path outside the module. */
   async find(path: string | undefined): Promise<FoundProgram> {
     const source = (path === undefined ? [] : [`${path}.go`, path, dirname(path)])
-      .filter((each) => !relative(this.#root, each).startsWith('..'))
+      .filter((each) => !isOutside(this.#root, each))
       .find((each) => GO_MAIN.test(textOf(each)));
     if (source === undefined)
       return { refusal: 'labs go test starts only Go programs whose source is in this module, beside their path' };
