@@ -6,7 +6,6 @@ import { TEST_PASSES } from '../testkit/lab-test/test-run.ts';
 import { type Cause, labelOf, sentenceOf } from './causes.ts';
 import { costText } from './costs.ts';
 import { FINDING_WORDS } from './findings.ts';
-import { HIDDEN } from './hide-tests.ts';
 import { NO_PLACE, placeText, sentenceAt } from './place-text.ts';
 import type { TestOutcome } from './test-outcome.ts';
 
@@ -47,14 +46,9 @@ export function causeRows(cause: Cause): [name: string, text: string][] {
   const { rootCause, kind, message, expected, actual, conditions, layer, hint } = cause.failure;
   const isOriginal = cause.failure.property === TEST_PASSES;
   const isKnown = rootCause?.mistake !== undefined;
-  // Nobody has looked for the place of a stack in the report of a class.
-  const isOfCode =
-    labelOf(cause) !== 'note' &&
-    kind !== 'build' &&
-    kind !== HIDDEN &&
-    (rootCause !== undefined || cause.failure.stack.length === 0);
+  const isUnproved = labelOf(cause) !== 'note' && rootCause?.isExamined && rootCause.place === undefined;
   return Object.entries({
-    place: isOfCode && rootCause?.place === undefined ? NO_PLACE : undefined,
+    place: isUnproved ? NO_PLACE : undefined,
     result: isKnown ? message : undefined,
     // Nobody needs to be told that code should not crash, hang or race.
     expected: isKnown || kind === 'crash' || kind === 'build' || cause.failure.stack.length > 0 ? undefined : expected,

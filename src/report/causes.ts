@@ -92,15 +92,7 @@ interface Member {
  * alike, but never with one that has a proof: mending that need not mend them.
  */
 function grouped<Each extends Member>(all: readonly Each[]): Each[][] {
-  const proofs = [...new Set(all.flatMap(({ failure }) => keysOf(failure)))];
-  // A run that was repeated without its statements shows the broken rule, but not its place.
-  const placed = (key: string) => {
-    const [only = key, other] = proofs.filter((each) => each.startsWith(`${key} at `));
-    return other === undefined ? only : key;
-  };
-  const keys = all.map(({ failure }) =>
-    keysOf(failure).length > 0 ? keysOf(failure).map(placed) : [likenessOf(failure)],
-  );
+  const keys = all.map(({ failure }) => (keysOf(failure).length > 0 ? keysOf(failure) : [likenessOf(failure)]));
   const groupOf = all.map((_, place) => place);
   for (const [place, own] of keys.entries()) {
     const joined = new Set(

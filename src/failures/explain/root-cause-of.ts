@@ -50,6 +50,7 @@ export function rootCauseOf(failure: RunFailure, files: SourceFiles, full?: Full
     keys: keysOf(failure, broken?.name, place, quote(frames)[0]),
     ...(broken && { mistake: { step: broken.step, rule: broken.rule } }),
     ...(place && { place }),
+    ...(full?.code && { isExamined: true }),
     lines: uniqueBy(all, keyOf).slice(0, LINES_MAX),
     ...(hasOutput && { hasOutput }),
   };

@@ -25,6 +25,8 @@ export interface RootCause {
   mistake?: { step: string; rule: string };
   /** Absent if the run proves none. */
   place?: ProvedPlace;
+  /** Present if the run's statements were searched for a place. A long run is repeated without them, or not at all. */
+  isExamined?: true;
   /** The lines that have led to it: the proved ones, and then guesses. */
   lines: QuotedLine[];
   /** Present if something was printed in the run. */

@@ -5,6 +5,7 @@ import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
 import { causesOf } from '../../../src/report/causes.ts';
 import { github } from '../../../src/report/formats/github.ts';
 import { reportText } from '../../../src/report/formats/text.ts';
+import { NO_PLACE } from '../../../src/report/place-text.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { documentOf, failure, part, run } from './nasty-document.ts';
 
@@ -50,10 +51,23 @@ test('a quoted line joins no failures', () => {
   expect(testsOf(part('2A', [told('2A/a', ['x'], 'votes twice'), told('2A/b', [])]))).toEqual([['2A/a'], ['2A/b']]);
 });
 
-test('a broken rule without a place joins that rule only if it has one place', () => {
-  const runs = [failed('2A/a', ['rule x']), failed('2A/b', ['rule x at 1']), failed('2A/c', ['rule x at 2'])];
-  expect(testsOf(part('2A', runs.slice(0, 2)))).toHaveLength(1);
-  expect(testsOf(part('2A', runs))).toHaveLength(3);
+test('a broken rule without a place does not join the same rule at a place, which may be another mistake', () => {
+  const files = new SourceFiles(folderWith({ 'raft.go': 'vote()\n' }));
+  const explanation = { keyEvents: [{ role: 'mistake', rule: 'one-vote' }], run: { record: {} } };
+  const runs = [undefined, { file: 'raft.go', line: 1 }, undefined].map((stepPlace, place) =>
+    failed(`2A/${place}`, rootCauseOf({ kind: 'safety', stack: '' }, files, { stepPlace, explanation }).keys),
+  );
+  expect(testsOf(part('2A', runs))).toEqual([['2A/0', '2A/2'], ['2A/1']]);
+});
+
+test('only a run whose statements were searched says that no line is proved wrong', () => {
+  const explanation = { keyEvents: [], run: { record: {} } };
+  const saysSo = (full) => {
+    const rootCause = rootCauseOf({ kind: 'safety', stack: '' }, new SourceFiles(folderWith({})), full);
+    const document = documentOf([part('2A', [failed('2A/a', [], { rootCause })])]);
+    return reportText(document, new Chalk({ level: 0 })).includes(NO_PLACE);
+  };
+  expect([undefined, { explanation }, { explanation, code: {} }].map(saysSo)).toEqual([false, false, true]);
 });
 
 test('a crash stays apart from another error with the same wrong step', () => {
@@ -73,7 +87,7 @@ test.each([
   ['no place', undefined, /^error: it hangs\nguess .*\n {2}place +unknown: /m, /^::error title=/],
 ])('a heading and an annotation with %s take none from a guess or a warning', (_, place, heading, annotation) => {
   const lines = [{ ...at(99)[0], isGuess: true }];
-  const rootCause = { keys: [], lines, place: place && { file: 'raft.go', column: 1, ...place } };
+  const rootCause = { keys: [], lines, isExamined: true, place: place && { file: 'raft.go', column: 1, ...place } };
   const document = documentOf([
     part('2A', [failed('2A/a', [], { message: 'it hangs', stack: ['at g (raft.go:98)'], rootCause })]),
   ]);

@@ -136,8 +136,7 @@ it('markdown', () => {
 
     <details><summary>❌ error: server 6 voted twice (fails 1 test)</summary>
 
-    <pre>  place     unknown: no line of your code is proved wrong
-      expected  one vote
+    <pre>  expected  one vote
       actual    two votes
       hint      persist votedFor
       fails     2A/second (2 of 3 runs); costs 1.5 points

@@ -58,7 +58,7 @@ export function KeyEvents({ page }: { page: PageState }) {
           <Card key={position} page={page} keyEvent={keyEvent} position={position} />
         ))}
       </ol>
-      {page.code === undefined && page.data.place === undefined ? null : (
+      {!page.data.isExamined && page.data.place === undefined ? null : (
         <p class="fact proved">
           <span class="faint">Place</span>{' '}
           <span>
