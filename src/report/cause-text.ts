@@ -59,7 +59,7 @@ export function causeRows(cause: Cause): [name: string, text: string][] {
     hint: isKnown ? rootCause.rule : hint,
     ...(cause.severity === 'error'
       ? { [labelOf(cause) === 'note' ? 'tests' : 'fails']: failsText(cause.outcomes) }
-      : { points: `none are lost: ${FINDING_WORDS[cause.failure.reason].excuse}` }),
+      : { points: `none are lost: ${FINDING_WORDS[cause.failure.reason]}` }),
   }).filter((row): row is [string, string] => Boolean(row[1]));
 }
 

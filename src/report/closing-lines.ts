@@ -39,7 +39,7 @@ export function nextLines(steps: readonly NextStep[], paint: ChalkInstance, term
 export function luckText({ id, goName, luck }: TestReport, paint: ChalkInstance, terminal?: Terminal): string[] {
   if (luck === undefined) return [];
   const { failing, seeds, replay } = luck;
-  const sentence = `${goName ?? id} passed by luck: the course’s tester fails ${failing.length} of ${seeds} further seeds`;
+  const sentence = `${goName ?? id} passed by luck: the course’s tester fails ${failing.length} of ${seeds} more seeds`;
   const heading = paint.yellow.bold(wrapText('', sentence, terminal?.columns));
   return [`${heading}\n  ${paint.dim('replay'.padEnd(10))} ${asTyped(replay, terminal)}`];
 }

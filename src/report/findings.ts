@@ -9,15 +9,15 @@ export interface MetFinding {
   tests: [string, ...string[]];
 }
 
-/** The label of a finding in reports, and the reason for which it costs no points. */
-export const FINDING_WORDS: Readonly<Record<FindingReason, { label: string; excuse: string }>> = {
-  'further check': { label: 'NOTE', excuse: 'the course’s tester does not check this' },
-  'later part': { label: 'NOTE', excuse: 'a later part of the lab will check this' },
-  advice: { label: 'ADVICE', excuse: 'the course does not require this, and its tests never trigger it' },
-  'data race': { label: 'RACE', excuse: 'the course’s grading does not look for data races' },
-  'after Kill': { label: 'PANIC', excuse: 'the test can continue here, but this would abort the course’s tester' },
-  suspicion: { label: 'NOTE', excuse: 'labs cannot be sure that this is a bug, and it did no harm in this run' },
-  forgiven: { label: 'NOTE', excuse: 'it works here, but it can fail the course’s own tests' },
+/** The reason why a finding costs no points. Reports for people call every finding a warning. */
+export const FINDING_WORDS: Readonly<Record<FindingReason, string>> = {
+  'further check': 'the course’s tester does not check this',
+  'later part': 'a later part of the lab will check this',
+  advice: 'the course does not require this, and its tests never trigger it',
+  'data race': 'the course’s grading does not look for data races',
+  'after Kill': 'the test can continue here, but this would abort the course’s tester',
+  suspicion: 'labs cannot be sure that this is a bug, and it did no harm in this run',
+  forgiven: 'it works here, but it can fail the handout’s own tests',
 };
 
 /** One bug may break several rules. */

@@ -8,6 +8,7 @@ import type { FailureReport } from './document.ts';
 import type { ReportFacts } from './facts.ts';
 import type { MetFinding } from './findings.ts';
 import { failureText, findingText } from './formats/list.ts';
+import { SUITE_WORDS } from './test-line.ts';
 import type { TestOutcome } from './test-outcome.ts';
 
 const PLAIN = new Chalk({ level: 0 });
@@ -38,10 +39,10 @@ export function plainFindingText(met: MetFinding): string {
   return findingText(met, PLAIN).trimEnd();
 }
 
-/** The kind of a test in brackets, after a space: the course's name for it, `extra` or `further check`. */
+/** The kind of a test in brackets, after a space: the course's name for it, `stricter` or `stricter check`. */
 export function kindOf({ shown: { suite, goName }, isFurtherFailure }: TestOutcome): string {
   if (suite === undefined) return '';
-  return ` [${isFurtherFailure ? 'further check' : (goName ?? suite)}]`;
+  return ` [${isFurtherFailure ? 'stricter check' : (goName ?? SUITE_WORDS[suite])}]`;
 }
 
 /** The place in the submission's files that a test's failure came from; undefined when none is known. */

@@ -17,6 +17,9 @@ export const LABELS: Record<TestReport['status'], string> = {
   'harness-error': 'ERROR',
 };
 
+/** The kinds of tests as people read them. Options and JSON have the keys. */
+export const SUITE_WORDS = { course: 'port', extra: 'stricter', handout: 'handout' } as const;
+
 /** A terminal in which a person reads the report. */
 export interface Terminal {
   columns: number;
@@ -37,7 +40,7 @@ const NAME_WIDTH_MAX = 32;
 /** The cells of a test's line. */
 interface Line {
   status: TestReport['status'];
-  /** `course`, `extra` or `further`; absent where tests are all of one kind. */
+  /** One of {@link SUITE_WORDS}; absent where tests are all of one kind. */
   kind: string | undefined;
   name: string;
   /** Stands for a name that does not fit. */
@@ -48,7 +51,7 @@ interface Line {
 }
 
 /**
- * The line of a test: how it passed, or how to see its first failure again. A test that only a further check fails has
+ * The line of a test: how it passed, or how to see its first failure again. A test that only a stricter check fails has
  * two: the course's verdict, and the failure.
  */
 export function testLine(outcome: TestOutcome, paint: ChalkInstance, terminal?: Terminal): string {
@@ -56,12 +59,12 @@ export function testLine(outcome: TestOutcome, paint: ChalkInstance, terminal?: 
   const title = outcome.title === goName ? '' : outcome.title;
   const token = failure === null ? id : joinToken(outcome.shown);
   const replay = terminal === undefined && failure !== null ? `  ${failure.replay}` : '';
-  const own = { status, kind: suite, name: goName ?? token, token, title, tail: replay };
+  const own = { status, kind: suite && SUITE_WORDS[suite], name: goName ?? token, token, title, tail: replay };
   const lines: Line[] = [];
   if (failure === null) lines.push({ ...own, tail: figuresOf(outcome) });
   else if (outcome.isFurtherFailure) {
     lines.push({ ...own, status: 'passed', name: goName ?? id, token: id, tail: '' });
-    lines.push({ ...own, kind: 'further', name: token, title: failure.property });
+    lines.push({ ...own, kind: SUITE_WORDS.extra, name: token, title: failure.property });
   } else lines.push(goName === undefined || terminal === undefined ? own : { ...own, title: `${token}  ${title}` });
   const texts = lines.map((line) => lineText(line, paint, terminal));
   return [...texts, ...(figures === undefined ? [] : [' '.repeat(LABEL_WIDTH) + paint.dim(figures)])].join('\n');
@@ -69,7 +72,7 @@ export function testLine(outcome: TestOutcome, paint: ChalkInstance, terminal?: 
 
 function lineText({ status, kind, name, token, title, tail }: Line, paint: ChalkInstance, terminal?: Terminal): string {
   const colour = status === 'passed' ? paint.green : status === 'skipped' ? paint.dim : paint.red;
-  const kindCell = kind === undefined ? '' : kind.padEnd(8);
+  const kindCell = kind === undefined ? '' : kind.padEnd(9);
   const label = `  ${colour(LABELS[status].padEnd(8))} ${paint.dim(kindCell)}`;
   if (terminal === undefined) {
     const nameCell = kind === undefined ? '' : `${name.padEnd(NAME_WIDTH_MAX)}  `;

@@ -27,21 +27,18 @@ export function passesCourse({ courseStatus }: TestReport): boolean {
   return courseStatus === undefined || courseStatus === 'passed';
 }
 
-/** Only the tests in the student's folder are called the course's: these may have changed since we ported them. */
+/** The name has the year, because the course's tests may have changed since we ported them. */
 export function portsName(year: number | undefined): string {
   return `ports of the ${year ?? 'course’s'} tests`;
 }
 
-/** `The course’s tests: 10 of 10. Our ports of the 2026 tests: 10 of 10. Further checks: 9 of 11.` */
+/** `The handout’s own tests: 10 of 10. Our ports of the 2026 tests: 10 of 10. Stricter tests: 9 of 11.` */
 export function verdictsText({ course, year, handout, extra, furtherFailures }: Verdicts, between = ' '): string {
-  const further = [
-    extra.tests > 0 && `${extra.passed} of ${extra.tests}`,
-    furtherFailures > 0 && `${furtherFailures} ${furtherFailures === 1 ? 'failure' : 'failures'} within the ports`,
-  ].filter(Boolean);
   return [
-    handout && `The course’s tests: ${handout.passed} of ${handout.tests}.`,
+    handout && `The handout’s own tests: ${handout.passed} of ${handout.tests}.`,
     course.tests > 0 && `Our ${portsName(year)}: ${course.passed} of ${course.tests}.`,
-    further.length > 0 && `Further checks: ${further.join(', and ')}.`,
+    extra.tests > 0 && `Stricter tests: ${extra.passed} of ${extra.tests}.`,
+    furtherFailures > 0 && `Our stricter checks fail in ${furtherFailures} of the ports.`,
   ]
     .filter(Boolean)
     .join(between);
@@ -59,7 +56,7 @@ export function seedsText(runs: readonly TestReport[]): string | undefined {
   const seeds = new Set(own.map(({ seed }) => seed));
   if (seeds.size < COUNTED_SEEDS_MIN || own.some(({ status }) => status === 'skipped')) return undefined;
   const passed = seeds.size - new Set(own.filter((run) => !passesCourse(run)).map(({ seed }) => seed)).size;
-  const which = own.some(({ suite }) => suite === 'handout') ? 'tests of the course' : 'ports of the course’s tests';
+  const which = own.some(({ suite }) => suite === 'handout') ? 'tests of the handout' : 'ports of the course’s tests';
   return `In the simulation, ${passed} of ${seeds.size} seeds pass all of these ${which}.`;
 }
 

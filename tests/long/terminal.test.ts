@@ -89,7 +89,7 @@ describe.skipIf(process.platform !== 'linux' || pathOf('script') === '')('in a t
     const text = (await inTerminal('labs test 2A --seeds 1 --jobs 1 --reporter list', { columns: 220 }).screen()).join(
       '\n',
     );
-    expect(text).toMatch(/ok +course +TestInitialElection2A +initial election/);
+    expect(text).toMatch(/ok +port +TestInitialElection2A +initial election/);
     expect(text).not.toContain('…');
     expect(text).toMatch(/next: labs fuzz 2A .*\nor: +labs test 2B /);
   });

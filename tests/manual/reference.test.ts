@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { EXIT } from '../../src/base/exit-code.ts';
 import { packagePath } from '../../src/base/package-path.ts';
-import { FINDING_WORDS } from '../../src/report/findings.ts';
 import { LABELS } from '../../src/report/test-line.ts';
 import { cliPage } from './cli-page.ts';
 import { configPage } from './config-page.ts';
@@ -21,7 +20,7 @@ test.each([
 test('the troubleshooting page has a row for every status, finding and exit code', () => {
   const rows = [
     ...Object.entries(LABELS).map(([status, label]) => `| \`${label}\` | \`${status}\` |`),
-    ...Object.values(FINDING_WORDS).map(({ label }) => `| \`${label}\` |`),
+    '| `WARNING` |',
     ...Object.values(EXIT).map((code) => `| ${code} |`),
   ];
   expect(rows.filter((row) => !read('troubleshooting.md').includes(`\n${row}`))).toEqual([]);

@@ -71,7 +71,7 @@ const run = z.object({
   assignment: text.exactOptional().describe('Id of the assignment of a term; absent for a run that stands alone.'),
   parts: z.array(text),
   seeds: z.array(number).describe('The seeds that students know.'),
-  heldOutSeeds: count.describe('Number of further seeds of each test, derived from the course’s secret.'),
+  heldOutSeeds: count.describe('Number of held-out seeds of each test, derived from the course’s secret.'),
   rule: ruleSchema,
   host: z.enum(['process', 'process-per-node', 'vm']),
 });

@@ -17,7 +17,7 @@ export function classText({ submissions, summary }: ClassDocument, paint: ChalkI
   return [
     ...submissions.map((grade) => submissionLine(grade, width, paint)),
     ...(verdicts?.course.tests
-      ? [paint.dim(`  course: our ${portsName(verdicts.year)}, not the handout’s own (--handout)`)]
+      ? [paint.dim(`  ports: our ${portsName(verdicts.year)}, not the handout’s own (--handout)`)]
       : []),
     '',
     ...summaryLines(summary, submissions[0]?.points ?? 0, paint),
@@ -41,13 +41,13 @@ function submissionLine(grade: SubmissionGrade, width: number, paint: ChalkInsta
   return `  ${name}  ${colour(total.padEnd(14))} ${paint.dim(byPart + talliesOf(grade))}${lateness}${paint.dim(reason + others)}`.trimEnd();
 }
 
-/** The numbers of the course's tests and of the extra ones that pass. */
+/** The numbers of the ports and of the stricter tests that pass. */
 function talliesOf({ status, report }: SubmissionGrade): string {
   const { verdicts } = report.summary;
   if (verdicts === undefined || status !== 'graded') return '';
   return (['course', 'extra'] as const)
     .filter((suite) => verdicts[suite].tests > 0)
-    .map((suite) => `  ${suite} ${verdicts[suite].passed}/${verdicts[suite].tests}`)
+    .map((suite) => `  ${suite === 'course' ? 'ports' : 'stricter'} ${verdicts[suite].passed}/${verdicts[suite].tests}`)
     .join('');
 }
 

@@ -41,7 +41,11 @@ export async function runDoctor(options: { json?: boolean }): Promise<{ text: st
     machine(),
   ];
   const exitCode = checks.some(({ state }) => state === 'bad') ? EXIT.usage : EXIT.passed;
-  if (options.json) return { text: `${JSON.stringify({ version: 1, checks }, null, 2)}\n`, exitCode };
+  if (options.json) {
+    // Scripts know the sandbox's check by the name with which it was released.
+    const named = checks.map((check) => (check.name === 'sandbox' ? { ...check, name: 'jail' } : check));
+    return { text: `${JSON.stringify({ version: 1, checks: named }, null, 2)}\n`, exitCode };
+  }
   const paint = { good: chalk.green('good'), poor: chalk.yellow('poor'), bad: chalk.red('bad ') };
   const line = ({ name, state, detail }: Check) =>
     `${wrapText(`${paint[state]}  ${name.padEnd(18)} `, detail, windowColumns(), 25)}\n`;
@@ -106,10 +110,10 @@ async function bundler(): Promise<Check> {
 function sandbox(): Check {
   const { missing } = findSandbox();
   if (missing.length === 0)
-    return { name: 'jail', state: 'good', detail: 'complete: bubblewrap, prlimit, Node’s permission flags' };
+    return { name: 'sandbox', state: 'good', detail: 'complete: bubblewrap, prlimit, Node’s permission flags' };
   const remedies = [...new Set(missing.map(({ remedy }) => `to do: ${remedy}`))].join('; ');
   return {
-    name: 'jail',
+    name: 'sandbox',
     state: 'poor',
     detail: `needed only to grade other people’s code; ${describeMissing(missing).trim().replaceAll('\n', ';')}; ${remedies}`,
   };

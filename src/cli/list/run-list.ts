@@ -73,7 +73,7 @@ function testLines(
   columns: number | undefined,
 ): string[] {
   const text = [
-    `${title}${extra ? '  [extra]' : ''}${goName === undefined ? '' : `  [${goName}]`}`,
+    `${title}${extra ? '  [stricter]' : ''}${goName === undefined ? '' : `  [${goName}]`}`,
     `checks: ${checks}`,
     ...(faults.length > 0 ? [`faults: ${faults.join('; ')}`] : []),
   ].join('\n');

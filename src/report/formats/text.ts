@@ -83,7 +83,7 @@ function partSummary(
   const outcomes = outcomesOfPart(part);
   const points = `${showNumber(part.earned)} of ${showNumber(part.points)} points`;
   const kinds = [
-    { name: 'the course’s tests', own: outcomes.filter(({ shown }) => shown.suite === 'handout') },
+    { name: 'the handout’s own tests', own: outcomes.filter(({ shown }) => shown.suite === 'handout') },
     { name: `our ${portsName(year)}`, own: outcomes.filter(({ shown }) => shown.suite === 'course') },
     { name: 'stricter tests', own: outcomes.filter(({ shown }) => shown.suite === 'extra') },
     { name: 'tests', own: outcomes.filter(({ shown }) => shown.suite === undefined) },

@@ -36,7 +36,7 @@ async function report(folder, ...args) {
 }
 
 describe('the course’s verdict', () => {
-  it('has a row of its own in the list for a test that only a further check fails, which still costs its points', async () => {
+  it('has a row of its own in the list for a test that only a stricter check fails, which still costs its points', async () => {
     const { stdout, exitCode } = await test(
       buggyReference(followerDoesNotPersist),
       '3C/unreliable-agree',
@@ -45,11 +45,11 @@ describe('the course’s verdict', () => {
     );
     expect(exitCode).toBe(1);
     expect(stdout).toMatch(
-      /ok +course +TestUnreliableAgree3C .*\n +FAIL +further 3C\/unreliable-agree@1v5 +persist before/,
+      /ok +port +TestUnreliableAgree3C .*\n +FAIL +stricter 3C\/unreliable-agree@1v5 +persist before/,
     );
-    expect(stdout).toContain('course     TestUnreliableAgree3C passes: this is a further check');
+    expect(stdout).toContain('port       TestUnreliableAgree3C passes: this is a stricter check');
     expect(stable(stdout).split('\n').slice(-2)).toEqual([
-      'Our ports of the 2026 tests: 1 of 1. Further checks: 1 of 1, and 1 failure within the ports.',
+      'Our ports of the 2026 tests: 1 of 1. Stricter tests: 1 of 1. Our stricter checks fail in 1 of the ports.',
       '1 passed, 1 failed   1 of 2 points   N s',
     ]);
   });
@@ -96,9 +96,7 @@ describe('the course’s verdict', () => {
     );
     const { stdout } = await labs(['test', '2A/initial-election', '--jobs', '1', '--submission', silent]);
     expect(stdout).toContain('our ports of the 2022 tests: 0 of 1 pass; 1 fails only our stricter checks');
-    const [, replay] = /TestInitialElection2A passed by luck: .* of \d+ further seeds\n +replay +labs (.*)/.exec(
-      stdout,
-    );
+    const [, replay] = /TestInitialElection2A passed by luck: .* of \d+ more seeds\n +replay +labs (.*)/.exec(stdout);
     expect((await labs(replay.split(' '))).stdout).toContain('Our ports of the 2022 tests: 0 of 1.');
     const strict = await labs(['test', '2A/initial-election', '--jobs', '1', '--submission', silent, '--strict']);
     expect(strict.stdout).toMatch(/passed by luck: .*\n +replay .* --submission \S+ --suite course --no-strict\n/);
@@ -118,8 +116,8 @@ describe('a finding', () => {
     const folder = buggyReference(followerDoesNotPersist);
     const { stdout, exitCode } = await test(folder, '3B/basic-agree', '3B/fail-agree', '--reporter', 'list');
     expect(exitCode).toBe(0);
-    expect(stdout.match(/^NOTE .*/gm)).toEqual([
-      expect.stringMatching(/^NOTE 3B\/basic-agree \(costs no points\): server \d replied before it persisted/),
+    expect(stdout.match(/^WARNING .*/gm)).toEqual([
+      expect.stringMatching(/^WARNING 3B\/basic-agree \(costs no points\): server \d replied before it persisted/),
     ]);
     expect(stdout).toContain('1 more test shows this: 3B/fail-agree');
     const replayed = await labs(/replay +labs (.+)/.exec(stdout)[1].split(' ').concat('--reporter', 'list'));
@@ -254,7 +252,7 @@ describe('a class', () => {
     const { stdout, stderr } = await labs(['grade', 'class', '--assignment', 'lab3', '--allow-weaker-jail'], {
       cwd: folder,
     });
-    expect(stdout, stderr).toMatch(/ada +2 of 2 +3C 2\/2 {2}course 1\/1\n/);
+    expect(stdout, stderr).toMatch(/ada +2 of 2 +3C 2\/2 {2}ports 1\/1\n/);
     const table = readFileSync(join(folder, 'labs-grades', 'lab3', 'grades.csv'), 'utf8');
     expect(table).toMatch(/"course_passed","course_tests","extra_passed","extra_tests"\n.*"1","1","0","0"\n/);
   });

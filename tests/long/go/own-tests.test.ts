@@ -47,7 +47,7 @@ describe.skipIf(!hasGo())('in a handout with a stricter, a renamed and an added 
 
   test('its tests fail the command after the ports have passed, and cost no points', async () => {
     const { stdout, exitCode } = await labs(['test', '2A', ...ONCE], { cwd });
-    expect(stdout).toContain('✗ the course’s tests: 1 of 3 pass\n  ✓ our ports of the 2022 tests: 3 of 3 pass\n');
+    expect(stdout).toContain('✗ the handout’s own tests: 1 of 3 pass\n  ✓ our ports of the 2022 tests: 3 of 3 pass\n');
     expect(stdout).toContain('\n3 passed, 2 failed   6 of 6 points');
     expect(exitCode).toBe(1);
   });
@@ -96,7 +96,7 @@ describe.skipIf(!hasGo())('in a handout with a stricter, a renamed and an added 
       expect(status().verdicts).toBe('Our ports of the 2022 tests: 0 of 3.');
       tester.update();
       while (status().building || status().done < status().total || status().seeksCauses) await once(tester, 'change');
-      expect(status().verdicts).toBe('The course’s tests: 1 of 3.\nOur ports of the 2022 tests: 3 of 3.');
+      expect(status().verdicts).toBe('The handout’s own tests: 1 of 3.\nOur ports of the 2022 tests: 3 of 3.');
       expect(status().causes.map(({ sentence }) => sentence)).toContain('too slow');
     });
 
@@ -131,7 +131,7 @@ if (!IS_GATE) {
       );
       const { stdout, stderr, exitCode } = await labs(['test', 'raft/election'], { cwd });
       expect(stderr).toContain('raft.Make has more parameters than MIT’s, so the handout’s own tests run instead');
-      expect(stdout).toContain('✓ the course’s tests: 1 of 1 pass\n');
+      expect(stdout).toContain('✓ the handout’s own tests: 1 of 1 pass\n');
       expect(exitCode).toBe(0);
       const port = await labs(['replay', '2A/initial-election@1v5'], { cwd });
       expect(port).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('Our ports pass zero values') });

@@ -36,7 +36,7 @@ export function TestRow({ page, test }: { page: StudentPage; test: TestView }) {
       >
         <i class={`dot ${state} ${seeds.some(({ isOld }) => isOld) ? 'old' : ''}`} />
         <span>{name}</span>
-        {isExtra || isFurtherFailure ? <em>{isExtra ? 'extra' : 'further check'}</em> : null}
+        {isExtra || isFurtherFailure ? <em>{isExtra ? 'stricter' : 'stricter check'}</em> : null}
       </button>
       <span class="squares">
         {seeds.map((each) => (
