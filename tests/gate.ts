@@ -25,7 +25,6 @@ export const SLOW_FILES = [
   'tests/long/handout-class-of-10.test.ts',
   'tests/long/handout-ports.test.ts',
   'tests/long/mechanical-bugs.test.ts',
-  'tests/long/pictures.test.ts',
   'tests/long/prints/go.test.ts',
   'tests/long/shards.test.ts',
   'tests/long/shortcuts.test.ts',

@@ -1,4 +1,4 @@
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { cpSync, existsSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -10,6 +10,7 @@ import { findSandbox } from '../../src/sandbox/find-sandbox.ts';
 import { folderWith } from '../cli/labs.ts';
 import { IS_GATE } from '../gate.ts';
 import { hasGo } from '../go/has-go.ts';
+import { documented, installation } from '../installation.ts';
 import { addressOf, PATIENT } from '../ui/start-ui.ts';
 
 const NODE_24 = packagePath('tests', 'node-24', 'node_modules', 'node', 'bin', 'node');
@@ -20,43 +21,11 @@ const NO_LEADER = /^1: .*no leader was elected.*\n0 passed, \d+ failed /s;
 
 const hasSandbox = findSandbox().missing.length === 0;
 
-/** The user's folder, and the one into which npm installs globally. */
+/** The user's folder. */
 const home = folderWith({ 'store/latest/history.txt': '0\t:invoke\t:read\tnil\n0\t:ok\t:read\tnil\n' });
-const prefix = folderWith({});
-const installed = join(prefix, 'lib', 'node_modules', 'labs-6824');
+const { prefix, installed, type, succeed, install } = installation(home);
 /** The workspace on a machine without a global installation. */
 const checkout = folderWith({});
-
-/** Runs a line in a user's shell, and returns the exit code with all output. */
-function type(line: string, cwd = home, path = `${join(prefix, 'bin')}:${process.env.PATH}`): string {
-  const settings = { prefix, audit: 'false', fund: 'false', loglevel: 'error', prefer_offline: 'true', yes: 'false' };
-  const env = {
-    ...process.env,
-    ...Object.fromEntries(Object.entries(settings).map(([name, value]) => [`npm_config_${name}`, value])),
-    ...(/^(npm|pnpm|yarn|bun) /.test(line) ? { NODE_EXTRA_CA_CERTS: process.env.NPM_EXTRA_CA_CERTS } : {}),
-    PATH: path,
-    NO_COLOR: '1',
-    GITHUB_ACTIONS: '',
-  };
-  const { status, stdout, stderr } = spawnSync('/bin/sh', ['-c', line], { cwd, env, encoding: 'utf8' });
-  return `${status}: ${stdout}${stderr}`;
-}
-
-/** Runs a line that has to succeed, and returns its output. */
-function succeed(...command: Parameters<typeof type>): string {
-  const result = type(...command);
-  expect(result, command[0]).toMatch(/^0: /);
-  return result.slice('0: '.length);
-}
-
-/** The first line of a page that begins with these words. */
-function documented(start: string, page = 'README.md'): string {
-  const line = readFileSync(packagePath(page), 'utf8')
-    .split('\n')
-    .find((text) => text.startsWith(start));
-  expect(line, `${page} has no command '${start}'`).toBeDefined();
-  return `${line}`;
-}
 
 /** The first two commands that `labs init` has printed. */
 function printedBy(init: string): string {
@@ -76,9 +45,7 @@ describe('the package, installed as the README says', () => {
   let init = '';
 
   beforeAll(() => {
-    const packages = '--include-workspace-root --workspace labs-reference --ignore-scripts';
-    succeed(`npm pack --pack-destination ${home} ${packages}`, packagePath());
-    succeed(documented('npm install --global'));
+    install();
     init = succeed(documented('labs init'));
     cpSync(workspace, join(home, 'submissions', 'student'), { recursive: true });
   });
