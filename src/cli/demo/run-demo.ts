@@ -43,11 +43,23 @@ const STALE_READ: Demo = {
   },
 };
 
+const STALE_READ_IN_GO: Demo = {
+  ...STALE_READ,
+  folder: packagePath('templates', 'demo-go'),
+  bug: {
+    ...STALE_READ.bug,
+    patches: [
+      { file: 'store.go', find: 'if self == primary', replace: 'if self == primary || request.Type == "read"' },
+    ],
+  },
+};
+
 /** The options as commander delivers them. */
 export interface DemoOptions {
   html: string;
   open: boolean;
   exercise?: string;
+  go?: boolean;
 }
 
 /**
@@ -56,8 +68,14 @@ export interface DemoOptions {
  *
  * @param id of a planted bug of the references. @throws LabsError when these are not installed.
  */
-export async function runDemo(id: string | undefined, { html, open, exercise }: DemoOptions): Promise<number> {
-  const demo = id === undefined ? STALE_READ : await findBug(id);
+export async function runDemo(id: string | undefined, { html, open, exercise, go }: DemoOptions): Promise<number> {
+  if (go && id !== undefined) {
+    throw new LabsError('unknown-bug', `--go has only the default bug, but got '${id}'`, {
+      hint: `leave out --go or '${id}'`,
+    });
+  }
+  const staleRead = go ? STALE_READ_IN_GO : STALE_READ;
+  const demo = id === undefined ? staleRead : await findBug(id);
   if (exercise !== undefined) return writeExercise(demo, exercise);
   checkOutput(html);
   const { bug, course } = demo;
