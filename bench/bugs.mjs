@@ -1,13 +1,11 @@
 // npm run bench -- bugs [FOLDER…] measures whether a default `labs test` reports a bug, and whether `labs explain` quotes
-// its line. It needs no labels, and runs on Linux. docs/internals/add-a-lab-test.md describes the folders and the options.
+// its line. It needs no labels, and runs on Linux. docs/internals/measuring.md describes the folders and the options.
 // LABS_BENCH_BASELINE names a built clone of another version, which is then measured in place of this one.
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Command } from 'commander';
-import { LabsError } from '../dist/base/errors.js';
 import { EXIT } from '../dist/base/exit-code.js';
 import { temporaryFolder } from '../dist/base/temporary-folder.js';
-import { printError } from '../dist/cli/print-error.js';
 import { wholeNumber } from '../scripts/whole-number.mjs';
 import { chosenClone, userPath } from './bugs/chosen-clone.mjs';
 import { formatResult, formatTotals } from './bugs/format-results.mjs';
@@ -26,11 +24,7 @@ export async function run(words) {
     .option('--results <file>', 'file for the results, which is continued if it exists (default: a new one)')
     .exitOverride(({ exitCode }) => process.exit(exitCode && EXIT.usage))
     .action(benchmark)
-    .parseAsync(words, { from: 'user' })
-    .catch((error) => {
-      if (!(error instanceof LabsError)) throw error;
-      process.exit(printError(error));
-    });
+    .parseAsync(words, { from: 'user' });
 }
 
 async function benchmark(folders, options) {

@@ -1,33 +1,37 @@
 // npm run bench -- go-test FOLDER… runs the tests of Go packages with `go test` and with `labs go test`, both built
-// beforehand. It compares the real time of the first, which mostly sleeps, with the CPU time of the second: its time on one
-// core. The tester of 2026 needs its `make raft1-build` first.
-import { spawnSync } from 'node:child_process';
+// beforehand, and compares times and verdicts. The tester of 2026 needs its `make raft1-build` first.
 import { packagePath } from '../dist/base/package-path.js';
+import { userPath } from './bugs/chosen-clone.mjs';
+import { LABS, timeCommand } from './time-command.mjs';
 
-/** The verdicts of a command that prints the events of `go test -json`, and its times with those of its children. */
-function measure(cwd, ...words) {
-  const startMs = performance.now();
-  const options = { cwd, encoding: 'utf8', maxBuffer: 2 ** 29, env: { ...process.env, GOTOOLCHAIN: 'local' } };
-  const { stdout } = spawnSync('sh', ['-c', '"$@"; times', 'sh', ...words], options);
-  const times = [...stdout.matchAll(/(\d+)m([\d.]+)s/g)].slice(-2);
-  const events = (stdout.match(/^\{.*/gm) ?? []).map((line) => JSON.parse(line));
-  return {
-    realS: (performance.now() - startMs) / 1_000,
-    cpuS: times.reduce((sum, [, minutes, seconds]) => sum + 60 * minutes + Number(seconds), 0),
-    verdicts: new Map(events.flatMap(({ Test, Action }) => (Test && /pass|fail/.test(Action) ? [[Test, Action]] : []))),
-  };
+/** @typedef {import('./time-command.mjs').Timed} Timed */
+
+export const GO_TEST = ['go', 'test', '-json', '-vet=off', '-count=1'];
+/** A test that begins builds the programs that it starts, too. */
+export const BUILD_ONLY = ['-timeout', '1ms'];
+
+/** @param {Timed} timed a command that prints the events of `go test -json`. @returns {Map<string, 'pass' | 'fail'>} */
+export function verdictsOf({ lines }) {
+  const events = lines.filter((line) => line.startsWith('{')).map((line) => JSON.parse(line));
+  return new Map(events.flatMap(({ Test, Action }) => (Test && /pass|fail/.test(Action) ? [[Test, Action]] : [])));
+}
+
+/** For each verdict of `go test`, whether `labs go test` has the same. @param {Timed} theirs @param {Timed} ours */
+export function agreements(theirs, ours) {
+  const simulated = verdictsOf(ours);
+  return [...verdictsOf(theirs)].map(([name, verdict]) => simulated.get(name) === verdict);
 }
 
 export async function run(folders) {
-  const real = ['go', 'test', '-json', '-vet=off', '-count=1'];
-  const simulated = [process.execPath, packagePath('bin', 'labs.js'), 'go', 'test', '-json', '-jobs', '1'];
-  for (const folder of folders.length > 0 ? folders : [packagePath('reference', 'go', 'src', 'raft')]) {
-    // A test that begins builds the programs that it starts, too.
-    for (const command of [real, simulated]) measure(folder, ...command, '-timeout', '1ms');
-    const [theirs, ours] = [real, simulated].map((command) => measure(folder, ...command));
-    const same = [...theirs.verdicts].filter(([name, verdict]) => ours.verdicts.get(name) === verdict);
-    const times = `go test ${theirs.realS.toFixed(1)} s, labs go test ${ours.cpuS.toFixed(1)} s`;
-    const ratio = (theirs.realS / ours.cpuS).toFixed(1);
-    console.log(`${folder}: ${times}, ratio ${ratio}; ${same.length} of ${theirs.verdicts.size} verdicts agree`);
+  for (const cwd of folders.length > 0 ? folders.map(userPath) : [packagePath('reference', 'go', 'src', 'raft')]) {
+    const timed = [];
+    for (const command of [GO_TEST, [...LABS, ...GO_TEST, '-jobs', '1']]) {
+      await timeCommand([...command, ...BUILD_ONLY], { cwd });
+      timed.push(await timeCommand(command, { cwd }));
+    }
+    const [theirs, ours] = timed.map(({ realS, cpuS }) => `${realS.toFixed(1)} s, ${cpuS.toFixed(1)} s of CPU time`);
+    const same = agreements(...timed);
+    const verdicts = `${same.filter(Boolean).length} of ${same.length} verdicts agree`;
+    console.log(`${cwd}: go test ${theirs}; labs go test ${ours}; ${verdicts}`);
   }
 }

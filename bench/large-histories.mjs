@@ -1,17 +1,16 @@
 // `labs check` on files of Jepsen, each ten times as large as the one before: CPU time and peak memory.
 // LABS_MEGABYTES sets the largest size.
-import { spawnSync } from 'node:child_process';
-import { closeSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { closeSync, openSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { RandomStream } from '../dist/base/random.js';
+import { temporaryFolder } from '../dist/base/temporary-folder.js';
 import { sized } from './sized.mjs';
+import { LABS, timeCommand } from './time-command.mjs';
 
 const LARGEST_MB = Number(process.env.LABS_MEGABYTES ?? sized(100, 0.1));
 const CLIENTS = 10;
 /** Jepsen takes a new key after some writes, so that lists stay short. */
 const WRITES_PER_KEY = 32;
-const USAGE = `data:text/javascript,process.on('exit', () => console.error(JSON.stringify(process.resourceUsage())))`;
 
 /** A workload → a function that draws an operation, and gives its name, its value, and the value of its `ok`. */
 const WORKLOADS = {
@@ -64,21 +63,20 @@ function writeHistory(path, workload, bytes) {
   closeSync(file);
 }
 
+/** Checks a generated history of each workload. @param {number} megabytes */
+export async function* checkHistories(megabytes) {
+  const cwd = temporaryFolder('labs-bench-');
+  for (const [name, workload] of Object.entries(WORKLOADS)) {
+    writeHistory(join(cwd, 'history.edn'), workload, megabytes * 1e6);
+    yield { name, ...(await timeCommand([...LABS, 'check', 'history.edn'], { cwd })) };
+  }
+}
+
 export async function run() {
-  const folder = mkdtempSync(join(tmpdir(), 'labs-bench-'));
-  const path = join(folder, 'history.edn');
-  try {
-    for (const [name, workload] of Object.entries(WORKLOADS)) {
-      for (const megabytes of [LARGEST_MB / 10, LARGEST_MB]) {
-        writeHistory(path, workload, megabytes * 1e6);
-        const command = ['--import', USAGE, 'bin/labs.js', 'check', path];
-        const { stdout, stderr } = spawnSync(process.execPath, command, { encoding: 'utf8' });
-        const { userCPUTime, systemCPUTime, maxRSS } = JSON.parse(stderr.trim().split('\n').at(-1) ?? '');
-        const cost = `${((userCPUTime + systemCPUTime) / 1e6).toFixed(1)} s of CPU, ${Math.round(maxRSS / 1_000)} MB`;
-        console.log(`${name}, ${megabytes} MB: ${cost}; ${stdout.replace(`${path}, `, '').trim() || stderr}`);
-      }
+  for (const megabytes of [LARGEST_MB / 10, LARGEST_MB]) {
+    for await (const { name, cpuS, peakBytes, lines, stderr } of checkHistories(megabytes)) {
+      const cost = `${cpuS.toFixed(1)} s of CPU, ${Math.round(peakBytes / 1e6)} MB`;
+      console.log(`${name}, ${megabytes} MB: ${cost}; ${lines.join('\n').replace('history.edn, ', '') || stderr}`);
     }
-  } finally {
-    rmSync(folder, { recursive: true });
   }
 }

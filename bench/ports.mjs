@@ -1,22 +1,19 @@
 // npm run bench -- ports PARTS FOLDER… holds our versions of the course's tests against the originals, on the solutions in
-// these copies of the handout and on faulty and slow copies of them. docs/internals/add-a-lab-test.md describes the options.
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+// these copies of the handout and on faulty and slow copies of them. docs/internals/measuring.md describes the options.
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { Command } from 'commander';
 import { LabsError } from '../dist/base/errors.js';
 import { EXIT } from '../dist/base/exit-code.js';
-import { packagePath } from '../dist/base/package-path.js';
 import { temporaryFolder } from '../dist/base/temporary-folder.js';
-import { printError } from '../dist/cli/print-error.js';
 import { findHandOut } from '../dist/submission/go/hand-out.js';
 import { wholeNumber } from '../scripts/whole-number.mjs';
 import { chosenClone, userPath } from './bugs/chosen-clone.mjs';
-import { ResultsFile } from './bugs/results-file.mjs';
+import { writeReferenceSubjects } from './bugs/reference-subjects.mjs';
 import { compare, formatComparisons, summary } from './ports/compare.mjs';
 import { mutantCopies, slowCopies, UNCHANGED, writeCopy } from './ports/copies.mjs';
-import { hashOf, hashOfFiles } from './ports/hash-of.mjs';
-import { pairsOf } from './ports/pairs-of.mjs';
-import { runOriginals, runPorts } from './ports/testers.mjs';
+import { inOrderOfLot, pairsOf } from './ports/pairs-of.mjs';
+import { testersOf } from './ports/testers.mjs';
 
 const list = (text) => text.split(',');
 
@@ -36,11 +33,7 @@ export async function run(words) {
     .option('--results <folder>', 'folder for the verdicts, which are not run again (default: a temporary one)')
     .exitOverride(({ exitCode }) => process.exit(exitCode && EXIT.usage))
     .action(benchmark)
-    .parseAsync(words, { from: 'user' })
-    .catch((error) => {
-      if (!(error instanceof LabsError)) throw error;
-      process.exit(printError(error));
-    });
+    .parseAsync(words, { from: 'user' });
 }
 
 async function benchmark(parts, folders, options) {
@@ -48,17 +41,11 @@ async function benchmark(parts, folders, options) {
   const scratch = temporaryFolder('labs-ports-');
   const results = options.results === undefined ? scratch : userPath(options.results);
   mkdirSync(results, { recursive: true });
-  const build = hashOfFiles(clone, ['dist', 'src/sdk/go']);
-  const tester = (run, file, labsClone) => ({
-    run: (...args) => run({ clone: labsClone, cpuLimitS: options.cpuLimit, scratch }, ...args),
-    file: new ResultsFile(join(results, `${file}.jsonl`), file),
-  });
-  const testers = {
-    ours: tester(runPorts, `ports-${build}`, clone),
-    theirs: tester(runOriginals, 'originals', resolve(packagePath())),
-  };
+  const testers = testersOf({ clone, cpuLimitS: options.cpuLimit, scratch }, results);
   const all = [];
-  for (const folder of folders.length > 0 ? folders.map(userPath) : [example(scratch)]) {
+  for (const folder of folders.length > 0
+    ? folders.map(userPath)
+    : [join(writeReferenceSubjects(scratch), 'solution')]) {
     const place = join(options.only === undefined ? scratch : results, 'copy');
     for await (const { copy, comparisons } of compareCopies(testers, { folder, parts, place }, options)) {
       console.log(formatComparisons(folder, copy, comparisons).join('\n'));
@@ -76,8 +63,7 @@ async function* compareCopies(testers, { folder, parts, place }, options) {
   if (pairs.length === 0) throw new LabsError('bad-subject', `'${folder}' has none of the course's tests of ${parts}`);
   const subject = { folder, labs: [...new Set(pairs.map(({ lab }) => lab))], files: options.files };
   const compareCopy = (copy) => {
-    const lot = ({ name }) => hashOf(options.seed, copy.id, name);
-    const drawn = pairs.toSorted((a, b) => (lot(a) < lot(b) ? -1 : 1)).slice(0, options.tests);
+    const drawn = inOrderOfLot(pairs, options.seed, copy.id).slice(0, options.tests);
     return compare(testers, writeCopy(folder, copy, place), drawn, options.seeds);
   };
   const isWanted = ({ id }) => options.only?.includes(id) ?? true;
@@ -92,13 +78,4 @@ async function* compareCopies(testers, { folder, parts, place }, options) {
     yield { copy, comparisons };
     if (--left === 0) return;
   }
-}
-
-/** Our solution, with one of its own tests under the name of the course's test that does the same. */
-function example(scratch) {
-  const folder = join(scratch, 'reference');
-  cpSync(packagePath('reference', 'go'), folder, { recursive: true });
-  const path = join(folder, 'src', 'raft', 'raft_test.go');
-  writeFileSync(path, readFileSync(path, 'utf8').replace('TestAllServersApplyTheSameCommands', 'TestBasicAgree2B'));
-  return folder;
 }

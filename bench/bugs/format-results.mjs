@@ -1,4 +1,5 @@
 import { diffOf } from '../../scripts/mutants.mjs';
+import { median } from '../median.mjs';
 import { isOmission } from './quotes.mjs';
 
 /** @typedef {import('./measure.mjs').Result} Result */
@@ -55,8 +56,7 @@ function countsOf(results) {
   const errors = having('error').length;
   const found = `${reported.length} of ${results.length} reported, ${having('survived').length} survived, ${having('cut off').length} cut off${errors > 0 ? `, ${errors} with an error` : ''}`;
   if (reported.length === 0) return found;
-  const seconds = reported.map(({ cpuS }) => cpuS).sort((a, b) => a - b);
-  const medianS = (seconds[(seconds.length - 1) >> 1] + seconds[seconds.length >> 1]) / 2;
+  const medianS = median(reported.map(({ cpuS }) => cpuS));
   const quoted = reported.filter(({ rank }) => rank !== undefined);
   const first = quoted.filter(({ rank }) => rank === 1);
   return `${found}; median ${medianS.toFixed(1)} s; ${quoted.length} quoted, ${first.length} first`;

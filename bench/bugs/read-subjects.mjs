@@ -18,10 +18,18 @@ import { ownFiles } from './own-files.mjs';
  * @property {string[]} labFiles the student's files of the parts' labs, relative to the folder.
  * @property {string[]} files those of them that may be mutated.
  * @property {boolean} isRaft
+ * @property {string} [source] `owner/repository@commit` on GitHub; for a pair, the commit is the fix.
  */
 
 const SETTINGS = 'bench.json';
-const Settings = z.strictObject({ parts: z.array(z.string()).min(1), files: z.array(z.string()).min(1).optional() });
+const Settings = z.strictObject({
+  parts: z.array(z.string()).min(1),
+  files: z.array(z.string()).min(1).optional(),
+  source: z
+    .string()
+    .regex(/^[\w.-]+\/[\w.-]+@[\da-f]{7,40}$/, 'expected owner/repository@commit')
+    .optional(),
+});
 const HINT = `each solution, or pair of folders 'before' and 'after', needs a ${SETTINGS} such as { "parts": ["3B"] }`;
 
 /**
@@ -50,7 +58,7 @@ function subjectFolders(folder) {
 
 function readSubject(top) {
   try {
-    const { parts, files: chosen } = readSettings(join(top, SETTINGS));
+    const { parts, files: chosen, source } = readSettings(join(top, SETTINGS), Settings, HINT);
     const isPair = ['before', 'after'].some((name) => isFolder(join(top, name)));
     const [folder, fixed] = isPair ? [join(top, 'before'), join(top, 'after')] : [top];
     const labs = labsOf(folder, parts);
@@ -64,6 +72,7 @@ function readSubject(top) {
       name: basename(top),
       folder,
       fixed,
+      source,
       parts,
       labFiles: own,
       files: chosen ?? own,
@@ -75,12 +84,13 @@ function readSubject(top) {
   }
 }
 
-function readSettings(path) {
+/** @param {z.ZodType} schema @throws LabsError with the hint, unless the file has JSON of that schema. */
+export function readSettings(path, schema, hint) {
   try {
-    return Settings.parse(JSON.parse(readFileSync(path, 'utf8')));
+    return schema.parse(JSON.parse(readFileSync(path, 'utf8')));
   } catch (error) {
     const reason = error instanceof z.ZodError ? z.prettifyError(error) : error.message;
-    throw new LabsError('bad-subject', `cannot read ${SETTINGS}: ${reason}`, { hint: HINT });
+    throw new LabsError('bad-subject', `cannot read ${basename(path)}: ${reason}`, { hint });
   }
 }
 

@@ -17,7 +17,11 @@ export function writeReferenceSubjects(scratch) {
   for (const name of ['solution', 'pair/before', 'pair/after']) {
     renameSync(copyGoReference('go', scratch), join(folder, name));
   }
-  changeFiles(folder, { 'solution/bench.json': JSON.stringify({ parts, files: ['src/raft/election.go'] }) });
+  changeFiles(join(folder, 'solution'), {
+    'bench.json': JSON.stringify({ parts: sized(parts, ['raft/log/basic-agree']), files: ['src/raft/election.go'] }),
+    // One of our own tests gets the name of the course's test that does the same.
+    'src/raft/raft_test.go': ['TestAllServersApplyTheSameCommands', 'TestBasicAgree2B'],
+  });
   writePatched(join(folder, 'pair', 'before'), patches);
   return folder;
 }

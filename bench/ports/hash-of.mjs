@@ -14,3 +14,6 @@ export function hashOfFiles(top, folders) {
   const sources = paths.filter((path) => /\.(go|js|sh)$/.test(path)).sort();
   return hashOf(sources.map((path) => [path, hashOf(readFileSync(join(top, path), 'utf8'))]));
 }
+
+/** @param {string} clone a built clone of labs. */
+export const hashOfBuild = (clone) => hashOfFiles(clone, ['dist', 'src/sdk/go']);

@@ -5,6 +5,7 @@ import { findCourse } from '../../dist/labs/courses/registry.js';
 import { courseOf } from '../../dist/submission/go/course-of.js';
 import { folderOf } from '../../dist/submission/go/hand-out.js';
 import { goNames } from '../../dist/testkit/lab-test/lab-test.js';
+import { hashOf } from './hash-of.mjs';
 import { scriptOf } from './real-mapreduce.mjs';
 
 /**
@@ -28,6 +29,12 @@ export function pairsOf(handOut, parts) {
     pairs.set(key, { name, lab, ids: [...(pairs.get(key)?.ids ?? []), port.id] });
   }
   return [...pairs.values()];
+}
+
+/** Shuffles the pairs. The same seed and name give the same order. @param {Pair[]} pairs */
+export function inOrderOfLot(pairs, seed, nameOfCode) {
+  const lot = ({ name }) => hashOf(seed, nameOfCode, name);
+  return pairs.toSorted((a, b) => (lot(a) < lot(b) ? -1 : 1));
 }
 
 function originalsOf(handOut, lab) {

@@ -1,20 +1,40 @@
 // Both testers yield a verdict for each pair that they are given.
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { EXIT } from '../../dist/base/exit-code.js';
+import { packagePath } from '../../dist/base/package-path.js';
 import { findHandOut, folderOf } from '../../dist/submission/go/hand-out.js';
 import { LabsProcess } from '../bugs/labs-process.mjs';
+import { ResultsFile } from '../bugs/results-file.mjs';
+import { hashOfBuild } from './hash-of.mjs';
 import { runRealMapReduce } from './real-mapreduce.mjs';
 
 /** The course fails a test after 120 s, but only when it has ended. */
 const TIMEOUT = '130s';
 const REASON = /^(Fatal|panic|fatal error): .*|(?<=^ {4})\S+\.go:\d+: .*|apply error.*/;
 
+/**
+ * The ports of the measured version, and the handout's own tests.
+ *
+ * @param {import('../bugs/labs-process.mjs').Labs} labs
+ * @param {string} results the folder that keeps the verdicts.
+ */
+export function testersOf(labs, results) {
+  const tester = (run, file, clone) => ({
+    run: (...args) => run({ ...labs, clone }, ...args),
+    file: new ResultsFile(join(results, `${file}.jsonl`), file),
+  });
+  return {
+    ours: tester(runPorts, `ports-${hashOfBuild(labs.clone)}`, labs.clone),
+    theirs: tester(runOriginals, 'originals', resolve(packagePath())),
+  };
+}
+
 function start(labs, folder, pairs, args) {
   const cpuLimitS = labs.cpuLimitS * pairs.length;
   return new LabsProcess({ ...labs, cpuLimitS }, folder, [...args, '--jobs', 1].map(String));
 }
 
-export async function* runPorts(labs, folder, pairs, seed) {
+async function* runPorts(labs, folder, pairs, seed) {
   const options = ['--suite', 'course', '--no-race', '--seed', seed, '--seeds', 1, '--reporter', 'json'];
   const command = start(labs, folder, pairs, ['test', ...pairs.flatMap(({ ids }) => ids), ...options]);
   let output = '';
@@ -31,7 +51,7 @@ export async function* runPorts(labs, folder, pairs, seed) {
   }
 }
 
-export async function* runOriginals(labs, folder, pairs, seed) {
+async function* runOriginals(labs, folder, pairs, seed) {
   const handOut = findHandOut(folder);
   for (const lab of new Set(pairs.map((pair) => pair.lab))) {
     const own = pairs.filter((pair) => pair.lab === lab);

@@ -1,0 +1,49 @@
+import { join } from 'node:path';
+import * as z from 'zod';
+import { LabsError } from '../../dist/base/errors.js';
+import { readSettings, readSubjects } from '../bugs/read-subjects.mjs';
+import { writeReferenceSubjects } from '../bugs/reference-subjects.mjs';
+
+/** @typedef {{ subjects: import('../bugs/read-subjects.mjs').Subject[], description: string }} Selection */
+/** @typedef {{ pairs: Selection, solutions: Selection }} Sample */
+
+const Choice = z.strictObject({ rule: z.string().min(1), seen: z.boolean() });
+const Choices = z.strictObject({ pairs: Choice, solutions: Choice });
+const HINT = 'write { "pairs": { "rule": "How they were chosen.", "seen": true }, "solutions": { the same keys } }';
+const SEEN = '**This code was seen during the development of `labs`**, so other code may give worse figures.';
+const UNSEEN = 'This code was not seen during the development of `labs`.';
+
+/**
+ * @param {string} folder
+ * @returns {Sample}
+ * @throws LabsError unless the page can say where all the code comes from.
+ */
+export function readSample(folder) {
+  const subjects = readSubjects([folder]);
+  const unnamed = subjects.find(({ source }) => source === undefined);
+  if (unnamed !== undefined) {
+    throw new LabsError('bad-subject', `the bench.json of '${unnamed.name}' has no source`, {
+      hint: 'add "source": "owner/repository@commit"',
+    });
+  }
+  return sampleOf(subjects, readSettings(join(folder, 'sample.json'), Choices, HINT));
+}
+
+/** @param {string} scratch @returns {Sample} */
+export function referenceSample(scratch) {
+  const choice = { rule: 'The reference solution.', seen: true };
+  return sampleOf(readSubjects([writeReferenceSubjects(scratch)]), { pairs: choice, solutions: choice });
+}
+
+function sampleOf(all, choices) {
+  const selection = (kind) => {
+    const subjects = all.filter(({ fixed }) => (fixed === undefined ? 'solutions' : 'pairs') === kind);
+    if (subjects.length === 0) {
+      throw new LabsError('bad-subject', `the sample has no ${kind}`, {
+        hint: "it needs at least one solution, and one pair of folders 'before' and 'after'",
+      });
+    }
+    return { subjects, description: `${choices[kind].rule}\n${choices[kind].seen ? SEEN : UNSEEN}` };
+  };
+  return { pairs: selection('pairs'), solutions: selection('solutions') };
+}
