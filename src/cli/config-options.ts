@@ -14,16 +14,16 @@ export function addConfigOptions(command: Command): Command {
     .option('--config <file>', 'config file (default: grading.config.json in this folder or above)')
     .option(
       '--course <year>',
-      'year of the labs, such as 2026, or `handout` for the folder’s Go tests alone (default: from the config, or the handout)',
+      'year of the labs, such as 2026; `handout` runs only the handout’s own tests (default: from the config, or detected from your handout)',
     );
 }
 
 export function addHandoutOptions(command: Command): Command {
   return command
-    .option('--handout <dir>', 'run this folder’s own Go tests, with the student’s files laid over it')
+    .option('--handout <dir>', 'copy the student’s files into a copy of this handout, and run the handout’s own tests')
     .option(
       '--student-files <glob>',
-      'files to take from the student; repeat it for more (default: from the config, or those of MIT’s labs)',
+      'which files to take from the student; can be repeated (default: from the config, or the usual files of MIT’s labs)',
       (glob: string, earlier: string[] = []) => [...earlier, glob],
     );
 }
@@ -34,11 +34,14 @@ export function addSuiteOptions(command: Command): Command {
     .addOption(
       new Option(
         '--suite <name>',
-        'tests to run: the course’s, judged as by its tester; our extra ones; or all',
+        'which tests to run: `course` for the course’s tests without our stricter checks, `extra` for our stricter tests, or `all` for both',
       ).choices(SUITES),
     )
-    .option('--strict', 'treat advice and notes as failures')
-    .option('--no-strict', 'do not, even if the config says so')
-    .option('--race', 'like go test -race: a data race in Go fails a test')
+    .option(
+      '--strict',
+      'also fail a test for mistakes that the course tolerates, or checks only in a later part; normally these are warnings',
+    )
+    .option('--no-strict', 'turn off --strict when the config turns it on')
+    .option('--race', 'fail a test that has a data race, like go test -race; normally a race is a warning')
     .option('--no-race', 'turn off the race detector');
 }

@@ -36,8 +36,15 @@ export function addReportOptions(command: Command): Command {
       new Option('--reporter <name>', `output format: ${REPORTERS.join(', ')}`).default('text').env('LABS_REPORTER'),
     )
     .option('--output <file>', 'also write the output to a file')
-    .option('--report <name=file>', 'write another file in this format (repeatable)', collect)
-    .option('--metadata <file>', 'Gradescope’s submission_metadata.json, for reports that show lateness');
+    .option(
+      '--report <name=file>',
+      'also write a report in another format, such as junit=results.xml; can be repeated',
+      collect,
+    )
+    .option(
+      '--metadata <file>',
+      'Gradescope’s submission_metadata.json, so that the gradescope report can show whether the work is late',
+    );
 }
 
 function collect(value: string, previous: string[] = []): string[] {

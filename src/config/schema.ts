@@ -5,14 +5,15 @@ import { SUITES } from '../testkit/lab-test/policy.ts';
 const points = z.number().min(0).max(1000);
 
 const part = z.strictObject({
-  title: z.string().optional().describe('Shown beside the id; by default the course’s own title.'),
-  points: points.describe('Points of the whole part: the sum of its tests’ points, without the optional ones.'),
-  requires: z
-    .array(z.string())
-    .default([])
-    .describe('Parts that this one builds on. Only for readers: it changes no score.'),
+  title: z.string().optional().describe('Title of the part in reports. Default: the course’s title for it.'),
+  points: points.describe(
+    'Total points of the part. Must equal the sum of its tests’ points, not counting optional tests.',
+  ),
+  requires: z.array(z.string()).default([]).describe('Parts that this part builds on. This does not affect scores.'),
   optional: z.array(z.string()).default([]).describe('Challenge tests, whose points are a bonus.'),
-  tests: z.record(z.string(), points).describe('Test, by its id or another name that the command line takes → points.'),
+  tests: z
+    .record(z.string(), points)
+    .describe('Points for each test. Name the tests as you would on the command line.'),
 });
 
 const limit = {
@@ -77,12 +78,16 @@ const deadline = z.string().regex(TIME, noTime).overwrite(inIsoForm).refine(isIs
 const latePolicy = z.strictObject({
   deadline: deadline
     .optional()
-    .describe('Deadline with its time zone: 2026-10-01T23:59:00-04:00. With `assignments`, each has its own instead.'),
+    .describe(
+      'Deadline, such as 2026-10-01T23:59:00-04:00. If you use `assignments`, set the deadlines there instead.',
+    ),
   timeZone: z
     .string()
     .refine(isTimeZone, 'expected the name of a time zone, such as America/New_York')
     .optional()
-    .describe('Time zone of the class, such as America/New_York: for days of the calendar, and times without a zone.'),
+    .describe(
+      'Time zone of the class, such as America/New_York. Used to count calendar days, and to read times that have no zone.',
+    ),
   graceMinutes: z
     .number()
     .min(0)
@@ -100,13 +105,15 @@ const latePolicy = z.strictObject({
     .min(0)
     .max(1)
     .default(0.1)
-    .describe('Share of the points that each further day costs; partial days count.'),
+    .describe(
+      'Fraction of the points lost per day once the free late days are used up. Part of a day counts as a day.',
+    ),
   maxDays: z
     .int()
     .min(0)
     .max(365)
     .optional()
-    .describe('Days after which a late submission gets no points; absent: no limit.'),
+    .describe('Number of days after which a late submission gets no points. Default: no limit.'),
 });
 
 const { graceMinutes, penaltyPerDay, maxDays } = latePolicy.shape;
@@ -115,7 +122,7 @@ const suite = z
   .enum(SUITES)
   .optional()
   .describe(
-    'Tests that run and count: those of the course as its tester judges them, the extra ones, or (default) all.',
+    'Which tests run and count: `course` for the course’s tests without our stricter checks, `extra` for our stricter tests, or `all` (the default).',
   );
 
 const handout = z
@@ -123,7 +130,7 @@ const handout = z
   .min(1)
   .optional()
   .describe(
-    'Folder of a handout in Go, relative to this file. Its own tests are run and graded, instead of our ports.',
+    'Folder of a Go handout, relative to this file. The handout’s own tests are then graded instead of our ports.',
   );
 
 const studentFiles = z
@@ -131,15 +138,15 @@ const studentFiles = z
   .min(1)
   .optional()
   .describe(
-    'Patterns of the files that are taken from a student and laid over the handout. MIT’s layouts have defaults.',
+    'Which files to take from the student, such as `kv/*.go`. All other files come from the handout. Optional for MIT’s labs.',
   );
 
 const assignment = z.strictObject({
-  title: z.string().min(1).optional().describe('Name in the gradebook; by default the id.'),
-  parts: z.array(z.string()).min(1).describe('Parts or labs to grade, with the tests and points of `parts`.'),
-  deadline: deadline.describe('Deadline with its time zone: 2026-10-01T23:59:00-04:00.'),
-  suite,
-  studentFiles: studentFiles.describe('Students’ files in this assignment.'),
+  title: z.string().min(1).optional().describe('Name in the gradebook. Default: the id.'),
+  parts: z.array(z.string()).min(1).describe('Parts or labs to grade in this assignment.'),
+  deadline: deadline.describe('Deadline, such as 2026-10-01T23:59:00-04:00.'),
+  suite: suite.describe('Replaces `suite` for this assignment.'),
+  studentFiles: studentFiles.describe('Replaces `studentFiles` for this assignment.'),
   latePolicy: z
     .strictObject({
       graceMinutes: graceMinutes.unwrap().optional().describe('Grace period of this assignment.'),
@@ -154,38 +161,40 @@ const assignment = z.strictObject({
 const assignmentId = z.string().regex(/^(?!(?:report|history|lock)$)[a-z\d][a-z\d_-]{0,63}$/);
 
 const grade = z.strictObject({
-  parts: z.array(z.string()).min(1).optional().describe('Parts to grade; by default all that have points here.'),
+  parts: z.array(z.string()).min(1).optional().describe('Parts to grade. Default: all parts that have points.'),
   seeds: z
     .array(z.int().min(0).max(4_294_967_295))
     .min(1)
     .max(1_000)
     .optional()
-    .describe('Seeds that students may know; by default those of `seed` and `seeds`.'),
+    .describe('Grading seeds that students may know. Default: the seeds chosen by `seed` and `seeds`.'),
   heldOutSeeds: z
     .int()
     .min(0)
     .max(1_000)
     .default(0)
-    .describe('Number of secret seeds for every test, derived from the course’s secret.'),
+    .describe(
+      'Number of held-out seeds per test. They are derived from the course’s secret, so students cannot know them.',
+    ),
   rule: ruleSchema.default({ kind: 'all' }).describe('How a test’s runs are turned into points.'),
-  limits: z.strictObject(limit).partial().default({}).describe('Limits for grading where they differ from `limits`.'),
+  limits: z.strictObject(limit).partial().default({}).describe('Values that replace `limits` during grading.'),
   partCpuS: z
     .int()
     .min(1)
     .max(86_400)
     .default(600)
     .describe(
-      'CPU time of a submission for one part, in seconds. Every run has an equal share, at least 20 s and at most `limits.cpuS`. It does not apply to a `handout`.',
+      'CPU time that a submission may use per part, in seconds. Each run gets an equal share, but at least 20 s and at most `limits.cpuS`. Not used with `handout`.',
     ),
-  latePolicy: latePolicy.optional().describe('Late penalties; by default there are none.'),
+  latePolicy: latePolicy.optional().describe('Penalties for late submissions. Default: none.'),
 });
 
 /** The schema of `grading.config.json`, for the course and for a student's workspace. */
 export const configSchema = z.strictObject({
   $schema: z.string().optional(),
   version: z.literal(1).describe('Version of this format.'),
-  course: z.enum(COURSE_IDS).optional().describe('Year whose labs are taught; by default that of the handout in Go.'),
-  title: z.string().optional().describe('Name of the class, for reports; by default the course’s own.'),
+  course: z.enum(COURSE_IDS).optional().describe('Year of the labs. Default: detected from the Go handout.'),
+  title: z.string().optional().describe('Name of the class in reports. Default: the course’s name.'),
   submission: z.string().default('.').describe('The folder with the code to grade, relative to this file.'),
   handout,
   studentFiles,
@@ -193,56 +202,59 @@ export const configSchema = z.strictObject({
     .array(z.string().min(1))
     .optional()
     .describe(
-      'Tests or test files of the `handout` that show students only names and verdicts; `*` stands for any text.',
+      'Tests or test files of the `handout` to hide. Students see only each test’s name and whether it passed. `*` matches any text.',
     ),
   originals: z
     .boolean()
     .optional()
-    .describe('false: `labs test`, `ci` and `ui` run only our ports, and not the Go tests in the student’s folder.'),
+    .describe('Set to false to skip the handout’s own tests in `labs test`, `labs ci` and `labs ui`.'),
   timeoutS: z
     .int()
     .min(1)
     .max(86_400)
     .optional()
-    .describe(
-      'Virtual time that one of a handout’s own tests may take, in seconds, like `go test -timeout`; by default 600.',
-    ),
+    .describe('Time limit for each of the handout’s own tests, in seconds of virtual time. Default: 600.'),
   entries: z
     .record(z.string(), z.string())
     .default({})
-    .describe('Lab → its module in the submission, where it is not named after the lab.'),
+    .describe('Path to each lab’s code in the submission. Needed only if the code is not named after the lab.'),
   seed: z.int().min(0).max(4_294_967_295).default(1).describe('Seed of the first run of every test.'),
   seeds: z
     .int()
     .min(1)
     .max(100_000)
     .optional()
-    .describe('Number of seeds with which each test runs; by default it depends on the part and the language.'),
+    .describe('Number of seeds per test. The default depends on the part and the language.'),
   suite,
-  strict: z.boolean().optional().describe('Treat advice and the checks of later parts as failures.'),
+  strict: z
+    .boolean()
+    .optional()
+    .describe(
+      'Also fail a test for mistakes that the course tolerates, or checks only in a later part. Normally these are warnings.',
+    ),
   race: z
     .boolean()
     .optional()
     .describe(
-      'In Go, true: a data race fails a test. false: the race detector is off. By default they are reported, and cost nothing.',
+      'If true, a data race in Go fails the test. If false, the race detector is off. Without this key, a race is a warning.',
     ),
   limits: limits.prefault({}).describe('Limits on real memory and CPU time.'),
   hints: z
     .enum(['off', 'rule', 'scenario'])
     .default('rule')
     .describe(
-      'How much a failure reveals: only the facts; also the mistake and its rule; or also the shortest test that fails alike.',
+      'How much help an error gives. `off` shows only what happened. `rule` adds the mistake and the rule that it breaks. `scenario` also names the shortest test that fails in the same way.',
     ),
   ci: z
     .strictObject({
-      parts: z.array(z.string()).min(1).optional().describe('Parts or labs that must pass; by default all of them.'),
+      parts: z.array(z.string()).min(1).optional().describe('Parts or labs that must pass. Default: all.'),
     })
     .prefault({})
     .describe('Settings of `labs ci`.'),
   parts: z
     .record(z.string(), part)
     .default({})
-    .describe('Part, by its number or name → its points; absent parts have the course’s points.'),
+    .describe('Points for each part, by its number or name. Parts that you leave out keep their default points.'),
   grade: grade.prefault({}).describe('Settings of `labs grade`.'),
   assignments: z
     .record(assignmentId, assignment, {
@@ -252,7 +264,9 @@ export const configSchema = z.strictObject({
           : undefined,
     })
     .optional()
-    .describe('Id → an assignment of the term. All of them share the late days of `grade.latePolicy`.'),
+    .describe(
+      'The term’s assignments, each under an id such as `lab3`. They share the late days of `grade.latePolicy`.',
+    ),
 });
 
 export type Config = z.infer<typeof configSchema>;

@@ -113,7 +113,7 @@ test('the examples of --help are valid command lines', () => {
     return command.commands.length > 0 ? command : command.action(() => {});
   };
   for (const [line] of [...FIRST_STEPS, ...EXAMPLES]) {
-    const words = (/labs ([^)|]*)/.exec(line)?.[1] ?? '').trim().split(' ');
+    const words = /labs ([^)|]*)/.exec(line)?.[1].match(/'[^']*'|\S+/g) ?? [];
     const args = words[0] === 'test' ? fromGoTest(words) : words[0] === 'go' ? withRawArguments(words) : words;
     if (words[0] === 'go') expect(() => readFlags(words.slice(2), {}), line).not.toThrow();
     expect(() => disarm(makeProgram()).parse(args, { from: 'user' }), line).not.toThrow();

@@ -1,41 +1,80 @@
-import type { Argument, Command, Option } from 'commander';
+import { type Command, Help, type Option } from 'commander';
+import { groupBy } from '../../src/base/group-by.ts';
 import { EXAMPLES } from '../../src/cli/help/examples.ts';
-import { makeProgram } from '../../src/cli/main.ts';
+import { allCommands, wordsOf } from './commands.ts';
 import { page, table } from './markdown.ts';
+
+const HELP = new Help();
+
+/** An option is described only once if at least this many commands describe it in the same words. */
+const SHARED_BY_MIN = 3;
+
+/** The environment variables that stand for no option. */
+const VARIABLES = [
+  ['LABS_SEED', 'the default for `-seed` in `labs go test`'],
+  ['LABS_COURSE_SECRET', 'the course’s secret, if you do not give `--secret-file`'],
+  ['LABS_NO_WRAP=1', 'do not wrap long lines, for editors that read the output'],
+  [
+    'LABS_GO_REWRITE=off',
+    'skip our optimization of compiled Go code; try this if you think that `labs` runs your code incorrectly',
+  ],
+  ['LABS_PROFILE', 'folder in which to write CPU profiles of `labs` itself'],
+  ['NO_COLOR=1', 'like `--no-color`'],
+  ['CI=true', 'like `--no-cached-results --no-background`'],
+  ['XDG_CACHE_HOME', 'folder that holds the cache, in a subfolder `labs` (default: `~/.cache`)'],
+];
 
 /** The reference of all commands, with the contents of their `--help`. */
 export function cliPage(): string {
-  const commands = runnable(makeProgram());
+  const commands = allCommands().filter((each) => each.commands.length === 0);
+  const options = commands.flatMap(optionsOf);
+  const shared = sharedAmong(options);
   const link = (command: Command) => `[\`${wordsOf(command)}\`](#${wordsOf(command).replaceAll(' ', '-')})`;
+  const groups = groupBy(commands, (each) => each.helpGroup() || each.parent?.helpGroup());
   return page(
     '# Commands',
-    '`labs COMMAND --help` prints the same text. Every command takes `--no-color`, and the\n[exit codes](../troubleshooting.md#exit-codes) are shared.',
-    table(
-      ['command', 'purpose'],
-      commands.map((command) => [link(command), command.summary() || command.description()]),
-    ),
-    ...commands.flatMap(section),
+    [
+      'This page lists every command and option; `labs COMMAND --help` shows the same descriptions. The',
+      '[shared options](#shared-options) and [environment variables](#environment-variables) are at the end.',
+      'Troubleshooting explains the [exit codes](../troubleshooting.md#exit-codes).',
+    ].join('\n'),
+    [...groups].map(([heading, own]) => `- **${heading}** ${own.map(link).join(', ')}`).join('\n'),
+    ...commands.flatMap((command) => section(command, shared)),
+    '## Shared options',
+    'Each command’s section says which of these options it accepts. Every command accepts `--no-color` and `--help`.',
+    table(['option', 'meaning'], shared.map(rowOf)),
+    '## Environment variables',
+    table(['variable', 'meaning'], variableRows(options)),
   );
 }
 
-function runnable(command: Command): Command[] {
-  const inner = command.commands.filter((each) => !each.name().startsWith('__'));
-  return inner.length === 0 ? [command] : inner.flatMap(runnable);
+function optionsOf(command: Command): Option[] {
+  return command.options.filter(({ hidden }) => !hidden);
 }
 
-function wordsOf(command: Command): string {
-  return command.parent === null ? command.name() : `${wordsOf(command.parent)} ${command.name()}`;
+function rowOf(option: Option): string[] {
+  return [`\`${option.flags}\``, HELP.optionDescription(option)];
 }
 
-function section(command: Command): string[] {
-  const help = command.createHelp();
+function textOf(option: Option): string {
+  return rowOf(option).join();
+}
+
+/** If one name has several meanings, only the first common meaning is shared, so that the name leads to a single row. */
+function sharedAmong(options: readonly Option[]): Option[] {
+  const common = [...groupBy(options, textOf).values()].filter(({ length }) => length >= SHARED_BY_MIN);
+  return [...groupBy(common.flat(), ({ long }) => long).values()].map(([first]) => first);
+}
+
+function section(command: Command, shared: readonly Option[]): string[] {
   const words = wordsOf(command);
   const description = command.description();
-  const argumentRow = (each: Argument) => [`\`${each.name()}\``, help.argumentDescription(each)];
-  const optionRow = (each: Option) => [`\`${each.flags}\``, help.optionDescription(each)];
+  const isShared = (option: Option) => shared.map(textOf).includes(textOf(option));
+  const options = optionsOf(command);
+  const names = options.filter(isShared).map(({ flags }) => `\`${/--[\w-]+/.exec(flags)}\``);
   const rows = [
-    ...command.registeredArguments.map(argumentRow),
-    ...command.options.filter(({ hidden }) => !hidden).map(optionRow),
+    ...command.registeredArguments.map((each) => [`\`${each.name()}\``, HELP.argumentDescription(each)]),
+    ...options.filter((each) => !isShared(each)).map(rowOf),
   ];
   const examples = EXAMPLES.filter(([line]) => `${line} `.includes(`${words} `));
   const lines = [`${words} ${command.usage()}`, ...examples.map(([line, purpose]) => `${line}   # ${purpose}`)];
@@ -43,6 +82,18 @@ function section(command: Command): string[] {
     `## ${words}`,
     `${description.charAt(0).toUpperCase()}${description.slice(1)}.`,
     ['```sh', ...lines, '```'].join('\n'),
-    table(['argument or option', 'meaning'], rows),
+    ...(rows.length > 0 ? [table(['argument', 'meaning'], rows)] : []),
+    ...(names.length > 0 ? [`[Shared options](#shared-options): ${names.join(', ')}`] : []),
   ];
+}
+
+function variableRows(options: readonly Option[]): string[][] {
+  const ofOptions = options
+    .filter(({ envVar }) => envVar !== undefined)
+    .map(({ envVar, long, required }): [string, string] =>
+      required
+        ? [`${envVar}`, `the default for \`${long}\`, in the commands that share this option`]
+        : [`${envVar}=1`, `like \`${long}\``],
+    );
+  return [...new Map(ofOptions), ...VARIABLES].map(([name, meaning]) => [`\`${name}\``, meaning]);
 }

@@ -1,6 +1,6 @@
 import { LAB_BUGS } from '../../reference/planted-bugs/labs/index.ts';
 import { PARTS } from '../../src/labs/registry.ts';
-import { page, table } from './markdown.ts';
+import { page } from './markdown.ts';
 
 /** The list of the bugs that are planted in the labs, by part. */
 export function plantedBugsPage(): string {
@@ -9,28 +9,29 @@ export function plantedBugsPage(): string {
   return page(
     '# Planted bugs',
     [
-      `These ${bugs.length} bugs are patches of the TypeScript reference solutions. For each one, CI checks with seed 1 that the`,
-      'test in its row fails, and for a property that the bug violates (`tests/long/selfcheck.test.ts`). The bugs were written',
-      'with the tests in view; [Results](results.md) has the figures for bugs that were not.',
+      `To check our tests, we plant these ${bugs.length} bugs in the TypeScript reference solutions, one at a time. Each line gives a`,
+      'bug’s id, the mistake, and a test that catches it. If your code fails a test, search this page for the test’s name to',
+      'see typical mistakes.',
     ].join('\n'),
+    'With the [reference solutions](../internals/reference-solutions.md) installed, you can run any of these bugs:',
     [
       '```sh',
       'labs demo R21                        # show the failure and its explanation',
-      'labs selfcheck R21 --page R21.md     # run 20 seeds, and list every test that catches the bug',
+      'labs selfcheck R21 --page R21.md     # list the tests that catch the bug',
       '```',
     ].join('\n'),
-    'Both commands need the [reference solutions](../internals/reference-solutions.md#installing-them). `labs selfcheck` takes\n`--course` for a part that the labs of 2022 lack.',
+    [
+      '`labs selfcheck` uses the labs of 2022 unless you give `--course`. We knew the tests when we wrote these bugs, so see',
+      '[Results](results.md) for how many other bugs the tests catch.',
+    ].join('\n'),
     ...PARTS.flatMap(({ name: part }) => {
-      const rows = bugs
+      const lines = bugs
         .filter((bug) => bug.part === part)
-        .map(({ id, name, bug, rule, scenario }) => [`${id} ${name}`, bug, rule, `\`${scenario}\``]);
-      return rows.length === 0 ? [] : [`## ${part}`, table(['bug', 'mistake', 'rule', 'caught by'], rows)];
+        .map(({ id, bug, scenario }) => `- **${id}** ${bug} (\`${scenario}\`)`);
+      return lines.length === 0 ? [] : [`## ${part}`, lines.join('\n')];
     }),
     '## Controls',
-    'A control looks like a bug but violates nothing, so every test must pass with it.',
-    table(
-      ['control', 'change', 'why it is harmless'],
-      controls.map(({ id, name, bug, control = '' }) => [`${id} ${name}`, bug, control]),
-    ),
+    'A control is a change that looks like a bug but is harmless. Every test must still pass.',
+    controls.map(({ id, bug, control }) => `- **${id}** ${bug} Why this is harmless: ${control}`).join('\n'),
   );
 }

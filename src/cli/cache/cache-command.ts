@@ -5,7 +5,7 @@ import { writeText } from '../lay-out-console.ts';
 export function cacheCommand(): Command {
   return new Command('cache')
     .description('show the folder and the size of the cache, or clear it')
-    .option('--clear', 'empty it, and end the background process; do not use this while labs runs')
+    .option('--clear', 'empty the cache and stop the background process; do not use this while labs is running')
     .action(async (options: { clear?: boolean }) => {
       const { runCache } = await import('./run-cache.ts');
       writeText(runCache(options));

@@ -8,7 +8,11 @@ export function compareCommand(): Command {
     .argument('[system...]', 'systems to compare (default: all that support the workload)')
     .option('--workload <name>', 'kind of requests that the clients send', 'read-heavy')
     .option('--topology <name>', 'where the machines are (default: three-regions; datacenter with --sweep nodes)')
-    .option('--faults <name>', 'faults during the run; all: one after the other, all that a system tolerates', 'none')
+    .option(
+      '--faults <name>',
+      'faults to inject; `all` tries each fault that the system tolerates, one after another',
+      'none',
+    )
     .option('--role <name>', 'server that fails, such as leader or tail (default: the one whose loss hurts most)')
     .option('--seed <n>', 'seed of all random choices', '1')
     .option('--seeds <k>', 'number of seeds; shows the worst verdict and the medians', '1')
@@ -17,7 +21,7 @@ export function compareCommand(): Command {
       '--requests <n>',
       'number of requests of all clients (default: 2000; fewer if requests conflict, or with --sweep)',
     )
-    .option('--rate <n>', 'requests per second; max: clients never pause (default: all requests in 20 s)')
+    .option('--rate <n>', 'requests per second, or `max` for no pauses (default: spread the requests over 20 s)')
     .addOption(
       new Option('--sweep <what>', 'run many times, with increasing load or more servers').choices(['load', 'nodes']),
     )

@@ -12,7 +12,7 @@ export function demoCommand(): Command {
     )
     .option('--go', 'use a program in Go instead of JavaScript')
     .option('--exercise <dir>', 'only write the broken program into a new folder, for you to debug')
-    .option('--html <file>', 'file for the page of the run', 'labs-demo.html')
+    .option('--html <file>', 'file for the web page that shows the run', 'labs-demo.html')
     .option('--no-open', 'do not start a browser');
   noteIdleOptions<DemoOptions>(command, ({ exercise }) => ({
     html: exercise !== undefined && '--exercise runs nothing, and writes no page',

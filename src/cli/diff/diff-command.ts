@@ -4,8 +4,8 @@ import { Command, Option } from 'commander';
 export function diffCommand(): Command {
   return new Command('diff')
     .description('compare two gradings of a class, lowered scores first')
-    .argument('<before>', 'folder of a run')
-    .argument('<after>', 'folder of another run')
+    .argument('<before>', 'the earlier run folder')
+    .argument('<after>', 'the later run folder')
     .addOption(new Option('--reporter <name>', 'output format').choices(['text', 'json']).default('text'))
     .action(async (before: string, after: string, options: { reporter: string }) => {
       const { runDiff } = await import('./run-diff.ts');

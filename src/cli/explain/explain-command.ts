@@ -10,23 +10,26 @@ export function explainCommand(): Command {
     .description('show the events, lines and variables behind a failure')
     .argument(
       '[token]',
-      'number of an error or warning of the last labs test (default: 1), name of a test, replay token, or file from labs shrink; or a part, for --coverage',
+      'the number of an error or warning in the last report (default: 1), a test name, a replay token, or a file from `labs shrink`; with --coverage, a part',
     )
     .option('--all', 'show the whole explanation instead of one screen')
     .option('--html <file>', 'also write the whole run as a web page')
-    .option('--lines <n>', 'like --all, with so many guesses, up to 30 (default: 3)')
-    .option('--at <event>', 'show an event’s statements and variables; `end`: the last variables of each server')
-    .option('--var <name>', 'list the changes of a variable on all servers; with --at: show what last wrote it')
-    .option('--line <file:line>', 'list the events that ran a line')
+    .option('--lines <n>', 'like --all, but show up to n guesses at the faulty line (n is at most 30)')
+    .option(
+      '--at <event>',
+      'show the statements and variables of the event with this number; `end` shows each server’s final variables',
+    )
+    .option('--var <name>', 'list every change of a variable; with --at, show the last write up to that event')
+    .option('--line <file:line>', 'list the events in which this line ran')
     .option(
       '--print <place>',
-      "replay with a print, without editing: 'raft.go:272 prev, len(rf.log)'; can be repeated",
+      'print values at a line without editing your code; can be repeated',
       (print: string, others: readonly string[] = []) => [...others, print],
     )
     .option('--coverage', 'run the tests of a part, and list the lines that none of them reached')
-    .option('--lcov <file>', 'like --coverage, and write the result in the format of lcov')
-    .option('--coverprofile <file>', 'like --coverage, and write a profile for `go tool cover`')
-    .option('--jobs <n>', 'number of tests that run at the same time for --coverage (default: one per core)');
+    .option('--lcov <file>', 'like --coverage, and also write an lcov file')
+    .option('--coverprofile <file>', 'like --coverage, and also write a profile for `go tool cover`')
+    .option('--jobs <n>', 'with --coverage: number of tests to run in parallel (default: one per core)');
   noteIdleOptions<ExplainOptions>(command, (options) => ({
     ...(!isCoverage(options) && { ...idleSuite(options), jobs: 'only --coverage runs several tests' }),
     all: isCoverage(options) && '--coverage lists all lines anyway',

@@ -14,11 +14,11 @@ export function exportCommand(): Command {
 }
 
 const OUT = '--out <file>';
-const RUN = 'folder of a run of `labs grade` or of a term, or a run’s grades.json';
+const RUN = 'a run folder, its grades.json, or a term’s folder';
 
 function csv(): Command {
   return new Command('csv')
-    .description('the grades of a class: one row per submission')
+    .description('write the grades as CSV, with one row per submission')
     .argument('<run>', RUN)
     .option(OUT, 'file to write (default: standard output)')
     .option('--bom', 'begin with a byte order mark, for Excel')
@@ -31,8 +31,8 @@ function csv(): Command {
 /** A command that fills scores into a platform's own file. */
 function filling(name: string): Command {
   return new Command(name)
-    .option('--scale', 'convert the scores to the points that the assignment has there')
-    .option('--no-scale', 'write the scores as they are, even if the assignment has other points')
+    .option('--scale', 'scale the scores to the assignment’s maximum in the gradebook')
+    .option('--no-scale', 'write the scores unchanged, even if the gradebook has a different maximum')
     .option('--dry-run', 'show the changes, and write nothing');
 }
 
@@ -41,9 +41,12 @@ function canvas(): Command {
     .description('fill the scores into a gradebook that Canvas exported')
     .argument('<run>', RUN)
     .requiredOption('--roster <file>', 'the file that Canvas exported (Gradebook, Export)')
-    .option('--assignment <name>', 'name or number of the assignment in Canvas (in a term, default: its title)')
-    .option('--key <column>', 'find students by this column alone (default: by all ids that the run knows)')
-    .option('--by <field>', 'matching field of your grades: id, email, or another column of your roster')
+    .option(
+      '--assignment <name>',
+      'name or number of the assignment in Canvas (default for a term: the assignment’s title)',
+    )
+    .option('--key <column>', 'match students only by this column of the Canvas file (default: by any known id)')
+    .option('--by <field>', 'field of your grades to match students by: id, email, or another column of your roster')
     .option(OUT, 'file to write (default: standard output)')
     .action(async (run: string, options: CanvasOptions) => {
       const { exportCanvas } = await import('./export-gradebook.ts');
@@ -53,14 +56,14 @@ function canvas(): Command {
 
 function moodle(): Command {
   return filling('moodle')
-    .description('grades with feedback for Moodle’s import')
+    .description('write grades and feedback to import into Moodle')
     .argument('<run>', RUN)
     .option(
       '--roster <file>',
       'the assignment’s grading worksheet, to fill in (default: write a file for the grade import)',
     )
     .addOption(
-      new Option('--by <key>', 'field by which the grade import identifies students')
+      new Option('--by <key>', 'how Moodle’s grade import should identify students')
         .choices(['email', 'id'])
         .default('email'),
     )
@@ -73,7 +76,7 @@ function moodle(): Command {
 }
 
 function gradescope(): Command {
-  return autograder('gradescope', 'an autograder for Gradescope, as a zip')
+  return autograder('gradescope', 'create an autograder for Gradescope, as a zip')
     .option('--out <file>', 'file to write', 'gradescope-autograder.zip')
     .action(async (parts: string[], options: AutograderOptions) => {
       const { exportGradescope } = await import('./export-autograder.ts');
@@ -82,7 +85,7 @@ function gradescope(): Command {
 }
 
 function classroom50(): Command {
-  return autograder('classroom50', 'an autograder for Classroom 50, as a folder')
+  return autograder('classroom50', 'create an autograder for Classroom 50, as a folder')
     .option('--out <dir>', 'new folder to write', 'classroom50-autograder')
     .action(async (parts: string[], options: AutograderOptions) => {
       const { exportClassroom50 } = await import('./export-autograder.ts');
@@ -91,7 +94,7 @@ function classroom50(): Command {
 }
 
 function autolab(): Command {
-  return autograder('autolab', 'an autograder for Autolab: autograde-Makefile and autograde.tar')
+  return autograder('autolab', 'create an autograder for Autolab: autograde-Makefile and autograde.tar')
     .option('--out <dir>', 'new folder to write', 'autolab-autograder')
     .action(async (parts: string[], options: AutograderOptions) => {
       const { exportAutolab } = await import('./export-autograder.ts');

@@ -7,15 +7,15 @@ import type { FuzzCommandOptions } from './run-fuzz.ts';
 export function fuzzCommand(): Command {
   const command = new Command('fuzz')
     .description('search for new failures with other seeds and schedules')
-    .argument('<part...>', 'parts to search (raft/log, or 3B), labs (raft, or 3), tests, or all')
-    .option('--events <n>', 'stop after this many events in total', '5000000')
+    .argument('<part...>', 'a part (3B or raft/log), a lab, a test, or `all`')
+    .option('--events <n>', 'stop after this many simulated events in total', '5000000')
     .option('--seed <n>', 'seed of the search', '1')
     .option(
       '--strategies, --ways <names>',
-      'strategies to alternate: plain, priorities, delays, guided, in Go also holds, goroutines (default: all)',
+      'ways to vary the runs: plain, priorities, delays, guided; for Go also holds and goroutines (default: all)',
     )
-    .option('--jobs <j>', 'worker processes (default: one per core)')
-    .option('--corpus <file>', 'file of known failures, which are replayed first', 'fuzz.jsonl');
+    .option('--jobs <j>', 'number of tests to run in parallel (default: one per core)')
+    .option('--corpus <file>', 'file that stores the failures found, to try them first next time', 'fuzz.jsonl');
   noteIdleOptions(command, idleSuite);
   return addCodeOptions(command).action(async (parts: string[], options: FuzzCommandOptions) => {
     const { runFuzz } = await import('./run-fuzz.ts');

@@ -1,11 +1,18 @@
-import type { Command } from 'commander';
+import { type Command, Help } from 'commander';
 import { windowColumns } from '../window-columns.ts';
 import { EXAMPLES, type Example, FIRST_STEPS } from './examples.ts';
+import { firstHeading } from './group-help.ts';
 
-/** Adds examples to the help of a command, and to that of all commands below it. */
+/** Adds examples to the help of a command and its subcommands. The examples end the first screen, above the rarer options. */
 export function addExamples(command: Command, words: string = command.name()): void {
   const own = command.parent === null ? FIRST_STEPS : EXAMPLES.filter(([line]) => `${line} `.includes(`${words} `));
-  if (own.length > 0) command.addHelpText('after', () => `\nExamples:\n${examplesText(own)}`);
+  command.configureHelp({
+    ...command.configureHelp(),
+    formatItemList: (heading, items, helper) => [
+      ...Help.prototype.formatItemList.call(helper, heading, items, helper),
+      ...(own.length > 0 && heading === firstHeading(command) ? ['Examples:', examplesText(own), ''] : []),
+    ],
+  });
   for (const inner of command.commands) addExamples(inner, `${words} ${inner.name()}`);
 }
 

@@ -10,47 +10,84 @@ const COMMAND_GROUPS: Groups = {
   'Lectures and tools:': ['lecture', 'compare', 'check', 'selfcheck', 'cache'],
 };
 
-const CODE_AND_COURSE = ['config', 'course', 'submission', 'with'];
-const VERDICT = ['suite', 'strict', 'race', 'no-race'];
+const LOG: Groups = { 'Filtering the log:': ['server', 'from', 'to', 'no-fold'] };
+const VERDICT: Groups = {
+  'What counts as a failure:': ['suite', 'no-originals', 'strict', 'no-strict', 'race', 'no-race'],
+};
+const CODE: Groups = { 'Code and course:': ['config', 'course', 'submission', 'with', 'handout', 'student-files'] };
+const REPORTS: Groups = { 'Reports for other programs:': ['reporter', 'output', 'report', 'reports', 'metadata'] };
+const MACHINES: Groups = {
+  'Machines:': ['jobs', 'shard', 'timings', 'redis', 'strict-isolation', 'allow-weaker-jail'],
+};
 
 const OF_RUNS: Groups = {
-  'Choosing runs:': ['run', 'test', 'seed', 'jobs'],
-  'What counts as a failure:': VERDICT,
+  'Choosing runs:': ['test', 'seed', 'jobs'],
+  ...LOG,
+  ...VERDICT,
   'Debugging:': ['inspect', 'html', 'hints', 'check-determinism'],
-  'Code and course:': CODE_AND_COURSE,
-  'Reports for other programs:': ['reporter', 'output', 'report', 'reports', 'metadata'],
+  'Caching:': ['no-cache', 'no-cached-results', 'no-background'],
+  ...CODE,
+  ...REPORTS,
   'Untrusted code:': ['host', 'strict-isolation'],
 };
 
-const OF_ONE_RUN: Groups = { 'As in labs test:': [...VERDICT, ...CODE_AND_COURSE] };
-
-/** Command → headings for its less common options. The others come first, under "Options". */
+/** The headings for each command's less common options. The other options come first, under "Options". */
 const OPTION_GROUPS: Readonly<Record<string, Groups>> = {
   test: OF_RUNS,
   ci: OF_RUNS,
   replay: OF_RUNS,
-  explain: { 'Coverage:': ['coverage', 'lcov', 'coverprofile', 'jobs'], ...OF_ONE_RUN },
-  shrink: OF_ONE_RUN,
-  fuzz: OF_ONE_RUN,
-  ui: { 'For course staff:': ['lecture', 'class', 'allow-weaker-jail'], ...OF_ONE_RUN },
-  grade: {
-    'What counts as a failure:': VERDICT,
-    'Continuing a run:': ['keep-policy', 'fresh', 'forget', 'keep-time'],
-    'Secrecy:': ['secret-file', 'anonymous', 'no-anonymous'],
-    'Machines:': ['jobs', 'shard', 'timings', 'redis', 'strict-isolation', 'allow-weaker-jail'],
+  explain: {
+    'Looking closer:': ['at', 'line', 'lines'],
+    ...LOG,
+    'Coverage:': ['coverage', 'lcov', 'coverprofile', 'jobs'],
+    ...VERDICT,
+    ...CODE,
   },
+  list: { ...VERDICT, ...CODE },
+  shrink: { ...VERDICT, ...CODE },
+  fuzz: { ...VERDICT, ...CODE },
+  ui: { ...VERDICT, ...CODE, 'For course staff:': ['lecture', 'class', 'allow-weaker-jail'] },
+  'go test': {
+    'Choosing and running tests:': ['skip', 'list', 'short', 'shuffle', 'timeout', 'parallel', 'jobs'],
+    'Building:': ['tags', 'vet', 'C'],
+    'Output:': ['json', 'fullpath'],
+  },
+  maelstrom: {
+    'Nodes and clients:': ['nodes', 'time-limit', 'concurrency', 'rate', 'availability'],
+    'Network:': ['latency', 'latency-dist', 'topology', 'nemesis', 'nemesis-interval'],
+    'Keys and transactions:': ['consistency-models', 'key-count', 'max-txn-length', 'max-writes-per-key'],
+    'Choosing runs:': ['test-count', 'seed', 'jobs'],
+    'Debugging:': ['log-net-send', 'log-net-recv', 'html'],
+    ...REPORTS,
+  },
+  grade: {
+    ...CODE,
+    ...VERDICT,
+    'Grading into an existing run folder:': ['keep-policy', 'fresh', 'forget', 'keep-time'],
+    'Secrecy:': ['secret-file', 'anonymous', 'no-anonymous'],
+    ...MACHINES,
+    ...REPORTS,
+  },
+  regrade: { ...CODE, ...VERDICT, 'Secrecy:': ['secret-file'], ...MACHINES, ...REPORTS },
+  compare: { 'Load and seeds:': ['clients', 'requests', 'rate', 'sweep', 'seed', 'seeds'], ...CODE, ...REPORTS },
 };
+
+/** The heading of the list that everybody needs in a command's help. */
+export function firstHeading({ commands: [first] }: Command): string {
+  return first === undefined ? 'Options:' : first.helpGroup() || 'Commands:';
+}
 
 /** Divides the long lists of `--help`, so that the few commands and options that everybody needs come first. */
 export function groupHelp(program: Command): void {
   program.commandsGroup('More testing and debugging:').helpCommand('help [command]', 'show a command’s options');
   group(program.commands, COMMAND_GROUPS);
-  for (const command of program.commands) {
-    const groups = OPTION_GROUPS[command.name()];
+  for (const command of program.commands.flatMap((each) => [each, ...each.commands])) {
+    const groups =
+      OPTION_GROUPS[command.parent === program ? command.name() : `${command.parent?.name()} ${command.name()}`];
     if (groups === undefined) continue;
     group(command.options, groups);
     // Commander prints the headings in the order of their first options.
-    const rank = ({ helpGroupHeading = '' }: Option) => Object.keys(groups).indexOf(helpGroupHeading);
+    const rank = (option: Option) => Object.values(groups).flat().indexOf(option.name());
     (command.options as Option[]).sort((a, b) => rank(a) - rank(b));
   }
 }

@@ -16,13 +16,12 @@ export function initCommand(): Command {
     .argument('<dir>', 'folder to create; it must be empty or not exist')
     .option('--course <year>', 'year of the labs, such as 2026 (default: 2022)')
     .option('--go', 'write Go instead of TypeScript, in the layout of the course’s handout')
-    .option('--vscode', 'write only a task for VS Code, into a folder that has your code')
+    .option('--vscode', 'only add a VS Code task to the folder that already has your code')
     .addOption(
-      new Option('--example-class', 'for staff: write a small course with its own Go tests, to grade').conflicts([
-        'course',
-        'go',
-        'vscode',
-      ]),
+      new Option(
+        '--example-class',
+        'for staff: create a small handout and three submissions, to try out grading',
+      ).conflicts(['course', 'go', 'vscode']),
     );
   noteIdleOptions<Options>(command, ({ vscode = false }) =>
     allIdle(['go', 'course'], vscode && '--vscode writes only a task, and no workspace'),

@@ -6,10 +6,10 @@ export function lectureCommand(): Command {
   return new Command('lecture')
     .description('answer a lecture’s questions by running its system')
     .argument('[question]', 'a lecture (17 or cops), or one question (cops/photo-and-list); default: list all')
-    .option('--all', 'play the questions of all lectures')
+    .option('--all', 'answer the questions of all lectures')
     .option('--without-rule', 'switch off the rule that decides the answer, to see what the rule prevents')
     .addOption(
-      new Option('--ask', 'show each question alone; Enter reveals the answer, then the other run').conflicts([
+      new Option('--ask', 'show one question at a time, and wait for Enter before showing the answer').conflicts([
         'withoutRule',
         'html',
         'slides',

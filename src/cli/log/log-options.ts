@@ -15,15 +15,15 @@ export interface LogOptions {
 export function addLogOptions(command: Command): Command {
   const filter = (flags: string, description: string) => new Option(flags, description).implies({ verbose: true });
   return command
-    .option('-v, --verbose', 'show the log: your prints, the tester’s faults and the marked steps')
+    .option('-v, --verbose', 'show a log of your prints and the injected faults')
     .addOption(
-      filter('--server <list>', 'log only what these servers print: 0,2').argParser((word: string, before?: string) =>
-        before === undefined ? word : `${before},${word}`,
+      filter('--server <list>', 'show only the prints of these servers, such as 0,2').argParser(
+        (word: string, before?: string) => (before === undefined ? word : `${before},${word}`),
       ),
     )
-    .addOption(filter('--from <time>', 'start the log at this virtual time: 1200 (ms) or 1.2s'))
+    .addOption(filter('--from <time>', 'start the log at this virtual time, such as 1200ms or 1.2s'))
     .addOption(filter('--to <time>', 'end the log at this virtual time'))
-    .addOption(filter('--no-fold', 'log every repeat of a line'))
+    .addOption(filter('--no-fold', 'show repeated lines one by one instead of counting them'))
     .hook('preAction', () => void logViewOf(command.opts()));
 }
 

@@ -6,20 +6,32 @@ import type { RegradeOptions } from './regrade-options.ts';
 export function regradeCommand(): Command {
   const command = new Command('regrade')
     .description('grade again, and list the scores that change')
-    .argument('<run>', 'folder of the run; in a term, TERM/ID')
-    .option('--out <folder>', 'folder of the new run (default: beside the old one; in a term, in its place)')
-    .option('--recount', 'apply today’s points, rule and late policy to everybody; alone, it repeats no test')
+    .argument('<run>', 'run folder; for an assignment in a term, TERM/ID')
+    .option(
+      '--out <folder>',
+      'new run folder (default: next to the old folder; in a term, it takes the old folder’s place)',
+    )
+    .option(
+      '--recount',
+      'recompute all scores with the config’s current points, scoring rule and late policy; by itself, this runs no tests',
+    )
     .addOption(
       new Option(
         '--late-policy <whose>',
-        'the late policy that counts (default: run, or config with --recount)',
+        'take the late policy from the run folder (the default) or from the config (the default with --recount)',
       ).choices(['run', 'config']),
     )
-    .option('--assignment <id>', 'make the new run this assignment of the term in --out')
-    .option('--handout <dir>', 'grade everybody with these corrected tests (default: from the config, or the run’s)')
-    .option('--only <parts>', 'only tests of these parts; other results are copied')
-    .option('--students <ids>', 'only these students, separated by commas')
-    .option('--where <condition>', 'only students to whom this applies: score<max, status=incomplete, …');
+    .option('--assignment <id>', 'store the new grades as this assignment, in the term that --out names')
+    .option(
+      '--handout <dir>',
+      'regrade everybody with this corrected handout (default: from the config, or the copy in the run folder)',
+    )
+    .option('--only <parts>', 'regrade only these parts, and keep the other results')
+    .option('--students <ids>', 'regrade only these students; separate the ids with commas')
+    .option(
+      '--where <condition>',
+      'regrade only the students who match a condition, such as score<max or status=incomplete',
+    );
   return addGradeOptions(command).action(async (run: string, options: RegradeOptions) => {
     const { runRegrade } = await import('./run-regrade.ts');
     process.exitCode = await runRegrade(run, options);

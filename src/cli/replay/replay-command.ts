@@ -9,7 +9,7 @@ export function replayCommand(): Command {
     .description('repeat a run exactly')
     .argument(
       '[token]',
-      'number of an error or warning of the last labs test (default: 1), name of a test, replay token, or file from labs shrink',
+      'the number of an error or warning in the last report (default: 1), a test name, a replay token, or a file from `labs shrink`',
     );
   noteIdleOptions(command, idleSuite);
   return addRunOptions(command).action(async (token: string | undefined, options: TestOptions) => {

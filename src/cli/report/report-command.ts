@@ -4,8 +4,8 @@ import { Command } from 'commander';
 export function reportCommand(): Command {
   return new Command('report')
     .description('write a class’s grades as web pages')
-    .argument('<run>', 'the folder of a run of `labs grade` or of a term, or a run’s grades.json')
-    .option('--out <dir>', 'folder for the pages (default: the folder `report` of the run)')
+    .argument('<run>', 'a run folder, its grades.json, or a term’s folder')
+    .option('--out <dir>', 'folder for the pages (default: `report` in the run folder)')
     .action(async (run: string, options: { out?: string }) => {
       const { runReport } = await import('./run-report.ts');
       process.exitCode = runReport(run, options);

@@ -12,9 +12,12 @@ const HINT_LEVELS: HintLevel[] = ['off', 'rule', 'scenario'];
 export function addCodeOptions(command: Command): Command {
   return addSuiteOptions(addHandoutOptions(addConfigOptions(command)))
     .option('--submission <dir>', 'folder with the code to test (default: from grading.config.json)')
-    .option('--with <lab=dir...>', 'take one lab from another folder, or from the reference solution: raft=reference')
+    .option(
+      '--with <lab=dir...>',
+      'take one lab’s code from another folder; raft=reference uses the reference solution’s Raft',
+    )
     .addOption(
-      new Option('--no-originals', 'run only our ports, and not the Go tests in your folder').env('LABS_NO_ORIGINALS'),
+      new Option('--no-originals', 'skip the handout’s own tests (your _test.go files)').env('LABS_NO_ORIGINALS'),
     )
     .addOption(new Option('--tester <digest>', 'version of the handout’s test, from a replay line').hideHelp())
     .addOption(new Option('--go <version>', 'Go version of the original run, from its replay line').hideHelp());
@@ -36,10 +39,13 @@ export function addExecutionOptions(command: Command): Command {
   }));
   addReportOptions(addCodeOptions(command))
     .addOption(
-      new Option('--hints <level>', 'how much a failure reveals (default: from the config)').choices(HINT_LEVELS),
+      new Option(
+        '--hints <level>',
+        'how much help an error gives: `rule` names the mistake and the rule that it breaks; `scenario` also names the shortest test that fails in the same way; the config sets the default',
+      ).choices(HINT_LEVELS),
     )
     .addOption(
-      new Option('--host <name>', 'run servers in the tester’s process (vm) or in a sandbox (process)').choices([
+      new Option('--host <name>', '`process` runs the servers in a sandbox; `vm` runs them without one').choices([
         'vm',
         'process',
       ]),
@@ -52,7 +58,7 @@ export function addExecutionOptions(command: Command): Command {
 export function addRunOptions(command: Command): Command {
   return addExecutionOptions(command).option(
     '--inspect [[host:]port]',
-    'wait for a debugger, by default at 127.0.0.1:9229',
+    'wait for a JavaScript debugger to attach (default address: 127.0.0.1:9229)',
   );
 }
 
@@ -62,20 +68,28 @@ export function testCommand(): Command {
     .description('test a part, a lab, or everything')
     .argument(
       '[part...]',
-      'parts (raft/log, or 3B), labs (raft, or 3), tests (raft/log/backup, or TestBackup3B), or all (default: the parts that you have started)',
+      'a part (raft/log; 3B in 2026), a lab (raft), a test (TestBackup3B), or `all` (default: the parts that you have started)',
     )
-    .option('--run <pattern>', 'like go test -run: only tests whose name matches this regular expression')
-    .option('--test <pattern>', 'only tests whose name contains this string')
+    .option('--run <pattern>', 'run only the tests that match, like go test -run')
+    .option('--test <pattern>', 'run only the tests whose names contain this text')
     .option('--seed <n>', 'seed of the first run')
-    .option('--seeds <k>', 'number of different runs of each test')
-    .option('--jobs <j>', 'worker processes (default: one per core)')
+    .option('--seeds <k>', 'run each test with k different seeds')
+    .option('--jobs <j>', 'number of tests to run in parallel (default: one per core)')
     .option('--bail', 'stop at the first failure')
     .option('--check-determinism', 'run each test twice, and show the first event that differs')
     .option('--html <dir>', 'write a web page about each failure into this folder')
     .option('--watch', 'rerun the tests whenever you save a file')
     .option('--no-cache', 'build the code and run the tests again, even if the code is unchanged')
-    .addOption(new Option('--no-cached-results', 'run the tests again, but keep the build').env('LABS_NO_CACHE'))
-    .addOption(new Option('--no-background', 'start and use no background process').env('LABS_NO_BACKGROUND'));
+    .addOption(
+      new Option('--no-cached-results', 'run the tests again even if the code is unchanged, but reuse the build').env(
+        'LABS_NO_CACHE',
+      ),
+    )
+    .addOption(
+      new Option('--no-background', 'do not use the background process, which makes repeated commands faster').env(
+        'LABS_NO_BACKGROUND',
+      ),
+    );
   command.addOption(new Option('--timeout <duration>').hideHelp());
   noteIdleOptions(command, () => ({ timeout: 'each test has its own limit in virtual time' }));
   return addRunOptions(command).action(async (parts: string[], options: TestOptions) => {

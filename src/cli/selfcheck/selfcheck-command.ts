@@ -4,16 +4,16 @@ import type { SelfcheckCommandOptions } from './run-selfcheck.ts';
 /** `labs selfcheck [bug or part…]` */
 export function selfcheckCommand(): Command {
   return new Command('selfcheck')
-    .description('test the tests against planted bugs and correct solutions')
+    .description('check that the tests catch planted bugs and pass correct code')
     .argument('[what...]', 'planted bugs (R21) or parts (raft/log); default: all')
-    .option('--course <year>', 'year whose labs these are (default: 2022)')
+    .option('--course <year>', 'year of the labs (default: 2022)')
     .option('--seeds <k>', 'number of seeds for the test that was written for each bug', '20')
     .option(
       '--part-seeds <k>',
-      'number of seeds for the other tests of the part; 0: only for controls (default: as --seeds)',
+      'number of seeds for the part’s other tests; with 0, they run only for the harmless changes (default: the same as --seeds)',
     )
-    .option('--reference-seeds <k>', 'number of different runs of each test of the correct solutions', '20')
-    .option('--jobs <j>', 'worker processes (default: one per core)')
+    .option('--reference-seeds <k>', 'number of seeds for testing the reference solutions', '20')
+    .option('--jobs <j>', 'number of tests to run in parallel (default: one per core)')
     .addOption(new Option('--reporter <name>', 'output format').choices(['text', 'json']).default('text'))
     .option('--page <file>', 'also write the result as Markdown')
     .action(async (what: string[], options: SelfcheckCommandOptions) => {

@@ -10,11 +10,11 @@ export function shrinkCommand(): Command {
     .description('find a smaller run with the same failure')
     .argument(
       '[token]',
-      'number of an error or warning of the last labs test (default: 1), name of a test, replay token, or file from labs shrink',
+      'the number of an error or warning in the last report (default: 1), a test name, a replay token, or a file from `labs shrink`',
     )
     .option('--runs <n>', 'maximum number of runs to try', String(SHRINK_LIMITS.maxRuns))
-    .option('--events <n>', 'maximum number of events in total', String(SHRINK_LIMITS.maxEvents))
-    .option('--output <file>', 'file for the smaller run (default: named after test and seed)');
+    .option('--events <n>', 'stop after this many simulated events in total', String(SHRINK_LIMITS.maxEvents))
+    .option('--output <file>', 'file for the smaller run (default: named after the test and the seed)');
   noteIdleOptions(command, idleSuite);
   return addCodeOptions(command).action(async (token: string | undefined, options: ShrinkCommandOptions) => {
     const { runShrink } = await import('./run-shrink.ts');

@@ -6,7 +6,7 @@ import type { TermOptions } from './run-term.ts';
 export function termCommand(): Command {
   const command = new Command('term')
     .description('show the scores and late days of all assignments')
-    .argument('[folder]', 'folder of the term: --out of `labs grade --assignment`', 'labs-grades')
+    .argument('[folder]', 'the term’s folder, which you gave to `labs grade` as --out', 'labs-grades')
     .addOption(new Option('--reporter <name>', 'output format').choices(['text', 'json']).default('text'));
   return addConfigOptions(command).action(async (folder: string, options: TermOptions) => {
     const { runTerm } = await import('./run-term.ts');

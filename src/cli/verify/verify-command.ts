@@ -5,12 +5,15 @@ import type { VerifyOptions } from './run-verify.ts';
 export function verifyCommand(): Command {
   return new Command('verify')
     .description('audit a run folder, or one student’s score')
-    .argument('<run>', 'folder of the run')
-    .option('--student <who>', 'show how one student’s score came about, and repeat the runs that cost points')
-    .option('--runs, --cells <n>', 'number of random runs to repeat; 0: none (default: 20)')
-    .option('--seed <n>', 'seed for choosing them (default: a new one each time)')
-    .option('--jobs <j>', 'worker processes (default: one per core)')
-    .option('--allow-weaker-sandbox, --allow-weaker-jail', 'run code even if the sandbox is incomplete (`labs doctor`)')
+    .argument('<run>', 'run folder written by `labs grade`')
+    .option('--student <who>', 'show how one student’s score was computed, and repeat the runs that cost points')
+    .option('--runs, --cells <n>', 'number of randomly chosen runs to repeat; can be 0 (default: 20)')
+    .option('--seed <n>', 'seed for choosing the runs to repeat (default: random)')
+    .option('--jobs <j>', 'number of tests to run in parallel (default: one per core)')
+    .option(
+      '--allow-weaker-sandbox, --allow-weaker-jail',
+      'run students’ code even if the sandbox is incomplete; `labs doctor` shows what is missing',
+    )
     .addOption(new Option('--reporter <name>', 'output format').choices(['text', 'json']).default('text'))
     .action(async (run: string, options: VerifyOptions) => {
       const { runVerify } = await import('./run-verify.ts');

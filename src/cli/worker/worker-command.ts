@@ -6,8 +6,11 @@ export function workerCommand(): Command {
   return new Command('worker')
     .description('run tests for `labs grade --redis` on other machines')
     .requiredOption('--redis <url>', 'address of the Redis or Valkey server with the queue')
-    .option('--jobs <j>', 'number of tests at a time (default: one per core)')
-    .option('--allow-weaker-sandbox, --allow-weaker-jail', 'work even if the sandbox is incomplete (`labs doctor`)')
+    .option('--jobs <j>', 'number of tests to run in parallel (default: one per core)')
+    .option(
+      '--allow-weaker-sandbox, --allow-weaker-jail',
+      'run students’ code even if the sandbox is incomplete; `labs doctor` shows what is missing',
+    )
     .action(async (options: WorkerCommandOptions) => {
       const { runWorker } = await import('./run-worker.ts');
       process.exitCode = await runWorker(options);

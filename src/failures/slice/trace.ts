@@ -7,7 +7,7 @@ import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Program } from '../source/program.ts';
 import { blockOf, type Call, type Func, parentsOf, type Stmt, subtreeOf } from '../source/syntax.ts';
 
-/** A place in the run: before the statement at a position of a step. Half a position more is after that statement. */
+/** A point in time within a step. Position 3 is just before the step's statement 3 runs, and 3.5 is just after it. */
 export interface Moment {
   step: RecordedStep;
   position: number;

@@ -28,7 +28,7 @@ export class HistoryRecorder<Input, Output> {
     return this.#calls.push({ clientId, input, callAt: at, metadata }) - 1;
   }
 
-  /** @throws HistoryError when the call was never made or has returned before, or `at` is not between it and eternity */
+  /** @throws HistoryError if the call was never made or has already returned, or if `at` is not finite or is before the call */
   return(call: CallHandle, output: Output | undefined, at: number, metadata?: unknown): void {
     const called = this.#calls[call];
     if (called === undefined) throw new HistoryError(`call ${call} was never made`, call);

@@ -23,11 +23,11 @@ const TEXT_CHARS_MAX = 100_000;
 /** Limit of all texts of a run together. New ones are then cut to {@link LATE_TEXT_CHARS}. */
 const ALL_TEXT_CHARS_MAX = 60_000_000;
 const LATE_TEXT_CHARS = 200;
-/** Length of a printed line that is kept. */
+/** Maximum number of characters kept per printed line. */
 const PRINT_CHARS_MAX = 2_000;
-/** Printed lines that are kept of one step. */
+/** Maximum number of printed lines kept per step. */
 const PRINTS_MAX = 50;
-/** Stacks that are kept of one step. */
+/** Maximum number of stacks kept per step. */
 const PLACES_MAX = 4;
 
 const TOLD = Object.fromEntries(Object.entries(EVENT).map(([name, kind]) => [kind, name])) as Record<

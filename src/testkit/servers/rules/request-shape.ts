@@ -82,7 +82,10 @@ export class RequestShape {
   readonly #tips = new Map<string, Misfits>();
   readonly #entryTerm = new Misfits();
   readonly #replyTerm = new Misfits();
-  /** A flag of the reply → the replies that the sender took for a yes and that had it set, less those that had not. */
+  /**
+   * The reply's fields that might mean "yes", by name. Whenever the sender treats a reply as a yes, `lead` rises if the
+   * field is set, and falls if it is not.
+   */
   readonly #flags = new Map<string, { lead: number; isBoolean: boolean }>();
   readonly #first: Fields;
   #last: { fields: Fields; term: number } | undefined;

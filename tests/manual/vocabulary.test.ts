@@ -1,0 +1,55 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { packagePath } from '../../src/base/package-path.ts';
+import { allCommands, wordsOf } from './commands.ts';
+
+type Retired = readonly (readonly [word: RegExp, replacement: string])[];
+
+/** Other names for things in docs/reference/glossary.md. */
+const SYNONYMS: Retired = [
+  [/\b(extra|further) (tests?|checks?|failures?)\b/gi, 'stricter test, or stricter check'],
+  [/\bjail(s|ed)?\b/gi, 'sandbox'],
+  [/\bhand-outs?\b/gi, 'handout'],
+  [/\bfolder['’]s (own )?(Go )?tests\b/gi, 'the handout’s own tests'],
+  [/\b(secret|hidden) seeds?\b/gi, 'held-out seed'],
+];
+
+/** Names from the source code, which only the pages about the source code may use. */
+const INTERNAL_NAMES: Retired = [
+  [/\b(findings|(a|the|each|every) finding|advice|suspicions?)\b/gi, 'warning'],
+  [/\boriginals\b/gi, 'the handout’s own tests'],
+  [/\bpremises?\b/gi, 'rare situation'],
+  [/\bvacuous\b/gi, 'too little happened'],
+];
+
+/** Options, keys and paths keep their names, so code spans, quoted keys and the targets of links do not count. */
+function retiredIn(text: string, retired: Retired = [...SYNONYMS, ...INTERNAL_NAMES]): string[] {
+  const prose = text.replaceAll(/`[^`\n]+`|"\w+"|--[\w-]+|\]\([^)]*\)/g, '…').replaceAll(/\s+/g, ' ');
+  return retired.flatMap(([word, replacement]) =>
+    (prose.match(word) ?? []).map((found) => `${found} → ${replacement}`),
+  );
+}
+
+test('a retired word is found across a line break, but not in the name of an option or a key', () => {
+  expect(retiredIn('Further\n  checks need no --allow-weaker-jail, `findings` or "originals".')).toEqual([
+    'Further checks → stricter test, or stricter check',
+  ]);
+});
+
+test('--help has no retired word', () => {
+  const found = allCommands().flatMap((each) =>
+    retiredIn(each.helpInformation()).map((word) => `${wordsOf(each)}: ${word}`),
+  );
+  expect(found).toEqual([]);
+});
+
+test('the manual and the templates have no retired word', () => {
+  const pages = ['docs', 'templates']
+    .flatMap((folder) => readdirSync(packagePath(folder), { recursive: true }).map((path) => `${folder}/${path}`))
+    .filter((path) => path.endsWith('.md'));
+  const found = ['README.md', ...pages].flatMap((path) => {
+    const retired = path.startsWith('docs/internals') ? SYNONYMS : undefined;
+    return retiredIn(readFileSync(packagePath(path), 'utf8'), retired).map((word) => `${path}: ${word}`);
+  });
+  expect(found).toEqual([]);
+});
