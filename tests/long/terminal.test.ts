@@ -13,8 +13,8 @@ const stub = () =>
   folderWith({ 'raft.ts': raftModule(`return ${IDLE_RAFT};`), 'grading.config.json': '{"version":1,"course":"2026"}' });
 
 /** Runs a command in a real terminal, which util-linux's `script` provides. */
-function inTerminal(command: string, { columns = 80, cwd = packagePath(), env = {} } = {}) {
-  const child = spawn('script', ['-qec', `stty cols ${columns} rows 50; exec ${command}`, '/dev/null'], {
+function inTerminal(command: string, { columns = 80, rows = 50, cwd = packagePath(), env = {} } = {}) {
+  const child = spawn('script', ['-qec', `stty cols ${columns} rows ${rows}; exec ${command}`, '/dev/null'], {
     cwd,
     env: {
       PATH: `${folderWithLabs()}:${process.env.PATH}`,
@@ -77,6 +77,13 @@ describe.skipIf(process.platform !== 'linux' || pathOf('script') === '')('in a t
       expect(lines.join(' ').split(/\s+/)).toEqual(expect.arrayContaining((stdout + stderr).split(/\s+/)));
     },
   );
+
+  test('labs demo fits into 24 rows with the prompt, from the planted line to the stale read', async () => {
+    const lines = await inTerminal('labs demo --no-open', { rows: 24, cwd: folderWith({}) }).screen();
+    expect(lines.length).toBeLessThanOrEqual(24);
+    expect(lines.filter(({ length }) => length > 80)).toEqual([]);
+    expect(lines.join('\n')).toMatch(/^ {2}\+ if .*^✓ [^\n]*write.*^✗ [^\n]*read.*lin-kv\.js:\d+.*labs-demo\.html/ms);
+  });
 
   test('no spinner runs while a log is printed', async () => {
     const cwd = folderWith({ 'raft.ts': raftModule(`console.log('started'); return ${IDLE_RAFT};`) });

@@ -21,21 +21,23 @@ import { runExplain } from '../explain/run-explain.ts';
 import { labsCommand } from '../labs-command.ts';
 import { openBrowser } from '../open-browser.ts';
 import { checkOutput } from '../output-file.ts';
-import { runTests } from '../run-tests/run-tests.ts';
 
 /** A correct program, a bug for it, and the test that finds the bug. */
 interface Demo {
   folder: string;
   course: string;
   bug: Pick<LabBug, 'bug' | 'patches' | 'scenario'>;
+  /** Number of guesses to quote, as for `labs explain --lines`. Fewer guesses leave more rows for the history. */
+  lines?: string;
 }
 
 /** The program is the solution of no lab, so students may see it. */
 const STALE_READ: Demo = {
   folder: packagePath('templates', 'demo'),
   course: 'maelstrom',
+  lines: '1',
   bug: {
-    bug: 'A key/value store has a primary and two backups. The planted bug: a backup answers reads from its own copy.',
+    bug: 'We plant a bug in a primary/backup store: backups answer reads themselves.',
     patches: [
       { file: 'lin-kv.js', find: 'if (self === primary)', replace: "if (self === primary || request.type === 'read')" },
     ],
@@ -63,8 +65,8 @@ export interface DemoOptions {
 }
 
 /**
- * Shows on a broken copy of a correct program what a student sees of a failure: `labs test`, `labs explain` and the page of
- * the run. Returns the exit code.
+ * Shows on a broken copy of a correct program what a student sees of a failure: the bug and its explanation on one
+ * screen, and the page of the run. Returns the exit code.
  *
  * @param id of a planted bug of the references. @throws LabsError when these are not installed.
  */
@@ -78,23 +80,25 @@ export async function runDemo(id: string | undefined, { html, open, exercise, go
   const demo = id === undefined ? staleRead : await findBug(id);
   if (exercise !== undefined) return writeExercise(demo, exercise);
   checkOutput(html);
-  const { bug, course } = demo;
-  // The copy stays, so that the commands that are printed work afterwards.
+  const { bug, course, lines } = demo;
+  // The copy stays, so that the commands on the page work afterwards.
   const submission = mkdtempSync(join(tmpdir(), 'labs-demo-'));
   plant(demo, submission);
-  console.log(`${chalk.bold(bug.bug)}\n`);
-  for (const { file, find, replace } of bug.patches) {
-    console.log(`  ${file}\n${marked('-', find, chalk.red)}\n${marked('+', replace, chalk.green)}\n`);
-  }
-  const seed = '1';
   const test = findTest(findCourse(course), bug.scenario);
-  const token = tokenOf({ test: { ...test, id: bug.scenario }, seed: Number(seed) });
-  const which = `--course ${course} --submission ${submission}`;
-  console.log(chalk.dim(`$ labs test ${bug.scenario} ${which}`));
-  const status = await runTests([bug.scenario], { course, submission, seed, seeds: '1', reporter: 'text' });
+  const token = tokenOf({ test: { ...test, id: bug.scenario }, seed: 1 });
+  const head = [
+    chalk.bold(bug.bug),
+    ...bug.patches.flatMap(({ file, find, replace }) => [
+      `  ${file}`,
+      marked('-', find, chalk.red),
+      marked('+', replace, chalk.green),
+    ]),
+    `labs runs the test ${bug.scenario}, and explains why it fails:`,
+    '',
+  ];
+  console.log(head.join('\n'));
+  const status = await runExplain(token, { course, submission, html, head, ...(lines && { lines }) });
   if (status === EXIT.passed) return EXIT.harness;
-  console.log(chalk.dim(`\n$ labs explain ${token} ${which} --html ${html}`));
-  await runExplain(token, { course, submission, html });
   if (open && process.stdout.isTTY) await openBrowser(pathToFileURL(html).href);
   return EXIT.passed;
 }

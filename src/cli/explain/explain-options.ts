@@ -11,6 +11,8 @@ export interface Questions {
 
 /** The options of `labs explain`, as commander delivers them. */
 export interface ExplainOptions extends CodeOptions, Questions, LogOptions {
+  /** Lines that `labs demo` has printed before the explanation, and that must stay on the screen. */
+  head?: readonly string[];
   all?: boolean;
   html?: string;
   lines?: string;

@@ -10,7 +10,7 @@ test('labs demo plants a bug in a program that passes, and the explanation names
   expect((await labs(['test', 'maelstrom/lin-kv', ...original], { cwd })).exitCode).toBe(0);
   const { exitCode, stdout, stderr } = await labs(['demo'], { cwd });
   expect(exitCode, stderr).toBe(0);
-  expect(stdout).toMatch(/\nerror: .*\n(.*\n)* {2}fails +maelstrom\/lin-kv; costs 1 point/);
+  expect(stdout).toMatch(/the test maelstrom\/lin-kv, .*\n(.*\n)*.*are not linearizable/);
   expect(stdout).toMatch(
     /✓ .* write .*\n(.*\n)*✗ .* answers read .*\n(.*\n)*Guesses.*\n {2}lin-kv\.js:\d+: if .*request\.type === 'read'/,
   );
@@ -22,7 +22,7 @@ test('labs demo plants a bug in the reference, finds it, explains it, and writes
   const { exitCode, stdout, stderr } = await labs(['demo', 'R01'], { cwd });
   expect(exitCode, stderr).toBe(0);
   expect(stdout).toContain('- return server.votedFor === null || server.votedFor === candidateId;');
-  expect(stdout).toMatch(/request-vote\.ts:\d+:\d+: error: .*\n(.*\n)* {2}fails +3A\/two-candidates; costs 1 point/);
+  expect(stdout).toMatch(/the test 3A\/two-candidates, .*\n(.*\n)* {2}place +raft\/request-vote\.ts:\d+/);
   expect(readFileSync(join(cwd, 'labs-demo.html'), 'utf8')).toContain(
     '<h1>server 2 voted for two candidates in term 2',
   );
