@@ -5,7 +5,7 @@ import { LECTURES } from './registry.ts';
 
 /**
  * The lectures with the questions that a name means: `13` or `spanner`, `13/commit-wait` or `spanner/commit-wait`, or
- * `commit-wait` alone, which several lectures may have.
+ * `commit-wait` alone, which several lectures may have. A whole lecture is the registry's own object.
  *
  * @throws LabsError when there is no such lecture or question.
  */
@@ -30,6 +30,6 @@ function unknownLecture(name: string, mayBeQuestion: boolean): LabsError {
   const missing = /^\d+$/.test(name) ? `lecture ${name}` : `lecture${mayBeQuestion ? ' or question' : ''} '${name}'`;
   const subjects = [...new Set(LECTURES.map(({ subject }) => subject))].join(', ');
   return new LabsError('unknown-name', `there is no ${missing}`, {
-    hint: `the lectures are 1 to ${LECTURES.at(-1)?.number}, or by subject ${subjects}; \`labs lecture\` lists their questions`,
+    hint: `the lectures are 1 to ${LECTURES.at(-1)?.number}, or by subject ${subjects}; \`labs lecture\` lists them`,
   });
 }

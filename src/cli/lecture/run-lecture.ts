@@ -11,7 +11,11 @@ import { type Lecture, nameOf, type Question, type RuleOff } from '../../lecture
 import { questionsOf } from '../../lectures/questions-of.ts';
 import { recordQuestion } from '../../lectures/record-question.ts';
 import { LECTURES } from '../../lectures/registry.ts';
+import { type ShortScene, sideBySide } from '../../lectures/scene/side-by-side.ts';
+import { labsCommand } from '../labs-command.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
+import { listLectures, listQuestions, printQuestion, titleOf } from './list-lectures.ts';
+import { sceneLines } from './scene-lines.ts';
 
 export interface LectureOptions {
   all?: true;
@@ -29,20 +33,36 @@ interface Telling {
   name: string;
   question: Question;
   ruleOff: RuleOff;
-  /** Plays one of the two runs, and returns what was seen. */
-  play(isRuleOff: boolean): Promise<string>;
+  /** Plays one of the two runs, and returns what was seen. A list of many answers shows no scenes. */
+  play(isRuleOff: boolean): Promise<{ seen: string; scene?: ShortScene }>;
 }
 
 /** Plays questions of lectures, or lists them. Returns the exit code: failed if a system answers otherwise. */
 export async function runLecture(name: string | undefined, options: LectureOptions): Promise<number> {
   const lectures = name === undefined ? LECTURES : questionsOf(name);
-  if (options.questions) return list(lectures);
-  if (name === undefined && !options.all) {
-    if (!options.ask && options.slides === undefined) return list(lectures);
-    throw new LabsError('bad-option', 'no lecture is named', {
-      hint: 'name one, as in `labs lecture 10`, or add --all',
-    });
-  }
+  const isPlayed = (options.all ?? options.ask ?? options.withoutRule ?? options.slides ?? options.html) !== undefined;
+  if (options.questions) listQuestions(lectures);
+  else if (name === undefined && !options.all) {
+    if (options.ask || options.slides !== undefined) {
+      throw new LabsError('bad-option', 'no lecture is named', {
+        hint: 'name one, as in `labs lecture 10 --ask`, or add --all',
+      });
+    }
+    listLectures(lectures);
+    printNext('next:', '10', 'lists the questions of lecture 10');
+  } else if (!isPlayed && lectures.every((lecture) => LECTURES.includes(lecture))) {
+    listQuestions(lectures);
+    printNext('next:', `${namesIn(lectures)[0]}`, 'shows the answer and its run');
+    printNext('  or:', `${name} --all`, 'prints all the answers');
+  } else return playPaced(lectures, options);
+  return EXIT.passed;
+}
+
+function printNext(label: string, args: string, purpose: string): void {
+  console.log(`${label} ${labsCommand(process.cwd())} lecture ${args}   ${chalk.dim(`# ${purpose}`)}`);
+}
+
+async function playPaced(lectures: readonly Lecture[], options: LectureOptions): Promise<number> {
   checkPages(lectures, options);
   const enter = options.ask && new EnterKey();
   try {
@@ -60,13 +80,16 @@ async function playAll(
   const bugs = await loadSystemBugs();
   const slides: Slide[] = [];
   const outcomes: boolean[] = [];
+  const showsRuns = enter !== undefined || lectures.every(({ questions }) => questions.length === 1);
   for (const lecture of lectures) {
     console.log(chalk.bold(`${titleOf(lecture)}\n`));
     try {
       for (const question of lecture.questions) {
         if (outcomes.length > 0) await enter?.before('the next question');
         const asked = { name: nameOf(lecture, question), question, ruleOff: ruleOffOf(question, bugs) };
-        outcomes.push(await tell({ ...asked, play: await playerOf(asked, options, slides) }, options, enter));
+        outcomes.push(
+          await tell({ ...asked, play: await playerOf(asked, { ...options, showsRuns }, slides) }, options, enter),
+        );
       }
     } catch (error) {
       if (lectures.length === 1) throw error;
@@ -79,14 +102,15 @@ async function playAll(
   return outcomes.includes(false) ? EXIT.failed : EXIT.passed;
 }
 
-/** Pages need both runs with all their events. Without a page, a run is played when its outcome is wanted. */
+/** Pages and scenes need both runs with all their events. Otherwise, a run is played when its outcome is wanted. */
 async function playerOf(
   asked: Asked,
-  { html, slides: slidesFile, withoutRule }: LectureOptions,
+  { html, slides: slidesFile, withoutRule, showsRuns }: LectureOptions & { showsRuns: boolean },
   slides: Slide[],
 ): Promise<Telling['play']> {
   const { name, question, ruleOff } = asked;
-  if ((html ?? slidesFile) === undefined) return (isRuleOff) => playQuestion(question, isRuleOff ? ruleOff : undefined);
+  if (!showsRuns && slidesFile === undefined)
+    return async (isRuleOff) => ({ seen: await playQuestion(question, isRuleOff ? ruleOff : undefined) });
   const [kept, broken] = [await recordQuestion(question), await recordQuestion(question, ruleOff)];
   slides.push({
     ...asked,
@@ -98,7 +122,10 @@ async function playerOf(
     const run = { recorded: withoutRule ? broken : kept, isRuleOff: withoutRule === true };
     writeOutput(html, renderRunPage(pageOf(name, question, ruleOff, run)));
   }
-  return async (isRuleOff) => (isRuleOff ? broken : kept).seen;
+  return async (isRuleOff) => {
+    const [run, other] = isRuleOff ? [broken, kept] : [kept, broken];
+    return { seen: run.seen, ...(showsRuns && { scene: sideBySide(run.scene, other.scene)[0] }) };
+  };
 }
 
 /** Prints a question and the run that answers it. @returns false if an outcome is not the one that was expected. */
@@ -110,14 +137,12 @@ async function tell(telling: Telling, { withoutRule }: LectureOptions, enter: En
   const outcomes = [await printRun(telling, isRuleOff, false)];
   if (enter !== undefined || (question.whatIf && !withoutRule)) {
     await enter?.before(`the run ${isRuleOff ? 'with' : 'without'} the rule`);
-    outcomes.push(await printRun(telling, !isRuleOff, true));
+    // Without a pause, a second scene would push the first one off the screen.
+    const play = enter ? telling.play : async (isOff: boolean) => ({ seen: (await telling.play(isOff)).seen });
+    outcomes.push(await printRun({ ...telling, play }, !isRuleOff, true));
   } else if (!isRuleOff) console.log(chalk.dim(`  without that rule: labs lecture ${name} --without-rule`));
   console.log('');
   return !outcomes.includes(false);
-}
-
-function titleOf({ number, title }: Lecture): string {
-  return `Lecture ${number}: ${title}`;
 }
 
 function namesIn(lectures: readonly Lecture[]): string[] {
@@ -133,22 +158,6 @@ function checkPages(lectures: readonly Lecture[], { html, slides }: LectureOptio
     });
   }
   for (const path of [html, slides]) if (path !== undefined) checkOutput(path);
-}
-
-function list(lectures: readonly Lecture[]): number {
-  const names = namesIn(lectures);
-  const width = Math.max(...names.map((name) => name.length));
-  for (const lecture of lectures) {
-    console.log(chalk.bold(titleOf(lecture)));
-    for (const question of lecture.questions) printQuestion(`  ${nameOf(lecture, question).padEnd(width)}`, question);
-    console.log('');
-  }
-  if (lectures === LECTURES) {
-    console.log(
-      `${names.length} questions. labs lecture 17 --ask asks those of lecture 17, labs lecture --all plays all.`,
-    );
-  }
-  return EXIT.passed;
 }
 
 /** Paces a lecture by the Enter key. After the end of the input, nothing waits any more. */
@@ -173,10 +182,6 @@ class EnterKey {
   }
 }
 
-function printQuestion(name: string, { question, figure = [] }: Question): void {
-  console.log([`${chalk.bold(name)}  ${question}`, ...figure].join('\n    '));
-}
-
 /**
  * Plays a run, and prints its outcome with the reason.
  *
@@ -188,7 +193,8 @@ async function printRun(
   isRuleOff: boolean,
   isSecond: boolean,
 ): Promise<boolean> {
-  const seen = await play(isRuleOff);
+  const { seen, scene } = await play(isRuleOff);
+  if (scene !== undefined) console.log(['', ...sceneLines(scene, isRuleOff), ''].join('\n'));
   const lead = isSecond ? `${isRuleOff ? 'without' : 'with'} that rule: ` : '';
   console.log(`  ${lead}${chalk.bold(isRuleOff ? chalk.red(seen) : chalk.green(seen))}`);
   if (!isSecond) console.log(chalk.dim(isRuleOff ? `  rule switched off: ${rule}` : `  because ${rule}`));
