@@ -2,6 +2,7 @@ import type { ChalkInstance } from 'chalk';
 import { shownLine } from '../../base/shown-text.ts';
 import { portsName } from '../../report/verdicts.ts';
 import type { ClassDocument, ClassSummary, SubmissionGrade } from './class-document.ts';
+import { countedTests, hasHistogram } from './class-figures.ts';
 
 const HARDEST_TOLD = 5;
 const BAR_CHARS = 40;
@@ -11,7 +12,8 @@ const REVIEW_ITEM_CHARS = 300;
 const NAME_CHARS = 40;
 
 /** The result of a class as people read it: one line per submission, then a summary of the class. */
-export function classText({ submissions, summary }: ClassDocument, paint: ChalkInstance): string {
+export function classText(document: ClassDocument, paint: ChalkInstance): string {
+  const { submissions } = document;
   const width = Math.max(...submissions.map((grade) => nameOf(grade).length), 0);
   const verdicts = submissions[0]?.report.summary.verdicts;
   return [
@@ -20,7 +22,7 @@ export function classText({ submissions, summary }: ClassDocument, paint: ChalkI
       ? [paint.dim(`  ports: our ${portsName(verdicts.year)}, not the handout’s own (--handout)`)]
       : []),
     '',
-    ...summaryLines(summary, submissions[0]?.points ?? 0, paint),
+    ...summaryLines(document, submissions[0]?.points ?? 0, paint),
     '',
   ].join('\n');
 }
@@ -51,8 +53,9 @@ function talliesOf({ status, report }: SubmissionGrade): string {
     .join('');
 }
 
-function summaryLines(summary: ClassSummary, points: number, paint: ChalkInstance): string[] {
-  const { submissions, graded, incomplete, missing, mean, median, histogram, tests, suspects } = summary;
+function summaryLines(document: ClassDocument, points: number, paint: ChalkInstance): string[] {
+  const { summary } = document;
+  const { submissions, graded, incomplete, missing, mean, median, histogram, suspects } = summary;
   const counts = [
     `${submissions} ${submissions === 1 ? 'submission' : 'submissions'}`,
     `${graded} graded`,
@@ -60,14 +63,19 @@ function summaryLines(summary: ClassSummary, points: number, paint: ChalkInstanc
     ...(missing > 0 ? [`${missing} missing`] : []),
   ];
   const most = Math.max(...histogram.map(({ count }) => count), 1);
-  const hardest = tests.filter(({ passRate }) => passRate < 1).slice(0, HARDEST_TOLD);
+  const hardest = countedTests(document)
+    .filter(({ passed, of }) => passed < of)
+    .sort((a, b) => a.passed / a.of - b.passed / b.of)
+    .slice(0, HARDEST_TOLD);
   return [
     `${paint.bold(counts.join(', '))}${mean === null ? '' : `   mean ${mean}, median ${median} of ${points}`}`,
-    ...(graded > 1 ? histogram.map((bucket) => histogramLine(bucket, most)) : []),
-    ...(hardest.length === 0 ? [] : ['', 'hardest tests']),
+    ...(hasHistogram(summary)
+      ? ['', 'submissions by score', ...histogram.map((bucket) => histogramLine(bucket, most))]
+      : []),
+    ...(hardest.length === 0 ? [] : ['', 'hardest tests, with the number of submissions that pass']),
     ...hardest.map(
-      ({ id, passRate, title }) =>
-        `  ${percent(passRate)}  ${id}${id.endsWith(`/${title}`) ? '' : `  ${paint.dim(title)}`}`,
+      ({ id, passed, of, title }) =>
+        `  ${String(passed).padStart(String(of).length)} of ${of}  ${id}${id.endsWith(`/${title}`) ? '' : `  ${paint.dim(title)}`}`,
     ),
     ...(suspects.length === 0 ? [] : ['', 'needs review']),
     ...suspects.map(({ id, reason }) => `  ${cut(id, NAME_CHARS)}: ${shownLine(reason)}`),
@@ -77,10 +85,6 @@ function summaryLines(summary: ClassSummary, points: number, paint: ChalkInstanc
 function histogramLine({ from, to, count }: ClassSummary['histogram'][number], most: number): string {
   const bar = '#'.repeat(Math.round((count / most) * BAR_CHARS));
   return `  ${String(from).padStart(6)} to ${String(to).padEnd(6)} ${String(count).padStart(4)} ${bar}`.trimEnd();
-}
-
-function percent(share: number): string {
-  return `${Math.round(share * 100)} %`.padStart(5);
 }
 
 function nameOf({ id, student }: SubmissionGrade): string {

@@ -4,6 +4,7 @@ import { wilsonInterval } from '../../base/wilson-interval.ts';
 import { html, type Markup } from '../../pages/markup.ts';
 import { renderPage } from '../../pages/render-page.ts';
 import type { ClassDocument, ClassSummary } from '../grades/class-document.ts';
+import { countedTests, hasHistogram } from '../grades/class-figures.ts';
 import { classWarnings } from '../grades/class-warnings.ts';
 import { heatMap } from './heat-map.ts';
 import { needsALook } from './needs-a-look.ts';
@@ -28,7 +29,7 @@ ${runFacts(run)}${classWarnings(document).map((warning) => html`<p><b>Warning:</
 </header>
 <main>
 ${needsALook(document, hrefs)}
-${histogram(summary)}
+${hasHistogram(summary) ? histogram(summary) : undefined}
 <section aria-labelledby="map">
 <h2 id="map">Tests × submissions</h2>
 <noscript><p>The map needs JavaScript. The pages of the submissions, in the folder <code>submissions</code>, do not.</p></noscript>
@@ -109,21 +110,15 @@ function round(length: number): string {
 }
 
 /** The pass rate of each test, hardest first. The table can be sorted by every column. */
-function passRates({ submissions, summary }: ClassDocument): Markup | undefined {
-  if (summary.tests.length === 0) return undefined;
-  const counts = new Map<string, { passed: number; of: number }>();
-  for (const { id, status } of submissions.flatMap(({ tests }) => tests)) {
-    if (status === 'incomplete') continue;
-    const count = counts.get(id) ?? { passed: 0, of: 0 };
-    counts.set(id, { passed: count.passed + (status === 'passed' ? 1 : 0), of: count.of + 1 });
-  }
+function passRates(document: ClassDocument): Markup | undefined {
+  const tests = countedTests(document);
+  if (tests.length === 0) return undefined;
   return html`<section aria-labelledby="tests">
 <h2 id="tests">Tests, hardest first</h2>
-<p class="note">The line on a bar is the 95 % interval (Wilson) of the share of submissions that pass with every seed; there is none for fewer than five submissions.</p>
+<p class="note">The line on a bar is the 95 % interval (Wilson) of the share of submissions that earn all points of the test; there is none for fewer than five submissions.</p>
 <div class="scroll"><table class="sortable rates">
-<thead><tr><th scope="col">Test</th><th scope="col" data-sort="number">Submissions that pass</th><th scope="col" class="bar-head" data-sort="none"><span class="hidden">Share, with its interval</span></th><th scope="col" data-sort="number">Share</th><th scope="col" data-sort="number">95 % interval</th><th scope="col" data-sort="number">Runs passed</th></tr></thead>
-<tbody>${summary.tests.map(({ id, title, passRate, runs }) => {
-    const { passed, of } = counts.get(id) ?? { passed: 0, of: 0 };
+<thead><tr><th scope="col">Test</th><th scope="col" data-sort="number">Submissions that pass</th><th scope="col" class="bar-head" data-sort="none"><span class="hidden">Share, with its interval</span></th><th scope="col" data-sort="number">Share of submissions</th><th scope="col" data-sort="number">95 % interval</th><th scope="col" data-sort="number">Runs passed</th></tr></thead>
+<tbody>${tests.map(({ id, title, passRate, runs, passed, of }) => {
     const interval = wilsonInterval(passed, of);
     const share = of === 0 ? undefined : passed / of;
     return html`
@@ -132,7 +127,7 @@ function passRates({ submissions, summary }: ClassDocument): Markup | undefined 
 <td class="bar">${share === undefined ? undefined : intervalBar(share, interval)}</td>
 <td data-value="${share ?? -1}">${share === undefined ? '–' : percent(share)}</td>
 <td data-value="${interval?.low ?? -1}">${interval === undefined ? '–' : `${percent(interval.low)} – ${percent(interval.high)}`}</td>
-<td data-value="${passRate}">${percent(passRate)} of ${showNumber(runs)}</td></tr>`;
+<td data-value="${passRate}">${showNumber(Math.round(passRate * runs))} of ${showNumber(runs)}</td></tr>`;
   })}
 </tbody></table></div>
 </section>`;

@@ -21,7 +21,7 @@ export function Overview({ overview: { concerns, median }, students, test: chose
         <a href="index.html" target="_blank" rel="noopener">
           The report of the class
         </a>{' '}
-        has the histogram and the map of all tests.
+        shows every score and the result of every test.
       </p>
       <h2>Needs review</h2>
       {concerns.length === 0 ? <p>Nothing so far.</p> : null}

@@ -1,4 +1,7 @@
+import { Chalk } from 'chalk';
 import { expect, it } from 'vitest';
+import { classText } from '../../../../src/class/grades/class-text.ts';
+import { classPage } from '../../../../src/class/pages/class-page.ts';
 import { classOf, type Student } from './small-class.ts';
 
 /** A student who passes the tests with these names. */
@@ -15,6 +18,24 @@ it('a class has the mean, the median and a histogram of its scores', () => {
   expect(summary.histogram.at(-1)).toEqual({ from: 2.7, to: 3, count: 2 });
   expect(classOf(class5.slice(1)).summary.median).toBe(1);
   expect(classOf([{ id: 'e' }]).summary).toMatchObject({ mean: null, median: null });
+});
+
+it.each([
+  [3, false],
+  [9, false],
+  [10, true],
+])('a class of %i is shown with a histogram: %s', (size, isShown) => {
+  const document = classOf(Array.from({ length: size }, (_, i) => student(`s${i}`, 're-election')));
+  expect(classText(document, new Chalk({ level: 0 })).includes('###')).toBe(isShown);
+  expect(classPage(document, new Map()).includes('<svg class="histogram"')).toBe(isShown);
+});
+
+it('the terminal counts the submissions that pass a test, not their runs', () => {
+  const flaky: Student = { id: 'b', fate: ({ isHeldOut }) => (isHeldOut ? 'failed' : 'passed') };
+  const document = classOf([student('a', 're-election'), flaky, { id: 'missing' }]);
+  expect(classText(document, new Chalk({ level: 0 }))).toMatch(
+    /number of submissions that pass\n {2}0 of 2 {2}2A\/initial-election .*\n {2}1 of 2 {2}2A\/re-election /,
+  );
 });
 
 it('the hardest test comes first', () => {

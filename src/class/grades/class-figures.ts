@@ -1,0 +1,21 @@
+import type { ClassDocument, ClassSummary } from './class-document.ts';
+
+/** True if the class has at least as many scores as the histogram has bars. Fewer scores are easier to read as a list. */
+export function hasHistogram({ graded, histogram }: ClassSummary): boolean {
+  return graded >= histogram.length;
+}
+
+/** A test with the number of submissions that have a verdict (`of`), and the number that earn all its points. */
+type CountedTest = ClassSummary['tests'][number] & { passed: number; of: number };
+
+/** The tests of the summary, in its order, with their numbers of submissions. */
+export function countedTests({ submissions, summary }: ClassDocument): CountedTest[] {
+  const counted = new Map(summary.tests.map((test) => [test.id, { ...test, passed: 0, of: 0 }]));
+  for (const { id, status } of submissions.flatMap(({ tests }) => tests)) {
+    const test = counted.get(id);
+    if (test === undefined || status === 'incomplete') continue;
+    test.of++;
+    if (status === 'passed') test.passed++;
+  }
+  return [...counted.values()];
+}
