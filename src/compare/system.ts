@@ -54,6 +54,8 @@ export interface LectureSystem {
 
 /** A system that takes part in comparisons. */
 export interface System extends LectureSystem {
+  /** The replacement for a system from the submission, if the user has not solved that lab. */
+  builtIn?: Pick<LectureSystem, 'title' | 'programs'>;
   /**
    * Promises of the system: ids of consistency levels, or of objects that are linearizable (`labs check --list`), or
    * `convergence`, or `settles`. A promise counts where the workload has requests that it is about.

@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest';
+import { packagePath } from '../../src/base/package-path.ts';
+import { findSystem } from '../../src/cli/compare/compare-choice.ts';
+import { readySystems } from '../../src/cli/compare/ready-systems.ts';
 import type { ComparedSystem } from '../../src/compare/comparison.ts';
 import type { Proportion } from '../../src/compare/proportions.ts';
+import { loadConfig } from '../../src/config/load-config.ts';
 import { folderWith, IDLE_RAFT, labs, raftModule } from '../cli/labs.ts';
 import { runUnderPlan } from './baselines/run-under-plan.ts';
 
@@ -78,16 +82,48 @@ test('the table fits 80 columns, and says what eventual consistency costs', asyn
         the history is not even causally consistent
         2.44 % of the reads were stale, by up to 349 ms
 
-    lecture  ratio                                                    here
-         17  read latency, COPS ÷ eventual consistency                1.01
-        the lecture: both are local, so 1. COPS pays with dependencies in its
-        messages, and seldom with a second round.
-         17  COPS: write ÷ read latency                               0.98
-        the lecture: both are local, so 1. Other regions hear of a write later.
+    read, write  median latency, in virtual time
+    per s        requests answered per second
+    messages     RPCs of all clients and servers, per request
 
-    read, write: medians, in virtual time; messages: per request, of all servers
+    lecture 17   COPS reads locally, just as an eventually consistent store does.
+    this run     A read took 483 µs with COPS, and 478 µs with eventual consistency.
+                 COPS sends dependencies with its messages, and a few reads need a
+                 second round.
+
+    lecture 17   COPS answers both reads and writes in the local data centre.
+    this run     A read took 483 µs, and a write took 473 µs. Other regions receive
+                 a write later.
     "
   `);
+});
+
+test('without a solved lab, kvraft is the built-in one, and shardkv says what it needs before any table', async () => {
+  const cwd = folderWith({});
+  const builtIn = await labs(['compare', 'kvraft', '--requests', '20', '--clients', '3'], { cwd });
+  expect(builtIn.stderr).toContain('note: using the built-in kvraft, because this folder has no solution');
+  expect(builtIn.stdout).toMatch(/^kvraft +linearizability kept/m);
+  for (const args of [
+    ['craq', 'shardkv'],
+    ['kvraft', '--submission', '.'],
+  ]) {
+    const { exitCode, stdout, stderr } = await labs(['compare', ...args], { cwd });
+    expect([exitCode, stdout]).toEqual([2, '']);
+    expect(stderr).toMatch(/runs your own code, .*\nhint: .*--submission DIR/);
+  }
+});
+
+test('an unsolved lab is left out unless it is named, and code that does not build is never replaced', async () => {
+  const ready = (folder: string) =>
+    readySystems(
+      ['kvraft', 'shardkv'].map(findSystem),
+      { folder, config: loadConfig(folder) },
+      { areSystemsNamed: false, isFolderNamed: false },
+    );
+  expect(await ready(packagePath('templates', 'workspace'))).toMatchObject([{ programs: { module: 'kvraft' } }]);
+  await expect(ready(folderWith({ 'raft.ts': '', 'kvraft.ts': 'export {' }))).rejects.toMatchObject({
+    code: 'build-error',
+  });
 });
 
 test('the same seed is the same comparison', async () => {

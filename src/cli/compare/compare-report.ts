@@ -53,11 +53,15 @@ export class CompareReport {
 
   /** @returns the exit code. */
   end(): number {
-    const { isText, htmlPath } = this.#options;
+    const { isText, htmlPath, sweep } = this.#options;
     const proportions = this.#proportions();
-    if (!isText) process.stdout.write(`${JSON.stringify({ ...this.#document(), proportions }, null, 2)}\n`);
-    else if (proportions.length > 0) console.log(proportionRows(proportions));
-    if (isText) console.log(tableLegend({ hasFault: this.#hasFault() }));
+    if (isText) {
+      console.log(tableLegend({ hasFault: this.#hasFault(), sweep }));
+      if (proportions.length > 0) console.log(proportionRows(proportions));
+    } else {
+      const ratios = proportions.map(({ measured, ...proportion }) => proportion);
+      process.stdout.write(`${JSON.stringify({ ...this.#document(), proportions: ratios }, null, 2)}\n`);
+    }
     if (htmlPath !== undefined) writeOutput(htmlPath, this.#page(proportions));
     const verdicts = [...this.#results, ...this.#swept].map(({ verdict }) => verdict);
     if (verdicts.includes('illegal')) return EXIT.failed;

@@ -1,5 +1,6 @@
 import chalk from 'chalk';
 import { known } from '../../base/assert.ts';
+import { wrapText } from '../../base/wrap-text.ts';
 import type { ComparedSystem } from '../../compare/comparison.ts';
 import { countText, notesOf, promiseText, shareText, timeText } from '../../compare/figures.ts';
 import type { Proportion } from '../../compare/proportions.ts';
@@ -10,6 +11,7 @@ const LINE = 80;
 /** Share of its time from which a CPU counts as the limit. */
 const SATURATED_SHARE = 0.7;
 const LONGEST_NOTE = 600;
+const LABEL_WIDTH = 13;
 const NAME_WIDTH = 14;
 const WIDTHS = [NAME_WIDTH, 29, 8, 8, 8, 8];
 const SWEEP_WIDTHS = [27, 9, 10, 10, 10, 10];
@@ -33,14 +35,19 @@ export function tableHeading(
 }
 
 /** The meaning of the columns. It stands below the rows, so that the results come first. */
-export function tableLegend({ hasFault }: { hasFault: boolean }): string {
-  const legend = hasFault
+export function tableLegend({ hasFault, sweep }: { hasFault: boolean; sweep: SweepId | undefined }): string {
+  const costs = hasFault
     ? [
-        'read, write: medians, in virtual time; answered: share of the requests that came',
-        'during the fault and were answered by its end; silence: longest without an answer',
+        'answered     share of requests sent during the fault and answered before its end',
+        'silence      longest time in which no request was answered',
       ]
-    : ['read, write: medians, in virtual time; messages: per request, of all servers'];
-  return ['', ...legend].join('\n');
+    : [
+        'per s        requests answered per second',
+        sweep === undefined
+          ? 'messages     RPCs of all clients and servers, per request'
+          : '99 %         latency within which 99 % of the reads or writes were answered',
+      ];
+  return ['', 'read, write  median latency, in virtual time', ...costs].join('\n');
 }
 
 /** A system's row. In a table of faults, a run that none has touched has no figures about them. */
@@ -88,12 +95,16 @@ function limitOf(points: SweptSystem['points']): string[] {
   ];
 }
 
+/** Each statement of a lecture about costs, followed by this run's figure. */
 export function proportionRows(proportions: readonly Proportion[]): string {
-  const rows = proportions.map(
-    ({ lecture, what, ratio, says, why }) =>
-      `${String(lecture).padStart(7)}  ${what.padEnd(54)} ${countText(ratio).padStart(6)}\n${note(`the lecture: ${says}. ${why}`)}`,
-  );
-  return `\n${chalk.bold(`lecture  ${'ratio'.padEnd(56)} here`)}\n${rows.join('\n')}`;
+  const row = (label: string, text: string) => wrapText(label.padEnd(LABEL_WIDTH), text, LINE);
+  return proportions
+    .flatMap(({ lecture, says, measured, why }) => [
+      '',
+      row(`lecture ${lecture}`, says),
+      row('this run', `${measured} ${why}`),
+    ])
+    .join('\n');
 }
 
 /** A sentence below its row, broken into lines. The JSON report has the whole text. */

@@ -18,6 +18,7 @@ import { parseCount } from '../parse-count.ts';
 import { chooseSystems, findConditions, roleWarnings } from './compare-choice.ts';
 import { CompareReport } from './compare-report.ts';
 import { type ComparisonOptions, runOnSeeds } from './compare-systems.ts';
+import { readySystems } from './ready-systems.ts';
 import { findSystemBug, planOfBug, runPlantedBug } from './run-planted-bug.ts';
 
 /** The options as commander delivers them. */
@@ -67,7 +68,10 @@ export async function runCompare(names: readonly string[], options: CompareOptio
   if (options.plant !== undefined) return showPlantedBug(options.plant, names, submission, options);
   const plan = parsePlan(options);
   const seeds = parseCount('--seeds', options.seeds, 10_000);
-  const systems = chooseSystems(names, plan.workload);
+  const systems = await readySystems(chooseSystems(names, plan.workload), submission, {
+    areSystemsNamed: names.length > 0,
+    isFolderNamed: options.submission !== undefined,
+  });
   printNotes('warning', roleWarnings(systems, plan));
   const running = { submission, seeds, exitsOnLoop: true };
   return options.sweep === undefined

@@ -36,11 +36,11 @@ export function sweepTable(systems: readonly SweptSystem[]): Markup {
 /** The lectures' statements about costs beside what the run shows. */
 export function proportionTable(proportions: readonly Proportion[]): Markup {
   return html`<div class="scroll"><table class="systems">
-<thead><tr><th scope="col">lecture</th><th scope="col" class="promise">ratio of medians</th><th scope="col">here</th><th scope="col" class="promise">the lecture</th></tr></thead>
+<thead><tr><th scope="col">lecture</th><th scope="col" class="promise">what to expect</th><th scope="col" class="promise">this run</th></tr></thead>
 <tbody>
 ${proportions.map(
-  ({ lecture, what, ratio, says, why }) =>
-    html`<tr><th scope="row">${lecture}</th><td class="promise">${what}<small>${why}</small></td><td>${countText(ratio)}</td><td class="promise">${says}</td></tr>`,
+  ({ lecture, says, measured, why }) =>
+    html`<tr><th scope="row">${lecture}</th><td class="promise">${says}</td><td class="promise">${measured}<small>${why}</small></td></tr>`,
 )}
 </tbody></table></div>`;
 }

@@ -1,0 +1,54 @@
+import { LabsError } from '../../base/errors.ts';
+import { shownPath } from '../../base/shown-path.ts';
+import type { System } from '../../compare/system.ts';
+import { findSubmission } from '../../submission/find-submission.ts';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
+import { printNotes } from '../grade/print-notes.ts';
+import type { ComparisonOptions } from './compare-systems.ts';
+
+/** Codes of the errors that say that a folder has no code for a lab. */
+const NO_CODE = ['empty-submission', 'no-entry', 'no-go-lab'];
+
+/**
+ * Builds the systems that come from the user's labs, before anything runs. If a lab is unsolved, the built-in solution
+ * takes its place, or the system is left out; a note says which. A folder that the user has named gets no replacement.
+ *
+ * @throws LabsError when a lab does not build, or when a system that the user has named cannot run.
+ */
+export async function readySystems(
+  systems: readonly System[],
+  submission: ComparisonOptions['submission'],
+  { areSystemsNamed, isFolderNamed }: { areSystemsNamed: boolean; isFolderNamed: boolean },
+): Promise<System[]> {
+  const ready: System[] = [];
+  const shown = shownPath(submission.folder);
+  for (const system of systems) {
+    const { id, programs, builtIn } = system;
+    if ('module' in programs || (await hasCode(programs.entry, submission))) {
+      ready.push(system);
+      continue;
+    }
+    const lack = `${shown === '.' ? 'this folder' : shown} has no solution to the lab ${programs.entry.name} (2020 to 2024)`;
+    if (builtIn !== undefined && !isFolderNamed) {
+      printNotes('note', [`using the built-in ${id}, because ${lack}`]);
+      ready.push({ ...system, ...builtIn });
+    } else if (areSystemsNamed) {
+      throw new LabsError('no-entry', `${id} runs your own code, but ${lack}`, {
+        hint: 'name a folder that has one with --submission DIR, or choose another system from `labs compare --list`',
+      });
+    } else printNotes('note', [`leaving out ${id}, because ${lack}`]);
+  }
+  return ready;
+}
+
+async function hasCode(lab: LabEntry, { folder, config }: ComparisonOptions['submission']): Promise<boolean> {
+  const submission = findSubmission(folder, config);
+  if (submission.stubOf?.(lab) !== undefined) return false;
+  try {
+    await submission.load([lab]);
+    return true;
+  } catch (error) {
+    if (error instanceof LabsError && NO_CODE.includes(error.code)) return false;
+    throw error;
+  }
+}
