@@ -166,7 +166,7 @@ test.skipIf(pathOf('prlimit') === '')('labs doctor tells a machine without bubbl
   const PATH = folderWith({});
   symlinkSync(pathOf('prlimit'), join(PATH, 'prlimit'));
   const { exitCode, stdout } = await labs(['doctor'], { env: { PATH } });
-  expect(stdout).toMatch(/bubblewrap: it is not installed.* install bubblewrap/);
+  expect(stdout).toMatch(/poor +sandbox .*bubblewrap: it is not installed.* install bubblewrap/);
   expect(stdout).not.toContain('namespace');
   expect(exitCode).toBe(0);
 });

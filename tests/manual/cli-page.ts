@@ -28,7 +28,7 @@ const VARIABLES = [
 export function cliPage(): string {
   const commands = allCommands().filter((each) => each.commands.length === 0);
   const options = commands.flatMap(optionsOf);
-  const shared = sharedAmong(options);
+  const shared = sharedAmong(commands.flatMap(rarerOptionsOf));
   const link = (command: Command) => `[\`${wordsOf(command)}\`](#${wordsOf(command).replaceAll(' ', '-')})`;
   const groups = groupBy(commands, (each) => each.helpGroup() || each.parent?.helpGroup());
   return page(
@@ -52,6 +52,12 @@ function optionsOf(command: Command): Option[] {
   return command.options.filter(({ hidden }) => !hidden);
 }
 
+/** The options that a long `--help` puts on its first screen stay in the command's own table. */
+function rarerOptionsOf(command: Command): Option[] {
+  const grouped = optionsOf(command).filter(({ helpGroupHeading }) => helpGroupHeading !== undefined);
+  return grouped.length > 0 ? grouped : optionsOf(command);
+}
+
 function rowOf(option: Option): string[] {
   return [`\`${option.flags}\``, HELP.optionDescription(option)];
 }
@@ -69,7 +75,8 @@ function sharedAmong(options: readonly Option[]): Option[] {
 function section(command: Command, shared: readonly Option[]): string[] {
   const words = wordsOf(command);
   const description = command.description();
-  const isShared = (option: Option) => shared.map(textOf).includes(textOf(option));
+  const isShared = (option: Option) =>
+    rarerOptionsOf(command).includes(option) && shared.map(textOf).includes(textOf(option));
   const options = optionsOf(command);
   const names = options.filter(isShared).map(({ flags }) => `\`${/--[\w-]+/.exec(flags)}\``);
   const rows = [

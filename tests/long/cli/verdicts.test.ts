@@ -155,6 +155,7 @@ describe('labs doctor', () => {
     const { exitCode, stdout } = await labs(['doctor', '--json']);
     const { checks } = JSON.parse(stdout);
     expect(checks.filter(({ state }: { state: string }) => state === 'bad')).toEqual([]);
+    expect(checks, 'the released name of the sandbox').toContainEqual(expect.objectContaining({ name: 'jail' }));
     expect(exitCode).toBe(0);
   });
 });

@@ -105,7 +105,7 @@ var (
 	binaryMarshaler = reflect.TypeOf((*encoding.BinaryMarshaler)(nil)).Elem()
 )
 
-// IsMarshaler tells whether a type, or only pointers to it, say themselves what is sent: time.Time, big.Int.
+// IsMarshaler tells whether a type or its pointer type has its own encoding method, as time.Time and big.Int do.
 func IsMarshaler(t reflect.Type) bool { return marshals(t) || marshals(reflect.PtrTo(t)) }
 
 // OmitsZero tells whether gob leaves a field of a type that is a marshaler out where its value is zero.
