@@ -7,6 +7,9 @@ import { ownFiles } from '../../bench/bugs/own-files.mjs';
 import { readSubjects } from '../../bench/bugs/read-subjects.mjs';
 import { ResultsFile } from '../../bench/bugs/results-file.mjs';
 import { changeFiles } from '../../bench/change-files.mjs';
+import { bugFigures } from '../../bench/results/bugs.mjs';
+import { withGroup } from '../../bench/results/page.mjs';
+import { readSample } from '../../bench/results/sample.mjs';
 
 function folderWith(files: Record<string, string>): string {
   const folder = mkdtempSync(join(tmpdir(), 'subject-'));
@@ -99,4 +102,41 @@ it('a file of results is continued, but only for the same clone', () => {
   new ResultsFile(path, 'new').add({ id: 'a', outcome: 'survived' });
   expect(new ResultsFile(path, 'new').find('a')).toMatchObject({ outcome: 'survived' });
   expect(() => new ResultsFile(path, 'old')).toThrow(/other results than those of old/);
+});
+
+describe('the page of results', () => {
+  const settings = '{ "parts": ["2A"], "source": "a/b@1234abc" }';
+  const choices = { pairs: { rule: 'By lot.', seen: false }, solutions: { rule: 'All.', seen: true } };
+  const solution = { 'sample.json': JSON.stringify(choices), 's/bench.json': settings, 's/raft/raft.go': '' };
+  const sample = { ...solution, 'p/bench.json': settings, 'p/before/raft/raft.go': '', 'p/after/raft/raft.go': '' };
+
+  it('says how the code was chosen, and whether it was seen', () => {
+    expect(readSample(folderWith(sample))).toMatchObject({
+      pairs: { subjects: [{ name: 'p' }], description: expect.stringMatching(/By lot.*was not seen/s) },
+      solutions: { subjects: [{ name: 's' }], description: expect.stringMatching(/All.*was seen/s) },
+    });
+  });
+
+  it.each([
+    [/has no pairs/, solution],
+    [/cannot read sample.json/, { ...sample, 'sample.json': '{}' }],
+    [/'s' has no source/, { ...sample, 's/bench.json': '{ "parts": ["2A"] }' }],
+    [/expected owner\/repository@commit/, { ...sample, 's/bench.json': settings.replace('1234abc', 'main') }],
+  ])('refuses a sample: %s', (message, files) => {
+    expect(() => readSample(folderWith(files))).toThrow(message);
+  });
+
+  it('keeps bugs without a verdict in the total', () => {
+    const reported = [1, 3, undefined].map((rank, cpuS) => ({ outcome: 'reported', rank, cpuS }));
+    const others = ['survived', 'cut off', 'error'].map((outcome) => ({ outcome, cpuS: 60 }));
+    const values = bugFigures([...reported, ...others], 60).map(([, value]) => value);
+    expect(values).toEqual(['3 of 6', '1 of 6', '2 of 3', '1 of 3', '1.0 s']);
+  });
+
+  it('changes only in the group that was measured', () => {
+    const group = (name: string, text: string) => `<!-- measured: ${name} -->\n\n${text}\n\n<!-- end: ${name} -->\n`;
+    const page = (text: string) => `# Results\n${group('bugs', text)}${group('speed', 'old')}`;
+    expect(withGroup(page('old'), 'bugs', ['new'])).toBe(page('new'));
+    expect(() => withGroup(page('old'), 'ports', [])).toThrow(/no place for the group 'ports'/);
+  });
 });

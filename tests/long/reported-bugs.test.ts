@@ -67,7 +67,7 @@ const CAUGHT_BY: Record<string, string> = {
   'late-install-overwrites': 'shardkv1/recovery/recover-ctrler',
 };
 
-/** docs/reference/results.md says why no test catches these. */
+/** No test catches these, because the labs require neither a timeout in the clerk nor a group of one server. */
 const MISSED = ['clerk-waits-for-cut-off-leader', 'single-server-never-commits'];
 
 const CAUGHT = REPORTED_BUGS.filter(({ id }) => !MISSED.includes(id));

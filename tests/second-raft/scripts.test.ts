@@ -12,8 +12,8 @@ test.each(SCRIPTS)('%s happens as it is written', async (name) => {
   await expect(play(readFileSync(path, 'utf8'))).toMatchFileSnapshot(path);
 });
 
-test('docs/internals/reference-solutions.md lists all scripts', () => {
-  const page = readFileSync(packagePath('docs/internals/reference-solutions.md'), 'utf8');
-  const listed = [...page.matchAll(/\(\.\.\/\.\.\/tests\/second-raft\/scripts\/([^)]+)\)/g)].map(([, name]) => name);
+test('the README lists all scripts', () => {
+  const page = readFileSync(packagePath('tests/second-raft/README.md'), 'utf8');
+  const listed = [...page.matchAll(/\(scripts\/([^)]+)\)/g)].map(([, name]) => name);
   expect(listed.sort()).toEqual(SCRIPTS.sort());
 });
