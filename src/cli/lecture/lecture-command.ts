@@ -5,8 +5,11 @@ import type { LectureOptions } from './run-lecture.ts';
 export function lectureCommand(): Command {
   return new Command('lecture')
     .description('answer a lecture’s questions by running its system')
-    .argument('[question]', 'a lecture (17 or cops), or one question (cops/photo-and-list); default: list all')
-    .option('--all', 'answer the questions of all lectures')
+    .argument(
+      '[question]',
+      'a lecture (17 or cops) to list its questions, or a question (cops/photo-and-list) to answer it (default: list the lectures)',
+    )
+    .option('--all', 'answer all questions of the lecture that you name, or of every lecture')
     .option('--without-rule', 'switch off the rule that decides the answer, to see what the rule prevents')
     .addOption(
       new Option('--ask', 'show one question at a time, and wait for Enter before showing the answer').conflicts([
