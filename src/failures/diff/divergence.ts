@@ -75,7 +75,7 @@ const EFFECT_KINDS: readonly EffectKind[] = [
     of({ run, step: { persists, node, event } }) {
       // Saving the same state again changes nothing.
       const isSame = persists?.every(({ kept, rest }) => rest === '' && kept === run.savedAt(node, event - 1).length);
-      return isSame ? undefined : persists?.map(({ kept, rest }) => [kept, rest]);
+      return isSame ? undefined : persists?.map(({ kept, rest, copied = null }) => [kept, rest, copied]);
     },
     say(own, other) {
       const [saved, others] = [stateOf(own), stateOf(other)];

@@ -1,4 +1,5 @@
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
+import { sizeOf } from '../../testkit/lab-test/observed-run/saved-text.ts';
 import { groupByNames, type Message, type Step } from '../../testkit/servers/rules/step.ts';
 import { Vocabulary } from '../../testkit/servers/rules/vocabulary.ts';
 import type { RecordedRun } from './recorded-run.ts';
@@ -65,7 +66,7 @@ function stepOf(run: RecordedRun, step: RecordedStep, messages: readonly Message
     role: step.role,
     saved: saved && {
       // The record has only the beginning of a very long text.
-      size: saved.rest.endsWith('…') ? Number.NaN : saved.kept + saved.rest.length,
+      size: saved.rest.endsWith('…') ? Number.NaN : sizeOf(saved),
       text: () => run.savedAt(node, event),
     },
     snapshot: texts[persists.findLast(({ snapshot }) => snapshot !== undefined)?.snapshot ?? -1],

@@ -7,6 +7,7 @@ import type {
   TextId,
 } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { type Json, readJson } from './read-json.ts';
+import { SavedTexts } from './saved-texts.ts';
 
 export type { Json };
 
@@ -25,13 +26,6 @@ interface Change extends Status {
   atMs: number;
 }
 
-/** A saved state, as the difference from the one before. */
-interface Saving {
-  event: number;
-  kept: number;
-  rest: string;
-}
-
 const UNSTARTED: Status = { isUp: false, term: 0, isLeader: false, isCutOff: false };
 
 /**
@@ -42,7 +36,7 @@ export class RecordedRun {
   readonly record: RunRecord;
   readonly #values = new Map<TextId, Json>();
   #changes: readonly (readonly Change[])[] | undefined;
-  #saved: readonly Saving[][] | undefined;
+  #saved: readonly SavedTexts[] | undefined;
   #applied: readonly { event: number; index: number }[][] | undefined;
 
   constructor(record: RunRecord) {
@@ -98,14 +92,8 @@ export class RecordedRun {
   /** The state that the node had saved after the event; empty: none. */
   savedAt(node: number, event: number): string {
     this.#saved ??= this.#savedStates();
-    const saved = this.#saved[node] ?? [];
-    // Put together from its end: all states of a long run would not fit into memory.
-    let [text, missing] = ['', Number.POSITIVE_INFINITY];
-    for (let place = lastPosition(saved, (state) => state.event <= event); place >= 0 && missing > 0; place--) {
-      const { kept, rest } = saved[place]!;
-      if (kept < missing) [text, missing] = [rest.slice(0, missing - kept) + text, kept];
-    }
-    return text;
+    const texts = this.#saved[node];
+    return texts?.after(lastPosition(texts.saves, (save) => save.event <= event) + 1) ?? '';
   }
 
   /** The last index that the node had handed to its service since it started; 0: none. */
@@ -152,12 +140,12 @@ export class RecordedRun {
     return [...returned, ...arrived].find((event) => event !== undefined);
   }
 
-  #savedStates(): Saving[][] {
-    const states: Saving[][] = this.record.nodes.map(() => []);
+  #savedStates(): SavedTexts[] {
+    const saves: SavedTexts['saves'][number][][] = this.record.nodes.map(() => []);
     for (const { event, node, persists = [] } of this.record.steps) {
-      for (const { kept, rest } of persists) states[node]?.push({ event, kept, rest });
+      for (const save of persists) saves[node]?.push({ ...save, event });
     }
-    return states;
+    return saves.map((own) => new SavedTexts(own));
   }
 
   #appliedIndices(): { event: number; index: number }[][] {

@@ -1,3 +1,4 @@
+import { sizeOf } from '../../../testkit/lab-test/observed-run/saved-text.ts';
 import { raftCalls, raftGroups, understands } from '../../record/raft-calls.ts';
 import { liveGroups, notSending } from '../../waits/group.ts';
 import { firstOf, mistake, msBetween, type Obligation, stepsOf } from '../obligation.ts';
@@ -45,10 +46,10 @@ export const snapshotTrimsLog: Obligation = ({ run }) =>
     for (const step of stepsOf(run, node)) {
       const index = snapshotTakenIn(run, step)?.index ?? 0;
       if (index > (taken.at(-1)?.index ?? 0)) taken.push({ event: step.event, index });
-      for (const { kept, rest } of step.persists ?? []) {
+      for (const save of step.persists ?? []) {
         // A vote may change the size by a few characters.
-        if (kept + rest.length < size - SHRINK_CHARS_MIN) taken = [];
-        size = kept + rest.length;
+        if (sizeOf(save) < size - SHRINK_CHARS_MIN) taken = [];
+        size = sizeOf(save);
       }
     }
     const [first, second] = taken;

@@ -17,12 +17,8 @@ import { LastReadings } from './last-readings.ts';
 import { LOG_DATE } from './log-entry.ts';
 import { recordedFault } from './recorded-fault.ts';
 import type { RecordedMessage, RecordedStep, RunRecord, TextId } from './run-record.ts';
+import { TextTable } from './text-table.ts';
 
-/** Longer texts are cut: a student may print or send anything. */
-const TEXT_CHARS_MAX = 100_000;
-/** Limit of all texts of a run together. New ones are then cut to {@link LATE_TEXT_CHARS}. */
-const ALL_TEXT_CHARS_MAX = 60_000_000;
-const LATE_TEXT_CHARS = 200;
 /** Maximum number of characters kept per printed line. */
 const PRINT_CHARS_MAX = 2_000;
 /** Maximum number of printed lines kept per step. */
@@ -58,7 +54,6 @@ export class RunRecorder implements Observer {
   readonly #bySender = new Map<string, number>();
   readonly #timers = new Map<string, number>();
   readonly #snapshots = new Map<number, string>();
-  readonly #saved = new Map<number, string>();
   /** {@link callKey} → events of the calls that have not returned. */
   readonly #calls = new Map<string, number[]>();
 
@@ -155,13 +150,11 @@ export class RunRecorder implements Observer {
   }
 
   onPersist({ id }: SimNode, state: string, snapshot: string | undefined): void {
-    const kept = commonLength(this.#saved.get(id) ?? '', state);
-    this.#saved.set(id, state);
-    const rest = this.#texts.keep(state.slice(kept));
+    const save = this.#texts.saveOf(id, state);
     // The hand-outs since 2023 save the snapshot again with every state.
     const isNew = snapshot !== undefined && snapshot !== (this.#snapshots.get(id) ?? '');
     if (isNew) this.#snapshots.set(id, snapshot);
-    this.#note('persists', isNew ? { kept, rest, snapshot: this.#textOf(snapshot) } : { kept, rest });
+    this.#note('persists', isNew ? { ...save, snapshot: this.#textOf(snapshot) } : save);
   }
 
   onApply(_node: SimNode, index: number, command: string): void {
@@ -308,17 +301,6 @@ function senderKey({ from, fromIncarnation, senderRpcId }: Rpc): string {
   return `${from.id} ${fromIncarnation} ${senderRpcId}`;
 }
 
-/** The length of what two texts have in common at their beginning. Halving compares long pieces, which is quick. */
-export function commonLength(a: string, b: string): number {
-  let [same, differs] = [0, Math.min(a.length, b.length) + 1];
-  while (differs - same > 1) {
-    const middle = (same + differs) >> 1;
-    if (a.slice(same, middle) === b.slice(same, middle)) same = middle;
-    else differs = middle;
-  }
-  return same;
-}
-
 /**
  * The effects that no observer may ask for: a world without devices refuses requests because nobody observes them, and timers
  * are the scheduler's own matter.
@@ -353,38 +335,4 @@ function timersAndRequests(effects: string): { timers: number[]; requests: { ope
     if (!(error instanceof ProtocolViolation)) throw error;
   }
   return { timers, requests };
-}
-
-/** Keeps every text once, and all of them within limits. */
-export class TextTable {
-  readonly list: string[] = [];
-  readonly #ids = new Map<string, TextId>();
-  #chars = 0;
-
-  idOf(text: string): TextId {
-    const cut = this.#cut(text);
-    let id = this.#ids.get(cut);
-    if (id === undefined) {
-      const own = this.#own(cut);
-      id = this.list.push(own) - 1;
-      this.#ids.set(own, id);
-    }
-    return id;
-  }
-
-  /** @returns the text, or its beginning, which is in no list. */
-  keep(text: string): string {
-    return this.#own(this.#cut(text));
-  }
-
-  #cut(text: string): string {
-    const most = this.#chars < ALL_TEXT_CHARS_MAX ? TEXT_CHARS_MAX : LATE_TEXT_CHARS;
-    return text.length > most ? `${text.slice(0, most)}…` : text;
-  }
-
-  /** A string of its own: a part of another string would keep all of that one. */
-  #own(text: string): string {
-    this.#chars += text.length;
-    return ` ${text}`.slice(1);
-  }
 }
