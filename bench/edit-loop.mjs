@@ -1,4 +1,4 @@
-// npm run bench -- edit-loop [MEASURE] [FOLDER…] measures the real time for which a student waits, on Linux. Folders are those of
+// npm run bench -- edit-loop [MEASURE] [FOLDER…] measures the time for which a student waits, on Linux. Folders are those of
 // the benchmark `bugs`. LABS_BENCH_BASELINE names a built clone of another version, which takes turns with this one.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -20,9 +20,11 @@ import { sized } from './sized.mjs';
 
 /** Time for the workers of a command that was stopped to end, ms. */
 const SETTLE_MS = 1_100;
+/** Options that choose one short test of a part. */
+const SHORT = ['--suite', 'course', '--seeds', '1', '--run', 'Basic|InitialElection|StaticShards|InitQuery'];
 
 /** Each takes the students, this version's first, and yields what it has measured with a figure for each of them. */
-const MEASURES = { verdict, failure, 'first-run': firstRun, grade };
+const MEASURES = { verdict, failure, 'first-run': firstRun, cpu, speed, grade };
 
 export async function run(words) {
   await new Command('npm run bench -- edit-loop')
@@ -68,15 +70,7 @@ async function inTurn(students, task) {
 
 /** The baseline needs only its compiled library. */
 async function warmUp([ours, ...others], { parts }, { brief }) {
-  const short = [
-    ...parts,
-    '--suite',
-    'course',
-    '--seeds',
-    '1',
-    '--run',
-    'Basic|InitialElection|StaticShards|InitQuery',
-  ];
+  const short = [...parts, ...SHORT];
   await ours.test(brief ? short : parts);
   await inTurn(others, (student) => student.test(short));
 }
@@ -132,9 +126,37 @@ async function* firstRun(students, { parts }, { rounds }) {
   }
 }
 
+/** Both versions warm up alike, and have one worker, so that the figures do not depend on the number of cores. */
+async function* cpu(students, { parts, files }, { rounds, brief }) {
+  const test = ['test', ...parts, '--jobs', '1'];
+  await inTurn(students, (student) => student.cpuS(brief ? [...test, ...SHORT] : test));
+  for (let round = 0; round < rounds; round++) {
+    for (const student of students) student.edit(files[0]);
+    const edited = await inTurn(students, (student) => student.cpuS(test));
+    const fails = edited.every(({ exitCode }) => exitCode === EXIT.failed);
+    yield cpuFigures(`${fails ? 'a failing' : 'any other'} part after an edit`, edited);
+    yield { what: 'peak of a worker', figures: edited.map(({ workerBytes }) => workerBytes / 1e6), unit: 'MB' };
+    if (!fails) continue;
+    yield cpuFigures('labs explain', await inTurn(students, (student) => student.cpuS(['explain'])));
+    yield cpuFigures('a failing part, unchanged', await inTurn(students, (student) => student.cpuS(test)));
+  }
+}
+
+/** For drafts whose part fails the course's test of speed. */
+async function* speed(students, { parts, files }) {
+  for (const student of students) student.edit(files[0]);
+  const test = ['test', ...parts, '--run', 'Speed', '--suite', 'course', '--seeds', '1'];
+  yield cpuFigures('the test of speed', await inTurn(students, (student) => student.cpuS(test)));
+  yield cpuFigures('labs explain of it', await inTurn(students, (student) => student.cpuS(['explain'])));
+}
+
+function cpuFigures(what, timings) {
+  return { what: `CPU time of ${what}`, of: exitCodes(timings), figures: timings.map(({ seconds }) => seconds) };
+}
+
 async function* grade(students, { parts }) {
   const timings = await inTurn(students, (student) => student.gradeCpuS(parts));
-  yield { what: 'CPU time of labs grade', of: exitCodes(timings), figures: timings.map(({ seconds }) => seconds) };
+  yield cpuFigures('labs grade', timings);
 }
 
 function exitCodes(timings) {

@@ -1,10 +1,11 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { appendFileSync, cpSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { appendFileSync, cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { shellWord } from '../../dist/base/shell-word.js';
-import { ownCpuSeconds, peakBytes, processesWith, processTree } from '../process-tree.mjs';
+import { childrenCpuSeconds } from '../cpu-seconds.mjs';
+import { ownCpuSeconds, peakBytes, processesWith, processTree, usedCpuSeconds } from '../process-tree.mjs';
 
 const SAMPLE_MS = 500;
 /** The row of a failed test, or the line that comes before all rows. */
@@ -34,7 +35,7 @@ export class Student {
     this.folder = join(home, 'code');
     mkdirSync(home, { recursive: true });
     cpSync(solution, this.folder, { recursive: true, dereference: true, filter: (path) => basename(path) !== '.git' });
-    const { LABS_NO_CACHE, LABS_NO_BACKGROUND, CI, ...env } = process.env;
+    const { LABS_NO_CACHE, LABS_NO_BACKGROUND, LABS_NO_ORIGINALS, CI, ...env } = process.env;
     // The socket of the background process is in TMPDIR.
     this.#env = { ...env, TMPDIR: home, GOTOOLCHAIN: 'local', TERM: 'xterm' };
   }
@@ -78,6 +79,38 @@ export class Student {
     clearInterval(sampler);
     sample();
     return { ...timing, seconds, exitCode };
+  }
+
+  /**
+   * The CPU time of a command, with the work that the background process does for it.
+   *
+   * @param {string[]} words
+   * @returns {Promise<Omit<Timing, 'failureS'>>}
+   */
+  async cpuS(words) {
+    const used = () => this.#background().reduce((sum, pid) => sum + usedCpuSeconds(pid), childrenCpuSeconds());
+    const before = used();
+    const options = { cwd: this.folder, env: this.#env, stdio: 'ignore' };
+    const child = spawn(process.execPath, [join(this.#clone, 'bin', 'labs.js'), ...words], options);
+    let workerBytes = 0;
+    const sample = () => {
+      workerBytes = Math.max(
+        workerBytes,
+        ...[...this.#background(), ...processTree(child.pid).slice(1)].map(peakBytes),
+      );
+    };
+    const sampler = setInterval(sample, 4 * SAMPLE_MS);
+    const [exitCode] = await once(child, 'close');
+    clearInterval(sampler);
+    sample();
+    return { exitCode, workerBytes, seconds: used() - before };
+  }
+
+  /** @returns {number[]} the background process and its workers. */
+  #background() {
+    const sockets = join(this.#home, `labs-${process.getuid()}`);
+    const names = existsSync(sockets) ? readdirSync(sockets) : [];
+    return names.flatMap((name) => processesWith(join(sockets, name))).flatMap(processTree);
   }
 
   /** The CPU time of `labs grade`, s. It is sampled, because nobody is told the time of a process that dies with its sandbox. */

@@ -19,7 +19,9 @@ export interface RunResult extends Omit<TestRun, 'status'> {
   status: TestRun['status'] | 'skipped' | 'build-error';
   /** The verdict of the course's tester, where that may be another one (`judge-run.ts`). */
   courseStatus?: RunResult['status'];
-  /** The failure of that run, if a stricter check has ended this one before it, and a command has looked for it. */
+  /** The run without the stricter checks, if one of them has ended this run, and the course's tester fails later. */
+  courseRun?: RunResult;
+  /** The failure of that run with its cause, once a command has looked for it. */
   courseFailure?: NonNullable<RunResult['failure']>;
   /** Present for a run of the search that does not count. */
   uncounted?: Uncounted;

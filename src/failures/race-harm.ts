@@ -2,7 +2,7 @@ import { showNumber } from '../base/show-number.ts';
 import type { PlannedRun } from '../execution/plan.ts';
 import type { FinishedRun } from '../execution/run-plan.ts';
 import type { RunResult } from '../execution/run-result.ts';
-import { TestRunner, type TestRunnerOptions } from '../execution/test-runner.ts';
+import type { TestRunner } from '../execution/test-runner.ts';
 import { tokenOf } from '../execution/token.ts';
 import type { Hold } from '../harness/nodes/hold.ts';
 import { NO_DATA_RACE } from '../testkit/lab-test/data-races.ts';
@@ -20,30 +20,25 @@ const HARMLESS_MS = 100;
  * Plays runs with a data race again, and holds the goroutine of the earlier access until the later one is over. If the test
  * then fails, the race's report says how.
  */
-export async function addHarm(results: readonly FinishedRun[], options: TestRunnerOptions): Promise<FinishedRun[]> {
+export async function addHarm(results: readonly FinishedRun[], runner: TestRunner): Promise<FinishedRun[]> {
   const harmed = [...results];
   const tries = new Map<string, number>();
-  const runner = new TestRunner(options);
   let eventsLeft = EVENTS_MAX;
   /** The first result with each race: the report shows that one. */
   const shownIn = new Map<string, number>();
-  try {
-    for (const [position, { plannedRun, run }] of results.entries()) {
-      for (const { race } of racesOf(run)) {
-        if (race === undefined) continue;
-        const { cause, swap } = race;
-        if (!shownIn.has(cause)) shownIn.set(cause, position);
-        const count = tries.get(cause) ?? 0;
-        if (swap === undefined || count >= TRIES_MAX || run.events > eventsLeft || !isPlain(plannedRun, run)) continue;
-        eventsLeft -= run.events;
-        const harm = await harmOf(plannedRun, swap, runner);
-        tries.set(cause, harm === undefined ? count + 1 : TRIES_MAX);
-        const shown = shownIn.get(cause) ?? position;
-        if (harm !== undefined) harmed[shown] = telling(harmed[shown]!, cause, harm);
-      }
+  for (const [position, { plannedRun, run }] of results.entries()) {
+    for (const { race } of racesOf(run)) {
+      if (race === undefined) continue;
+      const { cause, swap } = race;
+      if (!shownIn.has(cause)) shownIn.set(cause, position);
+      const count = tries.get(cause) ?? 0;
+      if (swap === undefined || count >= TRIES_MAX || run.events > eventsLeft || !isPlain(plannedRun, run)) continue;
+      eventsLeft -= run.events;
+      const harm = await harmOf(plannedRun, swap, runner);
+      tries.set(cause, harm === undefined ? count + 1 : TRIES_MAX);
+      const shown = shownIn.get(cause) ?? position;
+      if (harm !== undefined) harmed[shown] = telling(harmed[shown]!, cause, harm);
     }
-  } finally {
-    runner.close();
   }
   return harmed;
 }

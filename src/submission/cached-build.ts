@@ -98,7 +98,7 @@ function findBuild(name: string, names: RegExp | undefined): CachedBuild | undef
 }
 
 /** A digest of where a path leads, and of the content of that file or the names in that folder. Empty if there is nothing. */
-function stateOf(path: string, names: RegExp | undefined): string {
+export function stateOf(path: string, names?: RegExp): string {
   try {
     const stats = statSync(path, { throwIfNoEntry: false });
     if (stats === undefined) return '';

@@ -19,7 +19,7 @@ export interface UnitResult {
 }
 
 /** A run without what depends on the machine, and what no report shows; and how long it took, ms of CPU time. */
-export function asResult({ key }: Unit, { durationMs, ...run }: RunResult): [UnitResult, number] {
+export function asResult({ key }: Unit, { durationMs, courseRun: _, ...run }: RunResult): [UnitResult, number] {
   const { failure, findings } = run;
   const told = { failure: failure && worded(failure), ...(findings && { findings: findings.map(worded) }) };
   return [{ key, run: { ...run, ...told, faults: [], losses: [], nodes: [] } }, Math.round(durationMs)];

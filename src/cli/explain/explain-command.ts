@@ -1,7 +1,7 @@
 import { Command } from 'commander';
 import { noteIdleOptions } from '../idle-options.ts';
 import { addLogOptions } from '../log/log-options.ts';
-import { addCodeOptions, idleSuite } from '../run-tests/test-command.ts';
+import { addCodeOptions, addReuseOptions, idleSuite } from '../run-tests/test-command.ts';
 import { type ExplainOptions, hasQuestion } from './explain-options.ts';
 
 /** `labs explain TOKEN|FILE`, and `labs explain PART --coverage` */
@@ -39,11 +39,13 @@ export function explainCommand(): Command {
       (isCoverage(options) || hasQuestion(options)) &&
       '--coverage, --at, --var and --line quote no lines behind a failure',
   }));
-  return addCodeOptions(addLogOptions(command)).action(async (token: string | undefined, options: ExplainOptions) => {
-    if (!isCoverage(options)) process.exitCode = await (await import('./run-explain.ts')).runExplain(token, options);
-    else if (token === undefined) command.error('error: --coverage needs a part, such as 3B');
-    else process.exitCode = await (await import('./run-coverage.ts')).runCoverage(token, options);
-  });
+  return addCodeOptions(addLogOptions(addReuseOptions(command))).action(
+    async (token: string | undefined, options: ExplainOptions) => {
+      if (!isCoverage(options)) process.exitCode = await (await import('./run-explain.ts')).runExplain(token, options);
+      else if (token === undefined) command.error('error: --coverage needs a part, such as 3B');
+      else process.exitCode = await (await import('./run-coverage.ts')).runCoverage(token, options);
+    },
+  );
 }
 
 function isCoverage({ coverage, lcov, coverprofile }: ExplainOptions): boolean {

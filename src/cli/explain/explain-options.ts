@@ -13,6 +13,8 @@ export interface Questions {
 export interface ExplainOptions extends CodeOptions, Questions, LogOptions {
   /** Lines that `labs demo` has printed before the explanation, and that must stay on the screen. */
   head?: readonly string[];
+  cachedResults?: boolean;
+  background?: boolean;
   all?: boolean;
   html?: string;
   lines?: string;

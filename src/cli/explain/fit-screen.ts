@@ -1,12 +1,15 @@
+import chalk from 'chalk';
 import { layOut, wrapText } from '../../base/wrap-text.ts';
 import { windowColumns } from '../window-columns.ts';
 
-/** A paragraph that competes for the rows of a screen. */
+const PAINTS = { bold: chalk.bold, cyan: chalk.cyan, yellow: chalk.yellow, red: chalk.red, boldRed: chalk.red.bold };
+
+/** A paragraph that competes for the rows of a screen. It is plain data, so that it can be kept for a later command. */
 export interface Paragraph {
   /** The beginning of its first row. The other rows are indented as far. */
   head: string;
   text: string;
-  paint?: ((text: string) => string) | undefined;
+  paint?: keyof typeof PAINTS | undefined;
   rank: Rank;
   /** It is cut to so many rows, unless rows are left over. */
   rowsMax?: number;
@@ -64,12 +67,12 @@ export function fitScreen(paragraphs: readonly Paragraph[], { rows, columns }: S
     }
   }
   return paragraphs.flatMap((paragraph) => {
-    const { head, text, paint = String } = paragraph;
+    const { head, text, paint } = paragraph;
     const most = given.get(paragraph);
     if (most === undefined) return [];
     const linesIn = (room: number | undefined) => wrapText(head, text, room).slice(head.length).split('\n');
     const isCut = linesIn(columns).length > most;
     const lines = isCut ? linesIn(columns && columns - 2).slice(0, most) : linesIn(columns);
-    return `${head}${paint(lines.join('\n'))}${isCut ? ' …' : ''}`.split('\n');
+    return `${head}${(paint ? PAINTS[paint] : String)(lines.join('\n'))}${isCut ? ' …' : ''}`.split('\n');
   });
 }

@@ -65,7 +65,7 @@ export function eventsOf(full: FullExplanation, options: EventOptions): { title:
     if (quote === undefined) return [row];
     // A change is not shown without its line.
     if (mark === undefined) row.rank = 'rest';
-    return [row, { head: '      ', text: quote, paint: chalk.cyan, rank: rest.quoteRank ?? rest.rank, under: row }];
+    return [row, { head: '      ', text: quote, paint: 'cyan', rank: rest.quoteRank ?? rest.rank, under: row }];
   });
   const legend = [...new Set(all.flatMap(({ mark }) => mark?.legend ?? []))].join(', ');
   const title = full.history
@@ -106,7 +106,7 @@ function stepsOf(full: FullExplanation, name: NameLine): TimedRow[] {
       text: `${shownLine(words.text, TEXT_CHARS_MAX)}${crashes ? '; the crash follows' : ''}${named}`,
     };
     if (mark) {
-      const paint = mark === MARKS.mistake ? chalk.red : undefined;
+      const paint = mark === MARKS.mistake ? 'red' : undefined;
       return {
         ...told,
         mark,
@@ -122,7 +122,7 @@ function stepsOf(full: FullExplanation, name: NameLine): TimedRow[] {
         ? explanation.neededFaults.includes(row)
         : row.step.prints?.some(({ level }) => level === 'note');
     const rank = isNeeded || failure === null ? 'context' : history && !explanation.followed ? 'rest' : 'detail';
-    return { ...told, rank, paint: row.kind === 'fault' ? chalk.yellow : undefined };
+    return { ...told, rank, paint: row.kind === 'fault' ? 'yellow' : undefined };
   });
 }
 

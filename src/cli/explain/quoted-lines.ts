@@ -1,5 +1,4 @@
 import { normalize, resolve, sep } from 'node:path';
-import chalk from 'chalk';
 import { shownLine } from '../../base/shown-text.ts';
 import type { FullExplanation } from '../../failures/explain/explain-run.ts';
 import { GUESSES_MAX, type Suspect } from '../../failures/slice/suspect.ts';
@@ -75,7 +74,7 @@ export function quoteOf(suspect: Suspect, name: string, form: Omit<Paragraph, 't
     {
       head,
       text: shownLine(values.join(', '), QUOTE_CHARS_MAX),
-      paint: chalk.cyan,
+      paint: 'cyan',
       rank: ofValues,
       rowsMax: 1,
       under: quote,

@@ -1,8 +1,8 @@
 import { groupBy } from '../../base/group-by.ts';
 import type { LogFile } from '../../execution/log-file.ts';
 import type { FinishedRun } from '../../execution/run-plan.ts';
-import { TestRunner, type TestRunnerOptions } from '../../execution/test-runner.ts';
 import { explainAgain } from '../../failures/explain/add-causes.ts';
+import type { Explainer } from '../../failures/explain/explainer.ts';
 import type { LogView } from '../../report/log/log-view.ts';
 import { byTime, markedSteps, runLog } from '../../report/log/run-log.ts';
 import type { LogEntry } from '../../testkit/lab-test/observed-run/log-entry.ts';
@@ -18,16 +18,12 @@ export interface LogOutput {
   hasMarks: boolean;
 }
 
-/** Prints the log of the run that has just ended. @param again the options with which the run is repeated for its marks. */
-export async function printRunLog(result: FinishedRun, output: LogOutput, again: TestRunnerOptions): Promise<void> {
+/** Prints the log of the run that has just ended. @param explainer repeats the run for its marks. */
+export async function printRunLog(result: FinishedRun, output: LogOutput, explainer: Explainer): Promise<void> {
   const { file, view, stream, hasMarks } = output;
   const isOriginal = result.plannedRun.test.original !== undefined;
-  const runner = new TestRunner(again);
   // The report tells of an error in the explanation.
-  const full = await (isOriginal || hasMarks
-    ? explainAgain(result, runner, again.submission).catch(() => undefined)
-    : undefined);
-  runner.close();
+  const full = await (isOriginal || hasMarks ? explainAgain(result, explainer).catch(() => undefined) : undefined);
   const recorded = full === undefined ? [] : (isOriginal ? runLog : markedSteps)(full.explanation);
   const others = recorded.filter(({ kind }) => kind === 'fault' || (hasMarks && kind !== 'print'));
   const entries = merged(isOriginal ? attributed(file.entries(), recorded) : file.entries(), others);

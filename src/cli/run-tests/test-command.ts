@@ -62,6 +62,22 @@ export function addRunOptions(command: Command): Command {
   );
 }
 
+/** Adds the options that turn off the cache and the background process. */
+export function addReuseOptions(command: Command): Command {
+  return command
+    .option('--no-cache', 'build the code and run the tests again, even if the code is unchanged')
+    .addOption(
+      new Option('--no-cached-results', 'run the tests again even if the code is unchanged, but reuse the build').env(
+        'LABS_NO_CACHE',
+      ),
+    )
+    .addOption(
+      new Option('--no-background', 'do not use the background process, which makes repeated commands faster').env(
+        'LABS_NO_BACKGROUND',
+      ),
+    );
+}
+
 /** `labs test <part…>` */
 export function testCommand(): Command {
   const command = new Command('test')
@@ -78,18 +94,8 @@ export function testCommand(): Command {
     .option('--bail', 'stop at the first failure')
     .option('--check-determinism', 'run each test twice, and show the first event that differs')
     .option('--html <dir>', 'write a web page about each failure into this folder')
-    .option('--watch', 'rerun the tests whenever you save a file')
-    .option('--no-cache', 'build the code and run the tests again, even if the code is unchanged')
-    .addOption(
-      new Option('--no-cached-results', 'run the tests again even if the code is unchanged, but reuse the build').env(
-        'LABS_NO_CACHE',
-      ),
-    )
-    .addOption(
-      new Option('--no-background', 'do not use the background process, which makes repeated commands faster').env(
-        'LABS_NO_BACKGROUND',
-      ),
-    );
+    .option('--watch', 'rerun the tests whenever you save a file');
+  addReuseOptions(command);
   command.addOption(new Option('--timeout <duration>').hideHelp());
   noteIdleOptions(command, () => ({ timeout: 'each test has its own limit in virtual time' }));
   return addRunOptions(command).action(async (parts: string[], options: TestOptions) => {

@@ -13,7 +13,7 @@ export interface TestOptions extends CodeOptions, ReportOptions, LogOptions {
   seeds?: string;
   jobs?: string;
   bail?: boolean;
-  /** True unless `--no-cached-results` and `--no-background` are given; only `labs test` has them. */
+  /** True unless `--no-cached-results` and `--no-background` are given; only `labs test` and `labs explain` have them. */
   cachedResults?: boolean;
   background?: boolean;
   watch?: boolean;

@@ -10,6 +10,7 @@ import {
   replayContext,
   type Workspace,
 } from '../code-options.ts';
+import { explainerFor } from '../explain/explainer-for.ts';
 import { lastRunKeeper } from '../last-run.ts';
 import { parseJobs } from '../parse-count.ts';
 import { whereToStart } from '../run-tests/not-begun.ts';
@@ -58,6 +59,8 @@ export function openProject(names: readonly string[], options: ProjectOptions): 
         : whereToStart(lab, workspace.submission),
     isStub: (test) => options.with === undefined && workspace.submission.partStubOf?.(test) !== undefined,
     onReport: lastRunKeeper(workspace.submission.folder, options),
+    explainerOf: (submission) =>
+      explainerFor({ submission, limits: workspace.config.limits, consoleFd: undefined }, options),
     load: async (test, probed) =>
       (await loadCode([{ test, seed: 0 }], { ...options, looks: true, probed }, workspace)).withOwnVariables(),
   };

@@ -55,15 +55,18 @@ export class PlannedSearches {
   async runFor(planned: PlannedRun): Promise<PlannedRun | undefined> {
     const { tests, places, search } = this.#partOf(planned);
     const place = places.indexOf(planned);
-    if (place === -1 || search === undefined) return this.#remembered.get(planned) ?? planned;
+    const watched = (each: PlannedRun): PlannedRun =>
+      places[0]?.seeksRaces && (place === 0 || each.variation !== undefined) ? { ...each, seeksRaces: true } : each;
+    const find = this.#remembered.get(planned);
+    if (find !== undefined) return watched(find);
+    if (place === -1 || search === undefined) return planned;
     const passes = (plannedRun: PlannedRun) => this.#ended.get(plannedRun)?.status === 'passed';
     const isWorthIt = () => (this.#bail ? tests.every(passes) : tests.some(passes));
     await this.#until(() => isWorthIt() || tests.every((plannedRun) => this.#ended.has(plannedRun)));
     if (!isWorthIt()) return undefined;
     await this.#until(() => search.runAt(place) !== undefined);
     const plannedRun = search.runAt(place);
-    const seeksRaces = places[0]?.seeksRaces === true && (place === 0 || plannedRun?.variation !== undefined);
-    return plannedRun && { ...plannedRun, ...(seeksRaces && { seeksRaces }) };
+    return plannedRun && watched(plannedRun);
   }
 
   /** Tells whether a run of a search has failed for a cause that no earlier planned run of its part has shown. */

@@ -6,7 +6,7 @@ import type { Criterion } from '../slice/focus.ts';
 import { leadsOfStacks } from '../slice/frames.ts';
 import { scaled } from '../slice/question.ts';
 import { isSameField, type Sources } from '../slice/sources.ts';
-import type { Suspect } from '../slice/suspect.ts';
+import { SUSPECTS_MAX, type Suspect } from '../slice/suspect.ts';
 import { findSuspects } from '../slice/suspects.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 import { exprsOf, isOperation, lastName, type Stmt } from '../source/syntax.ts';
@@ -15,7 +15,6 @@ import type { Wait } from '../waits/wait.ts';
 import type { Explanation } from './explanation.ts';
 import { framesIn } from './place-of-stack.ts';
 
-export const SUSPECTS_MAX = 30;
 /** Each further step or wait has this share of the suspicion of the one before. */
 const LATER = 0.75;
 /** The shares of the waits and of the other key events, once a wrong step is known. */

@@ -16,3 +16,4 @@ export interface Suspect {
 
 /** So many suspects are shown as guesses, unless somebody asks for more. */
 export const GUESSES_MAX = 3;
+export const SUSPECTS_MAX = 30;

@@ -63,7 +63,12 @@ function largestSnapshot({ run, code, failure }: Trail): KeyEvent[] {
 /** The longest part of a typical operation in which nothing is on its way. */
 function longestPause({ run, requests }: Trail): KeyEvent[] {
   const done = requests.filter(({ returned, err }) => returned !== undefined && err !== 'ErrWrongLeader');
-  const [before, request] = done.slice(done.length >> 1);
+  // The middle of the time, unlike the middle of the list, is likely to fall into a slow operation.
+  const middle = done.findLastIndex(
+    ({ returned }) =>
+      2 * (run.step(returned)?.atMs ?? 0) <= run.record.endMs + (run.step(done[0]?.returned)?.atMs ?? 0),
+  );
+  const [before, request] = done.slice(Math.min(middle, done.length - 2));
   if (before?.returned === undefined || request?.arrived === undefined || request.replied === undefined) return [];
   const { to, sent, arrived, replied } = request;
   const append = raftCalls(run).find((call) => call.from === to && call.sent >= arrived && call.entries.length > 0);

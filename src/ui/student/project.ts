@@ -1,6 +1,7 @@
 import type { LoadedConfig } from '../../config/load-config.ts';
 import type { PlannedRun } from '../../execution/plan.ts';
 import type { ReplayContext } from '../../execution/replay-line.ts';
+import type { Explainer } from '../../failures/explain/explainer.ts';
 import type { Cause } from '../../report/causes.ts';
 import type { ReportDocument } from '../../report/document.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
@@ -28,6 +29,8 @@ export interface Project {
   isStub?(test: LabTest): boolean;
   /** Hears what the page shows, once that is a failure or the end of all runs. */
   onReport?(document: ReportDocument, causes: readonly Cause[]): void;
+  /** Makes an explainer that shares its work with the other commands. */
+  explainerOf(submission: LoadedSubmission): Explainer;
   /** Builds the lab of a test. @throws LabsError when it does not build. */
   load(test: LabTest, probed?: readonly ProbedFile[]): Promise<LoadedSubmission>;
 }

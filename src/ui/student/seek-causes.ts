@@ -1,6 +1,6 @@
 import type { RunResult } from '../../execution/run-result.ts';
-import type { TestRunnerOptions } from '../../execution/test-runner.ts';
 import { addCauses } from '../../failures/explain/add-causes.ts';
+import type { Explainer } from '../../failures/explain/explainer.ts';
 import type { LabBuild } from './lab-build.ts';
 import { isCurrent, plannedRunOf, type ResultGrid, type Slot } from './result-grid.ts';
 
@@ -18,16 +18,14 @@ export async function seekCauses(
   grid: ResultGrid,
   slots: readonly Slot[],
   build: LabBuild,
-  limits: TestRunnerOptions['limits'],
+  explainer: Explainer,
 ): Promise<void> {
   const results = slots.flatMap((slot) =>
     slot.run === undefined ? [] : { plannedRun: plannedRunOf(slot), run: slot.run },
   );
-  const traced = await addCauses(
-    results,
-    { submission: build.submission, limits, consoleFd: undefined },
-    () => undefined,
-  ).catch(() => results);
+  const traced = await addCauses(results, explainer)
+    .catch(() => results)
+    .finally(() => explainer.close());
   for (const [place, slot] of slots.entries()) {
     const run = traced[place]?.run;
     // A save may have brought a newer run meanwhile.

@@ -131,7 +131,7 @@ export class Tester extends EventEmitter {
 
   async #seekCauses(slots: readonly Slot[], build: LabBuild): Promise<void> {
     this.#seeksCauses = true;
-    await seekCauses(this.grid, slots, build, this.project.config.limits);
+    await seekCauses(this.grid, slots, build, this.project.explainerOf(build.submission));
     this.#seeksCauses = false;
     this.update();
   }

@@ -3,6 +3,7 @@ import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { widthOf } from '../../../src/base/wrap-text.ts';
 import { answerQuestions } from '../../../src/cli/explain/answer-questions.ts';
 import { nextCommand } from '../../../src/cli/explain/next-command.ts';
+import { storyOf } from '../../../src/cli/explain/story-of.ts';
 import { type Bug, forgetsSessions, inFile } from '../../scenario/search/buggy.ts';
 import { explained, textOf } from '../../scenario/search/explained.ts';
 
@@ -18,7 +19,7 @@ async function shown(name: string, bugs: readonly Bug[]) {
   const text = textOf(full);
   expect(text.match(/^\S.*/gm).at(-1)).toBe(full.failure.message);
   expect(text.match(/^ {2}\S+:\d+: /gm).length).toBeLessThanOrEqual(3);
-  const [next] = nextCommand('labs explain 1', full, false);
+  const [next] = nextCommand('labs explain 1', storyOf(full.failure, full, full), false);
   const [, option, value] = /--(at|var) '?(.*?)'?$/.exec(next);
   const closer = answerQuestions({ [option]: value }, full.code, full.explanation.run).join('\n');
   return { history: full.history, screen: text.replaceAll(/ +/g, ' '), next, closer };

@@ -5,6 +5,7 @@ import { openWorkspace } from '../../../src/cli/code-options.ts';
 import { planFor } from '../../../src/cli/run-tests/plan-for.ts';
 import { runPlan } from '../../../src/execution/run-plan.ts';
 import { addCauses } from '../../../src/failures/explain/add-causes.ts';
+import { Explainer } from '../../../src/failures/explain/explainer.ts';
 import { Explanation } from '../../../src/failures/explain/explanation.ts';
 import { hintFromExplanation } from '../../../src/failures/explain/hint-from-explanation.ts';
 import { describeStep } from '../../../src/failures/record/describe-step.ts';
@@ -117,7 +118,10 @@ test('a follower that always truncates fails the search of 3B, also if entries t
   const submission = await workspace.submission.load([plannedRuns[0].test.entry], { patches });
   const code = { submission, limits: workspace.config.limits, consoleFd: undefined };
   const results = await runPlan({ ...code, plannedRuns, jobs: 1, bail: true, judges: true });
-  const found = (await addCauses(results, code)).find(({ isFind }) => isFind)?.run;
+  const explainer = new Explainer(code);
+  const found = (await addCauses(results, explainer).finally(() => explainer.close())).find(
+    ({ isFind }) => isFind,
+  )?.run;
   expect(found?.failure?.kind).toBe('safety');
   expect(found?.rules?.broken?.rule).toBe('truncate-on-conflict');
   expect(JSON.stringify(found?.failure?.rootCause)).toMatch(/removes index \d+.* although no entry conflicts/);

@@ -3,11 +3,9 @@ import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { type Screen, screenAbove } from '../../../src/cli/explain/fit-screen.ts';
 import { formatExplanation } from '../../../src/cli/explain/format-explanation.ts';
-import { quotedLines } from '../../../src/cli/explain/quoted-lines.ts';
+import { storyOf } from '../../../src/cli/explain/story-of.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
 import { explainRun, type FullExplanation } from '../../../src/failures/explain/explain-run.ts';
-import { rootCauseOf } from '../../../src/failures/explain/root-cause-of.ts';
-import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
 import { hostFor } from '../../../src/harness/nodes/host-for.ts';
 import type { Variation } from '../../../src/harness/variation.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
@@ -46,9 +44,8 @@ export async function explained(
 /** The text of `labs explain`, without its commands. @param lines the value of `--lines`. */
 export function textOf(full: Explained, screen: Screen = screenAbove([], false), lines?: number): string {
   const failure = known(full.failure, 'failure');
-  const { place } = rootCauseOf(failure, new SourceFiles(full.folder), full);
-  const verdict = { failure, hint: full.hint, place, ...quotedLines(full, place, lines) };
-  return stripVTControlCharacters(formatExplanation(verdict, full, screen).join('\n'));
+  const story = storyOf(failure, full, { folder: full.folder, isWhole: !Number.isFinite(screen.rows), lines });
+  return stripVTControlCharacters(formatExplanation({ failure, hint: full.hint }, story, screen).join('\n'));
 }
 
 /** The text of `labs explain --lines 10`, without its indentation. */

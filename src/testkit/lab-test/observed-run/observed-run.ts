@@ -8,10 +8,10 @@ import { RunRecorder } from './run-recorder.ts';
 
 /**
  * A question about a run besides its verdict: is it the same when it runs again, and which events led to its end?
- * `events` is a `record` without printed lines and places in the code, and `steps` is one
+ * `log` is a `record` without places in the code, and `events` also lacks the printed lines. `steps` is one
  * with the student's statements and variables instead of places. `coverage` asks only for the statements that the run reaches.
  */
-export type Aspect = 'determinism' | 'record' | 'events' | 'steps' | 'coverage';
+export type Aspect = 'determinism' | 'record' | 'log' | 'events' | 'steps' | 'coverage';
 
 /** The answers. Those that nobody asked for are absent. */
 export interface Observations {
@@ -40,9 +40,10 @@ export async function observedRun(
     case 'determinism':
       return { run: await runTwice((more) => runOnce(test, { ...options(), ...more })), observations: {} };
     case 'events':
+    case 'log':
     case 'record': {
       const recorder = new RunRecorder();
-      const less = aspect === 'events' ? { notesPlaces: false, onLog: () => {} } : {};
+      const less = { notesPlaces: aspect === 'record', ...(aspect === 'events' && { onLog: () => {} }) };
       const run = await runOnce(test, { ...options(), ...recorder.options, ...less });
       return { run, observations: { record: recorder.recordOf(run) } };
     }

@@ -1,0 +1,123 @@
+import { remembered } from '../../base/remembered.ts';
+import type { PlannedRun } from '../../execution/plan.ts';
+import { type Observed, TestRunner } from '../../execution/test-runner.ts';
+import type { FullExplanation } from '../../failures/explain/explain-run.ts';
+import { type Explainer, type RunToExplain, unwatched } from '../../failures/explain/explainer.ts';
+import type { Replay } from '../../prints/replay.ts';
+import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
+import type { Aspect } from '../../testkit/lab-test/observed-run/observed-run.ts';
+import { loadOptionsFor, type Workspace } from '../code-options.ts';
+import { terminalSpinner } from '../spinner.ts';
+import type { ExplainOptions } from './explain-options.ts';
+import { type Story, storyTopic } from './format-explanation.ts';
+import type { QuotedLines } from './quoted-lines.ts';
+import type { StoryOptions } from './story-of.ts';
+
+export interface Setting {
+  explainer: Explainer;
+  options: ExplainOptions;
+  workspace: Workspace;
+  /** The token or the file that names the run. */
+  token: string;
+  /** The command that explains this failure again. */
+  command: string;
+  /** The event at which the record ends; undefined for the whole run. */
+  lastEvent: number | undefined;
+}
+
+/** A run that `labs explain` is asked about. It is recorded and analysed only when a question needs that. */
+export class ExplainedRun {
+  readonly subject: RunToExplain;
+  readonly setting: Setting;
+
+  readonly recorded = remembered<void, Promise<Observed>>(() =>
+    this.#record(this.setting.explainer.options.submission, 'steps'),
+  );
+
+  readonly full = remembered<void, Promise<FullExplanation | undefined>>(async () => {
+    const { record } = (await this.recorded()).observations;
+    const { explainRun } = await import('../../failures/explain/explain-run.ts');
+    const { submission } = this.setting.explainer.options;
+    const { plannedRun, failure } = this.subject;
+    return record && explainRun(record, failure, { submission, map: submission.sourceMap(plannedRun.test.entry.name) });
+  });
+
+  constructor(subject: RunToExplain, setting: Setting) {
+    this.subject = subject;
+    this.setting = setting;
+  }
+
+  /** The story for one screen, with local variables. An earlier command may have made either. */
+  async keptStory(): Promise<Story> {
+    const { kept } = this.setting.explainer;
+    const story = kept.get<Story>(this.subject, storyTopic()) ?? (await this.#storyOf({}));
+    if (!story.isRecorded) return story;
+    kept.set(this.subject, storyTopic(), story);
+    const quoted = kept.get<QuotedLines>(this.subject, 'locals') ?? (await this.#withLocals(story.quoted));
+    // A replay that has added nothing may have met trouble that passes.
+    if (quoted !== story.quoted) kept.set(this.subject, 'locals', quoted);
+    return { ...story, quoted };
+  }
+
+  async story(options: Omit<StoryOptions, 'folder'>): Promise<Story> {
+    const story = await this.#storyOf(options);
+    return { ...story, quoted: await this.#withLocals(story.quoted) };
+  }
+
+  /** The way to make the run again with probes; undefined if it has no record. */
+  async replay(): Promise<Replay | undefined> {
+    const { options, workspace, explainer, lastEvent } = this.setting;
+    const { plannedRun } = this.subject;
+    const { run, observations } = await this.recorded();
+    const play: Replay['play'] = async (probed) => {
+      const spinner = (await terminalSpinner())?.start('replaying the run to read its values');
+      try {
+        const form = loadOptionsFor([plannedRun], { ...options, looks: true, probed }, workspace.config);
+        const submission = await workspace.submission.load([plannedRun.test.entry], form);
+        // The record of a handout's own test has other events without its statements.
+        return await this.#record(submission.withOwnVariables(), plannedRun.test.original ? 'steps' : 'log');
+      } finally {
+        spinner?.stop();
+      }
+    };
+    const first = { run: lastEvent === undefined ? this.subject.run : run, submission: explainer.options.submission };
+    return observations.record && { ...first, record: observations.record, play };
+  }
+
+  async #storyOf(options: Omit<StoryOptions, 'folder'>): Promise<Story> {
+    const { storyOf } = await import('./story-of.ts');
+    const { folder } = this.setting.explainer.options.submission;
+    return storyOf(this.subject.failure, await this.full(), { ...options, folder });
+  }
+
+  async #withLocals(quoted: QuotedLines): Promise<QuotedLines> {
+    const { place, proved, guesses } = quoted;
+    const lines = proved ? [...guesses, proved] : guesses;
+    const replay = lines.length > 0 ? await this.replay() : undefined;
+    if (replay === undefined) return quoted;
+    const { withLocals } = await import('../../prints/with-locals.ts');
+    const all = await withLocals(lines, replay);
+    return all === lines ? quoted : { place, proved: all[guesses.length], guesses: all.slice(0, guesses.length) };
+  }
+
+  /**
+   * Code that never returns ends its worker, and the record with it. Such a run has its nodes in another process, so that the
+   * events before the last one are known.
+   */
+  async #record(submission: LoadedSubmission, aspect: Aspect): Promise<Observed> {
+    const { explainer, lastEvent } = this.setting;
+    const { run, failure } = this.subject;
+    const { limits, workers, cache, submission: plain } = explainer.options;
+    const { original } = this.subject.plannedRun.test;
+    const hasDied = run.digest === '' && !original;
+    if (hasDied && run.status !== 'livelock') return { run, observations: {} };
+    const { isolation } = hasDied
+      ? (await import('../../execution/isolation.ts')).findIsolation({ limits, isStrict: false })
+      : {};
+    const plannedRun: PlannedRun =
+      original && failure?.race ? this.subject.plannedRun : unwatched(this.subject.plannedRun);
+    const reuse = { workers, cache: submission === plain ? cache : undefined };
+    const runner = new TestRunner({ submission, limits, consoleFd: undefined, isolation, ...reuse });
+    return runner.run(plannedRun, aspect, { events: lastEvent }).finally(() => runner.close());
+  }
+}

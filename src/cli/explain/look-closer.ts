@@ -1,0 +1,80 @@
+import { LabsError } from '../../base/errors.ts';
+import { renderRunPage } from '../../pages/render-run-page.ts';
+import { runLog } from '../../report/log/run-log.ts';
+import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
+import { formatLog } from '../log/format-log.ts';
+import { logViewOf } from '../log/log-options.ts';
+import { printPage, writeOutput } from '../output-file.ts';
+import { answerPrints, printsFor } from './answer-prints.ts';
+import { answerQuestions } from './answer-questions.ts';
+import { certainFromOf } from './certain-from-of.ts';
+import { hasQuestion } from './explain-options.ts';
+import type { ExplainedRun } from './explained-run.ts';
+import { formatTurn } from './format-events.ts';
+import { printStory } from './print-story.ts';
+
+/** Answers the options of `labs explain` that need the run's record. @param lines the value of `--lines`. */
+export async function lookCloser(explained: ExplainedRun, lines: number | undefined): Promise<void> {
+  const { plannedRun, run, failure } = explained.subject;
+  const { options, workspace, explainer } = explained.setting;
+  const full = await explained.full();
+  const { explanation, code } = full ?? {};
+  const plain = await explained.replay();
+  const replay = plain && { ...plain, sources: code?.code.sources };
+  const prints = printsFor(options, full);
+  const printed = prints.length > 0 ? await answerPrints(prints, { replay, full, failure }, options) : undefined;
+  const isWhole = options.all === true || (lines !== undefined && options.head === undefined);
+  if (explanation && options.verbose && printed === undefined)
+    for (const line of [...formatLog(runLog(explanation), logViewOf(options)), '']) console.log(line);
+  if (hasQuestion(options) && printed === undefined) {
+    if (explanation === undefined || code === undefined) throw noCodeToShow(failure?.message, explanation?.run.record);
+    console.log(answerQuestions(options, code, explanation.run).join('\n'));
+  }
+  const story = hasQuestion(options) ? undefined : await explained.story({ isWhole, lines });
+  const foot = story ? printStory(story, explained, isWhole) : [];
+  const locals = story ? [story.quoted.guesses, story.quoted.proved ?? []].flat() : [];
+  // The explanation and the page are there before the search, which may take seconds.
+  await writePage(explained, { locals, ...printed });
+  if (story && explanation && failure && failure === run.failure && (isWhole || options.html !== undefined)) {
+    const failed = { run, faults: explanation.run.record.faults };
+    const certainFrom = await certainFromOf(plannedRun, failed, { runner: explainer.runner, workspace });
+    for (const line of isWhole ? formatTurn(explanation, certainFrom) : []) console.log(line);
+    if (certainFrom !== undefined) await writePage(explained, { locals, certainFrom });
+  }
+  for (const line of foot) console.log(line);
+  if (options.html !== undefined) printPage(options.html);
+}
+
+async function writePage(explained: ExplainedRun, found: Partial<Parameters<typeof renderRunPage>[0]>): Promise<void> {
+  const { plannedRun, run, failure } = explained.subject;
+  const { options, workspace, explainer, token, command } = explained.setting;
+  if (options.html === undefined) return;
+  const { record } = (await explained.recorded()).observations;
+  if (record === undefined) throw nothingToShow(failure?.message ?? run.status);
+  const { submission } = explainer.options;
+  const { title, entry } = plannedRun.test;
+  const code = { submission, map: submission.sourceMap(entry.name) };
+  const page = { hints: workspace.config.hints, token, command, title, failure, record, ...code, ...found };
+  writeOutput(options.html, renderRunPage(page));
+}
+
+function noCodeToShow(message: string | undefined, record: RunRecord | undefined): LabsError {
+  const needs = record?.original
+    ? 'a handout’s own test has them only for a Raft on labrpc; leave out the option'
+    : 'they need a version of Go that labs is tested with, and syntax that it knows; see `labs doctor`';
+  return new LabsError(
+    'nothing-to-show',
+    `no executed statements or variable values were recorded in this test run${message ? `: ${message}` : ''}`,
+    {
+      hint: record
+        ? needs
+        : 'the process ended before it could report its events; leave out the option to see what is known',
+    },
+  );
+}
+
+function nothingToShow(message: string): LabsError {
+  return new LabsError('nothing-to-show', `--html has no events to draw: ${message}`, {
+    hint: 'the process ended before it could report its events; leave out --html to see what is known',
+  });
+}

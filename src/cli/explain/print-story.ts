@@ -1,0 +1,40 @@
+import chalk from 'chalk';
+import { replayLine } from '../../execution/replay-line.ts';
+import type { RunResult } from '../../execution/run-result.ts';
+import { hintFor } from '../../failures/explain/hint-for.ts';
+import { FINDING_WORDS } from '../../report/findings.ts';
+import { conditionsOf, describeConditions } from '../../testkit/lab-test/conditions.ts';
+import { endOf, type RunFailure } from '../../testkit/lab-test/test-run.ts';
+import { replayContext } from '../code-options.ts';
+import { labsCommand } from '../labs-command.ts';
+import type { ExplainedRun } from './explained-run.ts';
+import { screenAbove } from './fit-screen.ts';
+import { formatExplanation, type Story, type Verdict } from './format-explanation.ts';
+import { nextCommand } from './next-command.ts';
+
+/** Prints a story with the run's verdict. Returns the lines with the next commands, for which it has left room. */
+export function printStory(story: Story, { subject, setting }: ExplainedRun, isWhole: boolean): string[] {
+  const { plannedRun, run, failure } = subject;
+  const { token, command, options, workspace } = setting;
+  const { title, entry, original } = plannedRun.test;
+  const typed = command.replace(/^labs/, () => labsCommand(process.cwd()));
+  const foot = [
+    ...(original ? [`replay: ${replayLine(plannedRun, replayContext(options, workspace))}`] : []),
+    ...(story.isRecorded && options.html === undefined ? nextCommand(typed, story, isWhole) : []),
+  ];
+  const verdict: Verdict = { failure, passes: passingLine(token, title, run, failure) };
+  if (failure !== null) {
+    const hinted = { ...run, failure: { ...failure, hint: story.hint ?? failure.hint } };
+    const conditions = failure.conditions ?? describeConditions(conditionsOf({ ...run, failure }, entry));
+    verdict.failure = { ...failure, conditions };
+    verdict.hint = hintFor({ plannedRun, run: hinted }, [], workspace.config);
+  }
+  console.log(formatExplanation(verdict, story, screenAbove(foot, isWhole, options.head)).join('\n'));
+  return foot;
+}
+
+function passingLine(token: string, title: string, run: RunResult, shown: RunFailure | null): string | undefined {
+  if (shown === null) return `${chalk.green.bold(`${token} passes`)}: ${title}`;
+  if (run.failure !== null || endOf(run) === undefined) return undefined;
+  return chalk.yellow(`${token} passes with a warning: ${FINDING_WORDS.advice}`);
+}

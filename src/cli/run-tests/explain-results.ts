@@ -1,0 +1,63 @@
+import { shownLine } from '../../base/shown-text.ts';
+import type { FinishedRun } from '../../execution/run-plan.ts';
+import { joinToken, tokenOf } from '../../execution/token.ts';
+import { addCauses } from '../../failures/explain/add-causes.ts';
+import type { Explainer } from '../../failures/explain/explainer.ts';
+import { addHarm } from '../../failures/race-harm.ts';
+import { shrinkFind } from '../../failures/shrink/shrink-find.ts';
+import { causesOf } from '../../report/causes.ts';
+import { makeDocument, type RunContext } from '../../report/document.ts';
+import { NO_DATA_RACE } from '../../testkit/lab-test/data-races.ts';
+
+/** A refined run may turn out to have another cause, so that another run leads the report. So many are refined. */
+const REFINED_MAX = 3;
+
+/** Gives all failures and findings their causes, for a report that shows each of them in full. */
+export async function explainAll(
+  results: readonly FinishedRun[],
+  explainer: Explainer,
+  context: RunContext,
+): Promise<FinishedRun[]> {
+  const explained = await addCauses(results, explainer, { onError });
+  return context.course.hints === 'off' ? explained : addHarm(explained, explainer.runner);
+}
+
+/**
+ * Does what the default report needs: a heading for each cause, and the details of the first one. Only that run is shrunk, and
+ * searched for its decisive hold. It is chosen from the finished report, so the order in which runs have ended does not matter.
+ *
+ * @param ran results that are neither shrunk nor blamed.
+ */
+export async function explainFirst(
+  ran: readonly FinishedRun[],
+  explainer: Explainer,
+  context: RunContext,
+): Promise<FinishedRun[]> {
+  const results = [...ran];
+  const inFull = new Set<FinishedRun>();
+  for (;;) {
+    const explained = await addCauses(results, explainer, { onError, inFull });
+    const [first] = causesOf(makeDocument(explained, context));
+    if (first === undefined) return explained;
+    const place = results.findIndex(
+      ({ plannedRun, run }) => run.status === first.run.status && tokenOf(plannedRun) === joinToken(first.run),
+    );
+    const leading = results[place];
+    if (leading === undefined || inFull.has(leading) || inFull.size === REFINED_MAX) {
+      const isRace = first.failure.property === NO_DATA_RACE;
+      return isRace && context.course.hints !== 'off' ? addHarm(explained, explainer.runner) : explained;
+    }
+    results[place] = await refined(leading, explainer);
+    inFull.add(results[place]);
+  }
+}
+
+async function refined(result: FinishedRun, { runner }: Explainer): Promise<FinishedRun> {
+  const smaller = result.isFind ? await shrinkFind(result, runner) : result;
+  if (smaller !== result || result.run.holds === undefined) return { ...result, ...smaller };
+  return { ...result, run: (await runner.grade(result.plannedRun)).run };
+}
+
+function onError(error: unknown): undefined {
+  console.error(`note: a failure has no explanation, because of an error in labs: ${shownLine(String(error))}`);
+}

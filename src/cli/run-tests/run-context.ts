@@ -1,0 +1,29 @@
+import { shownPath } from '../../base/shown-path.ts';
+import { hasExtraTests } from '../../labs/courses/suite.ts';
+import type { RunContext } from '../../report/document.ts';
+import { gradedPart } from '../../report/points.ts';
+import { replayContext, type Workspace } from '../code-options.ts';
+import { type Style, styleOf } from '../reports.ts';
+import type { TestOptions } from './test-options.ts';
+
+/** The facts for a run's document besides the results. */
+export function runContext(options: TestOptions, workspace: Workspace): RunContext {
+  const { config, submission } = workspace;
+  const isForOthers = styleOf(options.reporter) === undefined || (options.output ?? options.report) !== undefined;
+  return {
+    course: {
+      parts: config.course.parts.map(({ id }) => gradedPart(id, config)),
+      rule: config.grade.rule,
+      hints: config.hints,
+      hasVerdicts: hasExtraTests(config.course),
+    },
+    submission: shownPath(submission.folder),
+    replay: replayContext(options, workspace, isForOthers),
+  };
+}
+
+/** Whoever looks at single runs gets the list, which has all details, and whose rows divide what the servers print. */
+export function shownStyle({ reporter, isReplay, verbose, inspect, checkDeterminism }: TestOptions): Style | undefined {
+  const style = styleOf(reporter);
+  return style && (isReplay || verbose || inspect !== undefined || checkDeterminism) ? 'list' : style;
+}

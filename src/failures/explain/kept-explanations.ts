@@ -1,0 +1,72 @@
+import { join } from 'node:path';
+import { deserialize, serialize } from 'node:v8';
+import { buildId } from '../../base/build-id.ts';
+import { remembered } from '../../base/remembered.ts';
+import { CachedTable, digestOf, keepLatest, writableFolder } from '../../submission/cache.ts';
+import { stateOf } from '../../submission/cached-build.ts';
+import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
+import type { RunToExplain } from './explainer.ts';
+
+const PREFIX = 'explanations-';
+/** Each change of the code begins another file, and so many are kept. */
+const FILES_MAX = 20;
+const FILE_CHARS_MAX = 5_000_000;
+
+/**
+ * The things that this command and earlier ones have found out about failures. Unlike a result, an explanation quotes the
+ * sources and names their paths, so it holds only for the same texts and the same working directory.
+ */
+export class KeptExplanations {
+  /** False if they last only as long as this object. */
+  readonly isStored: boolean;
+  readonly #submission: LoadedSubmission;
+  readonly #own = new Map<string, unknown>();
+  readonly #fileOf = remembered((entry: string) => {
+    const name = this.#nameFor(entry);
+    return { name, table: new CachedTable(join(writableFolder(), name)) };
+  });
+
+  constructor(submission: LoadedSubmission, isStored: boolean) {
+    this.#submission = submission;
+    this.isStored = isStored;
+  }
+
+  /** @param topic names the question, and so the type of the answer. */
+  get<Answer>(subject: RunToExplain, topic: string): Answer | undefined {
+    const key = keyOf(subject, topic);
+    if (this.#own.has(key) || !this.#stores(subject)) return this.#own.get(key) as Answer | undefined;
+    const text = this.#fileOf(subject.plannedRun.test.entry.name).table.get(key);
+    return text === undefined ? undefined : deserialize(Buffer.from(text, 'base64'));
+  }
+
+  /** @param answer plain data, whose parts may refer to each other. */
+  set(subject: RunToExplain, topic: string, answer: unknown): void {
+    const key = keyOf(subject, topic);
+    const isNew = this.get(subject, topic) === undefined;
+    this.#own.set(key, answer);
+    if (!isNew || !this.#stores(subject)) return;
+    const entry = subject.plannedRun.test.entry.name;
+    const { name, table } = this.#fileOf(entry);
+    // If a file has been saved meanwhile, the answer may quote either text.
+    if (table.chars > FILE_CHARS_MAX || name !== this.#nameFor(entry)) return;
+    if (table.chars === 0) keepLatest(PREFIX, FILES_MAX);
+    table.set(key, serialize(answer).toString('base64'));
+  }
+
+  /** A run that had to be stopped has no digest, and a hidden test must leave no trace. */
+  #stores({ run, plannedRun }: RunToExplain): boolean {
+    return this.isStored && run.digest !== '' && !plannedRun.test.original?.isHidden;
+  }
+
+  #nameFor(entry: string): string {
+    const { env, map = '', inputs } = this.#submission.bundleOf(entry);
+    const setting = JSON.stringify([env, process.cwd(), this.#submission.folder]);
+    const sources = inputs.map((path) => stateOf(path));
+    return PREFIX + digestOf(buildId(), this.#submission.digestOf(entry), map, setting, ...sources);
+  }
+}
+
+/** The digest stands for the run, under whichever options it was made. */
+function keyOf({ plannedRun, run, failure }: RunToExplain, topic: string): string {
+  return digestOf(topic, plannedRun.test.name, run.digest, JSON.stringify({ ...failure, conditions: undefined }));
+}
