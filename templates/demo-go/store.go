@@ -28,15 +28,21 @@ func execute(request Body) Fields {
 	case "read":
 		return Fields{"type": "read_ok", "value": value}
 	case "write":
-		store[request.Key] = request.Value
+		write(request.Key, request.Value)
+		return Fields{"type": "write_ok"}
 	case "cas":
 		if value != request.From {
 			return Fields{"type": "error", "code": 22, "text": "another value"}
 		}
-		store[request.Key] = request.To
+		write(request.Key, request.To)
+		return Fields{"type": "cas_ok"}
 	}
+	return Fields{"type": "error", "code": 10, "text": "not supported"}
+}
+
+func write(key, value int) {
+	store[key] = value
 	for _, backup := range backups {
-		send(backup, Fields{"type": "replicate", "key": request.Key, "value": store[request.Key]})
+		send(backup, Fields{"type": "replicate", "key": key, "value": value})
 	}
-	return Fields{"type": request.Type + "_ok"}
 }

@@ -46,7 +46,7 @@ describe('the package, installed as the README says', () => {
 
   beforeAll(() => {
     install();
-    init = succeed(documented('labs init'));
+    init = succeed(documented('labs init', 'docs/guide/typescript.md'));
     cpSync(workspace, join(home, 'submissions', 'student'), { recursive: true });
   });
 
@@ -104,7 +104,7 @@ describe('the package, installed as the README says', () => {
 
   it('leads a student from one printed command to the next', () => {
     expect(printedBy(init)).toMatch(/^ {2}cd my-labs\n {2}labs test 3A /);
-    const stub = type(documented('cd my-labs'));
+    const stub = type('labs test', workspace);
     expect(stub).toMatch(NOT_BEGUN);
     const report = type(/^next: ([^#]*)/m.exec(stub)[1], workspace);
     expect(report).toMatch(NO_LEADER);

@@ -12,7 +12,7 @@ import { minorVersion } from './go-versions.ts';
 import type { HandOut } from './hand-out.ts';
 import { type Toolchain, withoutAddresses } from './toolchain.ts';
 
-/** Modules that `labs` downloads by itself (docs/guide/go.md). A submission cannot make it ask for any other. */
+/** Modules that `labs` downloads by itself (docs/reference/go.md). A submission cannot make it ask for any other. */
 const COMMON = new Set([
   'github.com/anishathalye/porcupine',
   'github.com/bwmarrin/snowflake',

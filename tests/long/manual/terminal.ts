@@ -11,6 +11,7 @@ import { folderWith } from '../../cli/labs.ts';
 /** Output that differs between machines or runs, and the text that the manual shows in its place. */
 const UNSTABLE: readonly [RegExp, string][] = [
   [/(?<=^\d+ passed, .*\S) +[\d.]+ s$/gm, ''],
+  [/^first failure: .*\n/gm, ''],
   [/ --go [\d.]+/g, ''],
   [/labs-demo-\w{6}/g, 'labs-demo'],
   [/ +$/gm, ''],
