@@ -29,10 +29,10 @@ test('labs demo plants a bug in the reference, finds it, explains it, and writes
 });
 
 test('the README’s first command says that it tests the bundled solution', async () => {
-  const { exitCode, stdout } = await labs(['test', '2B/basic-agree', '--seeds', '1']);
+  const { exitCode, stdout } = await labs(['test', '3B/basic-agree', '--course', '2026', '--seeds', '1']);
   expect([exitCode, stdout.split('\n')[0]]).toEqual([
     0,
-    'Testing the bundled solution in reference/labs (TypeScript), for 6.824 (2022)',
+    'Testing the bundled solution in reference/labs (TypeScript), for 6.5840 (2026)',
   ]);
 });
 
