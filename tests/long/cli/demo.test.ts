@@ -36,6 +36,12 @@ test('the README’s first command says that it tests the bundled solution', asy
   ]);
 });
 
+test('--go is refused together with a planted bug', async () => {
+  const { exitCode, stderr } = await labs(['demo', 'R01', '--go'], { cwd: folderWith({}) });
+  expect(exitCode).toBe(2);
+  expect(stderr).toContain("--go has only the default bug, but got 'R01'");
+});
+
 test('a bug that nobody has planted is refused', async () => {
   const { exitCode, stderr } = await labs(['demo', 'R1'], { cwd: folderWith({}) });
   expect(exitCode).toBe(2);
