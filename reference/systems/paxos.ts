@@ -1,4 +1,4 @@
-/** Paxos: agreement on one value, and a replicated log (docs/teaching/systems/paxos.md). */
+/** Paxos: agreement on one value, and a replicated log (reference/systems/paxos/README.md). */
 import type { NodeRuntime, Program } from 'labs/runtime';
 import { Replica, type ReplicaOptions } from './paxos/replica.ts';
 import { acceptorProgram, proposerProgram } from './paxos/single-decree.ts';

@@ -1,4 +1,4 @@
-/** Practical Byzantine fault tolerance, with replicas that can be told to lie (docs/teaching/systems/pbft.md). */
+/** Practical Byzantine fault tolerance, with replicas that can be told to lie (reference/systems/pbft/README.md). */
 import type { NodeRuntime, Program } from 'labs/runtime';
 import { clientProgram } from './pbft/client.ts';
 import type { GroupOptions } from './pbft/group.ts';

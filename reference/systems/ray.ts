@@ -1,4 +1,4 @@
-/** Ray's distributed futures, managed by ownership (docs/teaching/systems/ray.md). */
+/** Ray's distributed futures, managed by ownership (reference/systems/ray/README.md). */
 import type { Outcome, Request } from 'labs/baseline';
 import type { NodeRuntime, Program } from 'labs/runtime';
 import type { Place, RayOptions } from './ray/future.ts';
