@@ -12,7 +12,6 @@ import { questionsOf } from '../../lectures/questions-of.ts';
 import { recordQuestion } from '../../lectures/record-question.ts';
 import { LECTURES } from '../../lectures/registry.ts';
 import { type ShortScene, sideBySide } from '../../lectures/scene/side-by-side.ts';
-import { labsCommand } from '../labs-command.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
 import { listLectures, listQuestions, printQuestion, titleOf } from './list-lectures.ts';
 import { sceneLines } from './scene-lines.ts';
@@ -59,7 +58,7 @@ export async function runLecture(name: string | undefined, options: LectureOptio
 }
 
 function printNext(label: string, args: string, purpose: string): void {
-  console.log(`${label} ${labsCommand(process.cwd())} lecture ${args}   ${chalk.dim(`# ${purpose}`)}`);
+  console.log(`${label} labs lecture ${args}   ${chalk.dim(`# ${purpose}`)}`);
 }
 
 async function playPaced(lectures: readonly Lecture[], options: LectureOptions): Promise<number> {
