@@ -1,4 +1,5 @@
 import type { Answer as ScriptAnswer } from '../sandbox/sandboxed-script.ts';
+import type { FromGoWorker } from './go-test/messages.ts';
 import type { FromWorker } from './messages.ts';
 import { type Exchange, type Worker, WorkerProcess } from './worker-process.ts';
 
@@ -32,6 +33,13 @@ export function hasFailedItself(outcome: Exchange<unknown>): boolean {
   if ('death' in outcome) return false;
   const answer = outcome.message as FromWorker | ScriptAnswer;
   return 'error' in answer || ('run' in answer && answer.run.status === 'harness-error');
+}
+
+/** True for a worker that has stopped in the middle of a test binary, or whose binary has used up its memory. */
+function holdsMemory(outcome: Exchange<unknown>): boolean {
+  if ('death' in outcome) return false;
+  const answer = outcome.message as FromWorker | FromGoWorker;
+  return 'prints' in answer && (answer.end === undefined || answer.end.end === 'out-of-memory');
 }
 
 interface Idle {
@@ -72,7 +80,7 @@ export class IdleWorkers implements WorkerSource {
         const impatience = setTimeout(() => process.close(), GRACE_MS);
         void last.then((outcome) => {
           clearTimeout(impatience);
-          if (hasFailedItself(outcome)) this.#end(process);
+          if (hasFailedItself(outcome) || holdsMemory(outcome)) this.#end(process);
           else this.#keep(process, request);
         });
       },

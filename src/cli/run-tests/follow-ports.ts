@@ -6,8 +6,7 @@ import { VERDICTS } from '../../report/points.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { Workspace } from '../code-options.ts';
 import { printNotes } from '../grade/print-notes.ts';
-import type { Execution } from './execute-plan.ts';
-import { runLabs } from './run-labs.ts';
+import { type LabsExecution, runLabs } from './run-labs.ts';
 import type { TestOptions } from './test-options.ts';
 
 const NAMES_MAX = 3;
@@ -22,7 +21,7 @@ export async function followPorts(
   { following, ported }: { following: readonly PlannedRun[]; ported: readonly FinishedRun[] },
   options: TestOptions,
   workspace: Workspace,
-  execution: Omit<Execution, 'submission' | 'onFailure'>,
+  execution: Omit<LabsExecution, 'onFailure'>,
 ): Promise<FinishedRun[]> {
   const failing = new Set(
     ported.flatMap(({ plannedRun, run }) => (run.failure === null ? [] : partOf(plannedRun.test.id))),
@@ -33,6 +32,8 @@ export async function followPorts(
   const counted = (result: FinishedRun) => (isUnjudged(result) ? skippedResult(result.plannedRun) : result);
   const onResult = (result: FinishedRun) => execution.onResult(counted(result));
   const results = await runLabs(following.filter(isDue), options, workspace, { ...execution, onResult });
+  // A build that a late failure has made needless still has to remove its temporary files.
+  await Promise.allSettled(execution.builds?.values() ?? []);
   for (const [reason, own] of groupBy(results.filter(isUnjudged), ({ run }) => run.failure?.message)) {
     const names = firstNames([...new Set(own.map(({ plannedRun }) => plannedRun.test.title))], NAMES_MAX).join(', ');
     printNotes('note', [`labs cannot judge the handout’s own ${names}, so use \`go test\`: ${reason}`]);

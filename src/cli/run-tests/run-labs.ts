@@ -3,16 +3,23 @@ import type { PlannedRun } from '../../execution/plan.ts';
 import { type FinishedRun, skippedResult } from '../../execution/run-plan.ts';
 import { isFailure } from '../../execution/run-result.ts';
 import { concernsOneLab, unbuiltRun, unbuiltStatus } from '../../execution/submission-fault.ts';
+import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { codeFolderOf, loadCode, type Workspace } from '../code-options.ts';
 import { type Execution, executePlan } from './execute-plan.ts';
 import type { TestOptions } from './test-options.ts';
+
+export interface LabsExecution extends Omit<Execution, 'submission'> {
+  /** The builds that have begun already. */
+  builds?: ReadonlyMap<LabEntry, Promise<LoadedSubmission>>;
+}
 
 /** Builds and runs one lab after the other, so that one that does not build leaves the others intact. */
 export async function runLabs(
   plannedRuns: readonly PlannedRun[],
   options: TestOptions,
   workspace: Workspace,
-  execution: Omit<Execution, 'submission'>,
+  execution: LabsExecution,
 ): Promise<FinishedRun[]> {
   const results: FinishedRun[] = [];
   for (const own of groupsOf(plannedRuns, ({ test }) => test.entry)) {
@@ -23,13 +30,14 @@ export async function runLabs(
 }
 
 async function runLab(
-  plannedRuns: readonly PlannedRun[],
+  plannedRuns: readonly [PlannedRun, ...PlannedRun[]],
   options: TestOptions,
   workspace: Workspace,
-  execution: Omit<Execution, 'submission'>,
+  execution: LabsExecution,
 ): Promise<FinishedRun[]> {
   try {
-    const submission = await loadCode(plannedRuns, options, workspace, execution.isolation?.sandbox);
+    const begun = execution.builds?.get(plannedRuns[0].test.entry);
+    const submission = await (begun ?? loadCode(plannedRuns, options, workspace, execution.isolation?.sandbox));
     return await executePlan(plannedRuns, options, workspace, { ...execution, submission });
   } catch (error) {
     const results = await unbuiltResults(plannedRuns, error, workspace);

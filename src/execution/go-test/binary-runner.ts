@@ -2,11 +2,12 @@ import { HarnessBug } from '../../base/assert.ts';
 import { MachineTrouble } from '../../base/machine-trouble.ts';
 import type { Print } from '../../harness/nodes/go/machine/test-reports.ts';
 import type { FoundProgram } from '../../submission/go/go-test/test-programs.ts';
+import type { WorkerSource } from '../idle-workers.ts';
 import { type Exchange, WORKERS_MAX, type Worker, type WorkerDeath, WorkerProcess } from '../worker-process.ts';
 import type { BinaryEnd, BinaryRun, FromGoWorker, ToGoWorker } from './messages.ts';
 
-/** Heap of a worker. The memory of the Go programs is not a part of it. */
-const MEMORY_MB = 2_048;
+/** The memory of the Go programs is not a part of the worker's heap. */
+const TRUSTED = { memoryMb: 2_048, script: 'go-test/go-worker.cjs' } as const;
 
 export interface BinaryTask {
   run: BinaryRun;
@@ -17,13 +18,21 @@ export interface BinaryTask {
 
 type GoWorker = Worker & { readonly isWornOut?: boolean };
 
+interface RunnerOptions {
+  startWorker?: () => GoWorker;
+  /** Lends the first worker, which may have V8's optimised code of Go's library from an earlier command. */
+  workers?: WorkerSource | undefined;
+}
+
 /** Runs test binaries in a worker process, and starts another one when it has ended. */
 export class BinaryRunner {
   readonly #startWorker: () => GoWorker;
   #worker: GoWorker | undefined;
+  #source: WorkerSource | undefined;
   #isClosed = false;
 
-  constructor(startWorker: () => GoWorker = trustedWorker) {
+  constructor({ startWorker = trustedWorker, workers }: RunnerOptions = {}) {
+    this.#source = workers;
     this.#startWorker = startWorker;
   }
 
@@ -39,6 +48,7 @@ export class BinaryRunner {
         if (chars > toldChars) task.onPrint({ ...print, text: print.text.slice(toldChars - chars) });
         toldChars = Math.max(toldChars, chars);
       };
+      const isBorrowed = this.#source !== undefined;
       const isReused = this.#worker !== undefined;
       const outcome = await this.#attempt({ ...task, onPrint }).catch((error: unknown) => {
         this.#dropWorker();
@@ -47,6 +57,8 @@ export class BinaryRunner {
       if (!('end' in outcome) || outcome.end === 'out-of-memory') this.#dropWorker();
       if ('end' in outcome) return outcome;
       if (outcome.report !== undefined || this.#isClosed) return killed(outcome.report?.death.kind ?? 'stuck');
+      // The background process may be gone.
+      if (isBorrowed) continue;
       // An earlier run may have used up the memory.
       if ((outcome.isInterrupted && workers < WORKERS_MAX) || (outcome.isOutOfMemory && isReused)) continue;
       if (outcome.trouble !== undefined) throw new MachineTrouble(outcome.trouble);
@@ -56,7 +68,8 @@ export class BinaryRunner {
   }
 
   async #attempt({ run, findProgram, onPrint }: BinaryTask): Promise<BinaryEnd | WorkerDeath> {
-    const worker = (this.#worker ??= this.#startWorker());
+    const worker = (this.#worker ??=
+      this.#source?.take({ ...TRUSTED, key: '', code: run.folder }) ?? this.#startWorker());
     let next: ToGoWorker = { type: 'run', run };
     for (;;) {
       const outcome: Exchange<FromGoWorker> = await worker.exchange<FromGoWorker>(next);
@@ -71,6 +84,7 @@ export class BinaryRunner {
   #dropWorker(): void {
     this.#worker?.close();
     this.#worker = undefined;
+    this.#source = undefined;
   }
 
   close(): void {
@@ -80,7 +94,7 @@ export class BinaryRunner {
 }
 
 function trustedWorker(): Worker {
-  return new WorkerProcess({ memoryMb: MEMORY_MB, consoleFd: undefined, script: 'go-test/go-worker.cjs' });
+  return new WorkerProcess({ ...TRUSTED, consoleFd: undefined });
 }
 
 function killed(end: BinaryEnd['end']): BinaryEnd {

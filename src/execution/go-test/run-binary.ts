@@ -25,7 +25,10 @@ const PIECE_CHARS = 40;
 /** The reports at which a record ends. */
 const ENDINGS = ['fail', 'panic', 'exiting'];
 
-/** By the file of the module. */
+/** A worker outlives edits. It keeps a test binary and the programs of its servers, with hooks and without. */
+const EXECUTABLES_MAX = 6;
+
+/** By the file of the module. The one that was used last is last. */
 const executables = new Map<string, Executable>();
 
 /** Runs a test binary on a machine of its own. The last message has its end. */
@@ -104,6 +107,8 @@ class Output {
 function executableOf(codePath: string, { readCode }: BinaryHost): Executable {
   const executable =
     executables.get(codePath) ?? unstartedProgram({ code: readCode(codePath).toString('latin1'), fileName: '' });
+  executables.delete(codePath);
   executables.set(codePath, executable);
+  for (const old of [...executables.keys()].slice(0, -EXECUTABLES_MAX)) executables.delete(old);
   return executable;
 }

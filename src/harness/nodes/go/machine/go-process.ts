@@ -5,6 +5,7 @@ import { USER_ID } from '../files/file-calls.ts';
 import { FileSystem, type ReadReal } from '../files/file-system.ts';
 import { ProcessFiles } from '../files/process-files.ts';
 import { type GoClock, ProcessClock } from '../go-clock.ts';
+import { ARGUMENTS_AT } from '../go-instance.ts';
 import { GoProgram } from '../go-program.ts';
 import type { InstancePool } from '../instance-pool.ts';
 import { JS_GLOBAL } from '../js-global.ts';
@@ -18,8 +19,10 @@ const GARBAGE_BYTES = 12 << 20;
 const SETTINGS = { GOGC: '300', GODEBUG: 'adaptivestackstart=0,gcshrinkstackoff=1' } as const;
 
 /** The exit code of a Go program that has crashed. */
-const CRASHED = 2;
+export const CRASHED = 2;
 const PANIC_CHARS_MAX = 65_536;
+/** The most that an argument takes beside its text: padding and a pointer. */
+const WORD_BYTES = 16;
 
 /** A compiled program, before Go's runtime has started. */
 export interface Executable {
@@ -38,6 +41,13 @@ export interface Command {
   print(text: string): void;
   /** Takes a report of Go's library (`test-reports.ts`), whose first word is its kind, and answers it. */
   report(words: readonly string[]): JsValue;
+}
+
+/** Tells whether arguments and environment fit below the program's data, where every program has at least 8 KB for them. */
+export function hasRoomForArguments({ executable, args, env }: Command): boolean {
+  const words = [...args, ...Object.entries({ ...env, ...SETTINGS }).map((pair) => pair.join('='))];
+  const end = words.reduce((at, word) => at + Buffer.byteLength(word) + WORD_BYTES, ARGUMENTS_AT + 2 * WORD_BYTES);
+  return executable.first.memory.every(({ at }) => at >= end);
 }
 
 /** Watches a machine without changing its run. */
