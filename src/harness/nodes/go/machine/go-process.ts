@@ -13,7 +13,7 @@ import { type JsTable, type JsValue, JsValues, table } from '../js-values.ts';
 import type { ProgramImage } from '../program-image.ts';
 
 /** Testers make garbage with every message. */
-const GARBAGE_BYTES = 12 << 20;
+const GARBAGE_BYTES = 6 << 20;
 
 /** Stacks begin with the size that `src/sdk/go/system` sets, and never shrink. `GOGC` is for a Go without the patch `collector`. */
 const SETTINGS = { GOGC: '300', GODEBUG: 'adaptivestackstart=0,gcshrinkstackoff=1' } as const;
