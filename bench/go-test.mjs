@@ -1,5 +1,5 @@
-// npm run bench -- go-test FOLDER… runs the tests of Go packages with `go test` and with `labs go test`, both built
-// beforehand, and compares times and verdicts. The tester of 2026 needs its `make raft1-build` first.
+// npm run bench -- go-test [-run=3B] FOLDER… runs the tests of Go packages with `go test` and with `labs go test`, both
+// built beforehand, and compares times and verdicts. The tester of 2026 needs its `make raft1-build` first.
 import { packagePath } from '../dist/base/package-path.js';
 import { userPath } from './bugs/chosen-clone.mjs';
 import { LABS, timeCommand } from './time-command.mjs';
@@ -22,16 +22,20 @@ export function agreements(theirs, ours) {
   return [...verdictsOf(theirs)].map(([name, verdict]) => simulated.get(name) === verdict);
 }
 
-export async function run(folders) {
+export async function run(words) {
+  const flags = words.filter((word) => word.startsWith('-'));
+  const folders = words.filter((word) => !flags.includes(word));
   for (const cwd of folders.length > 0 ? folders.map(userPath) : [packagePath('reference', 'go', 'src', 'raft')]) {
     const timed = [];
     for (const command of [GO_TEST, [...LABS, ...GO_TEST, '-jobs', '1']]) {
-      await timeCommand([...command, ...BUILD_ONLY], { cwd });
-      timed.push(await timeCommand(command, { cwd }));
+      await timeCommand([...command, ...flags, ...BUILD_ONLY], { cwd });
+      timed.push(await timeCommand([...command, ...flags], { cwd }));
     }
     const [theirs, ours] = timed.map(({ realS, cpuS }) => `${realS.toFixed(1)} s, ${cpuS.toFixed(1)} s of CPU time`);
     const same = agreements(...timed);
     const verdicts = `${same.filter(Boolean).length} of ${same.length} verdicts agree`;
-    console.log(`${cwd}: go test ${theirs}; labs go test ${ours}; ${verdicts}`);
+    const ratio = `${(timed[1].cpuS / timed[0].realS).toFixed(3)} of the real time of go test`;
+    const memory = `largest process ${Math.round(timed[1].peakBytes / 2 ** 20)} MB`;
+    console.log(`${cwd}: go test ${theirs}; labs go test ${ours} (${ratio}), ${memory}; ${verdicts}`);
   }
 }

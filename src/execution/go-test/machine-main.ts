@@ -3,7 +3,7 @@
  * each (`sandboxed-worker.ts`). The two take turns, with one line of JSON each.
  */
 import { readSync, writeSync } from 'node:fs';
-import { optimiseEarly } from '../../base/engine-options.ts';
+import { optimiseTestBinaries } from '../../base/engine-options.ts';
 import type { ToGoWorker } from './messages.ts';
 import { runBinary } from './run-binary.ts';
 
@@ -42,5 +42,5 @@ async function serve(): Promise<void> {
   }
 }
 
-optimiseEarly();
+optimiseTestBinaries();
 void serve();

@@ -40,6 +40,17 @@ test('dear code gets the first run of each test, and a few further seeds and run
   ]);
 });
 
+test('a handout’s own test replaces the further seeds of its port, and no run with holds or of the search', () => {
+  const all = [...plannedRuns, { ...firsts[0], seed: 4, variation: { strategy: { name: 'holds', salt: 1 } } }];
+  const following = [{ test: { id: '3A/TestInitialElection3A', title: 'TestInitialElection3A' }, seed: 1 }];
+  const budget = new RunBudget(all, 1, following);
+  for (const plannedRun of all) budget.spend(plannedRun, 1_000);
+  expect(all.filter((each) => !budget.admits(each)).map(({ test, seed }) => `${test.id} ${seed}`)).toEqual([
+    '3A/initial-election 2',
+    '3A/initial-election 3',
+  ]);
+});
+
 checkProperty(
   'the runs within the budget do not depend on the order in which runs end',
   fc.property(
