@@ -3,6 +3,7 @@ import { known } from '../../../src/base/assert.ts';
 import { findHandOut } from '../../../src/submission/go/hand-out.ts';
 import { findSuspects } from '../../../src/submission/go/signatures/blame-signature.ts';
 import { readSignature } from '../../../src/submission/go/signatures/declarations.ts';
+import { misfitOf } from '../../../src/submission/go/signatures/misfit.ts';
 import { calledPackages } from '../../../src/submission/go/signatures/tester-calls.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { changedReference } from '../../go/changed-reference.ts';
@@ -63,4 +64,18 @@ test.each([
   const root = folderWith({ 'go.mod': 'module m', 'mr/mr.go': `package mr\ntype Coordinator struct{}\n${source}` });
   const declared = suspectsIn(root, 'mapreduce').differences.filter(({ found }) => found !== undefined);
   expect(declared.map(({ found, part }) => `${found?.name} ${part}`).join()).toBe(expected);
+});
+
+test.each([
+  ['*shardcfg.ShardConfig', undefined],
+  ['(*shardcfg.ShardConfig, rpc.Tversion)', undefined],
+  ['(string, rpc.Tversion)', 'shardctrler.Query differs from MIT’s'],
+])('a Query that returns %s has the misfit %s', (results, text) => {
+  const root = folderWith({
+    'go.mod': 'module m',
+    'raft1/raft.go': 'package raft',
+    'shardkv1/client.go': 'package shardkv',
+    'shardkv1/shardctrler/a.go': `package shardctrler\nfunc (sck *ShardCtrler) Query() ${results} {}`,
+  });
+  expect(misfitOf(known(findHandOut(root), 'hand-out'), 'shardkv1')?.text).toBe(text);
 });

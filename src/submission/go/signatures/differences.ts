@@ -1,3 +1,4 @@
+import { groupsOf } from '../../../base/group-by.ts';
 import {
   type Declaration,
   type Declarations,
@@ -25,12 +26,14 @@ export function differencesIn(packages: readonly CalledPackage[]): Difference[] 
   return packages.flatMap(({ folder, expected: signatures }) => {
     const declarations = readDeclarations(folder);
     const { functions, structs } = declarations;
-    return signatures.flatMap((expected): Difference[] => {
+    return groupsOf(signatures, ({ receiver, name }) => `${receiver}.${name}`).flatMap((forms): Difference[] => {
+      const [expected, ...others] = forms;
       const { name, receiver } = expected;
       const namesakes = functions.filter((each) => each.name === name && (each.receiver === '') === (receiver === ''));
       const found = namesakes.find((each) => each.receiver === receiver);
       // The type may have another name, or get the method from a field.
       if (found === undefined && (namesakes.length > 0 || (receiver !== '' && !structs.has(receiver)))) return [];
+      if (found && others.some((form) => differingPart(form, found, declarations) === undefined)) return [];
       const part = found === undefined ? 'other' : differingPart(expected, found, declarations);
       return part === undefined ? [] : [{ folder, expected, found, part }];
     });

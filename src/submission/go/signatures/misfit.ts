@@ -31,8 +31,6 @@ function misfitIn({ folder, expected, found, part }: Difference): Misfit | undef
       (each) => each.receiver === '' && /^[A-Z]/.test(each.name) && isServer(each),
     );
   if (found === undefined && !isServer(expected)) return undefined;
-  // In the first handouts of 2025, Query returns a version, too. The ports can call both forms.
-  if (part === 'results' && expected.name === 'Query' && found?.results.at(-1) === 'Tversion') return undefined;
   const given = (found ?? renamed())?.parameters.filter((type) => isNeeded(type));
   const isRaft = expected.name === 'Make';
   if (given === undefined) return isRaft ? { text: `there is no ${name}`, getsZeros: false } : undefined;

@@ -28,7 +28,10 @@ const CONTROLLER = [
   '(ck *Clerk) Move(shard int, gid int)',
 ];
 
-/** Folder of a package → its functions that `src/sdk/go` calls, as the hand-outs declare them. Capitals differ by the year. */
+/**
+ * Folder of a package → its functions that `src/sdk/go` calls, as the hand-outs declare them. Capitals differ by the year.
+ * A function that is listed twice may have either signature, and messages name the first.
+ */
 const CALLED: Readonly<Record<string, readonly string[]>> = {
   mr: [
     'MakeCoordinator(SOCKET files []string, nReduce int) *Coordinator',
@@ -85,6 +88,8 @@ const CALLED: Readonly<Record<string, readonly string[]>> = {
     '(sck *ShardCtrler) InitConfig(cfg *shardcfg.ShardConfig)',
     '(sck *ShardCtrler) ChangeConfigTo(new *shardcfg.ShardConfig)',
     '(sck *ShardCtrler) Query() *shardcfg.ShardConfig',
+    // The first handouts of 2025.
+    '(sck *ShardCtrler) Query() (*shardcfg.ShardConfig, rpc.Tversion)',
   ],
 };
 
