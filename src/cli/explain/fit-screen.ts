@@ -15,6 +15,8 @@ export interface Paragraph {
   rowsMax?: number;
   /** The paragraph without which it makes no sense, such as its heading. */
   under?: Paragraph | undefined;
+  /** The paragraphs that a heading announces, and its text if none of them fits. */
+  announces?: { rows: readonly Paragraph[]; otherwise: string } | undefined;
 }
 
 /** Paragraphs get their rows in this order. One of the rank `rest` is shown only for another one, or with `--all`. */
@@ -67,7 +69,8 @@ export function fitScreen(paragraphs: readonly Paragraph[], { rows, columns }: S
     }
   }
   return paragraphs.flatMap((paragraph) => {
-    const { head, text, paint } = paragraph;
+    const { head, announces, paint } = paragraph;
+    const text = announces?.rows.every((each) => !given.has(each)) ? announces.otherwise : paragraph.text;
     const most = given.get(paragraph);
     if (most === undefined) return [];
     const linesIn = (room: number | undefined) => wrapText(head, text, room).slice(head.length).split('\n');

@@ -44,7 +44,10 @@ interface EventOptions {
 }
 
 /** The history of the failure's subject, together with the marked steps and the faults that they need. */
-export function eventsOf(full: FullExplanation, options: EventOptions): { title: string; rows: Paragraph[] } {
+export function eventsOf(
+  full: FullExplanation,
+  options: EventOptions,
+): { title: string; rows: Paragraph[] } & Pick<Paragraph, 'announces'> {
   const steps = stepsOf(full, options.name).filter(({ rank }) => options.isWhole || rank !== 'rest');
   const isTold = ({ event, place, text }: HistoryRow) => {
     const marked = steps.find(({ moment, mark }) => mark && moment === event);
@@ -60,18 +63,22 @@ export function eventsOf(full: FullExplanation, options: EventOptions): { title:
   });
   const all = [...others, ...steps].sort((a, b) => a.moment - b.moment);
   const heads = headsOf(all);
+  const told = full.history?.rows.filter(({ event }) => others.every(({ moment }) => moment !== event)) ?? [];
+  const ofHistory: Paragraph[] = [];
   const rows = all.flatMap(({ mark, quote, ...rest }, place): Paragraph[] => {
     const row = { ...rest, head: `${mark?.sign ?? ' '} ${heads[place]}` };
+    if (others.includes(all[place]!) || told.some(({ event }) => event === row.moment)) ofHistory.push(row);
     if (quote === undefined) return [row];
     // A change is not shown without its line.
     if (mark === undefined) row.rank = 'rest';
     return [row, { head: '      ', text: quote, paint: 'cyan', rank: rest.quoteRank ?? rest.rank, under: row }];
   });
   const legend = [...new Set(all.flatMap(({ mark }) => mark?.legend ?? []))].join(', ');
-  const title = full.history
-    ? `The history of ${shownLine(full.history.subject, 60)}${options.isWhole ? '' : ', in short'}`
-    : 'In the order of time';
-  return { title: `${title}${legend && ` (${legend})`}:`, rows };
+  const titled = (words: string) => `${words}${legend && ` (${legend})`}:`;
+  const otherwise = titled('In the order of time');
+  if (full.history === undefined) return { title: otherwise, rows };
+  const title = titled(`The history of ${shownLine(full.history.subject, 60)}${options.isWhole ? '' : ', in short'}`);
+  return { title, rows, announces: { rows: ofHistory, otherwise } };
 }
 
 /** The columns of time and node. */

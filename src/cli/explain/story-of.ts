@@ -70,7 +70,7 @@ function paragraphsOf(
   const last = code && isWhole && full.failure?.kind === 'liveness' ? formatLastState(code, run, true) : [];
   const events = eventsOf(full, { name, quoted: [...guesses, ...(proved ? [proved] : [])], isWhole });
   return [
-    ...section(events.title, hasServers ? events.rows : []),
+    ...section(events.title, hasServers ? events.rows : [], events.announces),
     ...section('Still waiting at the end:', waiting),
     ...section(
       'At the end:',

@@ -1,5 +1,5 @@
 import type { Change } from '../../harness/nodes/variables/changes.ts';
-import { showPath, showValue } from '../../harness/nodes/variables/value.ts';
+import { showChange, showPath, showValue } from '../../harness/nodes/variables/value.ts';
 import type { RecordedStep, RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { applyChange, asValue, noVariables, overlaps, type Variable, variableAt } from './variable.ts';
 
@@ -25,7 +25,7 @@ const VALUE_CHARS = 70;
 /** `commitIndex 14 → 15`, `log[3] = {…}`, `waiters[7] removed`. @param name the variable as it is to be called. */
 export function describeDifference({ path, before, after }: Difference, name: string = showPath(path)): string {
   if (after === undefined) return `${name} removed`;
-  return before === undefined ? `${name} = ${after}` : `${name} ${before} → ${after}`;
+  return before === undefined || before === after ? `${name} = ${after}` : `${name} ${before} → ${after}`;
 }
 
 /** The student's variables through a recorded run. */
@@ -117,15 +117,15 @@ export function briefly(variable: Variable | undefined): string {
 /** Carries out a change, and tells what it does to the variable at a path. */
 function differenceBy(change: Change, path: readonly string[], root: Variable, step: RecordedStep): Difference[] {
   const [changed, value, site] = change;
-  const show = () => {
+  const read = () => {
     const variable = variableAt(root, path);
-    return variable && showValue(asValue(variable), VALUE_CHARS);
+    return variable && asValue(variable);
   };
   const list = value === null && path === changed ? variableAt(root, path.slice(0, -1)) : undefined;
   const length = list?.text === 'list' ? (list.parts?.size ?? 0) : 0;
-  const before = show();
+  const old = read();
   applyChange(root, change, step.event);
-  const after = show();
+  const [before, after] = showChange(old, read(), VALUE_CHARS);
   // A new struct is followed by its fields.
   if ((before === after && path !== changed) || (before === undefined && after === '{}' && step.told === 'boot'))
     return [];

@@ -1,5 +1,5 @@
 import type { Change } from '../../harness/nodes/variables/changes.ts';
-import { segmentOf, showPath, showValue, type Value } from '../../harness/nodes/variables/value.ts';
+import { segmentOf, showChange, showPath, type Value } from '../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { applyChange, asValue, noVariables, overlaps, type Variable, variableAt } from '../own-code/variable.ts';
@@ -43,7 +43,7 @@ export function pathsMarked(code: ParsedCode, steps: readonly RecordedStep[], ma
 export function holdingsOf(run: RecordedRun, code: ParsedCode, paths: readonly Path[]): Holding[] {
   const holdings: Holding[] = [];
   const roots = run.record.nodes.map(noVariables);
-  const last = new Map<string, Holding>();
+  const last = new Map<string, { value: Value | undefined; whole: string | undefined }>();
   for (const step of paths.length === 0 ? [] : run.record.steps) {
     if (step.told === 'boot') roots[step.node] = noVariables();
     const sites = new Map<Path, number>(step.isRestart ? paths.map((path) => [path, -1]) : []);
@@ -57,10 +57,9 @@ export function holdingsOf(run: RecordedRun, code: ParsedCode, paths: readonly P
       const value = variable && asValue(variable);
       const [name, whole] = [`${step.node} ${showPath(path)}`, value && JSON.stringify(value)];
       if (whole === last.get(name)?.whole) continue;
-      const after = value && showValue(value, VALUE_CHARS);
-      const holding = { step, path, site, before: last.get(name)?.after, after, whole };
-      last.set(name, holding);
-      holdings.push(holding);
+      const [before, after] = showChange(last.get(name)?.value, value, VALUE_CHARS);
+      last.set(name, { value, whole });
+      holdings.push({ step, path, site, before, after, whole });
     }
   }
   return holdings;

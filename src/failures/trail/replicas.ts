@@ -1,6 +1,6 @@
 import { groupBy } from '../../base/group-by.ts';
 import type { Change } from '../../harness/nodes/variables/changes.ts';
-import { showPath, showValue, UNREAD } from '../../harness/nodes/variables/value.ts';
+import { showChange, showPath, UNREAD } from '../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import {
@@ -187,7 +187,8 @@ export function mismatchOf(code: ParsedCode, { variable, odd, other }: Divergenc
     [path, pair] = [[...path, segment], partsAt(segment)];
     writers = pair.map((each, side) => each?.writer ?? writers[side]);
   }
-  const [has = '', due = ''] = pair.map((each) => (each ? showValue(asValue(each), VALUE_CHARS) : 'absent'));
+  const [own, others] = pair.map((each) => each && asValue(each));
+  const [has = 'absent', due = 'absent'] = showChange(own, others, VALUE_CHARS);
   return { path, has, due, writers: [writers[0], writers[1]] };
 }
 

@@ -51,3 +51,29 @@ export function showValue(value: Value, chars: number = 60): string {
   const rest = texts.length < items.length ? [kind === 'struct' ? '…' : `… ${items.length - texts.length} more`] : [];
   return kind === 'list' ? `[${[...rest, ...texts.reverse()].join(', ')}]` : `{${[...texts, ...rest].join(', ')}}`;
 }
+
+/** A value before and after a change. If both would be shortened to the same text, each shows the first part that differs. */
+export function showChange(before: Value | undefined, after: Value | undefined, chars: number): (string | undefined)[] {
+  const texts = [before, after].map((value) => (value === undefined ? undefined : showValue(value, chars)));
+  if (before === undefined || after === undefined || texts[0] !== texts[1]) return texts;
+  if (typeof before !== 'string' && typeof after !== 'string') return differingParts(before, after, chars) ?? texts;
+  if (typeof before !== 'string' || typeof after !== 'string' || before === after) return texts;
+  let same = 0;
+  while (before[same] === after[same]) same++;
+  const from = Math.max(0, same - Math.floor(chars / 4));
+  const to = same + Math.ceil(chars / 4);
+  return [before, after].map((text) => `…${text.slice(from, to)}${to < text.length ? '…' : ''}`);
+}
+
+function differingParts(before: Compound, after: Compound, chars: number): string[] | undefined {
+  const byKey = ({ keys, items }: Compound) => new Map(items.map((item, index) => [keys[index] ?? `${index}`, item]));
+  const [old, now] = [byKey(before), byKey(after)];
+  const [open, close] = before.kind === 'list' ? '[]' : '{}';
+  for (const key of new Set([...old.keys(), ...now.keys()])) {
+    const texts = showChange(old.get(key), now.get(key), chars);
+    const rest = Math.max(old.size, now.size) > 1 ? ', …' : '';
+    if (texts[0] !== texts[1])
+      return texts.map((text) => `${open}${text === undefined ? `no ${key}` : `${key}: ${text}`}${rest}${close}`);
+  }
+  return undefined;
+}
