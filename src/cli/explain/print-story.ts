@@ -24,7 +24,8 @@ export function printStory(story: Story, { subject, setting }: ExplainedRun, isW
   ];
   const verdict: Verdict = { failure, passes: passingLine(token, title, run, failure) };
   if (failure !== null) {
-    const hinted = { ...run, failure: { ...failure, hint: story.hint ?? failure.hint } };
+    const { hint = failure.hint, rootCause } = story;
+    const hinted = { ...run, failure: { ...failure, hint, ...(rootCause && { rootCause }) } };
     const conditions = failure.conditions ?? describeConditions(conditionsOf({ ...run, failure }, entry));
     verdict.failure = { ...failure, conditions };
     verdict.hint = hintFor({ plannedRun, run: hinted }, [], workspace.config);

@@ -29,7 +29,8 @@ export interface StoryOptions {
 /** @param full undefined for a run that could not be recorded or read. */
 export function storyOf(failure: RunFailure | null, full: FullExplanation | undefined, options: StoryOptions): Story {
   const { folder, isWhole = false, lines } = options;
-  const place = failure ? rootCauseOf(failure, new SourceFiles(folder), full).place : undefined;
+  const rootCause = failure ? rootCauseOf(failure, new SourceFiles(folder), full) : undefined;
+  const place = rootCause?.place;
   if (full === undefined) return { isRecorded: false, paragraphs: [], files: [], quoted: { place, guesses: [] } };
   const quoted = { place, ...quotedLines(full, place, lines) };
   const files = isWhole ? [] : Object.keys(full.code?.code.sources ?? {});
@@ -40,6 +41,7 @@ export function storyOf(failure: RunFailure | null, full: FullExplanation | unde
     files,
     quoted,
     hint: full.hint,
+    rootCause,
     hintNamesStep: failure !== null && hintNamesStep(full.explanation, full.failure ?? failure),
     closerLook: closerLook(full),
   };

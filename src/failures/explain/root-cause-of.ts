@@ -46,9 +46,22 @@ export function rootCauseOf(failure: RunFailure, files: SourceFiles, full?: Full
   const { steps = [] } = full?.explanation.run.record ?? {};
   const prints = steps.flatMap(({ prints = [], told }) => (told === 'output' ? [] : prints));
   const hasOutput = prints.some(({ level }) => level !== 'panic');
+  // A lost field that no receiver has read is no cause for failures to share.
+  const { unsentField: _, ...withoutUnsent } = failure;
   return {
-    keys: keysOf(failure, broken?.name, place, quote(frames)[0]),
-    ...(broken && { mistake: { step: broken.step, rule: broken.rule } }),
+    keys: keysOf(
+      full?.code && broken?.name !== 'export-fields' ? withoutUnsent : failure,
+      broken?.name,
+      place,
+      quote(frames)[0],
+    ),
+    ...(broken && {
+      mistake: {
+        step: broken.step,
+        rule: broken.rule,
+        ...(broken.name === 'export-fields' && { readsUnsentField: true }),
+      },
+    }),
     ...(place && { place }),
     ...(full?.code && { isExamined: true }),
     lines: uniqueBy(all, keyOf).slice(0, LINES_MAX),

@@ -22,7 +22,7 @@ export interface RootCause {
   /** Two failures have one cause if they share a key. Empty if nothing is known. */
   keys: string[];
   /** The wrong step in words, and the rule that it breaks; absent if no rule is known. */
-  mistake?: { step: string; rule: string };
+  mistake?: { step: string; rule: string; readsUnsentField?: true };
   /** Absent if the run proves none. */
   place?: ProvedPlace;
   /** Present if the run's statements were searched for a place. A long run is repeated without them, or not at all. */

@@ -74,5 +74,5 @@ export function withDiagnostics(
 /** A value that was lost on its way is likelier to matter than a warning about a type. */
 function withUnsent(failure: RunFailure, { message, hint, stack, field = '' }: Diagnostic): RunFailure {
   const remark = { text: message, hint: `${message}; ${hint}`, stack };
-  return withRemark({ ...failure, unsentField: field }, { ...remark, isLikelyCause: true });
+  return withRemark({ ...failure, unsentField: field }, { ...remark, isLikelyCause: true, isOfUnsentField: true });
 }

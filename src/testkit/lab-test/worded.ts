@@ -7,11 +7,16 @@ import type { RunFailure } from './test-run.ts';
  */
 export function worded<Failure extends RunFailure>(failure: Failure): Failure {
   const { remarks = [], unsentField, thrown: _, stuck: __, ...rest } = failure;
-  const around = (own: string, field: 'hint' | 'stack') => {
-    const textsOf = (isLikelyCause: Remark['isLikelyCause']) =>
-      remarks.filter((remark) => remark.isLikelyCause === isLikelyCause).map((remark) => remark[field]);
-    return [...textsOf(true), own, ...textsOf(undefined)].filter(Boolean).join('\n');
-  };
+  // A lost field is a likely cause only until the run's statements show no receiver that reads it.
+  const isUnread = failure.rootCause?.isExamined && !failure.rootCause.mistake?.readsUnsentField;
+  const leading = remarks.filter(
+    ({ isLikelyCause, isOfUnsentField }) => isLikelyCause && !(isOfUnsentField && isUnread),
+  );
+  const others = remarks.filter((remark) => !leading.includes(remark));
+  const around = (own: string, field: 'hint' | 'stack') =>
+    [...leading.map((remark) => remark[field]), own, ...others.map((remark) => remark[field])]
+      .filter(Boolean)
+      .join('\n');
   return {
     ...(unsentField !== undefined && { cause: 'unsent-field' }),
     ...rest,

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { rootCauseOf } from '../../../src/failures/explain/root-cause-of.ts';
+import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
 import { describeLostLock, describeStall } from '../../../src/harness/nodes/go/describe-stall.ts';
 import { describeWarning } from '../../../src/harness/nodes/go/describe-warning.ts';
 import type { SimNode } from '../../../src/harness/nodes/sim-node.ts';
@@ -34,6 +36,18 @@ test('a value that an RPC has lost leads the hint as a fact, however much the pr
   expect(failure).toMatchObject({ cause: 'unsent-field', stack: 'field term of Entry' });
   expect(failure.hint).toMatch(/^an RPC has lost.*capitalize the field term of the struct Entry.*\nits own hint$/);
   expect(failure.actual).not.toContain('gid');
+});
+
+test.each([
+  ['no receiver reads', [], /^its own hint\nan RPC has lost/, []],
+  ['a receiver reads', [{ role: 'mistake', rule: 'export-fields' }], /^an RPC has lost/, ['unsent field note']],
+])('a lost value leads the hint and joins failures only if it is read: %s it', (_, keyEvents, hint, keys) => {
+  const lost = describeWarning('labs warning: an RPC has lost the value of the field note of Args');
+  const failure = withDiagnostics(FAILURE, [{ ...lost, node: {} as SimNode }]);
+  const full = { code: {}, explanation: { keyEvents, run: { record: {} } } };
+  const rootCause = rootCauseOf(failure, new SourceFiles('.'), full);
+  expect(worded({ ...failure, rootCause }).hint).toMatch(hint);
+  expect(rootCause.keys).toEqual(keys);
 });
 
 test('a lock whose owner has returned needs no long wait to be named, and changes no verdict', () => {
