@@ -28,16 +28,16 @@ export function socketPath(): string | undefined {
  * with those that have the same, so `nice labs test` slows down no later command.
  */
 function inheritance(): unknown[] {
-  const ofShell = spawnSync('sh', ['-c', 'ulimit -a; ulimit -H -a; umask; ionice'], {
-    encoding: 'utf8',
-    env: childEnvironment(),
-  });
+  const outputOf = (command: string, ...args: string[]) =>
+    spawnSync(command, args, { encoding: 'utf8', env: childEnvironment() }).stdout;
+  const limits = ofLinux('/proc/self/limits');
   // Each window of a terminal may have a control group of its own, so its limits count and not its name.
   const group = /^0::(.*)/m.exec(ofLinux('/proc/self/cgroup'))?.[1];
   return [
-    ofShell.stdout,
+    // The priority of input and output is in no file of /proc.
+    limits === '' ? outputOf('sh', '-c', 'ulimit -a; ulimit -H -a; umask') : [limits, outputOf('ionice')],
     getPriority(),
-    ofLinux('/proc/self/status').match(/^(Gid|Groups|CapEff|NoNewPrivs|Seccomp|Cpus_allowed|Mems_allowed):.*/gm),
+    ofLinux('/proc/self/status').match(/^(Umask|Gid|Groups|CapEff|NoNewPrivs|Seccomp|Cpus_allowed|Mems_allowed):.*/gm),
     // The policy of the scheduler, which `chrt` sets.
     ofLinux('/proc/self/stat').split(') ').at(-1)?.split(' ').slice(37, 39),
     ofLinux('/proc/self/oom_score_adj'),
