@@ -12,7 +12,7 @@ test('labs explain tells two votes in one term, and the line of code that gave t
       940.6 ms  server 6  votedFor 3 → 4
           raft/request-vote.ts:39: server.votedFor = candidateId;
     ✗ 940.6 ms  server 6  also votes for candidate 4 in term 2
-          via raft/request-vote.ts:38 yes
+          via raft/request-vote.ts:18 no, :21 yes
     Guesses, from the lines that the failure depends on:
       raft/request-vote.ts:38: if (server.votedFor !== candidateId) { → yes
           candidateId = 4, server.votedFor = 3
@@ -22,7 +22,7 @@ test('labs explain tells two votes in one term, and the line of code that gave t
     server 6 voted for two candidates in term 2
       expected  no vote for candidate 4: server 6 has voted for candidate 3 in term 2
       actual    server 6 granted its vote to candidate 4 too
-      place     raft/request-vote.ts:37, in grantVote
+      place     raft/request-vote.ts:17, in onRequestVote
       hint      set votedFor on every vote, including a candidate’s vote for itself; deny other candidates while it is set, and clear it only when currentTerm increases (Figure 2, RequestVote)
     next: labs explain 2A/many-elections@1 --submission . --at 65
       or: --all (everything), -v (the log), --print FILE:LINE, --html run.html

@@ -5,11 +5,24 @@ import { stepsOf } from '../obligations/obligation.ts';
 import { changeOf } from '../obligations/raft/suspicions.ts';
 import { nameOf, operationIn } from '../record/describe-step.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
+import { guardsOf } from '../slice/control-dependences.ts';
 import { isSameField, type Sources, valueGiven } from '../slice/sources.ts';
 import { byTime, type Execution, endOf, lastOfEach, type Trace } from '../slice/trace.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 import { packageOf } from '../source/program.ts';
-import { type Expr, exprsOf, type Func, inputsOf, lastName, partsOf, receiverOf, type Stmt } from '../source/syntax.ts';
+import {
+  type Call,
+  type Expr,
+  exprsOf,
+  type Func,
+  inputsOf,
+  isOperation,
+  lastName,
+  operandsOf,
+  partsOf,
+  receiverOf,
+  type Stmt,
+} from '../source/syntax.ts';
 
 /** A line of a file in the submission. With `function`, it stands for the whole function that begins there. */
 export interface StepPlace {
@@ -54,9 +67,17 @@ export function placeOfStep({ trace, state }: Sources, wrong: KeyEvent): StepPla
     trace.program.effectsOf(stmt).some((each) => each === wanted);
   const last = (holds: (stmt: Stmt) => boolean) => ran.findLast(({ stmt }) => holds(stmt));
   const around = (execution: Execution | undefined) => whole(execution && deciderOf(trace, execution).stmt.func);
-  const handler = () => whole(handlerIn(trace, ran, wrong));
+  const isDelegated = (stmts: readonly Stmt[], about?: string) =>
+    all.some((each) => stmts.includes(each.stmt) && asksPredicate(trace, each, about));
+  const handler = () => {
+    const func = handlerIn(trace, ran, wrong);
+    return func && wrong.isUnchecked && isDelegated(func.stmts, variable?.at(-1)?.slice(1)) ? undefined : whole(func);
+  };
+  if (wrong.isOfHandler) return whole(handlerIn(trace, all, wrong));
   if (wrong.isBlocked || handledIn !== wrong.event) {
     const waiter = all.findLast(({ stmt }) => !isOfRaft(stmt.func) && (does('wait')(stmt) || does('propose')(stmt)));
+    // A function that only registers a request leaves it to others to end the wait.
+    if (waiter && !waiter.stmt.func.stmts.some(does('wait'))) return undefined;
     return whole(waiter?.stmt.func) ?? (wrong.isBlocked ? undefined : handler());
   }
   // A configuration is computed before it is stored, and a function with one loop only moves what others have chosen.
@@ -77,7 +98,15 @@ export function placeOfStep({ trace, state }: Sources, wrong: KeyEvent): StepPla
   if (write !== undefined) {
     // An assignment that is missing belongs beside the others, also in a helper.
     if (wrong.unassigned || wrong.rule === 'step-down') return whole(write.stmt.func);
-    return OF_VALUES.includes(wrong.rule) ? lineOf(deciderOf(trace, write).stmt) : around(write);
+    const { stmt } = deciderOf(trace, write);
+    if (isDelegated(guardsOf(trace.program, stmt).map((guard) => guard.stmt))) return undefined;
+    if (OF_VALUES.includes(wrong.rule)) return lineOf(stmt);
+    // A statement that is missing may belong in a helper as well as in its only caller.
+    const callees =
+      stmt === write.stmt || variable
+        ? []
+        : trace.program.callsIn(stmt).flatMap((call) => trace.program.calleesOf(stmt, call));
+    return callees.some((each) => trace.program.callSitesOf(each).length === 1) ? undefined : whole(stmt.func);
   }
   if (method !== undefined) return whole(last(({ func }) => isSameField(func.name, method))?.stmt.func);
   if (variable !== undefined) {
@@ -111,6 +140,32 @@ function fillerOf(trace: Trace, step: RecordedStep, field: string, near: Func | 
   return whole(getter ?? stmt.func);
 }
 
+/**
+ * Has a condition left its decision to another function, as in `if (mayCommit(index))`? Then the run does not show which of
+ * the two is wrong. A getter such as `killed()` decides nothing, and a call that sends or changes something is an action.
+ *
+ * @param about the variable that had to be checked, if that is known. A function that never reads it checks something else.
+ */
+function asksPredicate(trace: Trace, execution: Execution, about?: string): boolean {
+  const { stmt, step, position } = execution;
+  const callsIn = (expr: Expr): Call[] =>
+    isOperation(expr, '!', '&&', '||')
+      ? operandsOf(expr).flatMap(callsIn)
+      : expr.kind === 'call' && expr.args.length > 0
+        ? [expr]
+        : [];
+  const asked = (stmt.condition ? callsIn(stmt.condition) : []).flatMap((call) => trace.program.calleesOf(stmt, call));
+  const inside = trace.stmtsIn(step).slice(position + 1, trace.after(execution).position);
+  const writers = trace.writersIn(step);
+  const isJudging = ({ stmts }: Func) =>
+    (about === undefined || stmts.flatMap(exprsOf).some((each) => lastName(each) === about)) &&
+    !stmts.some((each) => trace.program.effectsOf(each).includes('send'));
+  return (
+    inside.some((each) => each && asked.includes(each.func) && isJudging(each.func)) &&
+    !inside.some((each) => each && writers.has(each))
+  );
+}
+
 /** A setter or a wrapper does what it is told, so the call stands for its statement. */
 function deciderOf(trace: Trace, execution: Execution, calls = 0): Execution {
   const { params, stmts, name } = execution.stmt.func;
@@ -124,14 +179,17 @@ function deciderOf(trace: Trace, execution: Execution, calls = 0): Execution {
  * The function that has compared the value which the broken rule is about, or else the one that was called. If that is only
  * a wrapper, it is the one that has read most of the step's message or command. Undefined if nothing tells several apart.
  */
-function handlerIn(trace: Trace, ran: readonly Execution[], { concerned, isOfRaft, rule }: KeyEvent): Func | undefined {
+function handlerIn(trace: Trace, ran: readonly Execution[], wrong: KeyEvent): Func | undefined {
+  const { concerned, isOfRaft, isOfHandler, effect, field } = wrong;
   const { program, run } = trace;
   const isOneOf = (names: readonly string[]) => (expr: Expr) => names.some((name) => isSameField(name, lastName(expr)));
   const isConcerned = isOneOf(concerned ? [concerned] : []);
   const decisions = lastOfEach(ran).filter(
     ({ stmt }) => stmt.condition || stmt.kind === 'return' || stmt.assignments[0],
   );
-  const { stmt } = decisions.find((each) => inputsOf(each.stmt).flatMap(partsOf).some(isConcerned)) ?? {};
+  const hasSay = (each: Execution) => effect !== 'reply' || field === undefined || leadsToField(trace, each, field);
+  const { stmt } =
+    decisions.find((each) => inputsOf(each.stmt).flatMap(partsOf).some(isConcerned) && hasSay(each)) ?? {};
   if (stmt !== undefined) {
     const call = program.callsIn(stmt).find(({ args }) => args.some(isConcerned));
     return (call && program.calleesOf(stmt, call)[0]) ?? stmt.func;
@@ -152,11 +210,20 @@ function handlerIn(trace: Trace, ran: readonly Execution[], { concerned, isOfRaf
   const funcs = [...new Set(ran.map((each) => each.stmt.func))];
   const deciding = funcs.filter(({ stmts }) => stmts.filter(({ kind }) => kind === 'if').length > (isOfRaft ? 1 : 0));
   const called = step?.told === 'rpc' && message ? nameOf(message) : step?.returns?.at(-1)?.method;
-  const handlers = rule === 'read-through-log' ? funcs : deciding;
+  const handlers = isOfHandler ? funcs : deciding;
   const named = step?.applies && !isOfRaft ? undefined : handlers.find(({ name }) => isSameField(name, called ?? '.'));
   const turns = new Set(ran.filter((each) => deciding.includes(each.stmt.func)).map((each) => trace.turnAt(each)));
   const isShared = deciding.length > 1 && (turns.size > 1 || step?.applies !== undefined);
   return named ?? busiest(decisions.filter(reads)) ?? (isShared ? undefined : (deciding[0] ?? funcs[0]));
+}
+
+/** Does a function fill a field of the reply, or return a value towards one that does? Any other only carries out a decision. */
+function leadsToField(trace: Trace, execution: Execution, field: string, calls = 0): boolean {
+  const { stmts, results } = execution.stmt.func;
+  const caller = calls < CALLS_MAX ? trace.callerOf(execution)?.execution : undefined;
+  if (caller === undefined || stmts.some((each) => valueGiven(each, field))) return true;
+  const hasResult = results.length > 0 || stmts.some(({ kind, values }) => kind === 'return' && values.length > 0);
+  return hasResult && leadsToField(trace, caller, field, calls + 1);
 }
 
 /** The function with most of some executions. */

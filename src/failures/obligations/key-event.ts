@@ -14,6 +14,8 @@ export interface KeyEvent extends Evidence, Focus {
   concerned?: string | undefined;
   /** The event whose function is at fault, if that is another one. Null: the run does not show which function is. */
   handledIn?: number | null;
+  /** True if the RPC's handler itself is at fault, also if it only calls other functions. */
+  isOfHandler?: true;
   /** May the mistake be in the statements of this step, too? */
   isCause?: true;
   /** True for the likeliest of several causes. */

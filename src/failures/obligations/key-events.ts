@@ -17,6 +17,7 @@ import { touchesOf } from '../trail/touches.ts';
 import { namedReads, READ, type Trail } from '../trail/trail.ts';
 import type { KeyEvent } from './key-event.ts';
 import { asConsequence, consequence, firstOf, mistake, stepsOf, type ToldFailure } from './obligation.ts';
+import { brokenChannelLock } from './progress/channel-locks.ts';
 import { brokenInRaft, brokenOnTrail } from './proofs.ts';
 import { focusEvidence } from './raft/focus-evidence.ts';
 import { anyRule } from './raft/step-rules.ts';
@@ -65,8 +66,12 @@ function fromEarliest(keyEvents: readonly KeyEvent[]): readonly KeyEvent[] {
 }
 
 /** The step in which a stuck server's lock was last taken. What the other servers do afterwards is beside the point. */
-function whileStuck(run: RecordedRun, { stuck, stack = '' }: ToldFailure): Diagnosed | undefined {
-  if (stuck === undefined || !(run instanceof SlicedRun)) return undefined;
+function whileStuck(run: RecordedRun, { kind, stuck, stack = '' }: ToldFailure): Diagnosed | undefined {
+  if (!(run instanceof SlicedRun)) return undefined;
+  if (stuck === undefined) {
+    const broken = kind === 'liveness' ? brokenChannelLock(run.sources.trace) : undefined;
+    return broken && { keyEvents: [broken] };
+  }
   const { trace } = run.sources;
   const places = placesIn(stack);
   const locks = trace.program.stmts.filter(

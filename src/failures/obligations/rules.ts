@@ -4,6 +4,8 @@ import { STEP_RULES } from '../../testkit/servers/rules/statements.ts';
 export const RULES = {
   ...STEP_RULES,
   'export-fields': 'an RPC carries only the fields whose names begin with a capital letter',
+  'release-channel':
+    'release a channel that you use as a lock exactly once on every path; a deferred release counts, too',
   // Elections
   'start-election':
     'a follower or candidate starts an election whenever its election timeout elapses without hearing from a leader (Figure 2, Followers and Candidates)',

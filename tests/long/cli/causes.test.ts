@@ -33,7 +33,7 @@ test('two mistakes are two entries, and the one to fix first comes last', async 
     2C  Raft: persistence   0 of 2 points
       ✗ stricter tests: 0 of 1 pass
 
-    raft/leader.ts:126:3: error: server 3 applies index 2, an entry from term 1, as leader of term 4 (fails 1 test; labs explain 2)
+    error: server 3 applies index 2, an entry from term 1, as leader of term 4 (fails 1 test; labs explain 2)
 
     mapreduce/run-reduce.ts:14:9: error: worker 1 crashed: Error: not written yet
     >               14 │ throw new Error('not written yet');

@@ -80,7 +80,7 @@ describe('labs ci', () => {
       `
       [
         "::error file=raft/roles.ts,line=30,col=39,title=2A/many-elections [TestManyElections2A] (costs 2 points)::server 3 crashed: Error: a leader does not stand for election",
-        "::error file=raft/request-vote.ts,line=37,col=1,title=2A/many-elections [TestManyElections2A] and 4 more tests (costs 6 points)::in grantVote: server 6 voted for two candidates in term 2",
+        "::error file=raft/request-vote.ts,line=17,col=1,title=2A/many-elections [TestManyElections2A] and 4 more tests (costs 6 points)::in onRequestVote: server 6 voted for two candidates in term 2",
       ]
     `,
     );

@@ -37,7 +37,7 @@ describe('labs test', () => {
         property   one vote per term (safety): a server votes for at most one candidate in a term, even across restarts (Raft §5.2)
         expected   no vote for candidate 4: server 6 has voted for candidate 3 in term 2
         actual     server 6 granted its vote to candidate 4 too
-        where      DIR/raft/request-vote.ts:37: in grantVote
+        where      DIR/raft/request-vote.ts:17: in onRequestVote
                    a guess: DIR/raft/request-vote.ts:38: if (server.votedFor !== candidateId) {
                    a guess: DIR/raft/request-vote.ts:19: const voteGranted =
                    a guess: DIR/raft/request-vote.ts:22: return { term: server.currentTerm, voteGranted };

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
+import { Explanation } from '../../../src/failures/explain/explanation.ts';
 import { keyRows, wordsOf } from '../../../src/failures/explain/key-rows.ts';
 import { rootCauseOf } from '../../../src/failures/explain/root-cause-of.ts';
 import { modelsOf } from '../../../src/failures/obligations/raft/suspicions.ts';
@@ -17,7 +18,7 @@ import { everyNth, IS_GATE, sampled } from '../../gate.ts';
 import { changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { type Bug, buggyReference, followerDoesNotPersist } from '../../scenario/search/buggy.ts';
-import { explained } from '../../scenario/search/explained.ts';
+import { explained, textOf } from '../../scenario/search/explained.ts';
 import { explanationIn } from './explain-bug.ts';
 
 const bug = (file: string, from: string, to: string): Bug => ({ file: `${file}.ts`, from, to });
@@ -45,11 +46,38 @@ test.each(
       ['a file that is removed too early has its line', 'M16', /files\.remove/],
       ['a wrong answer without a wrong step has no place', 'Q03', /^none$/],
       ['a read that bypasses the log has its handler, and not the store', 'K01', /^Get$/],
+      ['a second vote has the function that decided, and not the one that stores it', 'R01', /^onRequestVote$/],
+      ['a write that another function has allowed has no place', 'R21', /^none$/],
+      ['a reply that another function has checked has no place', 'R44', /^none$/],
+      ['a check that a helper or its only caller lacks has no place', 'K03', /^none$/],
+      ['a request that is only registered has no place', 'K17', /^none$/],
     ] as const,
     everyNth(2),
   ),
 )('%s', async (_, id, place) => {
   expect(placeIn(await explained(...plantedAs(id)))).toMatch(place);
+});
+
+test('a wrong vote is found although a request was sent before the first election', async () => {
+  const [name, bugs] = plantedAs('R07');
+  const { explanation, failure } = await explained(name, bugs);
+  const record = structuredClone(explanation.run.record);
+  // A server asks for a vote in term 0, in a step of its own after the boots.
+  const vote = record.messages.find(({ method }) => method === 'RequestVote');
+  const args = record.texts.push(JSON.stringify({ ...explanation.run.value(vote.args), term: 0 })) - 1;
+  const at = record.steps.findIndex(({ event }) => event === vote.sent);
+  const { atMs, node } = record.steps[at];
+  const event = vote.sent - 0.5;
+  const early = record.messages.push({ from: node, to: vote.to, method: vote.method, args, sent: event }) - 1;
+  record.steps.splice(at, 0, { event, atMs, node, told: 'timer', sends: [early] });
+  const { keyEvents } = new Explanation(new RecordedRun(record), failure);
+  expect(keyEvents.find(({ role }) => role === 'mistake')?.rule).toBe('up-to-date');
+});
+
+test('a screen announces a history only if one of its rows fits', async () => {
+  const full = await explained(...plantedAs('C17'));
+  expect(textOf(full, { rows: 60 })).toMatch(/^The history of /);
+  expect(textOf(full, { rows: 12 })).toMatch(/^In the order of time/);
 });
 
 test('a follower that rejects its own term is the mistake, and the election follows from it', async () => {
@@ -139,6 +167,24 @@ if (!IS_GATE) {
       expect(failure.message).toMatch(/^server \d is stuck: AppendEntries returns with a lock held$/);
       const { file, line } = failure.rootCause.place;
       expect(lineAt(join(cwd, file), line)).toBe('return');
+    });
+
+    test.each([
+      ['releases it twice', 'c.gate <- 1\n<-c.gate\nif finished.Kind == Reduce {\n<-c.gate\n}', /a second time/],
+      ['keeps it', 'c.gate <- 1\nif finished.Kind != Reduce {\n<-c.gate\n}', /returns without releasing/],
+      ['only fills it', 'c.gate <- 1', undefined],
+    ])('a handler is blamed only if its channel is a lock: it %s', async (_, use, step) => {
+      const head = 'next *Task) error {';
+      const folder = changedReference({
+        'mr/coordinator.go': [
+          ...['type Coordinator struct {', 'type Coordinator struct {\ngate chan int'],
+          ...['&Coordinator{', '&Coordinator{gate: make(chan int, 1), '],
+          ...[head, `${head}\n${use}`],
+        ],
+      });
+      const full = await explanationIn(folder, { solution: 'go', test: '1/wc', patches: [] });
+      const wrong = full.explanation.keyEvents.find(({ rule }) => rule === 'release-channel');
+      expect(wrong && [wrong.text, placeIn(full, folder)]).toEqual(step && [expect.stringMatching(step), 'NextTask']);
     });
 
     test('the story of a stuck server has the call that blocks, and none of the later elections', async () => {

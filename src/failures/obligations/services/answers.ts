@@ -20,7 +20,15 @@ export const readsThroughLog: Obligation<Trail> = ({ run, failure, answer, opera
     stepsOf(run, node, 0, replied).some(({ applies }) => (applies?.at(-1)?.index ?? 0) > run.appliedAt(to, replied)),
   );
   if (wrong === undefined || arrived !== replied || !isBehind || !READ.test(operation?.method ?? '')) return undefined;
-  return [{ ...wrong, text: `${wrong.text}, without going through the log`, rule: 'read-through-log', field: 'value' }];
+  return [
+    {
+      ...wrong,
+      text: `${wrong.text}, without going through the log`,
+      rule: 'read-through-log',
+      field: 'value',
+      isOfHandler: true,
+    },
+  ];
 };
 
 /** A write is reported as done only after a server has applied and confirmed it. */
