@@ -14,6 +14,7 @@ const LOG: Groups = { 'Filtering the log:': ['server', 'from', 'to', 'no-fold'] 
 const VERDICT: Groups = {
   'What counts as a failure:': ['suite', 'no-originals', 'strict', 'no-strict', 'race', 'no-race'],
 };
+const CACHING: Groups = { 'Caching:': ['no-cache', 'no-cached-results', 'no-background'] };
 const CODE: Groups = { 'Code and course:': ['config', 'course', 'submission', 'with', 'handout', 'student-files'] };
 const REPORTS: Groups = { 'Reports for other programs:': ['reporter', 'output', 'report', 'reports', 'metadata'] };
 const MACHINES: Groups = {
@@ -25,7 +26,7 @@ const OF_RUNS: Groups = {
   ...LOG,
   ...VERDICT,
   'Debugging:': ['inspect', 'html', 'hints', 'check-determinism'],
-  'Caching:': ['no-cache', 'no-cached-results', 'no-background'],
+  ...CACHING,
   ...CODE,
   ...REPORTS,
   'Untrusted code:': ['host', 'strict-isolation'],
@@ -41,6 +42,7 @@ const OPTION_GROUPS: Readonly<Record<string, Groups>> = {
     ...LOG,
     'Coverage:': ['coverage', 'lcov', 'coverprofile', 'jobs'],
     ...VERDICT,
+    ...CACHING,
     ...CODE,
   },
   list: { ...VERDICT, ...CODE },
