@@ -7,7 +7,7 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { labsCommand } from '../../../src/cli/labs-command.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith, IDLE_RAFT, raftModule, stable, startLabs } from '../../cli/labs.ts';
-import { buggyReference, commitsOldTerms, votesTwice } from '../../scenario/search/buggy.ts';
+import { buggyReference, commitsOldTermsInline, votesTwice } from '../../scenario/search/buggy.ts';
 
 const TESTS = ['1/wc', '2A/initial-election', '2C/figure-8-commit'];
 
@@ -23,7 +23,7 @@ async function report(cwd, ...words) {
 }
 
 test('two mistakes are two entries, and the one to fix first comes last', async () => {
-  const { text, stderr } = await report(buggyReference(reduceThrows, commitsOldTerms), ...TESTS);
+  const { text, stderr } = await report(buggyReference(reduceThrows, commitsOldTermsInline), ...TESTS);
   expect(stderr).toMatch(/^first failure: [^\s@]+: /);
   expect(text).toMatchInlineSnapshot(`
     "1  MapReduce   0 of 1 points
@@ -33,7 +33,7 @@ test('two mistakes are two entries, and the one to fix first comes last', async 
     2C  Raft: persistence   0 of 2 points
       ✗ stricter tests: 0 of 1 pass
 
-    error: server 3 applies index 2, an entry from term 1, as leader of term 4 (fails 1 test; labs explain 2)
+    raft/leader.ts:126:3: error: server 3 applies index 2, an entry from term 1, as leader of term 4 (fails 1 test; labs explain 2)
 
     mapreduce/run-reduce.ts:14:9: error: worker 1 crashed: Error: not written yet
     >               14 │ throw new Error('not written yet');
@@ -48,7 +48,7 @@ test('two mistakes are two entries, and the one to fix first comes last', async 
 });
 
 test('explain, replay and shrink take a number or a test of the last report', async () => {
-  const cwd = buggyReference(reduceThrows, commitsOldTerms);
+  const cwd = buggyReference(reduceThrows, commitsOldTermsInline);
   const told = async (...words) => {
     const { stdout, stderr } = await labs(words, { cwd });
     return stdout + stderr;
@@ -65,7 +65,7 @@ test('explain, replay and shrink take a number or a test of the last report', as
 test('the report says what an edit has fixed and broken, and a passing part is short', async () => {
   const cwd = buggyReference(reduceThrows);
   await report(cwd, ...TESTS);
-  cpSync(buggyReference(commitsOldTerms), cwd, { recursive: true });
+  cpSync(buggyReference(commitsOldTermsInline), cwd, { recursive: true });
   expect((await report(cwd, ...TESTS)).text).toMatch(/\nfixed: \S*wc\nnew: 2C\/figure-8-commit\n/);
   cpSync(packagePath('reference', 'labs'), cwd, { recursive: true });
   expect((await report(cwd, '2C/figure-8-commit', '--seed', '2')).text).not.toContain('fixed:');
@@ -86,7 +86,7 @@ test('a passing part of Gossip Glomers takes at most 12 lines', async () => {
 });
 
 test('without hints, a cause has its lines, but neither the wrong step nor its rule', async () => {
-  const { text } = await report(buggyReference(commitsOldTerms), '2C/figure-8-commit', '--hints', 'off');
+  const { text } = await report(buggyReference(commitsOldTermsInline), '2C/figure-8-commit', '--hints', 'off');
   expect(text).toMatch(/^raft\/leader\.ts:\d+:\d+: error: servers disagree about index 2/m);
   expect(text).not.toMatch(/hint|Figure 8/);
 });
@@ -122,7 +122,7 @@ test('Ctrl-C prints what has been found, and ends the command by its signal', as
 });
 
 test('the task for VS Code finds each cause at its line, and overwrites nothing', async () => {
-  const cwd = buggyReference(reduceThrows, commitsOldTerms);
+  const cwd = buggyReference(reduceThrows, commitsOldTermsInline);
   const { text, stderr } = await report(cwd, ...TESTS);
   expect(existsSync(join(cwd, '.vscode'))).toBe(false);
   expect((await labs(['init', '.', '--vscode'], { cwd })).exitCode).toBe(EXIT.passed);

@@ -5,12 +5,12 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { hasChromium, launchChromium } from '../../chromium.ts';
 import { folderWith, IDLE_RAFT, labs, raftModule } from '../../cli/labs.ts';
 import { IS_GATE } from '../../gate.ts';
-import { buggyReference, commitsOldTerms } from '../../scenario/search/buggy.ts';
+import { buggyReference, commitsOldTermsInline } from '../../scenario/search/buggy.ts';
 import { expectMistakeInView, flawsOf } from '../../ui/layout.ts';
 
 const HANDLER = 'export function onAppendEntries(server: Server, args: AppendEntriesArgs): AppendEntriesReply {';
 const PRINTS = { file: 'raft/append-entries.ts', from: HANDLER, to: `${HANDLER} console.log('term', args.term);` };
-const RUN = ['2C/figure-8-commit@1', '--submission', buggyReference(commitsOldTerms, PRINTS)];
+const RUN = ['2C/figure-8-commit@1', '--submission', buggyReference(commitsOldTermsInline, PRINTS)];
 
 const plain = (line: string) => line.replaceAll(/\s+/g, ' ').trim();
 const logIn = (output: string) => (output.match(/^. *\d+\.\d ms {2}.*/gm) ?? []).map(plain);

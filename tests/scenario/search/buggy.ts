@@ -23,6 +23,13 @@ export const commitsOldTerms: Bug = {
   to: 'return index > 0;',
 };
 
+/** The same mistake in a function that asks no predicate, so that its heading has a line. */
+export const commitsOldTermsInline: Bug = {
+  file: 'raft/leader.ts',
+  from: '!isOnMajority(server, n)) n -= 1;\n  if (n === server.commitIndex || !mayCommitByCounting(server, n))',
+  to: '2 * server.others.filter((peer) => server.matchIndex[peer] >= n).length < server.others.length) n -= 1;\n  if (n === server.commitIndex)',
+};
+
 export const readsLocally: Bug = {
   file: 'kvraft/server.ts',
   from: 'Get: (read: Read) => execute(read),',
