@@ -66,6 +66,13 @@ function leadOf({ failure, courseFailure }: TestReport): FailureReport | null {
   return keysOf(courseFailure).length === 0 && keysOf(failure).length > 0 ? failure : courseFailure;
 }
 
+/** For an error whose runs nobody has examined: an examined error that ends in the same way. */
+export function lookAlikeOf({ severity, failure }: Cause, causes: readonly Cause[]): Cause | undefined {
+  if (severity !== 'error' || failure.rootCause?.isExamined || failure.rootCause?.place) return undefined;
+  const isAlike = (other: FailureReport) => other.rootCause?.isExamined && signatureOf(other) === signatureOf(failure);
+  return causes.find((cause) => cause.severity === 'error' && isAlike(cause.failure));
+}
+
 /** The sentence of a cause: the wrong step if it is known, else what has come of it. */
 export function sentenceOf({ failure: { kind, message, rootCause } }: Cause): string {
   const ofCompiler = kind === 'build' ? rootCause?.lines[0]?.note : undefined;

@@ -17,10 +17,8 @@ export interface Setting {
   explainer: Explainer;
   options: ExplainOptions;
   workspace: Workspace;
-  /** The token or the file that names the run. */
-  token: string;
-  /** The command that explains this failure again. */
-  command: string;
+  /** The words beside the spinner of a replay with probes. */
+  busyText?: string;
   /** The event at which the record ends; undefined for the whole run. */
   lastEvent: number | undefined;
 }
@@ -70,7 +68,7 @@ export class ExplainedRun {
     const { plannedRun } = this.subject;
     const { run, observations } = await this.recorded();
     const play: Replay['play'] = async (probed) => {
-      const spinner = (await terminalSpinner())?.start('replaying the run to read its values');
+      const spinner = (await terminalSpinner())?.start(this.setting.busyText ?? 'replaying the run to read its values');
       try {
         const form = loadOptionsFor([plannedRun], { ...options, looks: true, probed }, workspace.config);
         const submission = await workspace.submission.load([plannedRun.test.entry], form);

@@ -11,10 +11,10 @@ import { certainFromOf } from './certain-from-of.ts';
 import { hasQuestion } from './explain-options.ts';
 import type { ExplainedRun } from './explained-run.ts';
 import { formatTurn } from './format-events.ts';
-import { printStory } from './print-story.ts';
+import { printStory, type RunNames } from './print-story.ts';
 
 /** Answers the options of `labs explain` that need the run's record. @param lines the value of `--lines`. */
-export async function lookCloser(explained: ExplainedRun, lines: number | undefined): Promise<void> {
+export async function lookCloser(explained: ExplainedRun, names: RunNames, lines: number | undefined): Promise<void> {
   const { plannedRun, run, failure } = explained.subject;
   const { options, workspace, explainer } = explained.setting;
   const full = await explained.full();
@@ -31,30 +31,34 @@ export async function lookCloser(explained: ExplainedRun, lines: number | undefi
     console.log(answerQuestions(options, code, explanation.run).join('\n'));
   }
   const story = hasQuestion(options) ? undefined : await explained.story({ isWhole, lines });
-  const foot = story ? printStory(story, explained, isWhole) : [];
+  const foot = story ? printStory(story, explained, names, isWhole) : [];
   const locals = story ? [story.quoted.guesses, story.quoted.proved ?? []].flat() : [];
   // The explanation and the page are there before the search, which may take seconds.
-  await writePage(explained, { locals, ...printed });
+  await writePage(explained, names, { locals, ...printed });
   if (story && explanation && failure && failure === run.failure && (isWhole || options.html !== undefined)) {
     const failed = { run, faults: explanation.run.record.faults };
     const certainFrom = await certainFromOf(plannedRun, failed, { runner: explainer.runner, workspace });
     for (const line of isWhole ? formatTurn(explanation, certainFrom) : []) console.log(line);
-    if (certainFrom !== undefined) await writePage(explained, { locals, certainFrom });
+    if (certainFrom !== undefined) await writePage(explained, names, { locals, certainFrom });
   }
   for (const line of foot) console.log(line);
   if (options.html !== undefined) printPage(options.html);
 }
 
-async function writePage(explained: ExplainedRun, found: Partial<Parameters<typeof renderRunPage>[0]>): Promise<void> {
+async function writePage(
+  explained: ExplainedRun,
+  names: RunNames,
+  found: Partial<Parameters<typeof renderRunPage>[0]>,
+): Promise<void> {
   const { plannedRun, run, failure } = explained.subject;
-  const { options, workspace, explainer, token, command } = explained.setting;
+  const { options, workspace, explainer } = explained.setting;
   if (options.html === undefined) return;
   const { record } = (await explained.recorded()).observations;
   if (record === undefined) throw nothingToShow(failure?.message ?? run.status);
   const { submission } = explainer.options;
   const { title, entry } = plannedRun.test;
   const code = { submission, map: submission.sourceMap(entry.name) };
-  const page = { hints: workspace.config.hints, token, command, title, failure, record, ...code, ...found };
+  const page = { hints: workspace.config.hints, ...names, title, failure, record, ...code, ...found };
   writeOutput(options.html, renderRunPage(page));
 }
 

@@ -12,10 +12,22 @@ import { screenAbove } from './fit-screen.ts';
 import { formatExplanation, type Story, type Verdict } from './format-explanation.ts';
 import { nextCommand } from './next-command.ts';
 
+export interface RunNames {
+  /** The token or the file that names the run. */
+  token: string;
+  /** The command that explains this failure again. */
+  command: string;
+}
+
 /** Prints a story with the run's verdict. Returns the lines with the next commands, for which it has left room. */
-export function printStory(story: Story, { subject, setting }: ExplainedRun, isWhole: boolean): string[] {
+export function printStory(
+  story: Story,
+  { subject, setting }: ExplainedRun,
+  { token, command }: RunNames,
+  isWhole: boolean = false,
+): string[] {
   const { plannedRun, run, failure } = subject;
-  const { token, command, options, workspace } = setting;
+  const { options, workspace } = setting;
   const { title, entry, original } = plannedRun.test;
   const typed = command.replace(/^labs/, () => labsCommand(process.cwd()));
   const foot = [

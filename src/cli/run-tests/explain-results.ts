@@ -5,7 +5,7 @@ import { addCauses } from '../../failures/explain/add-causes.ts';
 import type { Explainer } from '../../failures/explain/explainer.ts';
 import { addHarm } from '../../failures/race-harm.ts';
 import { shrinkFind } from '../../failures/shrink/shrink-find.ts';
-import { causesOf } from '../../report/causes.ts';
+import { type Cause, causesOf } from '../../report/causes.ts';
 import { makeDocument, type RunContext } from '../../report/document.ts';
 import { NO_DATA_RACE } from '../../testkit/lab-test/data-races.ts';
 
@@ -39,17 +39,20 @@ export async function explainFirst(
     const explained = await addCauses(results, explainer, { onError, inFull });
     const [first] = causesOf(makeDocument(explained, context));
     if (first === undefined) return explained;
-    const place = results.findIndex(
-      ({ plannedRun, run }) => run.status === first.run.status && tokenOf(plannedRun) === joinToken(first.run),
-    );
-    const leading = results[place];
+    const leading = resultOf(first, results);
     if (leading === undefined || inFull.has(leading) || inFull.size === REFINED_MAX) {
       const isRace = first.failure.property === NO_DATA_RACE;
       return isRace && context.course.hints !== 'off' ? addHarm(explained, explainer.runner) : explained;
     }
-    results[place] = await refined(leading, explainer);
-    inFull.add(results[place]);
+    const better = await refined(leading, explainer);
+    results[results.indexOf(leading)] = better;
+    inFull.add(better);
   }
+}
+
+/** The result of the run that stands for a cause. A search may have the token once more, among its skipped runs. */
+export function resultOf({ run: shown }: Cause, results: readonly FinishedRun[]): FinishedRun | undefined {
+  return results.find(({ plannedRun, run }) => run.status === shown.status && tokenOf(plannedRun) === joinToken(shown));
 }
 
 async function refined(result: FinishedRun, { runner }: Explainer): Promise<FinishedRun> {

@@ -2,7 +2,7 @@ import { Chalk, type ChalkInstance } from 'chalk';
 import { showNumber } from '../../base/show-number.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import { causeHeading, causeText, reachOf } from '../cause-text.ts';
-import { type Cause, causesOf } from '../causes.ts';
+import { type Cause, causesOf, lookAlikeOf } from '../causes.ts';
 import { luckText, type NextStep, nextLines, tallyLine } from '../closing-lines.ts';
 import { skippedPointsText } from '../costs.ts';
 import type { PartReport, ReportDocument } from '../document.ts';
@@ -66,7 +66,11 @@ function laterCauses(causes: readonly Cause[], paint: ChalkInstance, columns: nu
   const errors = causes.filter(({ severity }) => severity === 'error').length;
   const shown = columns === undefined ? causes : causes.slice(0, errors + WARNINGS_MAX);
   const lines = shown.slice(1).map((cause, place) => {
-    const aside = [reachOf(cause) ?? [], `labs explain ${place + 2}`].flat().join('; ');
+    const alike = lookAlikeOf(cause, causes);
+    const doubt = alike
+      ? `perhaps the same bug as ${alike === causes[0] ? 'the error shown in full' : `number ${causes.indexOf(alike) + 1}`}`
+      : [];
+    const aside = [reachOf(cause) ?? [], doubt, `labs explain ${place + 2}`].flat().join('; ');
     return causeHeading(cause, paint, columns, `(${aside})`);
   });
   const left = causes.length - shown.length;
