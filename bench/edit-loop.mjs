@@ -4,11 +4,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Argument, Command } from 'commander';
-import { LabsError } from '../dist/base/errors.js';
 import { EXIT } from '../dist/base/exit-code.js';
 import { packagePath } from '../dist/base/package-path.js';
 import { temporaryFolder } from '../dist/base/temporary-folder.js';
-import { printError } from '../dist/cli/print-error.js';
 import { withChange } from '../scripts/line-changes.mjs';
 import { wholeNumber } from '../scripts/whole-number.mjs';
 import { chosenClone, userPath } from './bugs/chosen-clone.mjs';
@@ -16,6 +14,7 @@ import { drawMutants } from './bugs/draw-mutants.mjs';
 import { readSubjects } from './bugs/read-subjects.mjs';
 import { writeReferenceSubjects } from './bugs/reference-subjects.mjs';
 import { Student } from './edit-loop/student.mjs';
+import { median } from './median.mjs';
 import { sized } from './sized.mjs';
 
 /** Time for the workers of a command that was stopped to end, ms. */
@@ -35,11 +34,7 @@ export async function run(words) {
     .option('--brief', 'warm up with one short test, not with the whole part')
     .exitOverride(({ exitCode }) => process.exit(exitCode && EXIT.usage))
     .action(benchmark)
-    .parseAsync(words, { from: 'user' })
-    .catch((error) => {
-      if (!(error instanceof LabsError)) throw error;
-      process.exit(printError(error));
-    });
+    .parseAsync(words, { from: 'user' });
 }
 
 async function benchmark(measure, folders, options) {
@@ -161,9 +156,4 @@ async function* grade(students, { parts }) {
 
 function exitCodes(timings) {
   return `(exit ${timings.map(({ exitCode }) => exitCode).join(' and ')})`;
-}
-
-function median(numbers) {
-  const sorted = numbers.toSorted((a, b) => a - b);
-  return (sorted[(sorted.length - 1) >> 1] + sorted[sorted.length >> 1]) / 2;
 }

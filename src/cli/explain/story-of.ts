@@ -96,11 +96,12 @@ function lastPrints({ explanation }: FullExplanation): Paragraph[] {
   }));
 }
 
-/** A wrong step is worth its statements. Otherwise the fault is in some earlier change, most often in a loss. */
-function closerLook({ code, history, explanation }: FullExplanation): string {
+/** A wrong or costly step is worth its statements. Otherwise the fault is in some earlier change, most often in a loss. */
+function closerLook({ code, history, explanation, failure }: FullExplanation): string {
   if (code === undefined) return '--html run.html';
   const { keyEvents, decisiveEvent, run } = explanation;
-  const { variable, rows = [] } = (keyEvents.some(({ rule }) => rule !== undefined) ? undefined : history) ?? {};
+  const hasStep = failure?.kind === 'performance' || keyEvents.some(({ rule }) => rule !== undefined);
+  const { variable, rows = [] } = (hasStep ? undefined : history) ?? {};
   if (variable !== undefined && shownLine(variable, VARIABLE_CHARS_MAX) === variable)
     return `--var ${shellWord(variable)}`;
   const event = rows.findLast(({ isLoss }) => isLoss)?.event ?? decisiveEvent;
