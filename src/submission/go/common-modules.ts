@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -45,6 +45,12 @@ const DOWNLOAD_MS = 120_000;
 
 export function isCommonModule(path: string): boolean {
   return COMMON.has(path);
+}
+
+/** The modules that import nothing of a hand-out: the common ones, unless it may have its own copy of one. */
+export function closedModules({ moduleFolder, localModules = {} }: HandOut, name: string): string[] {
+  const hasCopies = Object.keys(localModules).length > 0 || existsSync(join(moduleFolder, 'vendor'));
+  return hasCopies || isCommonModule(name) ? [] : [...COMMON];
 }
 
 /** A folder for `GOPROXY` with what `labs` has downloaded, and nothing else of this machine. Sandboxes read it. */

@@ -3,7 +3,6 @@ package main
 import (
 	"fmt"
 	"go/ast"
-	"strings"
 )
 
 // The answers to functions of package os that fail in WebAssembly. A program starts itself by the name in os.Args[0].
@@ -48,8 +47,11 @@ func (e *editor) supplyMachine(file *ast.File) {
 func memberOf(file *ast.File, path string, node ast.Node) string {
 	selector, isSelector := node.(*ast.SelectorExpr)
 	name, isName := node.(*ast.Ident)
+	if !isSelector && !isName {
+		return ""
+	}
 	for _, spec := range file.Imports {
-		if !isSelector && !isName || strings.Trim(spec.Path.Value, "\"`") != path {
+		if quoted := spec.Path.Value; len(quoted) != len(path)+2 || quoted[1:len(quoted)-1] != path {
 			continue
 		}
 		local := path

@@ -1,6 +1,8 @@
 package main
 
 import (
+	"go/parser"
+	"go/token"
 	"path/filepath"
 	"strings"
 
@@ -49,7 +51,7 @@ func (p *preparation) prepareNeeded() {
 				if own := strings.TrimPrefix(imported, p.Module+"/"); own != imported {
 					needed = append(needed, own)
 				} else {
-					isKnown = isKnown && host.IsStandardPackage(imported)
+					isKnown = isKnown && (p.isOfClosedModule(imported) || host.IsStandardPackage(imported))
 				}
 			}
 		}
@@ -59,6 +61,25 @@ func (p *preparation) prepareNeeded() {
 			p.folder(name, folders[name])
 		}
 	}
+}
+
+func (p *preparation) isOfClosedModule(imported string) bool {
+	for _, module := range p.ClosedModules {
+		if strings.HasPrefix(imported+"/", module+"/") {
+			return true
+		}
+	}
+	return false
+}
+
+// isBesideProgram tells whether a file is another program in the folder of a program that is a single file.
+func (p *preparation) isBesideProgram(path string) bool {
+	program := p.Parts[0]
+	if p.GoTest != "program" || !isSource(program) || path == program || filepath.Dir(path) != filepath.Dir(program) {
+		return false
+	}
+	file, err := parser.ParseFile(token.NewFileSet(), path, host.ReadFile(path), parser.PackageClauseOnly)
+	return err == nil && file.Name.Name == "main"
 }
 
 // findFolders returns the folders that can be prepared, from one of the module downwards, and notes their entries.
