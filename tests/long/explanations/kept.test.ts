@@ -1,0 +1,101 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { WorkerProcess } from '../../../src/execution/worker-process.ts';
+import { labs } from '../../cli/in-process.ts';
+import { sampled } from '../../gate.ts';
+import { changedReference } from '../../go/changed-reference.ts';
+import { hasGo } from '../../go/has-go.ts';
+import { buggyReference, commitsOldTerms, inFile, votesTwice } from '../../scenario/search/buggy.ts';
+
+/** A function that runs commands in a folder with the cache on, and tells which runs each has asked its workers for. */
+function terminalIn(cwd) {
+  for (const name of ['LABS_NO_CACHE', 'CI']) vi.stubEnv(name, undefined);
+  const exchange = vi.spyOn(WorkerProcess.prototype, 'exchange');
+  onTestFinished(() => {
+    exchange.mockRestore();
+    vi.unstubAllEnvs();
+  });
+  return async (line) => {
+    exchange.mockClear();
+    const { stdout, exitCode } = await labs([...line.split(' '), '--course', '2022'], { cwd });
+    const runs = exchange.mock.calls.flatMap(([message]) => (message.type === 'run' ? message : []));
+    const text = stdout
+      .replace(/\(cached: .*\n/, '')
+      .replaceAll(/\n+/g, '\n')
+      .replace(/[\d.]+ s\n$/, '');
+    return { said: { exitCode, text }, runs, recorded: runs.filter(({ aspect }) => aspect !== undefined) };
+  };
+}
+
+const DRAFTS = [
+  ['TypeScript', '2A', () => buggyReference(votesTwice)],
+  ['Go', '2B', () => changedReference({ 'raft/replication.go': [' && rf.log.term(n) == rf.currentTerm {', ' {'] })],
+];
+
+for (const [language, part, draft] of sampled(DRAFTS, ([name]) => name === 'TypeScript')) {
+  test.runIf(language !== 'Go' || hasGo())(
+    `report and explanation in ${language} depend neither on the number of jobs nor on what is kept`,
+    async () => {
+      const type = terminalIn(draft());
+      const report = await type(`test ${part} --jobs 1 --no-cached-results`);
+      const explanation = await type('explain --no-cached-results');
+      expect(report.said.exitCode).toBe(1);
+      expect(explanation.recorded.map(({ aspect }) => aspect)).toEqual(['steps', 'log']);
+
+      expect((await type(`test ${part} --jobs 3`)).said).toEqual(report.said);
+      expect(await type('explain')).toMatchObject({ said: explanation.said, runs: [] });
+      expect(await type(`test ${part} --jobs 2`)).toMatchObject({ said: report.said, recorded: [] });
+    },
+  );
+}
+
+test('labs replay and labs ci take the explanation of labs test, until a comment moves its lines', async () => {
+  const cwd = buggyReference(commitsOldTerms);
+  const type = terminalIn(cwd);
+  const command = 'test 2C/figure-8-commit --seeds 1';
+  const linesOf = ({ said }) => said.text.match(/\d+(?= │)/g).map(Number);
+  const before = await type(command);
+  expect(before.recorded).toHaveLength(1);
+  for (const other of ['replay', 'ci 2C/figure-8-commit --seeds 1 --host vm'])
+    expect(await type(other)).toMatchObject({ said: { exitCode: 1 }, recorded: [] });
+  expect((await type('explain --at end')).runs).toEqual([]);
+
+  const path = join(cwd, commitsOldTerms.file);
+  writeFileSync(path, `// One more line.\n${readFileSync(path, 'utf8')}`);
+  const after = await type(command);
+  expect(linesOf(after)).not.toEqual(linesOf(before));
+  expect(after.said).toEqual((await type(`${command} --no-cache`)).said);
+});
+
+test('the default report explains a crash once, and the JSON report once for each test', async () => {
+  const crashes = inFile('roles.ts')("server.role = 'leader';", "throw new Error('lost');");
+  const type = terminalIn(buggyReference(crashes));
+  const command = 'test 2A --suite course --seeds 1 --no-cached-results';
+  expect((await type(command)).recorded).toHaveLength(1);
+  expect((await type(`${command} --reporter json`)).recorded).toHaveLength(3);
+});
+
+test('a failure of the search is shrunk only if the report shows it in full', async () => {
+  const type = terminalIn(buggyReference(votesTwice));
+  const shrinks = async (words) =>
+    (await type(`test ${words} --no-cached-results`)).runs.some(({ variation }) => variation.omittedFaults);
+  expect(await shrinks('2A/search --seeds 10')).toBe(true);
+  expect(await shrinks('2A/search 2A/two-candidates --seeds 10')).toBe(false);
+  expect(await shrinks('2A/search 2A/two-candidates --seeds 10 --reporter json')).toBe(true);
+});
+
+test('a failure of speed is explained from its first operations', async () => {
+  const reply = "return (await replica.submit(command)) ?? { err: 'ErrWrongLeader' };";
+  const slow = {
+    file: 'kvraft/server.ts',
+    from: reply,
+    to: `await new Promise((go) => setTimeout(go, 60));\n${reply}`,
+  };
+  const type = terminalIn(buggyReference(slow));
+  const { said, recorded } = await type('explain 3A/speed@1v5');
+  expect(said.text).toMatch(/only 60 ms after.*ends operation 30;.*setTimeout\(go, 60\).*with 1000 of them/s);
+  expect(recorded[0].bounds.events).toBeLessThan(2_000);
+  const [, event] = /--at (\d+)/.exec(said.text);
+  expect(await type(`explain 3A/speed@1v5 --at ${event}`)).toMatchObject({ said: { exitCode: 1 }, runs: [] });
+});
