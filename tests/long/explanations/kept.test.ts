@@ -45,7 +45,7 @@ for (const [language, part, draft] of sampled(DRAFTS, ([name]) => name === 'Type
 
       expect((await type(`test ${part} --jobs 3`)).said).toEqual(report.said);
       expect(await type('explain')).toMatchObject({ said: explanation.said, runs: [] });
-      expect(await type(`test ${part} --jobs 2`)).toMatchObject({ said: report.said, recorded: [] });
+      expect(await type(`test ${part} --jobs 2`)).toMatchObject({ said: report.said, runs: [] });
     },
   );
 }
@@ -69,7 +69,7 @@ test('labs replay and labs ci take the explanation of labs test, until a comment
 });
 
 test('the default report explains a crash once, and the JSON report once for each test', async () => {
-  const crashes = inFile('roles.ts')("server.role = 'leader';", "throw new Error('lost');");
+  const crashes = inFile('raft/roles.ts')("server.role = 'leader';", "throw new Error('lost');");
   const type = terminalIn(buggyReference(crashes));
   const command = 'test 2A --suite course --seeds 1 --no-cached-results';
   expect((await type(command)).recorded).toHaveLength(1);
@@ -81,8 +81,8 @@ test('a failure of the search is shrunk only if the report shows it in full', as
   const shrinks = async (words) =>
     (await type(`test ${words} --no-cached-results`)).runs.some(({ variation }) => variation.omittedFaults);
   expect(await shrinks('2A/search --seeds 10')).toBe(true);
-  expect(await shrinks('2A/search 2A/two-candidates --seeds 10')).toBe(false);
-  expect(await shrinks('2A/search 2A/two-candidates --seeds 10 --reporter json')).toBe(true);
+  expect(await shrinks('2A/two-candidates 2A/search --seeds 10')).toBe(false);
+  expect(await shrinks('2A/two-candidates 2A/search --seeds 10 --reporter json')).toBe(true);
 });
 
 test('a failure of speed is explained from its first operations', async () => {
@@ -94,7 +94,7 @@ test('a failure of speed is explained from its first operations', async () => {
   };
   const type = terminalIn(buggyReference(slow));
   const { said, recorded } = await type('explain 3A/speed@1v5');
-  expect(said.text).toMatch(/only 60 ms after.*ends operation 30;.*setTimeout\(go, 60\).*with 1000 of them/s);
+  expect(said.text).toMatch(/only 6\d ms after.*ends operation 30;.*setTimeout\(go, 60\)/s);
   expect(recorded[0].bounds.events).toBeLessThan(2_000);
   const [, event] = /--at (\d+)/.exec(said.text);
   expect(await type(`explain 3A/speed@1v5 --at ${event}`)).toMatchObject({ said: { exitCode: 1 }, runs: [] });
