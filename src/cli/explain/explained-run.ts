@@ -70,9 +70,10 @@ export class ExplainedRun {
     const play: Replay['play'] = async (probed) => {
       const spinner = (await terminalSpinner())?.start(this.setting.busyText ?? 'replaying the run to read its values');
       try {
-        const form = loadOptionsFor([plannedRun], { ...options, looks: true, probed }, workspace.config);
+        // Probes need no hooks. But without its statements, the record of a handout's own test has other events.
+        const isInstrumented = plannedRun.test.original !== undefined || workspace.config.race === true;
+        const form = { ...loadOptionsFor([plannedRun], { ...options, probed }, workspace.config), isInstrumented };
         const submission = await workspace.submission.load([plannedRun.test.entry], form);
-        // The record of a handout's own test has other events without its statements.
         return await this.#record(submission.withOwnVariables(), plannedRun.test.original ? 'steps' : 'log');
       } finally {
         spinner?.stop();

@@ -86,5 +86,5 @@ function longestPause({ run, requests }: Trail): KeyEvent[] {
     effect: 'sleep',
   };
   const site = changeOf(run, arrived, raftVariables(run).log)?.[2] ?? -1;
-  return from === arrived ? [cause(run, from, 'appends the request to its log', { site }), late] : [late];
+  return from === arrived && site >= 0 ? [cause(run, from, 'appends the request to its log', { site }), late] : [late];
 }

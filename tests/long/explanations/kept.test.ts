@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { WorkerProcess } from '../../../src/execution/worker-process.ts';
 import { labs } from '../../cli/in-process.ts';
-import { sampled } from '../../gate.ts';
+import { IS_GATE, sampled } from '../../gate.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { buggyReference, commitsOldTerms, inFile, votesTwice } from '../../scenario/search/buggy.ts';
@@ -76,21 +76,12 @@ test('the default report explains a crash once, and the JSON report once for eac
   expect((await type(`${command} --reporter json`)).recorded).toHaveLength(3);
 });
 
-test('a failure of the search is shrunk only if the report shows it in full', async () => {
-  const type = terminalIn(buggyReference(votesTwice));
-  const shrinks = async (words) =>
-    (await type(`test ${words} --no-cached-results`)).runs.some(({ variation }) => variation.omittedFaults);
-  expect(await shrinks('2A/search --seeds 10')).toBe(true);
-  expect(await shrinks('2A/two-candidates 2A/search --seeds 10')).toBe(false);
-  expect(await shrinks('2A/two-candidates 2A/search --seeds 10 --reporter json')).toBe(true);
-});
-
 test('a failure of speed is explained from its first operations', async () => {
   const reply = "return (await replica.submit(command)) ?? { err: 'ErrWrongLeader' };";
   const slow = {
     file: 'kvraft/server.ts',
     from: reply,
-    to: `await new Promise((go) => setTimeout(go, 60));\n${reply}`,
+    to: `${reply.replace('return', 'const result =')}\nawait new Promise((go) => setTimeout(go, 60));\nreturn result;`,
   };
   const type = terminalIn(buggyReference(slow));
   const { said, recorded } = await type('explain 3A/speed@1v5');
@@ -99,3 +90,14 @@ test('a failure of speed is explained from its first operations', async () => {
   const [, event] = /--at (\d+)/.exec(said.text);
   expect(await type(`explain 3A/speed@1v5 --at ${event}`)).toMatchObject({ said: { exitCode: 1 }, runs: [] });
 });
+
+if (!IS_GATE) {
+  test('a failure of the search is shrunk only if the report shows it in full', async () => {
+    const type = terminalIn(buggyReference(votesTwice));
+    const shrinks = async (words) =>
+      (await type(`test ${words} --no-cached-results`)).runs.some(({ variation }) => variation.omittedFaults);
+    expect(await shrinks('2A/search --seeds 10')).toBe(true);
+    expect(await shrinks('2A/two-candidates 2A/search --seeds 10')).toBe(false);
+    expect(await shrinks('2A/two-candidates 2A/search --seeds 10 --reporter json')).toBe(true);
+  });
+}
