@@ -1,7 +1,7 @@
 import type { PlannedRun } from '../../execution/plan.ts';
 import { seekingRaces } from '../../execution/seeking-races.ts';
 import { TestRunner, type TestRunnerOptions } from '../../execution/test-runner.ts';
-import type { RunToExplain } from '../../failures/explain/explainer.ts';
+import type { RunToExplain } from '../../failures/explain/record-for.ts';
 import { endOf, shownFailure } from '../../testkit/lab-test/test-run.ts';
 import type { ChosenRun } from '../choose-run.ts';
 

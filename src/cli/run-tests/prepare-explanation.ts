@@ -1,7 +1,7 @@
 import { changed } from '../../execution/judge-run.ts';
 import { ResultCache } from '../../execution/result-cache.ts';
 import type { FinishedRun } from '../../execution/run-plan.ts';
-import { lastEventFor, unwatched } from '../../failures/explain/explainer.ts';
+import { lastEventFor, unwatched } from '../../failures/explain/record-for.ts';
 import type { Cause } from '../../report/causes.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import type { Workspace } from '../code-options.ts';

@@ -5,7 +5,7 @@ import { remembered } from '../../base/remembered.ts';
 import { CachedTable, digestOf, keepLatest, writableFolder } from '../../submission/cache.ts';
 import { stateOf } from '../../submission/cached-build.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
-import type { RunToExplain } from './explainer.ts';
+import type { RunToExplain } from './record-for.ts';
 
 const PREFIX = 'explanations-';
 /** Each change of the code begins another file, and so many are kept. */

@@ -1,0 +1,48 @@
+import type { PlannedRun } from '../../execution/plan.ts';
+import type { RunResult } from '../../execution/run-result.ts';
+import type { TestRunner } from '../../execution/test-runner.ts';
+import { promptReplication } from '../../testkit/key-value/properties.ts';
+import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
+import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
+
+/** A run with one of its failures or findings; null for a run that has passed. */
+export interface RunToExplain {
+  plannedRun: PlannedRun;
+  run: RunResult;
+  failure: RunFailure | null;
+}
+
+/** With `events`, a run is recorded without its statements and variables. */
+export type Depth = 'steps' | 'events';
+
+/** A record goes on for so many events after the last one that a failure names, so that concurrent operations can end. */
+const MARGIN_EVENTS = 500;
+
+/**
+ * The event at which the record for an explanation can end; undefined if it needs the whole run. A wrong result is often
+ * noticed long after it was returned, and slow operations are slow from the start. A hang shows only at the end.
+ */
+export function lastEventFor({ plannedRun, run, failure }: RunToExplain): number | undefined {
+  if (failure === null || failure.evidence.length === 0 || plannedRun.test.original) return undefined;
+  const isOfSpeed = failure.kind === 'performance' && failure.property === promptReplication.name;
+  if (failure.kind !== 'safety' && !isOfSpeed) return undefined;
+  const last = Math.max(...failure.evidence.map(({ event }) => event)) + MARGIN_EVENTS;
+  return last + MARGIN_EVENTS < run.events ? last : undefined;
+}
+
+/** The race detector changes no run, and the failure has its results already. */
+export function unwatched({ seeksRaces: _, ...plannedRun }: PlannedRun): PlannedRun {
+  return plannedRun;
+}
+
+/** Repeats as much of a run as its explanation needs. Undefined if it is not the same run. */
+export async function recordFor(
+  subject: RunToExplain,
+  depth: Depth,
+  runner: TestRunner,
+): Promise<RunRecord | undefined> {
+  const events = lastEventFor(subject);
+  const { run, observations } = await runner.run(unwatched(subject.plannedRun), depth, { events });
+  const isSame = events === undefined ? run.digest === subject.run.digest : run.events >= events;
+  return isSame ? observations.record : undefined;
+}
