@@ -17,7 +17,8 @@ export async function judgeAgain(
   try {
     // A run that `labs test` has made with the race detector fails in the same way without it.
     if (showsRaces || runner.isCached(watched)) {
-      const { run } = await runner.judge(watched);
+      // A handout's own test has the race detector only while its statements are recorded.
+      const { run } = await runner.judge(watched, plain.test.original && 'steps');
       const failure = run.findings?.find(({ key }) => key === finding) ?? shownFailure(run);
       if (showsRaces || endOf(run) !== undefined) return { plannedRun: showsRaces ? watched : plain, run, failure };
     }

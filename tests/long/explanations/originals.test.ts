@@ -95,7 +95,6 @@ describe.skipIf(!hasGo())('the explanation of a handout’s own test', () => {
       too few
         expected  TestNoRaft passes
         actual    the run also has a data race on count: one goroutine writes count without a lock, and another one reads it without a lock
-        place     unknown: no line of your code is proved wrong
         where     at council.TestNoRaft (council/council_test.go:65)
                   goroutine writes it without a lock
                   at council.TestRaceAlone.func1 (council/council_test.go:57)
