@@ -6,6 +6,7 @@ import { loadCode, openWorkspace } from '../../../src/cli/code-options.ts';
 import { findRun } from '../../../src/cli/find-run.ts';
 import { TestRunner } from '../../../src/execution/test-runner.ts';
 import { explainRun } from '../../../src/failures/explain/explain-run.ts';
+import { recordFor } from '../../../src/failures/explain/record-for.ts';
 import { type SourcePatch, writePatched } from '../../../src/submission/source-patch.ts';
 import { shownFailure } from '../../../src/testkit/lab-test/test-run.ts';
 import { folderWith } from '../../cli/labs.ts';
@@ -71,11 +72,12 @@ export async function explanationIn(folder: string, { solution, test }: BuggySol
   const runner = new TestRunner({ submission, limits: workspace.config.limits, consoleFd: undefined });
   try {
     for (const plannedRun of plannedRuns) {
-      const { run, observations } = await runner.judge(plannedRun, 'steps');
+      const { run } = await runner.judge(plannedRun);
       const failure = shownFailure(run);
       if (failure === null) continue;
       const sources = { submission, map: submission.sourceMap(plannedRun.test.entry.name) };
-      const full = observations.record?.code && explainRun(observations.record, failure, sources);
+      const record = await recordFor({ plannedRun, run, failure }, 'steps', runner);
+      const full = record?.code && explainRun(record, failure, sources);
       return full && { ...full, failure, folder: submission.folder };
     }
     return undefined;
