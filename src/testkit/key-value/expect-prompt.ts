@@ -1,5 +1,5 @@
 import { LABRPC } from '../../harness/network/profile.ts';
-import { type Evidence, evidence } from '../lab-test/evidence.ts';
+import type { Evidence } from '../lab-test/evidence.ts';
 import type { Cluster } from '../servers/cluster.ts';
 import { promptReplication } from './properties.ts';
 
@@ -7,8 +7,6 @@ import { promptReplication } from './properties.ts';
 const MESSAGES = 4;
 /** The course's limit is a third of a heartbeat interval. */
 const LIMIT_MS = 100 / 3 + MESSAGES * Math.max(...LABRPC.latencyMs);
-/** Fewer operations may be slow for a reason of their own, such as the search for the leader. */
-const TYPICAL_OPERATIONS = 30;
 
 /** Tells whether operations of a single client were fast enough since `startMs`, one after the other. */
 export function isPrompt({ world }: Cluster, operations: number, startMs: number): boolean {
@@ -30,34 +28,4 @@ export function expectPrompt(
     actual: `${averageMs.toFixed(1)} ms each`,
     ...(evidence && { evidence }),
   });
-}
-
-/** Times a long series of operations. Its first ones usually show that it is too slow, and an explanation needs no more. */
-export class Pace {
-  readonly #cluster: Cluster;
-  readonly #startMs: number;
-  #operations = 0;
-  /** The return from which on the average has stayed above the limit. */
-  #evidence: readonly Evidence[] | undefined;
-
-  constructor(cluster: Cluster) {
-    this.#cluster = cluster;
-    this.#startMs = cluster.world.nowMs;
-  }
-
-  /** Counts an operation that has just returned. */
-  count(): void {
-    if (++this.#operations < TYPICAL_OPERATIONS || isPrompt(this.#cluster, this.#operations, this.#startMs)) {
-      this.#evidence = undefined;
-      return;
-    }
-    const { lastReturn, nowMs } = this.#cluster.world;
-    const text = `ends operation ${this.#operations}; on average, each has taken ${((nowMs - this.#startMs) / this.#operations).toFixed(1)} ms`;
-    this.#evidence ??= lastReturn && [evidence('consequence', lastReturn, text)];
-  }
-
-  /** @throws PropertyViolated when the operations took too long. */
-  expectPrompt(): void {
-    expectPrompt(this.#cluster, this.#operations, this.#startMs, this.#evidence);
-  }
 }

@@ -6,6 +6,7 @@ import type { LabEntry } from '../lab-test/lab-entry.ts';
 import { type FaultCounts, faultMinimums, requireMinimum } from '../lab-test/require-minimum.ts';
 import { lagOf } from '../servers/lag.ts';
 import type { OneServer } from './one-server.ts';
+import { slownessOf } from './pace.ts';
 import { readWithoutMinorities } from './read-without-minorities.ts';
 import type { AnyGroup, ServiceGroupOptions } from './service-group.ts';
 import { expectSizes } from './sizes.ts';
@@ -88,7 +89,7 @@ export function serviceLab<Group extends AnyGroup>(
           cluster.expectLinearizable();
         },
         judge: expectLinearizable,
-        lag: () => lagOf(cluster),
+        lag: () => slownessOf(cluster) ?? lagOf(cluster),
         stats: () => ({ peers: servers, commits: cluster.history.completed, faults: cluster.faults.schedule }),
       };
     },

@@ -76,16 +76,21 @@ test('the default report explains a crash once, and the JSON report once for eac
   expect((await type(`${command} --reporter json`)).recorded).toHaveLength(3);
 });
 
-test('a failure of speed is explained from its first operations', async () => {
+test.each([
+  [60, 'operations take too long'],
+  [200, 'the test took longer than 120 s'],
+])('replies that take %i ms are explained from the first operations', async (ms, verdict) => {
   const reply = "return (await replica.submit(command)) ?? { err: 'ErrWrongLeader' };";
   const slow = {
     file: 'kvraft/server.ts',
     from: reply,
-    to: `${reply.replace('return', 'const result =')}\nawait new Promise((go) => setTimeout(go, 60));\nreturn result;`,
+    to: `${reply.replace('return', 'const result =')}\nawait new Promise((go) => setTimeout(go, ${ms}));\nreturn result;`,
   };
   const type = terminalIn(buggyReference(slow));
   const { said, recorded } = await type('explain 3A/speed@1v5');
-  expect(said.text).toMatch(/only 6\d ms after.*ends operation 30;.*setTimeout\(go, 60\)/s);
+  expect(said.text).toMatch(
+    new RegExp(`replies only ${ms} ms after.*has made 30 operations.*setTimeout\\(go.*${verdict}.*next heartbeat`, 's'),
+  );
   expect(recorded[0].bounds.events).toBeLessThan(2_000);
   const [, event] = /--at (\d+)/.exec(said.text);
   expect(await type(`explain 3A/speed@1v5 --at ${event}`)).toMatchObject({ said: { exitCode: 1 }, runs: [] });
