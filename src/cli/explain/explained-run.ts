@@ -1,9 +1,8 @@
 import { remembered } from '../../base/remembered.ts';
-import type { PlannedRun } from '../../execution/plan.ts';
 import { type Observed, TestRunner } from '../../execution/test-runner.ts';
 import type { FullExplanation } from '../../failures/explain/explain-run.ts';
 import type { Explainer } from '../../failures/explain/explainer.ts';
-import { type RunToExplain, unwatched } from '../../failures/explain/record-for.ts';
+import { unwatched } from '../../failures/explain/record-for.ts';
 import type { Replay } from '../../prints/replay.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import type { Aspect } from '../../testkit/lab-test/observed-run/observed-run.ts';
@@ -11,6 +10,7 @@ import { loadOptionsFor, type Workspace } from '../code-options.ts';
 import { terminalSpinner } from '../spinner.ts';
 import type { ExplainOptions } from './explain-options.ts';
 import { type Story, storyTopic } from './format-explanation.ts';
+import type { JudgedRun } from './judge-again.ts';
 import type { QuotedLines } from './quoted-lines.ts';
 import type { StoryOptions } from './story-of.ts';
 
@@ -26,12 +26,14 @@ export interface Setting {
 
 /** A run that `labs explain` is asked about. It is recorded and analysed only when a question needs that. */
 export class ExplainedRun {
-  readonly subject: RunToExplain;
+  readonly subject: JudgedRun;
   readonly setting: Setting;
 
-  readonly recorded = remembered<void, Promise<Observed>>(() =>
-    this.#record(this.setting.explainer.options.submission, 'steps'),
-  );
+  readonly recorded = remembered<void, Promise<Observed>>(async () => {
+    const { plannedRun, run, record } = this.subject;
+    if (plannedRun.test.original) return { run, observations: { ...(record && { record }) } };
+    return this.#record(this.setting.explainer.options.submission, 'steps');
+  });
 
   readonly full = remembered<void, Promise<FullExplanation | undefined>>(async () => {
     const { record } = (await this.recorded()).observations;
@@ -41,7 +43,7 @@ export class ExplainedRun {
     return record && explainRun(record, failure, { submission, map: submission.sourceMap(plannedRun.test.entry.name) });
   });
 
-  constructor(subject: RunToExplain, setting: Setting) {
+  constructor(subject: JudgedRun, setting: Setting) {
     this.subject = subject;
     this.setting = setting;
   }
@@ -106,18 +108,15 @@ export class ExplainedRun {
    */
   async #record(submission: LoadedSubmission, aspect: Aspect): Promise<Observed> {
     const { explainer, lastEvent } = this.setting;
-    const { run, failure } = this.subject;
+    const { plannedRun, run } = this.subject;
     const { limits, workers, cache, submission: plain } = explainer.options;
-    const { original } = this.subject.plannedRun.test;
-    const hasDied = run.digest === '' && !original;
+    const hasDied = run.digest === '' && !plannedRun.test.original;
     if (hasDied && run.status !== 'livelock') return { run, observations: {} };
     const { isolation } = hasDied
       ? (await import('../../execution/isolation.ts')).findIsolation({ limits, isStrict: false })
       : {};
-    const plannedRun: PlannedRun =
-      original && failure?.race ? this.subject.plannedRun : unwatched(this.subject.plannedRun);
     const reuse = { workers, cache: submission === plain ? cache : undefined };
     const runner = new TestRunner({ submission, limits, consoleFd: undefined, isolation, ...reuse });
-    return runner.run(plannedRun, aspect, { events: lastEvent }).finally(() => runner.close());
+    return runner.run(unwatched(plannedRun), aspect, { events: lastEvent }).finally(() => runner.close());
   }
 }

@@ -2,15 +2,21 @@ import type { PlannedRun } from '../../execution/plan.ts';
 import { seekingRaces } from '../../execution/seeking-races.ts';
 import { TestRunner, type TestRunnerOptions } from '../../execution/test-runner.ts';
 import type { RunToExplain } from '../../failures/explain/record-for.ts';
+import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { endOf, shownFailure } from '../../testkit/lab-test/test-run.ts';
 import type { ChosenRun } from '../choose-run.ts';
 
-/** The verdict to explain. It comes from a run that nothing records, since recording could push it over a limit. */
+export interface JudgedRun extends RunToExplain {
+  /** Present if the verdict's own run was recorded. */
+  record?: RunRecord | undefined;
+}
+
+/** The verdict to explain. For a port it comes from a run that nothing records, since that could push it over a limit. */
 export async function judgeAgain(
   plain: PlannedRun,
   { workspace: { config, submission }, finding }: Pick<ChosenRun<unknown>, 'workspace' | 'finding'>,
   options: TestRunnerOptions,
-): Promise<RunToExplain> {
+): Promise<JudgedRun> {
   const [watched = plain] = seekingRaces([plain], config.race, submission.goVersion);
   const showsRaces = finding !== undefined || plain.test.original !== undefined;
   const runner = new TestRunner(options);
@@ -18,9 +24,10 @@ export async function judgeAgain(
     // A run that `labs test` has made with the race detector fails in the same way without it.
     if (showsRaces || runner.isCached(watched)) {
       // A handout's own test has the race detector only while its statements are recorded.
-      const { run } = await runner.judge(watched, plain.test.original && 'steps');
+      const { run, observations } = await runner.judge(watched, plain.test.original && 'steps');
       const failure = run.findings?.find(({ key }) => key === finding) ?? shownFailure(run);
-      if (showsRaces || endOf(run) !== undefined) return { plannedRun: showsRaces ? watched : plain, run, failure };
+      if (showsRaces || endOf(run) !== undefined)
+        return { plannedRun: showsRaces ? watched : plain, run, failure, record: observations.record };
     }
     const { run } = await runner.judge(plain);
     return { plannedRun: plain, run, failure: shownFailure(run) };

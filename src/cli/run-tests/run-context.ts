@@ -27,3 +27,8 @@ export function shownStyle({ reporter, isReplay, verbose, inspect, checkDetermin
   const style = styleOf(reporter);
   return style && (isReplay || verbose || inspect !== undefined || checkDeterminism) ? 'list' : style;
 }
+
+/** The default report shows one error in full. Every other output has the details of all. */
+export function showsOneInFull(options: TestOptions): boolean {
+  return shownStyle(options) === 'text' && (options.output ?? options.report ?? options.html) === undefined;
+}
