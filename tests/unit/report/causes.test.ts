@@ -139,3 +139,13 @@ test('a passing part with many warnings fits a screen, and says what it leaves o
   expect(text.split('\n').length).toBeLessThanOrEqual(24);
   expect(text).toContain('and 26 more warnings');
 });
+
+test('only an error that nobody has examined is said to resemble another one', () => {
+  const examined = (id, keys) => failed(id, keys, { rootCause: { keys, lines: [], isExamined: true } });
+  const resembles = (other) =>
+    reportText(documentOf([part('2A', [examined('2A/a', ['x']), other])]), new Chalk({ level: 0 })).includes(
+      'perhaps the same bug as the error shown in full',
+    );
+  const others = [failed('2A/b', []), examined('2A/b', ['y']), failed('2A/b', [], { property: 'p' })];
+  expect(others.map(resembles)).toEqual([true, false, false]);
+});
