@@ -24,6 +24,13 @@ export interface ObservedRun {
   observations: Observations;
 }
 
+/** The ways in which a plain record is made differently. In TypeScript, added prints work only while somebody looks at the code. */
+const DEPARTURES: Record<'record' | 'log' | 'events', Partial<RunOptions>> = {
+  record: {},
+  log: { notesPlaces: false, look: 'coverage' },
+  events: { notesPlaces: false, onLog: () => {} },
+};
+
 /**
  * Runs a test and looks at one aspect of the run. None of them changes it.
  *
@@ -43,8 +50,7 @@ export async function observedRun(
     case 'log':
     case 'record': {
       const recorder = new RunRecorder();
-      const less = { notesPlaces: aspect === 'record', ...(aspect === 'events' && { onLog: () => {} }) };
-      const run = await runOnce(test, { ...options(), ...recorder.options, ...less });
+      const run = await runOnce(test, { ...options(), ...recorder.options, ...DEPARTURES[aspect] });
       return { run, observations: { record: recorder.recordOf(run) } };
     }
     case 'steps': {
