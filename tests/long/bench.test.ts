@@ -22,7 +22,7 @@ const RESULTS: Record<string, [result: RegExp, canRun?: boolean]> = {
     /after an edit: [\d.]+ s\n.*peak of a worker: [1-9]\d* MB\n.*no edit: [\d.]+ s/,
     hasGo() && process.platform === 'linux',
   ],
-  'go-test': [/[\d.]+ s of CPU time; 2 of 2 verdicts agree/, hasGo()],
+  'go-test': [/[\d.]+ s of CPU time \(.*\), largest process \d+ MB; 2 of 2 verdicts agree/, hasGo()],
   ports: [/^all: 1 of 1 agree \(1 both pass/m, hasGo()],
   bugs: [
     /^mutants: [01] of 1 reported, .* 0 cut off.*\npairs: 1 of 1 reported, .*; [01] quoted/m,
