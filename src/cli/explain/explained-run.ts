@@ -76,8 +76,9 @@ export class ExplainedRun {
         // Probes need no hooks. But without its statements, the record of a handout's own test has other events.
         const isInstrumented = plannedRun.test.original !== undefined || workspace.config.race === true;
         const form = { ...loadOptionsFor([plannedRun], { ...options, probed }, workspace.config), isInstrumented };
-        const submission = await workspace.submission.load([plannedRun.test.entry], form);
-        return await this.#record(submission.withOwnVariables(), plannedRun.test.original ? 'steps' : 'log');
+        const loaded = await workspace.submission.load([plannedRun.test.entry], form);
+        const { env } = explainer.options.submission.bundleOf(plannedRun.test.entry.name);
+        return await this.#record(env ? loaded.withOwnVariables() : loaded, plannedRun.test.original ? 'steps' : 'log');
       } finally {
         spinner?.stop();
       }

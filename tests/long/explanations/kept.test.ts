@@ -28,8 +28,14 @@ function terminalIn(cwd) {
   };
 }
 
+/** Many students switch their prints with a variable. */
+const readsVariable = inFile('raft/roles.ts')(
+  "server.role = 'leader';",
+  "server.role = 'leader'; if (process.env.VERBOSE) console.log('leads');",
+);
+
 const DRAFTS = [
-  ['TypeScript', '2A', () => buggyReference(votesTwice)],
+  ['TypeScript', '2A', () => buggyReference(votesTwice, readsVariable)],
   ['Go', '2B', () => changedReference({ 'raft/replication.go': [' && rf.log.term(n) == rf.currentTerm {', ' {'] })],
 ];
 
@@ -38,6 +44,7 @@ for (const [language, part, draft] of sampled(DRAFTS, ([name]) => name === 'Type
     `report and explanation in ${language} depend neither on the number of jobs nor on what is kept`,
     async () => {
       const type = terminalIn(draft());
+      vi.stubEnv('VERBOSE', '1');
       const report = await type(`test ${part} --jobs 1 --no-cached-results`);
       const explanation = await type('explain --no-cached-results');
       expect(report.said.exitCode).toBe(1);
