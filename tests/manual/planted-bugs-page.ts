@@ -11,7 +11,8 @@ export function plantedBugsPage(): string {
     [
       `To check our tests, we plant these ${bugs.length} bugs in the TypeScript reference solutions, one at a time. Each line gives a`,
       'bug’s id, the mistake, and a test that catches it. If your code fails a test, search this page for the test’s name to',
-      'see typical mistakes.',
+      'see typical mistakes. A _clerk_ is a client of a service. The _duplicate table_ records each client’s latest request, so that',
+      'a retry is not executed twice. A _shard_ is a subset of the keys, and a _configuration_ assigns each shard to a _group_ of servers.',
     ].join('\n'),
     'With the [reference solutions](../internals/reference-solutions.md) installed, you can run any of these bugs:',
     [

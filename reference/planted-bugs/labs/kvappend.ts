@@ -15,7 +15,7 @@ export const KVAPPEND_BUGS: readonly LabBug[] = [
     id: 'KA02',
     name: 'appends-retry-reads-again',
     part: 'kvappend',
-    bug: 'The retry of an append is answered with the value of now.',
+    bug: 'A retried append returns the key’s current value, instead of the original reply.',
     rule: 'every write takes effect once, and an append returns the value that it found (key/value server lab)',
     scenario: 'kvappend/lost-replies',
     expected: ['each operation once, in one order'],
