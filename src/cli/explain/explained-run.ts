@@ -2,7 +2,7 @@ import { remembered } from '../../base/remembered.ts';
 import { type Observed, TestRunner } from '../../execution/test-runner.ts';
 import type { FullExplanation } from '../../failures/explain/explain-run.ts';
 import type { Explainer } from '../../failures/explain/explainer.ts';
-import { unwatched } from '../../failures/explain/record-for.ts';
+import { isOfSpeed, unwatched } from '../../failures/explain/record-for.ts';
 import type { Replay } from '../../prints/replay.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import type { Aspect } from '../../testkit/lab-test/observed-run/observed-run.ts';
@@ -54,6 +54,8 @@ export class ExplainedRun {
     const story = kept.get<Story>(this.subject, storyTopic()) ?? (await this.#storyOf({}));
     if (!story.isRecorded) return story;
     kept.set(this.subject, storyTopic(), story);
+    // Slow code computes the right values, so they are not worth a build.
+    if (this.subject.failure && isOfSpeed(this.subject.failure)) return story;
     const quoted = kept.get<QuotedLines>(this.subject, 'locals') ?? (await this.#withLocals(story.quoted));
     // A replay that has added nothing may have met trouble that passes.
     if (quoted !== story.quoted) kept.set(this.subject, 'locals', quoted);

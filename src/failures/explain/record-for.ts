@@ -24,10 +24,13 @@ const MARGIN_EVENTS = 500;
  */
 export function lastEventFor({ plannedRun, run, failure }: RunToExplain): number | undefined {
   if (failure === null || failure.evidence.length === 0 || plannedRun.test.original) return undefined;
-  const isOfSpeed = failure.isSlow || (failure.kind === 'performance' && failure.property === promptReplication.name);
-  if (failure.kind !== 'safety' && !isOfSpeed) return undefined;
+  if (failure.kind !== 'safety' && !isOfSpeed(failure)) return undefined;
   const last = Math.max(...failure.evidence.map(({ event }) => event)) + MARGIN_EVENTS;
   return last + MARGIN_EVENTS < run.events ? last : undefined;
+}
+
+export function isOfSpeed({ isSlow, kind, property }: RunFailure): boolean {
+  return isSlow === true || (kind === 'performance' && property === promptReplication.name);
 }
 
 /** The race detector changes no run, and the failure has its results already. */

@@ -98,6 +98,7 @@ test.each([
   expect(said.text).toMatch(
     new RegExp(`replies only ${ms} ms after.*has made 30 operations.*setTimeout\\(go.*${verdict}.*next heartbeat`, 's'),
   );
+  expect(recorded).toHaveLength(1);
   expect(recorded[0].bounds.events).toBeLessThan(2_000);
   const [, event] = /--at (\d+)/.exec(said.text);
   expect(await type(`explain 3A/speed@1v5 --at ${event}`)).toMatchObject({ said: { exitCode: 1 }, runs: [] });
