@@ -8,6 +8,8 @@ import { childrenCpuSeconds } from '../cpu-seconds.mjs';
 import { ownCpuSeconds, peakBytes, processesWith, processTree, usedCpuSeconds } from '../process-tree.mjs';
 
 const SAMPLE_MS = 500;
+/** Compilers live for less than a second. */
+const CPU_SAMPLE_MS = 100;
 /** The row of a failed test, or the line that comes before all rows. */
 const FAILURE = /(?:^|\n|\r) {2}(?:FAIL|TIMEOUT|LIVELOCK|CRASH|MEMORY) |first failure: /;
 
@@ -121,7 +123,7 @@ export class Student {
     const used = new Map();
     const sampler = setInterval(() => {
       for (const pid of processTree(child.pid)) used.set(pid, Math.max(used.get(pid) ?? 0, ownCpuSeconds(pid)));
-    }, SAMPLE_MS);
+    }, CPU_SAMPLE_MS);
     const [exitCode] = await once(child, 'close');
     clearInterval(sampler);
     return { exitCode, seconds: [...used.values()].reduce((sum, each) => sum + each, 0) };

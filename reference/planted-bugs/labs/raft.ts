@@ -645,7 +645,7 @@ export const RAFT_BUGS: readonly LabBug[] = [
     id: 'R42',
     name: 'replies-counted',
     part: 'raft/log',
-    bug: 'A leader counts the replies that confirm an entry, not the servers that hold it.',
+    bug: 'A leader counts replies instead of servers, so a follower that confirms an entry twice counts twice.',
     rule: 'Figure 2, Leaders: a majority of matchIndex[i] ≥ N',
     scenario: 'raft/log/one-follower',
     expected: ['commit needs a majority'],
