@@ -41,6 +41,9 @@ describe.skipIf(!hasGo())('a class that is graded with the staff’s own tests',
       ([path, text]) => !path.startsWith('code/') && OF_HIDDEN_TEST.test(text),
     );
     expect(revealing.map(([path]) => path)).toEqual(['journal.jsonl']);
+    const everything = Object.values(textsIn(join(cwd, 'run'))).join('\n');
+    expect(everything).toContain('/TestManyClients</span> <span class="title">');
+    expect(everything).not.toContain('<span class="title">TestManyClients');
 
     renameSync(join(cwd, 'handout'), join(cwd, 'elsewhere'));
     const verified = await labs(['verify', 'run', '--student', 'bob', ...QUIETLY], { cwd });

@@ -3,6 +3,7 @@ import { shownLine } from '../../base/shown-text.ts';
 import { portsName } from '../../report/verdicts.ts';
 import type { ClassDocument, ClassSummary, SubmissionGrade } from './class-document.ts';
 import { countedTests, hasHistogram } from './class-figures.ts';
+import { shownTitle } from './shown-title.ts';
 
 const HARDEST_TOLD = 5;
 const BAR_CHARS = 40;
@@ -75,7 +76,7 @@ function summaryLines(document: ClassDocument, points: number, paint: ChalkInsta
     ...(hardest.length === 0 ? [] : ['', 'hardest tests, with the number of submissions that pass']),
     ...hardest.map(
       ({ id, passed, of, title }) =>
-        `  ${String(passed).padStart(String(of).length)} of ${of}  ${id}${id.endsWith(`/${title}`) ? '' : `  ${paint.dim(title)}`}`,
+        `  ${String(passed).padStart(String(of).length)} of ${of}  ${id}${shownTitle(id, title) && `  ${paint.dim(title)}`}`,
     ),
     ...(suspects.length === 0 ? [] : ['', 'needs review']),
     ...suspects.map(({ id, reason }) => `  ${cut(id, NAME_CHARS)}: ${shownLine(reason)}`),

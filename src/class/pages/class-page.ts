@@ -6,6 +6,7 @@ import { renderPage } from '../../pages/render-page.ts';
 import type { ClassDocument, ClassSummary } from '../grades/class-document.ts';
 import { countedTests, hasHistogram } from '../grades/class-figures.ts';
 import { classWarnings } from '../grades/class-warnings.ts';
+import { shownTitle } from '../grades/shown-title.ts';
 import { heatMap } from './heat-map.ts';
 import { needsALook } from './needs-a-look.ts';
 import { runFacts } from './run-facts.ts';
@@ -122,7 +123,7 @@ function passRates(document: ClassDocument): Markup | undefined {
     const interval = wilsonInterval(passed, of);
     const share = of === 0 ? undefined : passed / of;
     return html`
-<tr><th scope="row"><span class="id">${id}</span> <span class="title">${title}</span></th>
+<tr><th scope="row"><span class="id">${id}</span> <span class="title">${shownTitle(id, title)}</span></th>
 <td data-value="${passed}">${passed} of ${of}</td>
 <td class="bar">${share === undefined ? undefined : intervalBar(share, interval)}</td>
 <td data-value="${share ?? -1}">${share === undefined ? '–' : percent(share)}</td>
