@@ -26,7 +26,7 @@ describe.each([
     [`explain ${TOKEN}`, /^[01]: .*no Raft yet/s],
     [`shrink ${TOKEN}`, /^[01]: .*no Raft yet/s],
     ['fuzz 2A/initial-election --events 1 --jobs 1 --corpus new.jsonl', FAILS],
-    ['compare kvraft', /^2: .*no module for the lab 'kvraft'/s],
+    ['compare kvraft', /^0: .*using the built-in kvraft/s],
     ['maelstrom test -w echo --bin echo.js --node-count 1 --time-limit 1 --jobs 1', /^1: .*no echo yet/s],
     ['doctor', /good +config +.*grading\.config\.json/],
     ['__complete -- test 2', /^0: .*2D/s],

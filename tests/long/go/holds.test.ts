@@ -52,7 +52,9 @@ describe.skipIf(!hasGo())('holds of goroutines', () => {
       expect(codeAt(cwd, failed.failure?.actual ?? '')).toContain('// the gap');
 
       const token = `2B/swarm@${failed.seed}v5~holds.1`;
-      const explained = await labs(['explain', token], { cwd });
+      const screen = await labs(['explain', token], { cwd });
+      expect(codeAt(cwd, /pauses goroutine .*/.exec(screen.stdout)?.[0] ?? '')).toContain('// the gap');
+      const explained = await labs(['explain', token, '--all'], { cwd });
       expect(codeAt(cwd, /ms {2}server \d {2}pauses goroutine .*/s.exec(explained.stdout)?.[0] ?? '')).toContain(
         '// the gap',
       );
