@@ -24,7 +24,9 @@ const MARGIN_EVENTS = 500;
  */
 export function lastEventFor({ plannedRun, run, failure }: RunToExplain): number | undefined {
   if (failure === null || failure.evidence.length === 0 || plannedRun.test.original) return undefined;
-  if (failure.kind !== 'safety' && !isOfSpeed(failure)) return undefined;
+  // If the evidence only leads up to the mistake, the mistake may come at any later time.
+  const showsViolation = failure.kind === 'safety' && failure.evidence.some(({ role }) => role !== 'before');
+  if (!showsViolation && !isOfSpeed(failure)) return undefined;
   const last = Math.max(...failure.evidence.map(({ event }) => event)) + MARGIN_EVENTS;
   return last + MARGIN_EVENTS < run.events ? last : undefined;
 }
