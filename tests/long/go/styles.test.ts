@@ -46,10 +46,24 @@ describe.skipIf(!hasGo())('solutions in other styles', () => {
     async (name, style, _bug, patches) => {
       const folder = inStyle(style);
       writePatched(folder, patches);
-      const runs = await runsIn(folder, 'test', name, '--seeds', '10', '--jobs', '1', '--no-race', '--hints', 'off');
+      // This bug escapes with three seeds in a hundred, and two of them are among the first ten.
+      const seeds = name === 'raft/log/late-confirmations' && style === 'event-loop' ? 100 : 10;
+      const runs = await runsIn(
+        folder,
+        'test',
+        name,
+        '--seeds',
+        `${seeds}`,
+        '--jobs',
+        '1',
+        '--no-race',
+        '--hints',
+        'off',
+      );
       const plain = runs.filter(({ strategy }) => strategy === undefined).map(({ status }) => status);
-      expect(plain).toHaveLength(10);
-      expect(plain.filter((status) => ['failed', 'crashed'].includes(status)).length).toBeGreaterThanOrEqual(9);
+      expect(plain).toHaveLength(seeds);
+      const failures = plain.filter((status) => ['failed', 'crashed'].includes(status));
+      expect(failures.length / seeds).toBeGreaterThanOrEqual(0.9);
     },
   );
 });
