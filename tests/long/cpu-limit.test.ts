@@ -34,7 +34,7 @@ describe('a run that reaches its CPU limit says why', () => {
 
   test.skipIf(!hasGo())('for one in Go', async () => {
     const retry =
-      'reply.Err == "never" {\n\t\t\treturn reply\n\t\t}\n\t\tif bytes.Count(make([]byte, 1e6), nil) == 0 {';
+      'reply.Err == "never" {\n\t\t\treturn reply\n\t\t}\n\t\tif bytes.Count(make([]byte, 5e6), nil) == 0 {';
     const cwd = changedReference({
       'rsm/client.go': [
         'reply.Err != ErrWrongLeader {\n\t\t\treturn reply\n\t\t}\n\t\ttime',
@@ -50,9 +50,21 @@ describe('a run that reaches its CPU limit says why', () => {
     expect(stack).toEqual(['at (rsm/client.go:78)']);
   });
 
-  test.skipIf(!hasGo())('for a step in Go that never ends', async () => {
-    const head = 'func (rf *Raft) AppendEntries(args *AppendEntriesArgs, reply *AppendEntriesReply) {';
+  const head = 'func (rf *Raft) AppendEntries(args *AppendEntriesArgs, reply *AppendEntriesReply) {';
+
+  test.skipIf(!hasGo())('for an endless loop in Go, during which time passes', async () => {
     const cwd = changedReference({ 'raft/replication.go': [head, `${head}\n\tfor i := 0; i != 1; i += 2 {\n\t}`] });
+    const { status, property, stack } = await failureIn(cwd, '2A/initial-election');
+    expect([status, property]).toEqual(['timeout', 'runs end']);
+    expect(stack).toEqual(['at (raft/replication.go:168)']);
+  });
+
+  test.skipIf(!hasGo())('for a step in Go that never ends', async () => {
+    // Time would pass after a million iterations, but these are too slow to get that far.
+    const endless = `${head}\n\tfor i, b := 0, make([]byte, 1e5); i != 1; i += 2 { bytes.Count(b, nil) }`;
+    const cwd = changedReference({
+      'raft/replication.go': [head, endless, 'package raft', 'package raft; import "bytes"'],
+    });
     const { status, actual, stack } = await failureIn(cwd, '2A/initial-election');
     expect(status).toBe('livelock');
     expect(actual).toMatch(/the step of server \d began at \d+ ms, with the RPC Raft\.AppendEntries/);

@@ -40,7 +40,7 @@ export function explainDeath(
           remarks: describeBusy(busy, false),
           message: `the servers used more than ${death.cpuS} s of CPU time`,
           actual: 'that is the limit for one run, so the process was killed (limits.cpuS in grading.config.json)',
-          hint: 'look for work that grows with every event, such as copying or saving the whole log each time, and for a loop that retries without a pause',
+          hint: 'look for work that grows with every event, such as copying or saving the whole log each time, and for a loop that never ends, or that retries without a pause',
           ...where,
         },
       ];
