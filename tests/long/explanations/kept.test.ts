@@ -44,7 +44,7 @@ for (const [language, part, draft] of sampled(DRAFTS, ([name]) => name === 'Type
     `report and explanation in ${language} depend neither on the number of jobs nor on what is kept`,
     async () => {
       const type = terminalIn(draft());
-      vi.stubEnv('VERBOSE', '1');
+      vi.stubEnv('VERBOSE', undefined);
       const report = await type(`test ${part} --jobs 1 --no-cached-results`);
       const explanation = await type('explain --no-cached-results');
       expect(report.said.exitCode).toBe(1);
@@ -53,6 +53,12 @@ for (const [language, part, draft] of sampled(DRAFTS, ([name]) => name === 'Type
       expect((await type(`test ${part} --jobs 3`)).said).toEqual(report.said);
       expect(await type('explain')).toMatchObject({ said: explanation.said, runs: [] });
       expect(await type(`test ${part} --jobs 2`)).toMatchObject({ said: report.said, runs: [] });
+
+      // A variable that the code reads may change the run that labs explain makes, but never reaches a quiet labs test.
+      vi.stubEnv('VERBOSE', '1');
+      expect(await type(`test ${part} --jobs 2`)).toMatchObject({ said: report.said, runs: [] });
+      expect((await type('explain')).recorded).toHaveLength(language === 'TypeScript' ? 2 : 0);
+      expect(await type('explain')).toMatchObject({ said: explanation.said, runs: [] });
     },
   );
 }
