@@ -40,7 +40,10 @@ export function unwatched({ seeksRaces: _, ...plannedRun }: PlannedRun): Planned
   return plannedRun;
 }
 
-/** Repeats as much of a run as its explanation needs. Undefined if it is not the same run. */
+/**
+ * Repeats as much of a run as its explanation needs. Undefined if the run differs. A record that ends early has no digest
+ * to compare, so only its length is checked.
+ */
 export async function recordFor(
   subject: RunToExplain,
   depth: Depth,

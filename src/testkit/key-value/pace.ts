@@ -21,7 +21,7 @@ export class Pace {
   #lastMs: number;
   #longestMs = 0;
   #operations = 0;
-  /** The return from which on the average has stayed above the limit. */
+  /** The operation since which the average time has stayed above the limit. */
   #evidence: readonly Evidence[] | undefined;
 
   constructor(cluster: Cluster) {
