@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { changeFiles } from '../../bench/change-files.mjs';
 import { packagePath } from '../../src/base/package-path.ts';
 import { folderWith, labs } from '../cli/labs.ts';
+import { IS_GATE } from '../gate.ts';
 import { changedReference } from '../go/changed-reference.ts';
 import { hasGo } from '../go/has-go.ts';
 
@@ -17,6 +18,9 @@ async function failureIn(cwd: string, id: string, ...options: string[]) {
   const { status, failure } = JSON.parse(stdout).parts[0].tests[0];
   return { status, ...failure };
 }
+
+const head = 'func (rf *Raft) AppendEntries(args *AppendEntriesArgs, reply *AppendEntriesReply) {';
+const ENDLESS_HANDLER = { 'raft/replication.go': [head, `${head}\n\tfor i := 0; i != 1; i += 2 {\n\t}`] };
 
 const WAITS = /clerk \d has been in (put|append|get)\(".*\) since [\d,]+ ms; the last reply to it, by server \d to /;
 
@@ -50,10 +54,8 @@ describe('a run that reaches its CPU limit says why', () => {
     expect(stack).toEqual(['at (rsm/client.go:78)']);
   });
 
-  const head = 'func (rf *Raft) AppendEntries(args *AppendEntriesArgs, reply *AppendEntriesReply) {';
-
   test.skipIf(!hasGo())('for an endless loop in Go, during which time passes', async () => {
-    const cwd = changedReference({ 'raft/replication.go': [head, `${head}\n\tfor i := 0; i != 1; i += 2 {\n\t}`] });
+    const cwd = changedReference(ENDLESS_HANDLER);
     const { status, property, stack } = await failureIn(cwd, '2A/initial-election');
     expect([status, property]).toEqual(['timeout', 'runs end']);
     expect(stack).toEqual(['at (raft/replication.go:168)']);
@@ -71,3 +73,20 @@ describe('a run that reaches its CPU limit says why', () => {
     expect(stack).toEqual(['at (raft/replication.go:168)']);
   });
 });
+
+if (!IS_GATE) {
+  test.skipIf(!hasGo())(
+    'handlers in endless loops share a core, and their statements are not recorded for long',
+    async () => {
+      const cwd = changedReference(ENDLESS_HANDLER);
+      const { stdout } = await labs(['replay', '2A/initial-election@1v5', '--reporter', 'json'], { cwd });
+      const { failure } = JSON.parse(stdout).parts[0].tests[0];
+      expect(failure.stack).toEqual([expect.stringContaining('raft/replication.go:168')]);
+      // With a core for each handler, the run has more than 3,000 events.
+      expect(failure.event).toBeLessThan(1_500);
+      const { stderr } = await labs(['explain', '2A/initial-election@1v5', '--at', '500'], { cwd });
+      expect(stderr).toMatch(/recorded only before event \d\d\b/);
+    },
+    600_000,
+  );
+}

@@ -25,6 +25,8 @@ export interface CodeNote {
   changes: readonly Change[];
   /** In Go: a number for the goroutine that begins the entries, and one for that after each switch. */
   goroutines?: readonly number[];
+  /** True if the host follows no statements after this step. */
+  isLast?: boolean;
 }
 
 export function codeNote(note: CodeNote): string {

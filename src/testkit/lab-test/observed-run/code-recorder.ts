@@ -16,12 +16,14 @@ export class CodeRecorder {
   add(event: number, notes: string): Pick<RecordedStep, 'ran' | 'changes' | 'goroutines'> | undefined {
     const note = readCodeNote(notes);
     if (note === undefined) return undefined;
-    const { sites, ran, firsts, changes, goroutines = [], chars } = note;
+    const { sites, ran, firsts, changes, goroutines = [], isLast, chars } = note;
     this.#sites ??= sites;
     for (const site of firsts === '' ? [] : firsts.split(' ').map(Number)) {
       if (this.#sites?.[site] !== undefined) this.#reached.add(site);
     }
-    if (this.#chars > CHARS_MAX) this.#fullAt ??= event;
+    // Any statement may still run unseen, so none must be reported as never reached.
+    if (isLast) for (const site of this.#sites?.keys() ?? []) this.#reached.add(site);
+    if (isLast || this.#chars > CHARS_MAX) this.#fullAt ??= event;
     if (this.#fullAt !== undefined) return undefined;
     const path = this.#paths.get(ran) ?? this.#paths.size;
     this.#chars += (path === this.#paths.size ? ran.length : 0) + (changes.length > 0 ? chars - ran.length : 0);

@@ -12,6 +12,9 @@ import { GoVariables } from './go-variables.ts';
 const STORES_MAX = 32_768;
 /** Stores that are looked at for all changes of one step. Further changes have no writer. */
 const SEARCHED_MAX = 5_000_000;
+/** A step with so many lines is long. Following an endless loop would take minutes, so a few such steps end the record. */
+const LONG_STEP_LINES = 1_000_000;
+const LONG_STEPS_MAX = 20;
 const NOTHING: Compound = { kind: 'struct', keys: [], items: [] };
 
 /** A program, as far as looking at it needs. */
@@ -46,6 +49,8 @@ export class GoWatcher {
   readonly #stores = new Uint32Array(3 * STORES_MAX);
   #storeCount = 0;
   #searched = 0;
+  #linesOfStep = 0;
+  #longSteps = 0;
 
   constructor(map: CodeMap, look: Look) {
     this.#map = map;
@@ -62,11 +67,19 @@ export class GoWatcher {
     this.#log = new LineLog(sites.length);
   }
 
+  get #isExhausted(): boolean {
+    return this.#longSteps >= LONG_STEPS_MAX;
+  }
+
   /** Listens to the hooks of the program in which a node runs from now on. */
   watch(nodeId: number, program: WatchedProgram): void {
     const { instance } = program;
     let sampler: number | undefined;
     instance.listen('line', (_value, g, _sp, site) => {
+      if (this.#isExhausted) {
+        for (const hook of ['line', 'store'] as const) instance.listen(hook, undefined);
+        return;
+      }
       if (this.isSampling) sampler ??= g;
       if (g === sampler || this.#look === 'coverage') this.#log.reach(this.#lineOf[site] ?? -1);
       else this.onLine(g, site);
@@ -103,7 +116,9 @@ export class GoWatcher {
       node !== undefined && (ran !== '' || mayLackLines || node.before === NOTHING) ? this.#changesOf(node) : [];
     const goroutines = this.#goroutines.splice(0);
     [this.#sites, this.#goroutine, this.#line, this.#storeCount] = [undefined, 0, -1, 0];
-    return { sites, ran, firsts, changes, goroutines };
+    if (this.#linesOfStep >= LONG_STEP_LINES) this.#longSteps++;
+    this.#linesOfStep = 0;
+    return { sites, ran, firsts, changes, goroutines, ...(this.#isExhausted && { isLast: true }) };
   }
 
   /** Takes a call of the hook `line`. */
@@ -120,6 +135,7 @@ export class GoWatcher {
     }
     this.#goroutine = g;
     this.#line = line;
+    this.#linesOfStep++;
   }
 
   #beginTurn(g: number): void {
