@@ -27,6 +27,12 @@ describe('a student’s own variable in TypeScript', () => {
     await unseen();
   });
 
+  test('is named by labs explain only if it changes the run', async () => {
+    const notes = async (env) => (await labs(['explain', '2A/initial-election@1v5'], { cwd, env })).stderr;
+    expect(await notes({ VERBOSE: 'loud' })).toMatch(/this run differs .* unset VERBOSE\n/);
+    expect(await notes({ LEVEL: 'high' })).not.toContain('this run differs');
+  });
+
   test.each([
     ['ci', '--host', 'vm'],
     ['test', '--host', 'process'],
