@@ -24,7 +24,7 @@ export function failureRows(failure: FailureReport): (readonly [FailureRowName, 
     ...quoted.map(({ file, line, text, isGuess }) => `${isGuess ? 'a guess: ' : ''}${file}:${line}: ${text}`),
   ];
   const rows: (readonly [FailureRowName, string | undefined])[] = [
-    ['property', `${property} (${kind}): ${statement}`],
+    ['property', `${property} (${kind === 'vacuous' ? 'not exercised' : kind}): ${statement}`],
     ['expected', expected],
     ['actual', actual],
     ['conditions', conditions],

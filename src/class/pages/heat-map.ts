@@ -2,6 +2,7 @@ import { shownLine } from '../../base/shown-text.ts';
 import type { CellCode, HeatMapData, HeatMapRow } from '../../pages/heat-map-data.ts';
 import type { TestReport } from '../../report/document.ts';
 import type { ClassDocument, RunIdentity, SubmissionGrade, TestGrade } from '../grades/class-document.ts';
+import { shownTitle } from '../grades/shown-title.ts';
 import { testAnchor } from './anchors.ts';
 import { runsOf } from './test-runs.ts';
 
@@ -31,7 +32,7 @@ export function heatMap(document: ClassDocument, hrefs: ReadonlyMap<string, stri
   const hardness = new Map(summary.tests.map(({ id }, place) => [id, place]));
   const tests = [...titles].map(([id, title]) => ({
     id,
-    title: shownLine(title),
+    title: shownLine(shownTitle(id, title)),
     hardness: hardness.get(id) ?? hardness.size,
     anchor: testAnchor(id),
   }));

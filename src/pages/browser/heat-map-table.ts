@@ -125,7 +125,8 @@ export function drawHeatMap(place: HTMLElement, data: HeatMapData): void {
     const { row } = drawn;
     const words = CELLS[codeAt(row, column)][1];
     const why = row.notes[column];
-    status.textContent = `${row.id}, ${test.id} (${test.title}): ${words}${why === undefined ? '' : `; ${why}`}`;
+    const name = test.title === '' ? test.id : `${test.id} (${test.title})`;
+    status.textContent = `${row.id}, ${name}: ${words}${why === undefined ? '' : `; ${why}`}`;
   }
 
   corner.addEventListener('click', () => sortBy(corner, rowOrders.id));
@@ -148,7 +149,11 @@ export function drawHeatMap(place: HTMLElement, data: HeatMapData): void {
 
 function columnHead({ id, title }: HeatMapTest): HTMLTableCellElement {
   const name = id.slice(id.indexOf('/') + 1);
-  const button = element('button', { type: 'button', title: `${id}: ${title}` }, element('span', {}, name));
+  const button = element(
+    'button',
+    { type: 'button', title: title === '' ? id : `${id}: ${title}` },
+    element('span', {}, name),
+  );
   return element('th', { scope: 'col', class: 'test' }, button);
 }
 

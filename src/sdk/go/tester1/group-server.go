@@ -32,7 +32,7 @@ func stateOf(services []interface{}) func() (int, bool) {
 			return rf.GetState
 		}
 	}
-	panic("the start function must return the server and its Raft, as the hand-out does")
+	panic("the start function must return the server and its Raft, as the handout does")
 }
 
 // Servers of a group that shares a node.
