@@ -1,6 +1,6 @@
-// Names the slowest files and the failures of .ci/run, and counts the tests: node .ci/count-tests.mjs FOLDER
+// Names the costliest files and the failures of .ci/run, and counts the tests: node .ci/count-tests.mjs FOLDER
 // The folder has the file `steps`, with the exit code and the command of each step, the file `times` of
-// file-times.mjs, and Vitest's two reports.
+// cpu-time.mjs, and Vitest's two reports.
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 
@@ -15,7 +15,7 @@ const MAY_BE_SKIPPED = [
 /** Exit codes of `timeout`, and of a test that cannot be set up. */
 const [TIMED_OUT, KILLED, NOT_SET_UP] = [124, 137, 77];
 
-const SLOWEST_FILES = 20;
+const COSTLIEST_FILES = 20;
 
 const [folder] = process.argv.slice(2);
 const sum = { passed: 0, failed: 0, skipped: 0 };
@@ -33,12 +33,12 @@ function skip(name) {
   console.log(`SKIPPED ${name}: ${reason}`);
 }
 
-const slowest = [...readFileSync(join(folder, 'times'), 'utf8').matchAll(/^(\d+) (.*)$/gm)]
+const costliest = [...readFileSync(join(folder, 'times'), 'utf8').matchAll(/^(\d+) (.*)$/gm)]
   .map(([, ms, file]) => ({ file, seconds: Number(ms) / 1000 }))
   .sort((a, b) => b.seconds - a.seconds)
-  .slice(0, SLOWEST_FILES);
-if (slowest.length > 0) console.log('The slowest files, in real time while others ran:');
-for (const { file, seconds } of slowest) console.log(`${seconds.toFixed(0).padStart(6)} s  ${file}`);
+  .slice(0, COSTLIEST_FILES);
+if (costliest.length > 0) console.log('The costliest files, in CPU time with that of their child processes:');
+for (const { file, seconds } of costliest) console.log(`${seconds.toFixed(0).padStart(6)} s  ${file}`);
 
 for (const report of ['test.json', 'long.json']) {
   const path = join(folder, report);
