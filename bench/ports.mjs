@@ -6,7 +6,7 @@ import { Command } from 'commander';
 import { LabsError } from '../dist/base/errors.js';
 import { EXIT } from '../dist/base/exit-code.js';
 import { temporaryFolder } from '../dist/base/temporary-folder.js';
-import { findHandOut } from '../dist/submission/go/hand-out.js';
+import { findLabTree } from '../dist/submission/go/lab-tree.js';
 import { wholeNumber } from '../scripts/whole-number.mjs';
 import { chosenClone, userPath } from './bugs/chosen-clone.mjs';
 import { writeReferenceSubjects } from './bugs/reference-subjects.mjs';
@@ -57,9 +57,9 @@ async function benchmark(parts, folders, options) {
 
 /** The comparisons of a solution, or of its copies if any are asked for. A mutant that does not compile is replaced. */
 async function* compareCopies(testers, { folder, parts, place }, options) {
-  const handOut = findHandOut(folder);
-  if (handOut === undefined) throw new LabsError('bad-subject', `'${folder}' is no handout in Go`);
-  const pairs = pairsOf(handOut, list(parts)).filter(({ name }) => !(options.skip && name.match(options.skip)));
+  const labTree = findLabTree(folder);
+  if (labTree === undefined) throw new LabsError('bad-subject', `'${folder}' is no handout in Go`);
+  const pairs = pairsOf(labTree, list(parts)).filter(({ name }) => !(options.skip && name.match(options.skip)));
   if (pairs.length === 0) throw new LabsError('bad-subject', `'${folder}' has none of the course's tests of ${parts}`);
   const subject = { folder, labs: [...new Set(pairs.map(({ lab }) => lab))], files: options.files };
   const compareCopy = (copy) => {

@@ -1,6 +1,6 @@
 import { realpathSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { containsLab, findHandOut, folderOf, labFolders } from '../../dist/submission/go/hand-out.js';
+import { containsLab, findLabTree, folderOf, labFolders } from '../../dist/submission/go/lab-tree.js';
 import { sourceFiles } from '../../dist/submission/go/source-files.js';
 
 /** Files of the course's tester, and packages that the handout has complete. */
@@ -15,15 +15,15 @@ const GIVEN =
  * @param {string[]} labs
  */
 export function ownFiles(folder, labs) {
-  const handOut = findHandOut(folder);
+  const labTree = findLabTree(folder);
   // The folder of one lab may lie in that of another: `kvraft1/rsm`.
-  const innermostFirst = labFolders(handOut).sort((a, b) => b.length - a.length);
+  const innermostFirst = labFolders(labTree).sort((a, b) => b.length - a.length);
   return labs
-    .filter((lab) => containsLab(handOut, lab))
-    .map((lab) => folderOf(handOut, lab))
+    .filter((lab) => containsLab(labTree, lab))
+    .map((lab) => folderOf(labTree, lab))
     .flatMap((own) =>
-      [...sourceFiles(join(handOut.root, own))].filter((path) => {
-        const file = relative(handOut.root, path);
+      [...sourceFiles(join(labTree.root, own))].filter((path) => {
+        const file = relative(labTree.root, path);
         const owner = innermostFirst.find((each) => file.startsWith(`${each}/`));
         return owner === own && file.endsWith('.go') && !GIVEN.test(file);
       }),

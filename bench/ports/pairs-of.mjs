@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { testsCalled } from '../../dist/config/names.js';
 import { findCourse } from '../../dist/labs/courses/registry.js';
 import { courseOf } from '../../dist/submission/go/course-of.js';
-import { folderOf } from '../../dist/submission/go/hand-out.js';
+import { folderOf } from '../../dist/submission/go/lab-tree.js';
 import { goNames } from '../../dist/testkit/lab-test/lab-test.js';
 import { hashOf } from './hash-of.mjs';
 import { scriptOf } from './real-mapreduce.mjs';
@@ -18,11 +18,11 @@ import { scriptOf } from './real-mapreduce.mjs';
  */
 
 /** @returns {Pair[]} the originals of these parts that the handout has. */
-export function pairsOf(handOut, parts) {
+export function pairsOf(labTree, parts) {
   const pairs = new Map();
-  for (const port of testsCalled(findCourse(courseOf(handOut)), parts).filter(({ isExtra }) => !isExtra)) {
+  for (const port of testsCalled(findCourse(courseOf(labTree)), parts).filter(({ isExtra }) => !isExtra)) {
     const lab = port.entry.name;
-    const listed = originalsOf(handOut, lab);
+    const listed = originalsOf(labTree, lab);
     const name = [port.courseName, ...goNames(port), port.id.split('/')[1]].find((each) => listed.includes(each));
     if (name === undefined) continue;
     const key = `${lab} ${name}`;
@@ -37,10 +37,10 @@ export function inOrderOfLot(pairs, seed, nameOfCode) {
   return pairs.toSorted((a, b) => (lot(a) < lot(b) ? -1 : 1));
 }
 
-function originalsOf(handOut, lab) {
-  const script = lab === 'mapreduce' ? scriptOf(handOut.root) : undefined;
+function originalsOf(labTree, lab) {
+  const script = lab === 'mapreduce' ? scriptOf(labTree.root) : undefined;
   if (script !== undefined) return [...script.sections.keys()];
-  const folder = join(handOut.root, folderOf(handOut, lab));
+  const folder = join(labTree.root, folderOf(labTree, lab));
   return (existsSync(folder) ? readdirSync(folder) : [])
     .filter((name) => name.endsWith('_test.go'))
     .flatMap((name) => readFileSync(join(folder, name), 'utf8').match(/(?<=^func )Test\w+/gm) ?? []);

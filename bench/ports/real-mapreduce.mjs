@@ -20,11 +20,11 @@ export function scriptOf(root) {
 }
 
 /** Yields a verdict for each pair. */
-export async function* runRealMapReduce({ scratch, cpuLimitS }, handOut, pairs) {
+export async function* runRealMapReduce({ scratch, cpuLimitS }, labTree, pairs) {
   const top = join(scratch, 'real');
   rmSync(top, { recursive: true, force: true });
-  cpSync(handOut.moduleFolder, top, { recursive: true });
-  const root = join(top, relative(handOut.moduleFolder, handOut.root));
+  cpSync(labTree.moduleFolder, top, { recursive: true });
+  const root = join(top, relative(labTree.moduleFolder, labTree.root));
   moveSocket(root, scratch);
   const log = join(scratch, 'output');
   for (const pair of pairs) {

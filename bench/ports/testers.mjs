@@ -2,7 +2,7 @@
 import { join, resolve } from 'node:path';
 import { EXIT } from '../../dist/base/exit-code.js';
 import { packagePath } from '../../dist/base/package-path.js';
-import { findHandOut, folderOf } from '../../dist/submission/go/hand-out.js';
+import { findLabTree, folderOf } from '../../dist/submission/go/lab-tree.js';
 import { LabsProcess } from '../bugs/labs-process.mjs';
 import { ResultsFile } from '../bugs/results-file.mjs';
 import { hashOfBuild } from './hash-of.mjs';
@@ -52,11 +52,11 @@ async function* runPorts(labs, folder, pairs, seed) {
 }
 
 async function* runOriginals(labs, folder, pairs, seed) {
-  const handOut = findHandOut(folder);
+  const labTree = findLabTree(folder);
   for (const lab of new Set(pairs.map((pair) => pair.lab))) {
     const own = pairs.filter((pair) => pair.lab === lab);
-    if (lab === 'mapreduce') yield* runRealMapReduce(labs, handOut, own);
-    else yield* runGoTest(labs, join(handOut.root, folderOf(handOut, lab)), own, seed);
+    if (lab === 'mapreduce') yield* runRealMapReduce(labs, labTree, own);
+    else yield* runGoTest(labs, join(labTree.root, folderOf(labTree, lab)), own, seed);
   }
 }
 

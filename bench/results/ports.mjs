@@ -1,4 +1,4 @@
-import { findHandOut } from '../../dist/submission/go/hand-out.js';
+import { findLabTree } from '../../dist/submission/go/lab-tree.js';
 import { compare, formatComparisons, kindOf } from '../ports/compare.mjs';
 import { UNCHANGED } from '../ports/copies.mjs';
 import { inOrderOfLot, pairsOf } from '../ports/pairs-of.mjs';
@@ -15,7 +15,7 @@ export async function ports({ pairs, solutions }, labs, results) {
   const testers = testersOf({ ...labs, cpuLimitS: labs.cpuLimitS * SHARE_OF_LIMIT }, results);
   const kinds = [];
   for (const { name, folder, parts } of [...pairs.subjects, ...solutions.subjects]) {
-    const tests = pairsOf(findHandOut(folder), parts).filter(({ lab }) => lab !== 'mapreduce');
+    const tests = pairsOf(findLabTree(folder), parts).filter(({ lab }) => lab !== 'mapreduce');
     const drawn = inOrderOfLot(tests, 1, name).slice(0, TESTS);
     const comparisons = await compare(testers, folder, drawn, SEEDS_MAX);
     console.log(formatComparisons(name, UNCHANGED, comparisons).join('\n'));

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { LabsError } from '../../dist/base/errors.js';
 import { EXIT } from '../../dist/base/exit-code.js';
 import { groupBy } from '../../dist/base/group-by.js';
-import { findHandOut, folderOf, hasTesterOf2026 } from '../../dist/submission/go/hand-out.js';
+import { findLabTree, folderOf, hasTesterOf2026 } from '../../dist/submission/go/lab-tree.js';
 import { Student } from '../edit-loop/student.mjs';
 import { agreements, BUILD_ONLY, GO_TEST, verdictsOf } from '../go-test.mjs';
 import { median } from '../median.mjs';
@@ -54,8 +54,8 @@ export async function speed({ solutions }, labs) {
 
 /** @param {Student} student @param {Subject} subject */
 async function timeSolution(student, { name, parts, files }) {
-  const handOut = findHandOut(student.folder);
-  const tests = pairsOf(handOut, parts);
+  const labTree = findLabTree(student.folder);
+  const tests = pairsOf(labTree, parts);
   const [lab, ...others] = new Set(tests.map((test) => test.lab));
   if (lab === undefined || lab === 'mapreduce' || others.length > 0) {
     throw new LabsError('bad-subject', `cannot time ${parts.join(', ')} of '${name}' against go test`, {
@@ -63,15 +63,15 @@ async function timeSolution(student, { name, parts, files }) {
     });
   }
   const goTest = [...GO_TEST, '-run', `^(${tests.map((test) => test.name).join('|')})$`];
-  const daemons = hasTesterOf2026(handOut) ? DAEMONS[lab] : [];
+  const daemons = hasTesterOf2026(labTree) ? DAEMONS[lab] : [];
   const builds = daemons.map((daemon) => `(cd "$0" && go build ${daemon}.go) && `).join('');
   const commands = {
-    native: ['sh', '-c', `${builds}exec "$@"`, join(handOut.root, 'main'), ...goTest],
+    native: ['sh', '-c', `${builds}exec "$@"`, join(labTree.root, 'main'), ...goTest],
     simulated: [...LABS, ...goTest],
     edited: [...LABS, 'test', ...parts],
     unchanged: [...LABS, 'test', ...parts],
   };
-  const options = { cwd: join(handOut.root, folderOf(handOut, lab)), env: { LABS_NO_CACHE: undefined, CI: undefined } };
+  const options = { cwd: join(labTree.root, folderOf(labTree, lab)), env: { LABS_NO_CACHE: undefined, CI: undefined } };
   // A student has compiled the libraries before the first edit.
   for (const words of [commands.native, commands.simulated]) await timeCommand([...words, ...BUILD_ONLY], options);
   await timeCommand([...LABS, 'test', tests[0].ids[0], '--seeds', '1'], options);

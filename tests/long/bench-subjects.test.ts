@@ -70,8 +70,8 @@ describe('mutants', () => {
   it('spare the tester and the other labs', () => {
     const files = ['go.mod', 'raft1/raft.go', 'raft1/server.go', 'raft1/raft_test.go', 'kvraft1/server.go'];
     files.push('kvraft1/test.go', 'kvraft1/rsm/rsm.go', 'kvraft1/rsm/server.go');
-    const handOut = folderWith(Object.fromEntries(files.map((file) => [`src/${file}`, ''])));
-    expect(['raft', 'rsm', 'kvraft1'].map((lab) => ownFiles(handOut, [lab]))).toEqual([
+    const handout = folderWith(Object.fromEntries(files.map((file) => [`src/${file}`, ''])));
+    expect(['raft', 'rsm', 'kvraft1'].map((lab) => ownFiles(handout, [lab]))).toEqual([
       ['src/raft1/raft.go'],
       ['src/kvraft1/rsm/rsm.go'],
       ['src/kvraft1/server.go'],

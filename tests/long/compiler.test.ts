@@ -7,8 +7,9 @@ import { packagePath } from '../../src/base/package-path.ts';
 import { findSubmission } from '../../src/submission/find-submission.ts';
 import { commonModulesFolder } from '../../src/submission/go/common-modules.ts';
 import { compileInSandbox, LIMITS } from '../../src/submission/go/compile-in-sandbox.ts';
+import type { LabTree } from '../../src/submission/go/go-target.ts';
 import { minorVersion } from '../../src/submission/go/go-versions.ts';
-import { findHandOut, type HandOut } from '../../src/submission/go/hand-out.ts';
+import { findLabTree } from '../../src/submission/go/lab-tree.ts';
 import { preparationTool } from '../../src/submission/go/preparation-tool.ts';
 import { standardPackages } from '../../src/submission/go/standard-packages.ts';
 import { findToolchain } from '../../src/submission/go/toolchain.ts';
@@ -109,7 +110,7 @@ const ATTACKS: Readonly<Record<string, GoAttack>> = {
   },
 };
 
-function handOutOf({ files = {}, links = {}, pipes = [] }: GoAttack): HandOut {
+function labTreeOf({ files = {}, links = {}, pipes = [] }: GoAttack): LabTree {
   const folder = folderWith({});
   cpSync(packagePath('reference', 'go', 'src'), folder, { recursive: true });
   for (const [path, content] of Object.entries({ 'go.mod': MODULE, ...files })) {
@@ -118,7 +119,7 @@ function handOutOf({ files = {}, links = {}, pipes = [] }: GoAttack): HandOut {
   }
   for (const [path, target] of Object.entries(links)) symlinkSync(target, join(folder, path));
   for (const path of pipes) spawnSync('mkfifo', [join(folder, path)]);
-  return findHandOut(folder) as HandOut;
+  return findLabTree(folder) as LabTree;
 }
 
 /** Types of which each is twice as large as the one before, and a comparison that the compiler writes out. */
@@ -130,9 +131,9 @@ const DOUBLING = [
 
 it.skipIf(!HAS_SANDBOX || !hasGo())('code that keeps the compiler busy for ever does not compile', async () => {
   const toolchain = findToolchain();
-  const handOut = handOutOf({ files: { 'raft/more.go': DOUBLING } });
+  const target = labTreeOf({ files: { 'raft/more.go': DOUBLING } });
   const request = {
-    handOut,
+    target,
     entry: 'raft',
     toolchain,
     preparationTool: await preparationTool(toolchain, false),
@@ -150,10 +151,10 @@ it.skipIf(!HAS_SANDBOX || !hasGo())(
   async () => {
     const told: Record<string, string> = {};
     for (const [name, attack] of Object.entries(ATTACKS)) {
-      const handOut = handOutOf(attack);
+      const target = labTreeOf(attack);
       try {
         const { codePath } = known(
-          (await findSubmission(handOut.root, { labs: RAFT, isHandedIn: true }).load(RAFT, { sandbox: SANDBOX }))
+          (await findSubmission(target.root, { labs: RAFT, isHandedIn: true }).load(RAFT, { sandbox: SANDBOX }))
             .bundleFiles.raft,
           'bundle',
         );
@@ -163,7 +164,7 @@ it.skipIf(!HAS_SANDBOX || !hasGo())(
         expect(message).not.toContain(CANARY);
         // What follows are the words of one version of Go.
         const [line = ''] = message.split(/\n| ended with/);
-        told[name] = line.replaceAll(handOut.root, 'DIR');
+        told[name] = line.replaceAll(target.root, 'DIR');
       }
     }
     expect(existsSync(join(OTHER, 'has-run'))).toBe(false);

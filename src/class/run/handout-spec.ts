@@ -5,7 +5,7 @@ import type { LoadedConfig } from '../../config/load-config.ts';
 import { findCourse } from '../../labs/courses/registry.ts';
 import type { GradedPart } from '../../report/points.ts';
 import { courseOf } from '../../submission/go/course-of.ts';
-import { findHandOut, folderOf } from '../../submission/go/hand-out.ts';
+import { findLabTree, folderOf } from '../../submission/go/lab-tree.ts';
 import { misfitOf } from '../../submission/go/signatures/misfit.ts';
 import type { Original } from '../../testkit/lab-test/original.ts';
 import { readHandout } from '../intake/staff-files.ts';
@@ -28,16 +28,16 @@ export function handoutSpec(handout: NonNullable<LoadedConfig['handout']>, parts
 }
 
 function portsOf(top: string, originals: readonly Original[]): HandoutSpec['ports'] {
-  const handOut = findHandOut(top);
-  if (handOut === undefined || !handOut.moduleFolder.startsWith(top)) return undefined;
-  const course = findCourse(courseOf(handOut));
-  const fits = remembered((lab: string) => misfitOf(handOut, lab) === undefined);
+  const labTree = findLabTree(top);
+  if (labTree === undefined || !labTree.moduleFolder.startsWith(top)) return undefined;
+  const course = findCourse(courseOf(labTree));
+  const fits = remembered((lab: string) => misfitOf(labTree, lab) === undefined);
   const pairs = originals.flatMap((original) => {
     const port = course.tests.find(
       ({ courseName, entry, isExtra }) =>
         !isExtra &&
         courseName === original.name &&
-        join(handOut.root, folderOf(handOut, entry.name) ?? '') === join(top, original.package),
+        join(labTree.root, folderOf(labTree, entry.name) ?? '') === join(top, original.package),
     );
     return port === undefined || !fits(port.entry.name) ? [] : [[original.id, port.id] as const];
   });

@@ -11,7 +11,7 @@ import { synchronousDrain } from '../../harness/simulation/drain.ts';
 import { findSandbox } from '../../sandbox/find-sandbox.ts';
 import { openCache } from '../../submission/cache.ts';
 import { howToGetGo, isTested } from '../../submission/go/go-versions.ts';
-import { findHandOut } from '../../submission/go/hand-out.ts';
+import { findLabTree } from '../../submission/go/lab-tree.ts';
 import { probeToolchain } from '../../submission/go/probe.ts';
 import { findToolchain } from '../../submission/go/toolchain.ts';
 import { printWait } from '../code-options.ts';
@@ -72,7 +72,7 @@ async function go(): Promise<Check> {
   } catch (error) {
     if (!(error instanceof LabsError)) throw error;
     const neededBy = worksWithoutFiles ? 'MapReduce and Gossip Glomers in Go' : 'code in Go';
-    const state = worksWithoutFiles || findHandOut('.') === undefined ? 'poor' : 'bad';
+    const state = worksWithoutFiles || findLabTree('.') === undefined ? 'poor' : 'bad';
     const detail = `needed only for ${neededBy}; ${error.message.replaceAll(/:?\n+/g, ': ')}; ${error.hint}`;
     return { name: 'go', state, detail };
   }

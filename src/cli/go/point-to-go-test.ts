@@ -5,7 +5,7 @@ import { shownPath } from '../../base/shown-path.ts';
 import { testedFolders } from '../../submission/go/go-test/go-package.ts';
 import { packageWord } from '../../submission/go/go-test/package-word.ts';
 import { unknownLayout, unknownPackages } from '../../submission/go/unknown-tests.ts';
-import { handOutOf, type Workspace } from '../code-options.ts';
+import { labTreeOf, type Workspace } from '../code-options.ts';
 
 /** The command that runs the tests of a folder. */
 export function goTestLine(folder: string, flags: readonly string[] = []): string {
@@ -15,8 +15,8 @@ export function goTestLine(folder: string, flags: readonly string[] = []): strin
 
 /** Notes about the packages with tests in MIT's handout that belong to no lab, and run only when they are asked for. */
 export function unknownPackageNotes({ submission }: Workspace): string[] {
-  const handOut = handOutOf(submission);
-  return (handOut === undefined ? [] : unknownPackages(handOut)).map(
+  const labTree = labTreeOf(submission);
+  return (labTree === undefined ? [] : unknownPackages(labTree)).map(
     (folder) =>
       `the package ${shownPath(folder)} belongs to no lab that labs knows. Run its tests with \`labs test --course handout ${shellWord(basename(folder))}\``,
   );
@@ -30,9 +30,9 @@ export function unknownPackageNotes({ submission }: Workspace): string[] {
 export function pointToGoTest(error: unknown, workspace: Workspace, words: readonly string[]): unknown {
   if (!(error instanceof LabsError && ['no-entry', 'unknown-test', 'unknown-part'].includes(error.code))) return error;
   const { submission } = workspace;
-  const handOut = handOutOf(submission);
-  if (handOut === undefined && submission.courseId !== undefined) return error;
-  const packages = handOut === undefined ? testedFolders(submission.folder) : unknownPackages(handOut);
+  const labTree = labTreeOf(submission);
+  if (labTree === undefined && submission.courseId !== undefined) return error;
+  const packages = labTree === undefined ? testedFolders(submission.folder) : unknownPackages(labTree);
   const [first, ...others] = packages;
   if (error.code === 'no-entry')
     return first === undefined ? error : unknownLayout(error.code, 'there is no package of a lab', [first, ...others]);

@@ -6,10 +6,11 @@ import type { ClassEntry } from '../../class/record/journal-record.ts';
 import { testsOfSpec } from '../../class/record/units.ts';
 import type { RunFolder } from '../../class/run/run-folder.ts';
 import { listTests } from '../../config/handout/list-tests.ts';
-import { containsLab, type HandOut } from '../../submission/go/hand-out.ts';
+import type { LabTree } from '../../submission/go/go-target.ts';
+import { containsLab } from '../../submission/go/lab-tree.ts';
 import { misfitOf } from '../../submission/go/signatures/misfit.ts';
 import { unknownTests } from '../../submission/go/unknown-tests.ts';
-import { handOutOf } from '../code-options.ts';
+import { labTreeOf } from '../code-options.ts';
 
 const TOLD_MAX = 5;
 
@@ -20,23 +21,23 @@ export function portsWarnings({ spec, codeFolder }: RunFolder, entries: readonly
   const labs = [...new Set(testsOfSpec(spec).map(({ id }) => testOfSpec(spec, id).entry.name))];
   const withCode = entries.filter(({ digest }) => digest !== '');
   // What only a few students have is their own.
-  const ofMost = (look: (handOut: HandOut | undefined, folder: string) => string[]) => {
+  const ofMost = (look: (labTree: LabTree | undefined, folder: string) => string[]) => {
     const all = withCode.flatMap((entry) => [
-      ...new Set(lookAtCode(entry, codeFolder, (code) => look(handOutOf(code), code.folder))),
+      ...new Set(lookAtCode(entry, codeFolder, (code) => look(labTreeOf(code), code.folder))),
     ]);
     return [...groupBy(all, (text) => text)].flatMap(([text, { length }]) =>
       2 * length > withCode.length ? text : [],
     );
   };
-  const unknown = ofMost((handOut, folder) =>
-    handOut === undefined
+  const unknown = ofMost((labTree, folder) =>
+    labTree === undefined
       ? listTests(folder).map(({ name }) => name)
-      : unknownTests(handOut, course).flatMap(({ lab, names }) => (labs.includes(lab) ? names : [])),
+      : unknownTests(labTree, course).flatMap(({ lab, names }) => (labs.includes(lab) ? names : [])),
   );
   // The tester of MapReduce differs by the year, and ours adapts to it.
-  const misfits = ofMost((handOut) =>
+  const misfits = ofMost((labTree) =>
     labs.flatMap((lab) => {
-      const misfit = handOut && lab !== 'mapreduce' && containsLab(handOut, lab) && misfitOf(handOut, lab);
+      const misfit = labTree && lab !== 'mapreduce' && containsLab(labTree, lab) && misfitOf(labTree, lab);
       return misfit ? `${misfit.text}${misfit.getsZeros ? ', for which our ports pass zero values' : ''}` : [];
     }),
   );

@@ -46,7 +46,7 @@ export function runInit(folder: string, { isGo = false, course: year }: InitOpti
       hint: 'write your program as the first challenge describes, and run `labs test` in its folder',
     });
   }
-  if (isGo && course.id !== TEMPLATE_COURSE) throw handOutIsThere(course);
+  if (isGo && course.id !== TEMPLATE_COURSE) throw handoutIsThere(course);
   makeEmptyFolder(folder);
   copyTemplate(isGo ? 'go' : 'workspace', folder);
   if (isGo) addGoPackages(folder);
@@ -74,7 +74,7 @@ export function runInit(folder: string, { isGo = false, course: year }: InitOpti
   ].join('\n')}`;
 }
 
-function handOutIsThere(course: Course): LabsError {
+function handoutIsThere(course: Course): LabsError {
   const { id, name } = course;
   const number = numberOf(course);
   return new LabsError('bad-option', `--go writes no workspace for ${name}: use the course’s own handout`, {

@@ -54,13 +54,13 @@ export function isExpected(part: string, { config: { course, entries }, submissi
 /** The tests of the Go package in which the user stands, or else of the labs that are begun. */
 function presentTests({ config: { course, entries }, submission }: Workspace): LabTest[] {
   const all = testsCalled(course, submission.partsIn(course));
-  const isHandOut = submission.courseId !== undefined;
-  const here = isHandOut ? testsOfPackage(course, basename(process.cwd())) : [];
+  const isHandout = submission.courseId !== undefined;
+  const here = isHandout ? testsOfPackage(course, basename(process.cwd())) : [];
   if (here.length > 0 && readdirSync('.').some((name) => name.endsWith('.go'))) return here;
   const present = [...new Set(all.map(({ entry }) => entry))].filter(
-    ({ name }) => isHandOut || (entries[name] ?? conventionalModule(submission.folder, name)) !== undefined,
+    ({ name }) => isHandout || (entries[name] ?? conventionalModule(submission.folder, name)) !== undefined,
   );
-  if (present.length === 0 && !isHandOut) {
+  if (present.length === 0 && !isHandout) {
     throw new LabsError('no-entry', `there is no code for a lab of ${course.name} in ${submission.folder}`, {
       hint: 'go to your copy of the course’s handout, name it with --submission DIR, or start with `labs init my-labs`',
     });
@@ -72,7 +72,7 @@ function presentTests({ config: { course, entries }, submission }: Workspace): L
       submission,
     );
   // `labs init` tells students to begin there.
-  if (!isHandOut && present.some(({ name }) => name === 'raft')) return testsCalled(course, ['raft/election']);
+  if (!isHandout && present.some(({ name }) => name === 'raft')) return testsCalled(course, ['raft/election']);
   return all.filter(({ entry }) => entry === present[0]);
 }
 

@@ -1,7 +1,7 @@
 import { LabsError } from '../../base/errors.ts';
 import { HANDOUT_COURSE } from '../../labs/courses/original-course.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
-import { handOutOf, openWorkspace, type Workspace } from '../code-options.ts';
+import { labTreeOf, openWorkspace, type Workspace } from '../code-options.ts';
 import { planFor } from './plan-for.ts';
 import type { TestOptions } from './test-options.ts';
 
@@ -17,7 +17,7 @@ interface Chosen {
 export function portsOrOwnTests(names: readonly string[], options: TestOptions): Chosen {
   const usual = { options, workspace: openWorkspace(options) };
   const { config, submission } = usual.workspace;
-  if (!config.originals || options.course !== undefined || handOutOf(submission) === undefined) return usual;
+  if (!config.originals || options.course !== undefined || labTreeOf(submission) === undefined) return usual;
   const present = submission.partsIn(config.course);
   const planned = attempt(() => planFor(names, { ...options, seeds: '1' }, usual.workspace));
   if (planned?.some(({ test }) => present.includes(partOf(test.id)))) return usual;

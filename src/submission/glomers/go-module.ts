@@ -1,30 +1,23 @@
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { isOutside } from '../../base/is-outside.ts';
-import type { HandOut } from '../go/hand-out.ts';
+import type { StandaloneTarget } from '../go/go-target.ts';
 import { GO_MAIN, readSource } from './find-programs.ts';
 
 /**
- * The module of a standalone program, in the form in which the compiler takes hand-outs.
+ * The module of a standalone program, in the form in which the compiler takes it.
  *
  * @param file the one with the function `main`.
  * @param top the folder outside of which nothing belongs to the program; undefined: there is no such limit.
  */
-export function moduleOf(file: string, top: string | undefined): HandOut {
+export function moduleOf(file: string, top: string | undefined): StandaloneTarget {
   const folder = dirname(file);
   const root = folderWith('go.mod', folder, top) ?? folder;
   const otherMains = readdirSync(folder)
     .filter((name) => name.endsWith('.go') && name !== basename(file) && GO_MAIN.test(readSource(join(folder, name))))
     .map((name) => relative(root, join(folder, name)));
-  const standalone = { main: relative(root, folder) || '.', otherMains };
-  return {
-    root,
-    moduleFolder: root,
-    raft: 'raft',
-    controller: 'shardctrler',
-    localModules: localModules(root, top),
-    standalone,
-  };
+  const main = relative(root, folder) || '.';
+  return { kind: 'standalone', root, moduleFolder: root, localModules: localModules(root, top), main, otherMains };
 }
 
 /** The nearest folder from `start` upwards that has a file. */

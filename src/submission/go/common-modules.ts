@@ -8,8 +8,8 @@ import { LabsError } from '../../base/errors.ts';
 import { addToCachedFolder, openCachedFolder } from '../cache.ts';
 import { readSource } from '../glomers/find-programs.ts';
 import { directivesIn } from '../glomers/go-module.ts';
+import type { GoTarget } from './go-target.ts';
 import { minorVersion } from './go-versions.ts';
-import type { HandOut } from './hand-out.ts';
 import { type Toolchain, withoutAddresses } from './toolchain.ts';
 
 /** Modules that `labs` downloads by itself (docs/reference/go.md). A submission cannot make it ask for any other. */
@@ -48,7 +48,7 @@ export function isCommonModule(path: string): boolean {
 }
 
 /** The modules that import nothing of a hand-out: the common ones, unless it may have its own copy of one. */
-export function closedModules({ moduleFolder, localModules = {} }: HandOut, name: string): string[] {
+export function closedModules({ moduleFolder, localModules = {} }: GoTarget, name: string): string[] {
   const hasCopies = Object.keys(localModules).length > 0 || existsSync(join(moduleFolder, 'vendor'));
   return hasCopies || isCommonModule(name) ? [] : [...COMMON];
 }
@@ -65,12 +65,12 @@ export function commonModulesFolder(): string {
  * @returns false when the hand-out requires none.
  * @throws LabsError when one cannot be had.
  */
-export async function fetchCommonModules(handOut: HandOut, toolchain: Toolchain): Promise<boolean> {
-  const path = join(handOut.moduleFolder, 'go.mod');
-  const ofOthers = Object.values(handOut.localModules ?? {}).map((folder) => join(folder, 'go.mod'));
+export async function fetchCommonModules(target: GoTarget, toolchain: Toolchain): Promise<boolean> {
+  const path = join(target.moduleFolder, 'go.mod');
+  const ofOthers = Object.values(target.localModules ?? {}).map((folder) => join(folder, 'go.mod'));
   // Go reads the go.mod of every version that is required. A replace line stands for all of them.
   const pinned = directivesIn(path, 'replace').map((words) => words.slice(-2));
-  const replaced = new Set([...pinned.map(([name]) => name), ...Object.keys(handOut.localModules ?? {})]);
+  const replaced = new Set([...pinned.map(([name]) => name), ...Object.keys(target.localModules ?? {})]);
   const required = [path, ...ofOthers].flatMap((each) => directivesIn(each, 'require'));
   const versions = [...pinned, ...required.filter(([name]) => !replaced.has(name))].flatMap(
     ([name = '', version = '']) => (COMMON.has(name) && VERSION.test(version) ? { name, version } : []),

@@ -4,7 +4,7 @@ import { requireOrdinaryFiles } from '../ordinary-files.ts';
 import { type CompileRequest, compileGo } from './compile.ts';
 
 void answerRequest(async (request: CompileRequest) => {
-  const { root, localModules = {} } = request.handOut;
+  const { root, localModules = {} } = request.target;
   for (const folder of [root, ...Object.values(localModules)]) requireOrdinaryFiles(folder);
   return compileGo(request);
 });

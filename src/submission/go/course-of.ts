@@ -2,10 +2,11 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Course } from '../../labs/courses/course.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
-import { containsLab, type HandOut } from './hand-out.ts';
+import type { LabTree } from './go-target.ts';
+import { containsLab } from './lab-tree.ts';
 
 /** The year of the course that a hand-out belongs to: Raft is Lab 2 until 2023, and what follows it is new since 2025. */
-export function courseOf({ root, raft, controller }: HandOut): string {
+export function courseOf({ root, raft, controller }: LabTree): string {
   if (raft === 'raft1') {
     // Since 2026 the tester runs servers as daemons. Without its files, the latest year is assumed.
     const has = (file: string) => existsSync(join(root, 'tester1', file));
@@ -23,7 +24,7 @@ export function courseOf({ root, raft, controller }: HandOut): string {
 }
 
 /** The parts of a course that a hand-out contains. */
-export function partsIn(handOut: HandOut, { tests }: Course): string[] {
-  const own = tests.filter(({ entry }) => entry.goPackage !== undefined || containsLab(handOut, entry.name));
+export function partsIn(labTree: LabTree, { tests }: Course): string[] {
+  const own = tests.filter(({ entry }) => entry.goPackage !== undefined || containsLab(labTree, entry.name));
   return [...new Set(own.map(({ id }) => partOf(id)))];
 }

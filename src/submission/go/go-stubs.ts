@@ -1,7 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Stub } from '../submission.ts';
-import { folderOf, type HandOut } from './hand-out.ts';
+import type { LabTree } from './go-target.ts';
+import { folderOf } from './lab-tree.ts';
 
 type Place = readonly [file: string, name: string];
 
@@ -32,11 +33,11 @@ const FIRST_FUNCTIONS: Readonly<Record<string, readonly Place[]>> = {
 };
 
 /** The place to start, if a lab's first functions are all still empty. A function that has moved is not. */
-export function goStub(handOut: HandOut, lab: string): Stub | undefined {
-  const folder = folderOf(handOut, lab);
+export function goStub(labTree: LabTree, lab: string): Stub | undefined {
+  const folder = folderOf(labTree, lab);
   if (folder === undefined) return undefined;
   const stubs = (FIRST_FUNCTIONS[lab] ?? []).map(([file, name]) =>
-    emptyFunction(join(handOut.root, folder, file), name),
+    emptyFunction(join(labTree.root, folder, file), name),
   );
   return stubs.includes(undefined) ? undefined : stubs[0];
 }
@@ -48,12 +49,12 @@ const FIRST_OF_PART: Readonly<Record<string, Place>> = {
   'raft/snapshots/': ['raft.go', 'Snapshot'],
 };
 
-export function goPartStub(handOut: HandOut, lab: string, test: string): Stub | undefined {
-  const folder = folderOf(handOut, lab);
+export function goPartStub(labTree: LabTree, lab: string, test: string): Stub | undefined {
+  const folder = folderOf(labTree, lab);
   const [, place] = Object.entries(FIRST_OF_PART).find(([start]) => test.startsWith(start)) ?? [];
   if (folder === undefined || place === undefined) return undefined;
-  const stub = emptyFunction(join(handOut.root, folder, place[0]), place[1]);
-  return stub?.function?.name === 'persist' && savesState(join(handOut.root, folder)) ? undefined : stub;
+  const stub = emptyFunction(join(labTree.root, folder, place[0]), place[1]);
+  return stub?.function?.name === 'persist' && savesState(join(labTree.root, folder)) ? undefined : stub;
 }
 
 /** No tester calls `persist`, so a function of another name may do its work. */

@@ -4,8 +4,8 @@ import { join, posix, relative, sep } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { readSource } from '../glomers/find-programs.ts';
 import { directivesIn } from '../glomers/go-module.ts';
+import { type GoTarget, isTestTarget } from './go-target.ts';
 import { howToGetGo, isLater, minorVersion } from './go-versions.ts';
-import type { HandOut } from './hand-out.ts';
 import { goFiles } from './source-files.ts';
 import type { Toolchain } from './toolchain.ts';
 
@@ -64,11 +64,8 @@ const OWN_NAME = '6.824';
  *
  * @throws LabsError when it is malformed, or wants a newer language than there is.
  */
-export function readModuleFile(
-  { root, moduleFolder, localModules = {}, outsideModules = [], standalone }: HandOut,
-  toolchain: Toolchain,
-  workFolder: string,
-): ModuleFile {
+export function readModuleFile(target: GoTarget, toolchain: Toolchain, workFolder: string): ModuleFile {
+  const { root, moduleFolder, localModules = {} } = target;
   const path = join(moduleFolder, 'go.mod');
   const installed = minorVersion(toolchain.version);
   if (!existsSync(path)) {
@@ -125,15 +122,12 @@ export function readModuleFile(
     wantedGo,
     lowered,
     requires: [...(content.Require ?? []), ...local].map(({ Path, Version }) => ({ path: Path, version: Version })),
-    forks: standalone !== undefined && standalone.goTest === undefined ? [] : forks,
+    forks: target.kind === 'standalone' ? [] : forks,
     unreachable:
-      standalone === undefined
-        ? [...inFolders, ...outsideModules].filter((each) => !Object.hasOwn(localModules, each))
+      target.kind === 'labs'
+        ? [...inFolders, ...(target.outsideModules ?? [])].filter((each) => !Object.hasOwn(localModules, each))
         : [],
-    settings:
-      standalone?.goTest === undefined
-        ? []
-        : (content.GoDebug ?? []).map(({ Key, Value }) => `godebug ${Key}=${Value}`),
+    settings: isTestTarget(target) ? (content.GoDebug ?? []).map(({ Key, Value }) => `godebug ${Key}=${Value}`) : [],
   };
 }
 
@@ -175,7 +169,7 @@ export function isIn(module: string, name: string): boolean {
 }
 
 /** The packages that a program imports from outside its module, together with those that its local modules import. */
-export function withLocalImports({ localModules = {} }: HandOut, outside: readonly string[]): string[] {
+export function withLocalImports({ localModules = {} }: GoTarget, outside: readonly string[]): string[] {
   const modules = Object.entries(localModules).sort(([a], [b]) => b.length - a.length);
   const names = new Set(outside);
   for (const name of names) {
@@ -193,7 +187,7 @@ export function withLocalImports({ localModules = {} }: HandOut, outside: readon
 }
 
 /** The names of the modules that the local modules of a hand-out require. */
-export function requiredByLocalModules({ localModules = {} }: HandOut): string[] {
+export function requiredByLocalModules({ localModules = {} }: GoTarget): string[] {
   return Object.values(localModules).flatMap((top) =>
     directivesIn(join(top, 'go.mod'), 'require').map(([name = '']) => name),
   );
@@ -207,7 +201,7 @@ export function requiredByLocalModules({ localModules = {} }: HandOut): string[]
  */
 export function writeModuleFile(
   folder: string,
-  { moduleFolder, localModules = {}, standalone }: HandOut,
+  { kind, moduleFolder, localModules = {} }: GoTarget,
   module: ModuleFile,
   outside: readonly string[],
 ): string {
@@ -220,7 +214,7 @@ export function writeModuleFile(
   }
   const isInFolder = (path: string) => Object.hasOwn(localModules, path) || module.unreachable.includes(path);
   const requires = module.requires.filter(
-    ({ path }) => standalone !== undefined || (isInFolder(path) ? isImported(path) : outside.length > 0),
+    ({ path }) => kind !== 'labs' || (isInFolder(path) ? isImported(path) : outside.length > 0),
   );
   const path = join(folder, 'labs.mod');
   const lines = [

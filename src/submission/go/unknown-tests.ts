@@ -5,8 +5,9 @@ import { shellWord } from '../../base/shell-word.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import type { Course } from '../../labs/courses/course.ts';
 import { goNames } from '../../testkit/lab-test/lab-test.ts';
+import type { LabTree } from './go-target.ts';
 import { testedFolders } from './go-test/go-package.ts';
-import { folderOf, type HandOut, labFolders } from './hand-out.ts';
+import { folderOf, labFolders } from './lab-tree.ts';
 import { KNOWN_HAND_OUTS } from './signatures/other-signature.ts';
 import { goFiles } from './source-files.ts';
 
@@ -20,11 +21,11 @@ export interface UnknownTests {
   names: string[];
 }
 
-export function unknownTests(handOut: HandOut, { tests }: Course): UnknownTests[] {
+export function unknownTests(labTree: LabTree, { tests }: Course): UnknownTests[] {
   return [...new Set(tests.map(({ entry }) => entry.name))].flatMap((lab) => {
-    const name = folderOf(handOut, lab);
+    const name = folderOf(labTree, lab);
     if (name === undefined) return [];
-    const folder = join(handOut.root, name);
+    const folder = join(labTree.root, name);
     const ours = tests.filter(({ entry }) => entry.name === lab).flatMap((test) => [test.courseName, goNames(test)[1]]);
     const known = new Set([...ours, 'TestMain']);
     // The number of a part changes from year to year.
@@ -41,9 +42,9 @@ function testsIn(folder: string): string[] {
 }
 
 /** The packages with tests that belong to no lab in a hand-out of this layout. */
-export function unknownPackages(handOut: HandOut): string[] {
-  const known = labFolders(handOut).map((name) => join(handOut.root, name));
-  return testedFolders(handOut.root).filter(
+export function unknownPackages(labTree: LabTree): string[] {
+  const known = labFolders(labTree).map((name) => join(labTree.root, name));
+  return testedFolders(labTree.root).filter(
     (folder) => !known.includes(folder) && !UNGRADED.includes(basename(folder)),
   );
 }

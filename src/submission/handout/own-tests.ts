@@ -9,38 +9,39 @@ import { withPolicy } from '../../labs/courses/suite.ts';
 import { isPortOf, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
 import { policyOf } from '../../testkit/lab-test/policy.ts';
 import { folderWith } from '../glomers/go-module.ts';
+import type { LabTree } from '../go/go-target.ts';
 import { rootOf } from '../go/go-test/go-package.ts';
-import { containsLab, findHandOut, folderOf, type HandOut, labFolders } from '../go/hand-out.ts';
+import { containsLab, findLabTree, folderOf, labFolders } from '../go/lab-tree.ts';
 import { misfitOf } from '../go/signatures/misfit.ts';
 import { goFiles } from '../go/source-files.ts';
 
 /** The top of the Go code to which a folder belongs. */
 export function topOf(folder: string): string {
-  return findHandOut(folder)?.moduleFolder ?? (goFiles(folder).length > 0 ? rootOf(folder) : folder);
+  return findLabTree(folder)?.moduleFolder ?? (goFiles(folder).length > 0 ? rootOf(folder) : folder);
 }
 
 /** Tells whether a folder has Go tests, in a handout for which we have no ports at all. */
 export function lacksPorts(folder: string): boolean {
-  const handOut = findHandOut(folder);
+  const labTree = findLabTree(folder);
   const hasTests = (top: string) => listTests(top).some(({ leftOut }) => leftOut === undefined);
-  if (handOut === undefined) {
+  if (labTree === undefined) {
     // A home folder may have any number of projects below it.
     const isProject = folderWith('go.mod', folder, undefined) !== undefined || goFiles(folder).length > 0;
     return (isProject || existsSync(join(folder, 'src')) || folder.endsWith(`${sep}src`)) && hasTests(folder);
   }
-  const labs = labFolders(handOut).filter((name) => existsSync(join(handOut.root, name)));
+  const labs = labFolders(labTree).filter((name) => existsSync(join(labTree.root, name)));
   // MapReduce has only ports, and needs no Raft.
-  const hasOtherRaft = () => !containsLab(handOut, 'mapreduce') && misfitOf(handOut, 'raft')?.getsZeros === false;
-  return (labs.length === 0 || hasOtherRaft()) && hasTests(handOut.moduleFolder);
+  const hasOtherRaft = () => !containsLab(labTree, 'mapreduce') && misfitOf(labTree, 'raft')?.getsZeros === false;
+  return (labs.length === 0 || hasOtherRaft()) && hasTests(labTree.moduleFolder);
 }
 
 /**
  * Adds the tests of a student's copy of MIT's handout to the course. They follow the ports of their parts, without points. In a
  * lab that the ports do not fit, they take their place, with one point each. Every id of a port keeps its meaning.
  */
-export function withOwnTests(config: LoadedConfig, handOut: HandOut): LoadedConfig {
+export function withOwnTests(config: LoadedConfig, labTree: LabTree): LoadedConfig {
   const { course, timeoutS } = config;
-  const labs = labsWithTests(config, handOut);
+  const labs = labsWithTests(config, labTree);
   const parts = new Map(
     labs.flatMap(({ ports, own }) => own.map((test) => [test, partFor(test, ports, own)] as const)),
   );
@@ -51,7 +52,7 @@ export function withOwnTests(config: LoadedConfig, handOut: HandOut): LoadedConf
   );
   if (config.originals === false) return { ...config, course: { ...course, unlisted: added.tests } };
   const misfits = labs.flatMap((lab) => {
-    const misfit = misfitOf(handOut, lab.name);
+    const misfit = misfitOf(labTree, lab.name);
     return misfit === undefined ? [] : { ...lab, misfit };
   });
   const displaced = ({ entry }: LabTest) => misfits.some(({ name }) => name === entry.name);
@@ -87,11 +88,11 @@ export function withOwnTests(config: LoadedConfig, handOut: HandOut): LoadedConf
   };
 }
 
-function labsWithTests({ course, race }: LoadedConfig, handOut: HandOut) {
-  const listed = listTests(handOut.moduleFolder, race).filter(({ leftOut }) => leftOut === undefined);
+function labsWithTests({ course, race }: LoadedConfig, labTree: LabTree) {
+  const listed = listTests(labTree.moduleFolder, race).filter(({ leftOut }) => leftOut === undefined);
   return [...new Set(course.tests.map(({ entry }) => entry.name))].flatMap((name) => {
-    const folder = name === 'mapreduce' ? undefined : folderOf(handOut, name);
-    const path = folder && relative(handOut.moduleFolder, join(handOut.root, folder)).replaceAll(sep, '/');
+    const folder = name === 'mapreduce' ? undefined : folderOf(labTree, name);
+    const path = folder && relative(labTree.moduleFolder, join(labTree.root, folder)).replaceAll(sep, '/');
     const own = listed.filter((test) => test.package === path);
     return own.length === 0 ? [] : { name, path, own, ports: course.tests.filter(({ entry }) => entry.name === name) };
   });

@@ -15,7 +15,7 @@ const IN_SANDBOX = [...TEST, '--host', 'process'];
 const VERSION = 'v1.0.0';
 
 /** A hand-out that needs a module, and the environment of a machine whose proxy, a folder, has that module. */
-async function handOutWith(module: string) {
+async function handoutWith(module: string) {
   const machine = mkdtempSync(join(tmpdir(), 'labs-proxy-'));
   const versions = join(machine, 'proxy', module, '@v');
   mkdirSync(versions, { recursive: true });
@@ -37,20 +37,20 @@ async function handOutWith(module: string) {
 
 describe.skipIf(!hasGo())('code that works with go test works here', () => {
   test('a common module is downloaded, also for a sandbox', async () => {
-    const { src, env } = await handOutWith('github.com/google/uuid');
+    const { src, env } = await handoutWith('github.com/google/uuid');
     expect(() => resultIn(src, TEST, { ...env, GOPROXY: 'off' })).toThrow('cannot be downloaded');
     expect(resultIn(src, IN_SANDBOX, env).status).toBe('passed');
   });
 
   test('a module that only tests import is not needed', async () => {
-    const { src, env } = await handOutWith('github.com/google/uuid');
+    const { src, env } = await handoutWith('github.com/google/uuid');
     appendFileSync(join(src, 'go.mod'), 'require example.org/assert v1.0.0\n');
     writeFileSync(join(src, 'raft', 'ids_test.go'), 'package raft\n\nimport _ "example.org/assert"\n');
     expect(resultIn(src, TEST, env).status).toBe('passed');
   });
 
   test('any other module is handed in by the command that the error names', async () => {
-    const { src, env } = await handOutWith('example.org/ids');
+    const { src, env } = await handoutWith('example.org/ids');
     expect(() => resultIn(src, IN_SANDBOX, env)).toThrow(/`go\s+mod\s+vendor\s+-e`/);
     const go = (...args: string[]) =>
       execFileSync('go', args, { cwd: src, env: { ...process.env, ...env }, stdio: 'pipe' });

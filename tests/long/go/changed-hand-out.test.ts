@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { findHandOut, type HandOut } from '../../../src/submission/go/hand-out.ts';
+import type { LabTree } from '../../../src/submission/go/go-target.ts';
+import { findLabTree } from '../../../src/submission/go/lab-tree.ts';
 import { loadGo } from '../../../src/submission/go/load-go.ts';
 import { hasGo } from '../../go/has-go.ts';
 
@@ -18,7 +19,7 @@ async function compiles(root: string, lab: string, file: string, find: string, r
   const text = readFileSync(path, 'utf8');
   expect(text).toContain(find);
   writeFileSync(path, text.replace(find, replace));
-  const { codePath } = await loadGo(findHandOut(join(root, 'src')) as HandOut, lab);
+  const { codePath } = await loadGo(findLabTree(join(root, 'src')) as LabTree, lab);
   return codePath !== '';
 }
 
@@ -58,5 +59,5 @@ test('a hand-out behind a symbolic link is found at its real path, by which the 
   cpSync(packagePath('reference', 'go', 'src', 'raft'), join(root, 'raft'), { recursive: true });
   const link = join(newFolder(), 'link');
   symlinkSync(root, link);
-  expect(findHandOut(link)?.root).toBe(realpathSync(root));
+  expect(findLabTree(link)?.root).toBe(realpathSync(root));
 });

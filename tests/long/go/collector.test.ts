@@ -3,7 +3,7 @@ import { known } from '../../../src/base/assert.ts';
 import { GoHost } from '../../../src/harness/nodes/go/go-host.ts';
 import type { BootConfig } from '../../../src/harness/nodes/protocol.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
-import { findHandOut } from '../../../src/submission/go/hand-out.ts';
+import { findLabTree } from '../../../src/submission/go/lab-tree.ts';
 import { loadGo } from '../../../src/submission/go/load-go.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
@@ -13,8 +13,8 @@ import { CollectingHost } from '../../go/collecting-host.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 describe.skipIf(!hasGo())('the collector of a node in Go', () => {
-  const handOut = known(findHandOut(changedReference({})), 'handout');
-  const bundleOf = async (name: string) => readBundle(await loadGo(handOut, definedTest(name).entry.name));
+  const labTree = known(findLabTree(changedReference({})), 'handout');
+  const bundleOf = async (name: string) => readBundle(await loadGo(labTree, definedTest(name).entry.name));
 
   test.each(
     sampled(

@@ -9,7 +9,8 @@ import type { SimNode } from '../../../src/harness/nodes/sim-node.ts';
 import type { Bundle } from '../../../src/harness/nodes/vm-host.ts';
 import { World } from '../../../src/harness/world.ts';
 import { GoStackMap } from '../../../src/submission/go/go-stack-map.ts';
-import { findHandOut, type HandOut } from '../../../src/submission/go/hand-out.ts';
+import type { LabTree } from '../../../src/submission/go/go-target.ts';
+import { findLabTree } from '../../../src/submission/go/lab-tree.ts';
 import { loadGo } from '../../../src/submission/go/load-go.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import { behaviourOf } from '../../../src/testkit/lab-test/edition.ts';
@@ -24,10 +25,10 @@ describe.skipIf(!hasGo())('programs in Go', () => {
 
   beforeAll(async () => {
     const src = changedReference({ kvraft: null, 'kvraft/kvraft.go': SOURCE, '../secret.go': 'package secret\n' });
-    const handOut = findHandOut(src) as HandOut;
-    const built = await loadGo(handOut, 'kvraft');
+    const labTree = findLabTree(src) as LabTree;
+    const built = await loadGo(labTree, 'kvraft');
     bundle = readBundle(built);
-    stackMap = new GoStackMap(handOut.root, handOut.root, built.inputs);
+    stackMap = new GoStackMap(labTree.root, labTree.root, built.inputs);
     return () => {
       bundle = { code: '', fileName: '' };
     };

@@ -9,7 +9,8 @@ import { EVENT } from '../../../src/harness/nodes/protocol.ts';
 import type { Bundle } from '../../../src/harness/nodes/vm-host.ts';
 import { World } from '../../../src/harness/world.ts';
 import { GoStackMap } from '../../../src/submission/go/go-stack-map.ts';
-import { findHandOut, type HandOut } from '../../../src/submission/go/hand-out.ts';
+import type { LabTree } from '../../../src/submission/go/go-target.ts';
+import { findLabTree } from '../../../src/submission/go/lab-tree.ts';
 import { loadGo } from '../../../src/submission/go/load-go.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import { hasGo } from '../../go/has-go.ts';
@@ -18,10 +19,10 @@ const FOLDER = packagePath('tests', 'go', 'habits');
 
 describe.skipIf(!hasGo())('what students’ Go code does', () => {
   let bundle: Bundle;
-  const handOut = findHandOut(join(FOLDER, 'src', 'raft')) as HandOut;
+  const labTree = findLabTree(join(FOLDER, 'src', 'raft')) as LabTree;
 
   beforeAll(async () => {
-    bundle = readBundle(await loadGo(handOut, 'raft'));
+    bundle = readBundle(await loadGo(labTree, 'raft'));
   });
   afterAll(() => {
     // A module is as large as all other bundles together, so it must not stay in memory.
@@ -46,7 +47,7 @@ describe.skipIf(!hasGo())('what students’ Go code does', () => {
       });
     } catch (error) {
       if (!(error instanceof NodeError)) throw error;
-      const { frames } = new GoStackMap(handOut.root, FOLDER, [join(handOut.root, 'raft', 'raft.go')]).mapStack(
+      const { frames } = new GoStackMap(labTree.root, FOLDER, [join(labTree.root, 'raft', 'raft.go')]).mapStack(
         error.nodeStack,
       );
       return { lines, error: [error.message, ...frames].join('\n'), disk: node.disk };
@@ -69,7 +70,7 @@ describe.skipIf(!hasGo())('what students’ Go code does', () => {
   });
 
   test('a service may stand on another one, which has its handlers, and its Raft server under any name', async () => {
-    const host = new GoHost(readBundle(await loadGo(handOut, 'kvraft')));
+    const host = new GoHost(readBundle(await loadGo(labTree, 'kvraft')));
     const world = new World({ seed: 1, host });
     const commands: string[] = [];
     world.observers.add({ onApply: (_node, _index, command) => commands.push(command) });

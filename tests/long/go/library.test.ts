@@ -28,9 +28,9 @@ function build(root: string): Bundle {
   ]);
   const src = changedReference({ kvraft: null, ...Object.fromEntries(files) });
   const urlOf = (name: string) => pathToFileURL(packagePath('dist', 'submission', 'go', `${name}.js`));
-  const script = `import { findHandOut } from '${urlOf('hand-out')}';
+  const script = `import { findLabTree } from '${urlOf('hand-out')}';
     import { loadGo } from '${urlOf('load-go')}';
-    const built = await loadGo(findHandOut(process.cwd()), 'kvraft', undefined, undefined, { isInstrumented: true });
+    const built = await loadGo(findLabTree(process.cwd()), 'kvraft', undefined, undefined, { isInstrumented: true });
     process.stdout.write(built.codePath);`;
   const other = root === '' ? {} : { GOROOT: root, PATH: `${join(root, 'bin')}${delimiter}${process.env.PATH}` };
   const options = { cwd: src, env: { ...process.env, ...other }, encoding: 'utf8' } as const;

@@ -6,7 +6,8 @@ import { RandomStream } from '../../../src/base/random.ts';
 import { GoHost } from '../../../src/harness/nodes/go/go-host.ts';
 import { World } from '../../../src/harness/world.ts';
 import { layOut } from '../../../src/labs/mapreduce/lay-out.ts';
-import { findHandOut, type HandOut } from '../../../src/submission/go/hand-out.ts';
+import type { LabTree } from '../../../src/submission/go/go-target.ts';
+import { findLabTree } from '../../../src/submission/go/lab-tree.ts';
 import { loadGo } from '../../../src/submission/go/load-go.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import { hasGo } from '../../go/has-go.ts';
@@ -47,7 +48,7 @@ describe.skipIf(!hasGo())(
       const folder = mkdtempSync(join(tmpdir(), 'labs-go-'));
       cpSync(join(import.meta.dirname, '../../go/originals'), folder, { recursive: true });
       writeFileSync(join(folder, 'mr', 'receivers.go'), writeReceivers(SEED, 1_000));
-      const host = new GoHost(readBundle(await loadGo(findHandOut(folder) as HandOut, 'mapreduce')));
+      const host = new GoHost(readBundle(await loadGo(findLabTree(folder) as LabTree, 'mapreduce')));
       const lines: string[] = [];
       const world = new World({ seed: 1, host, onLog: ({ text }) => lines.push(text) });
       const files = layOut(world, {}).folder;

@@ -12,7 +12,7 @@ const testFile = (...names: string[]) =>
 let written: string | undefined;
 
 /** The reference of 2026 with a test of the course, and two that labs lacks. */
-function laterHandOut(change: (src: string) => void = () => {}): string {
+function laterHandout(change: (src: string) => void = () => {}): string {
   if (written === undefined) {
     written = folderWith({});
     execFileSync(process.execPath, [packagePath('scripts', 'go-since-2025.mjs'), written]);
@@ -30,7 +30,7 @@ async function stderrOf(cwd: string, ...args: string[]): Promise<string> {
 
 describe.skipIf(!hasGo())('with its ports alone, labs test points to the handout’s own tests', () => {
   test('for another signature, also below the lab that is tested', async () => {
-    const src = laterHandOut((src) => {
+    const src = laterHandout((src) => {
       for (const [file, from, to] of [
         ['raft1/raft.go', 'func Make(', 'func Make(name string, '],
         ['kvraft1/rsm/rsm.go', 'raft.Make(', 'raft.Make("rsm", '],
@@ -48,8 +48,8 @@ describe.skipIf(!hasGo())('with its ports alone, labs test points to the handout
   });
 
   test('for a package with another name', async () => {
-    const src = laterHandOut((src) => renameSync(join(src, 'raft1'), join(src, 'raft2')));
-    const asBefore = laterHandOut((src) => renameSync(join(src, 'raft1'), join(src, 'raft')));
+    const src = laterHandout((src) => renameSync(join(src, 'raft1'), join(src, 'raft2')));
+    const asBefore = laterHandout((src) => renameSync(join(src, 'raft1'), join(src, 'raft')));
     expect(await stderrOf(asBefore, '3A')).toContain('`labs test --course handout raft`');
     expect(await stderrOf(src, '3A')).toMatchInlineSnapshot(`
       "error: labs test does not recognize this handout’s folder layout: there is no package 'DIR/raft1', but there are tests in raft2

@@ -24,7 +24,7 @@ function edit(src: string, [file, from, to]: Edit): void {
 }
 
 /** The reference, as a handout with these tests of Raft. */
-function handOut(tests: Record<string, string>, ...edits: Edit[]): string {
+function handout(tests: Record<string, string>, ...edits: Edit[]): string {
   const src = changedReference({});
   for (const [name, body] of Object.entries(tests))
     appendFileSync(join(src, 'raft/raft_test.go'), `\nfunc ${name}(t *testing.T) { ${body} }\n`);
@@ -38,7 +38,7 @@ afterAll(() => void vi.unstubAllEnvs());
 describe.skipIf(!hasGo())('in a handout with a stricter, a renamed and an added test', () => {
   let cwd = '';
   beforeAll(() => {
-    cwd = handOut({
+    cwd = handout({
       TestInitialElection2A: IS_QUICK,
       TestElectAgain2A: ELECTS,
       TestPreVote2A: 't.Fatal("no pre-vote")',
@@ -114,7 +114,7 @@ if (!IS_GATE) {
     test('fails code that leaves out a new field of ApplyMsg', async () => {
       const body =
         'c := makeCluster(t, 3); if (<-c.applyCh[c.start(1, 0, 1, 2)]).CommandTerm == 0 { t.Fatal("no term") }';
-      const cwd = handOut({ TestBasicAgree2B: body }, ['raft/apply_msg.go', 'struct {', 'struct {\nCommandTerm int']);
+      const cwd = handout({ TestBasicAgree2B: body }, ['raft/apply_msg.go', 'struct {', 'struct {\nCommandTerm int']);
       expect(
         reportedRuns(await labs(['test', 'TestBasicAgree2B', ...ONCE, '--reporter', 'json'], { cwd })),
       ).toMatchObject([
@@ -124,7 +124,7 @@ if (!IS_GATE) {
     });
 
     test('runs the handout’s tests alone if Make has a new argument, and tells of the zero that a port passes', async () => {
-      const cwd = handOut(
+      const cwd = handout(
         { TestInitialElection2A: ELECTS },
         ['raft/raft.go', 'ApplyMsg) *Raft {', 'ApplyMsg, timeoutMs int) *Raft { _ = 1 / timeoutMs'],
         ['raft/raft_test.go', 'c.applyCh[i])', 'c.applyCh[i], 300)'],
@@ -138,7 +138,7 @@ if (!IS_GATE) {
     });
 
     test('leaves out the handout’s tests while a port fails', async () => {
-      const cwd = handOut({ TestInitialElection2A: '' }, [
+      const cwd = handout({ TestInitialElection2A: '' }, [
         'raft/raft.go',
         'ApplyMsg) *Raft {',
         'ApplyMsg) *Raft { _ = 1 / me',

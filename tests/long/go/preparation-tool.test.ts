@@ -4,7 +4,7 @@ import { join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
 import { minorVersion } from '../../../src/submission/go/go-versions.ts';
-import { findHandOut } from '../../../src/submission/go/hand-out.ts';
+import { findLabTree } from '../../../src/submission/go/lab-tree.ts';
 import { makeOverlay } from '../../../src/submission/go/overlay.ts';
 import { preparationTool } from '../../../src/submission/go/preparation-tool.ts';
 import { runTool } from '../../../src/submission/go/run-tool.ts';
@@ -21,13 +21,13 @@ function moduleWith(files: Record<string, string>): string {
 
 /** The student's files that are prepared for Raft's lab → what the compiler reads. */
 async function preparedIn(folder: string): Promise<Record<string, Buffer>> {
-  const [handOut, toolchain] = [known(findHandOut(folder), 'hand-out'), findToolchain()];
-  const request = { handOut, toolchain, entry: 'raft', module: '6.824', extras: [], workFolder: folderWith({}) };
+  const [target, toolchain] = [known(findLabTree(folder), 'hand-out'), findToolchain()];
+  const request = { target, toolchain, entry: 'raft', module: '6.824', extras: [], workFolder: folderWith({}) };
   const { replace } = makeOverlay({ ...request, preparationTool: await preparationTool(toolchain, false) });
   const own = Object.entries(replace).filter(
-    ([path]) => path.startsWith(handOut.root) && !/labs_[\w-]+\.go$/.test(path),
+    ([path]) => path.startsWith(target.root) && !/labs_[\w-]+\.go$/.test(path),
   );
-  return Object.fromEntries(own.map(([path, copy]) => [relative(handOut.root, path), readFileSync(copy)]));
+  return Object.fromEntries(own.map(([path, copy]) => [relative(target.root, path), readFileSync(copy)]));
 }
 
 const NAMES =

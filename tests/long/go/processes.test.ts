@@ -3,15 +3,16 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { GoHost } from '../../../src/harness/nodes/go/go-host.ts';
 import { World } from '../../../src/harness/world.ts';
 import { layOut } from '../../../src/labs/mapreduce/lay-out.ts';
-import { findHandOut, type HandOut } from '../../../src/submission/go/hand-out.ts';
+import type { LabTree } from '../../../src/submission/go/go-target.ts';
+import { findLabTree } from '../../../src/submission/go/lab-tree.ts';
 import { loadGo } from '../../../src/submission/go/load-go.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 describe.skipIf(!hasGo())('processes of a MapReduce job in Go', () => {
   test('use files, RPCs and exit codes as on a Unix machine', async () => {
-    const handOut = findHandOut(packagePath('tests', 'go', 'habits', 'src', 'mr')) as HandOut;
-    const host = new GoHost(readBundle(await loadGo(handOut, 'mapreduce')));
+    const labTree = findLabTree(packagePath('tests', 'go', 'habits', 'src', 'mr')) as LabTree;
+    const host = new GoHost(readBundle(await loadGo(labTree, 'mapreduce')));
     const lines: string[] = [];
     const world = new World({ seed: 1, host, onLog: ({ text }) => lines.push(text) });
     const files = layOut(world, {}).folder;

@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { GoHost } from '../../../src/harness/nodes/go/go-host.ts';
 import { World } from '../../../src/harness/world.ts';
+import type { LabTree } from '../../../src/submission/go/go-target.ts';
 import { minorVersion } from '../../../src/submission/go/go-versions.ts';
-import { findHandOut, type HandOut } from '../../../src/submission/go/hand-out.ts';
+import { findLabTree } from '../../../src/submission/go/lab-tree.ts';
 import { loadGo } from '../../../src/submission/go/load-go.ts';
 import { findToolchain } from '../../../src/submission/go/toolchain.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
@@ -26,7 +27,7 @@ async function drawnBy(language: string): Promise<Drawn[]> {
   cpSync(join(import.meta.dirname, '../../go/habits'), folder, { recursive: true });
   const moduleFile = join(folder, 'go.mod');
   writeFileSync(moduleFile, readFileSync(moduleFile, 'utf8').replace(/^go .*/m, `go ${language}`));
-  const host = new GoHost(readBundle(await loadGo(findHandOut(folder) as HandOut, 'raft')));
+  const host = new GoHost(readBundle(await loadGo(findLabTree(folder) as LabTree, 'raft')));
   const drawn: Drawn[] = [];
   const onLog = ({ node, text }: { node: string; text: string }) => {
     const [, way, numbers = ''] = /^(.*) \[(.*)\]$/.exec(text) ?? [];

@@ -5,7 +5,7 @@ import { known } from '../../../src/base/assert.ts';
 import { compileModule } from '../../../src/harness/nodes/go/web-assembly.ts';
 import { commonModulesFolder } from '../../../src/submission/go/common-modules.ts';
 import { compileGo } from '../../../src/submission/go/compile.ts';
-import { findHandOut } from '../../../src/submission/go/hand-out.ts';
+import { findLabTree } from '../../../src/submission/go/lab-tree.ts';
 import { preparationTool } from '../../../src/submission/go/preparation-tool.ts';
 import { findToolchain } from '../../../src/submission/go/toolchain.ts';
 import { folderWith, labs } from '../../cli/labs.ts';
@@ -29,7 +29,7 @@ const EDIT: Changes = {
 async function moduleOf(changes: Changes, cache: string): Promise<Buffer> {
   const toolchain = findToolchain();
   const { code } = await compileGo({
-    handOut: known(findHandOut(changedReference(changes)), 'hand-out'),
+    target: known(findLabTree(changedReference(changes)), 'hand-out'),
     entry: 'raft',
     toolchain,
     preparationTool: await preparationTool(toolchain, false),

@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } f
 import { basename, dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { findHandOut } from '../../../src/submission/go/hand-out.ts';
+import { findLabTree } from '../../../src/submission/go/lab-tree.ts';
 import { libraryOverlay, makeOverlay } from '../../../src/submission/go/overlay.ts';
 import { patchedLibrary } from '../../../src/submission/go/patches/patched-library.ts';
 import { preparationTool } from '../../../src/submission/go/preparation-tool.ts';
@@ -82,14 +82,15 @@ describe.skipIf(!hasGo())('go vet', () => {
     ['go-test', standalone],
   ])('finds nothing in the program of %s (%$)', async (entry, write) => {
     const root = write();
-    const program = { main: 'echo', otherMains: [], ...(entry === 'go-test' && { goTest: 'tests' }) };
-    const handOut = findHandOut(root) ?? { root, moduleFolder: root, standalone: program };
+    const program =
+      entry === 'go-test' ? { kind: 'originals', binary: 'tests' } : { kind: 'standalone', otherMains: [] };
+    const target = findLabTree(root) ?? { root, moduleFolder: root, main: 'echo', ...program };
     const [toolchain, workFolder] = [findToolchain(), folderWith({})];
-    const request = { handOut, entry, toolchain, workFolder, module: '6.824', extras: [], probed: [] };
+    const request = { target, entry, toolchain, workFolder, module: '6.824', extras: [], probed: [] };
     const { replace } = makeOverlay({ ...request, preparationTool: await preparationTool(toolchain, true) });
 
     const packages = new Set<string>();
-    for (const [path, source] of Object.entries(replace).filter(([path]) => path.startsWith(handOut.root))) {
+    for (const [path, source] of Object.entries(replace).filter(([path]) => path.startsWith(target.root))) {
       delete replace[path];
       mkdirSync(dirname(path), { recursive: true });
       if (source === '') rmSync(path);

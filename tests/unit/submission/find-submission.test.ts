@@ -33,12 +33,12 @@ test('the files in a folder tell the language; a module of a lab counts more tha
 });
 
 test('what somebody handed in is looked for in its own folder alone, and each lab has a language of its own', () => {
-  const handOut = folderWith({ ...HAND_OUT, 'kvraft.ts': '' });
-  const inside = join(handOut, 'handed-in');
+  const handout = folderWith({ ...HAND_OUT, 'kvraft.ts': '' });
+  const inside = join(handout, 'handed-in');
   mkdirSync(inside);
   expect(findSubmission(inside).language).toBe('Go');
   expect(findSubmission(inside, { isHandedIn: true }).language).toBe('TypeScript');
-  expect(findSubmission(handOut, { isHandedIn: true, labs: [RAFT_ENTRY] }).language).toBe('Go');
+  expect(findSubmission(handout, { isHandedIn: true, labs: [RAFT_ENTRY] }).language).toBe('Go');
 });
 
 test.each([

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
-import { findHandOut } from '../../../src/submission/go/hand-out.ts';
+import { findLabTree } from '../../../src/submission/go/lab-tree.ts';
 import { findSuspects } from '../../../src/submission/go/signatures/blame-signature.ts';
 import { readSignature } from '../../../src/submission/go/signatures/declarations.ts';
 import { misfitOf } from '../../../src/submission/go/signatures/misfit.ts';
@@ -9,7 +9,7 @@ import { folderWith } from '../../cli/labs.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 
 function suspectsIn(root: string, lab: string) {
-  const packages = calledPackages(known(findHandOut(root), 'hand-out'), lab);
+  const packages = calledPackages(known(findLabTree(root), 'hand-out'), lab);
   return findSuspects({ root, packages, usesNetRpc: lab === 'mapreduce' });
 }
 
@@ -77,5 +77,5 @@ test.each([
     'shardkv1/client.go': 'package shardkv',
     'shardkv1/shardctrler/a.go': `package shardctrler\nfunc (sck *ShardCtrler) Query() ${results} {}`,
   });
-  expect(misfitOf(known(findHandOut(root), 'hand-out'), 'shardkv1')?.text).toBe(text);
+  expect(misfitOf(known(findLabTree(root), 'hand-out'), 'shardkv1')?.text).toBe(text);
 });

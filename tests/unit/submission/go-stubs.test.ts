@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { goStub } from '../../../src/submission/go/go-stubs.ts';
-import { findHandOut } from '../../../src/submission/go/hand-out.ts';
+import { findLabTree } from '../../../src/submission/go/lab-tree.ts';
 import { folderWith } from '../../cli/labs.ts';
 
 const STUB = `package raft
@@ -19,7 +19,7 @@ func (rf *Raft) RequestVote(args *RequestVoteArgs, reply *RequestVoteReply) {
 `;
 
 function stubIn(folder: string) {
-  return goStub(known(findHandOut(folder), 'handout'), 'raft')?.function;
+  return goStub(known(findLabTree(folder), 'handout'), 'raft')?.function;
 }
 
 test('a Raft in Go is the stub until one of its first functions has code', () => {

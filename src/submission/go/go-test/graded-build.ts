@@ -3,11 +3,10 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { known } from '../../../base/assert.ts';
 import { type ErrorPlace, LabsError } from '../../../base/errors.ts';
 import { shownPath } from '../../../base/shown-path.ts';
 import { exhaustedMachine } from '../build-error.ts';
-import type { HandOut } from '../hand-out.ts';
+import type { OriginalsTarget } from '../go-target.ts';
 import type { Toolchain } from '../toolchain.ts';
 import { goList, listModule, SYSTEMS } from './go-list.ts';
 import { tagsFlag } from './go-package.ts';
@@ -15,7 +14,7 @@ import { usualAnalyzers } from './go-vet.ts';
 
 /** The flags and settings with which `go` finds a build's modules, and reads its unchanged files. */
 export interface PlainBuild {
-  handOut: HandOut;
+  target: OriginalsTarget;
   toolchain: Toolchain;
   flags: readonly string[];
   env: Readonly<Record<string, string>>;
@@ -24,25 +23,28 @@ export interface PlainBuild {
 const FINDING = /^(?!vet: )(.+?\.go):(\d+):(\d+): (.*)/gm;
 const PLACES_MAX = 12;
 
-/** The hand-out with the files that Go chooses for a system. The tests are always those for Linux. */
-export function withListedFiles(handOut: HandOut, toolchain: Toolchain, system: 'linux' | 'wasm'): HandOut {
-  const { root } = handOut;
-  const standalone = known(handOut.standalone, 'package of a graded build');
-  const { sources, others } = listModule(root, tagsOf(handOut), system, toolchain);
-  const args = ['-find', tagsOf(handOut), `./${standalone.main}`];
-  const tested = standalone.goTest === 'tests' ? goList(root, args, SYSTEMS.linux, toolchain) : [];
+/** The target with the files that Go chooses for a system. The tests are always those for Linux. */
+export function withListedFiles(
+  target: OriginalsTarget,
+  toolchain: Toolchain,
+  system: 'linux' | 'wasm',
+): OriginalsTarget {
+  const { root, main, binary } = target;
+  const { sources, others } = listModule(root, tagsOf(target), system, toolchain);
+  const args = ['-find', tagsOf(target), `./${main}`];
+  const tested = binary === 'tests' ? goList(root, args, SYSTEMS.linux, toolchain) : [];
   const tests = tested.flatMap(({ TestGoFiles = [], XTestGoFiles = [] }) => [...TestGoFiles, ...XTestGoFiles]);
-  if (standalone.goTest === 'tests' && tests.length === 0 && tested[0]?.Error === undefined)
-    throw new LabsError('no-go-lab', `Go compiles no test file in ${shownPath(join(root, standalone.main))}`, {
+  if (binary === 'tests' && tests.length === 0 && tested[0]?.Error === undefined)
+    throw new LabsError('no-go-lab', `Go compiles no test file in ${shownPath(join(root, main))}`, {
       hint: 'look at the build constraints of the tests: they are built for Linux, without tags',
     });
-  const chosen = [...sources, ...tests.map((name) => join(root, standalone.main, name))];
-  return { ...handOut, standalone: { ...standalone, files: { tags: [], chosen, others } } };
+  const chosen = [...sources, ...tests.map((name) => join(root, main, name))];
+  return { ...target, files: { tags: [], chosen, others } };
 }
 
 /** Tells whether `go test` would compile the code on Linux. */
 export function testsCompileForLinux(build: PlainBuild): boolean {
-  const { root } = build.handOut;
+  const { root } = build.target;
   const command = ['list', '-export', '-test'];
   if (existsSync(join(root, 'go.mod'))) return complaintOf(build, command) === undefined;
   // Before modules, imports count from a GOPATH. Relative ones work only outside of it.
@@ -54,8 +56,8 @@ export function testsCompileForLinux(build: PlainBuild): boolean {
 
 /** @throws LabsError for the findings of `go vet` at which `go test` stops, unless they are all in the staff's files. */
 export function requireVetted(build: PlainBuild): void {
-  const { root, standalone } = build.handOut;
-  if (standalone?.goTest !== 'tests' || !existsSync(join(root, 'go.mod'))) return;
+  const { root, binary, studentFiles } = build.target;
+  if (binary !== 'tests' || !existsSync(join(root, 'go.mod'))) return;
   const findings = complaintOf(build, ['vet', ...usualAnalyzers(build.toolchain).map((name) => `-${name}`)]) ?? '';
   const places = [...findings.matchAll(FINDING)]
     .map(([, file = '', line, column, text = '']) => ({
@@ -64,7 +66,7 @@ export function requireVetted(build: PlainBuild): void {
       column: Number(column),
       text,
     }))
-    .filter(({ file }) => standalone.graded?.studentFiles?.includes(file) ?? true);
+    .filter(({ file }) => studentFiles?.includes(file) ?? true);
   if (places.length === 0) return;
   throw errorAt(places, 'vet-error', 'go test would reject the submission', 'fix these findings of go vet');
 }
@@ -86,14 +88,14 @@ function errorAt(all: readonly ErrorPlace[], code: string, headline: string, hin
   return new LabsError(code, [headline, '', ...lines].join('\n'), { hint, places });
 }
 
-function tagsOf({ standalone }: HandOut): string {
-  return tagsFlag({ tags: [], isRace: standalone?.graded?.isRace === true });
+function tagsOf({ isRace }: OriginalsTarget): string {
+  return tagsFlag({ tags: [], isRace });
 }
 
 /** The error output of a `go` command for Linux; undefined if it succeeds. */
-function complaintOf({ handOut, flags, env }: PlainBuild, command: readonly string[]): string | undefined {
-  const { status, stderr, error } = spawnSync('go', [...command, ...flags, `./${handOut.standalone?.main}`], {
-    cwd: handOut.root,
+function complaintOf({ target, flags, env }: PlainBuild, command: readonly string[]): string | undefined {
+  const { status, stderr, error } = spawnSync('go', [...command, ...flags, `./${target.main}`], {
+    cwd: target.root,
     env: { ...env, ...SYSTEMS.linux },
     encoding: 'utf8',
     maxBuffer: Number.POSITIVE_INFINITY,

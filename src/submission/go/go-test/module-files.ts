@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import type { LabsError } from '../../../base/errors.ts';
 import { localModules } from '../../glomers/go-module.ts';
-import type { HandOut } from '../hand-out.ts';
+import type { GoTestTarget } from '../go-target.ts';
 import { goList, type ModuleListing, SYSTEMS, type System } from './go-list.ts';
 import { type Constraints, type GoPackage, packageOf, tagsFlag } from './go-package.ts';
 import { compilesNatively } from './go-vet.ts';
@@ -37,30 +37,25 @@ export class ModuleFiles {
   }
 
   /**
-   * The tests, in the form in which the compiler takes handouts.
+   * The tests, in the form in which the compiler takes them.
    *
    * @param program a folder, or the one file of a program, to build instead.
    */
-  asHandOut(program?: string): HandOut {
+  asTarget(program?: string): GoTestTarget {
     const { root, folder } = this.#package;
     const { sources, others } = this.#listed;
-    const standalone = {
+    return {
+      kind: 'go-test',
+      root,
+      moduleFolder: root,
+      localModules: this.#modules,
       main: relative(root, program ?? folder) || '.',
-      otherMains: [],
-      goTest: program === undefined ? ('tests' as const) : ('program' as const),
+      binary: program === undefined ? 'tests' : 'program',
       files: {
         tags: this.#constraints.tags,
         chosen: [...sources, ...(program === undefined ? this.tests : [])],
         others: [...others, ...this.#ofOtherModules],
       },
-    };
-    return {
-      root,
-      moduleFolder: root,
-      raft: 'raft',
-      controller: 'shardctrler',
-      localModules: this.#modules,
-      standalone,
     };
   }
 

@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import type { HandOut } from '../hand-out.ts';
+import type { LabTree } from '../go-target.ts';
 import { readDeclarations } from './declarations.ts';
 import { type Difference, differencesIn } from './differences.ts';
 import { calledPackages } from './tester-calls.ts';
@@ -13,10 +13,10 @@ export interface Misfit {
 }
 
 /** Compares the functions of a lab's program with those of MIT's handouts. Undefined if the ports fit. */
-export function misfitOf(handOut: HandOut, lab: string): Misfit | undefined {
+export function misfitOf(labTree: LabTree, lab: string): Misfit | undefined {
   // Only the student's own code calls the Raft below a service.
-  const called = calledPackages(handOut, lab).filter(
-    ({ folder }) => lab === 'raft' || basename(folder) !== handOut.raft,
+  const called = calledPackages(labTree, lab).filter(
+    ({ folder }) => lab === 'raft' || basename(folder) !== labTree.raft,
   );
   const misfits = differencesIn(called).flatMap((difference) => misfitIn(difference) ?? []);
   return misfits.find(({ getsZeros }) => !getsZeros) ?? misfits[0];

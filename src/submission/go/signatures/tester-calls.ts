@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { known } from '../../../base/assert.ts';
-import { folderOf, type HandOut, hasTesterOf2026 } from '../hand-out.ts';
+import type { LabTree } from '../go-target.ts';
+import { folderOf, hasTesterOf2026 } from '../lab-tree.ts';
 import { readSignature, type Signature } from './declarations.ts';
 
 const ENDS = 'servers []*labrpc.ClientEnd';
@@ -112,19 +113,19 @@ export interface CalledPackage {
   expected: readonly Signature[];
 }
 
-/** The packages of a lab's program, its own one first. A standalone program has none. */
-export function calledPackages(handOut: HandOut, entry: string): CalledPackage[] {
-  const own = handOut.standalone ? undefined : folderOf(handOut, entry);
-  const isOf2026 = handOut.raft === 'raft1' && hasTesterOf2026(handOut);
+/** The packages of a lab's program, its own one first. */
+export function calledPackages(labTree: LabTree, entry: string): CalledPackage[] {
+  const own = folderOf(labTree, entry);
+  const isOf2026 = labTree.raft === 'raft1' && hasTesterOf2026(labTree);
   const ofYear = (text: string) =>
     isOf2026
       ? text.replace('SOCKET ', 'sockname string, ').replace('TESTER ', 'tc *tester.TesterClnt, ')
       : text.replace(/(SOCKET|TESTER) /, '').replace('[]any', '[]tester.IService');
   const names = own === undefined ? [] : [own, ...(BELOW[own] ?? [])];
   return names
-    .filter((name) => existsSync(join(handOut.root, name)))
+    .filter((name) => existsSync(join(labTree.root, name)))
     .map((name) => ({
-      folder: join(handOut.root, name),
+      folder: join(labTree.root, name),
       expected: (CALLED[name] ?? []).map((text) => known(readSignature(`func ${ofYear(text)}`), text)),
     }));
 }

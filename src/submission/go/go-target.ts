@@ -1,0 +1,69 @@
+/** The four kinds of Go build. */
+export type GoTarget = LabTree | StandaloneTarget | GoTestTarget | OriginalsTarget;
+
+/** The builds that keep the module's own tester. */
+export type TestTarget = GoTestTarget | OriginalsTarget;
+
+interface GoModule {
+  /** The folder of the packages, absolute. */
+  root: string;
+  /** The folder with `go.mod`: the root, or the one above. Handouts until 2020 have none, and the root is meant. */
+  moduleFolder: string;
+  /** Name → folder of the submission's other modules, from `go.work` and `replace` lines. */
+  localModules?: Readonly<Record<string, string>>;
+}
+
+/** A folder with the layout of MIT's handout. Each of its labs is built into a program of ours, for the ports. */
+export interface LabTree extends GoModule {
+  kind: 'labs';
+  /** The folder of Raft's package: `raft`, and `raft1` since 2025. */
+  raft: 'raft' | 'raft1';
+  /** The folder of the shard controller's package, which was the master until 2020. */
+  controller: 'shardctrler' | 'shardmaster';
+  /** The names of the submission's other modules that a sandbox must not see. */
+  outsideModules?: readonly string[];
+}
+
+/** A program with a `main` of its own, as for Gossip Glomers. */
+export interface StandaloneTarget extends GoModule {
+  kind: 'standalone';
+  /** The folder of the program, and the files in it that are other programs, relative to the root. */
+  main: string;
+  otherMains: readonly string[];
+}
+
+interface TestedModule extends GoModule {
+  /** The tests of the package `main`, or a program that tests start. */
+  binary: 'tests' | 'program';
+  /** A folder, or the one file of a program, relative to the root. */
+  main: string;
+}
+
+/** A build for `labs go test`. */
+export interface GoTestTarget extends TestedModule {
+  kind: 'go-test';
+  files: ListedFiles;
+}
+
+/** A handout's own tests. They give a verdict, so the build guards and vets the student's files. */
+export interface OriginalsTarget extends TestedModule {
+  kind: 'originals';
+  isRace: boolean;
+  /** Absolute paths. */
+  studentFiles: readonly string[] | undefined;
+  /** Absent until the build has listed them, in its sandbox. */
+  files?: ListedFiles;
+}
+
+/** The files that Go has listed for some build tags. Paths are absolute. */
+interface ListedFiles {
+  tags: readonly string[];
+  /** The Go files that are compiled, in the module's packages. */
+  chosen: readonly string[];
+  /** The other files that the build may read: tests, embedded files, and those of the user's other modules. */
+  others: readonly string[];
+}
+
+export function isTestTarget(target: GoTarget): target is TestTarget {
+  return target.kind === 'go-test' || target.kind === 'originals';
+}

@@ -1,0 +1,76 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { realPath } from '../../base/real-path.ts';
+import type { GoTarget, LabTree } from './go-target.ts';
+
+/** Files of which a submission in Go has at least one, relative to its top. */
+export const TYPICAL_FILES = ['go.mod', 'raft/raft.go'].flatMap((file) => [file, `src/${file}`]);
+
+/** Packages by which a hand-out is known, whatever its module is called. */
+const RAFT_FOLDERS = ['raft1', 'raft'] as const;
+
+/** The hand-out that a folder is, contains as `src`, or is a part of; undefined when there is none. */
+export function findLabTree(folder: string): LabTree | undefined {
+  let withoutModule: LabTree | undefined;
+  // The compiler names files by their real paths, in the letter case of the disk.
+  for (let at = realPath(folder); ; at = dirname(at)) {
+    for (const root of [at, join(at, 'src')]) {
+      // A later hand-out may have the tester of 2025, and another name for Raft's package.
+      const isSince2025 = existsSync(join(root, 'tester1')) && !existsSync(join(root, 'raft', 'persister.go'));
+      const raft = isSince2025 ? 'raft1' : RAFT_FOLDERS.find((name) => existsSync(join(root, name)));
+      if (raft === undefined && !existsSync(join(root, 'mr'))) continue;
+      const moduleFolder = [root, at].find((place) => existsSync(join(place, 'go.mod')));
+      const controller = existsSync(join(root, 'shardmaster')) ? 'shardmaster' : 'shardctrler';
+      if (moduleFolder !== undefined) return { kind: 'labs', root, moduleFolder, raft: raft ?? 'raft', controller };
+      if (existsSync(join(root, 'raft', 'raft.go'))) {
+        withoutModule ??= { kind: 'labs', root, moduleFolder: root, raft: 'raft', controller };
+      }
+    }
+    if (dirname(at) === at) return withoutModule;
+  }
+}
+
+/** Lab → the folder that its package stands in. Since 2025 most labs are others. */
+const FOLDERS: Readonly<Record<LabTree['raft'], Readonly<Record<string, string>>>> = {
+  raft: {
+    mapreduce: 'mr',
+    kvappend: 'kvsrv',
+    raft: 'raft',
+    kvraft: 'kvraft',
+    shardctrler: 'shardctrler',
+    shardkv: 'shardkv',
+  },
+  raft1: {
+    mapreduce: 'mr',
+    raft: 'raft1',
+    kvsrv: 'kvsrv1',
+    lock: 'kvsrv1/lock',
+    rsm: 'kvraft1/rsm',
+    kvraft1: 'kvraft1',
+    shardkv1: 'shardkv1',
+  },
+};
+
+/** Name of the folder that a lab's package stands in; undefined when the hand-out's year does not have the lab. */
+export function folderOf(target: GoTarget, entry: string): string | undefined {
+  if (target.kind !== 'labs') return target.main;
+  const folder = FOLDERS[target.raft][entry];
+  return folder === 'shardctrler' ? target.controller : folder;
+}
+
+/** Names of the folders of all labs that the hand-out's year has. */
+export function labFolders(labTree: LabTree): string[] {
+  return Object.keys(FOLDERS[labTree.raft]).flatMap((entry) => folderOf(labTree, entry) ?? []);
+}
+
+/** Does the hand-out contain a lab's package? */
+export function containsLab(labTree: LabTree, entry: string): boolean {
+  const folder = folderOf(labTree, entry);
+  return folder !== undefined && existsSync(join(labTree.root, folder));
+}
+
+/** Tells whether the tester's files are there, and demand no `Kill` of a service. */
+export function hasTesterOf2026({ root }: GoTarget): boolean {
+  const path = join(root, 'tester1', 'group.go');
+  return existsSync(path) && !/^\s*Kill\(\)/m.test(readFileSync(path, 'utf8'));
+}
