@@ -19,6 +19,8 @@ export class MachineRecorder implements MachineObserver {
   #record: RunRecord | undefined;
   /** True once the servers are no longer followed. */
   #hasGivenUp = false;
+  /** An error of ours waits for `finish`. Thrown within a note, it would count as a crash of the program. */
+  #bug: unknown;
 
   /** @param looksAtCode true to record statements and variables, if the module is instrumented. */
   constructor(looksAtCode: boolean) {
@@ -63,9 +65,10 @@ export class MachineRecorder implements MachineObserver {
     );
   }
 
-  /** Ends the record. A later call returns the same one. */
+  /** Ends the record. A later call returns the same one. @throws any error of ours that has stopped the recording. */
   finish(nowMs: number): RunRecord {
     this.#record ??= this.#recordUntil(nowMs);
+    if (this.#bug !== undefined) throw this.#bug;
     return this.#record;
   }
 
@@ -102,13 +105,14 @@ export class MachineRecorder implements MachineObserver {
     return this.#running && this.#processes.get(this.#running);
   }
 
-  /** A program's memory may hold anything, and an error within a note would end the program. */
+  /** A program's memory may hold anything. Its readers throw a RangeError for what they cannot read. */
   #read(read: () => void): void {
     if (this.#record !== undefined || this.#hasGivenUp) return;
     this.#effects.code?.unmute();
     try {
       read();
-    } catch {
+    } catch (error) {
+      if (!(error instanceof RangeError)) this.#bug = error;
       this.#giveUp();
     }
   }

@@ -5,6 +5,8 @@ import { type GoType, GoTypes, KIND } from '../variables/go-types.ts';
 const NOTE = { values: 16, count: 24 } as const;
 const VALUES_MAX = 16;
 const ANY_BYTES = 16;
+/** Half of V8's limit for a string, beyond which Node throws an error that is no RangeError. */
+const TEXT_BYTES_MAX = 2 ** 28;
 /** The offset of the innermost panic in the record of a goroutine, which Go's linker knows, too. */
 const PANIC_AT = 32;
 /** No version of Go has a larger record of a goroutine. */
@@ -111,7 +113,9 @@ export class GoNotes {
   /** The string at an address. A note begins with its kind. */
   textAt(at: number): string {
     const start = this.types.word(at);
-    return this.instance.bytes.toString('latin1', start, start + this.types.word(at + 8));
+    const length = this.types.word(at + 8);
+    if (length > TEXT_BYTES_MAX) throw new RangeError('a text is too long');
+    return this.instance.bytes.toString('latin1', start, start + length);
   }
 
   /** The values of a note; undefined for nil. */
