@@ -56,6 +56,16 @@ export function chooseRun<Options extends CodeOptions>(
 
 function causeOf(last: LastRun | undefined, number = '1'): LastRun['causes'][number] {
   const cause = last?.causes[Number(number) - 1];
+  if (cause?.realClock !== undefined) {
+    const { test, reason } = cause.realClock;
+    throw new LabsError(
+      'bad-token',
+      `the real clock decided that run of ${test}, so it cannot be repeated: ${reason}`,
+      {
+        hint: `\`labs test ${test} -v\` makes a new run, and shows its output`,
+      },
+    );
+  }
   if (cause !== undefined) return cause;
   const other = 'name a test, such as TestBackup3B, or a replay token, such as 3B/backup@17v5';
   if (last === undefined)

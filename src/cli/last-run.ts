@@ -27,6 +27,8 @@ const lastRunSchema = z.object({
       finding: z.string().optional(),
       reason: z.enum(FINDING_REASONS).optional(),
       suite: z.literal('course').optional(),
+      /** Present if the token does not repeat the run. */
+      realClock: z.object({ test: z.string(), reason: z.string() }).optional(),
     }),
   ),
   /** Test id → its first failing run, or null if it has passed. Earlier commands with the same options count, too. */
@@ -75,6 +77,7 @@ export function noteLastRun(
   }
   const causes = found.map(({ run, severity, failure }) => ({
     token: joinToken(run),
+    ...(run.realClock && { realClock: { test: run.id, reason: run.realClock } }),
     // Only a run without the stricter checks gets as far as this failure.
     ...(failure === run.courseFailure && { suite: 'course' }),
     ...(severity === 'warning' && { finding: failure.key, reason: failure.reason }),

@@ -23,15 +23,20 @@ export function forStudent(result: FinishedRun, isOwnFile: IsOwnFile): FinishedR
   const { plannedRun, run } = result;
   const ofBuild = run.failure?.kind === 'build' ? run.failure : undefined;
   // A program that the test starts may fail to build when the test has begun.
-  const hasBegun = ofBuild === undefined || run.events > 0;
+  const hasBegun = ofBuild === undefined || run.events > 0 || run.realClock !== undefined;
   if (plannedRun.test.original?.isHidden && hasBegun) return { ...result, run: verdictOnly(run) };
   return ofBuild === undefined ? result : { ...result, run: { ...run, failure: ownErrors(ofBuild, isOwnFile) } };
 }
 
-function verdictOnly({ status, failure }: RunResult): RunResult {
+function verdictOnly({ status, failure, skip, realClock, lack, unlistedTests }: RunResult): RunResult {
   const hasFailed = VERDICTS[status] === 'failed';
   return {
     ...EMPTY_RUN,
+    ...(skip && { skip }),
+    // The code under test can choose the name of a program, and so the words of these two.
+    ...(realClock && { realClock: 'the reason is hidden with the test' }),
+    ...(lack && { lack: 'a feature of Linux' }),
+    ...(unlistedTests && { unlistedTests }),
     status: hasFailed ? 'failed' : status,
     failure: failure && {
       kind: hasFailed ? 'safety' : 'harness',

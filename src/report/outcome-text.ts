@@ -14,7 +14,11 @@ import type { TestOutcome } from './test-outcome.ts';
 const PLAIN = new Chalk({ level: 0 });
 
 /** The outcome of a test in one line. */
-export function outcomeLine({ verdict, shown, passed, runs }: TestOutcome): string {
+export function outcomeLine(test: TestOutcome): string {
+  return [verdictLine(test), ...test.asides].join('; ');
+}
+
+function verdictLine({ verdict, shown, passed, runs }: TestOutcome): string {
   const seeds = runs === 1 ? '' : `passed with ${passed} of ${runs} seeds`;
   if (verdict === 'passed') return seeds || 'passed';
   const what =
@@ -30,6 +34,7 @@ export function outcomeText(test: TestOutcome): string {
   if (details === '') return outcomeLine(test);
   return [
     details,
+    ...test.asides.map((aside) => `  note       ${aside}`),
     ...(test.verdict === 'undecided' ? ['  verdict    none: this is not the submission’s fault'] : []),
   ].join('\n');
 }

@@ -55,9 +55,9 @@ interface Line {
  * two: the course's verdict, and the failure.
  */
 export function testLine(outcome: TestOutcome, paint: ChalkInstance, terminal?: Terminal): string {
-  const { id, suite, goName, status, failure, figures } = outcome.shown;
+  const { id, suite, goName, status, failure, figures, realClock } = outcome.shown;
   const title = outcome.title === goName ? '' : outcome.title;
-  const token = failure === null ? id : joinToken(outcome.shown);
+  const token = failure === null || realClock !== undefined ? id : joinToken(outcome.shown);
   const replay = terminal === undefined && failure !== null ? `  ${failure.replay}` : '';
   const own = { status, kind: suite && SUITE_WORDS[suite], name: goName ?? token, token, title, tail: replay };
   const lines: Line[] = [];
@@ -67,7 +67,8 @@ export function testLine(outcome: TestOutcome, paint: ChalkInstance, terminal?: 
     lines.push({ ...own, kind: SUITE_WORDS.extra, name: token, title: failure.property });
   } else lines.push(goName === undefined || terminal === undefined ? own : { ...own, title: `${token}  ${title}` });
   const texts = lines.map((line) => lineText(line, paint, terminal));
-  return [...texts, ...(figures === undefined ? [] : [' '.repeat(LABEL_WIDTH) + paint.dim(figures)])].join('\n');
+  const below = [...new Set([figures ?? [], outcome.asides].flat())];
+  return [...texts, ...below.map((text) => ' '.repeat(LABEL_WIDTH) + paint.dim(text))].join('\n');
 }
 
 function lineText({ status, kind, name, token, title, tail }: Line, paint: ChalkInstance, terminal?: Terminal): string {

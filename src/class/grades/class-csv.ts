@@ -1,11 +1,13 @@
 import { stringify } from 'csv-stringify/sync';
 import { shownText } from '../../base/shown-text.ts';
+import { asidesIn } from '../../report/asides.ts';
 import type { ClassDocument } from './class-document.ts';
 
 /** The text of `grades.csv`: one row per student. Every cell is quoted, and a missing score is blank, not zero. */
 export function classCsv({ run, submissions }: ClassDocument): string {
   const isMixed = submissions.some(({ gradedBy }) => gradedBy !== undefined);
   const hasVerdicts = submissions.some(({ report }) => report.summary.verdicts !== undefined);
+  const hasAsides = submissions.some(({ report }) => asidesIn(report).length > 0);
   const header = [
     'student_id',
     'name',
@@ -21,6 +23,7 @@ export function classCsv({ run, submissions }: ClassDocument): string {
     'left_out',
     ...(isMixed ? ['graded_by'] : []),
     ...(hasVerdicts ? ['course_passed', 'course_tests', 'extra_passed', 'extra_tests'] : []),
+    ...(hasAsides ? ['notes'] : []),
   ];
   const rows = submissions.map((grade) => {
     const { id, student, status, points, parts, earned, late, score, problem, leftOut } = grade;
@@ -41,6 +44,7 @@ export function classCsv({ run, submissions }: ClassDocument): string {
       leftOut.join(', '),
       ...(isMixed ? [grade.gradedBy?.join(' and ') ?? run.labsVersion] : []),
       ...(hasVerdicts ? tallies.flatMap((tally) => [isKnown ? (tally?.passed ?? '') : '', tally?.tests ?? '']) : []),
+      ...(hasAsides ? [asidesIn(grade.report).join('; ')] : []),
     ].map((cell) => shownText(String(cell)));
   });
   return stringify([header, ...rows], { quoted: true, quoted_empty: true, escape_formulas: true });

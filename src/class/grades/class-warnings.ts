@@ -1,11 +1,13 @@
 import { firstNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
+import { asideLines } from '../../report/asides.ts';
 import { sumPoints } from '../../report/points.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { GradeSpec } from '../record/grade-spec.ts';
 import type { ClassDocument, SubmissionGrade } from './class-document.ts';
 
 const TOLD_MAX = 5;
+const ASIDES_MAX = 10;
 /** If this many different submissions are all that there are, and none builds, the settings are the likely cause. */
 const UNBUILT_MIN = 3;
 
@@ -39,7 +41,24 @@ export function classWarnings(
   }
   const { parts = [], tests = [] } = submissions[0] ?? {};
   const graded = parts.map((part) => ({ ...part, tests: tests.filter(({ id }) => partOf(id) === part.id) }));
-  return [...warnings, ...recountWarnings(spec ?? { ...run, parts: graded }), ...blocked];
+  return [
+    ...warnings,
+    ...recountWarnings(spec ?? { ...run, parts: graded }),
+    ...blocked,
+    ...asideWarnings(submissions),
+  ];
+}
+
+/** The skips, the runs on the real clock and their like, each with its students. */
+function asideWarnings(submissions: ClassDocument['submissions']): string[] {
+  const all = submissions.flatMap(({ id, report }) =>
+    asideLines(report.parts.flatMap(({ tests }) => tests)).map((line) => ({ id, line })),
+  );
+  const lines = [...groupBy(all, ({ line }) => line)].map(([line, own]) => {
+    const ids = own.map(({ id }) => id);
+    return `${line} (${firstNames(ids, TOLD_MAX).join(', ')})`;
+  });
+  return lines.length <= ASIDES_MAX ? lines : [...lines.slice(0, ASIDES_MAX), 'grades.csv has more such notes'];
 }
 
 /** The versions of a program that graded the class, each with its students; undefined unless there are several. */

@@ -34,11 +34,24 @@ export function unitVerdict(runs: readonly UnitRun[]): UnitRun | undefined {
     const first = known(sorted[0], 'run');
     const different = sorted.find((other) => !agree(first, other));
     if (different === undefined) return first;
+    if (hasRealClock(runs)) return sorted.find(({ status }) => status === 'passed') ?? first;
     // An error of the harness names its cause, such as a disk that was full for one run.
     return sorted.find(({ status }) => status === 'harness-error') ?? nondeterministic(first, different);
   }
   const different = sorted.find((other) => isDecided(VERDICTS[other.status]) && !agree(verdict, other));
-  return different === undefined ? verdict : unsteady(verdict, different);
+  if (different === undefined) return verdict;
+  return hasRealClock(runs) ? unconfirmed(verdict, different) : unsteady(verdict, different);
+}
+
+/** Tells whether the real clock has decided one of some runs, which may then differ through nobody's fault. */
+export function hasRealClock(runs: readonly UnitRun[]): boolean {
+  return runs.some(({ realClock }) => realClock !== undefined);
+}
+
+function unconfirmed(run: UnitRun, other: UnitRun): UnitRun {
+  if (run.failure === null || other.status !== 'passed') return run;
+  const message = `${run.failure.message} (once; another run passed, but a single failure counts)`;
+  return { ...run, failure: { ...run.failure, message } };
 }
 
 /** Limits may strike at another place the second time, or one of them before another at the same place. */

@@ -50,6 +50,7 @@ export class ExplainedRun {
 
   /** The story for one screen, with local variables. An earlier command may have made either. */
   async keptStory(): Promise<Story> {
+    if (this.subject.run.realClock !== undefined) return this.#storyOf({});
     const { kept } = this.setting.explainer;
     const story = kept.get<Story>(this.subject, storyTopic()) ?? (await this.#storyOf({}));
     if (!story.isRecorded) return story;
@@ -69,6 +70,7 @@ export class ExplainedRun {
 
   /** The way to make the run again with probes; undefined if it has no record. */
   async replay(): Promise<Replay | undefined> {
+    if (this.subject.run.realClock !== undefined) return undefined;
     const { options, workspace, explainer, lastEvent } = this.setting;
     const { plannedRun } = this.subject;
     const { run, observations } = await this.recorded();

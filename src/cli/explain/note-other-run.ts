@@ -16,7 +16,7 @@ export async function noteOtherRun(
   judge: (options: TestRunnerOptions) => Promise<JudgedRun>,
 ): Promise<void> {
   const names = Object.keys(runs.submission.bundleOf(plannedRun.test.entry.name).env ?? {});
-  if (names.length === 0) return;
+  if (names.length === 0 || run.realClock !== undefined) return;
   const usual = await judge({ ...runs, submission: plain, cache: runs.cache && new ResultCache(plain, runs.limits) });
   if (usual.run.digest === run.digest && usual.run.status === run.status) return;
   console.error(

@@ -2,6 +2,7 @@ import chalk from 'chalk';
 import { replayLine } from '../../execution/replay-line.ts';
 import type { RunResult } from '../../execution/run-result.ts';
 import { hintFor } from '../../failures/explain/hint-for.ts';
+import { asidesOf } from '../../report/asides.ts';
 import { FINDING_WORDS } from '../../report/findings.ts';
 import { conditionsOf, describeConditions } from '../../testkit/lab-test/conditions.ts';
 import { endOf, type RunFailure } from '../../testkit/lab-test/test-run.ts';
@@ -30,9 +31,11 @@ export function printStory(
   const { options, workspace } = setting;
   const { title, entry, original } = plannedRun.test;
   const typed = command.replace(/^labs/, () => labsCommand(process.cwd()));
+  const repeats = run.realClock === undefined;
   const foot = [
-    ...(original ? [`replay: ${replayLine(plannedRun, replayContext(options, workspace))}`] : []),
-    ...(story.isRecorded && options.html === undefined ? nextCommand(typed, story, isWhole) : []),
+    ...asidesOf(run).map((aside) => `note: ${aside}`),
+    ...(repeats && original ? [`replay: ${replayLine(plannedRun, replayContext(options, workspace))}`] : []),
+    ...(repeats && story.isRecorded && options.html === undefined ? nextCommand(typed, story, isWhole) : []),
   ];
   const verdict: Verdict = { failure, passes: passingLine(token, title, run, failure) };
   if (failure !== null) {

@@ -105,13 +105,16 @@ export async function createProgress({
       if (style === 'list') printReady();
       if (spinner !== undefined) spinner.text = `${done} of ${plannedRuns.length} runs`;
     },
-    onFailure({ plannedRun, run: { failure } }) {
+    onFailure({ plannedRun, run: { failure, realClock } }) {
       // A list in a pipe tells each failure in its turn.
       const isWanted = style === 'text' || (style === 'list' && spinner !== undefined);
       if (hasFailure || failure === null || !isWanted || plannedRuns.length === 1) return;
       hasFailure = true;
       spinner?.clear();
-      const name = style === 'list' ? tokenOf(plannedRun) : (plannedRun.test.courseName ?? plannedRun.test.id);
+      const name =
+        style === 'list' && realClock === undefined
+          ? tokenOf(plannedRun)
+          : (plannedRun.test.courseName ?? plannedRun.test.id);
       const sentence = `first failure: ${name}: ${failure.message}`;
       console.error(chalk.red(wrapText('', sentence, windowColumns(process.stderr), 2)));
     },

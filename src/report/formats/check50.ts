@@ -22,7 +22,7 @@ function result(test: TestOutcome): object {
     name: test.id,
     description: test.title,
     passed: test.verdict === 'passed' ? true : test.verdict === 'failed' ? false : null,
-    log: failure === null ? [] : [failure.replay],
+    log: [...(failure?.replay ? [failure.replay] : []), ...test.asides],
     cause:
       test.verdict === 'passed'
         ? null

@@ -54,7 +54,9 @@ function entry(test: TestOutcome): object {
     suite: ['labs', test.part],
     rawStatus: test.shown.status,
     flaky: false,
-    ...(test.verdict === 'passed' ? {} : { message: outcomeLine(test), trace: outcomeText(test) }),
+    ...(test.verdict === 'passed' && test.asides.length === 0
+      ? {}
+      : { message: outcomeLine(test), trace: outcomeText(test) }),
     ...(place === undefined ? {} : { filePath: place.file, line: place.line }),
     extra: {
       points: test.points,

@@ -28,7 +28,7 @@ function entry(test: TestOutcome) {
     name: nameOf(test),
     status: STATUSES[test.verdict],
     score: test.earned,
-    message: test.verdict === 'passed' ? '' : outcomeLine(test),
+    message: test.verdict === 'passed' ? test.asides.join('; ') : outcomeLine(test),
     test_code: test.shown.failure?.replay ?? '',
     filename: place?.file ?? '',
     line_no: place?.line ?? 0,

@@ -66,7 +66,7 @@ function result(test: TestOutcome): string[] {
   const type = test.shown.failure?.property ?? test.shown.status;
   switch (test.verdict) {
     case 'passed':
-      return [];
+      return test.asides.length === 0 ? [] : [`      <system-out>${escapeText(message)}</system-out>`];
     case 'skipped':
       return [`      <skipped ${attributes({ message })}/>`];
     case 'failed':

@@ -17,7 +17,7 @@ export const tap: ReportFormat = {
 
 function lines(test: TestOutcome, position: number): string[] {
   const point = `${position + 1} - ${escapeDescription(nameOf(test))}`;
-  if (test.verdict === 'passed') return [`ok ${point}`];
+  if (test.verdict === 'passed') return [`ok ${point}`, ...test.asides.map((aside) => `# ${aside}`)];
   if (test.verdict === 'skipped') return [`ok ${point} # SKIP not run`];
   return [`not ok ${point}`, '  ---', ...diagnostics(test).map(([key, value]) => `  ${key}: ${yaml(value)}`), '  ...'];
 }

@@ -1,6 +1,7 @@
 import { Chalk, type ChalkInstance } from 'chalk';
 import { showNumber } from '../../base/show-number.ts';
 import { wrapText } from '../../base/wrap-text.ts';
+import { asideLines } from '../asides.ts';
 import { causeHeading, causeText, reachOf } from '../cause-text.ts';
 import { type Cause, causesOf, lookAlikeOf } from '../causes.ts';
 import { luckText, type NextStep, nextLines, tallyLine } from '../closing-lines.ts';
@@ -70,7 +71,8 @@ function laterCauses(causes: readonly Cause[], paint: ChalkInstance, columns: nu
     const doubt = alike
       ? `perhaps the same bug as ${alike === causes[0] ? 'the error shown in full' : `number ${causes.indexOf(alike) + 1}`}`
       : [];
-    const aside = [reachOf(cause) ?? [], doubt, `labs explain ${place + 2}`].flat().join('; ');
+    const command = cause.run.realClock === undefined ? `labs explain ${place + 2}` : [];
+    const aside = [reachOf(cause) ?? [], doubt, command].flat().join('; ');
     return causeHeading(cause, paint, columns, `(${aside})`);
   });
   const left = causes.length - shown.length;
@@ -92,7 +94,9 @@ function partSummary(
     { name: 'stricter tests', own: outcomes.filter(({ shown }) => shown.suite === 'extra') },
     { name: 'tests', own: outcomes.filter(({ shown }) => shown.suite === undefined) },
   ].filter(({ own }) => own.length > 0);
-  const figures = outcomes.flatMap(({ id, shown }) => (shown.figures === undefined ? [] : `${id}: ${shown.figures}`));
+  const figures = outcomes.flatMap(({ id, shown }) =>
+    shown.figures === undefined || shown.skip ? [] : `${id}: ${shown.figures}`,
+  );
   const lines = kinds.map(({ name, own }) => ({ own, text: `${name}: ${countsText(own)}` }));
   const folded = outcomes.every(({ verdict }) => verdict === 'passed')
     ? [{ own: outcomes, text: lines.map(({ text }) => text).join('; ') }]
@@ -101,6 +105,7 @@ function partSummary(
     `${paint.bold(`${part.id}  ${part.title}`)}   ${paint.dim(points)}`,
     ...folded.map(({ own, text }) => wrapText(`  ${markOf(own, paint)} `, text, columns, 4)),
     ...figures.map((text) => paint.dim(wrapText('    ', text, columns))),
+    ...asideLines(part.tests).map((text) => paint.yellow(wrapText('    ', text, columns))),
   ].join('\n');
 }
 

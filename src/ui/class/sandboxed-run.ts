@@ -37,6 +37,8 @@ export async function sandboxedRun(
   const graded = results.verdictOf(unit.key);
   if ((graded?.bytes ?? 0) > BYTES_MAX)
     throw new LabsError('nothing-to-show', 'the messages of this run are too large to draw');
+  if (graded?.realClock !== undefined)
+    throw new LabsError('nothing-to-show', 'the real clock decided this run, so it cannot be repeated');
   const isolation = requireIsolation({ limits, isStrict: spec.host === 'process-per-node', allowWeaker });
   const plannedRun = plannedRunOfSpec(spec, unit);
   const { id, title, entry, original } = plannedRun.test;

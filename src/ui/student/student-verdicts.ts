@@ -2,6 +2,7 @@ import { basename, resolve } from 'node:path';
 import { EMPTY_RUN } from '../../execution/run-result.ts';
 import { hasExtraTests } from '../../labs/courses/suite.ts';
 import type { CauseView, Status } from '../../pages/student-data.ts';
+import { asideLines } from '../../report/asides.ts';
 import { causeRows, reachOf } from '../../report/cause-text.ts';
 import { type Cause, causesOf, labelOf, sentenceOf } from '../../report/causes.ts';
 import { makeDocument } from '../../report/document.ts';
@@ -39,8 +40,10 @@ export function studentVerdicts(rows: readonly Row[], project: Project): Pick<St
   const hasEnded = results.length > 0 && results.every(({ run }) => run.status !== 'skipped');
   if (found.length > 0 || hasEnded) project.onReport?.(document, found);
   const causes = found.map((cause) => viewOf(cause, project.editor));
+  const { verdicts } = document.summary;
+  const asides = asideLines(document.parts.flatMap(({ tests }) => tests));
   return {
-    verdicts: document.summary.verdicts && verdictsText(document.summary.verdicts, '\n'),
+    verdicts: [...(verdicts ? [verdictsText(verdicts, '\n')] : []), ...asides].join('\n') || undefined,
     causes,
     next: causes.find(({ label }) => label === 'error')?.plannedRun,
   };

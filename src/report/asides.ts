@@ -1,0 +1,34 @@
+import { firstNames } from '../base/first-names.ts';
+import { groupBy } from '../base/group-by.ts';
+import { shownLine } from '../base/shown-text.ts';
+import type { Asides } from '../testkit/lab-test/test-run.ts';
+import type { ReportDocument } from './document.ts';
+
+const NAMES_MAX = 5;
+
+const SKIPS = { test: 'the test has skipped itself', subtest: 'a subtest was skipped' } as const;
+
+/** The asides of a run, one sentence each. */
+export function asidesOf({ skip, realClock, lack, unlistedTests }: Asides): string[] {
+  return [
+    skip && SKIPS[skip],
+    realClock && `the real clock decided the run, so it cannot be replayed: ${realClock}`,
+    lack && `the test used ${lack}, which the WebAssembly machine lacks, so \`go test\` may give another result`,
+    unlistedTests &&
+      `the package has tests that labs has not listed, and does not run: ${firstNames(unlistedTests, NAMES_MAX).join(', ')}`,
+  ].flatMap((sentence) => (sentence ? shownLine(sentence, 400) : []));
+}
+
+/** Each aside of some runs once, behind the tests that have it. */
+export function asideLines(runs: readonly (Asides & { id: string })[], namesMax = NAMES_MAX): string[] {
+  const all = runs.flatMap((run) => asidesOf(run).map((sentence) => ({ id: run.id, sentence })));
+  return [...groupBy(all, ({ sentence }) => sentence)].map(
+    ([sentence, own]) => `${firstNames([...new Set(own.map(({ id }) => id))], namesMax).join(', ')}: ${sentence}`,
+  );
+}
+
+/** The lines of a whole report, which name every test. */
+export function asidesIn({ parts }: ReportDocument): string[] {
+  const runs = parts.flatMap(({ tests }) => tests);
+  return asideLines(runs, runs.length);
+}
