@@ -8,7 +8,7 @@ const WINE = 'tests/platforms/wine';
 
 /** The only tests that CI may skip, each with the reason. */
 const MAY_BE_SKIPPED = [
-  [/^tests\/long\/released-tokens\.test\.ts: .* --go /, 'a digest of Go needs the version of Go that made it'],
+  [/^tests\/long\/released-tokens\.test\.ts: .* (--go|Go) /, 'a digest of Go needs the version of Go that made it'],
   [/^tests\/platforms\/wine$/, 'Wine does not start on every machine, and a workflow runs the same on Windows itself'],
 ];
 

@@ -7,14 +7,18 @@ import { hasGo } from '../go/has-go.ts';
 import { oldData } from '../old-data.ts';
 
 const installedGo = hasGo() ? findToolchain().version : undefined;
+const folder = oldData();
 
 describe.each([
   ['0.2.0', 'ac786471'],
   ['0.3.0', 'ef122b86'],
   ['0.4.0', '8ab10a49'],
-])('in %s', (_, commit) => {
+  ['0.5.0', 'fcf94cb7'],
+  ['0.5.0, with a handout of the staff', 'fcf94cb7/own-tests'],
+  ['0.5.0, with tests that start processes', 'fcf94cb7/processes'],
+])('in %s', (_, path) => {
   /** The folder has the references as they were in the release. */
-  const cwd = join(oldData(), commit);
+  const cwd = join(folder, path);
   const tokens = readFileSync(join(cwd, 'tokens.txt'), 'utf8')
     .split('\n')
     .filter((line) => line !== '' && !line.startsWith('#'))
@@ -29,4 +33,13 @@ describe.each([
       expect(JSON.parse(stdout).parts[0].tests[0]).toMatchObject({ status, digest });
     });
   }
+});
+
+test('labs go test prints the orders, numbers and times of 0.5.0 with Go 1.26.8', async ({ skip }) => {
+  skip(installedGo !== '1.26.8', 'needs exactly Go 1.26.8');
+  const cwd = join(folder, 'fcf94cb7', 'processes');
+  const { stdout, stderr } = await labs('go test ./counter -v -run Chance -seed 2 -count 2 -jobs 1'.split(' '), {
+    cwd,
+  });
+  expect(stdout, stderr).toBe(readFileSync(join(cwd, 'go-test.txt'), 'utf8'));
 });

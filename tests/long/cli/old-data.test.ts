@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { makeProgram } from '../../../src/cli/main.ts';
 import { labs } from '../../cli/in-process.ts';
+import { hasGo } from '../../go/has-go.ts';
 import { oldData } from '../../old-data.ts';
 
 const REFERENCE = packagePath('reference', 'labs');
@@ -78,6 +79,7 @@ describe('0.2.0', () => {
 describe.each([
   ['0.3.0', 'ef122b86'],
   ['0.4.0', '8ab10a49'],
+  ['0.5.0', 'fcf94cb7'],
 ])('%s', (release, commit) => {
   test('its term has the same grades when it is reported again', async () => {
     const grades = () => readFileSync(join(folder, commit, 'term', 'grades.csv'), 'utf8');
@@ -93,7 +95,24 @@ describe.each([
   });
 });
 
-test.each(['ac786471', 'ef122b86', '8ab10a49'])(
+describe('a class that 0.5.0 graded with the handout’s own tests', () => {
+  const cwd = 'fcf94cb7/own-tests';
+
+  test('has the same grades when it is reported again', async () => {
+    const grades = () => readFileSync(join(folder, cwd, 'run', 'grades.csv'), 'utf8');
+    const before = grades();
+    expect(await run(cwd, 'report', 'run')).toMatch(/^0: .*the class, with 3 pages of submissions/);
+    expect(grades()).toBe(before);
+  });
+
+  test.skipIf(!hasGo())('is verified, and keeps its digests', async () => {
+    const verified = await run(cwd, 'verify', 'run', '--student', 'bob', ...VERIFY);
+    expect(verified).toMatch(/^0: /);
+    expect(verified).not.toContain('with labs 0.5.0');
+  });
+});
+
+test.each(['ac786471', 'ef122b86', '8ab10a49', 'fcf94cb7'])(
   'the commands, options and choices of %s are still there',
   (version) => {
     const lines = readFileSync(join(folder, version, 'surface.txt'), 'utf8').match(/^labs .*/gm) ?? [];
@@ -105,6 +124,8 @@ test.each(['ac786471', 'ef122b86', '8ab10a49'])(
 
 /** @param words a line of `surface.txt`, such as `ci --hints <level> {off,rule,scenario}`. */
 function accepts(command: Command, [word = '', ...rest]: readonly string[]): boolean {
+  // This word is an argument, and no command of its own.
+  if (command.name() === 'maelstrom' && word === 'test') return accepts(command, rest);
   if (/^\w/.test(word)) {
     const inner = command.commands.find((each) => [each.name(), ...each.aliases()].includes(word));
     return inner !== undefined && accepts(inner, rest);
