@@ -1,6 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { digestOf } from '../../src/submission/cache.ts';
+import { NETWORK_PATCHES, TEST_PATCHES, withTestPatches } from '../../src/submission/go/go-test/test-patches.ts';
+import { patchedLibrary } from '../../src/submission/go/patches/patched-library.ts';
 import { findToolchain } from '../../src/submission/go/toolchain.ts';
 import { labs } from '../cli/labs.ts';
 import { hasGo } from '../go/has-go.ts';
@@ -42,4 +45,17 @@ test('labs go test prints the orders, numbers and times of 0.5.0 with Go 1.26.8'
     cwd,
   });
   expect(stdout, stderr).toBe(readFileSync(join(cwd, 'go-test.txt'), 'utf8'));
+});
+
+// An archive has no patches, since they are TypeScript.
+test.for([
+  [4, 'the labs', 'ea3d3477dab2f405a9843dde8b60ecdb', []],
+  [5, 'the labs', '132517021acad3a331333b0b77e33076', []],
+  [5, 'labs with sockets', 'f6ea78e78f6429a87d4951c50a2d5a21', NETWORK_PATCHES],
+  [5, 'a handout’s own tests', '5506ac535a7b2739d46984557046812c', TEST_PATCHES],
+] as const)('edition %i patches Go 1.26.8 for %s as its release did', ([edition, , digest, further], { skip }) => {
+  skip(installedGo !== '1.26.8', 'needs exactly Go 1.26.8');
+  const toolchain = findToolchain(edition);
+  const library = withTestPatches(toolchain, patchedLibrary(toolchain, true), further);
+  expect(digestOf(...Object.values(library).sort())).toBe(digest);
 });

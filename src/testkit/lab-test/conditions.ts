@@ -1,7 +1,7 @@
 import { showNumber } from '../../base/show-number.ts';
+import { type Behaviour, behaviourOf } from '../../harness/behaviour.ts';
 import type { AnyFault } from '../../harness/faults/registry.ts';
 import type { Variation } from '../../harness/variation.ts';
-import { behaviourOf } from './edition.ts';
 import type { LabEntry } from './lab-entry.ts';
 import type { FailureValues, TestRun } from './test-run.ts';
 
@@ -23,7 +23,7 @@ const DRIFT = 0.15;
  * The unusual conditions of a run that failed. Those that only delay progress count while they last. Those that can
  * leave a wrong state behind count for the rest of the run.
  */
-export function conditionsOf(run: Run, entry: LabEntry, variation: Variation = {}): Condition[] {
+export function conditionsOf(run: Run, entry: LabEntry, behaviour: Behaviour = behaviourOf()): Condition[] {
   const { faults, nodes, failure, hasOvertakenCopies } = run;
   const conditions = new Map<string, Condition>();
   const name = (node: number) => nodes[node] ?? `node ${node}`;
@@ -72,7 +72,7 @@ export function conditionsOf(run: Run, entry: LabEntry, variation: Variation = {
   }
   if (hasOvertakenCopies) {
     const text = 'a copy of a clerk’s request arrives after the clerk’s next request';
-    set('overtaken', { kind: 'overtaken-copy' }, text, behaviourOf(variation).excusesOvertakenCopies);
+    set('overtaken', { kind: 'overtaken-copy' }, text, behaviour.excusesOvertakenCopies);
   }
   return [...conditions.values()];
 }

@@ -1,5 +1,4 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { behaviourOf } from '../lab-test/edition.ts';
 import type { Cluster } from './cluster.ts';
 
 /** A client that sends its operations blindly has found the leader long before. */
@@ -44,7 +43,7 @@ export function loseAnswersTo(cluster: Cluster, requests: Requests): () => void 
 export function deafen(cluster: Cluster, requests: Requests): () => void {
   let letHear = cluster.cut(requests.to, requests.from);
   const relent = cluster.world.scheduler.scheduleTask(BLIND_MS, () => {
-    if (!behaviourOf(cluster.world.variation).endsDeafness) return;
+    if (!cluster.world.behaviour.endsDeafness) return;
     letHear();
     letHear = loseAnswersTo(cluster, requests);
   });

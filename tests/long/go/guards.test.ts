@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { HarnessBug } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
+import { behaviourOf } from '../../../src/harness/behaviour.ts';
 import { GoHost } from '../../../src/harness/nodes/go/go-host.ts';
 import { InstancePool } from '../../../src/harness/nodes/go/instance-pool.ts';
 import { NodeError } from '../../../src/harness/nodes/node-error.ts';
@@ -13,7 +14,6 @@ import type { LabTree } from '../../../src/submission/go/go-target.ts';
 import { findLabTree } from '../../../src/submission/go/lab-tree.ts';
 import { loadGo } from '../../../src/submission/go/load-go.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
-import { behaviourOf } from '../../../src/testkit/lab-test/edition.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 
@@ -34,9 +34,10 @@ describe.skipIf(!hasGo())('programs in Go', () => {
     };
   });
 
-  function newScene(host: GoHost, { sharesClerks } = behaviourOf({})) {
+  function newScene(host: GoHost, { sharesClerks } = behaviourOf()) {
     const lines: string[] = [];
-    const world = new World({ seed: 1, host, sharesClerks, onLog: ({ text }) => lines.push(text) });
+    const behaviour = { ...behaviourOf(), sharesClerks };
+    const world = new World({ seed: 1, host, behaviour, onLog: ({ text }) => lines.push(text) });
     const add = (program = 'clerk') => {
       const node = world.addNode({ name: `${program} ${world.nodes.length}`, program, options: { servers: [0] } });
       world.boot(node);
@@ -49,7 +50,7 @@ describe.skipIf(!hasGo())('programs in Go', () => {
 
   function play<T>(driver: (scene: ReturnType<typeof newScene>) => Promise<T>, edition?: number): Promise<T> {
     const host = new GoHost(bundle);
-    const scene = newScene(host, behaviourOf({ edition }));
+    const scene = newScene(host, behaviourOf(edition));
     return scene.world.run(() => driver(scene)).finally(() => host.close());
   }
 

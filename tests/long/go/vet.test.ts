@@ -3,15 +3,19 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } f
 import { basename, dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
+import { EDITION } from '../../../src/harness/variation.ts';
+import { GO_SOURCES } from '../../../src/submission/go/go-sources.ts';
 import { findLabTree } from '../../../src/submission/go/lab-tree.ts';
 import { libraryOverlay, makeOverlay } from '../../../src/submission/go/overlay.ts';
 import { patchedLibrary } from '../../../src/submission/go/patches/patched-library.ts';
 import { preparationTool } from '../../../src/submission/go/preparation-tool.ts';
-import { GO_SOURCES } from '../../../src/submission/go/program-parts.ts';
 import { findToolchain } from '../../../src/submission/go/toolchain.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { inStyle } from '../../go/in-style.ts';
+
+/** This edition has no archive, so it is built from `src/sdk/go`. */
+const UNRELEASED = EDITION + 1;
 
 function until2024(): string {
   const folder = folderWith({});
@@ -64,7 +68,7 @@ describe.skipIf(!hasGo())('go vet', () => {
 
   test('finds nothing in the tool that prepares submissions', () => {
     const env = { GOOS: 'js', GOARCH: 'wasm' };
-    const overlay = libraryOverlay(folderWith({}), patchedLibrary(findToolchain(), true));
+    const overlay = libraryOverlay(folderWith({}), patchedLibrary(findToolchain(UNRELEASED), true));
     const args = ['vet', '-trimpath', '-overlay', overlay, './...'];
     expect(go(join(GO_SOURCES, 'prepare'), args, env)).toEqual({ status: 0, output: '' });
   });
@@ -85,7 +89,7 @@ describe.skipIf(!hasGo())('go vet', () => {
     const program =
       entry === 'go-test' ? { kind: 'originals', binary: 'tests' } : { kind: 'standalone', otherMains: [] };
     const target = findLabTree(root) ?? { root, moduleFolder: root, main: 'echo', ...program };
-    const [toolchain, workFolder] = [findToolchain(), folderWith({})];
+    const [toolchain, workFolder] = [findToolchain(UNRELEASED), folderWith({})];
     const request = { target, entry, toolchain, workFolder, module: '6.824', extras: [], probed: [] };
     const { replace } = makeOverlay({ ...request, preparationTool: await preparationTool(toolchain, true) });
 

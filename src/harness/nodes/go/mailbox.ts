@@ -42,7 +42,7 @@ export const FIELD = {
   drawsOrder: 21,
   /** Address of the table of the values at which the variables begin. */
   roots: 22,
-  /** `BootConfig.traits`. The mailbox of a frozen program lacks it. */
+  /** `BootConfig.traits`. Up to edition 4 the mailbox lacks it. */
   traits: 23,
 } as const;
 

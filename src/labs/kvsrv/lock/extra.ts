@@ -23,6 +23,8 @@ tests.add(LOCK, {
   faults: ['the server’s replies lost for one client after another, while requests still arrive'],
   minimum: { uses: USES_MIN, faults: { cut: 2 * TURNS } },
   async run({ cluster }) {
+    // This test checks nothing else.
+    cluster.isSecondHolderFurtherCheck = false;
     const clients = Array.from({ length: CLIENTS }, () => cluster.newClient());
     let isOver = false;
     const work = clients.map(async (client) => {

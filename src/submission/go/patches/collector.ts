@@ -1,6 +1,5 @@
 import { LIBRARY_SWITCH } from '../../../harness/nodes/go/library-switches.ts';
 import type { GoLibrary } from './go-library.ts';
-import { libraryFile } from './library-file.ts';
 
 /** Lets the program do work that leaves no trace among the runtime's random numbers. */
 function aside(library: GoLibrary): void {
@@ -18,7 +17,7 @@ function aside(library: GoLibrary): void {
 export function collector(library: GoLibrary): void {
   aside(library);
   const constants = { labsGarbageBytesAt: LIBRARY_SWITCH.garbageBytes };
-  library.add('runtime/labs_collector.go', libraryFile('collector.go', constants));
+  library.addOurs('runtime/labs_collector.go', 'collector.go', constants);
   collectAtOnce(library);
   wakeNobody(library);
   // A goroutine's waits are timed for one in eight changes of its status, and each growth of its stack is such a change.

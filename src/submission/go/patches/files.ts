@@ -1,5 +1,4 @@
 import { OUTPUT_FD } from '../../../harness/nodes/go/files/process-files.ts';
-import { frozenFiles } from './frozen-files.ts';
 import type { GoLibrary } from './go-library.ts';
 
 const FILE = 'syscall/fs_js.go';
@@ -11,11 +10,7 @@ const CALLS = 'Open Close Read Pread Write Pwrite Seek ReadDirent Fstat Stat Lst
  * `LabsFiles` (src/sdk/go/files) takes system calls to a file system outside of the host. `LabsInput` and `LabsOutput`
  * (src/sdk/go/maelstrom) are the standard streams of a standalone program.
  */
-export function files(library: GoLibrary, isFrozen: boolean): void {
-  (isFrozen ? frozenFiles : forwardCalls)(library);
-}
-
-function forwardCalls(library: GoLibrary): void {
+export function files(library: GoLibrary): void {
   const forward = (file: string, name: string) =>
     name +
     library.prepend(file, name, ({ parameters }) => `if LabsFiles != nil { return LabsFiles.${name}(${parameters}) }`)

@@ -1,5 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { known } from '../../../base/assert.ts';
+import { goSources } from '../go-sources.ts';
+import type { Toolchain } from '../toolchain.ts';
 
 /** Go's sources are not as a patch expects. The message names the file, and what it lacks. */
 export class PatchMismatch extends Error {
@@ -21,11 +24,13 @@ export interface GoFunction {
  * throws a {@link PatchMismatch} unless it finds its place.
  */
 export class GoLibrary {
+  readonly #edition: number;
   readonly #folder: string;
   readonly #edited: Map<string, string>;
 
   /** @param edited texts of files that have been edited already. */
-  constructor(root: string, edited: Readonly<Record<string, string>> = {}) {
+  constructor({ root, edition }: Pick<Toolchain, 'root' | 'edition'>, edited: Readonly<Record<string, string>> = {}) {
+    this.#edition = edition;
     this.#folder = join(root, 'src');
     this.#edited = new Map(Object.entries(edited));
   }
@@ -57,6 +62,13 @@ export class GoLibrary {
   /** Adds a file to a package. */
   add(file: string, text: string): void {
     this.#edited.set(join(this.#folder, file), text);
+  }
+
+  /** Adds a file of the edition's `src/sdk/go/library`, followed by the constants that it shares with the host. */
+  addOurs(file: string, name: string, constants: Readonly<Record<string, number>> = {}): void {
+    const text = known(goSources(this.#edition, 'library').get(name), `${name} in edition ${this.#edition}`);
+    const declarations = Object.entries(constants).map(([constant, value]) => `const ${constant} = ${value}\n`);
+    this.add(file, text + declarations.join(''));
   }
 
   append(file: string, declarations: string): void {

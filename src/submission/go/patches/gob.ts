@@ -1,7 +1,6 @@
 import { LIBRARY_SWITCH } from '../../../harness/nodes/go/library-switches.ts';
 import { IN_SLICE, SIGNAL } from '../../../harness/nodes/go/races/signals.ts';
 import type { GoLibrary } from './go-library.ts';
-import { libraryFile } from './library-file.ts';
 
 const [ENCODE, ENCODER] = ['encoding/gob/encode.go', 'encoding/gob/encoder.go'];
 
@@ -23,10 +22,7 @@ function root(library: GoLibrary): void {
 }
 
 function types(library: GoLibrary): void {
-  library.add(
-    'encoding/gob/labs_types.go',
-    libraryFile('gob-types.go', { labsRemembersGobAt: LIBRARY_SWITCH.remembersGob }),
-  );
+  library.addOurs('encoding/gob/labs_types.go', 'gob-types.go', { labsRemembersGobAt: LIBRARY_SWITCH.remembersGob });
   library.prepend(
     'encoding/gob/type.go',
     'validUserType',
@@ -56,7 +52,7 @@ function slices(library: GoLibrary): void {
     labsReadAll: SIGNAL.readAll,
     labsInSlice: IN_SLICE,
   };
-  library.add('encoding/gob/labs_slices.go', libraryFile('gob-slices.go', constants));
+  library.addOurs('encoding/gob/labs_slices.go', 'gob-slices.go', constants);
   library.replace(
     ENCODE,
     /\bstate\.enc\.encodeArray\((state\.b, slice, \*elemOp, elemIndir), slice\.Len\(\), helper\)/,

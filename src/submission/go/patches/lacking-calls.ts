@@ -16,8 +16,7 @@ const LACKING = [
 ] as const;
 
 /** Each of them tells `src/sdk/go/node/lacks.go` that it was called. */
-export function lackingCalls(library: GoLibrary, isFrozen: boolean): void {
-  if (isFrozen) return;
+export function lackingCalls(library: GoLibrary): void {
   library.append('syscall/syscall_js.go', 'var LabsLacks = func(what string) {}');
   for (const [file, name, what] of LACKING) {
     const head = new RegExp(`^func (\\(\\w+ \\*\\w+\\) )?${name}\\(.*?\\{`, 'm');

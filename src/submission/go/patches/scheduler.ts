@@ -12,8 +12,7 @@ const POLLING = [
 ] as const;
 
 /** The library counts what takes time in a loop, lets goroutines contend for a lock, and can renumber a goroutine. */
-export function scheduler(library: GoLibrary, isFrozen: boolean): void {
-  if (isFrozen) return;
+export function scheduler(library: GoLibrary): void {
   for (const [file, counter, names] of POLLING)
     for (const name of names) library.prepend(file, name, () => `${counter}++`);
   for (const file of ['sync/mutex.go', 'time/time.go', 'os/file.go']) library.append(file, 'var LabsPolls int');

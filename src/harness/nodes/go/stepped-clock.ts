@@ -10,7 +10,7 @@ const READING_NS = 1_000;
 const COPY_SKEW_NS = 10_007;
 
 /** The clocks of a Go program up to edition 4. They stand still within a step, at whole milliseconds: a timer fires when it is due. */
-export class FrozenClock implements GoClock {
+export class SteppedClock implements GoClock {
   nowMs = 0;
   #monotonicNs = ORIGIN_MS * NS_PER_MS;
   #readings = 0;
@@ -26,7 +26,7 @@ export class FrozenClock implements GoClock {
   }
 
   copy(number: number): GoClock {
-    const copy = new FrozenClock(this.#skewNs + number * COPY_SKEW_NS);
+    const copy = new SteppedClock(this.#skewNs + number * COPY_SKEW_NS);
     copy.nowMs = this.nowMs;
     copy.#monotonicNs = this.#monotonicNs;
     return copy;

@@ -3,11 +3,11 @@ import type { GoLibrary } from './go-library.ts';
 const FILE_CALLS = 'Open Close Read Pread Write Pwrite Seek ReadDirent Fstat Stat Lstat Unlink Rename'.split(' ');
 
 /**
- * A program with `LabsFiles` (src/sdk/go-frozen/files, src/sdk/go-frozen/maelstrom) handles system calls on files itself, and all
+ * A program with `LabsFiles` (the folders `files` and `maelstrom` of edition 4) handles system calls on files itself, and all
  * folders seem to exist. Names of temporary files come from `LabsTemporary`, since all processes begin with the same random
  * numbers.
  */
-export function frozenFiles(library: GoLibrary): void {
+export function ownFiles(library: GoLibrary): void {
   const forward = (file: string, name: string) =>
     name +
     library.prepend(file, name, ({ parameters }) => `if LabsFiles != nil { return LabsFiles.${name}(${parameters}) }`)

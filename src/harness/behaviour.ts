@@ -1,0 +1,48 @@
+import { EDITION } from './variation.ts';
+
+export type Behaviour = Readonly<ReturnType<typeof behaviourOf>>;
+
+/**
+ * The switches for everything that the engine, the search and the step rules do differently in an edition. A change of a
+ * single test needs none: its old scenario is in `src/labs/released`.
+ */
+export function behaviourOf(edition: number = EDITION) {
+  return {
+    /** Clerks in Go stay in one program. */
+    sharesClerks: edition < 2,
+    hasFinalPhase: edition >= 2,
+    /** A client that hears nothing gets the answers to its other requests after a while. */
+    endsDeafness: edition >= 2,
+    /** Advice, and the checks of later parts, fail a test. */
+    countsAdvice: edition < 3,
+    /** A class run asks for the verdict of the course's tester, too. */
+    hasCourseVerdict: edition >= 3,
+    judgesWhileRunning: edition >= 3,
+    /** Nodes in Go have Go's own collector, whose moments are a part of the run. */
+    hasGoCollector: edition < 4,
+    /** A failure that needs an overtaken copy of a request is advice. */
+    excusesOvertakenCopies: edition >= 4,
+    /** Two holders of a lock fail only a further check: the course's tester sees them by what they do to a key. */
+    isSecondHolderFurtherCheck: edition >= 4,
+    /** The nemesis aims at premises, and goes on from a broken rule to its harm. */
+    aimsAtPremises: edition >= 4,
+    /** The search of Raft ends a round at a broken rule, and leaves the server that broke it in a bare majority. */
+    followsSuspects: edition < 4,
+    /** The search of Raft expects that accepted commands are committed after the faults. */
+    expectsCommitsAfterFaults: edition >= 4,
+    /** The search of the sharded service has one clerk from its beginning to its end. */
+    hasMainClerk: edition >= 4,
+    /** The step rules allow for held servers, unsent entries, unsaved snapshots, and a commit index that starts at 1. */
+    hasLenientRules: edition >= 4,
+    /** The clocks of a node in Go stand still within a step. */
+    hasSteppedClock: edition < 5,
+    /** Programs in Go get files, sockets and a working folder from the simulator. */
+    hasGoDevices: edition >= 5,
+    /** Our tester in Go is told the traits of its year, and whether a test takes snapshots. */
+    hasTesterTraits: edition >= 5,
+    /** Loops in Go have costs, which an added print must not change. */
+    hasLoopCosts: edition >= 5,
+    /** A build observes Raft in every other lab, even in one that does not use it. */
+    observesUnusedRaft: edition < 5,
+  };
+}
