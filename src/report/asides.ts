@@ -13,7 +13,8 @@ export function asidesOf({ skip, realClock, lack, unlistedTests }: Asides): stri
   return [
     skip && SKIPS[skip],
     realClock && `the real clock decided the run, so it cannot be replayed: ${realClock}`,
-    lack && `the test used ${lack}, which the WebAssembly machine lacks, so \`go test\` may give another result`,
+    lack &&
+      `the test used ${lack}, which the ${realClock ? 'sandbox' : 'WebAssembly machine'} lacks, so \`go test\` may give another result`,
     unlistedTests &&
       `the package has tests that labs has not listed, and does not run: ${firstNames(unlistedTests, NAMES_MAX).join(', ')}`,
   ].flatMap((sentence) => (sentence ? shownLine(sentence, 400) : []));

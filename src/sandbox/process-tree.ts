@@ -55,6 +55,36 @@ export function watchProcess(child: ChildProcess, onStopped: () => void = () => 
   child.once('exit', () => clearInterval(timer));
 }
 
+/** What a process and those that it has started use together. */
+export interface Usage {
+  /** With that of the children for which they have waited. */
+  cpuMs: number;
+  /** Their own memory, without the files that they have mapped. */
+  bytes: number;
+  processes: number;
+  /** True if none of their main threads could run. */
+  isAsleep: boolean;
+}
+
+export function usageOf(pid: number): Usage {
+  const usage = { cpuMs: 0, bytes: 0, processes: 0, isAsleep: true };
+  for (const each of treeOf(pid)) {
+    const fields = unlessGone(() => statOf(each), []);
+    const status = unlessGone(() => readFileSync(`/proc/${each}/status`, 'utf8'), '');
+    const isAlive = fields.length > 0 && fields[0] !== 'Z';
+    for (const ticks of fields.slice(11, 15)) usage.cpuMs += Number(ticks) * MS_PER_TICK;
+    for (const [, kb] of status.matchAll(/^(?:RssAnon|RssShmem|VmSwap):\s*(\d+)/gm)) usage.bytes += 1_024 * Number(kb);
+    usage.processes += Number(isAlive);
+    usage.isAsleep &&= !isAlive || fields[0] === 'S';
+  }
+  return usage;
+}
+
+/** Kills the leader of a process group with that group, and with the processes that it has started in other groups. */
+export function killTree(pid: number): void {
+  for (const each of [-pid, ...treeOf(pid)]) unlessGone(() => process.kill(each, 'SIGKILL'), false);
+}
+
 function isStopped(pid: number): boolean {
   if (!existsSync('/proc/self/stat'))
     return /^\s*T/.test(spawnSync('ps', ['-o', 'stat=', '-p', String(pid)], { encoding: 'utf8' }).stdout ?? '');

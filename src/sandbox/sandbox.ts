@@ -76,6 +76,12 @@ const NOBODY = '65534';
 
 const ENVIRONMENT = { ...FIXED_LOCALE, UV_THREADPOOL_SIZE: '1' };
 
+/** The system's programs with their libraries, and what a C compiler needs. `/usr/local` and `/usr/src` may hold anything. */
+export const SYSTEM_PROGRAMS: readonly Mount[] = [
+  ...['bin', 'lib', 'lib64', 'libexec', 'include', 'share/zoneinfo'].map((name) => `/usr/${name}`),
+  ...['/bin', '/lib', '/lib64', '/etc/alternatives', '/etc/ld.so.cache'],
+].map((path) => ({ path, as: 'readable' }));
+
 export interface ChildCommand {
   file: string;
   args: string[];

@@ -11,12 +11,14 @@ export interface Built {
   inputs: readonly string[];
   /** The other paths that have had a say: folders in which names were looked up, and files that may be absent. */
   tried: readonly string[];
+  /** Of a test binary: the names of its tests. */
+  tests?: string[];
 }
 
 export interface BuildKey {
   /** The beginning of the names of all builds of one program. */
   family: string;
-  extension: '.js' | '.wasm';
+  extension: '.js' | '.wasm' | '.elf';
   /** Everything that the build depends on, beside files. */
   settings: unknown;
   /** Files that are known beforehand to count. Each state of them has a build of its own, so undoing an edit needs none. */
@@ -31,6 +33,7 @@ export interface BuildKey {
 export interface CachedBuild {
   codePath: string;
   map: string;
+  tests: string[];
   /** Every file that went into it, absolute. */
   inputs: readonly string[];
 }
@@ -39,6 +42,7 @@ interface Manifest {
   /** Names of entries. */
   code: string;
   map: string | undefined;
+  tests: string[];
   inputs: readonly string[];
   /** Path → its state at the time of the build. */
   states: Record<string, string>;
@@ -64,7 +68,7 @@ export async function cachedBuild(key: BuildKey, isAnew: boolean, build: () => P
   if (found !== undefined) return found;
 
   const startedAtMs = Date.now();
-  const { code, map, tried, ...built } = await build();
+  const { code, map, tried, tests = [], ...built } = await build();
   // A file was saved meanwhile, and the compiler may have read either text.
   if (nameOf(key.sources?.() ?? []) !== name) return cachedBuild(key, isAnew, build);
   const inputs = [...new Set([...sources, ...built.inputs])].filter(existsSync);
@@ -72,6 +76,7 @@ export async function cachedBuild(key: BuildKey, isAnew: boolean, build: () => P
   const manifest: Manifest = {
     code: `${family}-${digestOf(code)}${extension}`,
     map: map && `${family}-${digestOf(map)}${extension}.map`,
+    tests,
     inputs,
     states: statesOf(paths.filter((path) => !sources.includes(path))),
   };
@@ -80,7 +85,7 @@ export async function cachedBuild(key: BuildKey, isAnew: boolean, build: () => P
   // The state of a path that has changed during the build may not be the one that the compiler saw.
   if (!paths.some((path) => changedAtMs(path) > startedAtMs + 1)) writeCached(name, JSON.stringify(manifest));
   if (kept !== undefined) for (const prefix of [`${family}-`, `manifest-${family}-`]) keepLatest(prefix, kept);
-  return { codePath, map: map ?? '', inputs };
+  return { codePath, map: map ?? '', tests, inputs };
 }
 
 /** The digest of a build's code, which is the same for every folder and text that compiles to that code. */
@@ -94,7 +99,7 @@ function findBuild(name: string, names: RegExp | undefined): CachedBuild | undef
   if (Object.entries(manifest.states).some(([path, state]) => stateOf(path, names) !== state)) return undefined;
   const [code, map] = [findCached(manifest.code), manifest.map === undefined ? '' : findCached(manifest.map)?.content];
   if (code === undefined || map === undefined) return undefined;
-  return { codePath: code.path, map: String(map), inputs: manifest.inputs };
+  return { codePath: code.path, map: String(map), tests: manifest.tests, inputs: manifest.inputs };
 }
 
 /** A digest of where a path leads, and of the content of that file or the names in that folder. Empty if there is nothing. */

@@ -25,6 +25,7 @@ export function describeEnd({ end, goroutines }: BinaryEnd, timeout: string, map
     'out-of-memory': 'fatal error: out of memory',
     'out-of-cpu-time': 'labs: the test has used up its CPU time',
     asleep: 'fatal error: all goroutines are asleep - deadlock!',
+    abandoned: 'labs: the test was ended: it had failed in another goroutine, and went on waiting',
     overdue: 'labs: the test was ended: it is past the time limit of its tester, and a goroutine waits for a lock',
   };
   return [

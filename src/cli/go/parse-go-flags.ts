@@ -14,6 +14,7 @@ const VALUED = [
   'vet',
   'seed',
   'jobs',
+  'machine',
 ] as const;
 
 /** Every build here is what these switches ask for. */

@@ -1,43 +1,42 @@
 import { HarnessBug } from '../../base/assert.ts';
 import { MachineTrouble } from '../../base/machine-trouble.ts';
 import type { Print } from '../../harness/nodes/go/machine/test-reports.ts';
-import type { FoundProgram } from '../../submission/go/go-test/test-programs.ts';
+import type { Sandbox } from '../../sandbox/sandbox.ts';
 import type { WorkerSource } from '../idle-workers.ts';
 import { type Exchange, WORKERS_MAX, type Worker, type WorkerDeath, WorkerProcess } from '../worker-process.ts';
-import type { BinaryEnd, BinaryRun, FromGoWorker, ToGoWorker } from './messages.ts';
+import { type BinaryEnd, type BinaryTask, type FromGoWorker, killed, type ToGoWorker } from './messages.ts';
+import { NativeRunner } from './native/native-runner.ts';
 
 /** The memory of the Go programs is not a part of the worker's heap. */
 const TRUSTED = { memoryMb: 2_048, script: 'go-test/go-worker.cjs' } as const;
 
-export interface BinaryTask {
-  run: BinaryRun;
-  /** Builds the program at a path of the simulated machine. */
-  findProgram(path: string): Promise<FoundProgram>;
-  onPrint(print: Print): void;
-}
-
 type GoWorker = Worker & { readonly isWornOut?: boolean };
 
 interface RunnerOptions {
+  /** For native binaries. Absent: they run with the rights of this process. */
+  sandbox?: Sandbox | undefined;
   startWorker?: () => GoWorker;
   /** Lends the first worker, which may have V8's optimised code of Go's library from an earlier command. */
   workers?: WorkerSource | undefined;
 }
 
-/** Runs test binaries in a worker process, and starts another one when it has ended. */
+/** Runs test binaries on their machine. WebAssembly runs in a worker process, which is replaced when it has ended. */
 export class BinaryRunner {
   readonly #startWorker: () => GoWorker;
+  readonly #native: NativeRunner;
   #worker: GoWorker | undefined;
   #source: WorkerSource | undefined;
   #isClosed = false;
 
-  constructor({ startWorker = trustedWorker, workers }: RunnerOptions = {}) {
+  constructor({ startWorker = trustedWorker, workers, sandbox }: RunnerOptions = {}) {
+    this.#native = new NativeRunner(sandbox);
     this.#source = workers;
     this.#startWorker = startWorker;
   }
 
   /** @throws MachineTrouble when the machine cannot run the binary. */
   async run(task: BinaryTask): Promise<BinaryEnd> {
+    if (task.run.machine === 'native') return this.#native.run(task);
     if (this.#worker?.isWornOut) this.#dropWorker();
     let toldChars = 0;
     for (let workers = 1; ; workers++) {
@@ -89,15 +88,11 @@ export class BinaryRunner {
 
   close(): void {
     this.#isClosed = true;
+    this.#native.close();
     this.#worker?.close();
   }
 }
 
 function trustedWorker(): Worker {
   return new WorkerProcess({ ...TRUSTED, consoleFd: undefined });
-}
-
-function killed(end: BinaryEnd['end']): BinaryEnd {
-  const nothing = { diagnostics: [], races: [], servers: [], goroutines: '' };
-  return { end, nowMs: 0, events: 0, digest: '', report: { isDone: false }, ...nothing };
 }

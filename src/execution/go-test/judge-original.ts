@@ -43,7 +43,9 @@ export function isCutOff({ end }: BinaryEnd): boolean {
 
 /** A test passes if package testing has reported that, and the tester has then ended the binary with success. */
 export function judgeOriginal(end: BinaryEnd, test: Judged): OriginalVerdict {
-  const own = buildFault(test) ?? excused(end, limitFault(end, test) ?? withCause(end, testFault(end, test)));
+  const own =
+    buildFault(test) ??
+    excused(end, limitFault(end, test) ?? withCause(end, testFault(end, test)) ?? doubtfulSkip(end));
   const fault = own ? withRace(end, own) : test.isRace ? raceFault(end) : undefined;
   if (fault === undefined) return { status: end.report.result === 'pass' ? 'passed' : 'skipped', failure: null };
   const { status, message, actual = message, atMs = end.nowMs, ...facts } = fault;
@@ -97,6 +99,11 @@ function testFault({ end, report, goroutines, nowMs }: BinaryEnd, { name, isStud
   const message = `the program exited with code ${end}${isDone ? ' after' : ' before'} the end of ${name}`;
   const words = exit && said(end === 0 ? { ...exit, message } : exit, message);
   return { status: 'failed', message, ...words, actual: message };
+}
+
+/** A test that misses something in the sandbox may skip itself only there. */
+function doubtfulSkip({ realClock, report: { lack, skippers } }: BinaryEnd): Fault | undefined {
+  return realClock && lack && skippers ? { status: 'inconclusive', message: 'the test was skipped' } : undefined;
 }
 
 function absence(name: string): Fault {

@@ -1,3 +1,5 @@
+import type { MachineName } from './go-test/machines.ts';
+
 /** The four kinds of Go build. */
 export type GoTarget = LabTree | StandaloneTarget | GoTestTarget | OriginalsTarget;
 
@@ -33,8 +35,10 @@ export interface StandaloneTarget extends GoModule {
 }
 
 interface TestedModule extends GoModule {
-  /** The tests of the package `main`, or a program that tests start. */
-  binary: 'tests' | 'program';
+  /** The tests of the package `main`, or a program or a plugin that tests use. */
+  binary: 'tests' | 'program' | 'plugin';
+  machine: MachineName;
+  isRace: boolean;
   /** A folder, or the one file of a program, relative to the root. */
   main: string;
 }
@@ -48,7 +52,6 @@ export interface GoTestTarget extends TestedModule {
 /** A handout's own tests. They give a verdict, so the build guards and vets the student's files. */
 export interface OriginalsTarget extends TestedModule {
   kind: 'originals';
-  isRace: boolean;
   /** Absolute paths. */
   studentFiles: readonly string[] | undefined;
   /** Absent until the build has listed them, in its sandbox. */
@@ -66,4 +69,8 @@ interface ListedFiles {
 
 export function isTestTarget(target: GoTarget): target is TestTarget {
   return target.kind === 'go-test' || target.kind === 'originals';
+}
+
+export function isNative(target: GoTarget): target is TestTarget & { machine: 'native' } {
+  return isTestTarget(target) && target.machine === 'native';
 }

@@ -1,4 +1,5 @@
 import { execFile } from 'node:child_process';
+import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import { exhaustedMachine } from './build-error.ts';
 import { unsupportedGo } from './go-versions.ts';
@@ -14,14 +15,22 @@ const LINES_MAX = 6;
 export async function runGo(
   toolchain: Toolchain,
   args: readonly string[],
-  { cwd, env = {} }: { cwd: string; env?: Readonly<Record<string, string>> },
+  { cwd, env = {}, onLine }: { cwd: string; env?: Readonly<Record<string, string>>; onLine?: () => void },
 ): Promise<void> {
   try {
     const environment = { ...toolchain.environment, ...FEW_THREADS, ...env };
-    await promisify(execFile)('go', args, { cwd, env: environment, encoding: 'utf8' });
+    const running = promisify(execFile)('go', args, { cwd, env: environment, encoding: 'utf8' });
+    for (const input of [running.child.stdout, running.child.stderr])
+      if (input && onLine) createInterface({ input }).on('line', onLine);
+    await running;
   } catch (error) {
     const { stderr, message } = error as Error & { stderr?: string };
-    const lines = (stderr || message).trim().split('\n').slice(0, LINES_MAX);
+    // With -v, Go also names the packages that compile.
+    const lines = (stderr || message)
+      .replaceAll(/^[\w./]+\n/gm, '')
+      .trim()
+      .split('\n')
+      .slice(0, LINES_MAX);
     throw exhaustedMachine(stderr ?? '') ?? unsupportedGo(toolchain, [`\`go ${args[0]}\` fails:`, ...lines].join('\n'));
   }
 }

@@ -14,6 +14,8 @@ export interface LaidOver {
   top: string;
   /** The student's files that differ from the handout, relative to the top. */
   changed: string[];
+  /** All of the student's files. */
+  own: string[];
   /** The place at which people find a file of the copy, given its path from the top. */
   homeOf(path: string): string;
 }
@@ -50,6 +52,7 @@ export function layOver(student: string, { folder, studentFiles }: NonNullable<P
   for (const [path, content] of laid) files.set(path, content);
   return {
     top: copyOf(files),
+    own: laid.map(([path]) => path),
     changed: laid.flatMap(([path, content]) => (staff.get(path)?.equals(content) ? [] : path)),
     homeOf(path) {
       const beside = join(student, path);

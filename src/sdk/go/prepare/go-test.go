@@ -7,8 +7,8 @@ import (
 )
 
 // forGoTest prepares a file for `labs go test`, which keeps the hand-out's own tester and network. Work takes time, and
-// processes and sockets are those of the simulated machine. Nothing else changes.
-func (e *editor) forGoTest(file *ast.File, module string) {
+// in WebAssembly, processes and sockets are those of the simulated machine. Nothing else changes.
+func (e *editor) forGoTest(file *ast.File, module string, isNative bool) {
 	ast.Inspect(file, func(node ast.Node) bool {
 		if start, ok := node.(*ast.GoStmt); ok {
 			if literal, ok := start.Call.Fun.(*ast.FuncLit); ok {
@@ -29,6 +29,11 @@ func (e *editor) forGoTest(file *ast.File, module string) {
 		}
 		return true
 	})
+	e.announceLimit(file)
+	e.disableDetector(file)
+	if isNative {
+		return
+	}
 	for _, spec := range file.Imports {
 		switch name := strings.Trim(spec.Path.Value, "\"`"); {
 		case name == "os/exec":
@@ -37,7 +42,5 @@ func (e *editor) forGoTest(file *ast.File, module string) {
 			e.insert(file.Name.End(), fmt.Sprintf("; import _ %q", module+"/labssockets"))
 		}
 	}
-	e.announceLimit(file)
 	e.supplyShutdown(file, module)
-	e.disableDetector(file)
 }

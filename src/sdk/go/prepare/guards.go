@@ -55,11 +55,12 @@ func findEscapes(file *ast.File, found func(ast.Node, string)) {
 		path, _ := strconv.Unquote(spec.Path.Value)
 		name := filepath.Base(filepath.Clean(path))
 		// A path with a star could end the comment into which editor.replace puts it.
-		isRefused := path == "syscall/js" || isIn(name, ownPackages) || strings.Contains(path, "*")
+		isRefused := path == "syscall/js" || isIn(name, ownPackages) || strings.Contains(path, "*") ||
+			strings.HasPrefix(path, "golang.org/x/sys/")
 		if spec.Name != nil {
 			name = spec.Name.Name
 		}
-		if isRefused || path == "unsafe" && name == "." {
+		if isRefused || isIn(path, "unsafe syscall plugin runtime/debug") && name == "." {
 			found(spec, "imports "+strconv.Quote(path))
 		}
 		if host.IsStandardPackage(path) {
@@ -84,7 +85,7 @@ func findEscapes(file *ast.File, found func(ast.Node, string)) {
 		case *ast.SelectorExpr:
 			if from, ok := node.X.(*ast.Ident); ok && library[from.Name] != "" {
 				path, name := library[from.Name], node.Sel.Name
-				if path == "unsafe" && !isIn(name, harmless) || isHook(name) {
+				if path == "unsafe" && !isIn(name, harmless) || isHook(name) || isNativeEscape(path, name) {
 					found(node, "uses "+path+"."+name)
 				}
 			}

@@ -14,6 +14,9 @@ var webAssembly = [2]string{"js", "wasm"}
 
 // isWanted tells whether a file of the module is compiled, whatever Go would choose for WebAssembly.
 func (p *preparation) isWanted(path string) bool {
+	if p.IsNative && !p.isChosen[filepath.Dir(path)] {
+		return !strings.HasSuffix(path, "_test.go") || filepath.Dir(path) == p.Parts[0]
+	}
 	if p.isChosen[filepath.Dir(path)] || strings.HasSuffix(path, "_test.go") {
 		return p.isChosen[path]
 	}

@@ -2,8 +2,10 @@ import { accessSync, constants, readdirSync, readFileSync, realpathSync, statSyn
 import { basename, dirname, join, posix, relative, resolve, sep } from 'node:path';
 import { LabsError } from '../../../base/errors.ts';
 import { folderWith, localModules, moduleName } from '../../glomers/go-module.ts';
+import { NATIVE_TAGS } from '../native/native-build.ts';
 import { goFiles } from '../source-files.ts';
 import { goList, type ListedPackage, type ModuleLister, moduleLister } from './go-list.ts';
+import type { MachineName } from './machines.ts';
 import { packageWord } from './package-word.ts';
 
 /** A folder of Go files, in a module or in a tree from before modules. */
@@ -26,6 +28,7 @@ export interface GoPackage {
 export interface Constraints {
   tags: readonly string[];
   isRace: boolean;
+  machine?: MachineName;
 }
 
 /** Packages with tests that an error names. */
@@ -66,8 +69,8 @@ export function findPackages(
   return [...new Map(found.map((each) => [each.folder, { ...each, listModule }])).values()];
 }
 
-export function tagsFlag({ tags, isRace }: Constraints): string {
-  return `-tags=${[...tags, ...(isRace ? ['race'] : [])]}`;
+export function tagsFlag({ tags, isRace, machine }: Constraints): string {
+  return `-tags=${[...tags, ...(isRace ? ['race'] : []), ...(machine === 'native' ? NATIVE_TAGS : [])]}`;
 }
 
 export function packageOf(root: string, listed: ListedPackage): Omit<GoPackage, 'listModule'> {

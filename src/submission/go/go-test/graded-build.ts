@@ -27,12 +27,12 @@ const PLACES_MAX = 12;
 export function withListedFiles(
   target: OriginalsTarget,
   toolchain: Toolchain,
-  system: 'linux' | 'wasm',
+  system: 'native' | 'linux' | 'wasm',
 ): OriginalsTarget {
   const { root, main, binary } = target;
   const { sources, others } = listModule(root, tagsOf(target), system, toolchain);
   const args = ['-find', tagsOf(target), `./${main}`];
-  const tested = binary === 'tests' ? goList(root, args, SYSTEMS.linux, toolchain) : [];
+  const tested = binary === 'tests' ? goList(root, args, systemOf(target), toolchain) : [];
   const tests = tested.flatMap(({ TestGoFiles = [], XTestGoFiles = [] }) => [...TestGoFiles, ...XTestGoFiles]);
   if (binary === 'tests' && tests.length === 0 && tested[0]?.Error === undefined)
     throw new LabsError('no-go-lab', `Go compiles no test file in ${shownPath(join(root, main))}`, {
@@ -88,15 +88,19 @@ function errorAt(all: readonly ErrorPlace[], code: string, headline: string, hin
   return new LabsError(code, [headline, '', ...lines].join('\n'), { hint, places });
 }
 
-function tagsOf({ isRace }: OriginalsTarget): string {
-  return tagsFlag({ tags: [], isRace });
+function systemOf({ machine }: OriginalsTarget): Record<string, string> {
+  return SYSTEMS[machine === 'native' ? machine : 'linux'];
+}
+
+function tagsOf({ isRace, machine }: OriginalsTarget): string {
+  return tagsFlag({ tags: [], isRace, machine });
 }
 
 /** The error output of a `go` command for Linux; undefined if it succeeds. */
 function complaintOf({ target, flags, env }: PlainBuild, command: readonly string[]): string | undefined {
   const { status, stderr, error } = spawnSync('go', [...command, ...flags, `./${target.main}`], {
     cwd: target.root,
-    env: { ...env, ...SYSTEMS.linux },
+    env: { ...env, ...systemOf(target) },
     encoding: 'utf8',
     maxBuffer: Number.POSITIVE_INFINITY,
   });

@@ -9,6 +9,8 @@ export interface ShownModule {
   name: string;
   /** Show only the files that {@link isData} accepts, and follow no link out of the module? */
   isOnlyData: boolean;
+  /** The student's files, which the native machine shows beside the data. Absolute. */
+  sources?: readonly string[] | undefined;
 }
 
 /** Go's resolver finds `localhost` here. */

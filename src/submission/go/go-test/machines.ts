@@ -1,5 +1,6 @@
 import { LabsError } from '../../../base/errors.ts';
 import { minorVersion } from '../go-versions.ts';
+import { hasCCompiler } from '../native/native-build.ts';
 import { findToolchain } from '../toolchain.ts';
 
 /** The machines on which a package's own Go tests run: this computer with a virtual clock, or a simulated one. */
@@ -26,7 +27,7 @@ export function whyNoNativeMachine(): string | undefined {
  *
  * @throws LabsError for an unknown name, or a machine that this computer lacks.
  */
-export function chooseMachine(asked?: string): MachineName {
+export function chooseMachine(asked?: string, isRace = false): MachineName {
   const name = asked ?? (process.env.LABS_MACHINE || undefined);
   if (name === 'wasm') return name;
   if (name !== undefined && name !== 'native') {
@@ -34,7 +35,8 @@ export function chooseMachine(asked?: string): MachineName {
     throw new LabsError('bad-option', `'${name}'${source} is not a machine`, { hint: 'expected native or wasm' });
   }
   const reason = whyNoNativeMachine();
-  if (reason === undefined) return 'native';
+  // Go's own race detector needs a C compiler.
+  if (reason === undefined) return name === undefined && isRace && !hasCCompiler() ? 'wasm' : 'native';
   if (name === undefined) return 'wasm';
   throw new LabsError('no-machine', `this computer has no native machine: ${reason}`, {
     hint: '--machine wasm runs the tests in WebAssembly',

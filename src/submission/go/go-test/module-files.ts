@@ -6,6 +6,7 @@ import type { GoTestTarget } from '../go-target.ts';
 import { goList, type ModuleListing, SYSTEMS, type System } from './go-list.ts';
 import { type Constraints, type GoPackage, packageOf, tagsFlag } from './go-package.ts';
 import { compilesNatively } from './go-vet.ts';
+import type { ProgramSource } from './test-programs.ts';
 
 const LACKS_SYSTEM_CALL = /([^\s/\\]+):\d+:\d+: undefined: (?:syscall|unix|windows)\./g;
 
@@ -27,7 +28,7 @@ export class ModuleFiles {
     this.#package = goPackage;
     this.#constraints = constraints;
     this.tests = testFiles.map((name) => join(folder, name));
-    this.#listed = this.#list('own');
+    this.#listed = this.#list(constraints.machine === 'native' ? 'native' : 'own');
     this.#modules = existsSync(join(root, 'go.mod')) ? localModules(root, undefined) : {};
     // The compiler chooses the files of other modules itself.
     this.#ofOtherModules = Object.values(this.#modules).flatMap((top) => {
@@ -39,9 +40,9 @@ export class ModuleFiles {
   /**
    * The tests, in the form in which the compiler takes them.
    *
-   * @param program a folder, or the one file of a program, to build instead.
+   * @param program one to build instead.
    */
-  asTarget(program?: string): GoTestTarget {
+  asTarget(program?: ProgramSource): GoTestTarget {
     const { root, folder } = this.#package;
     const { sources, others } = this.#listed;
     return {
@@ -49,8 +50,10 @@ export class ModuleFiles {
       root,
       moduleFolder: root,
       localModules: this.#modules,
-      main: relative(root, program ?? folder) || '.',
-      binary: program === undefined ? 'tests' : 'program',
+      main: relative(root, program?.path ?? folder) || '.',
+      binary: program?.binary ?? 'tests',
+      machine: this.#constraints.machine ?? 'wasm',
+      isRace: this.#constraints.isRace,
       files: {
         tags: this.#constraints.tags,
         chosen: [...sources, ...(program === undefined ? this.tests : [])],
@@ -61,6 +64,7 @@ export class ModuleFiles {
 
   /** Gives up files of the user's system after a build has failed. Returns false if none could be the reason. */
   async leaveOutAfter(error: LabsError): Promise<boolean> {
+    if (this.#constraints.machine === 'native') return false;
     return this.#leaveOutTests(error) || this.#takeFilesForWebAssembly(error);
   }
 

@@ -3,35 +3,59 @@ import { basename, dirname, join } from 'node:path';
 import { isOutside } from '../../../base/is-outside.ts';
 import { GO_MAIN } from '../../glomers/find-programs.ts';
 import { goFiles } from '../source-files.ts';
+import type { MachineName } from './machines.ts';
 
 /** A program that a test starts, or the reason why it cannot be run. */
-export type FoundProgram = { codePath: string } | { refusal: string };
+export type FoundProgram = { codePath: string } | { refusal: string; isBroken?: true };
+
+export interface ProgramSource {
+  /** A folder, or the one file of a program. */
+  path: string;
+  binary: 'program' | 'plugin';
+}
 
 /** The programs that tests start. Each is built once, from the source beside its path: `main/raft1d.go` for `main/raft1d`. */
 export class TestPrograms {
   readonly #root: string;
-  readonly #build: (source: string) => Promise<{ codePath: string }>;
+  readonly #machine: MachineName;
+  readonly #build: (source: ProgramSource) => Promise<{ codePath: string }>;
   readonly #bySource = new Map<string, Promise<{ codePath: string }>>();
 
-  /** @param build takes a folder, or the one file of a program. */
-  constructor(root: string, build: (source: string) => Promise<{ codePath: string }>) {
+  constructor(root: string, machine: MachineName, build: (source: ProgramSource) => Promise<{ codePath: string }>) {
     this.#root = root;
+    this.#machine = machine;
     this.#build = build;
   }
 
   /** @param path a real one; undefined for a path outside the module. */
   async find(path: string | undefined): Promise<FoundProgram> {
-    const source = (path === undefined ? [] : [`${path}.go`, path, dirname(path)])
+    const isPlugin = this.#machine === 'native' && path?.endsWith('.so') === true;
+    const stem = isPlugin ? path.slice(0, -'.so'.length) : path;
+    const source = (
+      stem === undefined || (this.#machine === 'native' && isScript(stem)) ? [] : [`${stem}.go`, stem, dirname(stem)]
+    )
       .filter((each) => !isOutside(this.#root, each))
-      .find((each) => GO_MAIN.test(textOf(each)));
+      .find((each) => (isPlugin ? /^package main\b/m : GO_MAIN).test(textOf(each)));
     if (source === undefined)
       return { refusal: 'labs go test starts only Go programs whose source is in this module, beside their path' };
-    if (/^(import)?\s*"plugin"/m.test(textOf(source)))
+    if (this.#machine === 'wasm' && /^(import)?\s*"plugin"/m.test(textOf(source)))
       return { refusal: 'labs go test cannot load plugins; for MapReduce, run `labs test mapreduce`' };
-    const built = this.#bySource.get(source) ?? this.#build(source);
+    const built =
+      this.#bySource.get(source) ?? this.#buildNext({ path: source, binary: isPlugin ? 'plugin' : 'program' });
     this.#bySource.set(source, built);
     return { codePath: (await built).codePath };
   }
+
+  /** Two first plugins at a time would each compile Go's library. */
+  async #buildNext(source: ProgramSource): Promise<{ codePath: string }> {
+    await Promise.allSettled([...this.#bySource.values()]);
+    return this.#build(source);
+  }
+}
+
+/** A script may lie beside a program's source. */
+function isScript(path: string): boolean {
+  return existsSync(path) && statSync(path).isFile() && readFileSync(path).toString('latin1', 0, 2) === '#!';
 }
 
 /** The paths of the programs among a module's files whose names end a string in a package. */

@@ -1,8 +1,8 @@
 import type { GoLibrary } from '../patches/go-library.ts';
+import type { MachineName } from './machines.ts';
 
 const TESTING = 'testing/testing.go';
-/** Versions of Go differ in which of them exist. */
-const PRINTING = ['testing', 'fuzz', 'example', 'run_example_wasm', 'run_example_js'];
+const PRINTING = ['testing', 'fuzz', 'example'];
 const PRINTS = [
   [/\bfmt\.Print(f|ln|)\(/g, 'fmt.Fprint$1(labsOutput(), '],
   [/\b(w: +)os\.Stdout\b/g, '$1labsOutput()'],
@@ -17,9 +17,11 @@ const CHOOSING_FLAGS =
  * Package testing tells the machine its output and its results, by a call that printing cannot imitate
  * (`src/harness/nodes/go/machine/test-reports.ts`).
  */
-export function testing(library: GoLibrary): void {
+export function testing(library: GoLibrary, machine: MachineName): void {
   library.find(TESTING, /\bw: +os\.Stdout\b/, 'writer of the tests');
-  for (const file of PRINTING.map((name) => `testing/${name}.go`))
+  const wasm = library.read('testing/run_example_js.go') === '' ? 'wasm' : 'js';
+  const runner = machine === 'native' ? 'run_example' : `run_example_${wasm}`;
+  for (const file of [...PRINTING, runner].map((name) => `testing/${name}.go`))
     for (const [pattern, replacement] of PRINTS)
       if (library.read(file).search(pattern) >= 0) library.replace(file, pattern, 'print', replacement);
   library.prepend(TESTING, 'common.log', ({ receiver, parameters: [text] }) => `${receiver}.labsLog(${text})`);
@@ -28,25 +30,33 @@ export function testing(library: GoLibrary): void {
   library.prepend(TESTING, 'T.report', ({ receiver }) => `${receiver}.labsResult()`);
   library.prepend('testing/fuzz.go', 'F.report', ({ receiver }) => `${receiver}.labsResult()`);
   const example = /\b(\w+) = (\w+)\.processRunResult\(.*/;
-  const runner = `testing/run_example_${library.read('testing/run_example_js.go') === '' ? 'wasm' : 'js'}.go`;
-  library.replace(runner, example, 'result of an example', '$&; labsResult($2.Name, !$1, false)');
+  library.replace(`testing/${runner}.go`, example, 'result of an example', '$&; labsResult($2.Name, !$1, false)');
   library.replace(TESTING, /^type M struct \{/m, 'type M', '$& labsIsMain bool;');
   library.replace(TESTING, /\breturn &M\{/, 'new M', '$& labsIsMain: labsStart(),');
   const success = /\b(\w+)\.stopAlarm\(\)/;
   library.replace(TESTING, success, 'end of the tests', '$&; if $1.labsIsMain { labsReport("done") }');
   const flags = [...`${library.read(TESTING)}${library.read('testing/fuzz.go')}`.matchAll(CHOOSING_FLAGS)];
-  library.add('testing/labs.go', reports(flags.map(([, name, type]) => `${name} = new(${type})`)));
+  library.add(
+    'testing/labs.go',
+    reports(
+      machine,
+      flags.map(([, name, type]) => `${name} = new(${type})`),
+    ),
+  );
 }
 
-/** @param detachments statements after which package flag no longer reaches a variable. */
-function reports(detachments: readonly string[]): string {
-  return `package testing
-
-import ("io"; "os"; "runtime"; "runtime/debug"; "strings"; "syscall/js")
+/** The end of the imports, and `labsReport`. The native one is in `src/sdk/go/native/testing`. */
+const WASM_HOST = `; "syscall/js")
 
 var labsProcess = js.Global().Get("process")
 
-func labsReport(words ...interface{}) js.Value { return labsProcess.Call("labsReport", words...) }
+func labsReport(words ...interface{}) js.Value { return labsProcess.Call("labsReport", words...) }`;
+
+/** @param detachments statements after which package flag no longer reaches a variable. */
+function reports(machine: MachineName, detachments: readonly string[]): string {
+  return `package testing
+
+import ("io"; "os"; "runtime"; "runtime/debug"; "strings"${machine === 'wasm' ? WASM_HOST : ')'}
 
 type labsWriter struct{}
 

@@ -24,13 +24,13 @@ export interface GoFunction {
  * throws a {@link PatchMismatch} unless it finds its place.
  */
 export class GoLibrary {
-  readonly #edition: number;
+  readonly edition: number;
   readonly #folder: string;
   readonly #edited: Map<string, string>;
 
   /** @param edited texts of files that have been edited already. */
   constructor({ root, edition }: Pick<Toolchain, 'root' | 'edition'>, edited: Readonly<Record<string, string>> = {}) {
-    this.#edition = edition;
+    this.edition = edition;
     this.#folder = join(root, 'src');
     this.#edited = new Map(Object.entries(edited));
   }
@@ -66,7 +66,7 @@ export class GoLibrary {
 
   /** Adds a file of the edition's `src/sdk/go/library`, followed by the constants that it shares with the host. */
   addOurs(file: string, name: string, constants: Readonly<Record<string, number>> = {}): void {
-    const text = known(goSources(this.#edition, 'library').get(name), `${name} in edition ${this.#edition}`);
+    const text = known(goSources(this.edition, 'library').get(name), `${name} in edition ${this.edition}`);
     const declarations = Object.entries(constants).map(([constant, value]) => `const ${constant} = ${value}\n`);
     this.add(file, text + declarations.join(''));
   }

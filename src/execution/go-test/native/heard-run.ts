@@ -1,0 +1,186 @@
+import { posix } from 'node:path';
+import { shownLine } from '../../../base/shown-text.ts';
+import { isPanic } from '../../../harness/nodes/go/describe-panic.ts';
+import { describeStall } from '../../../harness/nodes/go/describe-stall.ts';
+import type { ProcessDiagnostic } from '../../../harness/nodes/go/machine/machine.ts';
+import { type Moment, TestReports } from '../../../harness/nodes/go/machine/test-reports.ts';
+import type { BinaryEnd, BinaryRun } from '../messages.ts';
+import { KeptOutput } from './kept-output.ts';
+import type { Report } from './protocol.ts';
+import { racesIn } from './race-reports.ts';
+
+/** A reason to end a run early, and to start it again: with a program, with the module's files, or on the real clock. */
+export type Restart = { program: string } | { needsFiles: true } | { realClock: string };
+
+/** What is known of a process. */
+interface Sender {
+  /** Its command line; undefined for the first process. */
+  name: string | undefined;
+  /** The output of Go's runtime from the beginning of a panic. */
+  panic: string;
+  /** The number of a goroutine that keeps resting, and how often it has. */
+  loop?: string;
+  claims?: string;
+}
+
+const PANIC_CHARS_MAX = 65_536;
+const ERROR_CHARS_MAX = 1_000_000;
+const NAME_CHARS_MAX = 200;
+const SENDERS_MAX = 1_000;
+const DIAGNOSTICS_MAX = 100;
+/** The ends that `src/sdk/go/native/simulation/ends.go` reports. */
+const ENDS = ['timeout', 'asleep', 'overdue', 'abandoned'] as const;
+
+/** Collects the reports and the output of a native run. */
+export class HeardRun {
+  readonly output: KeptOutput;
+  restart: Restart | undefined;
+  /** An end that a process has announced, or that a limit has caused. */
+  stopped: BinaryEnd['end'] | undefined;
+  /** True once the runtime of the first process has spoken. */
+  hasBegun = false;
+  /** True once the test has failed, and may wait for ever. */
+  endsSoon = false;
+  /** Standard error that has not come as a report: of the sandbox, of Go's race detector, and of other programs. */
+  rawErrors = '';
+  readonly #reports: TestReports;
+  readonly #first: Sender = { name: undefined, panic: '' };
+  readonly #others = new Map<number, Sender>();
+  readonly #diagnostics: ProcessDiagnostic[] = [];
+  #racing: Sender | undefined;
+  #goroutines = '';
+  /** A stack follows each failure, but only that of the first one counts. */
+  #wantsStack = false;
+  #moment: Moment = { atMs: 0, event: 0 };
+  /** The last report of the first process that is a part of every run with this seed. */
+  #last: Pick<Report, 'atMs' | 'event' | 'trace'> = { atMs: 0, event: 0, trace: 0n };
+
+  constructor({ judged }: BinaryRun) {
+    this.#reports = new TestReports(judged ?? '');
+    this.output = new KeptOutput(judged === undefined ? 'long' : 'short');
+  }
+
+  hear(report: Report): void {
+    const { kind, text, atMs, event, isSealed } = report;
+    if (kind === 'progress') return;
+    const sender = this.#senderOf(report);
+    this.#moment = { atMs, event, process: sender.name };
+    if (!this.#hearAnybody(sender, kind, text) && isSealed) this.#hearFirst(report);
+    if (isSealed && kind === 'crashed') this.#last = report;
+    this.hasBegun ||= isSealed;
+  }
+
+  hearRaw(text: string, isError: boolean): void {
+    if (isError) this.rawErrors += text.slice(0, ERROR_CHARS_MAX - this.rawErrors.length);
+    this.output.add({ ...this.#moment, text, isFramework: false });
+  }
+
+  finish(exitCode: number): BinaryEnd {
+    const { atMs, event, trace } = this.#last;
+    const races = this.#racing === undefined ? [] : racesIn(this.rawErrors);
+    return {
+      end: this.stopped ?? exitCode,
+      nowMs: atMs,
+      events: event,
+      digest: trace.toString(16).padStart(16, '0'),
+      diagnostics: this.#diagnostics,
+      races: races.map((race) => ({ race, process: this.#racing?.name })),
+      servers: [],
+      goroutines: this.#goroutines || this.#first.panic,
+      report: this.#reports.report,
+    };
+  }
+
+  #senderOf({ isSealed, process }: Report): Sender {
+    if (isSealed) return this.#first;
+    const sender = this.#others.get(process) ?? { name: '', panic: '' };
+    const [oldest = 0] = this.#others.set(process, sender).keys();
+    if (this.#others.size > SENDERS_MAX) this.#others.delete(oldest);
+    return sender;
+  }
+
+  /** No such report can make a test pass. Returns false for any other. */
+  #hearAnybody(sender: Sender, kind: string, text: string): boolean {
+    switch (kind) {
+      case 'argument':
+        if (sender.name !== undefined)
+          sender.name = (sender.name === '' ? posix.basename(text) : `${sender.name} ${text}`).slice(0, NAME_CHARS_MAX);
+        break;
+      case 'print':
+        this.#print(text, false);
+        break;
+      case 'runtime':
+      case 'runtime unseen':
+        if (kind === 'runtime') this.#print(text, false);
+        if (sender.panic !== '' || isPanic(text)) sender.panic += text.slice(0, PANIC_CHARS_MAX - sender.panic.length);
+        break;
+      case 'crashed':
+        this.#reports.hear(this.#moment, ['panic', sender.panic]);
+        break;
+      case 'race':
+        this.#racing ??= sender;
+        break;
+      case 'out of memory':
+        this.stopped ??= 'out-of-memory';
+        break;
+      case 'lacks':
+        this.#reports.hear(this.#moment, [kind, text]);
+        break;
+      case 'loop':
+      case 'claims':
+        sender[kind] = text.slice(0, PANIC_CHARS_MAX);
+        break;
+      case 'goroutines':
+        this.#examine(sender, text);
+        break;
+      default:
+        this.restart ??= restartFor(kind, text);
+        return this.restart !== undefined;
+    }
+    return true;
+  }
+
+  #hearFirst(report: Report): void {
+    const { kind, text } = report;
+    const tell = (...words: string[]) => this.#reports.hear(this.#moment, words);
+    this.#last = report;
+    if (kind === 'output') this.#print(text, true);
+    else if (kind === 'ends soon') this.endsSoon = true;
+    else if (kind === 'end') this.stopped ??= ENDS.find((end) => end === text);
+    else if (kind === 'log') {
+      const [file = '', line = '', ...message] = text.split('\n');
+      tell(kind, message.join('\n'), file, line);
+    } else if (kind === 'fail') this.#wantsStack ||= tell(kind, text);
+    else if (kind === 'stack') {
+      if (this.#wantsStack) tell(kind, text);
+      this.#wantsStack = false;
+    } else {
+      if (kind === 'exit') tell('exiting');
+      tell(kind, text);
+    }
+  }
+
+  #print(text: string, isFramework: boolean): void {
+    const print = { ...this.#moment, text, isFramework };
+    this.#reports.onPrint(print);
+    this.output.add(print);
+  }
+
+  #examine(sender: Sender, goroutines: string): void {
+    if (sender === this.#first) this.#goroutines = goroutines;
+    if (this.#diagnostics.length === DIAGNOSTICS_MAX) return;
+    const [resting] = sender.loop?.split(' ') ?? [];
+    const stack = goroutines.split('\n\n').find((text) => text.startsWith(`goroutine ${resting} `));
+    const claims = `${stack?.replace(/.*/, () => `loop ${sender.loop}`) ?? ''}\n\n${sender.claims ?? ''}`;
+    const { atMs: nowMs } = this.#moment;
+    const stall = describeStall({ claims, goroutines, nowMs, runningMs: nowMs, isOver: this.stopped === 'asleep' });
+    if (stall !== undefined) this.#diagnostics.push({ ...stall, process: sender.name });
+  }
+}
+
+function restartFor(kind: string, text: string): Restart | undefined {
+  if (kind === 'needs program') return { program: text };
+  if (kind === 'needs files') return { needsFiles: true };
+  if (kind !== 'leave' && kind !== 'unknown call') return undefined;
+  return { realClock: `the test used ${kind === 'leave' ? '' : 'the system call '}${shownLine(text, NAME_CHARS_MAX)}` };
+}

@@ -1,0 +1,103 @@
+import { shareCores } from '../../../base/share-cores.ts';
+import type { Print } from '../../../harness/nodes/go/machine/test-reports.ts';
+import type { Sandbox } from '../../../sandbox/sandbox.ts';
+import { isCutOff } from '../judge-original.ts';
+import { type BinaryEnd, type BinaryRun, type BinaryTask, killed } from '../messages.ts';
+import { RunFolder } from './run-folder.ts';
+import { runProcesses } from './run-processes.ts';
+
+interface Attempt {
+  end: BinaryEnd;
+  prints: readonly Print[];
+  /** The reason why the run does not count, and the real clock has to decide. */
+  realClock?: string;
+}
+
+/** A test starts again for each program that it turns out to need. */
+const STARTS_MAX = 40;
+/** A path of the module that can be the name of a file. */
+const PROGRAM_PATH = /^\/src\/[^\0]+$/;
+const NAME_BYTES_MAX = 255;
+
+/** Runs native test binaries, one at a time: on the virtual clock, and on the real one where that cannot serve. */
+export class NativeRunner {
+  readonly #sandbox: Sandbox | undefined;
+  readonly #closing = new AbortController();
+  #folder: RunFolder | undefined;
+  #isRunning = false;
+
+  constructor(sandbox: Sandbox | undefined) {
+    this.#sandbox = sandbox;
+  }
+
+  async run(task: BinaryTask): Promise<BinaryEnd> {
+    this.#isRunning = true;
+    try {
+      const virtual = task.run.hasRealClock ? undefined : await this.#runVirtually(task);
+      const realClock = virtual === undefined ? 'the config asks for it' : virtual.realClock;
+      const { end, prints } =
+        virtual && realClock === undefined ? virtual : await this.#attempt(task, { hasRealClock: true });
+      for (const print of prints) task.onPrint(print);
+      return realClock === undefined ? end : { ...end, realClock };
+    } finally {
+      this.#isRunning = false;
+      if (this.#closing.signal.aborted) this.close();
+    }
+  }
+
+  close(): void {
+    this.#closing.abort();
+    if (!this.#isRunning) this.#folder?.close();
+  }
+
+  async #runVirtually(task: BinaryTask): Promise<Attempt> {
+    const first = await this.#attempt(task, {});
+    const { end, report, races, digest } = first.end;
+    if (end === 'out-of-cpu-time' && task.run.seeksRaces)
+      return { ...first, realClock: 'the race detector was too slow for the virtual clock' };
+    if (first.realClock !== undefined || isCutOff(first.end)) return first;
+    if (end === 0 && races.length === 0)
+      return report.skippers === undefined
+        ? first
+        : { ...first, realClock: 'the test was skipped on the virtual clock' };
+    // The replay also notes who holds which lock.
+    const again = await this.#attempt(task, { places: true, records: undefined });
+    if (isCutOff(again.end)) return first;
+    if (again.end.digest !== digest || again.end.end !== end)
+      return { ...first, realClock: 'a failure on the virtual clock did not replay' };
+    const { diagnostics, goroutines, servers } = again.end;
+    return { ...first, end: { ...first.end, diagnostics, goroutines, servers } };
+  }
+
+  async #attempt(task: BinaryTask, changes: Partial<BinaryRun>): Promise<Attempt> {
+    const run = { ...task.run, ...changes };
+    const { signal } = this.#closing;
+    const place = { folder: this.#folderFor(run), sandbox: this.#sandbox, signal };
+    const use = !run.hasRealClock ? 'computing' : this.#sandbox?.hasBubblewrap ? 'timed' : 'timed-alone';
+    place.folder.hasFiles ||= run.hasRealClock === true;
+    for (let starts = 1; ; starts++) {
+      const outcome = await shareCores(use, async () => (signal.aborted ? undefined : runProcesses(run, place)));
+      if (outcome === undefined || signal.aborted) return { end: killed('stuck'), prints: [] };
+      const { restart, output } = outcome.heard;
+      const attempt = { end: outcome.end, prints: output.prints };
+      if (restart === undefined || starts === STARTS_MAX) return attempt;
+      if ('realClock' in restart) return { ...attempt, ...restart };
+      if ('needsFiles' in restart) place.folder.hasFiles = true;
+      else if (!PROGRAM_PATH.test(restart.program) || Buffer.byteLength(restart.program) > NAME_BYTES_MAX)
+        return attempt;
+      else {
+        const program = await task.findProgram(restart.program);
+        // The error of its build is the verdict.
+        if ('isBroken' in program) return { ...attempt, end: killed('stuck') };
+        place.folder.addProgram(restart.program, 'codePath' in program ? program.codePath : undefined);
+      }
+    }
+  }
+
+  #folderFor(run: BinaryRun): RunFolder {
+    if (this.#folder?.module === run.module && this.#folder.codePath === run.codePath) return this.#folder;
+    this.#folder?.close();
+    this.#folder = new RunFolder(run, this.#sandbox?.hasBubblewrap === true);
+    return this.#folder;
+  }
+}

@@ -1,0 +1,143 @@
+import { spawnSync } from 'node:child_process';
+import {
+  constants,
+  copyFileSync,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  mkdtempSync,
+  opendirSync,
+  readdirSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { hostname } from 'node:os';
+import { join, posix } from 'node:path';
+import { realPath } from '../../../base/real-path.ts';
+import { temporaryFolder } from '../../../base/temporary-folder.ts';
+import type { Mount } from '../../../sandbox/sandbox.ts';
+import { readCached } from '../../../submission/cache.ts';
+import { isData, type ShownModule } from '../../../submission/go/go-test/machine-files.ts';
+import type { BinaryRun } from '../messages.ts';
+
+/** The folders that each run gets afresh. */
+const WRITABLE = ['src', 'tmp', 'var/tmp'];
+/** Trusted code gets links to these in place of copies. */
+const BULKY = ['.git', 'node_modules'];
+const CAPACITY = { bytes: 2 ** 30, names: 100_000 } as const;
+const BLOCK_BYTES = 512;
+
+let parent: string | undefined;
+
+/** The folder that the runs of one test binary see as their root, one after the other. It does not outlive this process. */
+export class RunFolder {
+  readonly path: string;
+  /** These two tell one build from another. Equal test binaries may have different programs. */
+  readonly codePath: string;
+  readonly module: ShownModule;
+  /** The path of the test binary within the folder. */
+  readonly binary: string;
+  /** False until a run has needed the module's files. */
+  hasFiles = false;
+  readonly #isSandboxed: boolean;
+
+  constructor({ codePath, module, folder }: BinaryRun, isSandboxed: boolean) {
+    parent ??= realPath(temporaryFolder('labs-run-'));
+    this.path = mkdtempSync(`${parent}/`);
+    this.codePath = codePath;
+    this.module = module;
+    this.binary = `/programs/${posix.basename(folder)}.test`;
+    this.#isSandboxed = isSandboxed;
+    mkdirSync(join(this.path, 'programs'));
+    writeFileSync(join(this.path, 'hosts'), `127.0.0.1 localhost ${hostname()}\n`);
+    this.addProgram(posix.basename(this.binary), codePath);
+  }
+
+  get mounts(): Mount[] {
+    return [
+      ...WRITABLE.map((name): Mount => ({ path: join(this.path, name), at: `/${name}`, as: 'writable' })),
+      { path: join(this.path, 'programs'), at: '/programs', as: 'readable' },
+      { path: join(this.path, 'hosts'), at: '/etc/hosts', as: 'readable' },
+    ];
+  }
+
+  /** @param codePath undefined if the module has no source for this path (`src/sdk/go/native/syscall`). */
+  addProgram(path: string, codePath: string | undefined): void {
+    const file = join(this.path, 'programs', path.replaceAll('/', '+'));
+    // A binary has the strings of hidden tests. Only a plugin has to be readable.
+    const mode = this.#isSandboxed && !path.endsWith('.so') ? 0o111 : 0o555;
+    if (!existsSync(file)) writeFileSync(file, codePath === undefined ? '' : readCached(codePath), { mode });
+  }
+
+  /** Removes what the last run has left, and makes the folders of the next. */
+  prepare({ module, folder }: BinaryRun): void {
+    for (const name of WRITABLE) {
+      remove(join(this.path, name));
+      mkdirSync(join(this.path, name), { recursive: true });
+    }
+    if (this.hasFiles) copyModule(module, '', join(this.path, 'src'));
+    mkdirSync(join(this.path, folder), { recursive: true });
+  }
+
+  /** Tells whether a run has written more than any test needs. It may change its files meanwhile. */
+  isOverfull(): boolean {
+    let bytes = 0;
+    const paths = WRITABLE.map((name) => join(this.path, name));
+    for (const path of paths) {
+      try {
+        const stats = lstatSync(path);
+        bytes += stats.blocks * BLOCK_BYTES;
+        if (stats.isDirectory()) addEntries(paths, path);
+      } catch {
+        // It has been removed.
+      }
+      if (bytes > CAPACITY.bytes || paths.length > CAPACITY.names) return true;
+    }
+    return false;
+  }
+
+  close(): void {
+    remove(this.path);
+  }
+}
+
+function addEntries(paths: string[], path: string): void {
+  const folder = opendirSync(path);
+  try {
+    for (let entry = folder.readSync(); entry !== null && paths.length <= CAPACITY.names; entry = folder.readSync())
+      paths.push(join(path, entry.name));
+  } finally {
+    folder.closeSync();
+  }
+}
+
+function copyModule(module: ShownModule, way: string, to: string): void {
+  const { root, isOnlyData, sources = [] } = module;
+  for (const entry of readdirSync(join(root, way), { withFileTypes: true })) {
+    const path = join(way, entry.name);
+    const [from, copy] = [join(root, path), join(to, path)];
+    // The folder for temporary files may be in the module.
+    if (from === parent || (isOnlyData && !isData(path) && !sources.includes(from))) continue;
+    try {
+      if (entry.isFile()) copyFileSync(from, copy, constants.COPYFILE_FICLONE);
+      else if (entry.isDirectory() && !BULKY.includes(entry.name)) {
+        mkdirSync(copy);
+        copyModule(module, path, to);
+      } else if (!isOnlyData) symlinkSync(from, copy);
+    } catch (error) {
+      // A test could not read such a file either.
+      if (!['EACCES', 'ENOENT'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
+    }
+  }
+}
+
+function remove(path: string): void {
+  try {
+    rmSync(path, { recursive: true, force: true });
+  } catch {
+    // A run may have locked its folders, or nested them deeper than a path can be long.
+    spawnSync('chmod', ['-R', 'u+rwx', path]);
+    spawnSync('rm', ['-rf', path]);
+  }
+}

@@ -1,0 +1,145 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import type { Socket } from 'node:net';
+import { constants } from 'node:os';
+import { join } from 'node:path';
+import { finished } from 'node:stream/promises';
+import { killTree, watchProcess } from '../../../sandbox/process-tree.ts';
+import {
+  type ChildCommand,
+  type Mount,
+  programCommand,
+  type Sandbox,
+  SYSTEM_PROGRAMS,
+} from '../../../sandbox/sandbox.ts';
+import { notStarted } from '../../machine-fault.ts';
+import type { BinaryEnd, BinaryRun } from '../messages.ts';
+import { HeardRun } from './heard-run.ts';
+import { Protocol } from './protocol.ts';
+import type { RunFolder } from './run-folder.ts';
+import { CHECK_MS, memoryBytesOf, RunWatch } from './run-watch.ts';
+
+export interface RunPlace {
+  folder: RunFolder;
+  sandbox: Sandbox | undefined;
+  /** Kills the processes. */
+  signal: AbortSignal;
+}
+
+const ENVIRONMENT = { PATH: '/usr/bin:/bin', TZ: 'UTC', GORACE: 'atexit_sleep_ms=0', LABS_FIRST_PROCESS: '1' };
+const DEVICES = ['null', 'zero', 'random', 'urandom'].map((name): Mount => ({ path: `/dev/${name}`, as: 'writable' }));
+/** What Go's runtime and its threads map without using it. */
+const RUNTIME_MB = 256;
+/** Go's race detector maps terabytes. */
+const ANY_MB = 2 ** 30;
+const OPEN_FILES_MAX = 4_096;
+/** Without a sandbox, a daemon that has left the process group may keep the sockets open. */
+const CHECKS_AFTER_EXIT = 20;
+
+/**
+ * Runs a test binary once, until its first process ends. All others end with it.
+ *
+ * @throws LabsError if this machine cannot start it.
+ */
+export async function runProcesses(run: BinaryRun, place: RunPlace): Promise<{ heard: HeardRun; end: BinaryEnd }> {
+  const { folder, sandbox, signal } = place;
+  folder.prepare(run);
+  const { file, args, ...options } = commandFor(run, place);
+  const child = spawn(file, args, { ...options, detached: true, stdio: ['ignore', 'pipe', 'pipe', 'pipe'] });
+  const { pid } = child;
+  if (pid === undefined) throw notStarted(`the tests do not start: ${(await once(child, 'error'))[0].message}`);
+  watchProcess(child);
+  const streams = child.stdio.slice(1) as [Socket, Socket, Socket];
+  const [stdout, stderr, host] = streams;
+  const heard = new HeardRun(run);
+  const watch = new RunWatch(run, heard, folder);
+  const protocol = new Protocol();
+  let checksLeft = Number.POSITIVE_INFINITY;
+  let isKilled = false;
+  const kill = () => {
+    if (!isKilled) killTree(pid);
+    isKilled = true;
+  };
+  host.write(
+    protocol.greeting({
+      seed: run.seed,
+      limitMs: run.limitMs,
+      isVirtual: !run.hasRealClock,
+      isSandboxed: sandbox?.hasBubblewrap === true,
+      isJudged: run.judged !== undefined,
+      hasFiles: folder.hasFiles,
+      notesPlaces: run.places && !run.hasRealClock,
+      records: run.records !== undefined && !run.hasRealClock,
+      folder: folder.path,
+    }),
+  );
+  host.on('data', (chunk: Buffer) => {
+    for (const report of protocol.read(chunk)) {
+      watch.onReport(report.kind);
+      heard.hear(report);
+    }
+    if (heard.restart !== undefined) kill();
+  });
+  for (const stream of [stdout, stderr])
+    stream.setEncoding('utf8').on('data', (text: string) => heard.hearRaw(text, stream === stderr));
+  const drained = Promise.allSettled(streams.map((stream) => finished(stream, { writable: false })));
+  const checks = setInterval(() => {
+    if (--checksLeft < 0) for (const stream of streams) stream.destroy();
+    if (!isKilled && watch.check(pid)) kill();
+  }, CHECK_MS);
+  signal.addEventListener('abort', kill);
+  const [code, cause] = (await once(child, 'exit')) as [number | null, NodeJS.Signals];
+  const wasKilled = isKilled;
+  kill();
+  checksLeft = CHECKS_AFTER_EXIT;
+  await drained;
+  host.destroy();
+  clearInterval(checks);
+  signal.removeEventListener('abort', kill);
+  if (!heard.hasBegun && !wasKilled) throw notStarted(`the tests do not start: ${heard.rawErrors.trim() || cause}`);
+  return { heard, end: heard.finish(code ?? 128 + constants.signals[cause]) };
+}
+
+function commandFor(run: BinaryRun, { folder, sandbox }: RunPlace): ChildCommand & { cwd?: string; argv0?: string } {
+  const environment = { ...run.env, ...ENVIRONMENT };
+  if (!sandbox?.hasBubblewrap) {
+    const plain = { file: join(folder.path, folder.binary), args: [...run.args], cwd: join(folder.path, run.folder) };
+    if (!run.hasRealClock) return { ...plain, env: environment, argv0: folder.binary };
+    const own = { TMPDIR: join(folder.path, 'tmp'), HOME: join(folder.path, 'var', 'tmp') };
+    return { ...plain, env: { ...environment, ...own, ...(sandbox === undefined && usersTools()) } };
+  }
+  const command = programCommand(
+    { ...sandbox, libraries: [] },
+    {
+      command: [folder.binary, ...run.args],
+      environment,
+      folder: run.folder,
+      mounts: [...SYSTEM_PROGRAMS, ...DEVICES, ...folder.mounts],
+      // These bind each process between two checks.
+      limits: {
+        dataMb: run.seeksRaces ? ANY_MB : Math.min(ANY_MB, memoryBytesOf(run) / 2 ** 20 + RUNTIME_MB),
+        cpuS: 2 * Math.ceil(run.limits?.cpuS ?? 3_600) + 10,
+        fileBytes: 2 ** 30,
+        openFiles: OPEN_FILES_MAX,
+      },
+    },
+  );
+  return { ...command, env: { PATH: process.env.PATH ?? '' } };
+}
+
+/** The variables with which a trusted test finds other programs, and Go its caches. */
+function usersTools(): Record<string, string> {
+  const names = [
+    'PATH',
+    'HOME',
+    'GOROOT',
+    'GOPATH',
+    'GOCACHE',
+    'GOMODCACHE',
+    'GOFLAGS',
+    'GOPROXY',
+    'GOTOOLCHAIN',
+    'GO111MODULE',
+  ];
+  return Object.fromEntries(names.flatMap((name) => (process.env[name] ? [[name, process.env[name]]] : [])));
+}

@@ -1,0 +1,92 @@
+import { usageOf } from '../../../sandbox/process-tree.ts';
+import type { BinaryRun } from '../messages.ts';
+import type { HeardRun } from './heard-run.ts';
+import type { RunFolder } from './run-folder.ts';
+
+export const CHECK_MS = 100;
+
+/** A simulation never sleeps, so after so many checks in a row it waits for something outside. */
+const BLOCKED_CHECKS = 15;
+const DISK_CHECKS = 10;
+/** CPU time without a switch of goroutines. A loop in another module has no ticks, and may wait for the clock. */
+const STUCK_CPU_MS = 10_000;
+/** On the real clock: the time for a failed test to end by itself, and for Go's own alarm to print the goroutines. */
+const GRACE_MS = 10_000;
+/** The largest test of MIT's course has about 70. */
+const PROCESSES_MAX = 128;
+/** What each process may take beside its share of the limit. */
+const PROCESS_BYTES = 4 * 2 ** 20;
+/** Go's race detector takes five to ten times the memory. */
+const RACE_FACTOR = 8;
+
+/** The memory of all processes together. A heap grows to twice its live objects before Go collects the garbage. */
+export function memoryBytesOf({ limits, seeksRaces }: BinaryRun): number {
+  return 2 * (limits?.memoryMb ?? Number.POSITIVE_INFINITY) * 2 ** 20 * (seeksRaces ? RACE_FACTOR : 1);
+}
+
+/** Holds all processes of a native run to its limits. It counts real time in checks, which Ctrl-Z stops, too. */
+export class RunWatch {
+  readonly #run: BinaryRun;
+  readonly #heard: HeardRun;
+  readonly #folder: RunFolder;
+  #checks = 0;
+  #checksAsleep = 0;
+  #checksSinceFailure = 0;
+  /** The sum of all increases. Linux forgets the time of a child whose parent has chosen not to wait for it. */
+  #cpuMs = 0;
+  #lastSeenCpuMs = 0;
+  #levelMs = 0;
+  #progressAtCpuMs = 0;
+
+  constructor(run: BinaryRun, heard: HeardRun, folder: RunFolder) {
+    this.#run = run;
+    this.#heard = heard;
+    this.#folder = folder;
+  }
+
+  onReport(kind: string): void {
+    this.#checksAsleep = 0;
+    if (kind === 'progress') this.#progressAtCpuMs = this.#cpuMs;
+  }
+
+  /** Returns true if the run has to end now. The reason is then in what was heard. */
+  check(pid: number): boolean {
+    const { limits, hasRealClock } = this.#run;
+    const { cpuMs, bytes, processes, isAsleep } = usageOf(pid);
+    this.#checks++;
+    this.#checksAsleep = isAsleep && cpuMs === this.#lastSeenCpuMs ? this.#checksAsleep + 1 : 0;
+    // One look may miss a child whose time is just passing to its parent.
+    const levelMs = Math.max(cpuMs, this.#lastSeenCpuMs);
+    this.#cpuMs += Math.max(0, levelMs - this.#levelMs);
+    this.#levelMs = levelMs;
+    this.#lastSeenCpuMs = cpuMs;
+    if (limits !== undefined) {
+      const isTooLarge =
+        processes > PROCESSES_MAX ||
+        bytes > memoryBytesOf(this.#run) + processes * PROCESS_BYTES ||
+        (this.#checks % DISK_CHECKS === 0 && this.#folder.isOverfull());
+      if (isTooLarge || this.#cpuMs > 1_000 * limits.cpuS) {
+        this.#heard.stopped = isTooLarge ? 'out-of-memory' : 'out-of-cpu-time';
+        return true;
+      }
+    }
+    return hasRealClock ? this.#isLate() : this.#hasLeft();
+  }
+
+  #isLate(): boolean {
+    const heard = this.#heard;
+    const lateMs = this.#checks * CHECK_MS - (this.#run.limitMs || Number.POSITIVE_INFINITY);
+    const isAbandoned = heard.endsSoon && ++this.#checksSinceFailure * CHECK_MS > GRACE_MS;
+    if (lateMs > 0 || isAbandoned) heard.stopped ??= isAbandoned ? 'abandoned' : 'timeout';
+    return lateMs > GRACE_MS || isAbandoned;
+  }
+
+  #hasLeft(): boolean {
+    const heard = this.#heard;
+    if (heard.hasBegun && this.#checksAsleep >= BLOCKED_CHECKS)
+      heard.restart ??= { realClock: 'the test used a system call that blocks' };
+    if (this.#cpuMs - this.#progressAtCpuMs > STUCK_CPU_MS)
+      heard.restart ??= { realClock: `code outside the module ran for ${STUCK_CPU_MS / 1_000} s without a pause` };
+    return heard.restart !== undefined;
+  }
+}

@@ -1,0 +1,27 @@
+/** Edits of Go's library that the patches of the native machine have in common. */
+
+import { goSources } from '../go-sources.ts';
+import type { GoFunction, GoLibrary } from '../patches/go-library.ts';
+
+export const GOARCH = process.arch === 'arm64' ? 'arm64' : 'amd64';
+
+/** Adds the files of a folder of `src/sdk/go/native` to a package. */
+export function addFolder(library: GoLibrary, name: string, to: string): void {
+  // Go 1.22 has this package in another place.
+  const [atomic] = library.find('runtime/proc.go', /"[\w/]+\/atomic"/, 'import of atomic');
+  for (const [file, text] of goSources(library.edition, `native/${name}`))
+    library.add(`${to}/labs_${file}`, text.replace('"internal/runtime/atomic"', atomic));
+}
+
+/** Lets a file call our functions in package runtime, as `labs.LabsIsOn()`. */
+export function importRuntime(library: GoLibrary, file: string): void {
+  const declaration = 'import labs "runtime"';
+  if (!library.read(file).includes(declaration))
+    library.replace(file, /^package \w+/m, 'package clause', `$&; ${declaration}`);
+}
+
+/** Puts statements at the beginning of a function outside package runtime. */
+export function hook(library: GoLibrary, file: string, name: string, statements: (head: GoFunction) => string): void {
+  importRuntime(library, file);
+  library.prepend(file, name, statements);
+}

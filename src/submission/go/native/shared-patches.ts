@@ -1,0 +1,44 @@
+/**
+ * The patches that the native machine shares with WebAssembly. They read their switches at fixed addresses, which the host of a
+ * module writes. Here these addresses become those of variables in `src/sdk/go/native/simulation`.
+ */
+
+import { gobDecoders, gobEncoders, gobTime } from '../go-test/test-patches.ts';
+import { collector } from '../patches/collector.ts';
+import type { GoLibrary } from '../patches/go-library.ts';
+import { gobMemo } from '../patches/gob.ts';
+import { hook, importRuntime } from './edits.ts';
+
+const GOB = 'encoding/gob';
+
+/** @param isRace true for Go's race detector, which would take gob's shared tables for races. It gets Go's own gob. */
+export function sharedPatches(library: GoLibrary, isRace: boolean): void {
+  collector(library);
+  library.replace('runtime/rand.go', /(func labsAside\(\) \*uint32 \{).*/, 'switch', '$1 return &labsIsAside }');
+  rebind(library, 'runtime/labs_collector.go', 'labsGarbageBytesAt', 'unsafe.Pointer(&labsGarbage)');
+  if (!isRace) quickGob(library);
+  gobTime(library);
+  hook(library, `${GOB}/encoder.go`, 'NewEncoder', () => 'labs.LabsBeginMessage()');
+  library.append(`${GOB}/encoder.go`, 'func init() { LabsEncoded = labs.LabsEncoded }');
+}
+
+function quickGob(library: GoLibrary): void {
+  for (const patch of [gobMemo, gobDecoders, gobEncoders]) patch(library);
+  library.replace('runtime/mgc.go', /\bm0\.cgoCallers\b/g, 'root of gob', 'labsGobRoot');
+  library.append('runtime/mgc.go', 'var labsGobRoot unsafe.Pointer');
+  rebind(library, `${GOB}/labs_types.go`, 'labsRemembersGobAt', 'runtime.LabsRemembersGobAt()');
+  importRuntime(library, `${GOB}/labs_slices.go`);
+  rebind(library, `${GOB}/labs_slices.go`, 'labsIsAsideAt', 'labs.LabsIsAsideAt()');
+  // On the real clock several threads run, so encoders and decoders share nothing.
+  library.replace(
+    `${GOB}/decoder.go`,
+    /\bdec\.labsSeen = &labsNoTypes/,
+    'shared types',
+    '$&; if !labsIsOn() { dec.labsSeen = new(labsTypes) }',
+  );
+  library.replace(`${GOB}/encoder.go`, /\bif st == ut\.base\b/, 'shared fields', '$& && labsIsOn()');
+}
+
+function rebind(library: GoLibrary, file: string, name: string, address: string): void {
+  library.replace(file, new RegExp(`^const ${name} = \\d+`, 'm'), `switch ${name}`, `var ${name} = ${address}`);
+}
