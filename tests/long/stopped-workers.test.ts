@@ -132,7 +132,7 @@ func TestCount(t *testing.T) {
   }
 }`,
       });
-      const command = startLabs(['go', 'test', '-v', '-vet=off', '-jobs', '1'], { cwd });
+      const command = startLabs(['go', 'test', '-machine=wasm', '-v', '-vet=off', '-jobs', '1'], { cwd });
       const end = endOf(command);
       let printed = '';
       command.stdout.on('data', (text) => {

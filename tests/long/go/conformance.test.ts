@@ -53,6 +53,7 @@ describe.skipIf(!hasGo())('a program observes time, goroutines, files and socket
 
   test.each([
     ['under labs go test', asTest, 'go test -v ./probe'],
+    ['under labs go test in WebAssembly', asTest, 'go test -v -machine=wasm ./probe'],
     ['in a Raft server', inServer, `test 2A/initial-election --course 2022 ${ONE_RUN}`],
     ['in MapReduce', inCoordinator, `test 1/wc --course 2022 ${ONE_RUN}`],
     ['in Gossip Glomers', inGlomers, `test 1/echo ${ONE_RUN}`],

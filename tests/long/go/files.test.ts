@@ -24,7 +24,7 @@ test.skipIf(!hasGo() || process.platform !== 'linux')(
     const binary = join(folder, 'files.test');
     execFileSync('go', ['test', '-c', '-o', binary], { cwd, env: findToolchain().environment });
     const real = execFileSync(binary, ['-rounds', ROUNDS], { ...USER, cwd: folder, env: {}, maxBuffer: 2 ** 28 });
-    const { stdout, stderr } = await labs(['go', 'test', '-jobs', '1', '-rounds', ROUNDS], { cwd });
+    const { stdout, stderr } = await labs(['go', 'test', '-machine=wasm', '-jobs', '1', '-rounds', ROUNDS], { cwd });
     expect(resultsIn(`${real}`).length).toBeGreaterThan(90 * Number(ROUNDS));
     expect(resultsIn(stdout), stderr).toEqual(resultsIn(`${real}`));
   },

@@ -81,7 +81,7 @@ describe.skipIf(!hasGo())('labs go test', () => {
     const call = () =>
       labs(['go', 'test', '-run', 'SameFail'], { cwd: join(SRC, 'plain'), env: { LABS_SEED: 'random' } });
     const seeds = [await call(), await call()].map(
-      ({ stdout }) => /-seed (\d+)\nlabs: seed \1, drawn at random\n/.exec(stdout)?.[1],
+      ({ stdout }) => /-seed (\d+) -machine \w+\nlabs: seed \1, drawn at random\n/.exec(stdout)?.[1],
     );
     expect(new Set([...seeds, undefined]).size).toBe(3);
   });
@@ -170,13 +170,17 @@ func TestB(t *testing.T) {}`;
       'own.go': `${own}const system = "own"`,
       'other.go': '//go:build !linux && !darwin\n\npackage a\nconst system = "other"',
     });
-    expect((await labs(['go', 'test'], { cwd })).stdout).toContain('a_test.go:3: own\n');
+    expect((await labs(['go', 'test', '-machine=wasm'], { cwd })).stdout).toContain('a_test.go:3: own\n');
     writeFileSync(join(cwd, 'own.go'), `${own}const system = mistyped`);
-    expect((await labs(['go', 'test'], { cwd })).stderr).toContain('own.go:4:16: undefined: mistyped');
+    expect((await labs(['go', 'test', '-machine=wasm'], { cwd })).stderr).toContain('own.go:4:16: undefined: mistyped');
     writeFileSync(join(cwd, 'own.go'), `${own}import "syscall"\nvar system = syscall.Mistyped`);
-    expect((await labs(['go', 'test', '-vet=off'], { cwd })).stderr).toContain('undefined: syscall.Mistyped');
+    expect((await labs(['go', 'test', '-machine=wasm', '-vet=off'], { cwd })).stderr).toContain(
+      'undefined: syscall.Mistyped',
+    );
     writeFileSync(join(cwd, 'own.go'), `${own}import sys "syscall"\nvar system = sys.Flock(-1, 0)`);
-    expect((await labs(['go', 'test'], { cwd })).stdout).toMatch(/a_test\.go:3: other\n.*\nlabs: own\.go is left out/);
+    expect((await labs(['go', 'test', '-machine=wasm'], { cwd })).stdout).toMatch(
+      /a_test\.go:3: other\n.*\nlabs: own\.go is left out/,
+    );
   });
 
   test.skipIf(!hasGo() || minorVersion(findToolchain().version) < 23)('go.mod’s godebug line is obeyed', async () => {
@@ -254,14 +258,14 @@ func TestB(t *testing.T) {}`;
         'a_linux_test.go': 'package a\nimport "testing"\nfunc TestA(t *testing.T) { t.Error("red") }',
         'b_linux_test.go': 'package a\nimport "syscall"\nvar _ = syscall.Flock',
       });
-      const { stdout, exitCode } = await labs(['go', 'test'], { cwd });
+      const { stdout, exitCode } = await labs(['go', 'test', '-machine=wasm'], { cwd });
       expect(stdout).toMatch(/ a_linux_test\.go:3: red\n.*\nlabs: b_linux_test\.go is left out/);
       expect(exitCode).toBe(1);
     },
   );
 
   test('servers are processes with variables of their own, and talk through sockets', async () => {
-    const { stdout } = await goTest('counter', '-v -run Processes|Sockets');
+    const { stdout } = await goTest('counter', '-machine=wasm -v -run Processes|Sockets');
     expect(withoutTimes(stdout)).toMatchInlineSnapshot(`
       "=== RUN   TestProcesses
           counter_test.go:38: sums: 1 10 2 0
@@ -283,7 +287,7 @@ func TestB(t *testing.T) {}`;
   });
 
   test('a test that hangs shows where it waits, and which process holds a lock', async () => {
-    const { stdout } = await goTest('counter', '-run Hang -timeout 1h -seed 1');
+    const { stdout } = await goTest('counter', '-machine=wasm -run Hang -timeout 1h -seed 1');
     expect(withoutTimes(stdout).replaceAll(/goroutine \d+/g, 'goroutine N')).toMatchInlineSnapshot(`
       "panic: test timed out after 1h
       goroutine N [select]:
@@ -301,7 +305,7 @@ func TestB(t *testing.T) {}`;
           at counter.(*Counter).Add (counter.go:20)
           at counter.(*Counter).Serve (counter.go:40)
           hint: unlock before every return, or write \`defer mu.Unlock()\` right after the Lock
-      labs: replay: labs go test -run '^TestHang$' -seed 1 -timeout 1h
+      labs: replay: labs go test -run '^TestHang$' -seed 1 -machine wasm -timeout 1h
       FAIL
       exit status 1
       FAIL	school/counter	Ns
@@ -310,7 +314,7 @@ func TestB(t *testing.T) {}`;
   });
 
   test('-race reports the race of a server’s process, and none in the tests that have none', async () => {
-    const { stdout, exitCode } = await goTest('counter', '-race -run Race|Processes|Sockets -seed 1');
+    const { stdout, exitCode } = await goTest('counter', '-machine=wasm -race -run Race|Processes|Sockets -seed 1');
     expect(withoutTimes(stdout).replaceAll(/(oroutine) \d+/g, '$1 N')).toMatchInlineSnapshot(`
       "==================
       WARNING: DATA RACE in the process counterd /tmp/one
@@ -327,7 +331,7 @@ func TestB(t *testing.T) {}`;
       labs: hint: neither goroutine holds a lock. Guard the variable with one, or give each goroutine a copy and send the result over a channel. A variable that a closure captures is shared
       ==================
       --- FAIL: TestRace (Ns)
-      labs: replay: labs go test -run '^TestRace$' -seed 1 -race
+      labs: replay: labs go test -run '^TestRace$' -seed 1 -machine wasm -race
       FAIL
       exit status 1
       FAIL	school/counter	Ns

@@ -37,7 +37,7 @@ test.skipIf(!hasGo())('the detector agrees with the test suite of Go’s own, in
     .map((name) => [name, withEffects(withPublicFunctions(readFileSync(join(suite, name), 'utf8')))]);
   const module = `module suite\n\ngo 1.${minorVersion(version)}\n`;
   const cwd = folderWith({ ...Object.fromEntries(files), 'go.mod': module, 'use_test.go': USE });
-  const { stdout, stderr } = await labs(['go', 'test', '-race', '-json', '-jobs', '1'], { cwd });
+  const { stdout, stderr } = await labs(['go', 'test', '-machine=wasm', '-race', '-json', '-jobs', '1'], { cwd });
   const events: { Action: string; Test?: string; Output?: string }[] = stdout
     .split('\n')
     .flatMap((line) => (line === '' ? [] : [JSON.parse(line)]));

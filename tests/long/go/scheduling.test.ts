@@ -64,7 +64,7 @@ describe.skipIf(!hasGo())('goroutines', () => {
 
   test('labs go test lets them poll, and ends a stuck test only when its tester would fail it', async () => {
     const cwd = folderWith({ 'go.mod': 'module school\ngo 1.19\n', 'polling.go': POLLING, 'all_test.go': TESTS });
-    const { stdout } = await labs(['go', 'test', '-jobs', '1', '-v', '-vet=off'], { cwd });
+    const { stdout } = await labs(['go', 'test', '-machine=wasm', '-jobs', '1', '-v', '-vet=off'], { cwd });
     expect(stdout.match(/(?<=^--- )\w+: \w+/gm), stdout).toEqual([
       'PASS: TestPolling',
       'FAIL: TestOverdue',

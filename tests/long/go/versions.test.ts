@@ -101,7 +101,10 @@ func TestOrdered(*testing.T) { n, c := 0, make(chan int); go func() { c <- n }()
   });
   for (const root of OTHER_ROOTS) {
     const env = { ...withPath(join(root, 'bin')), GOROOT: root };
-    const { stdout, stderr } = await labs(['go', 'test', '-race', '-v', '-jobs=1', './...'], { cwd, env });
+    const { stdout, stderr } = await labs(['go', 'test', '-machine=wasm', '-race', '-v', '-jobs=1', './...'], {
+      cwd,
+      env,
+    });
     expect(stdout, root).toMatch(/DATA RACE.*--- FAIL: TestSend.*--- PASS: TestOrdered.*m\/verb \[build failed\]/s);
     expect(stderr, root).toContain('format %d has arg "text" of wrong type string');
   }

@@ -61,7 +61,7 @@ describe.skipIf(!hasGo())('a handout’s own test', () => {
   if (!IS_GATE) {
     test('leaves a CPU profile with LABS_PROFILE', async () => {
       const folder = folderWith({});
-      await labs(['go', 'test', '-vet=off', '-run', 'Sleeps', '-jobs', '1'], {
+      await labs(['go', 'test', '-machine=wasm', '-vet=off', '-run', 'Sleeps', '-jobs', '1'], {
         cwd: top,
         env: { LABS_PROFILE: folder },
       });

@@ -26,7 +26,13 @@ export interface RunPlace {
   signal: AbortSignal;
 }
 
-const ENVIRONMENT = { PATH: '/usr/bin:/bin', TZ: 'UTC', GORACE: 'atexit_sleep_ms=0', LABS_FIRST_PROCESS: '1' };
+const ENVIRONMENT = {
+  PATH: '/usr/bin:/bin',
+  HOME: '/var/tmp',
+  TZ: 'UTC',
+  GORACE: 'atexit_sleep_ms=0',
+  LABS_FIRST_PROCESS: '1',
+};
 const DEVICES = ['null', 'zero', 'random', 'urandom'].map((name): Mount => ({ path: `/dev/${name}`, as: 'writable' }));
 /** What Go's runtime and its threads map without using it. */
 const RUNTIME_MB = 256;

@@ -15,7 +15,7 @@ var usualPaths = map[string]string{
 
 // supplyMachine gives a file what every real machine has, and what loggers ask for: a home, and time zones. A program that
 // does not ask links nothing more, and keeps its runs.
-func (e *editor) supplyMachine(file *ast.File) {
+func (e *editor) supplyMachine(file *ast.File, hasHome bool) {
 	called := map[ast.Node]*ast.CallExpr{}
 	ast.Inspect(file, func(node ast.Node) bool {
 		if call, ok := node.(*ast.CallExpr); ok {
@@ -25,7 +25,7 @@ func (e *editor) supplyMachine(file *ast.File) {
 			e.insert(file.Name.End(), `; import _ "time/tzdata"`)
 		}
 		usual := usualPaths[memberOf(file, "os", node)]
-		if usual == "" {
+		if usual == "" || hasHome {
 			return true
 		}
 		e.callsNode = true

@@ -16,7 +16,7 @@ var LabsExamine func()
 
 func LabsTurn()                                   {}
 func LabsTick()                                   {}
-func LabsPoll()                                   {}
+func LabsCalledBack()                             {}
 func LabsLimitTime(int)                           {}
 func LabsElapsedMs() int64                        { return 0 }
 func LabsBusyLoop() (goroutine uint64, rests int) { return 0, 0 }

@@ -14,7 +14,7 @@ func Recur() { runtime.LabsTurn() }
 
 // CalledBack is put into every function that is the value of a field, such as the Step of a model for Porcupine. The loops
 // of other modules have no Tick, so without it their own time limits would never be reached.
-func CalledBack() { runtime.LabsPoll() }
+func CalledBack() { runtime.LabsCalledBack() }
 
 // LimitTime says that the tester fails the test if it takes so many more seconds. 0: it no longer does.
 func LimitTime(seconds int) { runtime.LabsLimitTime(seconds) }

@@ -7,10 +7,12 @@ package runtime
 const (
 	// A turn of a loop that works towards its own end, and of any other loop (src/sdk/go/prepare/ticks.go).
 	labsTurnNs = 1
-	labsTickNs = 4
+	labsTickNs = 8
 	// A lock, a channel, a select or the clock.
 	labsPollNs = 100
-	labsCallNs = 2000
+	// A function that another module calls back, and a system call.
+	labsCallbackNs = 1000
+	labsCallNs     = 2000
 	// Each reading of the clock is later than the last.
 	labsReadingNs = 40
 	// An encoder and a decoder of gob. The course's network makes two for an RPC.
@@ -23,12 +25,14 @@ const (
 	// A loop rests before a Lock if it can, because it would keep the lock from the others anywhere else.
 	labsRestAtLockNs = 1e6
 	labsRestNs       = 2e6
-	// After so many rests in a row a loop is taken to wait, and more turns would only cost CPU time.
-	labsWaitingRests  = 32
-	labsWaitingFactor = 25
-	// After so many, a loop that only counts is taken to be endless.
-	labsEndlessRests  = 500
-	labsEndlessFactor = 100
+	// Up to so much rest in a run, every loop pays about its true cost.
+	labsTrueCostsNs = 2e9
+	// From then on, a loop is taken to wait after so many rests in a row. More turns would only cost CPU time.
+	labsWaitingRests = 16
+	labsWaitingNs    = 2000
+	// A loop that only counts is taken to be endless after so many.
+	labsEndlessRests  = 1000
+	labsEndlessFactor = 200
 )
 
 // labsGoroutineState is a field of every goroutine.
@@ -43,7 +47,8 @@ type labsGoroutineState struct {
 
 var (
 	labsSpentNs int64
-	// The goroutine that rested last.
+	// The number of goroutines that rest, and the last of them.
+	labsResting     int64
 	labsLastResting guintptr
 )
 
@@ -69,9 +74,10 @@ func labsRestFromCounting() {
 	labsRest()
 }
 
-func LabsTick()    { labsSpend(labsTickNs, labsRestNs) }
-func LabsLocking() { labsSpend(labsPollNs, labsRestAtLockNs) }
-func LabsPoll()    { labsSpend(labsPollNs, labsRestNs) }
+func LabsTick()       { labsSpend(labsTickNs, labsRestNs) }
+func LabsLocking()    { labsSpend(labsPollNs, labsRestAtLockNs) }
+func LabsCalledBack() { labsSpend(labsCallbackNs, labsRestNs) }
+func LabsPoll()       { labsSpend(labsPollNs, labsRestNs) }
 
 func labsSpend(ns, restAtNs int64) {
 	if faketime == 0 || labsIsAside != 0 {
@@ -79,8 +85,8 @@ func labsSpend(ns, restAtNs int64) {
 	}
 	state := &getg().labs
 	state.hasPolled = true
-	if state.rests > labsWaitingRests {
-		ns *= labsWaitingFactor
+	if state.rests > labsWaitingRests && labsWorld().restedNs > labsTrueCostsNs {
+		ns = labsWaitingNs
 	}
 	if labsSpentNs += ns; labsSpentNs > restAtNs {
 		labsRest()
@@ -89,6 +95,12 @@ func labsSpend(ns, restAtNs int64) {
 
 // labsChargeCall runs on the system stack, where no goroutine can rest.
 func labsChargeCall() { labsSpentNs += labsCallNs }
+
+// labsChargeRefusal lets goroutines that redial without a pause share one processor.
+func labsChargeRefusal() {
+	const eachNs, mostNs = 250e3, 20e6
+	labsSpentNs += min(eachNs*(labsResting+1), mostNs)
+}
 
 func labsRest() {
 	gp := getg()
@@ -103,7 +115,10 @@ func labsRest() {
 	gp.labs.hasPolled = false
 	labsLastResting.set(gp)
 	gp.labs.isInterrupted = true
+	labsWorld().restedNs += labsSpentNs
+	labsResting++
 	timeSleep(labsSpentNs)
+	labsResting--
 	gp.labs.isInterrupted = false
 }
 

@@ -21,7 +21,7 @@ const (
 // labsSharedState is in the memory that all processes share.
 type labsSharedState struct {
 	labsHeader
-	now, limit int64
+	now, limit, restedNs int64
 	// The time after which the course's tester would fail the test; 0: there is none.
 	testerLimit           int64
 	random, trace, events uint64

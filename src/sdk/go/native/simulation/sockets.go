@@ -60,11 +60,6 @@ func labsRequireSent(fd uintptr) {
 
 // passAddress makes a call whose arguments from arg on are an address and its length.
 func (c *labsSystemCall) passAddress(arg int) {
-	// A client that redials without a pause shall not cost much CPU time.
-	const connectNs = 100e3
-	if c.number == _SYS_CONNECT {
-		labsSpentNs += connectNs
-	}
 	switch address := unsafe.Pointer(c.args[arg]); {
 	case address == nil:
 		c.make()
@@ -90,7 +85,9 @@ func (c *labsSystemCall) passName(arg int, name string) {
 	length += copy(address.name[length:], name)
 	c.args[arg] = uintptr(unsafe.Pointer(&address))
 	c.args[arg+1] = uintptr(2 + length)
-	c.make()
+	if c.make(); c.result < 0 {
+		labsChargeRefusal()
+	}
 }
 
 func (c *labsSystemCall) passPort(arg int, address labsInternetAddress) {
