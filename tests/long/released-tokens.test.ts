@@ -41,9 +41,12 @@ describe.each([
 test('labs go test prints the orders, numbers and times of 0.5.0 with Go 1.26.8', async ({ skip }) => {
   skip(installedGo !== '1.26.8', 'needs exactly Go 1.26.8');
   const cwd = join(folder, 'fcf94cb7', 'processes');
-  const { stdout, stderr } = await labs('go test ./counter -v -run Chance -seed 2 -count 2 -jobs 1'.split(' '), {
-    cwd,
-  });
+  const { stdout, stderr } = await labs(
+    'go test -machine wasm ./counter -v -run Chance -seed 2 -count 2 -jobs 1'.split(' '),
+    {
+      cwd,
+    },
+  );
   expect(stdout, stderr).toBe(readFileSync(join(cwd, 'go-test.txt'), 'utf8'));
 });
 

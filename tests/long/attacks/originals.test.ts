@@ -12,13 +12,15 @@ import { findToolchain } from '../../../src/submission/go/toolchain.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { IS_GATE, sampled } from '../../gate.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { MACHINES } from '../../go/machines.ts';
 import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
 
 const SOURCE = packagePath('tests', 'go', 'graded');
 const env = { LABS_COURSE_SECRET: 'secret' };
 const limits = { memoryMb: 128, cpuS: 60 };
 
-describe.skipIf(!hasGo() || !HAS_SANDBOX)('a handout’s own tests', () => {
+describe.skipIf(!hasGo() || !HAS_SANDBOX).each(MACHINES)('a handout’s own tests (%s)', (machine) => {
+  const isNative = machine === 'native';
   const { sandbox } = findSandbox();
   // The library for a sandboxed build takes a minute of CPU time.
   const builder = IS_GATE ? undefined : sandbox;
@@ -30,7 +32,13 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX)('a handout’s own tests', () => {
 
   beforeAll(async () => {
     cpSync(SOURCE, top, { recursive: true });
-    originals = await Originals.build({ top, folder: 'task', sandbox: builder, studentFiles: ['task/work.go'] });
+    originals = await Originals.build({
+      top,
+      machine,
+      folder: 'task',
+      sandbox: builder,
+      studentFiles: ['task/work.go'],
+    });
     const options = { cwd: SOURCE, env: findToolchain().environment };
     expect(spawnSync('go', ['test', '-c', '-o', join(outside, 'native'), './task'], options).status).toBe(0);
   });
@@ -54,12 +62,20 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX)('a handout’s own tests', () => {
     });
   });
 
-  test('the code sees only data, whatever links there are', async () => {
+  test('the code sees only data, and natively itself, whatever links there are', async () => {
     symlinkSync('../work_test.go', join(top, 'task', 'testdata', 'inside'));
     symlinkSync(outside, join(top, 'task', 'testdata', 'outside'));
     const { prints } = await run('TestRead');
     const paths = prints.flatMap(({ text, isFramework }) => (isFramework ? [] : text.trim().split('\n')));
-    expect(paths).toEqual(['..', '../go.mod', '../main', '../task', '../task/testdata', '../task/testdata/input.txt']);
+    expect(paths).toEqual([
+      '..',
+      '../go.mod',
+      '../main',
+      '../task',
+      '../task/testdata',
+      '../task/testdata/input.txt',
+      ...(isNative ? ['../task/work.go'] : []),
+    ]);
   });
 
   test('honest code passes, with the same digest outside the sandbox', async () => {
@@ -80,7 +96,7 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX)('a handout’s own tests', () => {
     ['FuzzHonest', 'passed'],
     ['TestSkips', 'skipped'],
     ['TestAbsent', 'inconclusive'],
-    ['TestLacks', 'inconclusive'],
+    ['TestLacks', isNative ? 'failed' : 'inconclusive'],
     ['TestHoards', 'oom'],
     ...(IS_GATE ? [] : [['TestForks', 'oom']]),
   ])('%s ends as %s', async (name, status) => {
@@ -138,40 +154,45 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX)('a handout’s own tests', () => {
     ]);
     const folder = folderWith({ ...(goMod && { 'go.mod': 'module it\n\ngo 1.19\n' }), ...Object.fromEntries(files) });
     prepare(folder);
-    return Originals.build({ top: folder, folder: '.', sandbox: builder, studentFiles: Object.keys(students) }).then(
+    return Originals.build({
+      top: folder,
+      machine,
+      folder: '.',
+      sandbox: builder,
+      studentFiles: Object.keys(students),
+    }).then(
       async (built) => [(await run('TestIt', built)).status],
       (error: LabsError) => [unbuiltStatus(error), error.code, ...error.places.map(({ text }) => text)],
     );
   }
 
   test('code that gets around the language gets no verdict', async () => {
+    const hook = isNative ? 'runtime.LabsEndSoon' : 'os.LabsExit';
     const outcome = await outcomeOf({
       'a.go': 'import u "unsafe"\nvar _ u.Pointer',
       'b.go': 'import _ "unsafe"\n//go:linkname ticks runtime.ticks0\nvar ticks int',
       'c.go': 'import _ "embed"\n//go:embed it_test.go\nvar source string',
-      'd.go': 'import _ "syscall/js"\nimport _ "./labsnode"',
-      'e.go': 'import "os"\nfunc f() { for { os.LabsExit(); labsnode.Tick() } }',
+      'd.go': `import ${isNative ? '. "syscall"' : '_ "syscall/js"'}\nimport _ "./labsnode"\n${isNative ? 'var _ = Getpid' : ''}`,
+      'e.go': `import "${hook.split('.')[0]}"\nfunc f() { for { ${hook}(); labsnode.Tick() } }`,
       'f.go': 'import "reflect"\nvar _ = reflect.Value.UnsafePointer',
       'g.go': 'type alias = tester\nfunc (alias) Log(...interface{}) {}',
       'h_test.go': '',
       'unused/i.go': 'import "unsafe"\nvar _ unsafe.Pointer',
     });
-    expect(outcome).toMatchInlineSnapshot(`
-      [
-        "inconclusive",
-        "unguarded-code",
-        "it uses unsafe.Pointer",
-        "it uses //go:linkname",
-        "it uses //go:embed",
-        "it imports "syscall/js"",
-        "it imports "./labsnode"",
-        "it uses os.LabsExit",
-        "it uses labsnode",
-        "it uses UnsafePointer",
-        "it adds the method Log to the tester’s type tester",
-        "it is a test",
-      ]
-    `);
+    expect(outcome).toEqual([
+      'inconclusive',
+      'unguarded-code',
+      'it uses unsafe.Pointer',
+      'it uses //go:linkname',
+      'it uses //go:embed',
+      `it imports "${isNative ? 'syscall' : 'syscall/js'}"`,
+      'it imports "./labsnode"',
+      `it uses ${hook}`,
+      'it uses labsnode',
+      'it uses UnsafePointer',
+      'it adds the method Log to the tester’s type tester',
+      'it is a test',
+    ]);
   });
 
   test('a function with one of Go’s names works for the student, and the staff keeps Go’s', async () => {
@@ -188,8 +209,7 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX)('a handout’s own tests', () => {
       ['var _ int = ""', true, 'build-error', 'build-error'],
       ['import "fmt"\nvar _ = fmt.Sprintf("%d", "")', true, 'build-error', 'vet-error'],
       ['import _ "example.com/absent"', true, 'inconclusive', 'not-simulated'],
-      [EPOLL, true, 'inconclusive', 'not-simulated'],
-      [EPOLL, false, 'inconclusive', 'not-simulated'],
+      ...[true, false].map((goMod) => [EPOLL, goMod, ...(isNative ? ['passed'] : ['inconclusive', 'not-simulated'])]),
     ])('%j (in a module: %s) is %s', async (text, goMod, ...expected) => {
       expect((await outcomeOf({ 'a.go': text }, undefined, goMod)).slice(0, 2)).toEqual(expected);
     });
@@ -208,14 +228,18 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX)('a handout’s own tests', () => {
       expect((await outcomeOf({ 'a.go': 'import _ "it/secret"' }, link))[0]).toBe('build-error');
     });
 
-    test('a data race fails a test only with the detector, which changes no digest', async () => {
+    test('a data race fails a test only with the detector, which changes no digest in WebAssembly', async () => {
       const plain = await run('TestRaces');
       const watched = await run(
         'TestRaces',
-        await Originals.build({ top: SOURCE, folder: 'task', sandbox, isRace: true }),
+        await Originals.build({ top: SOURCE, machine, folder: 'task', sandbox, isRace: true }),
       );
       expect(plain.status).toBe('passed');
-      expect(watched).toMatchObject({ status: 'failed', digest: plain.digest, failure: { property: 'no data race' } });
+      expect(watched).toMatchObject({
+        status: 'failed',
+        ...(!isNative && { digest: plain.digest }),
+        failure: { property: 'no data race' },
+      });
     });
   }
 });

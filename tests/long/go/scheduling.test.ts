@@ -5,6 +5,7 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { folderWith, labs } from '../../cli/labs.ts';
 import { changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { MACHINES } from '../../go/machines.ts';
 
 const POLLING = readFileSync(packagePath('tests', 'go', 'polling', 'polling.go'), 'utf8');
 const VOTE = 'reply *RequestVoteReply) {\n\trf.mu.Lock()\n';
@@ -62,16 +63,19 @@ describe.skipIf(!hasGo())('goroutines', () => {
     expect(stdout).toContain('a lock is held while a goroutine waits for a channel');
   });
 
-  test('labs go test lets them poll, and ends a stuck test only when its tester would fail it', async () => {
-    const cwd = folderWith({ 'go.mod': 'module school\ngo 1.19\n', 'polling.go': POLLING, 'all_test.go': TESTS });
-    const { stdout } = await labs(['go', 'test', '-machine=wasm', '-jobs', '1', '-v', '-vet=off'], { cwd });
-    expect(stdout.match(/(?<=^--- )\w+: \w+/gm), stdout).toEqual([
-      'PASS: TestPolling',
-      'FAIL: TestOverdue',
-      'PASS: TestWithoutLimit',
-      'PASS: TestAfterLimit',
-    ]);
-    expect(stdout).toContain('past the time limit of its tester');
-    expect(stdout).toContain('labs: keep returns with a lock held');
-  });
+  test.each(MACHINES)(
+    'labs go test lets them poll, and ends a stuck test only when its tester would fail it (%s)',
+    async (machine) => {
+      const cwd = folderWith({ 'go.mod': 'module school\ngo 1.19\n', 'polling.go': POLLING, 'all_test.go': TESTS });
+      const { stdout } = await labs(['go', 'test', '-machine', machine, '-jobs', '1', '-v', '-vet=off'], { cwd });
+      expect(stdout.match(/(?<=^--- )\w+: \w+/gm), stdout).toEqual([
+        'PASS: TestPolling',
+        'FAIL: TestOverdue',
+        'PASS: TestWithoutLimit',
+        'PASS: TestAfterLimit',
+      ]);
+      expect(stdout).toContain('past the time limit of its tester');
+      expect(stdout).toContain('labs: keep returns with a lock held');
+    },
+  );
 });
