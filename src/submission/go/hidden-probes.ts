@@ -5,9 +5,10 @@ import { type ProbedFile, withProbes } from '../probed-file.ts';
 /** A probe, and the tool's calls before the same statement. A goroutine may wait in those, so they come first. */
 const HIDDEN = /\/\*labs-probe ([\da-f]+)\*\/((?: ?labsnode\.(?:At\("[^"]*"|\w+\()\); )*)/g;
 
-export function withHiddenProbes(source: Buffer, probed: readonly ProbedFile[]): Buffer {
-  const text = withProbes(String(source), probed, (code) => `/*labs-probe ${Buffer.from(code).toString('hex')}*/`);
-  return text === undefined ? source : Buffer.from(text);
+/** The text of each file → that text with its probes as comments. */
+export function withHiddenProbes(probed: readonly ProbedFile[]): Map<string, string> {
+  const hidden = (code: string) => `/*labs-probe ${Buffer.from(code).toString('hex')}*/`;
+  return new Map(probed.map(({ source }) => [source, withProbes(source, probed, hidden) ?? source]));
 }
 
 /** Turns the comments of {@link withHiddenProbes} into code, in a file that the tool has prepared. */

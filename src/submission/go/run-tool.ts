@@ -1,7 +1,10 @@
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { HarnessBug } from '../../base/assert.ts';
 import { withoutOptimising } from '../../base/engine-options.ts';
+import { troubleIn } from '../../base/machine-trouble.ts';
 import { nodeFiles } from '../../harness/nodes/go/files/node-files.ts';
 import { ProcessClock } from '../../harness/nodes/go/go-clock.ts';
 import { GoInstance } from '../../harness/nodes/go/go-instance.ts';
@@ -12,7 +15,7 @@ import { compileModule, type WasmModule } from '../../harness/nodes/go/web-assem
 import { readCached } from '../cache.ts';
 import { BREAKS_COMPILERS, unfinishedBuild } from '../unfinished-build.ts';
 import { isTested, unsupportedGo } from './go-versions.ts';
-import type { Toolchain } from './toolchain.ts';
+import { FEW_THREADS, type Toolchain } from './toolchain.ts';
 
 /** The fields that `src/sdk/go/prepare` reads. */
 export type ToolRequest = Readonly<Record<string, string | boolean | readonly string[] | undefined>>;
@@ -28,9 +31,10 @@ const LINES_MAX = 6;
 let latest: { path: string; module: WasmModule } | undefined;
 
 /**
- * Runs a program of the preparation tool in this process.
+ * Runs a program of the preparation tool: WebAssembly in this process, and a native one as a child.
  *
  * @param root the folder to which the paths in request and answer are relative.
+ * @param substitutes the text of a file → the text that the tool reads instead.
  * @throws LabsError for code that is nested too deeply, and for an untested Go that compiles the tool wrongly.
  */
 export function runTool(
@@ -38,9 +42,52 @@ export function runTool(
   toolchain: Toolchain,
   root: string,
   request: ToolRequest,
-  read: (path: string) => Buffer = readFileSync,
+  substitutes: ReadonlyMap<string, string> = new Map(),
 ): ToolAnswer {
+  const rows = (path.endsWith('.elf') ? runNatively : runInProcess)({ path, toolchain, root, request, substitutes });
+  return (name) => rows.flatMap(([first, ...row]) => (String(first) === name ? [row] : []));
+}
+
+interface ToolRun {
+  path: string;
+  toolchain: Toolchain;
+  root: string;
+  request: ToolRequest;
+  substitutes: ReadonlyMap<string, string>;
+}
+
+function runNatively({ path, toolchain, root, request, substitutes }: ToolRun): Buffer[][] {
+  const work = mkdtempSync(join(tmpdir(), 'labs-go-'));
+  try {
+    const program = join(work, 'prepare');
+    writeFileSync(program, readCached(path), { mode: 0o700 });
+    const input = JSON.stringify({
+      request,
+      library: join(toolchain.root, 'src'),
+      substitutes: Object.fromEntries(substitutes),
+    });
+    const options = { cwd: root, env: { ...SETTINGS, ...FEW_THREADS }, input, maxBuffer: Number.POSITIVE_INFINITY };
+    const { status, signal, stdout, stderr, error } = spawnSync(program, options);
+    if (error !== undefined) throw error;
+    const lines = String(stdout).split('\n').slice(0, -1);
+    const rows = lines.map((line) => (JSON.parse(line) as string[]).map((cell) => Buffer.from(cell, 'base64')));
+    if (status === 0) return rows;
+    // A file that cannot be read is no fault of the tool. This throws the system's error.
+    const [table, file] = rows.at(-1)?.map(String) ?? [];
+    if (table === 'unreadable') readFileSync(resolve(root, file ?? ''));
+    throw troubleIn(String(stderr)) ?? toolFailure(signal ?? String(stderr), toolchain);
+  } finally {
+    rmSync(work, { recursive: true, force: true });
+  }
+}
+
+function runInProcess({ path, toolchain, root, request, substitutes }: ToolRun): Buffer[][] {
   const rows: Buffer[][] = [];
+  const read = (file: string) => {
+    const source = readFileSync(file);
+    const substitute = substitutes.get(String(source));
+    return substitute === undefined ? source : Buffer.from(substitute);
+  };
   const host = table({
     ...fileCalls(root, toolchain, read),
     request: request as JsTable,
@@ -51,11 +98,11 @@ export function runTool(
     return runProgram(latest.module, table({ ...JS_GLOBAL, host }));
   });
   if (exitCode !== 0) throw toolFailure(output, toolchain);
-  return (name) => rows.flatMap(([first, ...row]) => (String(first) === name ? [row] : []));
+  return rows;
 }
 
 function toolFailure(output: string, toolchain: Toolchain): Error {
-  const limit = /Maximum call stack size exceeded|stack overflow|out of memory/.exec(output)?.[0];
+  const limit = /Maximum call stack size exceeded|stack overflow|out of memory|SIGXCPU/.exec(output)?.[0];
   if (limit !== undefined)
     return unfinishedBuild(
       'compiler',
