@@ -135,6 +135,21 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX || whyNoNativeMachine())('the native ma
         expect((await trusted.run(racing, { name, seed: 1, places: true })).failure).toBe(null);
     });
 
+    test('a plugin is built in the sandbox when a test opens it, and has the virtual clock', async () => {
+      const folder = folderWith({
+        'go.mod': 'module it\n\ngo 1.22\n',
+        'apps/nap.go': 'package main\n\nimport "time"\n\nfunc init() { time.Sleep(time.Minute) }\n',
+        'it_test.go':
+          'package it\n\nimport ("plugin"; "testing")\n\nfunc TestOpen(t *testing.T) { if _, err := plugin.Open("apps/nap.so"); err != nil { t.Fatal(err) } }\n',
+      });
+      const request = { top: folder, folder: '.', machine: 'native', sandbox: findSandbox().sandbox } as const;
+      const { failure, realClock, virtualMs } = await sandboxed.run(await Originals.build(request), {
+        name: 'TestOpen',
+        seed: 1,
+      });
+      expect([failure, realClock, virtualMs]).toEqual([null, undefined, 60_000]);
+    });
+
     test('code in C gets the real clock', async () => {
       const folder = folderWith({
         'go.mod': 'module it\n\ngo 1.22\n',

@@ -18,10 +18,12 @@ import { folderWith, labs } from '../../cli/labs.ts';
 import { changedReference, resultIn } from '../../go/changed-reference.ts';
 import { expectValuesAsPrinted } from '../../go/go-values.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { MACHINES } from '../../go/machines.ts';
 import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
 
 const ELECTION = '2A/initial-election';
-const OTHER_ROOTS = process.env.LABS_TEST_GOROOTS?.split(delimiter).filter(Boolean) ?? [];
+const ROOTS = process.env.LABS_TEST_GOROOTS?.split(delimiter).filter(Boolean) ?? [];
+const OTHER_ROOTS = ROOTS.filter((_, index) => index === 0 || index === ROOTS.length - 1);
 const installed = hasGo() ? findToolchain() : { root: '', version: '' };
 const minor = minorVersion(installed.version);
 const reference = changedReference({});
@@ -109,6 +111,20 @@ func TestOrdered(*testing.T) { n, c := 0, make(chan int); go func() { c <- n }()
     expect(stderr, root).toContain('format %d has arg "text" of wrong type string');
   }
 });
+
+it.skipIf(!MACHINES.includes('native'))(
+  'a new Go that the virtual clock does not fit gets the real clock',
+  async () => {
+    const renamed = changedGo({ 'runtime/select.go': (text) => text.replace('cheaprandn(', '(cheaprandn)(') });
+    const cwd = folderWith({
+      'go.mod': 'module m\n\ngo 1.19\n',
+      'a_test.go': 'package a\nimport "testing"\nfunc TestA(t *testing.T) { t.Error("red") }',
+    });
+    const env = { ...renamed, ...withShim(calledVersion('go1.99')) };
+    const { stdout, stderr } = await labs(['go', 'test', '-vet=off'], { cwd, env });
+    expect(stdout, stderr).toMatch(/a_test\.go:3: red\n.*the real clock decided .* a version of Go for which/s);
+  },
+);
 
 describe.skipIf(!hasGo())('a Go that labs does not work with', () => {
   it.skipIf(!HAS_SANDBOX).each([

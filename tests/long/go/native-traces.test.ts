@@ -1,0 +1,42 @@
+import { execFile } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { promisify } from 'node:util';
+import { Worker } from 'node:worker_threads';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { minorVersion } from '../../../src/submission/go/go-versions.ts';
+import { IS_GATE } from '../../gate.ts';
+import { hasGo } from '../../go/has-go.ts';
+import { MACHINES } from '../../go/machines.ts';
+import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
+
+// In the gate, the other tests keep the cores busy.
+const [RUNS, BUSY_LOOPS] = IS_GATE ? [5, 0] : [30, 2];
+const OTHER_ROOTS = (process.env.LABS_TEST_GOROOTS?.split(delimiter) ?? []).filter(
+  (root) => root !== '' && minorVersion(readFileSync(join(root, 'VERSION'), 'utf8')) >= 22,
+);
+
+describe.skipIf(!hasGo() || !HAS_SANDBOX || !MACHINES.includes('native')).each(['installed', ...OTHER_ROOTS])(
+  'Go (%s)',
+  (root) => {
+    const other = root !== 'installed' && { GOROOT: root, PATH: `${join(root, 'bin')}${delimiter}${process.env.PATH}` };
+
+    test.each([
+      ['Raft', 'reference/go/src', 'raft', 'TestMajorityGoesOnWithoutItsLeader'],
+      ['a service', 'reference/go/src', 'kvraft', 'TestConcurrentAppendsAreAllThereOnce'],
+      ['MapReduce', 'reference/go/src', 'mr', 'TestWorkersCountWords'],
+      ['several processes', 'tests/go/own-tests/src', 'counter', 'TestProcesses'],
+    ])('a seed gives one native run of %s, in the sandbox and outside', async (_, top, folder, name) => {
+      const endsOf = async (runs: number) => {
+        const args = [packagePath('tests', 'go', 'count-traces.mjs'), String(runs), packagePath(top), folder, name];
+        return (await promisify(execFile)(process.execPath, args, { env: { ...process.env, ...other } })).stdout;
+      };
+      const first = await endsOf(1);
+      expect(first).toMatch(/^passed [\da-f]+\n$/);
+      const loops = Array.from({ length: BUSY_LOOPS }, () => new Worker('for (;;);', { eval: true }));
+      onTestFinished(() => Promise.all(loops.map((loop) => loop.terminate())));
+      expect(await endsOf(RUNS)).toBe(first);
+    });
+  },
+);
