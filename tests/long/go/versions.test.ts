@@ -22,8 +22,7 @@ import { MACHINES } from '../../go/machines.ts';
 import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
 
 const ELECTION = '2A/initial-election';
-const ROOTS = process.env.LABS_TEST_GOROOTS?.split(delimiter).filter(Boolean) ?? [];
-const OTHER_ROOTS = ROOTS.filter((_, index) => index === 0 || index === ROOTS.length - 1);
+const OTHER_ROOTS = process.env.LABS_TEST_GOROOTS?.split(delimiter).filter(Boolean) ?? [];
 const installed = hasGo() ? findToolchain() : { root: '', version: '' };
 const minor = minorVersion(installed.version);
 const reference = changedReference({});
