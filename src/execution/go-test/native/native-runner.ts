@@ -1,6 +1,7 @@
 import { shareCores } from '../../../base/share-cores.ts';
 import type { Print } from '../../../harness/nodes/go/machine/test-reports.ts';
 import type { Sandbox } from '../../../sandbox/sandbox.ts';
+import { recordOfPrints } from '../../../testkit/servers/noted-run/noted-prints.ts';
 import { isCutOff } from '../judge-original.ts';
 import { type BinaryEnd, type BinaryRun, type BinaryTask, killed } from '../messages.ts';
 import { RunFolder } from './run-folder.ts';
@@ -38,6 +39,7 @@ export class NativeRunner {
       const { end, prints } =
         virtual && realClock === undefined ? virtual : await this.#attempt(task, { hasRealClock: true });
       for (const print of prints) task.onPrint(print);
+      if (task.run.records !== undefined) end.record ??= recordOfPrints(prints, end.nowMs);
       return realClock === undefined ? end : { ...end, realClock };
     } finally {
       this.#isRunning = false;
