@@ -1,13 +1,11 @@
 import type { TestRunnerOptions } from '../../execution/test-runner.ts';
 import { Explainer } from '../../failures/explain/explainer.ts';
+import { allowsCache, type CacheOptions } from '../allows-cache.ts';
 import { storyTopic } from './format-explanation.ts';
 
-/** An explainer that also keeps what `labs explain` will show, unless the user has turned the cache off. */
-export function explainerFor(
-  runs: TestRunnerOptions,
-  options: { cache?: boolean; cachedResults?: boolean },
-): Explainer {
-  const keeps = options.cache !== false && options.cachedResults !== false && process.env.LABS_NO_CACHE === undefined;
+/** An explainer that also keeps what `labs explain` will show, unless the cache is off. */
+export function explainerFor(runs: TestRunnerOptions, options: CacheOptions): Explainer {
+  const keeps = allowsCache(options);
   return new Explainer({
     ...runs,
     keeps,

@@ -1,9 +1,9 @@
-import { profiling } from '../../base/engine-options.ts';
 import { BackgroundWorkers } from '../../execution/background/background-workers.ts';
 import { socketPath } from '../../execution/background/socket-path.ts';
 import { compileInWorker } from '../../execution/compile-in-worker.ts';
 import { IdleWorkers, type WorkerSource } from '../../execution/idle-workers.ts';
 import type { LoadOptions } from '../../submission/submission.ts';
+import { allowsCache, allowsReuse } from '../allows-cache.ts';
 import { parseJobs } from '../parse-count.ts';
 import { planReports } from '../reports.ts';
 import type { TestOptions } from './test-options.ts';
@@ -26,13 +26,11 @@ export async function withReuse<Result>(
   const { reporter, files } = planReports(options);
   const isPlain =
     !options.isReplay &&
-    ['', '0', 'false'].includes(process.env.CI ?? '') &&
-    profiling().length === 0 &&
     [reporter, ...files.map(({ format }) => format)].every(({ name }) => OWN_FORMATS.includes(name));
   const own = new IdleWorkers(parseJobs(options.jobs));
-  const path = isPlain && options.background ? socketPath() : undefined;
+  const path = isPlain && options.background && allowsReuse() ? socketPath() : undefined;
   try {
-    const usesCache = isPlain && options.cache === true && options.cachedResults === true;
+    const usesCache = isPlain && allowsCache(options);
     if (path === undefined) return await task({ workers: own, usesCache });
     const workers = new BackgroundWorkers(path, own);
     return await task({ workers, usesCache, compile: (request) => compileInWorker(workers, request) });
