@@ -2,10 +2,9 @@ import { remembered } from '../../base/remembered.ts';
 import { type Observed, TestRunner } from '../../execution/test-runner.ts';
 import type { FullExplanation } from '../../failures/explain/explain-run.ts';
 import type { Explainer } from '../../failures/explain/explainer.ts';
-import { isOfSpeed, unwatched } from '../../failures/explain/record-for.ts';
+import { isOfSpeed, recordFor, unwatched } from '../../failures/explain/record-for.ts';
 import type { Replay } from '../../prints/replay.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
-import type { Aspect } from '../../testkit/lab-test/observed-run/observed-run.ts';
 import { loadOptionsFor, type Workspace } from '../code-options.ts';
 import { terminalSpinner } from '../spinner.ts';
 import type { ExplainOptions } from './explain-options.ts';
@@ -32,7 +31,17 @@ export class ExplainedRun {
   readonly recorded = remembered<void, Promise<Observed>>(async () => {
     const { plannedRun, run, record } = this.subject;
     if (plannedRun.test.original) return { run, observations: { ...(record && { record }) } };
-    return this.#record(this.setting.explainer.options.submission, 'steps');
+    const unrecorded = { run, observations: {} };
+    if (run.digest === '' && run.status !== 'livelock') return unrecorded;
+    const { explainer, lastEvent } = this.setting;
+    const recorded = await this.#withRunner(explainer.options.submission, (runner) =>
+      recordFor(this.subject, runner, { depth: 'steps', bounds: { events: lastEvent } }),
+    );
+    if (recorded === undefined)
+      console.error(
+        'note: the run changed when it was repeated, so its events are not shown; `labs test --check-determinism` looks for the cause',
+      );
+    return recorded ?? unrecorded;
   });
 
   readonly full = remembered<void, Promise<FullExplanation | undefined>>(async () => {
@@ -82,7 +91,10 @@ export class ExplainedRun {
         const form = { ...loadOptionsFor([plannedRun], { ...options, probed }, workspace.config), isInstrumented };
         const loaded = await workspace.submission.load([plannedRun.test.entry], form);
         const { env } = explainer.options.submission.bundleOf(plannedRun.test.entry.name);
-        return await this.#record(env ? loaded.withOwnVariables() : loaded, plannedRun.test.original ? 'steps' : 'log');
+        // A probe may change the run. Its caller compares the digests, and says so.
+        return await this.#withRunner(env ? loaded.withOwnVariables() : loaded, (runner) =>
+          runner.run(unwatched(plannedRun), plannedRun.test.original ? 'steps' : 'log', { events: lastEvent }),
+        );
       } finally {
         spinner?.stop();
       }
@@ -111,17 +123,18 @@ export class ExplainedRun {
    * Code that never returns ends its worker, and the record with it. Such a run has its nodes in another process, so that the
    * events before the last one are known.
    */
-  async #record(submission: LoadedSubmission, aspect: Aspect): Promise<Observed> {
-    const { explainer, lastEvent } = this.setting;
+  async #withRunner<Result>(
+    submission: LoadedSubmission,
+    task: (runner: TestRunner) => Promise<Result>,
+  ): Promise<Result> {
     const { plannedRun, run } = this.subject;
-    const { limits, workers, cache, submission: plain } = explainer.options;
+    const { limits, workers, cache, submission: plain } = this.setting.explainer.options;
     const hasDied = run.digest === '' && !plannedRun.test.original;
-    if (hasDied && run.status !== 'livelock') return { run, observations: {} };
     const { isolation } = hasDied
       ? (await import('../../execution/isolation.ts')).findIsolation({ limits, isStrict: false })
       : {};
     const reuse = { workers, cache: submission === plain ? cache : undefined };
     const runner = new TestRunner({ submission, limits, consoleFd: undefined, isolation, ...reuse });
-    return runner.run(unwatched(plannedRun), aspect, { events: lastEvent }).finally(() => runner.close());
+    return task(runner).finally(() => runner.close());
   }
 }

@@ -40,7 +40,7 @@ export class Explainer {
   async explain(subject: RunToExplain, depth: Depth): Promise<FullExplanation | undefined> {
     const { submission, onExplained } = this.options;
     const { plannedRun, failure } = subject;
-    const record = await recordFor(subject, depth, this.runner);
+    const record = (await recordFor(subject, this.runner, { depth }))?.observations.record;
     if (record === undefined) return undefined;
     // A command that finds all its explanations in the cache does without the parser.
     const [{ explainRun }, { rootCauseOf }] = [await import('./explain-run.ts'), await import('./root-cause-of.ts')];

@@ -1,8 +1,8 @@
 import type { PlannedRun } from '../../execution/plan.ts';
 import type { RunResult } from '../../execution/run-result.ts';
-import type { TestRunner } from '../../execution/test-runner.ts';
+import type { Observed, TestRunner } from '../../execution/test-runner.ts';
+import type { Bounds } from '../../execution/work.ts';
 import { promptReplication } from '../../testkit/key-value/properties.ts';
-import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 
 /** A run with one of its failures or findings; null for a run that has passed. */
@@ -41,16 +41,21 @@ export function unwatched({ seeksRaces: _, ...plannedRun }: PlannedRun): Planned
 }
 
 /**
- * Repeats as much of a run as its explanation needs. Undefined if the run differs. A record that ends early has no digest
- * to compare, so only its length is checked.
+ * Repeats a run and records it. A record that ends early is compared with an unrecorded run of the same length. A run whose
+ * process has died has no digest, and is not compared.
+ *
+ * @param bounds by default, as much as the explanation needs.
+ * @returns undefined if the digest shows another run.
  */
 export async function recordFor(
   subject: RunToExplain,
-  depth: Depth,
   runner: TestRunner,
-): Promise<RunRecord | undefined> {
-  const events = lastEventFor(subject);
-  const { run, observations } = await runner.run(unwatched(subject.plannedRun), depth, { events });
-  const isSame = events === undefined ? run.digest === subject.run.digest : run.events >= events;
-  return isSame ? observations.record : undefined;
+  { depth, bounds = { events: lastEventFor(subject) } }: { depth: Depth; bounds?: Pick<Bounds, 'events'> },
+): Promise<Observed | undefined> {
+  const plannedRun = unwatched(subject.plannedRun);
+  const recorded = await runner.run(plannedRun, depth, bounds);
+  const { digest, events } = recorded.run;
+  if (subject.run.digest === '' || digest === '') return recorded;
+  const plain = bounds.events === undefined ? subject : await runner.run(plannedRun, undefined, bounds);
+  return digest === plain.run.digest && events >= (bounds.events ?? 0) ? recorded : undefined;
 }

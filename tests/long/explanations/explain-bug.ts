@@ -76,7 +76,7 @@ export async function explanationIn(folder: string, { solution, test }: BuggySol
       const failure = shownFailure(run);
       if (failure === null) continue;
       const sources = { submission, map: submission.sourceMap(plannedRun.test.entry.name) };
-      const record = await recordFor({ plannedRun, run, failure }, 'steps', runner);
+      const record = (await recordFor({ plannedRun, run, failure }, runner, { depth: 'steps' }))?.observations.record;
       const full = record?.code && explainRun(record, failure, sources);
       return full && { ...full, failure, folder: submission.folder };
     }

@@ -81,6 +81,15 @@ test('labs replay and labs ci take the explanation of labs test, until a comment
   expect(after.said).toEqual((await type(`${command} --no-cache`)).said);
 });
 
+test('in CI, explanations are neither stored nor taken', async () => {
+  // Records are cached by their code, so no other test may have this code.
+  const type = terminalIn(buggyReference(commitsOldTerms, readsVariable));
+  for (const ci of ['1', undefined, '1']) {
+    vi.stubEnv('CI', ci);
+    expect((await type('test 2C/figure-8-commit --seeds 1')).recorded).toHaveLength(1);
+  }
+});
+
 test('the default report explains a crash once, and the JSON report once for each test', async () => {
   const crashes = inFile('raft/roles.ts')("server.role = 'leader';", "throw new Error('lost');");
   const type = terminalIn(buggyReference(crashes));
@@ -89,17 +98,35 @@ test('the default report explains a crash once, and the JSON report once for eac
   expect((await type(`${command} --reporter json`)).recorded).toHaveLength(3);
 });
 
-test.each([
-  [60, 'operations take too long'],
-  [200, 'the test took longer than 120 s'],
-])('replies that take %i ms are explained from the first operations', async (ms, verdict) => {
+function repliesAfter(ms) {
   const reply = "return (await replica.submit(command)) ?? { err: 'ErrWrongLeader' };";
-  const slow = {
+  return {
     file: 'kvraft/server.ts',
     from: reply,
     to: `${reply.replace('return', 'const result =')}\nawait new Promise((go) => setTimeout(go, ${ms}));\nreturn result;`,
   };
-  const type = terminalIn(buggyReference(slow));
+}
+
+test.each([
+  ['whole', '2A/many-elections@1', votesTwice],
+  ['shortened', '3A/speed@1v5', repliesAfter(60)],
+])('a %s record of another run is not shown', async (_, token, bug) => {
+  const { exchange } = WorkerProcess.prototype;
+  const spy = vi.spyOn(WorkerProcess.prototype, 'exchange').mockImplementation(function (message) {
+    return exchange.call(this, message.aspect === 'steps' ? { ...message, seed: 2 } : message);
+  });
+  onTestFinished(() => spy.mockRestore());
+  const { stdout, stderr, exitCode } = await labs(['explain', token, '--course', '2022'], { cwd: buggyReference(bug) });
+  expect(stderr).toContain('the run changed when it was repeated');
+  expect(stdout).not.toContain('--at');
+  expect(exitCode).toBe(1);
+});
+
+test.each([
+  [60, 'operations take too long'],
+  [200, 'the test took longer than 120 s'],
+])('replies that take %i ms are explained from the first operations', async (ms, verdict) => {
+  const type = terminalIn(buggyReference(repliesAfter(ms)));
   const { said, recorded } = await type('explain 3A/speed@1v5');
   expect(said.text).toMatch(
     new RegExp(`replies only ${ms} ms after.*has made 30 operations.*setTimeout\\(go.*${verdict}.*next heartbeat`, 's'),
