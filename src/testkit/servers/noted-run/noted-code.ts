@@ -3,6 +3,7 @@ import { switchOf } from '../../../harness/nodes/go/hooks/hooks.ts';
 import type { GoNotes } from '../../../harness/nodes/go/machine/go-note.ts';
 import { variablesAt } from '../../../harness/nodes/go/variables/go-variables.ts';
 import { GoWatcher } from '../../../harness/nodes/go/variables/go-watcher.ts';
+import { LineBudget } from '../../../harness/nodes/go/variables/line-budget.ts';
 import { codeNote } from '../../../harness/nodes/variables/code-note.ts';
 import { CodeRecorder } from '../../lab-test/observed-run/code-recorder.ts';
 import type { RecordedCode, RecordedStep } from '../../lab-test/observed-run/run-record.ts';
@@ -11,11 +12,6 @@ import type { Server } from './noted-steps.ts';
 const HOOKS = ['line', 'store'] as const;
 /** Servers call these parts of a tester, and the package of its network. */
 const OF_TESTER = /(^|\/)(labgob|tester\d*)\/|_test\.go:/;
-/**
- * Following a loop that never pauses would take minutes. So of the lines between two notes or turns, only the first are
- * followed once a run has had too many further ones.
- */
-const LINES_MAX = { first: 300, further: 1_000_000 } as const;
 
 /** The statements and variables of servers, if their module is instrumented. */
 export class NotedCode {
@@ -24,7 +20,7 @@ export class NotedCode {
   readonly #watchers = new Map<number, GoWatcher>();
   /** That of the first server. A record has the sites of one module. */
   #map: CodeMap | undefined;
-  readonly #lines = { first: 0, further: 0 };
+  readonly #budget = new LineBudget('original');
   /** The instances whose hooks are off for now. */
   readonly #muted = new Set<GoNotes['instance']>();
   readonly #parts = new Map<RecordedStep, ReturnType<CodeRecorder['add']>>();
@@ -44,9 +40,9 @@ export class NotedCode {
     const watcherOf = (g: number, site: number) =>
       this.#isOfTester[site] ? undefined : this.#watchers.get(acting(g)?.node ?? -1);
     instance.listen('line', (_value, g, _sp, site) => {
-      const [watcher, lines] = [watcherOf(g, site), this.#lines];
+      const watcher = watcherOf(g, site);
       watcher?.onLine(g, site);
-      if (!watcher || ++lines.first <= LINES_MAX.first || ++lines.further <= LINES_MAX.further) return;
+      if (!watcher || this.#budget.spend()) return;
       this.#muted.add(instance);
       for (const hook of HOOKS) instance.bytes[switchOf(hook)] = 0;
     });
@@ -55,7 +51,7 @@ export class NotedCode {
 
   /** A note or a turn comes, or a process ends. */
   unmute(): void {
-    this.#lines.first = 0;
+    this.#budget.nextStep();
     if (this.#muted.size === 0) return;
     for (const { bytes } of this.#muted) for (const hook of HOOKS) bytes[switchOf(hook)] = 1;
     this.#muted.clear();

@@ -7,14 +7,12 @@ import type { GoInstance } from '../go-instance.ts';
 import type { CodeMap } from '../hooks/code-map.ts';
 import type { GoCompound } from './go-values.ts';
 import { GoVariables } from './go-variables.ts';
+import { LineBudget } from './line-budget.ts';
 
 /** Stores that are kept of one step: the last ones. */
 const STORES_MAX = 32_768;
 /** Stores that are looked at for all changes of one step. Further changes have no writer. */
 const SEARCHED_MAX = 5_000_000;
-/** A step with so many lines is long. Following an endless loop would take minutes, so a few such steps end the record. */
-const LONG_STEP_LINES = 1_000_000;
-const LONG_STEPS_MAX = 20;
 const NOTHING: Compound = { kind: 'struct', keys: [], items: [] };
 
 /** A program, as far as looking at it needs. */
@@ -49,8 +47,8 @@ export class GoWatcher {
   readonly #stores = new Uint32Array(3 * STORES_MAX);
   #storeCount = 0;
   #searched = 0;
-  #linesOfStep = 0;
-  #longSteps = 0;
+  /** For the hooks of `watch`. Whoever calls `onLine` directly has a budget of their own. */
+  readonly #budget = new LineBudget('port');
 
   constructor(map: CodeMap, look: Look) {
     this.#map = map;
@@ -67,22 +65,18 @@ export class GoWatcher {
     this.#log = new LineLog(sites.length);
   }
 
-  get #isExhausted(): boolean {
-    return this.#longSteps >= LONG_STEPS_MAX;
-  }
-
   /** Listens to the hooks of the program in which a node runs from now on. */
   watch(nodeId: number, program: WatchedProgram): void {
     const { instance } = program;
     let sampler: number | undefined;
     instance.listen('line', (_value, g, _sp, site) => {
-      if (this.#isExhausted) {
+      if (this.#budget.isExhausted) {
         for (const hook of ['line', 'store'] as const) instance.listen(hook, undefined);
         return;
       }
       if (this.isSampling) sampler ??= g;
       if (g === sampler || this.#look === 'coverage') this.#log.reach(this.#lineOf[site] ?? -1);
-      else this.onLine(g, site);
+      else if (this.#budget.spend()) this.onLine(g, site);
     });
     if (this.#look === 'coverage') return;
     instance.listen('store', (address, _g, sp, site) => this.onWrite(instance, { address, sp, site }));
@@ -116,9 +110,8 @@ export class GoWatcher {
       node !== undefined && (ran !== '' || mayLackLines || node.before === NOTHING) ? this.#changesOf(node) : [];
     const goroutines = this.#goroutines.splice(0);
     [this.#sites, this.#goroutine, this.#line, this.#storeCount] = [undefined, 0, -1, 0];
-    if (this.#linesOfStep >= LONG_STEP_LINES) this.#longSteps++;
-    this.#linesOfStep = 0;
-    return { sites, ran, firsts, changes, goroutines, ...(this.#isExhausted && { isLast: true }) };
+    this.#budget.nextStep();
+    return { sites, ran, firsts, changes, goroutines, ...(this.#budget.isExhausted && { isLast: true }) };
   }
 
   /** Takes a call of the hook `line`. */
@@ -135,7 +128,6 @@ export class GoWatcher {
     }
     this.#goroutine = g;
     this.#line = line;
-    this.#linesOfStep++;
   }
 
   #beginTurn(g: number): void {
