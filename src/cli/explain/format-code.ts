@@ -4,11 +4,14 @@ import { showNumber } from '../../base/show-number.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import type { CodeOfRun, Ran } from '../../failures/own-code/code-of-run.ts';
+import { inSourceOrder } from '../../failures/own-code/in-source-order.ts';
 import type { Statement } from '../../failures/own-code/own-code.ts';
-import { asValue, fieldsOf, type Variable } from '../../failures/own-code/variable.ts';
+import type { ParsedCode } from '../../failures/own-code/parsed-code.ts';
+import { asValue, fieldsOf, overlaps, type Variable, variableAt } from '../../failures/own-code/variable.ts';
 import { briefly, describeDifference } from '../../failures/own-code/variable-history.ts';
 import { describeStep } from '../../failures/record/describe-step.ts';
 import type { RecordedRun } from '../../failures/record/recorded-run.ts';
+import type { EntryFinder } from '../../failures/trail/index-history.ts';
 import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
 import { showPath, showValue } from '../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
@@ -46,13 +49,14 @@ function wordsOf(code: CodeOfRun, { statement, outcome }: Ran): string {
 }
 
 /** The statements of a step in order, each with its changes. */
-export function formatStatements(code: CodeOfRun, step: RecordedStep): string[] {
+export function formatStatements(code: ParsedCode, step: RecordedStep): string[] {
   const helpers = code.helpersIn(step);
   // A statement goes on after each of its calls. Without the calls, its last part stands for all.
-  const all = code
+  const recorded = code
     .ranIn(step)
     .filter(({ statement }) => !helpers.has(statement.function))
     .filter((ran, position, list) => ran.outcome !== OUTCOME.none || list[position + 1]?.statement !== ran.statement);
+  const all = inSourceOrder(recorded, code);
   const differences = code.variables.differencesIn(step);
   const changesBy = (statement: Statement | undefined) =>
     differences
@@ -89,11 +93,23 @@ export function formatStatements(code: CodeOfRun, step: RecordedStep): string[] 
   ];
 }
 
-/** The variables of a node after an event. Those that the event has changed have a mark. */
-export function formatVariables(code: CodeOfRun, node: number, event: number): string[] {
-  const shown = fieldsOf(code.variables.at(node, event)).map(
-    ([path, part]) => [shownLine(showPath(path), 40), part] as const,
-  );
+/**
+ * The variables of a node after an event. Those that the event has changed have a mark.
+ *
+ * @param findEntry finds the log entry that the failure is about. It gets a row of its own, because a long log is shortened.
+ */
+export function formatVariables(
+  code: CodeOfRun,
+  { node, event }: Pick<RecordedStep, 'node' | 'event'>,
+  findEntry?: EntryFinder,
+): string[] {
+  const root = code.variables.at(node, event);
+  const fields = fieldsOf(root);
+  const entryPath = findEntry?.(node, event);
+  const entry = entryPath && variableAt(root, entryPath);
+  if (entryPath && entry)
+    fields.splice(fields.findIndex(([path]) => overlaps(path, entryPath)) + 1, 0, [entryPath, entry]);
+  const shown = fields.map(([path, part]) => [shownLine(showPath(path), 40), part] as const);
   const columns = windowColumns() ?? PIPE_COLUMNS;
   const widest = Math.min(Math.max(0, ...shown.map(([name]) => name.length)), Math.floor(columns / 3));
   const chars = columns - widest - 20;
@@ -105,15 +121,28 @@ export function formatVariables(code: CodeOfRun, node: number, event: number): s
   return [...lines, ...(shown.length > VARIABLES_MAX ? [`  … and ${shown.length - VARIABLES_MAX} more`] : [])];
 }
 
-/** The last variables of all servers. In a short form they are a line for each server: its numbers, flags and lengths. */
-export function formatLastState(code: CodeOfRun, run: RecordedRun, isShort: boolean): string[] {
+/** The last recorded variables of all nodes. */
+export function formatLastState(code: CodeOfRun, run: RecordedRun, findEntry?: EntryFinder): string[] {
+  const event = (run.record.code?.fullAt ?? Number.POSITIVE_INFINITY) - 1;
+  return run.record.nodes.flatMap(({ name }, node) => {
+    if (!code.variables.at(node, event).parts?.size) return [];
+    const { isUp } = run.statusAt(node, event);
+    return [
+      '',
+      chalk.bold(`${name}${isUp ? '' : ', when it stopped'}`),
+      ...formatVariables(code, { node, event }, findEntry),
+    ];
+  });
+}
+
+/** A line for each running server, with its final numbers, flags and lengths. Empty if they were not recorded. */
+export function summariseEnd(code: CodeOfRun, run: RecordedRun): string[] {
+  if (run.record.code?.fullAt !== undefined) return [];
   const end = Number.POSITIVE_INFINITY;
   return run.record.nodes.flatMap(({ name }, node) => {
-    const { isUp } = run.statusAt(node, end);
     const root = code.variables.at(node, end);
-    if (!root.parts?.size || (isShort && (!isUp || run.isClient(node)))) return [];
-    if (isShort) return [hanging(`  ${name}  `, plainFields(root).join(', '))];
-    return ['', chalk.bold(`${name}${isUp ? '' : ', when it stopped'}`), ...formatVariables(code, node, end)];
+    const isShown = root.parts?.size && run.statusAt(node, end).isUp && !run.isClient(node);
+    return isShown ? hanging(`  ${name}  `, plainFields(root).join(', ')) : [];
   });
 }
 

@@ -27,8 +27,8 @@ export async function lookCloser(explained: ExplainedRun, names: RunNames, lines
   if (explanation && options.verbose && printed === undefined)
     for (const line of [...formatLog(runLog(explanation), logViewOf(options)), '']) console.log(line);
   if (hasQuestion(options) && printed === undefined) {
-    if (explanation === undefined || code === undefined) throw noCodeToShow(failure?.message, explanation?.run.record);
-    console.log(answerQuestions(options, code, explanation.run).join('\n'));
+    if (full === undefined || code === undefined) throw noCodeToShow(failure?.message, explanation?.run.record);
+    console.log(answerQuestions(options, code, full).join('\n'));
   }
   const story = hasQuestion(options) ? undefined : await explained.story({ isWhole, lines });
   const foot = story ? printStory(story, explained, names, isWhole) : [];
@@ -70,15 +70,13 @@ function noCodeToShow(message: string | undefined, record: RunRecord | undefined
     'nothing-to-show',
     `no executed statements or variable values were recorded in this test run${message ? `: ${message}` : ''}`,
     {
-      hint: record
-        ? needs
-        : 'the process ended before it could report its events; leave out the option to see what is known',
+      hint: record ? needs : 'the run could not be recorded; leave out the option to see what is known',
     },
   );
 }
 
 function nothingToShow(message: string): LabsError {
   return new LabsError('nothing-to-show', `--html has no events to draw: ${message}`, {
-    hint: 'the process ended before it could report its events; leave out --html to see what is known',
+    hint: 'the run could not be recorded; leave out --html to see what is known',
   });
 }

@@ -8,7 +8,7 @@ import type { Wait } from '../../failures/waits/wait.ts';
 import { runLog } from '../../report/log/run-log.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { Paragraph } from './fit-screen.ts';
-import { formatLastState } from './format-code.ts';
+import { summariseEnd } from './format-code.ts';
 import { eventsOf, headsOf } from './format-events.ts';
 import { type Story, section } from './format-explanation.ts';
 import { quotedLines, shortNames } from './quoted-lines.ts';
@@ -69,7 +69,7 @@ function paragraphsOf(
         rank: place > 0 ? 'detail' : isProved ? 'context' : 'proof',
       }),
     );
-  const last = code && isWhole && full.failure?.kind === 'liveness' ? formatLastState(code, run, true) : [];
+  const last = code && isWhole && full.failure?.kind === 'liveness' ? summariseEnd(code, run) : [];
   const events = eventsOf(full, { name, quoted: [...guesses, ...(proved ? [proved] : [])], isWhole });
   return [
     ...section(events.title, hasServers ? events.rows : [], events.announces),
@@ -105,5 +105,6 @@ function closerLook({ code, history, explanation, failure }: FullExplanation): s
   if (variable !== undefined && shownLine(variable, VARIABLE_CHARS_MAX) === variable)
     return `--var ${shellWord(variable)}`;
   const event = rows.findLast(({ isLoss }) => isLoss)?.event ?? decisiveEvent;
-  return `--at ${run.step(event) && event < (run.record.code?.fullAt ?? Number.POSITIVE_INFINITY) ? event : 'end'}`;
+  if (event >= (run.record.code?.fullAt ?? Number.POSITIVE_INFINITY)) return '--html run.html';
+  return `--at ${run.step(event) ? event : 'end'}`;
 }

@@ -96,7 +96,7 @@ function ofIndex(known: Known): History | undefined {
       .map(({ command }) => ({ event, nodes: [node], text: `applies ${showCommand(run.value(command))}` })),
   );
   const changes = changesOfIndex(run, code, index).filter(({ step }) => isOwn(step.node));
-  return ofChanges(known, `index ${index}`, changes, applies);
+  return { ...ofChanges(known, `index ${index}`, changes, applies), index };
 }
 
 /** The variables that hold a key or a configuration, and each copy of the request that has failed. */

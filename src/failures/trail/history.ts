@@ -6,6 +6,8 @@ export interface History {
   rows: readonly HistoryRow[];
   /** The student's variable that holds the subject, as `--var` takes it. */
   variable?: string | undefined;
+  /** Present if the subject is a log index. */
+  index?: number;
 }
 
 export interface HistoryRow {

@@ -4,7 +4,7 @@ import { widthOf } from '../../../src/base/wrap-text.ts';
 import { answerQuestions } from '../../../src/cli/explain/answer-questions.ts';
 import { nextCommand } from '../../../src/cli/explain/next-command.ts';
 import { storyOf } from '../../../src/cli/explain/story-of.ts';
-import { type Bug, forgetsSessions, inFile } from '../../scenario/search/buggy.ts';
+import { type Bug, commitsOldTerms, forgetsSessions, inFile } from '../../scenario/search/buggy.ts';
 import { explained, textOf } from '../../scenario/search/explained.ts';
 
 const [leader, follower] = ['raft/leader.ts', 'raft/append-entries.ts'].map(inFile);
@@ -21,7 +21,7 @@ async function shown(name: string, bugs: readonly Bug[]) {
   expect(text.match(/^ {2}\S+:\d+: /gm).length).toBeLessThanOrEqual(3);
   const [next] = nextCommand('labs explain 1', storyOf(full.failure, full, full), false);
   const [, option, value] = /--(at|var) '?(.*?)'?$/.exec(next);
-  const closer = answerQuestions({ [option]: value }, full.code, full.explanation.run).join('\n');
+  const closer = answerQuestions({ [option]: value }, full.code, full).join('\n');
   return { history: full.history, screen: text.replaceAll(/ +/g, ' '), next, closer };
 }
 
@@ -90,5 +90,26 @@ describe('the screen has the history of', () => {
     );
     expect(history.rows.find(({ isLoss }) => isLoss).place.file).toBe('mapreduce/run-reduce.ts');
     expect(screen).toMatch(/^The history of (mr-\d-\d).*removes \1.*await files\.remove/s);
+  });
+});
+
+describe('a closer look', () => {
+  const figure8 = () => explained('raft/persistence/figure-8-commit', [commitsOldTerms]);
+
+  test('gives the disputed entry a row of its own', async () => {
+    const full = await figure8();
+    const rows = answerQuestions({ at: 'end' }, full.code, full).filter((row) => /^ +server\.log\S*\[\d\] /.test(row));
+    expect(new Set(rows.map((row) => /command \d/.exec(row)[0]))).toEqual(new Set(['command 2', 'command 3']));
+  });
+
+  test('at the whole run warns if the record of the code has ended early', async () => {
+    const full = await figure8();
+    const questions = [{ at: 'end' }, { var: 'commitIndex' }, { line: 'request-vote.ts:21' }];
+    const answers = () => questions.map((question) => answerQuestions(question, full.code, full).join('\n'));
+    expect(answers().join()).not.toContain('warning');
+    full.explanation.run.record.code.fullAt = 20;
+    for (const answer of answers()) expect(answer).toMatch(/^warning: .* only before event 20, /m);
+    expect(answers()[0]).toMatch(/^The variables before event 20:/);
+    expect(storyOf(full.failure, full, full).closerLook).toBe('--html run.html');
   });
 });
