@@ -194,7 +194,7 @@ export const configSchema = z.strictObject({
   $schema: z.string().optional(),
   version: z.literal(1).describe('Version of this format.'),
   course: z.enum(COURSE_IDS).optional().describe('Year of the labs. Default: detected from the Go handout.'),
-  title: z.string().optional().describe('Name of the class in reports. Default: the course’s name.'),
+  title: z.string().optional().describe('Title of reports. Default: the course’s name, or “The handout’s tests”.'),
   submission: z.string().default('.').describe('The folder with the code to grade, relative to this file.'),
   handout,
   studentFiles,
