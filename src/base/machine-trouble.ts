@@ -57,6 +57,12 @@ export function machineTrouble(error: unknown): MachineTrouble | undefined {
   return trouble === undefined ? machineTrouble(error.cause) : new MachineTrouble(trouble, error);
 }
 
+/** Which memory a program lacked when it aborted. V8 tells that only in words, and has one signal for every fatal error. */
+export function lackedMemory(lastWords: string): 'heap' | 'machine' | undefined {
+  if (/heap limit|heap out of memory/i.test(lastWords)) return 'heap';
+  return /out of memory|bad_alloc|cannot allocate memory/i.test(lastWords) ? 'machine' : undefined;
+}
+
 /** Translates what a program has said when it failed. No submission may have written the text. */
 export function troubleIn(lastWords: string): MachineTrouble | undefined {
   const code = LAST_WORDS.find(([pattern]) => pattern.test(lastWords))?.[1];

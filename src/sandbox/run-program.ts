@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { troubleIn } from '../base/machine-trouble.ts';
+import { lackedMemory, troubleIn } from '../base/machine-trouble.ts';
 import { watchProcess } from './process-tree.ts';
 import { programCommand, type Sandbox, type SandboxedProgram, signalBehind } from './sandbox.ts';
 
@@ -86,8 +86,7 @@ export function runProgram(sandbox: Sandbox, program: SandboxedProgram & RunLimi
       if (how === 'SIGXCPU') return fail('limit', `used more than ${limits.cpuS} s of CPU time`);
       if (said.startsWith('prlimit: '))
         return fail('not-started', `cannot get its limits, since ulimit is lower: ${said.trim()}`);
-      if (/out of memory|heap limit|bad_alloc|cannot allocate memory/i.test(said))
-        return fail('limit', `used more than ${limits.dataMb} MB of memory`);
+      if (lackedMemory(said) !== undefined) return fail('limit', `used more than ${limits.dataMb} MB of memory`);
       if (reason !== undefined) return reject(reason);
       const trouble = troubleIn(said);
       const fault = how === 'SIGKILL' || trouble !== undefined ? 'stopped' : 'limit';

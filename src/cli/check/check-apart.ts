@@ -2,7 +2,14 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { totalmem } from 'node:os';
 import { LabsError } from '../../base/errors.ts';
-import { lacksProcesses, MachineTrouble, scarceAddresses, scarcity, troubleIn } from '../../base/machine-trouble.ts';
+import {
+  lackedMemory,
+  lacksProcesses,
+  MachineTrouble,
+  scarceAddresses,
+  scarcity,
+  troubleIn,
+} from '../../base/machine-trouble.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { watchProcess } from '../../sandbox/process-tree.ts';
 import { type Answer, resultOf } from '../../sandbox/sandboxed-script.ts';
@@ -54,14 +61,15 @@ export async function checkApart(question: CheckQuestion): Promise<Report> {
     for (const each of SIGNALS) process.off(each, passOn);
   });
   const limit = scarceAddresses();
-  if (answer === undefined && limit === undefined && /heap limit|heap out of memory/.test(said)) {
+  const lacked = lackedMemory(said);
+  if (answer === undefined && limit === undefined && lacked === 'heap') {
     throw new LabsError('history-too-large', 'the history does not fit into the memory available to labs', {
       hint: 'a check takes up to ten times the size of the file: use a larger machine, or record a shorter test',
     });
   }
   const isShort =
     answer === undefined
-      ? signal === 'SIGKILL' || (signal !== null && limit !== undefined) || /out of memory|bad_alloc/i.test(said)
+      ? signal === 'SIGKILL' || (signal !== null && limit !== undefined) || lacked !== undefined
       : 'result' in answer && answer.result === null;
   if (isShort && !lacksProcesses()) {
     const remedy = limit === undefined ? 'use a larger machine' : `${limit.message}; lift that limit`;
