@@ -60,10 +60,14 @@ function foundCode(copy: string, submission: string): FoundCode {
     ),
   );
   const names = [...originals.keys()].map((name) => name.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&'));
-  // A path is a whole text, or is followed by the number of a line.
-  const paths = new RegExp(`(?<![^\\s(])(?:${names.join('|')})(?=:\\d|$)`, 'g');
-  const replace = (_: string, value: unknown) =>
-    typeof value === 'string' ? value.replaceAll(paths, (name) => originals.get(name) ?? name) : value;
+  const places = new RegExp(`(?<![^\\s(])(?:${names.join('|')})(?=:\\d)`, 'g');
+  const originalOf = (name: string) => originals.get(name) ?? name;
+  const replace = (field: string, value: unknown) => {
+    // `text` is a quoted line of the student's code.
+    if (typeof value !== 'string' || field === 'text') return value;
+    // Stacks and the compiler's errors have their places as FILE:LINE.
+    return field === 'file' ? originalOf(value) : value.replaceAll(places, originalOf);
+  };
   return { copy, folder, withOriginalPaths: (document) => JSON.parse(JSON.stringify(document), replace) };
 }
 

@@ -71,3 +71,12 @@ describe('an error has its place in every format', () => {
     await expectPlace(cwd, name, [2, 3]);
   });
 });
+
+test('labs ci --find-code leaves the names of files in the student’s own text alone', async () => {
+  const line = "throw new Error('see raft.ts'); // as in raft.ts:1";
+  const cwd = folderWith({ 'lab/raft.ts': raftModule(`\n${line}\n`) });
+  await labs(['ci', ...ONE, '--host', 'vm', '--find-code', ...REPORTS], { cwd });
+  const { message, rootCause } = JSON.parse(readFileSync(join(cwd, 'json.out'), 'utf8')).parts[0].tests[0].failure;
+  expect(message).toMatch(/see raft\.ts$/);
+  expect(rootCause.lines).toContainEqual(expect.objectContaining({ file: 'lab/raft.ts', text: line }));
+});
