@@ -1,4 +1,5 @@
 import { type Command, Option } from 'commander';
+import { MACHINES, type MachineName } from '../testkit/lab-test/original.ts';
 import { type Presets, SUITES } from '../testkit/lab-test/policy.ts';
 
 /** The options that decide the course and its settings, as commander delivers them. */
@@ -7,6 +8,7 @@ export interface ConfigOptions extends Presets {
   course?: string;
   handout?: string;
   studentFiles?: string[];
+  machine?: MachineName;
 }
 
 export function addConfigOptions(command: Command): Command {
@@ -25,7 +27,14 @@ export function addHandoutOptions(command: Command): Command {
       '--student-files <glob>',
       'which files to take from the student; can be repeated (default: from the config, or the usual files of MIT’s labs)',
       (glob: string, earlier: string[] = []) => [...earlier, glob],
-    );
+    )
+    .addOption(machineOption());
+}
+
+export function machineOption(
+  description = 'where the handout’s own tests run (default: native where it exists)',
+): Option {
+  return new Option('--machine <name>', description).choices(MACHINES);
 }
 
 /** Adds the options that choose the tests, and the checks that fail them. */

@@ -5,6 +5,7 @@ import type { ReportDocument } from '../report/document.ts';
 import { outcomesOf } from '../report/test-outcome.ts';
 import { digestOf, readCachedJson, writeCached } from '../submission/cache.ts';
 import { FINDING_REASONS } from '../testkit/lab-test/finding.ts';
+import { MACHINES } from '../testkit/lab-test/original.ts';
 import { SUITES } from '../testkit/lab-test/policy.ts';
 import type { CodeOptions } from './code-options.ts';
 
@@ -15,6 +16,7 @@ const lastRunSchema = z.object({
     course: z.string().exactOptional(),
     handout: z.string().exactOptional(),
     studentFiles: z.array(z.string()).exactOptional(),
+    machine: z.enum(MACHINES).exactOptional(),
     suite: z.enum(SUITES).exactOptional(),
     strict: z.boolean().exactOptional(),
     race: z.boolean().exactOptional(),

@@ -55,7 +55,7 @@ export function expandParts(course: Course, names: readonly string[]): string[] 
 /** The parts that people mean by `3B`, `raft/log`, a whole lab (`3`, `lab3`, `raft`) or `all`. */
 export function partsCalled({ parts }: Course, text: string): readonly Part[] {
   const called = text.toLowerCase().replace(/^lab[ -]?(?=\d)/, '');
-  if (called === 'all') return parts;
+  if (called === 'all') return parts.filter(({ isOnRequest }) => !isOnRequest);
   const exact = parts.filter(
     ({ id, name }) => [id.toLowerCase(), name].includes(called) || name === text.toLowerCase(),
   );

@@ -1,5 +1,6 @@
 import * as z from 'zod';
 import { COURSE_IDS } from '../labs/courses/registry.ts';
+import { MACHINES } from '../testkit/lab-test/original.ts';
 import { SUITES } from '../testkit/lab-test/policy.ts';
 
 const points = z.number().min(0).max(1000);
@@ -214,6 +215,16 @@ export const configSchema = z.strictObject({
     .max(86_400)
     .optional()
     .describe('Time limit for each of the handout’s own tests, in seconds of virtual time. Default: 600.'),
+  machine: z
+    .enum(MACHINES)
+    .optional()
+    .describe(
+      'Where the handout’s own tests run. `--machine` and `LABS_MACHINE` take precedence. Default: `native` where it exists.',
+    ),
+  realClock: z
+    .union([z.boolean(), z.array(z.string().min(1))])
+    .optional()
+    .describe('The handout’s tests to run on the real clock, named as in `hidden`, or true for all.'),
   entries: z
     .record(z.string(), z.string())
     .default({})

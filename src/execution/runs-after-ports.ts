@@ -16,7 +16,10 @@ export function runsAfterPorts(plannedRuns: readonly PlannedRun[], course: Cours
     const ports = testsOf(course, part).filter(isPort);
     const own = (course.unlisted ?? []).filter((test) => test.original && partOf(test.id) === part);
     const portsOf = ({ title }: LabTest) => ports.filter((port) => isPortOf(port, title));
+    const isWhole = ports.every((port) => planned.has(port));
     const isWanted = (test: LabTest) => {
+      // Plugins are built only for somebody who has named single tests.
+      if (test.original?.needsPlugins && (isWhole || test.entry.machine !== 'native')) return false;
       if (portsOf(test).length > 0) return portsOf(test).some((port) => planned.has(port));
       // A part may have two labs, of which the student has begun one.
       const labs = own

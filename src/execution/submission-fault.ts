@@ -29,7 +29,7 @@ const OF_ONE_LAB = [
   'unguarded-code',
 ];
 /** Codes of the errors that the staff has to mend: this machine's Go and its modules, or the year of the course. */
-const SET_UP = new Set(['no-go', 'old-go', 'bad-go-setting', ...OF_ONE_LAB]);
+const SET_UP = new Set(['no-go', 'old-go', 'no-machine', 'bad-go-setting', ...OF_ONE_LAB]);
 
 /** Codes of the errors of a machine without processes, threads, memory, disk or time. A submission cannot raise them. */
 const EXHAUSTED = new Set(['machine-exhausted', 'build-stopped', 'damaged-cache']);

@@ -23,6 +23,8 @@ export interface LabBundle extends BundleFiles {
   inputs: readonly string[];
   /** Present if the bundle is the test binary of a package. */
   originals?: Originals;
+  /** The tests in that binary that our list of the package lacks. */
+  unlistedTests?: string[];
   /** The source map of a bundle in JavaScript, as JSON. */
   map?: string;
   /** Reads what leads from its stacks to the submission's files. */

@@ -9,6 +9,8 @@ export DEBIAN_FRONTEND=noninteractive
 apt-get update
 # Node needs libatomic since version 25.
 apt-get install -y --no-install-recommends bubblewrap ca-certificates curl libatomic1 util-linux xz-utils
+# A handout's own tests need a C compiler for Go's race detector, and for the plugins of MapReduce.
+if [ -d "$source_folder/handout" ]; then apt-get install -y --no-install-recommends gcc libc6-dev; fi
 
 case $(uname -m) in
   x86_64) machine=x64 go_machine=amd64 ;;

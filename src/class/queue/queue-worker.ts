@@ -49,7 +49,7 @@ export class QueueWorker {
   readonly #announcing: NodeJS.Timeout;
   #isClosed = false;
   #running = 0;
-  /** Jobs that have been taken from one queue while those of the other use all places. */
+  /** Jobs that have been taken from one queue while those of the others use all places. */
   readonly #waiting: (() => void)[] = [];
   readonly #budget = new BuildBudget();
   /** Processes that have loaded a submission's lab and wait for more units of it, oldest first. */
@@ -71,12 +71,9 @@ export class QueueWorker {
       maxStalledCount: LOST_WORKERS_MAX,
       runRetryDelay: CHECK_MS,
     };
-    this.#workers = [...new Set([undefined, tools.go])].map((go) =>
-      new bullmq.Worker<UnitJob, UnitJobAnswer>(
-        queueName({ ...tools, go }),
-        ({ data }) => this.#inTurn(data),
-        settings,
-      ).on('error', tell),
+    const queues = [{ ...tools, go: undefined }, { ...tools, isNative: false }, tools].map(queueName);
+    this.#workers = [...new Set(queues)].map((queue) =>
+      new bullmq.Worker<UnitJob, UnitJobAnswer>(queue, ({ data }) => this.#inTurn(data), settings).on('error', tell),
     );
     const id = randomUUID();
     const announce = () => {

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { realPath } from '../../base/real-path.ts';
 import { remembered } from '../../base/remembered.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
+import { requirePlugins } from '../../labs/courses/original-course.ts';
 import { findCourse } from '../../labs/courses/registry.ts';
 import type { GradedPart } from '../../report/points.ts';
 import { courseOf } from '../../submission/go/course-of.ts';
@@ -16,6 +17,7 @@ export function handoutSpec(handout: NonNullable<LoadedConfig['handout']>, parts
   const { digest, layout } = readHandout(handout);
   const ids = new Set(parts.flatMap(({ tests }) => tests.map(({ id }) => id)));
   const originals = handout.originals.filter(({ id }) => ids.has(id));
+  requirePlugins(originals);
   const ports = portsOf(realPath(handout.folder), originals);
   const hasHidden = handout.originals.some(({ isHidden }) => isHidden);
   return {

@@ -4,6 +4,7 @@ import { matchesGlobs } from '../../base/globs.ts';
 import { makeFolder } from '../../base/make-folder.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { findAssignment } from '../../config/assignments.ts';
+import { describeLeftOut } from '../../config/handout/list-tests.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { describeMissing, findIsolation } from '../../execution/isolation.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
@@ -13,6 +14,7 @@ import type { IsOwnFile } from '../../report/hide-tests.ts';
 import { distrustWorkingDirectory } from '../../submission/go/toolchain.ts';
 import { isSearch } from '../../testkit/lab-test/lab-test.ts';
 import { openWorkspace, replayContext, type Workspace } from '../code-options.ts';
+import { printNotes } from '../grade/print-notes.ts';
 import { checkFiles, planReports, printReport, reportFacts, styleOf, writeReports } from '../reports.ts';
 import { requiredParts } from '../required-parts.ts';
 import { isExpected } from '../run-tests/choose-tests.ts';
@@ -54,6 +56,7 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
   ];
   const isNamed = named.length > 0 || config.ci.parts !== undefined;
   const required = requiredParts(named, config).filter((part) => isNamed || isExpected(part, workspace));
+  if (!isNamed) printNotes('note', describeLeftOut(config.leftOut));
   const gate = new Gate(required, config);
   // The search and the runs with holds cost no points, but their failures would fail the job.
   const isFurther = ({ test, variation }: PlannedRun) => variation !== undefined || isSearch(test);

@@ -4,17 +4,18 @@ import { LabsError } from '../../base/errors.ts';
 import { EXIT } from '../../base/exit-code.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { wrapText } from '../../base/wrap-text.ts';
-import { loadConfig } from '../../config/load-config.ts';
 import { describeMissing } from '../../execution/isolation.ts';
 import { preludeSource } from '../../harness/nodes/prelude-source.ts';
 import { synchronousDrain } from '../../harness/simulation/drain.ts';
 import { findSandbox } from '../../sandbox/find-sandbox.ts';
 import { openCache } from '../../submission/cache.ts';
+import { chooseMachine, wantedMachine, whyNoNativeMachine } from '../../submission/go/go-test/machines.ts';
 import { howToGetGo, isTested } from '../../submission/go/go-versions.ts';
 import { findLabTree } from '../../submission/go/lab-tree.ts';
 import { probeToolchain } from '../../submission/go/probe.ts';
 import { findToolchain } from '../../submission/go/toolchain.ts';
 import { printWait } from '../code-options.ts';
+import { openConfig } from '../open-config.ts';
 import { windowColumns } from '../window-columns.ts';
 
 interface Check {
@@ -39,6 +40,7 @@ export async function runDoctor(options: { json?: boolean }): Promise<{ text: st
     sandbox(),
     await go(),
     machine(),
+    goMachine(),
   ];
   const exitCode = checks.some(({ state }) => state === 'bad') ? EXIT.usage : EXIT.passed;
   if (options.json) {
@@ -124,10 +126,26 @@ function machine(): Check {
   return { name: 'machine', state: 'good', detail: `${availableParallelism()} cores, ${gigabytes} GB of memory` };
 }
 
+/** The machine on which a handout's own tests run. */
+function goMachine(): Check {
+  const name = 'go tests';
+  const reason = whyNoNativeMachine();
+  try {
+    if (chooseMachine(wantedMachine(undefined, openConfig())) === 'native')
+      return { name, state: 'good', detail: 'run on the native machine' };
+  } catch (error) {
+    if (!(error instanceof LabsError)) throw error;
+    return { name, state: 'poor', detail: error.message.replace(/:?\n.*/s, '') };
+  }
+  return reason === undefined
+    ? { name, state: 'good', detail: 'run on the WebAssembly machine, because of LABS_MACHINE or the config' }
+    : { name, state: 'poor', detail: `run on the WebAssembly machine; the native one is absent, because ${reason}` };
+}
+
 function config(): Check {
   let warnings: string[] = [];
   const check = attempt('config', () => {
-    const loaded = loadConfig(process.cwd());
+    const loaded = openConfig();
     warnings = loaded.warnings;
     return loaded.path ?? 'no grading.config.json here: default settings';
   });

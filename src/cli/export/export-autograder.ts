@@ -17,12 +17,17 @@ import { writeFiles } from '../../class/autograders/write-files.ts';
 import { installedGo } from '../../class/executors/go-release.ts';
 import { readHandout } from '../../class/intake/staff-files.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
-import { type LoadedConfig, loadConfig } from '../../config/load-config.ts';
+import { describeLeftOut } from '../../config/handout/list-tests.ts';
+import type { LoadedConfig } from '../../config/load-config.ts';
 import { expandParts } from '../../config/names.ts';
 import { parseJson } from '../../config/parse-json.ts';
+import { wantedMachine } from '../../submission/go/go-test/machines.ts';
 import { isTested, NEWEST_GO } from '../../submission/go/go-versions.ts';
-import { printNotes } from '../grade/print-notes.ts';
+import { partOf } from '../../testkit/lab-test/lab-test.ts';
+import type { MachineName } from '../../testkit/lab-test/original.ts';
+import { noteNoEffect, printNotes } from '../grade/print-notes.ts';
 import { checkHandoutOptions } from '../grade/take-handout.ts';
+import { openConfig } from '../open-config.ts';
 import { packTool } from '../pack-tool.ts';
 import { requiredParts } from '../required-parts.ts';
 
@@ -33,6 +38,7 @@ export interface AutograderOptions {
   config?: string;
   handout?: string;
   studentFiles?: string[];
+  machine?: MachineName;
   out: string;
 }
 
@@ -69,13 +75,18 @@ export async function exportAutolab(parts: readonly string[], options: Autograde
 }
 
 function autograderParts(names: readonly string[], options: AutograderOptions): AutograderParts {
-  const { handout, studentFiles } = options;
-  const config = loadConfig(process.cwd(), { path: options.config, handout, studentFiles });
+  const { handout, studentFiles, machine } = options;
+  const config = openConfig({ path: options.config, handout, studentFiles, machine });
   checkHandoutOptions([], options, config);
   printNotes('warning', config.warnings);
   const parts = expandParts(config.course, requiredParts(names, config));
+  const planned = config.handout?.originals.filter(({ id }) => parts.includes(partOf(id)));
+  printNotes('note', describeLeftOut(config.leftOut, planned));
+  noteNoEffect(machine && planned === undefined, '--machine', 'without a handout');
+  // This computer's default is not passed on: the autograder runs on Linux, wherever it was exported.
+  const named = machine || process.env.LABS_MACHINE ? wantedMachine(machine) : undefined;
   return {
-    ...courseFiles(config),
+    ...courseFiles(config, named),
     parts,
     tool: packTool(),
     nodeVersion: process.versions.node,
@@ -84,11 +95,14 @@ function autograderParts(names: readonly string[], options: AutograderOptions): 
 }
 
 /** The config, and the staff's files. The config then names their place in the autograder. */
-function courseFiles({ path, handout }: LoadedConfig): Pick<AutograderParts, 'config' | 'handout'> {
+function courseFiles(
+  { path, handout }: LoadedConfig,
+  machine: MachineName | undefined,
+): Pick<AutograderParts, 'config' | 'handout'> {
   if (handout === undefined) return { config: readFileSync(path ?? packagePath(CONFIG_NAME), 'utf8') };
   const { files, layout } = readHandout(handout);
   const written = path === undefined ? { version: 1 } : (parseJson(readJsonText('config', path)) as object);
-  const config = { ...written, handout: HANDOUT_NAME, studentFiles: layout.studentFiles };
+  const config = { ...written, handout: HANDOUT_NAME, studentFiles: layout.studentFiles, ...(machine && { machine }) };
   return { config: `${JSON.stringify(config, null, 2)}\n`, handout: files };
 }
 

@@ -9,7 +9,8 @@ import { lockFolder } from '../../class/run/lock-folder.ts';
 import type { RunFolder } from '../../class/run/run-folder.ts';
 import { settleTerm } from '../../class/term/settle-term.ts';
 import { TERM_NAME, type TermFolder } from '../../class/term/term-folder.ts';
-import { type LoadedConfig, loadConfig } from '../../config/load-config.ts';
+import type { LoadedConfig } from '../../config/load-config.ts';
+import { openConfig } from '../open-config.ts';
 import { termWarnings } from '../term/term-warnings.ts';
 
 /** A term with the config that lists its assignments. */
@@ -49,7 +50,7 @@ export async function concludeRun(
   if (term === undefined)
     return { folder, document: after.document, changes: before && markChanges(before, after), warnings: [] };
   // The hand-outs may have decided the course in the meantime.
-  const config = loadConfig(process.cwd(), {
+  const config = openConfig({
     path: term.config.path,
     course: courseOfSpec(folder.spec).id,
     savedHandout: folder.handout,

@@ -4,7 +4,8 @@ import { courseOfSpec } from '../../class/record/grade-spec.ts';
 import { RunFolder } from '../../class/run/run-folder.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
 import { assignmentsOf, findAssignment } from '../../config/assignments.ts';
-import { type LoadedConfig, loadConfig } from '../../config/load-config.ts';
+import type { LoadedConfig } from '../../config/load-config.ts';
+import { openConfig } from '../open-config.ts';
 import type { Term } from './conclude-run.ts';
 import type { GradeOptions } from './grade-options.ts';
 
@@ -24,10 +25,12 @@ export interface Target {
 export function findTarget(options: GradeOptions): Target {
   const { out, fresh, parts, shard } = options;
   const configFor = (run?: RunFolder) =>
-    loadConfig(process.cwd(), {
+    openConfig({
       path: options.config,
       course: options.course,
       handout: options.handout,
+      machine: options.machine,
+      choice: { race: options.race ?? run?.spec.race },
       savedHandout: run?.handout,
       courseOf: () => run && courseOfSpec(run.spec).id,
       names: 'lenient',

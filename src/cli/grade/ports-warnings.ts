@@ -5,7 +5,7 @@ import { courseOfSpec, testOfSpec } from '../../class/record/grade-spec.ts';
 import type { ClassEntry } from '../../class/record/journal-record.ts';
 import { testsOfSpec } from '../../class/record/units.ts';
 import type { RunFolder } from '../../class/run/run-folder.ts';
-import { listTests } from '../../config/handout/list-tests.ts';
+import { glanceAtTests } from '../../config/handout/list-tests.ts';
 import type { LabTree } from '../../submission/go/go-target.ts';
 import { containsLab } from '../../submission/go/lab-tree.ts';
 import { misfitOf } from '../../submission/go/signatures/misfit.ts';
@@ -31,7 +31,7 @@ export function portsWarnings({ spec, codeFolder }: RunFolder, entries: readonly
   };
   const unknown = ofMost((labTree, folder) =>
     labTree === undefined
-      ? listTests(folder).map(({ name }) => name)
+      ? glanceAtTests(folder).map(({ name }) => name)
       : unknownTests(labTree, course).flatMap(({ lab, names }) => (labs.includes(lab) ? names : [])),
   );
   // The tester of MapReduce differs by the year, and ours adapts to it.

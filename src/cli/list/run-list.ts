@@ -1,9 +1,11 @@
 import { wrapText } from '../../base/wrap-text.ts';
+import { describeLeftOut } from '../../config/handout/list-tests.ts';
 import { planRuns } from '../../execution/plan.ts';
 import type { Course } from '../../labs/courses/course.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { openWorkspace } from '../code-options.ts';
 import type { ConfigOptions } from '../config-options.ts';
+import { printNotes } from '../grade/print-notes.ts';
 import { windowColumns } from '../window-columns.ts';
 
 export interface ListOptions extends ConfigOptions {
@@ -27,6 +29,7 @@ interface ListedTest {
 export function runList(parts: readonly string[], options: ListOptions): string {
   const { config } = openWorkspace(options);
   const { course } = config;
+  if (parts.length === 0) printNotes('note', describeLeftOut(config.leftOut));
   const plannedRuns = planRuns({
     course,
     parts: parts.length === 0 ? ['all'] : parts,

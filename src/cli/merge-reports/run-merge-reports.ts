@@ -8,10 +8,10 @@ import { RunFolder } from '../../class/run/run-folder.ts';
 import { writeGrades } from '../../class/run/write-grades.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
 import { findAssignment } from '../../config/assignments.ts';
-import { loadConfig } from '../../config/load-config.ts';
 import { concludeRun, inTerm, type Term } from '../grade/conclude-run.ts';
 import { printEnd } from '../grade/grade-with-progress.ts';
 import { noteNoEffect } from '../grade/print-notes.ts';
+import { openConfig } from '../open-config.ts';
 
 export interface MergeReportsOptions {
   out: string;
@@ -42,7 +42,7 @@ export async function runMergeReports(paths: readonly string[], options: MergeRe
 
 function termFor(run: RunFolder | undefined, options: MergeReportsOptions): Term | undefined {
   if (run?.spec.assignment === undefined) return undefined;
-  const config = loadConfig(process.cwd(), {
+  const config = openConfig({
     path: options.config,
     course: courseOfSpec(run.spec).id,
     savedHandout: run.handout,

@@ -1,4 +1,5 @@
 import { Command, Option } from 'commander';
+import { machineOption } from '../config-options.ts';
 import { addGradeOptions } from '../grade/grade-command.ts';
 import type { RegradeOptions } from './regrade-options.ts';
 
@@ -26,6 +27,7 @@ export function regradeCommand(): Command {
       '--handout <dir>',
       'regrade everybody with this corrected handout (default: from the config, or the copy in the run folder)',
     )
+    .addOption(machineOption('regrade everybody on this machine'))
     .option('--only <parts>', 'regrade only these parts, and keep the other results')
     .option('--students <ids>', 'regrade only these students; separate the ids with commas')
     .option(

@@ -23,6 +23,7 @@ import { type Conclusion, concludeRun, inTerm, type Term } from '../grade/conclu
 import { gradeWithProgress, hostOf } from '../grade/grade-with-progress.ts';
 import { noteNoEffect, printNotes } from '../grade/print-notes.ts';
 import { takeHandout } from '../grade/take-handout.ts';
+import { requireMachine } from '../require-machine.ts';
 import { regradeConfig } from './regrade-config.ts';
 import type { RegradeOptions } from './regrade-options.ts';
 import { regradeSpec } from './regrade-spec.ts';
@@ -58,6 +59,7 @@ async function regrade(
   const students = options.students?.split(',').map((text) => findStudent(grades, text).id);
   const isRecount = options.recount && (options.only ?? options.students ?? options.where) === undefined;
   const selected = isRecount ? [] : selectGrades(grades, { students, where: options.where });
+  if (selected.length > 0 && options.redis === undefined) requireMachine(spec);
   const wantedParts = options.only === undefined ? parts : expandParts(config.course, [options.only]);
   noteNoEffect(
     !wantedParts.some((part) => parts.includes(part)),

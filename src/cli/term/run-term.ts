@@ -6,10 +6,10 @@ import { settleTerm } from '../../class/term/settle-term.ts';
 import { TERM_NAME, TermFolder } from '../../class/term/term-folder.ts';
 import { termText } from '../../class/term/term-text.ts';
 import { assignmentsOf } from '../../config/assignments.ts';
-import { loadConfig } from '../../config/load-config.ts';
 import type { ConfigOptions } from '../config-options.ts';
 import { inTerm, termFiles } from '../grade/conclude-run.ts';
 import { printNotes } from '../grade/print-notes.ts';
+import { openConfig } from '../open-config.ts';
 import { termWarnings } from './term-warnings.ts';
 
 export interface TermOptions extends ConfigOptions {
@@ -25,7 +25,7 @@ export async function runTerm(path: string, options: TermOptions): Promise<numbe
     });
   }
   const courseOf = () => folder.runs().map(({ spec }) => courseOfSpec(spec).id)[0];
-  const config = loadConfig(process.cwd(), {
+  const config = openConfig({
     path: options.config,
     course: options.course,
     courseOf,

@@ -1,4 +1,5 @@
 import { Command, Option } from 'commander';
+import { machineOption } from '../config-options.ts';
 import type { VerifyOptions } from './run-verify.ts';
 
 /** `labs verify <run>` */
@@ -9,6 +10,7 @@ export function verifyCommand(): Command {
     .option('--student <who>', 'show how one student’s score was computed, and repeat the runs that cost points')
     .option('--runs, --cells <n>', 'number of randomly chosen runs to repeat; can be 0 (default: 20)')
     .option('--seed <n>', 'seed for choosing the runs to repeat (default: random)')
+    .addOption(machineOption('refuse a run folder of the other machine'))
     .option('--jobs <j>', 'number of tests to run in parallel (default: one per core)')
     .option(
       '--allow-weaker-sandbox, --allow-weaker-jail',

@@ -6,19 +6,21 @@ import { Connection } from '../../class/queue/connect.ts';
 import { QueueWorker } from '../../class/queue/queue-worker.ts';
 import type { UnitJob, UnitJobResult } from '../../class/queue/unit-job.ts';
 import { findIsolation, requireIsolation } from '../../execution/isolation.ts';
+import { chooseMachine } from '../../submission/go/go-test/machines.ts';
 import { parseJobs } from '../parse-count.ts';
 
 export interface WorkerCommandOptions {
   redis: string;
   jobs?: string;
+  machine?: string;
   allowWeakerJail?: boolean;
 }
 
 /** `labs worker` takes work from the queue until it is stopped. Returns the exit code. */
-export async function runWorker({ redis, jobs, allowWeakerJail }: WorkerCommandOptions): Promise<number> {
+export async function runWorker({ redis, jobs, machine, allowWeakerJail }: WorkerCommandOptions): Promise<number> {
   const atATime = parseJobs(jobs);
   const isolationOf = isolations(allowWeakerJail ?? false);
-  const tools = { labs: labsVersion(), go: installedGo() };
+  const tools = { labs: labsVersion(), go: installedGo(), isNative: chooseMachine(machine) === 'native' };
   const connection = await Connection.open(redis);
   const codeFolder = temporaryFolder('labs-worker-');
   const worker = new QueueWorker({ connection, tools, jobs: atATime, codeFolder, isolationOf, onDone: tell });

@@ -1,4 +1,5 @@
 import { Command } from 'commander';
+import { machineOption } from '../config-options.ts';
 import type { WorkerCommandOptions } from './run-worker.ts';
 
 /** `labs worker` */
@@ -6,6 +7,7 @@ export function workerCommand(): Command {
   return new Command('worker')
     .description('run tests for `labs grade --redis` on other machines')
     .requiredOption('--redis <url>', 'address of the Redis or Valkey server with the queue')
+    .addOption(machineOption('with wasm, take no jobs for the native machine'))
     .option('--jobs <j>', 'number of tests to run in parallel (default: one per core)')
     .option(
       '--allow-weaker-sandbox, --allow-weaker-jail',

@@ -1,23 +1,34 @@
 import { createHash } from 'node:crypto';
 import { type Dirent, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
+import { firstNames } from '../../base/first-names.ts';
 import { remembered } from '../../base/remembered.ts';
 import type { Original } from '../../testkit/lab-test/original.ts';
-import { isCompiled } from './is-compiled.ts';
+import { compiledFiles, type GoFile, type TestBuild } from './compiled-files.ts';
+import { LAB } from './student-globs.ts';
 
 /** A test function, before it has a part. */
 export interface ListedTest extends Pick<Original, 'package' | 'name' | 'digest'> {
   /** Relative to the top of the handout. */
   file: string;
-  /** Present if it runs only where a config names it. `library`: it tests the course's own code. `plugins`: it cannot run. */
-  leftOut?: 'library' | 'plugins';
+  /** Present if it does not run unless it is asked for, or not at all. */
+  leftOut?: keyof typeof LEFT_OUT;
 }
+
+/** The reasons for which a test is left out. */
+const LEFT_OUT = {
+  constraints: 'their build constraints exclude them on Linux',
+  library: 'they test MIT’s own code, and run only if the config gives them points',
+  plugins: 'they build Go plugins, and run only if you name the part mr',
+} as const;
+
+const NAMES_MAX = 10;
 
 /** Packages of MIT's handouts that have tests of themselves, which nobody grades. */
 const LIBRARIES = ['labgob', 'labrpc', 'shardcfg', 'porcupine', 'tester1'];
 /** Packages of MIT's tester. */
 const TESTER = ['labrpc', 'tester1', 'kvtest1'];
-const DEPTH_MAX = 6;
+const GLANCE_DEPTH_MAX = 6;
 const FILE_BYTES_MAX = 5_000_000;
 const DIGEST_CHARS = 6;
 
@@ -25,28 +36,61 @@ const COMMENT_OR_LITERAL = /\/\/.*|\/\*[\s\S]*?(?:\*\/|$)|`[^`]*`?|"(?:\\.|[^"\\
 const TEST = /\bfunc\s+(Test(?!\p{Ll})[\p{L}\p{Nd}_]*)\s*\([^()*]{0,100}\*\s*(?:\w+\.)?T[\s,]*\)/gu;
 
 /**
- * The test functions in a folder and below it, in the order of `go test`. Only text is read: every command needs the list
- * before it starts, also on a machine without Go or a sandbox.
+ * The test functions in a folder and below it, in the order of `go test`. Nothing is built: every command needs the list
+ * before it starts, also on a computer without Go or a sandbox.
+ *
+ * @param depthMax the levels of folders below the top to look into.
  */
-export function listTests(top: string, isRace = false): ListedTest[] {
+export function listTests(top: string, build: TestBuild, depthMax = Number.POSITIVE_INFINITY): ListedTest[] {
   const entriesOf = remembered((folder: string) => readEntries(join(top, folder)));
-  const sourcesOf = remembered((folder: string) => readSources(join(top, folder), entriesOf(folder), isRace));
+  const sourcesOf = remembered((folder: string) => readSources(join(top, folder), entriesOf(folder)));
   const below = (folder: string, depth: number): string[] => {
-    const inner = entriesOf(folder).filter((entry) => entry.isDirectory() && depth < DEPTH_MAX);
+    const inner = entriesOf(folder).filter((entry) => entry.isDirectory() && depth < depthMax);
     return [folder, ...inner.flatMap(({ name }) => below(posix.join(folder, name), depth + 1))];
   };
   const folders = below('.', 0);
+  const tested = folders.filter((folder) => entriesOf(folder).some(({ name }) => name.endsWith('_test.go')));
+  const testingIn = (folder: string) =>
+    sourcesOf(folder).filter(({ text, tests }) => tests.length > 0 || text.includes('"testing"'));
   const ofTester = folders.filter((folder) => TESTER.includes(posix.basename(folder))).flatMap(sourcesOf);
-  return folders.flatMap((folder) => {
-    if (!entriesOf(folder).some(({ name }) => name.endsWith('_test.go'))) return [];
-    const helpers = sourcesOf(folder).filter(({ text }) => text.includes('"testing"'));
-    const tester = [...helpers, ...ofTester].filter(({ tests }) => tests.length === 0);
-    const leftOut = reasonToLeaveOut(top, folder);
+  const compiled = compiledFiles([...tested.flatMap(testingIn), ...ofTester], build);
+  const isFromMit = folders.some(
+    (folder) => LAB.test(posix.basename(folder)) || existsSync(join(top, folder, 'labrpc', 'test_test.go')),
+  );
+  return tested.flatMap((folder) => {
+    const tester = [...testingIn(folder), ...ofTester].filter((each) => compiled.has(each) && each.tests.length === 0);
+    const ofFolder = isFromMit ? reasonToLeaveOut(top, folder) : undefined;
     return sourcesOf(folder).flatMap((source) => {
       const digest = source.tests.length === 0 ? '' : digestOf([source, ...tester]);
       const file = posix.join(folder, source.name);
+      const leftOut = compiled.has(source) ? ofFolder : 'constraints';
       return source.tests.map((name) => ({ package: folder, name, file, digest, ...(leftOut && { leftOut }) }));
     });
+  });
+}
+
+/** The tests not far below a folder that may be anything, such as somebody's home. Go is not asked. */
+export function glanceAtTests(folder: string): ListedTest[] {
+  return listTests(folder, { machine: 'wasm' }, GLANCE_DEPTH_MAX).filter(isBuilt);
+}
+
+export function isBuilt({ leftOut }: ListedTest): boolean {
+  return leftOut !== 'constraints';
+}
+
+/**
+ * One sentence for each reason for which some tests are left out. A whole package goes by its own name.
+ *
+ * @param planned the tests that run all the same.
+ */
+export function describeLeftOut(tests: readonly ListedTest[], planned: readonly Original[] = []): string[] {
+  const runs = (test: ListedTest) => planned.some((each) => each.package === test.package && each.name === test.name);
+  return Object.entries(LEFT_OUT).flatMap(([reason, words]) => {
+    const own = tests.filter((test) => test.leftOut === reason && !runs(test));
+    const names = new Set(own.map((test) => (isBuilt(test) ? `${test.package}/*` : `${test.name} (${test.file})`)));
+    return names.size === 0
+      ? []
+      : `these tests are left out: ${firstNames([...names], NAMES_MAX).join(', ')}; ${words}`;
   });
 }
 
@@ -67,20 +111,18 @@ function readEntries(folder: string): Dirent[] {
   }
 }
 
-interface Source {
-  name: string;
-  text: string;
+interface Source extends GoFile {
   tests: string[];
 }
 
-function readSources(folder: string, entries: readonly Dirent[], isRace: boolean): Source[] {
+function readSources(folder: string, entries: readonly Dirent[]): Source[] {
   return entries.flatMap(({ name }) => {
     const file = name.endsWith('.go') ? statSync(join(folder, name), { throwIfNoEntry: false }) : undefined;
     if (!file?.isFile() || file.size > FILE_BYTES_MAX) return [];
     const text = readFileSync(join(folder, name), 'utf8').replaceAll('\r', '');
     const code = name.endsWith('_test.go') ? text.replaceAll(COMMENT_OR_LITERAL, ' ') : '';
     const tests = [...code.matchAll(TEST)].map(([, test = '']) => test);
-    return isCompiled(name, text, isRace) ? { name, text, tests } : [];
+    return { name, text, tests };
   });
 }
 

@@ -10,6 +10,7 @@ export function partInName({ name }: ListedTest): string | undefined {
 
 /** The part of a test that no config has placed: the one in its name, or else its package. */
 export function usualPart(test: ListedTest): string {
+  if (test.leftOut === 'plugins') return '1';
   // MIT's Lab 2 has two packages, and no number in its names.
   if (/(^|\/)kvsrv1(\/lock)?$/.test(test.package)) return '2';
   return partInName(test) ?? (test.package === '.' ? 'tests' : asWord(posix.basename(test.package)));

@@ -8,13 +8,16 @@ import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { Original } from '../../testkit/lab-test/original.ts';
 import { listProblems, type Problem, type ResolvedConfig, requiredPoints } from '../resolve-config.ts';
 import type { Config } from '../schema.ts';
-import { type ListedTest, listTests } from './list-tests.ts';
+import type { TestBuild } from './compiled-files.ts';
+import { isBuilt, type ListedTest, listTests } from './list-tests.ts';
 import { nameTests, usualPart } from './name-tests.ts';
 
 export interface ResolvedHandout extends ResolvedConfig {
   folder: string;
   course: Course;
   originals: Original[];
+  /** The tests that a run of all parts leaves out. */
+  leftOut: ListedTest[];
 }
 
 /** The place of a test in the config. */
@@ -36,13 +39,23 @@ const PART_ID = /^(?!all$)[a-z\d][\w.-]{0,63}$/i;
  * @param mayLackTests true if the config may name tests that this folder does not have.
  * @throws LabsError if the folder has no tests.
  */
-export function resolveHandout(config: Config, folder: string, mayLackTests: boolean): ResolvedHandout {
-  const listed = listTests(folder, config.race);
+export function resolveHandout(
+  config: Config,
+  folder: string,
+  { build, mayLackTests }: { build: TestBuild; mayLackTests: boolean },
+): ResolvedHandout {
+  const all = listTests(folder, build);
+  const listed = all.filter(isBuilt);
   if (listed.length === 0) throw noTests(folder);
   const problems: Problem[] = [];
   const report = (path: Problem['path'], message: string) => problems.push({ path, message, changesScores: true });
   const find: FindTests = (path, name, part) => {
-    const found = testsMatching(listed, name, part);
+    const matching = testsMatching(listed, name, part);
+    // A wide pattern gives no points to a test that is left out.
+    const usual = matching.filter(
+      ({ leftOut }) => leftOut === undefined || (leftOut === 'plugins' && part === undefined),
+    );
+    const found = usual.length > 0 ? usual : matching;
     const names = () => [...new Set(listed.map((test) => (name.endsWith('.go') ? test.file : test.name)))];
     if (found.length === 0 && !mayLackTests)
       report(path, `the handout has no test '${name}'; ${suggest(name, names())}`);
@@ -50,7 +63,10 @@ export function resolveHandout(config: Config, folder: string, mayLackTests: boo
   };
   const placed = placeTests(config.parts, find, report);
   const hidden = new Set(config.hidden?.flatMap((name, i) => find(['hidden', i], name)));
-  const graded = listed.filter((test) => test.leftOut === undefined || placed.has(test));
+  if (Array.isArray(config.realClock)) for (const [i, name] of config.realClock.entries()) find(['realClock', i], name);
+  const onRequest = requestable(listed, placed, config);
+  const isUsual = (test: ListedTest) => test.leftOut === undefined || placed.has(test);
+  const graded = listed.filter((test) => isUsual(test) || onRequest.includes(test));
   if (graded.length === 0) throw noTests(folder);
   const spelled = (id: string) => Object.keys(config.parts).find((key) => key.toLowerCase() === id.toLowerCase()) ?? id;
   const named = [...nameTests(graded, (test) => placed.get(test)?.part ?? spelled(usualPart(test)))];
@@ -67,12 +83,12 @@ export function resolveHandout(config: Config, folder: string, mayLackTests: boo
       report(['parts', key, 'points'], `the part has ${part.points} points, but its tests add up to ${points}${aside}`);
     if (own.length > 0) parts[key] = { ...part, tests, optional, points };
   }
-  const { timeoutS } = config;
   const originals = named.map(
     ([test, original]): Original => ({
       ...original,
       ...(hidden.has(test) && { isHidden: true }),
-      ...(timeoutS && { timeoutS }),
+      ...settingsOf(test, original, { ...config, machine: build.machine }),
+      ...(onRequest.includes(test) && { needsPlugins: true }),
     }),
   );
   // The parts are in the order of the config if it has them all, and otherwise in that of their names.
@@ -85,9 +101,31 @@ export function resolveHandout(config: Config, folder: string, mayLackTests: boo
     folder,
     course,
     originals,
+    leftOut: all.filter((test) => (graded.some(isUsual) ? !isUsual(test) : !graded.includes(test))),
     parts,
     problems: [...problems, ...(isSound ? listProblems(config, course) : [])],
   };
+}
+
+/** The fields of an original that say how it runs. */
+export function settingsOf(
+  test: ListedTest,
+  { id }: Original,
+  { timeoutS, realClock, machine }: Pick<Config, 'timeoutS' | 'realClock' | 'machine'>,
+): Partial<Original> {
+  const hasRealClock = Array.isArray(realClock)
+    ? realClock.some((name) => testsMatching([test], name, partOf(id)).length > 0)
+    : realClock;
+  return {
+    ...(timeoutS && { timeoutS }),
+    ...(machine === 'native' && { machine, ...(hasRealClock && { hasRealClock }) }),
+  };
+}
+
+/** The tests of MapReduce, as a part of their own. None if the config has chosen among them, or has another use for that part. */
+function requestable(listed: readonly ListedTest[], placed: Map<ListedTest, Placed>, { parts }: Config): ListedTest[] {
+  const own = listed.filter(({ leftOut }) => leftOut === 'plugins');
+  return own.some((test) => placed.has(test) || usualPart(test) in parts) ? [] : own;
 }
 
 function placeTests(
@@ -129,8 +167,7 @@ function testsMatching(listed: readonly ListedTest[], pattern: string, part: str
   const found = listed.filter((test) => pathsOf(test).some((path) => end.test(path)));
   if (found.length === 0 && pattern.startsWith(`${part}/`))
     return testsMatching(listed, pattern.slice(`${part}/`.length).replace(/\.(?=Test)/, '/'), undefined);
-  const usual = found.filter(({ leftOut }) => leftOut === undefined);
-  return usual.length > 0 ? usual : found;
+  return found;
 }
 
 function noTests(folder: string): LabsError {

@@ -4,7 +4,7 @@ import { filesBelow } from '../../base/files-below.ts';
 import { matchesGlobs } from '../../base/globs.ts';
 
 /** The folders of MIT's labs in all years. */
-const LAB = /^(mr|raft1?|kvsrv1?|kvraft1?|shard(master|ctrler|kv1?))$/;
+export const LAB = /^(mr|raft1?|kvsrv1?|kvraft1?|shard(master|ctrler|kv1?))$/;
 /** The files of MIT's tester in these folders. */
 const OF_TESTER = /(^|\/)((raft1|rsm)\/server|config|persister|proxy|test)\.go$/;
 const IMPORTS_TESTING = /^(import)?[ \t]*"testing"/m;

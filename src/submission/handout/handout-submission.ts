@@ -1,5 +1,4 @@
 import { relative } from 'node:path';
-import { known } from '../../base/assert.ts';
 import { realPath } from '../../base/real-path.ts';
 import { HANDOUT_COURSE } from '../../labs/courses/original-course.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
@@ -52,8 +51,7 @@ class HandoutSubmission implements Submission {
   async load(labs: readonly LabEntry[], options: LoadOptions = {}): Promise<LoadedSubmission> {
     const from = this.#handout === undefined ? this.folder : layOver(this.folder, this.#handout);
     const bundles = new Map<string, LabBundle>();
-    for (const { name, goPackage } of labs)
-      bundles.set(name, await originalsBundle(from, known(goPackage, `package of ${name}`), options));
+    for (const lab of labs) bundles.set(lab.name, await originalsBundle(from, lab, options));
     return new LoadedSubmission(this.folder, labs, bundles, GO_WORDING);
   }
 }

@@ -1,12 +1,14 @@
 import { existsSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
-import { type ListedTest, listTests } from '../../config/handout/list-tests.ts';
+import { glanceAtTests, isBuilt, type ListedTest, listTests } from '../../config/handout/list-tests.ts';
 import { nameTests, partInName } from '../../config/handout/name-tests.ts';
+import { settingsOf } from '../../config/handout/resolve-handout.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { requiredPoints } from '../../config/resolve-config.ts';
 import { originalCourse } from '../../labs/courses/original-course.ts';
 import { withPolicy } from '../../labs/courses/suite.ts';
 import { isPortOf, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
+import type { MachineName, Original } from '../../testkit/lab-test/original.ts';
 import { policyOf } from '../../testkit/lab-test/policy.ts';
 import { folderWith } from '../glomers/go-module.ts';
 import type { LabTree } from '../go/go-target.ts';
@@ -14,6 +16,7 @@ import { rootOf } from '../go/go-test/go-package.ts';
 import { containsLab, findLabTree, folderOf, labFolders } from '../go/lab-tree.ts';
 import { misfitOf } from '../go/signatures/misfit.ts';
 import { goFiles } from '../go/source-files.ts';
+import { testBuild } from './test-build.ts';
 
 /** The top of the Go code to which a folder belongs. */
 export function topOf(folder: string): string {
@@ -23,14 +26,14 @@ export function topOf(folder: string): string {
 /** Tells whether a folder has Go tests, in a handout for which we have no ports at all. */
 export function lacksPorts(folder: string): boolean {
   const labTree = findLabTree(folder);
-  const hasTests = (top: string) => listTests(top).some(({ leftOut }) => leftOut === undefined);
+  const hasTests = (top: string) => glanceAtTests(top).some(({ leftOut }) => leftOut === undefined);
   if (labTree === undefined) {
     // A home folder may have any number of projects below it.
     const isProject = folderWith('go.mod', folder, undefined) !== undefined || goFiles(folder).length > 0;
     return (isProject || existsSync(join(folder, 'src')) || folder.endsWith(`${sep}src`)) && hasTests(folder);
   }
   const labs = labFolders(labTree).filter((name) => existsSync(join(labTree.root, name)));
-  // MapReduce has only ports, and needs no Raft.
+  // Our ports of MapReduce need no Raft.
   const hasOtherRaft = () => !containsLab(labTree, 'mapreduce') && misfitOf(labTree, 'raft')?.getsZeros === false;
   return (labs.length === 0 || hasOtherRaft()) && hasTests(labTree.moduleFolder);
 }
@@ -39,20 +42,26 @@ export function lacksPorts(folder: string): boolean {
  * Adds the tests of a student's copy of MIT's handout to the course. They follow the ports of their parts, without points. In a
  * lab that the ports do not fit, they take their place, with one point each. Every id of a port keeps its meaning.
  */
-export function withOwnTests(config: LoadedConfig, labTree: LabTree): LoadedConfig {
-  const { course, timeoutS } = config;
-  const labs = labsWithTests(config, labTree);
+export function withOwnTests(config: LoadedConfig, labTree: LabTree, machine: MachineName): LoadedConfig {
+  const { course } = config;
+  const listed = listTests(labTree.moduleFolder, testBuild(machine, config.race));
+  const labs = labsWithTests(config, labTree, listed.filter(isBuilt));
   const parts = new Map(
     labs.flatMap(({ ports, own }) => own.map((test) => [test, partFor(test, ports, own)] as const)),
   );
   const named = nameTests([...parts.keys()], (test) => parts.get(test) ?? '');
-  const added = withPolicy(
-    originalCourse([...named.values()].map((each) => ({ ...each, ...(timeoutS && { timeoutS }) }))),
-    policyOf(config),
+  const originals = [...named].map(
+    ([test, original]): Original => ({
+      ...original,
+      ...settingsOf(test, original, { ...config, machine }),
+      ...(test.leftOut === 'plugins' && { needsPlugins: true }),
+    }),
   );
+  const added = withPolicy(originalCourse(originals), policyOf(config));
   if (config.originals === false) return { ...config, course: { ...course, unlisted: added.tests } };
   const misfits = labs.flatMap((lab) => {
-    const misfit = misfitOf(labTree, lab.name);
+    // The tester of MapReduce differs by the year, and ours adapts to it.
+    const misfit = lab.name === 'mapreduce' ? undefined : misfitOf(labTree, lab.name);
     return misfit === undefined ? [] : { ...lab, misfit };
   });
   const displaced = ({ entry }: LabTest) => misfits.some(({ name }) => name === entry.name);
@@ -66,6 +75,7 @@ export function withOwnTests(config: LoadedConfig, labTree: LabTree): LoadedConf
   const all = [...course.parts, ...newParts].sort((a, b) => (a.id < b.id ? -1 : 1));
   return {
     ...config,
+    leftOut: listed.filter((test) => !isBuilt(test)),
     course: {
       ...course,
       parts: all,
@@ -88,12 +98,13 @@ export function withOwnTests(config: LoadedConfig, labTree: LabTree): LoadedConf
   };
 }
 
-function labsWithTests({ course, race }: LoadedConfig, labTree: LabTree) {
-  const listed = listTests(labTree.moduleFolder, race).filter(({ leftOut }) => leftOut === undefined);
+function labsWithTests({ course }: LoadedConfig, labTree: LabTree, listed: readonly ListedTest[]) {
   return [...new Set(course.tests.map(({ entry }) => entry.name))].flatMap((name) => {
-    const folder = name === 'mapreduce' ? undefined : folderOf(labTree, name);
+    const folder = folderOf(labTree, name);
     const path = folder && relative(labTree.moduleFolder, join(labTree.root, folder)).replaceAll(sep, '/');
-    const own = listed.filter((test) => test.package === path);
+    const own = listed.filter(
+      (test) => test.package === path && test.leftOut === (name === 'mapreduce' ? 'plugins' : undefined),
+    );
     return own.length === 0 ? [] : { name, path, own, ports: course.tests.filter(({ entry }) => entry.name === name) };
   });
 }

@@ -1,3 +1,7 @@
+/** The machines on which a package's own Go tests run: this computer with a virtual clock, or a simulated one. */
+export const MACHINES = ['native', 'wasm'] as const;
+export type MachineName = (typeof MACHINES)[number];
+
 /** A test function in a handout's own `_test.go` files. It is plain data, so that a run folder can keep it. */
 export interface Original {
   /** Part and function: `3B/TestBackup3B`. */
@@ -11,4 +15,10 @@ export interface Original {
   isHidden?: true;
   /** Limit of a run's virtual time. Absent: that of `go test`. */
   timeoutS?: number;
+  /** Absent: WebAssembly. */
+  machine?: 'native';
+  /** Present if the staff ask for the real clock, which only the native machine has. */
+  hasRealClock?: true;
+  /** Present for a test of MapReduce. Its plugins need the native machine, and are costly, so it runs only when it is asked for. */
+  needsPlugins?: true;
 }

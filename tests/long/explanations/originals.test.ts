@@ -108,7 +108,7 @@ describe.skipIf(!hasGo())('the explanation of a handout’s own test', () => {
 
   if (!IS_GATE) {
     test('the report has the wrong step, its line and the tester’s', async () => {
-      const report = await command('test', 'TestBacksAnybody', '--seeds', '1', '--jobs', '1');
+      const report = await command('test', 'TestBacksAnybody', '--machine', 'wasm', '--seeds', '1', '--jobs', '1');
       expect(/^\S+ error: .*?\n\n/ms.exec(report)?.[0]).toMatchInlineSnapshot(`
         "council/council.go:100:1: error: in Hear: server 2 votes for server 1, whose log ends with index 1 of term 1, although it has index 2 of term 1
         guess 104 │ last := len(m.book) - 1

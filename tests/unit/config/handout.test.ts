@@ -1,9 +1,10 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { matchesGlobs } from '../../../src/base/globs.ts';
-import { type ConfigRequest, loadConfig } from '../../../src/config/load-config.ts';
+import { describeLeftOut } from '../../../src/config/handout/list-tests.ts';
+import { type ConfigRequest, loadConfig, usualParts } from '../../../src/config/load-config.ts';
 import { expandParts } from '../../../src/config/names.ts';
-import { parseToken } from '../../../src/execution/token.ts';
+import { parseToken, tokenOf } from '../../../src/execution/token.ts';
 import { folderWith } from '../../cli/labs.ts';
 
 const tests = (...names: string[]) =>
@@ -93,7 +94,53 @@ func TestMain(m *testing.M) {}\nfunc (s *Suite) TestMethod(t *testing.T) {}\nfun
   });
 });
 
+describe('the machine of a handout’s test', () => {
+  test.each(['native', 'wasm'])('is that of its token, where the config says %s', (machine) => {
+    const { course } = load({ machine });
+    const runs = ['', 'v5', 'v6'].map((edition) => parseToken(course, `kv/TestBasic@3${edition}`));
+    expect(runs.map((run) => run.test.entry.machine)).toEqual(['wasm', 'wasm', 'native']);
+    expect(runs.map(tokenOf)).toEqual(['kv/TestBasic@3v5', 'kv/TestBasic@3v5', 'kv/TestBasic@3v6']);
+  });
+
+  test('has the real clock where the config asks for it, but never in WebAssembly', () => {
+    const real = (config: object) =>
+      load(config).handout?.originals.flatMap((each) => (each.hasRealClock ? each.id : []));
+    expect(real({ machine: 'native', realClock: ['secret_test.go', 'kv/*'] })).toEqual([
+      '2B/TestSecret2B',
+      'kv/TestBasic',
+    ]);
+    expect(real({ machine: 'native', realClock: true })).toHaveLength(5);
+    expect(real({ machine: 'wasm', realClock: true })).toEqual([]);
+    expect(load({ machine: 'wasm', realClock: true }).warnings.join()).toContain(
+      'no effect on the WebAssembly machine',
+    );
+  });
+});
+
+test('the tests of MapReduce are a part that runs only when it is named, and whatever is left out is told', () => {
+  const config = load(
+    {},
+    { ...FILES, 'mr/mr_test.go': tests('TestWc'), 'mrapps/wc.go': '', 'kv/a_plan9_test.go': tests('TestOdd') },
+  );
+  expect(usualParts(config)).toEqual(['2A', '2B', 'kv', 'paxos']);
+  expect(expandParts(config.course, ['all'])).toEqual(usualParts(config));
+  expect(expandParts(config.course, ['mr'])).toEqual(['1']);
+  expect(config.parts['1']?.tests).toEqual({ '1/TestWc': 1 });
+  expect(describeLeftOut(config.leftOut)).toMatchInlineSnapshot(`
+    [
+      "these tests are left out: TestOdd (kv/a_plan9_test.go); their build constraints exclude them on Linux",
+      "these tests are left out: labrpc/*; they test MIT’s own code, and run only if the config gives them points",
+      "these tests are left out: mr/*; they build Go plugins, and run only if you name the part mr",
+    ]
+  `);
+});
+
+test('in another course, a package counts even if it has the name of one of MIT’s libraries', () => {
+  expect(pointsOf({}, { 'labrpc/call_test.go': tests('TestCall') })).toEqual({ 'labrpc/TestCall': 1 });
+});
+
 test.each([
+  [{ realClock: ['TestVot2A'] }, "did you mean 'TestVote2A'?"],
   [{ parts: { a: { points: 1, tests: { TestVot2A: 1 } } } }, "did you mean 'TestVote2A'?"],
   [{ parts: { a: { points: 1, tests: { TestBasic: 1 } } } }, 'choose one of kv/TestBasic, paxos/TestBasic'],
   [{ parts: { '2B': { points: 2, tests: { TestLog2B: 2 } } } }, 'that it does not list: TestSecret2B'],

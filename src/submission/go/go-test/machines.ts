@@ -1,10 +1,11 @@
 import { LabsError } from '../../../base/errors.ts';
+import type { Config } from '../../../config/schema.ts';
+import type { MachineName } from '../../../testkit/lab-test/original.ts';
 import { minorVersion } from '../go-versions.ts';
 import { hasCCompiler } from '../native/native-build.ts';
 import { findToolchain } from '../toolchain.ts';
 
-/** The machines on which a package's own Go tests run: this computer with a virtual clock, or a simulated one. */
-export type MachineName = 'native' | 'wasm';
+export type { MachineName };
 
 const OLDEST_NATIVE_GO = '1.22';
 
@@ -23,21 +24,25 @@ export function whyNoNativeMachine(): string | undefined {
 }
 
 /**
- * The machine that the option names, or else `LABS_MACHINE`, or else the native one where it exists.
+ * The machine that the option names, or else `LABS_MACHINE`, or else the config, or else the native one where it exists. This
+ * computer may lack a machine that is named, which matters only to a command that runs tests here.
  *
- * @throws LabsError for an unknown name, or a machine that this computer lacks.
+ * @throws LabsError for an unknown name.
  */
-export function chooseMachine(asked?: string, isRace = false): MachineName {
-  const name = asked ?? (process.env.LABS_MACHINE || undefined);
-  if (name === 'wasm') return name;
-  if (name !== undefined && name !== 'native') {
-    const source = asked === undefined ? ' in LABS_MACHINE' : '';
-    throw new LabsError('bad-option', `'${name}'${source} is not a machine`, { hint: 'expected native or wasm' });
-  }
-  const reason = whyNoNativeMachine();
+export function wantedMachine(asked?: string, { machine, race }: Pick<Config, 'machine' | 'race'> = {}): MachineName {
+  const name = asked ?? (process.env.LABS_MACHINE || machine);
   // Go's own race detector needs a C compiler.
-  if (reason === undefined) return name === undefined && isRace && !hasCCompiler() ? 'wasm' : 'native';
-  if (name === undefined) return 'wasm';
+  if (name === undefined) return whyNoNativeMachine() === undefined && (!race || hasCCompiler()) ? 'native' : 'wasm';
+  if (name === 'native' || name === 'wasm') return name;
+  const source = asked === undefined ? ' in LABS_MACHINE' : '';
+  throw new LabsError('bad-option', `'${name}'${source} is not a machine`, { hint: 'expected native or wasm' });
+}
+
+/** The {@link wantedMachine}. @throws LabsError for an unknown name, or a machine that this computer lacks. */
+export function chooseMachine(asked?: string, isRace = false): MachineName {
+  const machine = wantedMachine(asked, { race: isRace });
+  const reason = machine === 'native' ? whyNoNativeMachine() : undefined;
+  if (reason === undefined) return machine;
   throw new LabsError('no-machine', `this computer has no native machine: ${reason}`, {
     hint: '--machine wasm runs the tests in WebAssembly',
   });

@@ -1,0 +1,20 @@
+import { type ConfigRequest, type LoadedConfig, loadConfig } from '../config/load-config.ts';
+import { wantedMachine } from '../submission/go/go-test/machines.ts';
+import { testBuild } from '../submission/handout/test-build.ts';
+import type { MachineName } from '../testkit/lab-test/original.ts';
+
+export interface OpenRequest extends Omit<ConfigRequest, 'buildOf'> {
+  /** The machine of a handout's own tests, whatever the environment and the file say. */
+  machine?: MachineName | undefined;
+  /** The machine where nobody names one. */
+  savedMachine?: MachineName | undefined;
+}
+
+/** Loads the config of the working directory. The Go of this computer decides which tests a handout has, and where they run. */
+export function openConfig({ machine, savedMachine, ...request }: OpenRequest = {}): LoadedConfig {
+  return loadConfig(process.cwd(), {
+    ...request,
+    buildOf: (config) =>
+      testBuild(wantedMachine(machine, { ...config, machine: config.machine ?? savedMachine }), config.race),
+  });
+}
