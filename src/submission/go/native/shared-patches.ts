@@ -3,7 +3,7 @@
  * module writes. Here these addresses become those of variables in `src/sdk/go/native/simulation`.
  */
 
-import { gobDecoders, gobEncoders, gobTime } from '../go-test/test-patches.ts';
+import { gobDecoders, gobEncoders } from '../go-test/test-patches.ts';
 import { collector } from '../patches/collector.ts';
 import type { GoLibrary } from '../patches/go-library.ts';
 import { gobMemo } from '../patches/gob.ts';
@@ -17,9 +17,19 @@ export function sharedPatches(library: GoLibrary, isRace: boolean): void {
   library.replace('runtime/rand.go', /(func labsAside\(\) \*uint32 \{).*/, 'switch', '$1 return &labsIsAside }');
   rebind(library, 'runtime/labs_collector.go', 'labsGarbageBytesAt', 'unsafe.Pointer(&labsGarbage)');
   if (!isRace) quickGob(library);
-  gobTime(library);
-  hook(library, `${GOB}/encoder.go`, 'NewEncoder', () => 'labs.LabsBeginMessage()');
-  library.append(`${GOB}/encoder.go`, 'func init() { LabsEncoded = labs.LabsEncoded }');
+  gobCosts(library);
+}
+
+function gobCosts(library: GoLibrary): void {
+  const file = `${GOB}/encoder.go`;
+  hook(library, file, 'NewEncoder', () => 'labs.LabsBeginMessage()');
+  library.replace(file, /^type Encoder struct \{/m, 'type Encoder', '$& labsCopied int;');
+  const encode = /\benc\.encode\(state\.b, value, ut\)/;
+  library.replace(file, encode, 'call of encode', 'enc.labsCopied = 0; $&; labs.LabsEncoded(state.b.Len(), enc.labsCopied)');
+  // The flag is set within a slice that gob may remember. Whether it does must not change the run.
+  for (const name of ['encString', 'encUint8Array'])
+    library.prepend(`${GOB}/encode.go`, name, ({ parameters: [, state, value] }) =>
+      `if enc := ${state}.enc; !enc.countState.sendZero { enc.labsCopied += ${value}.Len() }`);
 }
 
 function quickGob(library: GoLibrary): void {

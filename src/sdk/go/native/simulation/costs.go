@@ -98,7 +98,8 @@ func labsChargeCall() { labsSpentNs += labsCallNs }
 
 // labsChargeRefusal lets goroutines that redial without a pause share one processor.
 func labsChargeRefusal() {
-	const eachNs, mostNs = 250e3, 20e6
+	const workNs, eachNs, mostNs = 100e3, 250e3, 20e6
+	labsWork(workNs)
 	labsSpentNs += min(eachNs*(labsResting+1), mostNs)
 }
 
@@ -176,12 +177,13 @@ func LabsBegin() bool {
 	return true
 }
 
-// LabsEncoded lets long messages take time, as src/sdk/go/system does. A server that saves its whole log at each entry gets
-// slower, while the other servers go on.
-func LabsEncoded(bytes int) {
-	const freeBytes, byteNs, mostNs = 4 << 10, 60, 20e6
-	if faketime != 0 && bytes >= freeBytes && labsMayInterrupt(getg()) {
-		timeSleep(min(int64(bytes)*byteNs, mostNs))
+// LabsEncoded lets long messages take time. A server that saves its whole log at each entry gets slower, while the other
+// servers go on. The copied bytes are those of strings and byte slices, such as a snapshot.
+func LabsEncoded(bytes, copied int) {
+	const byteNs, copiedNs, leastNs, mostNs = 40, 4, 100e3, 20e6
+	ns := int64(bytes-copied)*byteNs + int64(copied)*copiedNs
+	if faketime != 0 && ns >= leastNs && labsMayInterrupt(getg()) {
+		timeSleep(min(ns, mostNs))
 	}
 }
 
