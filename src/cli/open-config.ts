@@ -8,13 +8,18 @@ export interface OpenRequest extends Omit<ConfigRequest, 'buildOf'> {
   machine?: MachineName | undefined;
   /** The machine where nobody names one. */
   savedMachine?: MachineName | undefined;
+  /** True if the code is going to run in the sandbox. */
+  isSandboxed?: boolean | undefined;
 }
 
 /** Loads the config of the working directory. The Go of this computer decides which tests a handout has, and where they run. */
-export function openConfig({ machine, savedMachine, ...request }: OpenRequest = {}): LoadedConfig {
+export function openConfig({ machine, savedMachine, isSandboxed, ...request }: OpenRequest = {}): LoadedConfig {
   return loadConfig(process.cwd(), {
     ...request,
     buildOf: (config) =>
-      testBuild(wantedMachine(machine, { ...config, machine: config.machine ?? savedMachine }), config.race),
+      testBuild(
+        wantedMachine(machine, { ...config, machine: config.machine ?? savedMachine }, isSandboxed),
+        config.race,
+      ),
   });
 }

@@ -26,6 +26,7 @@ export function findTarget(options: GradeOptions): Target {
   const { out, fresh, parts, shard } = options;
   const configFor = (run?: RunFolder) =>
     openConfig({
+      isSandboxed: true,
       path: options.config,
       course: options.course,
       handout: options.handout,

@@ -6,6 +6,7 @@ import { Connection } from '../../class/queue/connect.ts';
 import { QueueWorker } from '../../class/queue/queue-worker.ts';
 import type { UnitJob, UnitJobResult } from '../../class/queue/unit-job.ts';
 import { findIsolation, requireIsolation } from '../../execution/isolation.ts';
+import { findSandbox } from '../../sandbox/find-sandbox.ts';
 import { chooseMachine } from '../../submission/go/go-test/machines.ts';
 import { parseJobs } from '../parse-count.ts';
 
@@ -20,7 +21,8 @@ export interface WorkerCommandOptions {
 export async function runWorker({ redis, jobs, machine, allowWeakerJail }: WorkerCommandOptions): Promise<number> {
   const atATime = parseJobs(jobs);
   const isolationOf = isolations(allowWeakerJail ?? false);
-  const tools = { labs: labsVersion(), go: installedGo(), isNative: chooseMachine(machine) === 'native' };
+  const isNative = chooseMachine(machine) === 'native' && findSandbox().sandbox.hasBubblewrap;
+  const tools = { labs: labsVersion(), go: installedGo(), isNative };
   const connection = await Connection.open(redis);
   const codeFolder = temporaryFolder('labs-worker-');
   const worker = new QueueWorker({ connection, tools, jobs: atATime, codeFolder, isolationOf, onDone: tell });

@@ -60,6 +60,16 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX || whyNoNativeMachine())('native code i
     await expect.poll(found).toBe('');
   });
 
+  test('without bubblewrap, native code is refused', async () => {
+    const request = {
+      top,
+      folder: 'guards',
+      machine: 'native',
+      sandbox: { ...sandbox, hasBubblewrap: false },
+    } as const;
+    await expect(Originals.build(request)).rejects.toMatchObject({ code: 'no-machine' });
+  });
+
   test('raw system calls and dumps of the heap get no verdict', async () => {
     const text =
       'package guards\nimport ("runtime/debug"; "syscall")\nvar _, _ = syscall.RawSyscall6, debug.WriteHeapDump\n';

@@ -34,7 +34,12 @@ export class KeptOutput {
       this.#chars = FIRST_CHARS;
       this.#pages++;
     }
-    (this.#chars < FIRST_CHARS ? this.#first : this.#newer).push(print);
+    const page = this.#chars < FIRST_CHARS ? this.#first : this.#newer;
+    const last = page.at(-1);
+    const goesOn =
+      last?.atMs === print.atMs && last.process === print.process && !last.isFramework && !print.isFramework;
+    if (goesOn) last.text += print.text;
+    else page.push(print);
     this.#chars += print.text.length + PIECE_CHARS;
   }
 }

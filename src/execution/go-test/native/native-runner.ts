@@ -1,3 +1,4 @@
+import { assert } from '../../../base/assert.ts';
 import { shareCores } from '../../../base/share-cores.ts';
 import type { Print } from '../../../harness/nodes/go/machine/test-reports.ts';
 import type { Sandbox } from '../../../sandbox/sandbox.ts';
@@ -32,6 +33,7 @@ export class NativeRunner {
   }
 
   async run(task: BinaryTask): Promise<BinaryEnd> {
+    assert(this.#sandbox?.hasBubblewrap !== false, 'only bubblewrap confines native code');
     this.#isRunning = true;
     try {
       const virtual = task.run.hasRealClock ? undefined : await this.#runVirtually(task);
@@ -75,7 +77,7 @@ export class NativeRunner {
     const run = { ...task.run, ...changes };
     const { signal } = this.#closing;
     const place = { folder: this.#folderFor(run), sandbox: this.#sandbox, signal };
-    const use = !run.hasRealClock ? 'computing' : this.#sandbox?.hasBubblewrap ? 'timed' : 'timed-alone';
+    const use = !run.hasRealClock ? 'computing' : this.#sandbox ? 'timed' : 'timed-alone';
     place.folder.hasFiles ||= run.hasRealClock === true;
     for (let starts = 1; ; starts++) {
       const outcome = await shareCores(use, async () => (signal.aborted ? undefined : runProcesses(run, place)));
@@ -99,7 +101,7 @@ export class NativeRunner {
   #folderFor(run: BinaryRun): RunFolder {
     if (this.#folder?.module === run.module && this.#folder.codePath === run.codePath) return this.#folder;
     this.#folder?.close();
-    this.#folder = new RunFolder(run, this.#sandbox?.hasBubblewrap === true);
+    this.#folder = new RunFolder(run, this.#sandbox !== undefined);
     return this.#folder;
   }
 }

@@ -71,7 +71,7 @@ export async function runProcesses(run: BinaryRun, place: RunPlace): Promise<{ h
       seed: run.seed,
       limitMs: run.limitMs,
       isVirtual: !run.hasRealClock,
-      isSandboxed: sandbox?.hasBubblewrap === true,
+      isSandboxed: sandbox !== undefined,
       isJudged: run.judged !== undefined,
       hasFiles: folder.hasFiles,
       notesPlaces: run.places && !run.hasRealClock,
@@ -108,11 +108,11 @@ export async function runProcesses(run: BinaryRun, place: RunPlace): Promise<{ h
 
 function commandFor(run: BinaryRun, { folder, sandbox }: RunPlace): ChildCommand & { cwd?: string; argv0?: string } {
   const environment = { ...run.env, ...ENVIRONMENT };
-  if (!sandbox?.hasBubblewrap) {
+  if (sandbox === undefined) {
     const plain = { file: join(folder.path, folder.binary), args: [...run.args], cwd: join(folder.path, run.folder) };
     if (!run.hasRealClock) return { ...plain, env: environment, argv0: folder.binary };
     const own = { TMPDIR: join(folder.path, 'tmp'), HOME: join(folder.path, 'var', 'tmp') };
-    return { ...plain, env: { ...environment, ...own, ...(sandbox === undefined && usersTools()) } };
+    return { ...plain, env: { ...environment, ...own, ...usersTools() } };
   }
   const command = programCommand(
     { ...sandbox, libraries: [] },

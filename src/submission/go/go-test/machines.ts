@@ -1,5 +1,6 @@
 import { LabsError } from '../../../base/errors.ts';
 import type { Config } from '../../../config/schema.ts';
+import { findSandbox } from '../../../sandbox/find-sandbox.ts';
 import type { MachineName } from '../../../testkit/lab-test/original.ts';
 import { minorVersion } from '../go-versions.ts';
 import { hasCCompiler } from '../native/native-build.ts';
@@ -29,10 +30,17 @@ export function whyNoNativeMachine(): string | undefined {
  *
  * @throws LabsError for an unknown name.
  */
-export function wantedMachine(asked?: string, { machine, race }: Pick<Config, 'machine' | 'race'> = {}): MachineName {
+export function wantedMachine(
+  asked?: string,
+  { machine, race }: Pick<Config, 'machine' | 'race'> = {},
+  isSandboxed = false,
+): MachineName {
   const name = asked ?? (process.env.LABS_MACHINE || machine);
-  // Go's own race detector needs a C compiler.
-  if (name === undefined) return whyNoNativeMachine() === undefined && (!race || hasCCompiler()) ? 'native' : 'wasm';
+  if (name === undefined) {
+    // Go's own race detector needs a C compiler. WebAssembly confines hostile code by itself, and native code needs bubblewrap.
+    const fits = whyNoNativeMachine() === undefined && (!race || hasCCompiler());
+    return fits && (!isSandboxed || findSandbox().sandbox.hasBubblewrap) ? 'native' : 'wasm';
+  }
   if (name === 'native' || name === 'wasm') return name;
   const source = asked === undefined ? ' in LABS_MACHINE' : '';
   throw new LabsError('bad-option', `'${name}'${source} is not a machine`, { hint: 'expected native or wasm' });
