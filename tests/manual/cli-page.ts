@@ -11,6 +11,7 @@ const SHARED_BY_MIN = 3;
 
 /** The environment variables that stand for no option. */
 const VARIABLES = [
+  ['LABS_MACHINE', 'the default for `--machine`; a token or a run folder keeps its own machine'],
   ['LABS_SEED', 'the default for `-seed` in `labs go test`'],
   ['LABS_COURSE_SECRET', 'the course’s secret, if you do not give `--secret-file`'],
   ['LABS_NO_WRAP=1', 'do not wrap long lines, for editors that read the output'],

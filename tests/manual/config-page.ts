@@ -11,6 +11,7 @@ interface Schema {
   minimum?: number;
   maximum?: number;
   items?: Schema;
+  anyOf?: Schema[];
   oneOf?: Schema[];
   required?: string[];
   properties?: Record<string, Schema>;
@@ -47,6 +48,7 @@ function rowsOf({ properties = {}, required = [], additionalProperties }: Schema
 }
 
 function typeOf(schema: Schema): string {
+  if (schema.anyOf !== undefined) return schema.anyOf.map(typeOf).join(', or ');
   const values = schema.const === undefined ? schema.enum : [schema.const];
   if (values !== undefined) return values.map(code).join(', ');
   if (schema.items !== undefined) return `array of ${schema.items.type}s`;

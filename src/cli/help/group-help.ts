@@ -15,7 +15,9 @@ const VERDICT: Groups = {
   'What counts as a failure:': ['suite', 'no-originals', 'strict', 'no-strict', 'race', 'no-race'],
 };
 const CACHING: Groups = { 'Caching:': ['no-cache', 'no-cached-results', 'no-background'] };
-const CODE: Groups = { 'Code and course:': ['config', 'course', 'submission', 'with', 'handout', 'student-files'] };
+const CODE: Groups = {
+  'Code and course:': ['config', 'course', 'submission', 'with', 'handout', 'student-files', 'machine'],
+};
 const REPORTS: Groups = { 'Reports for other programs:': ['reporter', 'output', 'report', 'reports', 'metadata'] };
 const MACHINES: Groups = {
   'Machines:': ['jobs', 'shard', 'timings', 'redis', 'strict-isolation', 'allow-weaker-jail'],
@@ -51,7 +53,7 @@ const OPTION_GROUPS: Readonly<Record<string, Groups>> = {
   ui: { ...VERDICT, ...CODE, 'For course staff:': ['lecture', 'class', 'allow-weaker-jail'] },
   'go test': {
     'Choosing and running tests:': ['skip', 'list', 'short', 'shuffle', 'timeout', 'parallel', 'jobs'],
-    'Building:': ['tags', 'vet', 'C'],
+    'Building:': ['machine', 'tags', 'vet', 'C'],
     'Output:': ['json', 'fullpath'],
   },
   maelstrom: {

@@ -105,6 +105,13 @@ describe('a class that 0.5.0 graded with the handout’s own tests', () => {
     expect(grades()).toBe(before);
   });
 
+  test('stays on WebAssembly when it is resumed or recounted', async () => {
+    expect(await run(cwd, 'regrade', 'run', '--recount', '--out', 'again', '--allow-weaker-sandbox')).toMatch(/^0: /);
+    expect(await run(cwd, 'grade', 'submissions', '--out', 'again', '--allow-weaker-sandbox')).toMatch(/^0: /);
+    const grades = readFileSync(join(folder, cwd, 'again', 'grades.json'), 'utf8');
+    expect(new Set(grades.match(/(?<=@\d+)v\d+/g))).toEqual(new Set(['v5']));
+  });
+
   test.skipIf(!hasGo())('is verified, and keeps its digests', async () => {
     const verified = await run(cwd, 'verify', 'run', '--student', 'bob', ...VERIFY);
     expect(verified).toMatch(/^0: /);
