@@ -5,6 +5,7 @@ import { describeStall } from '../../../harness/nodes/go/describe-stall.ts';
 import type { ProcessDiagnostic } from '../../../harness/nodes/go/machine/machine.ts';
 import { type Moment, TestReports } from '../../../harness/nodes/go/machine/test-reports.ts';
 import type { BinaryEnd, BinaryRun } from '../messages.ts';
+import { HeardNotes } from './heard-notes.ts';
 import { KeptOutput } from './kept-output.ts';
 import type { Report } from './protocol.ts';
 import { racesIn } from './race-reports.ts';
@@ -44,6 +45,7 @@ export class HeardRun {
   /** Standard error that has not come as a report: of the sandbox, of Go's race detector, and of other programs. */
   rawErrors = '';
   readonly #reports: TestReports;
+  readonly #notes: HeardNotes;
   readonly #first: Sender = { name: undefined, panic: '' };
   readonly #others = new Map<number, Sender>();
   readonly #diagnostics: ProcessDiagnostic[] = [];
@@ -55,7 +57,9 @@ export class HeardRun {
   /** The last report of the first process that is a part of every run with this seed. */
   #last: Pick<Report, 'atMs' | 'event' | 'trace'> = { atMs: 0, event: 0, trace: 0n };
 
-  constructor({ judged }: BinaryRun) {
+  constructor(run: BinaryRun) {
+    const { judged } = run;
+    this.#notes = new HeardNotes(run);
     this.#reports = new TestReports(judged ?? '');
     this.output = new KeptOutput(judged === undefined ? 'long' : 'short');
   }
@@ -64,6 +68,8 @@ export class HeardRun {
     const { kind, text, atMs, event, isSealed } = report;
     if (kind === 'progress') return;
     const sender = this.#senderOf(report);
+    this.#notes.hear(sender, report);
+    if (kind === 'note' || kind === 'type') return;
     this.#moment = { atMs, event, process: sender.name };
     if (!this.#hearAnybody(sender, kind, text) && isSealed) this.#hearFirst(report);
     if (isSealed && kind === 'crashed') this.#last = report;
@@ -85,7 +91,7 @@ export class HeardRun {
       digest: trace.toString(16).padStart(16, '0'),
       diagnostics: this.#diagnostics,
       races: races.map((race) => ({ race, process: this.#racing?.name })),
-      servers: [],
+      ...this.#notes.finish(),
       goroutines: this.#goroutines || this.#first.panic,
       report: this.#reports.report,
     };

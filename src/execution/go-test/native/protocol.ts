@@ -18,6 +18,8 @@ export interface Settings {
 
 export interface Report {
   kind: string;
+  bytes: Buffer;
+  /** The bytes as UTF-8; empty for a note. */
   text: string;
   atMs: number;
   /** The hash of the run so far. */
@@ -87,9 +89,12 @@ export class Protocol {
     }
     this.#unfinished.delete(sender);
     for (const { length } of frames) this.#unfinishedBytes -= length;
+    const kind = frame.toString('latin1', FRAME.kind, Math.min(FRAME.end, frame.indexOf(0, FRAME.kind)));
+    const bytes = Buffer.concat([...frames, frame].map((each) => each.subarray(FRAME.end)));
     return {
-      kind: frame.toString('latin1', FRAME.kind, Math.min(FRAME.end, frame.indexOf(0, FRAME.kind))),
-      text: Buffer.concat([...frames, frame].map((each) => each.subarray(FRAME.end))).toString(),
+      kind,
+      bytes,
+      text: kind === 'note' ? '' : bytes.toString(),
       atMs: Number(frame.readBigInt64LE(FRAME.atNs)) / 1e6,
       trace: frame.readBigUInt64LE(FRAME.trace),
       event: frame.readUIntLE(FRAME.event, 6),

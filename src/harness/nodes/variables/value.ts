@@ -9,6 +9,8 @@ export interface Compound {
   /** Names of the fields, or texts of the keys; empty for a list. */
   keys: readonly string[];
   items: readonly Value[];
+  /** The number of further items: the first ones of a list, or any of a map. */
+  unread?: number;
 }
 
 /** Stands for a value that is too deep or too large to read. */
@@ -39,7 +41,7 @@ export function showValue(value: Value, chars: number = 60): string {
     const half = Math.max(8, Math.floor(chars / 2));
     return value.length > 2 * half + 1 ? `${value.slice(0, half)}…${value.slice(-half)}` : value;
   }
-  const { kind, keys, items } = value;
+  const { kind, keys, items, unread = 0 } = value;
   const texts: string[] = [];
   for (let left = chars; texts.length < items.length && left > 0; ) {
     const index = kind === 'list' ? items.length - 1 - texts.length : texts.length;
@@ -48,7 +50,8 @@ export function showValue(value: Value, chars: number = 60): string {
     texts.push(text);
     left -= text.length + 2;
   }
-  const rest = texts.length < items.length ? [kind === 'struct' ? '…' : `… ${items.length - texts.length} more`] : [];
+  const more = items.length + unread - texts.length;
+  const rest = more > 0 ? [kind === 'struct' ? '…' : `… ${more} more`] : [];
   return kind === 'list' ? `[${[...rest, ...texts.reverse()].join(', ')}]` : `{${[...texts, ...rest].join(', ')}}`;
 }
 

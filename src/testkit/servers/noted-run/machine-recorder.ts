@@ -1,124 +1,18 @@
 import { GoNotes } from '../../../harness/nodes/go/machine/go-note.ts';
 import type { GoProcess, MachineObserver } from '../../../harness/nodes/go/machine/go-process.ts';
-import type { RunRecord } from '../../lab-test/observed-run/run-record.ts';
-import { NotedEffects } from './noted-effects.ts';
-import { NotedPrints } from './noted-prints.ts';
-import { NotedProcess } from './noted-process.ts';
+import { NoteRecorder } from './note-recorder.ts';
 
-/** Of a longer run, only the output is recorded. */
-const STEPS_MAX = 300_000;
-/** A service that has taken no message for so long is stuck. */
-const STUCK_MS = 1_000;
-
-/** Records the run of a hand-out's own test up to its first failure, after which a tester only takes its servers down. */
-export class MachineRecorder implements MachineObserver {
-  readonly #effects: NotedEffects;
-  readonly #prints = new NotedPrints();
-  readonly #processes = new Map<GoProcess, NotedProcess>();
-  #running: GoProcess | undefined;
-  #record: RunRecord | undefined;
-  /** True once the servers are no longer followed. */
-  #hasGivenUp = false;
-  /** An error of ours waits for `finish`. Thrown within a note, it would count as a crash of the program. */
-  #bug: unknown;
-
-  /** @param looksAtCode true to record statements and variables, if the module is instrumented. */
-  constructor(looksAtCode: boolean) {
-    this.#effects = new NotedEffects(looksAtCode);
-  }
-
+/** Records a run in WebAssembly, whose notes it reads from the memory of the processes. */
+export class MachineRecorder extends NoteRecorder implements MachineObserver {
   onTurn(process: GoProcess, nowMs: number): void {
-    const { steps } = this.#effects;
-    this.#read(() => {
-      for (const server of this.#noted?.servers ?? []) steps.look(server);
-    });
-    if (steps.list.length > STEPS_MAX) this.#giveUp();
-    steps.nextTurn(nowMs);
-    this.#running = process;
+    this.onPause();
+    this.onRun(process, nowMs);
+    let notes: GoNotes | undefined;
     process.onNote ??= (at) =>
-      this.#read(() => {
-        if (this.#processes.has(process)) this.#processes.get(process)?.onNote(at);
-        else
-          this.#processes.set(
-            process,
-            new NotedProcess(process, new GoNotes(process.instance, process.roots, at), this.#effects),
-          );
+      this.read(() => {
+        if (notes !== undefined) return this.onNote(process, notes.textAt(at), notes.valuesAt(at));
+        notes = new GoNotes(process, at);
+        this.onStart(process, notes);
       });
-  }
-
-  onEnd(process: GoProcess): void {
-    const noted = this.#processes.get(process);
-    this.#read(() => {
-      for (const server of noted?.servers ?? []) noted?.stop(server);
-    });
-    this.#processes.delete(process);
-  }
-
-  onPrint(text: string): void {
-    if (this.#record !== undefined) return;
-    const { steps } = this.#effects;
-    const server = this.#noted?.serverOf();
-    this.#prints.add(
-      text,
-      steps.nowMs,
-      this.#hasGivenUp ? undefined : server ? steps.current(server) : steps.ofOutput(),
-    );
-  }
-
-  /** Ends the record. A later call returns the same one. @throws any error of ours that has stopped the recording. */
-  finish(nowMs: number): RunRecord {
-    this.#record ??= this.#recordUntil(nowMs);
-    if (this.#bug !== undefined) throw this.#bug;
-    return this.#record;
-  }
-
-  #recordUntil(endMs: number): RunRecord {
-    const { steps, calls, texts, code } = this.#effects;
-    const processes = [...this.#processes.values()];
-    const isServiceStuck = processes.some(({ blockedSinceMs }) => endMs - blockedSinceMs > STUCK_MS);
-    const lastActive = steps.active?.event;
-    this.#read(() => {
-      for (const server of processes.flatMap(({ servers }) => servers)) steps.leave(server);
-      this.#effects.finish();
-    });
-    const { nodes, faults, stops } = steps.cluster;
-    if (this.#hasGivenUp || nodes.every(({ kind }) => kind === 'client')) return this.#prints.alone(endMs);
-    this.#prints.putIntoSteps();
-    const messages = calls.map(({ message }) => message);
-    const original = { isServiceStuck, lastActive };
-    return {
-      hasGoNames: true,
-      endMs,
-      stacks: [],
-      nodes,
-      steps: steps.list,
-      messages,
-      faults,
-      stops,
-      texts: texts.list,
-      code: code?.finish(),
-      original,
-    };
-  }
-
-  get #noted(): NotedProcess | undefined {
-    return this.#running && this.#processes.get(this.#running);
-  }
-
-  /** A program's memory may hold anything. Its readers throw a RangeError for what they cannot read. */
-  #read(read: () => void): void {
-    if (this.#record !== undefined || this.#hasGivenUp) return;
-    this.#effects.code?.unmute();
-    try {
-      read();
-    } catch (error) {
-      if (!(error instanceof RangeError)) this.#bug = error;
-      this.#giveUp();
-    }
-  }
-
-  #giveUp(): void {
-    this.#hasGivenUp = true;
-    for (const noted of this.#processes.values()) for (const server of noted.servers) server.isUp = false;
   }
 }

@@ -1,6 +1,6 @@
 import type { CodeMap } from '../../../harness/nodes/go/hooks/code-map.ts';
 import { switchOf } from '../../../harness/nodes/go/hooks/hooks.ts';
-import type { GoNotes } from '../../../harness/nodes/go/machine/go-note.ts';
+import type { NotedModule } from '../../../harness/nodes/go/process-notes.ts';
 import { variablesAt } from '../../../harness/nodes/go/variables/go-variables.ts';
 import { GoWatcher } from '../../../harness/nodes/go/variables/go-watcher.ts';
 import { LineBudget } from '../../../harness/nodes/go/variables/line-budget.ts';
@@ -22,14 +22,14 @@ export class NotedCode {
   #map: CodeMap | undefined;
   readonly #budget = new LineBudget('original');
   /** The instances whose hooks are off for now. */
-  readonly #muted = new Set<GoNotes['instance']>();
+  readonly #muted = new Set<NotedModule['instance']>();
   readonly #parts = new Map<RecordedStep, ReturnType<CodeRecorder['add']>>();
   #isOfTester: readonly boolean[] = [];
 
   /** @param acting the server of a goroutine, with a step that is open. */
   watch(
     { node, network }: { node: number; network: string },
-    { instance, map }: { instance: GoNotes['instance']; map: CodeMap | undefined },
+    { instance, map }: NotedModule,
     acting: (goroutine: number) => Server | undefined,
   ): void {
     if (map === undefined || map !== (this.#map ?? map)) return;
@@ -58,7 +58,7 @@ export class NotedCode {
   }
 
   /** Follows the variables of a server whose constructor has returned. */
-  follow({ node, value }: Server, { instance, types }: GoNotes): void {
+  follow({ node, value }: Server, { instance, types }: NotedModule): void {
     if (value) this.#watchers.get(node)?.follow(node, variablesAt(instance, types, value));
   }
 

@@ -1,11 +1,11 @@
-import { type GoNotes, LABELS_MAX, type NotedValue } from '../../../harness/nodes/go/machine/go-note.ts';
-import type { GoProcess } from '../../../harness/nodes/go/machine/go-process.ts';
+import { LABELS_MAX } from '../../../harness/nodes/go/machine/go-note.ts';
+import type { NotedValue, ProcessNotes } from '../../../harness/nodes/go/process-notes.ts';
 import { KIND } from '../../../harness/nodes/go/variables/go-types.ts';
 import type { NotedEffects } from './noted-effects.ts';
 import type { Server } from './noted-steps.ts';
 import { type Delivery, deliveryIn, jsonOf } from './noted-values.ts';
 
-type Values = readonly (NotedValue | undefined)[];
+export type Values = readonly (NotedValue | undefined)[];
 
 /** A noted function that a goroutine is in. */
 interface Frame {
@@ -22,8 +22,7 @@ const PEERS_MAX = 64;
  * takes ends of the tester's network, its own position among them, and a channel.
  */
 export class NotedProcess {
-  readonly #process: GoProcess;
-  readonly #notes: GoNotes;
+  readonly #notes: ProcessNotes;
   readonly #effects: NotedEffects;
   /** By label. */
   readonly #servers: Server[] = [];
@@ -35,8 +34,7 @@ export class NotedProcess {
   /** By goroutine: the time since which it waits for a service to take a message. */
   readonly #blocked = new Map<number, { server: Server; sinceMs: number }>();
 
-  constructor(process: GoProcess, notes: GoNotes, effects: NotedEffects) {
-    this.#process = process;
+  constructor(notes: ProcessNotes, effects: NotedEffects) {
     this.#notes = notes;
     this.#effects = effects;
   }
@@ -54,22 +52,24 @@ export class NotedProcess {
   }
 
   /** The server for which a goroutine works. */
-  serverOf(goroutine: number = this.#notes.instance.goroutine): Server | undefined {
+  serverOf(goroutine: number = this.#notes.goroutine): Server | undefined {
     const label = this.#notes.labelOf(goroutine);
     return label >= 0 && this.#servers[label]?.isUp ? this.#servers[label] : undefined;
   }
 
   /** @throws RangeError if the note cannot be read. */
-  onNote(at: number): void {
+  onNote(kind: string, values: Values): void {
     const notes = this.#notes;
-    const [kind, values, { goroutine }] = [notes.textAt(at), notes.valuesAt(at), notes.instance];
+    const { goroutine } = notes;
     if (kind === 'offer' || kind === 'sent') this.#onSend(goroutine, values);
     else if (kind === 'resume') {
       const server = this.serverOf(goroutine);
       if (server) this.#effects.steps.resume(server);
     } else if (kind === 'return') {
-      const frame = this.#frames.get(goroutine)?.pop();
-      const isPanicking = notes.isPanicking(goroutine);
+      const frames = this.#frames.get(goroutine);
+      const frame = frames?.pop();
+      if (frames?.length === 0) this.#frames.delete(goroutine);
+      const { isPanicking } = notes;
       if (frame?.server?.isUp && !isPanicking) frame.onReturn?.(values);
       if (frame?.label !== undefined) notes.setLabel(goroutine, isPanicking ? -1 : frame.outer);
     } else {
@@ -188,18 +188,20 @@ export class NotedProcess {
     );
     Object.assign(steps.begin(server, 'boot'), isRestart && { isRestart });
     const [network = ''] = ends[me]?.target?.type.name.split('.') ?? [];
-    code?.watch({ node, network }, this.#process, (goroutine) => {
-      const acting = this.serverOf(goroutine);
-      if (acting) steps.current(acting);
-      return acting;
-    });
+    const { module } = this.#notes;
+    if (module)
+      code?.watch({ node, network }, module, (goroutine) => {
+        const acting = this.serverOf(goroutine);
+        if (acting) steps.current(acting);
+        return acting;
+      });
     const onReturn = ([result]: Values) => {
-      const value = result?.target;
+      const value = result?.target && this.#notes.follow(result.target);
       if (value === undefined) return;
       steps.current(server);
       server.value = value;
       own(result);
-      code?.follow(server, this.#notes);
+      if (module) code?.follow(server, module);
       steps.look(server);
     };
     return { server, label: server.label, onReturn };

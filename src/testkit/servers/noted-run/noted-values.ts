@@ -1,5 +1,5 @@
 import { packedBytes } from '../../../base/packed-text.ts';
-import type { NotedValue } from '../../../harness/nodes/go/machine/go-note.ts';
+import type { NotedValue } from '../../../harness/nodes/go/process-notes.ts';
 import { KIND } from '../../../harness/nodes/go/variables/go-types.ts';
 
 /** A message with more values, or more characters in its texts, is not read. */

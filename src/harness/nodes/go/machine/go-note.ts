@@ -1,5 +1,7 @@
 import type { GoInstance } from '../go-instance.ts';
+import type { NotedModule, NotedValue, ProcessNotes } from '../process-notes.ts';
 import { type GoType, GoTypes, KIND } from '../variables/go-types.ts';
+import type { GoProcess } from './go-process.ts';
 
 /** Offsets in a note (`src/sdk/go/system/notes.go`). */
 const NOTE = { values: 16, count: 24 } as const;
@@ -19,7 +21,7 @@ export const LABELS_MAX = 8_000;
  *
  * @throws RangeError from each method for an address outside of the memory.
  */
-export class NotedValue {
+class MemoryValue implements NotedValue {
   readonly type: GoType;
   readonly at: number;
   readonly #notes: GoNotes;
@@ -30,12 +32,10 @@ export class NotedValue {
     this.at = at;
   }
 
-  /** The address in a pointer or a channel. */
   get address(): number {
     return this.#notes.types.word(this.at);
   }
 
-  /** The value behind a pointer and in an interface, and any other value itself; undefined for nil. */
   get target(): NotedValue | undefined {
     const { types } = this.#notes;
     const { kind } = this.type;
@@ -45,14 +45,13 @@ export class NotedValue {
       kind === KIND.pointer
         ? [types.part(this.type), this.address]
         : types.content(this.at, types.count(this.type) > 0)!;
-    return new NotedValue(this.#notes, type, at).target;
+    return new MemoryValue(this.#notes, type, at).target;
   }
 
   get isInteger(): boolean {
     return this.type.kind > KIND.bool && this.type.kind <= KIND.uintptr;
   }
 
-  /** A number or a Boolean as Go prints it. */
   get scalar(): string | undefined {
     const [{ view, bytes }, { kind, size }, at] = [this.#notes.instance, this.type, this.at];
     if (kind === KIND.bool) return String(view.getUint8(at) !== 0);
@@ -62,7 +61,6 @@ export class NotedValue {
     return String(kind <= KIND.int64 ? view.getBigInt64(at, true) : view.getBigUint64(at, true));
   }
 
-  /** A string or a slice of bytes, with one character for each byte. */
   get bytes(): string | undefined {
     const { kind } = this.type;
     const isText =
@@ -73,10 +71,9 @@ export class NotedValue {
   get fields(): [name: string, value: NotedValue][] {
     if (this.type.kind !== KIND.struct) return [];
     const fields = this.#notes.types.fields(this.type);
-    return fields.map(({ name, type, offset }) => [name, new NotedValue(this.#notes, type, this.at + offset)]);
+    return fields.map(({ name, type, offset }) => [name, new MemoryValue(this.#notes, type, this.at + offset)]);
   }
 
-  /** The elements of a slice or an array. */
   *items(): Generator<NotedValue> {
     const { types } = this.#notes;
     const { kind } = this.type;
@@ -85,12 +82,13 @@ export class NotedValue {
       kind === KIND.slice ? [this.address, types.word(this.at + 8)] : [this.at, types.count(this.type)];
     const element = types.part(this.type);
     for (let index = 0; index < count; index++)
-      yield new NotedValue(this.#notes, element, first + index * element.size);
+      yield new MemoryValue(this.#notes, element, first + index * element.size);
   }
 }
 
 /** Reads the notes of a process, and labels its goroutines. */
-export class GoNotes {
+export class GoNotes implements ProcessNotes {
+  readonly module: NotedModule;
   readonly instance: GoInstance;
   readonly types: GoTypes;
   readonly #labels: number;
@@ -101,9 +99,10 @@ export class GoNotes {
    * @param first the address of the first note. Its goroutine has the array of labels as its label.
    * @throws RangeError if that label is not found.
    */
-  constructor(instance: GoInstance, roots: number, first: number) {
+  constructor({ instance, roots, map }: GoProcess, first: number) {
     this.instance = instance;
     this.types = new GoTypes(instance, instance.view.getUint32(roots, true));
+    this.module = { instance, types: this.types, map };
     this.#labels = this.valuesAt(first)[0]?.address ?? -1;
     const start = instance.goroutine >>> 2;
     this.#labelAt = 4 * instance.words.subarray(start, start + GOROUTINE_BYTES / 4).indexOf(this.#labels);
@@ -123,16 +122,22 @@ export class GoNotes {
     const { types } = this;
     return Array.from({ length: Math.min(VALUES_MAX, types.word(note + NOTE.count)) }, (_, index) => {
       const content = types.content(types.word(note + NOTE.values) + index * ANY_BYTES, false);
-      return content && new NotedValue(this, ...content);
+      return content && new MemoryValue(this, ...content);
     });
   }
 
-  /** Tells whether a goroutine runs its deferred calls because of a panic. */
-  isPanicking(goroutine: number): boolean {
-    return this.instance.words[(goroutine + PANIC_AT) >>> 2] !== 0;
+  get goroutine(): number {
+    return this.instance.goroutine;
   }
 
-  /** The label of a goroutine; −1 if it has none of ours. */
+  get isPanicking(): boolean {
+    return this.instance.words[(this.goroutine + PANIC_AT) >>> 2] !== 0;
+  }
+
+  follow(server: NotedValue): NotedValue {
+    return server;
+  }
+
   labelOf(goroutine: number): number {
     const label = (this.instance.words[(goroutine + this.#labelAt) >>> 2] ?? 0) - this.#labels;
     return label >= 0 && label < LABELS_MAX ? label : -1;

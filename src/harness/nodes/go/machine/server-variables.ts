@@ -1,4 +1,4 @@
-import { showValue, type Value } from '../../variables/value.ts';
+import { type Compound, showValue, type Value } from '../../variables/value.ts';
 import { GoVariables } from '../variables/go-variables.ts';
 import type { GoProcess } from './go-process.ts';
 
@@ -24,8 +24,11 @@ const VALUE_CHARS = 60;
  * @returns each with a key that its later incarnations share.
  */
 export function lastVariables(program: GoProcess, process: string | undefined): [string, ServerVariables][] {
-  if (program.roots === 0) return [];
-  const { keys, items } = new GoVariables(program.instance, program.roots).read();
+  return program.roots === 0 ? [] : serversAmong(new GoVariables(program.instance, program.roots).read(), process);
+}
+
+/** The same for roots that have been read. */
+export function serversAmong({ keys, items }: Compound, process: string | undefined): [string, ServerVariables][] {
   return items.flatMap((server: Value, index) => {
     const [, name] = SERVER_VARIABLE.exec(keys[index] ?? '') ?? [];
     if (name === undefined || typeof server === 'string') return [];

@@ -12,11 +12,11 @@ export interface GoCompound extends Compound {
 }
 
 /** Locks, loggers and the course's packages: nothing that a student wants to see. */
-const HIDDEN =
+export const HIDDEN: RegExp =
   /^(\*|\[\d*\])*(sync\.(?!Map$)|(labrpc|labgob|gob|rand|log|slog|os|io|bufio|json|context|node|deadlock|zap|logrus|maelstrom)\.[A-Z]|tester\.(Clnt|Persister)|time\.Ti(mer|cker)$|\w+\.Persister$|func\()/;
 /** Long lists are compared and read in pieces of so many elements. */
 const PIECE_ITEMS = 32;
-const KEY_CHARS = 200;
+export const KEY_CHARS = 200;
 const NO_KEYS: readonly string[] = [];
 const NOWHERE: Place = [0, 0];
 const ANY_BYTES = 16;
@@ -195,10 +195,9 @@ export class GoValues {
 
   #channel(at: number): Value {
     if (at === 0) return 'nil';
-    return this.#cells.valueAt(at, 32, KIND.chan, () => {
-      const [queued, isClosed] = [this.#types.word(at), this.#types.word(at + 28) !== 0];
-      return `${isClosed ? 'closed ' : ''}chan${queued === 0 ? '' : ` (${queued} queued)`}`;
-    });
+    return this.#cells.valueAt(at, 32, KIND.chan, () =>
+      showChannel(this.#types.word(at), this.#types.word(at + 28) !== 0),
+    );
   }
 
   /** Makes the value that is being read depend on more memory. */
@@ -318,7 +317,11 @@ class MapBuilder {
 }
 
 /** The text of a value without parts; undefined for other values. */
-function scalarAt({ view, bytes }: GoMemory, { kind, size, name }: GoType, at: number): string | undefined {
+export function scalarAt(
+  { view, bytes }: Omit<GoMemory, 'words'>,
+  { kind, size, name }: GoType,
+  at: number,
+): string | undefined {
   if (kind === KIND.bool) return String(view.getUint8(at) !== 0);
   if (kind <= KIND.uintptr) {
     const isSigned = kind <= KIND.int64;
@@ -346,6 +349,10 @@ function scalarAt({ view, bytes }: GoMemory, { kind, size, name }: GoType, at: n
     default:
       return undefined;
   }
+}
+
+export function showChannel(queued: number, isClosed: boolean): string {
+  return `${isClosed ? 'closed ' : ''}chan${queued === 0 ? '' : ` (${queued} queued)`}`;
 }
 
 /** A time on the node's clock, which begins with the run. */

@@ -43,7 +43,7 @@ export function variablesAt(
   };
 }
 
-function receiverOf(type: GoType): string {
+export function receiverOf(type: GoType): string {
   const name = type.name.replace(/^\w+\./, '');
   return RECEIVERS.get(name) ?? name;
 }

@@ -18,7 +18,8 @@ func init() {
 
 func nowMs() int64 { return runtime.LabsElapsedMs() }
 
-// examine tells labs where the goroutines of a process stand at its end, and who holds the locks that they wait for.
+// examine tells labs where the goroutines of a process stand at its end, who holds the locks that they wait for, and
+// what its servers hold.
 func examine() {
 	sync.LabsLock = nil
 	if goroutine, rests := runtime.LabsBusyLoop(); rests > 0 {
@@ -27,4 +28,5 @@ func examine() {
 	runtime.LabsReport("claims", string(appendLocks(nil)))
 	stacks := make([]byte, stacksBytes)
 	runtime.LabsReport("goroutines", string(stacks[:runtime.Stack(stacks, true)]))
+	runtime.LabsOnSystemStack(tellWatched)
 }

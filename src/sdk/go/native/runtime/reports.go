@@ -28,10 +28,21 @@ func labsView(at unsafe.Pointer, length int) string {
 	return *(*string)(unsafe.Pointer(&stringStruct{at, length}))
 }
 
+// LabsObserver is set while a run is recorded (src/sdk/go/native/node/notes.go).
+var LabsObserver func(event string)
+
+// The compiler cannot know that the observer does not keep its text.
+func labsObserve(event string) {
+	if LabsObserver != nil {
+		systemstack(func() { LabsObserver(*(*string)(noescape(unsafe.Pointer(&event)))) })
+	}
+}
+
 func labsReport(kind, text string) {
 	if !labsIsOn {
 		return
 	}
+	labsObserve(kind)
 	frame := labsFrame{atNs: nanotime() - labsRun.startNs, process: labsReporter, hasMore: 1}
 	copy(frame.kind[:], kind)
 	if faketime != 0 {

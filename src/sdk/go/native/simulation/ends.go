@@ -91,6 +91,7 @@ func labsFinish() {
 	w.now = faketime
 	labsIsEnding = true
 	labsIsAside++
+	labsObserve("gone")
 	if LabsExamine != nil {
 		LabsExamine()
 	}

@@ -191,6 +191,7 @@ func (c *labsSystemCall) signal() {
 	case signal != _SIGKILL || slot == 0:
 		LabsLeave("a signal")
 	case p == labsSelf():
+		labsObserve("gone")
 		labsDie()
 	default:
 		p.kill()

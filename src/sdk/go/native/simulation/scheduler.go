@@ -106,6 +106,7 @@ func labsSchedule() {
 // labsIdle is called when no goroutine can run. timer is the earliest one, or 0.
 func labsIdle(timer int64) {
 	const meanLateNs = 100e3
+	labsObserve("pause")
 	labsSwitchesSinceIdle = 0
 	if timer == 0 || timer > labsNever/2 {
 		labsEndTurn(labsNever)
@@ -153,7 +154,9 @@ func labsWriteMap() {
 	}
 	spentNs := labsSpentNs
 	gp.labs.isInterrupted = true
+	labsOpenMapWrites++
 	goyield()
+	labsOpenMapWrites--
 	gp.labs.isInterrupted = false
 	labsSpentNs = spentNs
 }

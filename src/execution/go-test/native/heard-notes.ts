@@ -1,0 +1,113 @@
+import { getHeapStatistics } from 'node:v8';
+import { type ServerVariables, serversAmong } from '../../../harness/nodes/go/machine/server-variables.ts';
+import type { RunRecord } from '../../../testkit/lab-test/observed-run/run-record.ts';
+import { NoteRecorder } from '../../../testkit/servers/noted-run/note-recorder.ts';
+import type { BinaryRun } from '../messages.ts';
+import type { Report } from './protocol.ts';
+import { type SentNote, SentNotes } from './sent-notes.ts';
+import { lineOfReading, variablesOf } from './shown-values.ts';
+
+/** A process of the run. */
+interface Sender {
+  readonly name: string | undefined;
+}
+
+/** The reports of the first process at which a record ends. */
+const ENDINGS = ['fail', 'exit', 'end'];
+const SERVERS_MAX = 100;
+/** The limits of a run do not bind this process. So it reads no more notes after so much time, or with so full a heap. */
+const READING_MAX = { ms: 300_000, heapShare: 0.7 } as const;
+const BYTES_PER_HEAP_CHECK = 2 ** 20;
+
+/** Makes the record of a native run, and finds the last variables of its servers. */
+export class HeardNotes {
+  readonly #recorder: NoteRecorder | undefined;
+  readonly #notes = new WeakMap<Sender, SentNotes>();
+  readonly #servers = new Map<string, ServerVariables>();
+  #isReading: boolean;
+  #spentMs = 0;
+  #uncheckedBytes = 0;
+  #nowMs = 0;
+  /** An error of ours waits for `finish`, because nobody would catch it in the handler of a socket. */
+  #bug: unknown;
+
+  constructor({ records, places, hasRealClock }: Pick<BinaryRun, 'records' | 'places' | 'hasRealClock'>) {
+    this.#recorder = records === undefined || hasRealClock ? undefined : new NoteRecorder(false);
+    this.#isReading = !hasRealClock && (places || records !== undefined);
+  }
+
+  hear(sender: Sender, report: Report): void {
+    const { kind, atMs, isSealed } = report;
+    const recorder = this.#recorder;
+    this.#nowMs = Math.max(this.#nowMs, atMs);
+    try {
+      recorder?.onRun(sender, this.#nowMs);
+      if (kind === 'note' || kind === 'type') this.#read(sender, report);
+      else if (kind === 'print' || kind === 'runtime') recorder?.onPrint(report.text);
+      else if (kind === 'crashed' || (isSealed && ENDINGS.includes(kind))) recorder?.finish(this.#nowMs);
+    } catch (error) {
+      if (!(error instanceof RangeError)) this.#bug ??= error;
+      this.#isReading = false;
+      recorder?.giveUp();
+    }
+  }
+
+  /** @throws any error of ours that has stopped the reading. */
+  finish(): { servers: ServerVariables[]; record: RunRecord | undefined } {
+    if (this.#bug !== undefined) throw this.#bug;
+    return { servers: [...this.#servers.values()], record: this.#recorder?.finish(this.#nowMs) };
+  }
+
+  #read(sender: Sender, { kind, bytes }: Report): void {
+    if (!this.#isReading) return;
+    const startMs = performance.now();
+    let notes = this.#notes.get(sender);
+    if (notes === undefined) {
+      notes = new SentNotes();
+      this.#notes.set(sender, notes);
+      this.#recorder?.onStart(sender, notes);
+    }
+    if (kind === 'type') notes.addType(bytes);
+    else this.#take(sender, notes.read(bytes));
+    this.#spend(performance.now() - startMs, bytes.length);
+  }
+
+  #take(sender: Sender, { kind, values }: SentNote): void {
+    const recorder = this.#recorder;
+    switch (kind) {
+      // These only bring the reader of the process up to date.
+      case 'running':
+      case 'outline':
+        break;
+      case 'watched':
+        for (const [key, server] of serversAmong(variablesOf(values), sender.name))
+          if (this.#servers.size < SERVERS_MAX || this.#servers.has(key)) this.#servers.set(key, server);
+        break;
+      case 'reading':
+        recorder?.onPrint(lineOfReading(values));
+        break;
+      case 'pause':
+        recorder?.onPause();
+        break;
+      case 'gone':
+        recorder?.onEnd(sender);
+        break;
+      case 'too many':
+        recorder?.giveUp();
+        break;
+      default:
+        recorder?.read(() => recorder.onNote(sender, kind, values));
+    }
+  }
+
+  #spend(ms: number, bytes: number): void {
+    this.#spentMs += ms;
+    if (this.#spentMs > READING_MAX.ms) throw new RangeError('the notes take too long');
+    this.#uncheckedBytes += bytes;
+    if (this.#uncheckedBytes < BYTES_PER_HEAP_CHECK) return;
+    this.#uncheckedBytes = 0;
+    const heap = getHeapStatistics();
+    if (heap.used_heap_size > READING_MAX.heapShare * heap.heap_size_limit)
+      throw new RangeError('the notes are too large');
+  }
+}

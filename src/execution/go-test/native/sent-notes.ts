@@ -1,0 +1,122 @@
+import type { NotedValue, ProcessNotes } from '../../../harness/nodes/go/process-notes.ts';
+import { KIND } from '../../../harness/nodes/go/variables/go-types.ts';
+import { type SentType, SentValue, UNSENT } from './sent-value.ts';
+
+export interface SentNote {
+  kind: string;
+  /** Undefined for nil. */
+  values: (SentValue | undefined)[];
+}
+
+/** These three are the limits of `src/sdk/go/native/node`. */
+const NOTE_BYTES_MAX = 4 * 2 ** 20;
+const TYPE_BYTES_MAX = 64 * 2 ** 10;
+const DEPTH_MAX = 32;
+const VALUES_MAX = 64;
+const NAME_CHARS_MAX = 200;
+const NUMBER_BYTES_MAX = 10;
+const IDENTIFIER = /^[\p{L}\p{N}_]+$/u;
+
+/**
+ * Reads the notes of a native process (`src/sdk/go/native/node/notes.go`). Any code of the run may have written them.
+ *
+ * @throws RangeError from each method for bytes that it cannot read.
+ */
+export class SentNotes implements ProcessNotes {
+  goroutine = 0;
+  isPanicking = false;
+  readonly #types = new Map<number, SentType>();
+  /** By the number of a note: the label with which its goroutine went on. */
+  readonly #labels = [-1];
+  /** By address. */
+  readonly #servers = new Map<number, SentValue>();
+
+  addType(bytes: Buffer): void {
+    const reader = new Reader(bytes, TYPE_BYTES_MAX);
+    const head = { address: reader.number(), kind: reader.number(), size: reader.number(), name: reader.name() };
+    const isText = head.kind === KIND.string || (head.kind === KIND.slice && reader.number() === KIND.uint8);
+    const fieldNames: string[] = [];
+    while (!reader.isDone) fieldNames.push(reader.name());
+    if (!fieldNames.every((name) => IDENTIFIER.test(name))) throw new RangeError('a field has no name');
+    this.#types.set(head.address, { ...head, isDirect: false, isText, fieldNames });
+  }
+
+  read(bytes: Buffer): SentNote {
+    const reader = new Reader(bytes, NOTE_BYTES_MAX);
+    const kind = reader.name();
+    this.goroutine = reader.number();
+    this.#labels.push(this.#labels[reader.number()] ?? -1);
+    this.isPanicking = reader.number() !== 0;
+    const values: SentNote['values'] = [];
+    while (!reader.isDone && values.length < VALUES_MAX) values.push(this.#value(reader, 0));
+    if (kind === 'outline') this.#update(values);
+    return { kind, values };
+  }
+
+  labelOf(): number {
+    return this.#labels.at(-1) ?? -1;
+  }
+
+  setLabel(_goroutine: number, label: number): void {
+    this.#labels[this.#labels.length - 1] = label;
+  }
+
+  follow({ at }: NotedValue): NotedValue | undefined {
+    return this.#servers.get(at);
+  }
+
+  #update([address, outline]: SentNote['values']): void {
+    if (outline?.type.kind !== KIND.struct) throw new RangeError('a server cannot be read');
+    outline.at = Number(address?.scalar);
+    const server = this.#servers.get(outline.at);
+    if (server?.type === outline.type) server.parts = outline.parts;
+    else this.#servers.set(outline.at, outline);
+  }
+
+  #value(reader: Reader, depth: number): SentValue | undefined {
+    const number = reader.number();
+    if (number === 0) return undefined;
+    if (number === UNSENT.address) return new SentValue(UNSENT, 0, '');
+    const type = this.#types.get(number);
+    if (type === undefined || depth === DEPTH_MAX) throw new RangeError('a value cannot be read');
+    const value = new SentValue(type, reader.number(), reader.text('latin1'));
+    for (let left = reader.number(); left > 0; left--) value.parts.push(this.#value(reader, depth + 1));
+    if (type.kind === KIND.pointer && value.parts[0]) value.parts[0].at = value.number;
+    return value;
+  }
+}
+
+class Reader {
+  readonly #bytes: Buffer;
+  #offset = 0;
+
+  constructor(bytes: Buffer, bytesMax: number) {
+    if (bytes.length > bytesMax) throw new RangeError('a note is too long');
+    this.#bytes = bytes;
+  }
+
+  get isDone(): boolean {
+    return this.#offset === this.#bytes.length;
+  }
+
+  /** Each byte has seven bits, the lowest first. */
+  number(): number {
+    for (let number = 0, unit = 1, count = 0; count < NUMBER_BYTES_MAX && !this.isDone; unit *= 128, count++) {
+      const byte = this.#bytes[this.#offset++]!;
+      number += unit * (byte & 127);
+      if (byte < 128) return number;
+    }
+    throw new RangeError('a number has no end');
+  }
+
+  text(encoding: BufferEncoding): string {
+    const length = this.number();
+    this.#offset += length;
+    if (this.#offset > this.#bytes.length) throw new RangeError('a text has no end');
+    return length === 0 ? '' : this.#bytes.toString(encoding, this.#offset - length, this.#offset);
+  }
+
+  name(): string {
+    return this.text('utf8').slice(0, NAME_CHARS_MAX);
+  }
+}
