@@ -62,12 +62,10 @@ export interface Usage {
   /** Their own memory, without the files that they have mapped. */
   bytes: number;
   processes: number;
-  /** True if none of their main threads could run. */
-  isAsleep: boolean;
 }
 
 export function usageOf(pid: number): Usage {
-  const usage = { cpuMs: 0, bytes: 0, processes: 0, isAsleep: true };
+  const usage = { cpuMs: 0, bytes: 0, processes: 0 };
   for (const each of treeOf(pid)) {
     const fields = unlessGone(() => statOf(each), []);
     const status = unlessGone(() => readFileSync(`/proc/${each}/status`, 'utf8'), '');
@@ -75,9 +73,14 @@ export function usageOf(pid: number): Usage {
     for (const ticks of fields.slice(11, 15)) usage.cpuMs += Number(ticks) * MS_PER_TICK;
     for (const [, kb] of status.matchAll(/^(?:RssAnon|RssShmem|VmSwap):\s*(\d+)/gm)) usage.bytes += 1_024 * Number(kb);
     usage.processes += Number(isAlive);
-    usage.isAsleep &&= !isAlive || fields[0] === 'S';
   }
   return usage;
+}
+
+/** Tells whether all threads of a process, and of those that it has started, wait for something else than a core or a disk. */
+export function isAsleep(pid: number): boolean {
+  const threads = treeOf(pid).flatMap((each) => unlessGone(() => readdirSync(`/proc/${each}/task`), []));
+  return threads.every((thread) => ['S', 'Z'].includes(stateOf(Number(thread)) ?? ''));
 }
 
 /** Kills the leader of a process group with that group, and with the processes that it has started in other groups. */

@@ -7,6 +7,7 @@ import { minorVersion } from '../../../src/submission/go/go-versions.ts';
 import { findToolchain } from '../../../src/submission/go/toolchain.ts';
 import { folderWith, labs } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { MACHINES } from '../../go/machines.ts';
 
 const SRC = packagePath('tests', 'go', 'own-tests', 'src');
 const env = { GREETING: 'hello' };
@@ -25,31 +26,38 @@ describe.skipIf(!hasGo())('labs go test', () => {
     ['plain', '-run Same -failfast'],
     ['plain', '-run Nothing'],
     ['machine', '-v'],
+    ['machine', '-v', '-machine=wasm '],
     ['.', './plain ./main -run SamePass'],
     ['.', 'school/plain -run SameFail'],
     ['.', './plain -list Same'],
-  ])('prints in %s what go test %s prints, and has its exit code', async (folder, line) => {
+  ])('prints in %s what go test %s prints, and has its exit code', async (folder, line, machine = '') => {
     const real = spawnSync('go', ['test', '-count=1', '-vet=off', ...line.split(' ')], {
       cwd: join(SRC, folder),
       env: { ...findToolchain().environment, ...env },
       encoding: 'utf8',
     });
-    const { stdout, exitCode } = await goTest(folder, line);
+    const { stdout, exitCode } = await goTest(folder, machine + line);
     expect(withoutTimes(stdout.replaceAll(/^labs: .*\n/gm, ''))).toBe(withoutTimes(real.stdout));
     expect(exitCode).toBe(real.status);
   });
 
-  test('-count says how often a test failed, whatever the number of jobs, and the replay line repeats the failure', async () => {
-    const { stdout } = await goTest('.', './plain -run Flaky|Work -count 12');
-    expect((await goTest('.', './plain -run Flaky|Work -count 12 -jobs 3')).stdout).toBe(stdout);
-    expect(stdout).toMatch(/^labs: TestFlaky failed in ([2-9]|10) of 12 runs$/m);
-    expect(stdout).toContain('labs: TestWork failed in 0 of 12 runs');
-    // Server 0 was restarted.
-    expect(stdout.match(/(?<=^labs: rf, at its end:\n +)\S.*/gm)).toEqual(['me: 0, term: 2', 'me: 1, term: 1']);
-    const [failure] = /drew \d+\n/.exec(stdout) ?? [];
-    const [, replay = ''] = /replay: labs go test (.*)/.exec(stdout) ?? [];
-    expect((await goTest('.', `${replay.replaceAll("'", '')} -v`)).stdout).toContain(failure);
-  });
+  test.each(MACHINES)(
+    '-count says how often a test failed, whatever the number of jobs, and the replay line repeats the failure (%s)',
+    async (machine) => {
+      // TestWork expects goroutines to start more slowly than they do natively.
+      const steady = machine === 'wasm' ? 'Work' : 'SamePass';
+      const line = `./plain -machine ${machine} -run Flaky|${steady} -count 12`;
+      const { stdout } = await goTest('.', line);
+      expect((await goTest('.', `${line} -jobs 3`)).stdout).toBe(stdout);
+      expect(stdout).toMatch(/^labs: TestFlaky failed in ([2-9]|10) of 12 runs$/m);
+      expect(stdout).toContain(`labs: Test${steady} failed in 0 of 12 runs`);
+      // Server 0 was restarted.
+      expect(stdout.match(/(?<=^labs: rf, at its end:\n +)\S.*/gm)).toEqual(['me: 0, term: 2', 'me: 1, term: 1']);
+      const [failure] = /drew \d+\n/.exec(stdout) ?? [];
+      const [, replay = ''] = /replay: labs go test (.*)/.exec(stdout) ?? [];
+      expect((await goTest('.', `${replay.replaceAll("'", '')} -v`)).stdout).toContain(failure);
+    },
+  );
 
   test('what a test prints is never taken for the output of package testing', async () => {
     const printed = 'FAIL\nPASS\n=== RUN   TestIt/sub\n    it_test.go:1: no log\n--- FAIL: TestIt (0.00s)\n';
@@ -280,6 +288,7 @@ func TestB(t *testing.T) {}`;
           counter_test.go:64: [0 10 255] EOF
       --- PASS: TestSockets (Ns)
       labs: seed 1, as in every call; for other runs use -count 100, -seed random or LABS_SEED=random
+      labs: TestProcesses: the test used the program sort, which the WebAssembly machine lacks, so \`go test\` may give another result
       PASS
       ok  	school/counter	Ns
       "
@@ -332,6 +341,7 @@ func TestB(t *testing.T) {}`;
       ==================
       --- FAIL: TestRace (Ns)
       labs: replay: labs go test -run '^TestRace$' -seed 1 -machine wasm -race
+      labs: TestProcesses: the test used the program sort, which the WebAssembly machine lacks, so \`go test\` may give another result
       FAIL
       exit status 1
       FAIL	school/counter	Ns

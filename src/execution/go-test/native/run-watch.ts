@@ -1,4 +1,4 @@
-import { usageOf } from '../../../sandbox/process-tree.ts';
+import { isAsleep, usageOf } from '../../../sandbox/process-tree.ts';
 import type { BinaryRun } from '../messages.ts';
 import type { HeardRun } from './heard-run.ts';
 import type { RunFolder } from './run-folder.ts';
@@ -52,9 +52,9 @@ export class RunWatch {
   /** Returns true if the run has to end now. The reason is then in what was heard. */
   check(pid: number): boolean {
     const { limits, hasRealClock } = this.#run;
-    const { cpuMs, bytes, processes, isAsleep } = usageOf(pid);
+    const { cpuMs, bytes, processes } = usageOf(pid);
     this.#checks++;
-    this.#checksAsleep = isAsleep && cpuMs === this.#lastSeenCpuMs ? this.#checksAsleep + 1 : 0;
+    this.#checksAsleep = !hasRealClock && cpuMs === this.#lastSeenCpuMs && isAsleep(pid) ? this.#checksAsleep + 1 : 0;
     // One look may miss a child whose time is just passing to its parent.
     const levelMs = Math.max(cpuMs, this.#lastSeenCpuMs);
     this.#cpuMs += Math.max(0, levelMs - this.#levelMs);

@@ -20,6 +20,8 @@ type labsPorts struct {
 type labsSocket struct {
 	kind    uint8
 	isBound bool
+	// The program has bound it to 0.0.0.0.
+	isForAnyHost bool
 }
 
 var labsSockets [len(labsPolled)]labsSocket
@@ -108,6 +110,7 @@ func (c *labsSystemCall) passPort(arg int, address labsInternetAddress) {
 		}
 		ports.isOurs[port] = true
 		socket.isBound = c.result == 0
+		socket.isForAnyHost = address.host != labsLoopback
 		return
 	}
 	if !ports.isOurs[port] && labsIsTaken(socket.kind, port) {
@@ -167,10 +170,13 @@ func (c *labsSystemCall) receiveAddress(arg int) {
 		return
 	}
 	if c.number == _SYS_ACCEPT4 {
-		*labsSocketAt(uintptr(c.result)) = *labsSocketAt(c.args[0])
+		*labsSocketAt(uintptr(c.result)) = labsSocket{kind: labsSocketAt(c.args[0]).kind, isBound: true}
 	}
 	if address := (*labsInternetAddress)(unsafe.Pointer(c.args[arg])); address.family == _AF_INET {
 		address.host = labsLoopback
+		if c.number == _SYS_GETSOCKNAME && labsSocketAt(c.args[0]).isForAnyHost {
+			address.host = [4]byte{}
+		}
 	} else if address.family == _AF_UNIX {
 		name, prefix := (*labsUnixAddress)(unsafe.Pointer(address)).name[:], LabsPrefix()
 		if string(name[:len(prefix)]) == prefix {
