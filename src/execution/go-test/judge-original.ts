@@ -46,7 +46,8 @@ export function judgeOriginal(end: BinaryEnd, test: Judged): OriginalVerdict {
   const own =
     buildFault(test) ??
     excused(end, limitFault(end, test) ?? withCause(end, testFault(end, test)) ?? doubtfulSkip(end));
-  const fault = own ? withRace(end, own) : test.isRace ? raceFault(end) : undefined;
+  const isForRace = own === undefined || (end.report.failsForRace && end.report.panic === undefined);
+  const fault = (test.isRace && isForRace ? raceFault(end) : undefined) ?? (own && withRace(end, own));
   if (fault === undefined) return { status: end.report.result === 'pass' ? 'passed' : 'skipped', failure: null };
   const { status, message, actual = message, atMs = end.nowMs, ...facts } = fault;
   const failure: RunFailure = {
@@ -150,7 +151,7 @@ function withRace({ races }: BinaryEnd, fault: Fault): Fault {
   const race = races[0]?.race;
   if (race === undefined || race === BLIND) return fault;
   const { message, actual, stack = '' } = describeRace(race);
-  return { ...fault, remarks: [{ text: `the run also has ${message}: ${actual}`, stack }] };
+  return { ...fault, remarks: [{ text: `the code also has ${message}: ${actual}`, stack }] };
 }
 
 function raceFault({ races }: BinaryEnd): Fault | undefined {
@@ -163,11 +164,17 @@ function raceFault({ races }: BinaryEnd): Fault | undefined {
 function describeRace(race: DataRace): Fault {
   const { variable } = race;
   const pair = blamedFirst(race);
-  return {
+  const fault: Fault = {
     status: 'failed',
     property: NO_DATA_RACE,
     statement: 'with -race, a data race fails a test',
     message: `a data race${variable && ` on ${variable}`}`,
+  };
+  // One access of a race writes, so the detector's text is missing.
+  if (!pair.some(({ isWrite }) => isWrite))
+    return { ...fault, actual: 'Go’s detector has reported it, but that output was discarded' };
+  return {
+    ...fault,
     actual: `one goroutine ${describeAccess(pair[0], variable || 'some memory')}, and another one ${describeAccess(pair[1], 'it')}`,
     hint: raceAdvice(pair),
     stack: pair

@@ -139,10 +139,11 @@ const WAY_WORDS: Partial<Record<RacingAccess['way'], string>> = {
 };
 
 /** `reads rf.log[3] through labrpc without a lock` */
-export function describeAccess({ isWrite, way, lock }: RacingAccess, name: string): string {
+export function describeAccess({ isWrite, way, lock, isLockUnknown }: RacingAccess, name: string): string {
   const held = lock === undefined ? 'without a lock' : `while it holds ${lock.name || 'a lock'}`;
   const verb = way === 'channel' ? (isWrite ? 'closes' : 'sends on') : isWrite ? 'writes' : 'reads';
   const how = isWrite && way === 'print' ? '' : (WAY_WORDS[way] ?? '');
+  if (isLockUnknown) return `${verb} ${name}${how}`;
   return `${verb} ${name}${how} ${held}${lock?.isShared ? ' for reading' : ''}`;
 }
 

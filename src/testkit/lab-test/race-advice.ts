@@ -43,6 +43,10 @@ const RULES: readonly (readonly [fits: (blamed: RacingAccess, other: RacingAcces
     'the encoder reads your state while another goroutine may change it. Hold the lock until the state is encoded and saved',
   ],
   [
+    (blamed) => blamed.isLockUnknown === true,
+    'hold the same lock at both lines, also for a read. A copy of a slice still shares its elements, and a variable that a closure captures is shared',
+  ],
+  [
     (blamed, other) => blamed.lock === undefined && other.lock === undefined,
     'neither goroutine holds a lock. Guard the variable with one, or give each goroutine a copy and send the result over a channel. A variable that a closure captures is shared',
   ],

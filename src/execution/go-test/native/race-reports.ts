@@ -25,6 +25,7 @@ function accessIn(paragraph: string, starts: readonly string[]): RacingAccess {
     goroutine,
     starter: 'go',
     lock: undefined,
+    isLockUnknown: true,
     step: 0,
     frames: framesIn(paragraph),
     start: start.replace('at ', 'started by '),

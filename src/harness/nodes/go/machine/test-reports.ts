@@ -29,6 +29,8 @@ export interface TestReport {
   isDone: boolean;
   /** The first failure of the test. */
   failure?: Complaint;
+  /** Present if package testing itself has made that failure, because Go's detector has found a race. */
+  failsForRace?: true;
   /** The first panic of any process. */
   panic?: Complaint;
   /** The call of `os.Exit` in the first process. */
@@ -43,6 +45,7 @@ const MESSAGE_CHARS_MAX = 4_000;
 const LOG_TIME = /^(\d{4}\/\d\d\/\d\d )?\d\d:\d\d:[\d.]+ /;
 /** A tester's own `Fatalf` only passes on the words of its caller. */
 const OWN_FATAL = /\.Fatalf? \(/;
+const RACE_CHECK = /^testing\.\(\*common\)\.checkRaces\(/m;
 const OF_TESTING = /^.*\((testing\/\w+|_testmain)\.go:\d+\)$\n?/gm;
 
 /** Hears the patch `testing` and `src/sdk/go/system/tell-host.go`. */
@@ -76,6 +79,7 @@ export class TestReports {
       return true;
     }
     if (kind === 'stack' && report.failure) report.failure.stack = framesOf(text, logged?.place);
+    if (kind === 'stack' && RACE_CHECK.test(text)) report.failsForRace = true;
     // Package testing fails a test that panics, before the runtime has its say.
     if (kind === 'stack' && logged === undefined && /^panic\(/m.test(text)) delete report.failure;
     if (kind === 'log') this.#logged = { event: moment.event, text: shortened(text), place: `(${file}:${line})` };
