@@ -57,13 +57,20 @@ export class ExplainedRun {
     this.setting = setting;
   }
 
-  /** The story for one screen, with local variables. An earlier command may have made either. */
-  async keptStory(): Promise<Story> {
+  /** The story for one screen, without local variables. An earlier command may have made it. */
+  async plainStory(): Promise<Story> {
     if (this.subject.run.realClock !== undefined) return this.#storyOf({});
     const { kept } = this.setting.explainer;
     const story = kept.get<Story>(this.subject, storyTopic()) ?? (await this.#storyOf({}));
-    if (!story.isRecorded) return story;
-    kept.set(this.subject, storyTopic(), story);
+    if (story.isRecorded) kept.set(this.subject, storyTopic(), story);
+    return story;
+  }
+
+  /** The same with local variables, which are kept, too. */
+  async keptStory(): Promise<Story> {
+    const story = await this.plainStory();
+    if (!story.isRecorded || this.subject.run.realClock !== undefined) return story;
+    const { kept } = this.setting.explainer;
     // Slow code computes the right values, so they are not worth a build.
     if (this.subject.failure && isOfSpeed(this.subject.failure)) return story;
     const quoted = kept.get<QuotedLines>(this.subject, 'locals') ?? (await this.#withLocals(story.quoted));

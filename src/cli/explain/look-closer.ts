@@ -12,11 +12,13 @@ import { hasQuestion } from './explain-options.ts';
 import type { ExplainedRun } from './explained-run.ts';
 import { formatTurn } from './format-events.ts';
 import { printStory, type RunNames } from './print-story.ts';
+import { describeAbsence, describeTwin, mayHaveTwin, searchHint, storyWithLines, withTwin } from './wasm-twin.ts';
 
 /** Answers the options of `labs explain` that need the run's record. @param lines the value of `--lines`. */
 export async function lookCloser(explained: ExplainedRun, names: RunNames, lines: number | undefined): Promise<void> {
   const { plannedRun, run, failure } = explained.subject;
   const { options, workspace, explainer } = explained.setting;
+  if (hasQuestion(options) && options.print === undefined && mayHaveTwin(explained.subject)) return askTwin(explained);
   const full = await explained.full();
   const { explanation, code } = full ?? {};
   const plain = await explained.replay();
@@ -30,9 +32,11 @@ export async function lookCloser(explained: ExplainedRun, names: RunNames, lines
     if (full === undefined || code === undefined) throw noCodeToShow(failure?.message, explanation?.run.record);
     console.log(answerQuestions(options, code, full).join('\n'));
   }
-  const story = hasQuestion(options) ? undefined : await explained.story({ isWhole, lines });
+  const story = hasQuestion(options)
+    ? undefined
+    : await storyWithLines(explained, (each) => each.story({ isWhole, lines }));
   const foot = story ? printStory(story, explained, names, isWhole) : [];
-  const locals = story ? [story.quoted.guesses, story.quoted.proved ?? []].flat() : [];
+  const locals = story?.hasCode ? [story.quoted.guesses, story.quoted.proved ?? []].flat() : [];
   // The explanation and the page are there before the search, which may take seconds.
   await writePage(explained, names, { locals, ...printed });
   if (story && explanation && failure && failure === run.failure && (isWhole || options.html !== undefined)) {
@@ -43,6 +47,19 @@ export async function lookCloser(explained: ExplainedRun, names: RunNames, lines
   }
   for (const line of foot) console.log(line);
   if (options.html !== undefined) printPage(options.html);
+}
+
+async function askTwin(native: ExplainedRun): Promise<void> {
+  const { subject } = native;
+  const isAnswered = await withTwin(native, (await native.plainStory()).rootCause, async (twin, names) => {
+    console.error(`note: this answer is about ${describeTwin(subject, names.token)}; its events and times differ`);
+    await lookCloser(twin, names, undefined);
+    return true;
+  });
+  if (!isAnswered)
+    throw new LabsError('nothing-to-show', describeAbsence(subject), {
+      hint: `${subject.run.realClock === undefined ? '--print FILE:LINE shows values in this run; ' : ''}${searchHint(native)}`,
+    });
 }
 
 async function writePage(

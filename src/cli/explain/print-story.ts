@@ -33,16 +33,20 @@ export function printStory(
   const typed = command.replace(/^labs/, () => labsCommand(process.cwd()));
   const repeats = run.realClock === undefined;
   const foot = [
-    ...asidesOf(run).map((aside) => `note: ${aside}`),
+    ...asidesOf(run)
+      .concat(story.note ?? [])
+      .map((aside) => `note: ${aside}`),
     ...(repeats && original ? [`replay: ${replayLine(plannedRun, replayContext(options, workspace))}`] : []),
-    ...(repeats && story.isRecorded && options.html === undefined ? nextCommand(typed, story, isWhole) : []),
+    ...(repeats && story.isRecorded && options.html === undefined
+      ? nextCommand(typed, story, { isWhole, isNative: entry.machine === 'native' })
+      : []),
   ];
   const verdict: Verdict = { failure, passes: passingLine(token, title, run, failure) };
   if (failure !== null) {
     const { hint = failure.hint, rootCause } = story;
     const hinted = { ...run, failure: { ...failure, hint, ...(rootCause && { rootCause }) } };
     const conditions = failure.conditions ?? describeConditions(conditionsOf({ ...run, failure }, entry));
-    verdict.failure = { ...failure, conditions };
+    verdict.failure = { ...failure, conditions, ...(story.races && { remarks: story.races }) };
     verdict.hint = hintFor({ plannedRun, run: hinted }, [], workspace.config);
   }
   console.log(formatExplanation(verdict, story, screenAbove(foot, isWhole, options.head)).join('\n'));

@@ -61,6 +61,6 @@ async function refined(result: FinishedRun, { runner }: Explainer): Promise<Fini
   return { ...result, run: (await runner.grade(result.plannedRun)).run };
 }
 
-function onError(error: unknown): undefined {
+export function onError(error: unknown): undefined {
   console.error(`note: a failure has no explanation, because of an error in labs: ${shownLine(String(error))}`);
 }

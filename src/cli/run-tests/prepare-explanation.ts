@@ -12,7 +12,7 @@ import { resultOf } from './explain-results.ts';
 import type { Reuse } from './reuse.ts';
 import type { TestOptions } from './test-options.ts';
 
-interface Tested {
+export interface Tested {
   results: readonly FinishedRun[];
   submission: LoadedSubmission;
   options: TestOptions;

@@ -1,11 +1,12 @@
 import { cpSync, mkdtempSync, readFileSync, realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { OriginalRunner } from '../../../src/execution/go-test/original-runner.ts';
 import { explainRun } from '../../../src/failures/explain/explain-run.ts';
+import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
 import { Originals } from '../../../src/submission/go/go-test/originals.ts';
 import { labs } from '../../cli/in-process.ts';
 import { IS_GATE } from '../../gate.ts';
@@ -13,12 +14,18 @@ import { hasGo } from '../../go/has-go.ts';
 
 const top = join(realpathSync(mkdtempSync(join(tmpdir(), 'labs-'))), 'council');
 
-describe.skipIf(!hasGo())('the explanation of a handout’s own test', () => {
+const MACHINES = whyNoNativeMachine() ? (['wasm'] as const) : (['wasm', 'native'] as const);
+const command = (...words: string[]) => labs([...words, '--course', 'handout'], { cwd: top });
+
+beforeAll(() => cpSync(packagePath('tests', 'go', 'council'), top, { recursive: true }));
+
+describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own test on the machine %s', (machine) => {
+  const isWasm = machine === 'wasm';
+  const tokenOf = (name: string) => `council/${name}@1v${isWasm ? 5 : 6}`;
   const runner = new OriginalRunner({ limits: { memoryMb: 1_024, cpuS: 600 } });
   let originals: Originals;
   beforeAll(async () => {
-    cpSync(packagePath('tests', 'go', 'council'), top, { recursive: true });
-    originals = await Originals.build({ top, folder: 'council', looks: true });
+    originals = await Originals.build({ top, folder: 'council', looks: true, machine });
   });
   afterAll(() => runner.close());
 
@@ -50,7 +57,7 @@ describe.skipIf(!hasGo())('the explanation of a handout’s own test', () => {
     const elections = record.steps.filter(({ role }) => role?.isLeader);
     expect(elections.map(({ node }) => node)).toEqual([0, 2]);
     for (const { role, prints } of elections) expect(prints?.[0]?.text).toBe(`I chair era ${role?.term}`);
-    expect(Object.keys(full.code?.code.sources ?? {})).toEqual([join('council', 'council.go')]);
+    expect(Object.keys(full.code?.code.sources ?? {})).toEqual(isWasm ? [join('council', 'council.go')] : []);
   });
 
   test('a wrong vote is named, also without statements', async () => {
@@ -62,11 +69,9 @@ describe.skipIf(!hasGo())('the explanation of a handout’s own test', () => {
   });
 
   test('a missing step is named', async () => {
-    expect((await explained('TestIdle')).blamed).toMatchInlineSnapshot(`
-      [
-        "apply: server 1 learns that index 1 is committed, and leaves passed at 0",
-      ]
-    `);
+    expect((await explained('TestIdle')).blamed).toEqual([
+      `apply: server 1 learns that index 1 is committed, and ${isWasm ? 'leaves passed at 0' : 'applies nothing'}`,
+    ]);
   });
 
   test('the rules are silent if an applied value cannot be read', async () => {
@@ -85,16 +90,18 @@ describe.skipIf(!hasGo())('the explanation of a handout’s own test', () => {
     expect([run.failure?.cause, full.hint, blamed]).toEqual(['deadlock', run.failure?.hint, []]);
   });
 
-  const command = async (...words: string[]) => (await labs([...words, '--course', 'handout'], { cwd: top })).stdout;
-
   test('code that is no Raft has the message, its line, races, output and a replay line', async () => {
-    const told = await command('explain', 'council/TestNoRaft@1');
+    const { stdout } = await command('explain', tokenOf('TestNoRaft'));
+    const note =
+      'note: the data race is from another run, council/TestNoRaft@1v5, which fails in the same way in WebAssembly\n';
+    expect(stdout.includes(note)).toBe(!isWasm);
+    const told = stdout.replace(note, '').replace(/1,500\.\d/, '1,500.1');
     expect(told.replace(/v\d+ --tester.*/s, '').replaceAll(/goroutine \d+/g, 'goroutine')).toMatchInlineSnapshot(`
       "The last output:
         1,500.1 ms  counted 1
       too few
         expected  TestNoRaft passes
-        actual    the run also has a data race on count: one goroutine writes count without a lock, and another one reads it without a lock
+        actual    the code also has a data race on count: one goroutine writes count without a lock, and another one reads it without a lock
         where     at council.TestNoRaft (council/council_test.go:65)
                   goroutine writes it without a lock
                   at council.TestRaceAlone.func1 (council/council_test.go:57)
@@ -108,7 +115,10 @@ describe.skipIf(!hasGo())('the explanation of a handout’s own test', () => {
 
   if (!IS_GATE) {
     test('the report has the wrong step, its line and the tester’s', async () => {
-      const report = await command('test', 'TestBacksAnybody', '--machine', 'wasm', '--seeds', '1', '--jobs', '1');
+      const options = ['--machine', machine, '--seeds', '1', '--jobs', '1'];
+      const { stdout: report } = await command('test', 'TestBacksAnybody', ...options);
+      for (const note of ['(the source lines are from another run', '(not checked for data races'])
+        expect(report.includes(note), note).toBe(!isWasm);
       expect(/^\S+ error: .*?\n\n/ms.exec(report)?.[0]).toMatchInlineSnapshot(`
         "council/council.go:100:1: error: in Hear: server 2 votes for server 1, whose log ends with index 1 of term 1, although it has index 2 of term 1
         guess 104 │ last := len(m.book) - 1
@@ -126,9 +136,49 @@ describe.skipIf(!hasGo())('the explanation of a handout’s own test', () => {
 
     test('the run has a page', async () => {
       const page = join(top, '..', 'run.html');
-      await command('explain', 'council/TestBacksAnybody@1', '--html', page);
+      await command('explain', tokenOf('TestBacksAnybody'), '--html', page);
       expect(readFileSync(page, 'utf8')).toContain('<h1>decree 3 is missing</h1>');
       expect(readFileSync(page, 'utf8')).toContain('fails at council.sit (council/council_test.go:37)');
+    });
+  }
+});
+
+describe.skipIf(!hasGo() || whyNoNativeMachine())('a native run', () => {
+  test('shows the variables of another run, and says so', async () => {
+    const { stdout, stderr } = await command('explain', 'council/TestIdle@1v6', '--var', 'era');
+    expect(stdout).toMatch(/era.*0 → 1/s);
+    expect(stderr).toMatchInlineSnapshot(`
+      "note: this answer is about another run, council/TestIdle@1v5, which fails in the same way in WebAssembly; its events and times differ
+      "
+    `);
+  });
+
+  test('has no variables if WebAssembly does not fail in the same way', async () => {
+    const { stderr } = await command('explain', 'council/TestNativeAlone@1v6', '--var', 'era');
+    expect(stderr).toMatchInlineSnapshot(`
+      "error: only WebAssembly records statements and variables, and labs found no run there that fails in the same way
+      hint:  --print FILE:LINE shows values in this run; to try more seeds: labs test council/TestNativeAlone --machine wasm --course handout --seeds 50
+      "
+    `);
+  });
+
+  if (!IS_GATE) {
+    test('fails for a race with --race, without a claim about locks, and its notes cause no race', async () => {
+      const runner = new OriginalRunner({ limits: { memoryMb: 1_024, cpuS: 600 } });
+      onTestFinished(() => runner.close());
+      const racing = await Originals.build({ top, folder: 'council', machine: 'native', isRace: true });
+      const run = (name: string) => runner.run(racing, { name, seed: 1, records: 'events' });
+      const { failure } = await run('TestRaceAlone');
+      expect([failure?.property, failure?.actual, failure?.hint]).toMatchInlineSnapshot(`
+        [
+          "no data race",
+          "one goroutine writes some memory, and another one reads it",
+          "hold the same lock at both lines, also for a read. A copy of a slice still shares its elements, and a variable that a closure captures is shared",
+        ]
+      `);
+      const flawless = await run('TestFlawless');
+      expect(flawless.failure).toBeNull();
+      expect(flawless.end.record?.steps.some(({ role }) => role?.isLeader)).toBe(true);
     });
   }
 });

@@ -2,6 +2,7 @@ import { cpSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
+import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { changedReference } from '../../go/changed-reference.ts';
@@ -72,13 +73,19 @@ describe.skipIf(!hasGo())('a quoted condition', () => {
   });
 });
 
-test.skipIf(!hasGo())('a handout’s own test takes prints, too', async () => {
-  const cwd = folderWith({});
-  cpSync(packagePath('tests', 'go', 'council'), cwd, { recursive: true });
-  const print = `${placeOf(cwd, 'council/council.go', 'I chair era')} 6 * 7`;
-  const { stdout } = await labs(['explain', 'council/TestUnfair@1', '--course', 'handout', '--print', print], { cwd });
-  expect(stdout).toMatch(/server 2 {2}council\.go:\d+ 6 \* 7 = 42\n.*This is the same run/s);
-});
+test.skipIf(!hasGo()).each(whyNoNativeMachine() ? ['v5'] : ['v5', 'v6'])(
+  'a handout’s own test takes prints, too: %s',
+  async (edition) => {
+    const cwd = folderWith({});
+    cpSync(packagePath('tests', 'go', 'council'), cwd, { recursive: true });
+    const print = `${placeOf(cwd, 'council/council.go', 'I chair era')} 6 * 7`;
+    const { stdout } = await labs(
+      ['explain', `council/TestUnfair@1${edition}`, '--course', 'handout', '--print', print],
+      { cwd },
+    );
+    expect(stdout).toMatch(/server 2 {2}council\.go:\d+ 6 \* 7 = 42\n.*This is the same run/s);
+  },
+);
 
 test.skipIf(!hasGo())('a print fits every kind of line in Go', async () => {
   const cwd = changedReference({
