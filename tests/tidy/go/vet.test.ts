@@ -115,9 +115,10 @@ describe.skipIf(!hasGo())('go vet', () => {
     expect(go(root, args, { GOOS: 'js', GOARCH: 'wasm' })).toEqual({ status: 0, output: '' });
   });
 
+  // The files of `library` and `native` join Go's own packages.
   test('has seen every file of src/sdk/go in one of these programs', () => {
     const files = readdirSync(GO_SOURCES, { recursive: true, encoding: 'utf8' }).filter(
-      (path) => path.endsWith('.go') && !/^(prepare|library)\//.test(path),
+      (path) => path.endsWith('.go') && !/^(prepare|library|native)\//.test(path),
     );
     expect(files.filter((path) => !vetted.has(keyOf(join(GO_SOURCES, path))))).toEqual([]);
   });
