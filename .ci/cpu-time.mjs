@@ -6,11 +6,22 @@ import { afterAll, expect } from 'vitest';
 
 const MS_PER_TICK = 10;
 
-/** The sum of `utime`, `stime`, `cutime` and `cstime` in proc(5). */
-function cpuMs() {
-  const stat = readFileSync('/proc/self/stat', 'utf8');
+/** A file of a process in proc(5); empty if the process has ended. */
+function procFile(pid, name) {
+  try {
+    return readFileSync(`/proc/${pid}/${name}`, 'utf8');
+  } catch {
+    return '';
+  }
+}
+
+/** The sum of `utime`, `stime`, `cutime` and `cstime` of a process and of its running children. */
+function cpuMs(pid = process.pid) {
+  const stat = procFile(pid, 'stat');
   const afterName = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  return afterName.slice(11, 15).reduce((sum, ticks) => sum + Number(ticks) * MS_PER_TICK, 0);
+  const ownMs = afterName.slice(11, 15).reduce((sum, ticks) => sum + Number(ticks) * MS_PER_TICK, 0);
+  const children = procFile(pid, `task/${pid}/children`).match(/\d+/g) ?? [];
+  return children.reduce((sum, child) => sum + cpuMs(child), ownMs);
 }
 
 const startMs = cpuMs();

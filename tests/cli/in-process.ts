@@ -3,7 +3,12 @@ import chalk from 'chalk';
 import { vi } from 'vitest';
 import { packagePath } from '../../src/base/package-path.ts';
 import { main } from '../../src/cli/main.ts';
+import { IdleWorkers } from '../../src/execution/idle-workers.ts';
+import { sharedWorkers } from '../shared-workers.ts';
 import { type CliRun, labs as inOwnProcess } from './labs.ts';
+
+/** Variables that each command reads anew. A process may read any other one only once. */
+const READ_ANEW = ['LABS_COURSE_SECRET', 'LABS_GO_REWRITE'];
 
 let previous: Promise<unknown> = Promise.resolve();
 
@@ -12,14 +17,15 @@ let previous: Promise<unknown> = Promise.resolve();
  * command gets a process of its own if it needs another environment, or if its workers print.
  */
 export function labs(args: readonly string[], options: Parameters<typeof inOwnProcess>[1] = {}): Promise<CliRun> {
-  const { cwd = packagePath(), ...others } = options;
-  if (Object.keys(others).length > 0 || args.includes('--verbose')) return inOwnProcess(args, options);
-  const run = previous.then(() => runHere(args, cwd));
+  const { cwd = packagePath(), node, env = {} } = options;
+  const fitsHere = node === undefined && Object.keys(env).every((name) => READ_ANEW.includes(name));
+  if (!fitsHere || args.includes('--verbose')) return inOwnProcess(args, options);
+  const run = previous.then(() => runHere(args, cwd, env));
   previous = run.catch(() => {});
   return run;
 }
 
-async function runHere(args: readonly string[], cwd: string): Promise<CliRun> {
+async function runHere(args: readonly string[], cwd: string, env: Record<string, string>): Promise<CliRun> {
   const output = { stdout: '', stderr: '' };
   const keep = (stream: keyof typeof output) => (text: unknown) => {
     output[stream] += text;
@@ -34,8 +40,10 @@ async function runHere(args: readonly string[], cwd: string): Promise<CliRun> {
     // The streams outlive the command, and would collect its listeners.
     vi.spyOn(process.stdout, 'on').mockReturnThis(),
     vi.spyOn(process.stderr, 'on').mockReturnThis(),
+    vi.spyOn(IdleWorkers.prototype, 'take').mockImplementation(sharedWorkers.take),
   ];
-  const before = { cwd: process.cwd(), level: chalk.level };
+  const before = { cwd: process.cwd(), level: chalk.level, env: { ...process.env } };
+  Object.assign(process.env, env);
   chalk.level = 0;
   process.chdir(cwd);
   try {
@@ -45,6 +53,10 @@ async function runHere(args: readonly string[], cwd: string): Promise<CliRun> {
     process.exitCode = undefined;
     process.chdir(before.cwd);
     chalk.level = before.level;
+    for (const name of Object.keys(env)) {
+      if (name in before.env) process.env[name] = before.env[name];
+      else delete process.env[name];
+    }
     for (const spy of spies) spy.mockRestore();
   }
 }

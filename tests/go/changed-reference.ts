@@ -1,9 +1,10 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { cpSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { changeFiles } from '../../bench/change-files.mjs';
 import { packagePath } from '../../src/base/package-path.ts';
+import { labs } from '../cli/in-process.ts';
 
 /** The changes of {@link changeFiles}, with paths below `src`. */
 export type Changes = Record<string, string | readonly [find: string, replace: string, ...more: string[]] | null>;
@@ -24,13 +25,13 @@ export interface Result {
 }
 
 /** The result of `labs test` for one test and one seed. @throws the command's message when the test does not run. */
-export function resultIn(cwd: string, args: readonly string[], env: NodeJS.ProcessEnv = {}): Result {
-  const command = [packagePath('bin', 'labs.js'), 'test', ...args, '--seeds', '1', '--no-race', '--reporter', 'json'];
-  const { stdout, stderr } = spawnSync(process.execPath, command, {
-    cwd,
-    env: { ...process.env, ...env },
-    encoding: 'utf8',
-  });
+export async function resultIn(
+  cwd: string,
+  args: readonly string[],
+  env: Record<string, string> = {},
+): Promise<Result> {
+  const command = ['test', ...args, '--seeds', '1', '--no-race', '--reporter', 'json'];
+  const { stdout, stderr } = await labs(command, { cwd, env });
   const result: Result | undefined = JSON.parse(stdout || '{}').parts?.[0]?.tests[0];
   if (result === undefined || result.status === 'build-error') throw new Error(stderr + stdout);
   return result;

@@ -4,7 +4,8 @@ import { packagePath } from '../../src/base/package-path.ts';
 import { readClassDocument } from '../../src/class/grades/read-class-document.ts';
 import { findIsolation } from '../../src/execution/isolation.ts';
 import { buggyMembers } from '../class.ts';
-import { type CliRun, folderWith, labs } from '../cli/labs.ts';
+import { labs } from '../cli/in-process.ts';
+import { type CliRun, folderWith } from '../cli/labs.ts';
 import { type Files, writeFiles } from '../hand-ins.ts';
 
 export const HAS_SANDBOX =

@@ -2,7 +2,8 @@ import { appendFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../src/base/package-path.ts';
-import { folderWith, labs } from '../cli/labs.ts';
+import { labs } from '../cli/in-process.ts';
+import { folderWith } from '../cli/labs.ts';
 import { buggyReference, commitsOldTerms, forgetsSessions } from '../scenario/search/buggy.ts';
 
 test('a bug is found once, kept, and looked at first the next time, whatever the number of jobs', async () => {

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../src/base/package-path.ts';
-import { folderWith, labs } from '../cli/labs.ts';
+import { labs } from '../cli/in-process.ts';
+import { folderWith } from '../cli/labs.ts';
 import { hasGo } from '../go/has-go.ts';
 
 /** It needs an id in each message, and ends its lines in a write of their own, or with an argument not at all. */

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { labs, reportedRuns } from '../cli/labs.ts';
+import { labs } from '../cli/in-process.ts';
+import { reportedRuns } from '../cli/labs.ts';
 import { buggyReference, commitsOldTerms } from '../scenario/search/buggy.ts';
 
 test('a failure names the broken rule and the shortest test that shows it, as far as the course wants it', async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { labs } from '../cli/labs.ts';
+import { labs } from '../cli/in-process.ts';
 import { type Bug, buggyReference, forgetsSessions, readsLocally } from '../scenario/search/buggy.ts';
 
 const votesForAnybody = {

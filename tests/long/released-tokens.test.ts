@@ -5,7 +5,7 @@ import { digestOf } from '../../src/submission/cache.ts';
 import { NETWORK_PATCHES, TEST_PATCHES, withTestPatches } from '../../src/submission/go/go-test/test-patches.ts';
 import { patchedLibrary } from '../../src/submission/go/patches/patched-library.ts';
 import { findToolchain } from '../../src/submission/go/toolchain.ts';
-import { labs } from '../cli/labs.ts';
+import { labs } from '../cli/in-process.ts';
 import { hasGo } from '../go/has-go.ts';
 import { oldData } from '../old-data.ts';
 

@@ -1,7 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { folderWith, labs } from '../cli/labs.ts';
+import { labs } from '../cli/in-process.ts';
+import { folderWith } from '../cli/labs.ts';
 import { buggyReference, commitsOldTerms, readsLocally } from '../scenario/search/buggy.ts';
 
 const numbered = (text: string) => text.split('\n').filter((line) => /^ +\d+\. /.test(line));

@@ -3,7 +3,8 @@ import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { hasChromium, launchChromium } from '../chromium.ts';
-import { folderWith, labs } from '../cli/labs.ts';
+import { labs } from '../cli/in-process.ts';
+import { folderWith } from '../cli/labs.ts';
 
 /** Reveals each slide in turn, and lists the texts that cover each other or leave the screen. */
 const MISPLACED_TEXTS = `[...document.querySelectorAll('.slide')].flatMap((slide) => {

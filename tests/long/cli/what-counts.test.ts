@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { gradeSpecFor } from '../../../src/cli/grade/grade-spec-for.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
-import { folderWith, labs } from '../../cli/labs.ts';
+import { labs } from '../../cli/in-process.ts';
+import { folderWith } from '../../cli/labs.ts';
 import { oldData } from '../../old-data.ts';
 
 const OLD = join(oldData(), 'ff4e6b4');

@@ -12,6 +12,7 @@ import { shownFailure } from '../../../src/testkit/lab-test/test-run.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { inStyle } from '../../go/in-style.ts';
+import { sharedWorkers } from '../../shared-workers.ts';
 
 export type Solution = 'typescript' | 'go' | 'go-since-2025' | 'heartbeats' | 'event-loop';
 
@@ -69,7 +70,12 @@ export async function explanationIn(folder: string, { solution, test }: BuggySol
     findRun(workspace.config.course, `${test}@${seed + 1}v5`),
   );
   const submission = await loadCode(plannedRuns, { ...options, looks: true }, workspace);
-  const runner = new TestRunner({ submission, limits: workspace.config.limits, consoleFd: undefined });
+  const runner = new TestRunner({
+    submission,
+    limits: workspace.config.limits,
+    consoleFd: undefined,
+    workers: sharedWorkers,
+  });
   try {
     for (const plannedRun of plannedRuns) {
       const { run } = await runner.judge(plannedRun);

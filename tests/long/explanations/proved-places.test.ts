@@ -163,7 +163,7 @@ if (!IS_GATE) {
         'if args.Term < rf.currentTerm {\nreply.Term = rf.currentTerm\nreturn\n}\ndefer',
       );
       const cwd = changedReference({ 'raft/replication.go': [head, early] });
-      const { failure } = resultIn(cwd, ['2A/later-term']);
+      const { failure } = await resultIn(cwd, ['2A/later-term']);
       expect(failure.message).toMatch(/^server \d is stuck: AppendEntries returns with a lock held$/);
       const { file, line } = failure.rootCause.place;
       expect(lineAt(join(cwd, file), line)).toBe('return');

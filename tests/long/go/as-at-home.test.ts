@@ -38,28 +38,28 @@ async function handoutWith(module: string) {
 describe.skipIf(!hasGo())('code that works with go test works here', () => {
   test('a common module is downloaded, also for a sandbox', async () => {
     const { src, env } = await handoutWith('github.com/google/uuid');
-    expect(() => resultIn(src, TEST, { ...env, GOPROXY: 'off' })).toThrow('cannot be downloaded');
-    expect(resultIn(src, IN_SANDBOX, env).status).toBe('passed');
+    await expect(resultIn(src, TEST, { ...env, GOPROXY: 'off' })).rejects.toThrow('cannot be downloaded');
+    expect((await resultIn(src, IN_SANDBOX, env)).status).toBe('passed');
   });
 
   test('a module that only tests import is not needed', async () => {
     const { src, env } = await handoutWith('github.com/google/uuid');
     appendFileSync(join(src, 'go.mod'), 'require example.org/assert v1.0.0\n');
     writeFileSync(join(src, 'raft', 'ids_test.go'), 'package raft\n\nimport _ "example.org/assert"\n');
-    expect(resultIn(src, TEST, env).status).toBe('passed');
+    expect((await resultIn(src, TEST, env)).status).toBe('passed');
   });
 
   test('any other module is handed in by the command that the error names', async () => {
     const { src, env } = await handoutWith('example.org/ids');
-    expect(() => resultIn(src, IN_SANDBOX, env)).toThrow(/`go\s+mod\s+vendor\s+-e`/);
+    await expect(resultIn(src, IN_SANDBOX, env)).rejects.toThrow(/`go\s+mod\s+vendor\s+-e`/);
     const go = (...args: string[]) =>
       execFileSync('go', args, { cwd: src, env: { ...process.env, ...env }, stdio: 'pipe' });
     go('get', `example.org/ids@${VERSION}`);
     go('mod', 'vendor', '-e');
-    expect(resultIn(src, IN_SANDBOX, env).status).toBe('passed');
+    expect((await resultIn(src, IN_SANDBOX, env)).status).toBe('passed');
   });
 
-  test('of files for several systems, those for Linux are compiled, and keep their names and lines', () => {
+  test('of files for several systems, those for Linux are compiled, and keep their names and lines', async () => {
     const src = changedReference({
       'go.mod': 'module 6.824\n\ngo 1.19\n\nreplace 6.824 => /elsewhere\n',
       'raft/raft.go': ['go rf.ticker()', 'system()'],
@@ -68,21 +68,24 @@ describe.skipIf(!hasGo())('code that works with go test works here', () => {
       'raft/name.go': '//go:build linux || darwin\n\npackage raft\n\nconst name = "Unix"\n',
       'raft/other-name.go': '//go:build !linux && !darwin\n\npackage raft\n\nconst name = "other"\n',
     });
-    const { failure } = resultIn(src, TEST);
+    const { failure } = await resultIn(src, TEST);
     expect([failure?.actual, failure?.stack[0]]).toEqual(['panic: Unix', 'at raft.system (raft/os_linux.go:3)']);
   });
 
-  test('a large table does no harm, in the sandbox as outside', () => {
+  test('a large table does no harm, in the sandbox as outside', async () => {
     const src = changedReference({
       'raft/seen.go': 'package raft\n\nvar seen [80 << 20]byte\n\nfunc init() { seen[randomElectionTimeout()%9]++ }\n',
     });
-    expect([TEST, IN_SANDBOX].map((args) => resultIn(src, args).status)).toEqual(['passed', 'passed']);
+    expect(await Promise.all([TEST, IN_SANDBOX].map(async (args) => (await resultIn(src, args)).status))).toEqual([
+      'passed',
+      'passed',
+    ]);
   });
 });
 
 test.skipIf(!hasGo())(
   'the strategy goroutines gives a sender its turn before the receiver, which the usual order never does',
-  () => {
+  async () => {
     const src = changedReference({
       'raft/race.go': `package raft
 
@@ -99,7 +102,7 @@ func init() {
 }
 `,
     });
-    expect(resultIn(src, TEST).status).toBe('passed');
+    expect((await resultIn(src, TEST)).status).toBe('passed');
     const command = [packagePath('bin', 'labs.js'), 'replay', `${TEST}@1v5~goroutines.1`];
     expect(spawnSync(process.execPath, command, { cwd: src, encoding: 'utf8' }).stdout).toContain(
       'the sender was first',

@@ -1,20 +1,19 @@
-import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
+import { labs } from '../../cli/in-process.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 /** The message of `labs test 2A` for the reference after a change of one of its files. */
-function messageAfter(file: string, change: (text: string) => string): string {
+async function messageAfter(file: string, change: (text: string) => string): Promise<string> {
   const root = mkdtempSync(join(tmpdir(), 'labs-go-'));
   cpSync(packagePath('reference', 'go'), root, { recursive: true });
   const path = join(root, 'src', file);
   writeFileSync(path, change(readFileSync(path, 'utf8')));
-  const command = [packagePath('bin', 'labs.js'), 'test', '2A'];
-  const { status, stderr } = spawnSync(process.execPath, command, { cwd: join(root, 'src'), encoding: 'utf8' });
-  expect(status).toBe(2);
+  const { exitCode, stderr } = await labs(['test', '2A'], { cwd: join(root, 'src') });
+  expect(exitCode).toBe(2);
   return stderr
     .replace(/^note: .*\n/, '')
     .replaceAll(root, 'DIR')
@@ -22,16 +21,16 @@ function messageAfter(file: string, change: (text: string) => string): string {
 }
 
 describe.skipIf(!hasGo())('a submission in Go that cannot be built', () => {
-  test('is told why in one message, with what to do', () => {
+  test('is told why in one message, with what to do', async () => {
     expect({
-      'another module name': messageAfter('go.mod', (text) => text.replace('6.824', 'my-labs')),
-      'a malformed go.mod': messageAfter('go.mod', (text) => `${text}\nrequire what`),
-      'a module that is not here': messageAfter('raft/log.go', (text) =>
+      'another module name': await messageAfter('go.mod', (text) => text.replace('6.824', 'my-labs')),
+      'a malformed go.mod': await messageAfter('go.mod', (text) => `${text}\nrequire what`),
+      'a module that is not here': await messageAfter('raft/log.go', (text) =>
         text.replace('package raft', 'package raft\n\nimport _ "example.org/log"'),
       ),
-      'a mistake': messageAfter('raft/log.go', (text) => `${text}\nfunc f() int { return "one" }\n`),
-      'a missing function': messageAfter('raft/raft.go', (text) => text.replace('func Make(', 'func start(')),
-      'another signature': messageAfter('raft/raft.go', (text) =>
+      'a mistake': await messageAfter('raft/log.go', (text) => `${text}\nfunc f() int { return "one" }\n`),
+      'a missing function': await messageAfter('raft/raft.go', (text) => text.replace('func Make(', 'func start(')),
+      'another signature': await messageAfter('raft/raft.go', (text) =>
         text
           .replace(') GetState()', ') state()')
           .concat('func (rf *Raft) GetState() (term int, err error) { term, _ = rf.state(); return term, nil }\n'),

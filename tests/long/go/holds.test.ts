@@ -13,6 +13,7 @@ import { labs } from '../../cli/in-process.ts';
 import { IS_GATE } from '../../gate.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { sharedWorkers } from '../../shared-workers.ts';
 
 async function runsIn(cwd: string, ...args: string[]): Promise<TestReport[]> {
   const { stdout, stderr } = await labs(
@@ -71,7 +72,7 @@ describe.skipIf(!hasGo())('holds of goroutines', () => {
       const plannedRun = parseToken(findCourse('2022'), token);
       const submission = await findSubmission(cwd).load([plannedRun.test.entry]);
       const limits = { memoryMb: 1_024, stepCpuMs: 60_000, cpuS: 600 };
-      const runner = new TestRunner({ submission, limits, consoleFd: undefined });
+      const runner = new TestRunner({ submission, limits, consoleFd: undefined, workers: sharedWorkers });
       try {
         const { run: drawn } = await runner.run(plannedRun);
         const list = drawn.holds?.map(({ hold }) => hold) ?? [];

@@ -101,7 +101,7 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX)('a lab', () => {
   });
 
   if (!IS_GATE) {
-    test('keeps the version of its language beside a module for a later one', () => {
+    test('keeps the version of its language beside a module for a later one', async () => {
       const loop = 'var p []*int; for i := 0; i < 2; i++ { p = append(p, &i) }; if p[0] != p[1] { panic("new loops") }';
       const folder = submissionWith({
         'go.work': 'use ./src\nuse ./dlog\n',
@@ -110,7 +110,7 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX)('a lab', () => {
         'dlog/go.mod': 'module dlog\n\ngo 1.22\n',
         'dlog/log.go': helper(''),
       });
-      expect(resultIn(folder, TEST).status).toBe('passed');
+      expect((await resultIn(folder, TEST)).status).toBe('passed');
     });
 
     test('gets the common module that a local one requires, in the version that a replace line pins', async () => {
@@ -125,7 +125,7 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX)('a lab', () => {
         'dlog/go.mod': `module dlog\n\nrequire ${name} v1.0.1\n`,
         'dlog/log.go': `package dlog\n\nimport helper "${name}"\n\nconst Text = helper.Text\n`,
       });
-      expect(resultIn(folder, [...TEST, '--host', 'process'], env).status).toBe('passed');
+      expect((await resultIn(folder, [...TEST, '--host', 'process'], env)).status).toBe('passed');
     });
   }
 });
@@ -153,5 +153,5 @@ test.skipIf(!hasGo())('a fork in go.mod is compiled in place of its module', asy
   const elsewhere = { ...env, GOMODCACHE: folderWith({}) };
   expect((await labs(['go', 'test', './untested'], { cwd, env: elsewhere })).exitCode).toBe(0);
   expect((await labs(['go', 'test', './mistyped'], { cwd, env })).exitCode).toBe(1);
-  if (!IS_GATE) expect(resultIn(cwd, TEST, env).status).toBe('passed');
+  if (!IS_GATE) expect((await resultIn(cwd, TEST, env)).status).toBe('passed');
 });

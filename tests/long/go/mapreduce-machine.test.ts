@@ -64,25 +64,31 @@ const UNREACHABLE: Record<string, Changes> = {
 
 describe.skipIf(!hasGo())('MapReduce in Go', () => {
   // The first lines of a patch have its verdict with the course's tester.
-  test.each(sampled(readdirSync(PATCHES), (name) => !name.includes('dial')))('%s has its native verdict', (name) => {
-    const [, year, verdict] = /course: (\d+)\n# expect: (\w+)/.exec(readFileSync(join(PATCHES, name), 'utf8')) ?? [];
-    const src = changedReference({});
-    execFileSync('git', ['apply', join(PATCHES, name)], { cwd: dirname(src) });
-    expect(run(src, 'wc', year).status).toBe(`${verdict}ed`);
-  });
+  test.each(sampled(readdirSync(PATCHES), (name) => !name.includes('dial')))(
+    '%s has its native verdict',
+    async (name) => {
+      const [, year, verdict] = /course: (\d+)\n# expect: (\w+)/.exec(readFileSync(join(PATCHES, name), 'utf8')) ?? [];
+      const src = changedReference({});
+      execFileSync('git', ['apply', join(PATCHES, name)], { cwd: dirname(src) });
+      expect((await run(src, 'wc', year)).status).toBe(`${verdict}ed`);
+    },
+  );
 
   if (IS_GATE) return;
 
-  test.each(Object.entries(NETWORKS))('%s passes the tests with crashes and lost replies', (_, changes) => {
+  test.each(Object.entries(NETWORKS))('%s passes the tests with crashes and lost replies', async (_, changes) => {
     const src = changedReference(changes);
-    expect(['crash', 'lost-reply'].map((name) => run(src, name).status)).toEqual(['passed', 'passed']);
+    expect(await Promise.all(['crash', 'lost-reply'].map(async (name) => (await run(src, name)).status))).toEqual([
+      'passed',
+      'passed',
+    ]);
   });
 
-  test.each(Object.entries(UNREACHABLE))('a solution that %s fails', (_, changes) => {
-    expect(run(changedReference(changes)).failure?.message).toContain('did not finish');
+  test.each(Object.entries(UNREACHABLE))('a solution that %s fails', async (_, changes) => {
+    expect((await run(changedReference(changes))).failure?.message).toContain('did not finish');
   });
 
-  test('a job that needs another program gets no verdict', () => {
+  test('a job that needs another program gets no verdict', async () => {
     const src = changedReference({
       'mr/worker.go': [
         '"os"',
@@ -91,16 +97,16 @@ describe.skipIf(!hasGo())('MapReduce in Go', () => {
         'exec.Command("mv", file.Name(), name).Run()',
       ],
     });
-    expect(run(src)).toMatchObject({
+    expect(await run(src)).toMatchObject({
       status: 'inconclusive',
       failure: { message: expect.stringContaining('os/exec') },
     });
   });
 
-  test('a system call that only Linux has gives no verdict, and a mistyped one does not compile', () => {
+  test('a system call that only Linux has gives no verdict, and a mistyped one does not compile', async () => {
     const using = (name: string) =>
       changedReference({ 'mr/lock.go': `package mr\nimport "syscall"\nvar _ = syscall.${name}` });
-    expect(run(using('Flock')).status).toBe('inconclusive');
-    expect(() => run(using('Flok'))).toThrow('the submission does not compile');
+    expect((await run(using('Flock'))).status).toBe('inconclusive');
+    await expect(run(using('Flok'))).rejects.toThrow('the submission does not compile');
   });
 });

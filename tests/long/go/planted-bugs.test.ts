@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { GO_BUGS } from '../../../reference/planted-bugs/go/index.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { type SourcePatch, writePatched } from '../../../src/submission/source-patch.ts';
+import { labs } from '../../cli/in-process.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 describe.skipIf(!hasGo())('a bug planted in the Go reference is found, and called by its name', () => {
@@ -13,11 +13,10 @@ describe.skipIf(!hasGo())('a bug planted in the Go reference is found, and calle
   cpSync(packagePath('reference', 'go'), folder, { recursive: true });
 
   /** Runs a command in the reference's folder while a bug is planted there. */
-  function runWith(patches: readonly SourcePatch[], ...args: string[]): string {
+  async function runWith(patches: readonly SourcePatch[], ...args: string[]): Promise<string> {
     const restore = writePatched(folder, patches);
     try {
-      return spawnSync(process.execPath, [packagePath('bin', 'labs.js'), ...args], { cwd: folder, encoding: 'utf8' })
-        .stdout;
+      return (await labs(args, { cwd: folder })).stdout;
     } finally {
       restore();
     }
@@ -25,34 +24,34 @@ describe.skipIf(!hasGo())('a bug planted in the Go reference is found, and calle
 
   test.each(GO_BUGS.map((bug) => [`${bug.id} ${bug.name}`, bug] as const))(
     '%s',
-    (_name, { scenario, expected, patches }) => {
-      const report = runWith(patches, 'test', scenario, '--no-race', '--reporter', 'json');
+    async (_name, { scenario, expected, patches }) => {
+      const report = await runWith(patches, 'test', scenario, '--no-race', '--reporter', 'json');
       const { parts } = JSON.parse(report) as { parts: { tests: { failure: { property: string } | null }[] }[] };
       expect(expected).toContain(parts[0]?.tests[0]?.failure?.property);
     },
   );
 
-  test('labs explain reads the logs that Go programs save, and marks the mistake', () => {
+  test('labs explain reads the logs that Go programs save, and marks the mistake', async () => {
     const countsOldTerms = {
       file: 'src/raft/replication.go',
       find: ' && rf.log.term(n) == rf.currentTerm',
       replace: '',
     };
-    const explanation = runWith([countsOldTerms], 'explain', '2C/figure-8-commit@1v5');
+    const explanation = await runWith([countsOldTerms], 'explain', '2C/figure-8-commit@1v5');
     expect(explanation).toMatch(/^✗ .*applies index 2, an entry from term 1, as leader of term 3/m);
   });
 
-  test('labs explain quotes the same statements from every folder of the handout', () => {
+  test('labs explain quotes the same statements from every folder of the handout', async () => {
     const never = {
       file: 'src/raft/replication.go',
       find: 'term(n) == rf.currentTerm',
       replace: 'term(n) > rf.currentTerm',
     };
-    const quotes = ['src', 'src/raft', 'src/kvraft'].map((place) =>
-      runWith([never], 'explain', '2B/basic-agree@1v5', '--submission', place).match(
-        /\d+: .* → (yes|no)$|^ +with .*/gm,
-      ),
-    );
+    const quotes = [];
+    for (const place of ['src', 'src/raft', 'src/kvraft']) {
+      const explanation = await runWith([never], 'explain', '2B/basic-agree@1v5', '--submission', place);
+      quotes.push(explanation.match(/\d+: .* → (yes|no)$|^ +with .*/gm));
+    }
     expect(quotes[0].join()).toContain('term(n) > rf.currentTerm');
     expect(quotes.slice(1)).toEqual([quotes[0], quotes[0]]);
   });

@@ -71,7 +71,7 @@ describe.skipIf(!hasGo())('each server has random numbers of its own, however it
 
 test.skipIf(!hasGo())(
   'a select chooses the same cases when the run notes places in the code, as labs explain does',
-  () => {
+  async () => {
     const src = changedReference({
       'raft/election.go': ['return electionTimeoutMin +', 'return chosen() + electionTimeoutMin +'],
       'raft/chosen.go': `package raft
@@ -90,6 +90,6 @@ func chosen() time.Duration {
 }
 `,
     });
-    expect(resultIn(src, ['raft/election/many-elections', '--check-determinism']).failure).toBeNull();
+    expect((await resultIn(src, ['raft/election/many-elections', '--check-determinism'])).failure).toBeNull();
   },
 );

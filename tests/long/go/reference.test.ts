@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
+import { labs } from '../../cli/in-process.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 interface TestOfReport {
@@ -15,21 +16,17 @@ interface TestOfReport {
 const REFERENCE = packagePath('reference', 'go');
 
 /** `labs test` in a folder of the Go reference, as a student types it. */
-function run(folder: string, ...args: string[]): TestOfReport[] {
-  return runIn({ root: REFERENCE, env: process.env }, folder, ...args);
+async function run(folder: string, ...args: string[]): Promise<TestOfReport[]> {
+  return runIn({ root: REFERENCE }, folder, ...args);
 }
 
-function runIn(
-  { root, env, note = '' }: { root: string; env: NodeJS.ProcessEnv; note?: string },
+async function runIn(
+  { root, env, note = '' }: { root: string; env?: NodeJS.ProcessEnv; note?: string },
   folder: string,
   ...args: string[]
 ) {
-  const command = [packagePath('bin', 'labs.js'), 'test', ...args, '--seeds', '1', '--no-race', '--reporter', 'json'];
-  const { stdout, stderr } = spawnSync(process.execPath, command, {
-    cwd: join(root, 'src', folder),
-    env,
-    encoding: 'utf8',
-  });
+  const command = ['test', ...args, '--seeds', '1', '--no-race', '--reporter', 'json'];
+  const { stdout, stderr } = await labs(command, { cwd: join(root, 'src', folder), env });
   expect(stderr).toBe(note);
   const { parts } = JSON.parse(stdout) as { parts: { tests: TestOfReport[] }[] };
   return parts.flatMap(({ tests }) => tests).map(({ id, status, digest }) => ({ id, status, digest }));
@@ -42,8 +39,8 @@ function copyOfReference(): string {
 }
 
 describe.skipIf(!hasGo())('the Go reference', () => {
-  test('is tested from inside its folder, with the same digests in the other host on what looks like another machine', () => {
-    const here = run('raft', '2B', '--test', 'agree');
+  test('is tested from inside its folder, with the same digests in the other host on what looks like another machine', async () => {
+    const here = await run('raft', '2B', '--test', 'agree');
     expect(here.map(({ id, status }) => [id, status])).toEqual([
       ['2B/basic-agree', 'passed'],
       ['2B/fail-agree', 'passed'],
@@ -53,8 +50,9 @@ describe.skipIf(!hasGo())('the Go reference', () => {
     const cache = execFileSync('go', ['env', 'GOCACHE'], { encoding: 'utf8' }).trim();
     const settings = { GOGC: '20', GOFLAGS: '-race', GODEBUG: 'randautoseed=0', TZ: 'Asia/Tokyo', LC_ALL: 'C' };
     const { PATH, XDG_CACHE_HOME } = process.env;
-    const env = { PATH, XDG_CACHE_HOME, HOME: root, GOCACHE: cache, ...settings };
-    expect(runIn({ root, env }, '.', '2B', '--test', 'agree', '--host', 'process')).toEqual(here);
+    const unset = Object.fromEntries(Object.keys(process.env).map((name) => [name, undefined]));
+    const env = { ...unset, PATH, XDG_CACHE_HOME, HOME: root, GOCACHE: cache, ...settings };
+    expect(await runIn({ root, env }, '.', '2B', '--test', 'agree', '--host', 'process')).toEqual(here);
   });
 
   test('a replay says when the run was seen with another version of Go, and that there is no debugger', () => {
@@ -78,7 +76,7 @@ describe.skipIf(!hasGo())('the Go reference', () => {
     expect(JSON.parse(stdout)).toMatchObject({ systems: [{ id: 'kvraft', verdict: 'ok' }] });
   });
 
-  test('has the labs since 2025 on the same Raft, in the layout of their hand-outs', () => {
+  test('has the labs since 2025 on the same Raft, in the layout of their hand-outs', async () => {
     const root = join(mkdtempSync(join(tmpdir(), 'labs-go-')), '6.5840');
     execFileSync(process.execPath, [packagePath('scripts', 'go-since-2025.mjs'), root]);
     // A parameter for the student's own tester.
@@ -87,13 +85,7 @@ describe.skipIf(!hasGo())('the Go reference', () => {
     writeFileSync(server, text.replace('maxraftstate int) []any', 'maxraftstate int, log func(string)) []any'));
     const note =
       'note: shardgrp.StartServerShardGrp has more parameters than MIT’s. Our ports pass zero values for them, so correct code may fail\n';
-    const results = runIn(
-      { root, env: process.env, note },
-      'kvraft1',
-      'TestBasic4A',
-      'TestSnapshotRPC4C',
-      'TestJoinBasic5A',
-    );
+    const results = await runIn({ root, note }, 'kvraft1', 'TestBasic4A', 'TestSnapshotRPC4C', 'TestJoinBasic5A');
     expect(results.map(({ id, status }) => [id, status])).toEqual([
       ['4A/basic', 'passed'],
       ['4C/snapshot-rpc', 'passed'],
@@ -101,7 +93,7 @@ describe.skipIf(!hasGo())('the Go reference', () => {
     ]);
 
     const controller = join(root, 'src', 'shardkv1', 'shardctrler', 'shardctrler.go');
-    const run5A = () => runIn({ root, env: process.env, note }, 'shardkv1', 'TestJoinBasic5A')[0]?.status;
+    const run5A = async () => (await runIn({ root, note }, 'shardkv1', 'TestJoinBasic5A'))[0]?.status;
     const edit = (path: string, change: (text: string) => string) => {
       const text = readFileSync(path, 'utf8');
       expect(change(text)).not.toBe(text);
@@ -117,12 +109,12 @@ describe.skipIf(!hasGo())('the Go reference', () => {
     // A shard group may use Lab 4's package, whose server names a constant of the tester's file.
     const imports = 'package shardgrp\n\nimport "6.824/kvraft1"\n\nconst _ = kvraft.Gid\n';
     writeFileSync(join(root, 'src', 'shardkv1', 'shardgrp', 'lab4.go'), imports);
-    expect(run5A()).toBe('passed');
+    expect(await run5A()).toBe('passed');
     // The optional last part of Lab 5, switched off: the servers of Lab 4 would never answer.
     const kvraft = join(root, 'src', 'kvraft1', 'server.go');
     edit(kvraft, (text) => text.replace(') Get(', ') Read('));
     edit(controller, (text) => text.replace('import (', 'import (\n_ "6.824/kvraft1"'));
-    expect(run5A()).toBe('passed');
+    expect(await run5A()).toBe('passed');
     edit(kvraft, (text) => text.replace(') Read(', ') Get('));
     // The same part, switched on.
     edit(controller, (text) =>
@@ -130,10 +122,10 @@ describe.skipIf(!hasGo())('the Go reference', () => {
         .replace('6.824/kvsrv1"', '6.824/kvraft1"')
         .replace(/kvsrv\.MakeClerk\(clnt, (.*GRP0), 0\)\)/, 'kvraft.MakeClerk(clnt, []string{$1, 0), $1, 1), $1, 2)})'),
     );
-    expect(run5A()).toBe('passed');
+    expect(await run5A()).toBe('passed');
   });
 
-  test('is tested in the layout of 2020, too: no module, masters, and snapshots that are the service’s own business', () => {
+  test('is tested in the layout of 2020, too: no module, masters, and snapshots that are the service’s own business', async () => {
     const root = copyOfReference();
     const src = join(root, 'src');
     rmSync(join(src, 'go.mod'));
@@ -151,7 +143,7 @@ describe.skipIf(!hasGo())('the Go reference', () => {
         .replaceAll('SnapshotValid', 'UseSnapshot')
         .replace(/\bSnapshot\(/g, 'Compact('),
     );
-    const results = runIn({ root, env: process.env }, '.', '2B/basic-agree', '3B/snapshot-rpc', '4B/snapshot');
+    const results = await runIn({ root }, '.', '2B/basic-agree', '3B/snapshot-rpc', '4B/snapshot');
     expect(results.map(({ id, status }) => [id, status])).toEqual([
       ['2B/basic-agree', 'passed'],
       ['3B/snapshot-rpc', 'passed'],
@@ -165,16 +157,16 @@ describe.skipIf(!hasGo())('the Go reference', () => {
         .replace(/CommandValid( bool\n|: true, )/g, '')
         .replaceAll('CommandIndex', 'Index'),
     );
-    expect(runIn({ root, env: process.env }, '.', '3B/snapshot-rpc')[0]?.status).toBe('passed');
+    expect((await runIn({ root }, '.', '3B/snapshot-rpc'))[0]?.status).toBe('passed');
   });
 
-  test('its workers survive crashes, with the same digests in both hosts', () => {
-    const here = run('mr', '1/crash', '1/crash-in-write');
+  test('its workers survive crashes, with the same digests in both hosts', async () => {
+    const here = await run('mr', '1/crash', '1/crash-in-write');
     expect(here.map(({ status }) => status)).toEqual(['passed', 'passed']);
-    expect(run('mr', '1/crash', '1/crash-in-write', '--host', 'process')).toEqual(here);
+    expect(await run('mr', '1/crash', '1/crash-in-write', '--host', 'process')).toEqual(here);
   });
 
-  test('what the course’s one process and its tester accept is accepted, also in strict isolation', () => {
+  test('what the course’s one process and its tester accept is accepted, also in strict isolation', async () => {
     const root = copyOfReference();
     const edit = (file: string, pairs: Record<string, string>, more: string) => {
       const path = join(root, 'src', file);
@@ -197,8 +189,8 @@ func (ck *Clerk) Append(key, value string) string { ck.add(key, value); return v
       { ') Snapshot(': ') trim(' },
       'func (rf *Raft) Snapshot(index int, snapshot []byte) bool { rf.trim(index, snapshot); return true }',
     );
-    const place = { root, env: process.env };
-    const results = runIn(place, 'kvraft', '2D/snapshot-basic', '3A/unreliable-one-key', '--strict-isolation');
+    const place = { root };
+    const results = await runIn(place, 'kvraft', '2D/snapshot-basic', '3A/unreliable-one-key', '--strict-isolation');
     expect(results.map(({ status }) => status)).toEqual(['passed', 'passed']);
   });
 });

@@ -33,20 +33,20 @@ func TestAfterLimit(t *testing.T) { begin(t).cleanup(); block() }
 `;
 
 describe.skipIf(!hasGo())('goroutines', () => {
-  test('may poll in a loop of any form, and hand a lock to another one', () => {
+  test('may poll in a loop of any form, and hand a lock to another one', async () => {
     const src = changedReference({
       'raft/polling.go': POLLING,
       'raft/raft.go': ['go rf.ticker()', 'go func() { checkGoroutines(); rf.ticker() }()'],
       'raft/election.go': [VOTE + DEFER, `${VOTE}defer func() { go rf.mu.Unlock() }()\n`],
     });
-    expect(resultIn(src, ['2A/initial-election']).failure).toBeNull();
+    expect((await resultIn(src, ['2A/initial-election'])).failure).toBeNull();
   });
 
-  test('a handler that returns with a lock held is shown that return', () => {
+  test('a handler that returns with a lock held is shown that return', async () => {
     const granted = 'reply.VoteGranted = true\n';
     const src = changedReference({ 'raft/election.go': [VOTE + DEFER, VOTE, granted, `${granted}return // kept\n`] });
     const line = readFileSync(join(src, 'raft/election.go'), 'utf8').split('\n').indexOf('return // kept') + 1;
-    const { failure } = resultIn(src, ['2A/initial-election']);
+    const { failure } = await resultIn(src, ['2A/initial-election']);
     expect(failure?.message).toMatch(/^server \d is stuck: RequestVote returns with a lock held$/);
     expect(failure?.stack[1]).toBe(`at raft.(*Raft).RequestVote (raft/election.go:${line})`);
   });

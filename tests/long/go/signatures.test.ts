@@ -3,15 +3,15 @@ import { IS_GATE } from '../../gate.ts';
 import { type Changes, changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 
-function failureOf(id: string, changes: Changes): string {
-  const { failure } = resultIn(changedReference(changes), [id, '--jobs', '1']);
+async function failureOf(id: string, changes: Changes): Promise<string> {
+  const { failure } = await resultIn(changedReference(changes), [id, '--jobs', '1']);
   return [failure?.message, failure?.actual, ...(failure?.stack ?? []), failure?.hint].join('\n');
 }
 
 describe.skipIf(!hasGo())('a changed signature is told with its line', () => {
-  test('of a function that the tester calls through reflection', () => {
+  test('of a function that the tester calls through reflection', async () => {
     const changes: Changes = { 'mr/coordinator.go': ['Done() bool', 'Done(verbose bool) bool'] };
-    expect(failureOf('1/wc', changes)).toMatchInlineSnapshot(`
+    expect(await failureOf('1/wc', changes)).toMatchInlineSnapshot(`
       "Coordinator.Done has another signature than in the handout
       func (c *Coordinator) Done(verbose bool) bool
       at the declaration of Coordinator.Done (mr/coordinator.go:54)
@@ -19,7 +19,7 @@ describe.skipIf(!hasGo())('a changed signature is told with its line', () => {
     `);
   });
 
-  test('of a handler', () => {
+  test('of a handler', async () => {
     const changes: Changes = {
       'raft/replication.go': ['func (rf *Raft) AppendEntries(', 'func (rf *Raft) handle('],
       'raft/handler.go': `package raft
@@ -29,7 +29,7 @@ func (rf *Raft) AppendEntries(args *AppendEntriesArgs, reply *AppendEntriesReply
 	return nil
 }`,
     };
-    expect(failureOf('2A/initial-election', changes)).toMatchInlineSnapshot(`
+    expect(await failureOf('2A/initial-election', changes)).toMatchInlineSnapshot(`
       "Raft.AppendEntries is called by RPC, but does not have the signature of a handler
       func (rf *Raft) AppendEntries(args *AppendEntriesArgs, reply *AppendEntriesReply) error
       at the declaration of Raft.AppendEntries (raft/handler.go:3)
@@ -39,12 +39,12 @@ func (rf *Raft) AppendEntries(args *AppendEntriesArgs, reply *AppendEntriesReply
   });
 
   if (!IS_GATE) {
-    test('of a handler of net/rpc', () => {
+    test('of a handler of net/rpc', async () => {
       const changes: Changes = {
         'mr/coordinator.go': ['Coordinator) NextTask(', 'Coordinator) Other('],
         'mr/handler.go': 'package mr\n\nfunc (c *Coordinator) NextTask(done Task, next *Task) { c.Other(done, next) }',
       };
-      expect(failureOf('1/wc', changes)).toMatchInlineSnapshot(`
+      expect(await failureOf('1/wc', changes)).toMatchInlineSnapshot(`
         "the MapReduce job did not finish within the time limit
         8 files were not mapped; '../pg-a_winter_in_the_observatory.txt' was never passed to the map function; no worker was running any more
         Coordinator.NextTask is called by RPC, but does not have the signature of a handler: expected func (*Coordinator) NextTask(args *Args, reply *Reply) error, found func (c *Coordinator) NextTask(done Task, next *Task)
@@ -55,11 +55,11 @@ func (rf *Raft) AppendEntries(args *AppendEntriesArgs, reply *AppendEntriesReply
       `);
     });
 
-    test('of a function that the tester is compiled with', () => {
+    test('of a function that the tester is compiled with', async () => {
       const changes: Changes = {
         'kvraft/client.go': ['Get(key string) string', 'Get(key string) interface{}'],
       };
-      expect(() => failureOf('3A/basic', changes)).toThrow(
+      await expect(failureOf('3A/basic', changes)).rejects.toThrow(
         /expected {2}func \(ck \*Clerk\) Get\(key string\) string\n.*found {5}.* interface\{\}\n.*at {8}kvraft\/client\.go:\d+/,
       );
     });

@@ -8,7 +8,8 @@ import { compileGo } from '../../../src/submission/go/compile.ts';
 import { findLabTree } from '../../../src/submission/go/lab-tree.ts';
 import { preparationTool } from '../../../src/submission/go/preparation-tool.ts';
 import { findToolchain } from '../../../src/submission/go/toolchain.ts';
-import { folderWith, labs } from '../../cli/labs.ts';
+import { labs } from '../../cli/in-process.ts';
+import { folderWith } from '../../cli/labs.ts';
 import { type Changes, changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 

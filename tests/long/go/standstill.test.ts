@@ -5,9 +5,9 @@ import { changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 /** The failure of a test after a change of one of the reference's files, with the code at each of its places. */
-function failureOf(id: string, file: string, find: string, replace: string, ...options: string[]) {
+async function failureOf(id: string, file: string, find: string, replace: string, ...options: string[]) {
   const src = changedReference({ [file]: [find, replace] });
-  const { failure } = resultIn(src, [id, ...options]);
+  const { failure } = await resultIn(src, [id, ...options]);
   if (failure === null) throw new Error(`${id} did not fail`);
   const places = [...failure.stack.join('\n').matchAll(/\((\S+\.go):(\d+)\)/g)];
   const code = places.map(([, path = '', line]) => readFileSync(join(src, path), 'utf8').split('\n')[Number(line) - 1]);
@@ -61,8 +61,8 @@ const MISTAKES = [
 
 test.skipIf(!hasGo()).each(MISTAKES)(
   'a failure says “%s”, and shows the line',
-  (cause, id, file, find, replace, line) => {
-    const { message, actual, hint, code } = failureOf(id, file, find, replace);
+  async (cause, id, file, find, replace, line) => {
+    const { message, actual, hint, code } = await failureOf(id, file, find, replace);
     expect([message, actual, hint].join('\n')).toContain(cause);
     expect(code).toContain(line);
   },
@@ -71,11 +71,17 @@ test.skipIf(!hasGo()).each(MISTAKES)(
 describe.skipIf(!hasGo())('a program in Go that cannot go on', () => {
   test.each([['vm'], ['process']])(
     'with a lock that is taken twice is told who has it since which line, and who waits (host %s)',
-    (host) => {
+    async (host) => {
       const start = 'func (rf *Raft) startElection() {\n';
       const change = `${start}\trf.GetState()\n`;
       const options = ['--host', host];
-      const { message, stack, hint } = failureOf('2A/initial-election', 'raft/election.go', start, change, ...options);
+      const { message, stack, hint } = await failureOf(
+        '2A/initial-election',
+        'raft/election.go',
+        start,
+        change,
+        ...options,
+      );
       expect(message).toBe('server 0 is stuck: a goroutine locks a mutex that it already holds');
       expect(stack.map((line) => line.replace(/goroutine \d+/, 'goroutine').replace(/:\d+\)/, ')'))).toEqual([
         'goroutine took the lock',
@@ -89,8 +95,8 @@ describe.skipIf(!hasGo())('a program in Go that cannot go on', () => {
     },
   );
 
-  test('with a lock that nobody releases is told where it was taken', () => {
-    const { message, stack } = failureOf(
+  test('with a lock that nobody releases is told where it was taken', async () => {
+    const { message, stack } = await failureOf(
       '2A/initial-election',
       'raft/election.go',
       '\trf.mu.Lock()\n\tdefer rf.mu.Unlock()\n',
@@ -101,26 +107,26 @@ describe.skipIf(!hasGo())('a program in Go that cannot go on', () => {
     expect(stack[3]).toMatch(/^at raft\.\(\*Raft\)\.\w+ \(raft\/election\.go:\d+\)$/);
   });
 
-  test('because an ApplyMsg has no flag set is told so', () => {
-    const { actual, hint } = failureOf(...LOG, 'CommandValid: true, ', '');
+  test('because an ApplyMsg has no flag set is told so', async () => {
+    const { actual, hint } = await failureOf(...LOG, 'CommandValid: true, ', '');
     expect(actual).toContain('an ApplyMsg with a command was ignored: neither CommandValid nor SnapshotValid is true');
     expect(hint).toContain('CommandValid: true');
   });
 
-  test('because an index is out of range in an accessor is shown the caller first', () => {
-    const { code } = failureOf(...LOG, 'rf.log.at(rf.lastApplied)', 'rf.log.at(rf.lastApplied+1)');
+  test('because an index is out of range in an accessor is shown the caller first', async () => {
+    const { code } = await failureOf(...LOG, 'rf.log.at(rf.lastApplied)', 'rf.log.at(rf.lastApplied+1)');
     expect(code.split('\n')[0]).toContain('rf.log.at(rf.lastApplied+1)');
   });
 
-  test('because its workers exit is told the exit code and the last words first', () => {
+  test('because its workers exit is told the exit code and the last words first', async () => {
     const loop = 'for reduce, part := range parts {\n';
     const skip = `${loop}if len(part) == 0 { continue }\n`;
-    const { message, code } = failureOf('1/map-parallelism', 'mr/worker.go', loop, skip);
+    const { message, code } = await failureOf('1/map-parallelism', 'mr/worker.go', loop, skip);
     expect(message).toMatch(/^worker \d+ ended at [\d.]+ s with exit code 1: mr: open .*no such file/i);
     expect(code).toContain('log.Fatalf');
   });
 
-  test('while the test holds up its map function is not blamed for the lock around that function', () => {
+  test('while the test holds up its map function is not blamed for the lock around that function', async () => {
     // No slot asks for a second task, so that the run fails with any seed.
     const twoSlots = `var one sync.Mutex
 	guarded := func(name, text string) []KeyValue { defer time.Sleep(time.Hour); one.Lock(); defer one.Unlock(); return mapf(name, text) }
@@ -134,24 +140,31 @@ describe.skipIf(!hasGo())('a program in Go that cannot go on', () => {
 func work(mapf func(string, string) []KeyValue, reducef func(string, []string) string) {
 	task := Task{}`;
     const src = changedReference({ 'mr/worker.go': ['"sort"', '"sort"\n"sync"\n"time"', 'task := Task{}', twoSlots] });
-    const { failure } = resultIn(src, ['1/straggler', '--strict']);
+    const { failure } = await resultIn(src, ['1/straggler', '--strict']);
     expect(failure?.actual).toMatch(/the test’s map function keeps worker \d busy/);
     expect(`${failure?.message} ${failure?.hint}`).not.toContain('lock');
   });
 
-  test('because a field of a message is written in lower case is told that its value was lost', () => {
-    const { actual, hint, code } = failureOf('2A/initial-election', 'raft/election.go', 'VoteGranted', 'voteGranted');
+  test('because a field of a message is written in lower case is told that its value was lost', async () => {
+    const { actual, hint, code } = await failureOf(
+      '2A/initial-election',
+      'raft/election.go',
+      'VoteGranted',
+      'voteGranted',
+    );
     expect(actual).toContain('an RPC has lost the value of the field voteGranted of raft.RequestVoteReply');
     expect(code).toBe('\tvoteGranted bool');
     expect(hint).toContain('capitalize the field voteGranted of the struct raft.RequestVoteReply');
   });
 
-  test('because a worker calls on a connection that it has closed fails, as with net/rpc', () => {
-    expect(failureOf('1/wc', 'mr/rpc.go', 'defer client.Close()', 'client.Close()').property).toBe('job completion');
+  test('because a worker calls on a connection that it has closed fails, as with net/rpc', async () => {
+    expect((await failureOf('1/wc', 'mr/rpc.go', 'defer client.Close()', 'client.Close()')).property).toBe(
+      'job completion',
+    );
   });
 
-  test('because net/rpc does not register the coordinator is told why', () => {
-    const { actual, hint, code } = failureOf(
+  test('because net/rpc does not register the coordinator is told why', async () => {
+    const { actual, hint, code } = await failureOf(
       '1/wc',
       'mr/rpc.go',
       'type Task struct',
@@ -163,13 +176,16 @@ func work(mapf func(string, string) []KeyValue, reducef func(string, []string) s
   });
 });
 
-test.skipIf(!hasGo())('a deposed leader that still sends is accused, and not the follower that it has misled', () => {
-  const { message, hint } = failureOf(
-    '2B/rejoin',
-    'raft/replication.go',
-    'if !rf.isStillLeader(args.Term, reply.Term) {',
-    'if reply.Term > rf.currentTerm {\nrf.becomeFollower(reply.Term)',
-  );
-  expect(message).toContain('failed to reach agreement');
-  expect(hint).toMatch(/sends AppendEntries with term \d+, although it was not elected/);
-});
+test.skipIf(!hasGo())(
+  'a deposed leader that still sends is accused, and not the follower that it has misled',
+  async () => {
+    const { message, hint } = await failureOf(
+      '2B/rejoin',
+      'raft/replication.go',
+      'if !rf.isStillLeader(args.Term, reply.Term) {',
+      'if reply.Term > rf.currentTerm {\nrf.becomeFollower(reply.Term)',
+    );
+    expect(message).toContain('failed to reach agreement');
+    expect(hint).toMatch(/sends AppendEntries with term \d+, although it was not elected/);
+  },
+);

@@ -12,6 +12,7 @@ import { worded } from '../../../src/testkit/lab-test/worded.ts';
 import { labs } from '../../cli/in-process.ts';
 import { type Changes, changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { sharedWorkers } from '../../shared-workers.ts';
 
 /** A bug from the fix commits of public solutions, written anew as a change of the reference. */
 interface StudentBug {
@@ -157,7 +158,12 @@ async function firstFailure(
     ...planned.filter((plannedRun) => plannedRun !== first && plannedRun.test.entry === entry),
   ];
   const submission = await workspace.submission.load([entry], { isInstrumented: isRace });
-  const runner = new TestRunner({ submission, limits: workspace.config.limits, consoleFd: undefined });
+  const runner = new TestRunner({
+    submission,
+    limits: workspace.config.limits,
+    consoleFd: undefined,
+    workers: sharedWorkers,
+  });
   try {
     for (const plannedRun of plannedRuns) {
       const { run } = await runner.grade({ ...plannedRun, seeksRaces: isRace });
@@ -212,7 +218,7 @@ describe.skipIf(!hasGo())('a bug that students have had in Go', () => {
 	if !rf.log.matches(args.PrevLogIndex, args.PrevLogTerm) {`,
       ],
     });
-    const { failure } = resultIn(src, ['2D/follower-trims-first']);
+    const { failure } = await resultIn(src, ['2D/follower-trims-first']);
     expect(failure?.actual).toMatch(/the test has stopped the service of server \d, and meanwhile.* a lock is held/);
     expect(failure?.hint).toContain('prevLogIndex');
     expect(`${failure?.message} ${failure?.hint}`).not.toMatch(/lock|applyCh/);

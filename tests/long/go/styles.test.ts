@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { STYLE_BUGS } from '../../../reference/styles/bugs/index.ts';
 import { RAFT_STYLES } from '../../../reference/styles/bugs/style-bug.ts';
 import { writePatched } from '../../../src/submission/source-patch.ts';
-import { labs } from '../../cli/labs.ts';
+import { labs } from '../../cli/in-process.ts';
 import { sampled } from '../../gate.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { inStyle } from '../../go/in-style.ts';

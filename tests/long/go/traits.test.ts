@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { ReportDocument } from '../../../src/report/document.ts';
-import { labs } from '../../cli/labs.ts';
+import { labs } from '../../cli/in-process.ts';
 import { sampled } from '../../gate.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';

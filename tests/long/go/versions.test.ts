@@ -183,14 +183,14 @@ describe.skipIf(!hasGo())('a Go that labs does not work with', () => {
 });
 
 describe.skipIf(!hasGo())('the usual ways to have Go', () => {
-  const status = (env: Record<string, string>, cwd = reference) => resultIn(cwd, [ELECTION], env).status;
+  const status = async (env: Record<string, string>, cwd = reference) => (await resultIn(cwd, [ELECTION], env)).status;
   const MANAGER =
     'if [ -f .tool-versions ]; then exec "$GO" "$@"; fi; echo "No version is set for command go" >&2; exit 126';
 
-  it('a version manager chooses by the working directory, and its complaint is shown', () => {
+  it('a version manager chooses by the working directory, and its complaint is shown', async () => {
     const env = withShim(MANAGER);
-    expect(() => status(env)).toThrow(/does not work\nNo version is set for command go/);
-    expect(status(env, changedReference({ '.tool-versions': 'golang 1.26.8' }))).toBe('passed');
+    await expect(status(env)).rejects.toThrow(/does not work\nNo version is set for command go/);
+    expect(await status(env, changedReference({ '.tool-versions': 'golang 1.26.8' }))).toBe('passed');
   });
 
   it('a submission’s own .tool-versions has no say in labs ci', async () => {
@@ -204,9 +204,11 @@ describe.skipIf(!hasGo())('the usual ways to have Go', () => {
     expect(existsSync(join(cwd, 'obeyed'))).toBe(true);
   });
 
-  it('a toolchain may lie in the module cache', () => {
+  it('a toolchain may lie in the module cache', async () => {
     const GOMODCACHE = folderWith({});
-    expect(status({ ...changedGo({}, join(GOMODCACHE, 'golang.org', 'toolchain@v0.0.1')), GOMODCACHE })).toBe('passed');
+    expect(await status({ ...changedGo({}, join(GOMODCACHE, 'golang.org', 'toolchain@v0.0.1')), GOMODCACHE })).toBe(
+      'passed',
+    );
   });
 
   it.skipIf(minor < 21)(

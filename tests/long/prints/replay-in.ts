@@ -8,6 +8,7 @@ import { findSubmission } from '../../../src/submission/find-submission.ts';
 import type { ProbedFile } from '../../../src/submission/probed-file.ts';
 import { goEditionOf } from '../../../src/testkit/lab-test/edition.ts';
 import type { RunRecord } from '../../../src/testkit/lab-test/observed-run/run-record.ts';
+import { sharedWorkers } from '../../shared-workers.ts';
 
 const limits = { memoryMb: 1_024, stepCpuMs: 20_000, cpuS: 300 };
 
@@ -18,7 +19,7 @@ export async function replayIn(folder: string, token: string, isSandboxed = fals
   const play = async (probed?: readonly ProbedFile[]) => {
     const form = { probed, sandbox: isolation?.sandbox, goEdition: goEditionOf(plannedRun.variation) };
     const submission = await findSubmission(folder).load([plannedRun.test.entry], form);
-    const runner = new TestRunner({ submission, limits, consoleFd: undefined, isolation });
+    const runner = new TestRunner({ submission, limits, consoleFd: undefined, isolation, workers: sharedWorkers });
     return { submission, ...(await runner.run(plannedRun, 'steps').finally(() => runner.close())) };
   };
   const { submission, run, observations } = await play();
