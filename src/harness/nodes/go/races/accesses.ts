@@ -159,9 +159,13 @@ export class Accesses {
 
   /** The same with short accesses. */
   #compareWithWords(goroutine: Goroutine, start: number, end: number, kind: number): void {
-    const first = this.shadow.wordAt(start);
-    const { heads, records } = this.shadow;
-    for (let word = first, at = start - (start & 7); at < end; word++, at += 8) {
+    const { shadow } = this;
+    const first = shadow.wordAt(start);
+    const base = start - (start & 7);
+    const wordsEnd = first + ((end - base + 7) >>> 3);
+    const { heads, records } = shadow;
+    for (let word = shadow.nextUsed(first, wordsEnd); word < wordsEnd; word = shadow.nextUsed(word + 1, wordsEnd)) {
+      const at = base + 8 * (word - first);
       for (let record = heads[word]!; record !== 0; record = records[record + NEXT]!) {
         const old = records[record + FLAGS]!;
         if (((old | kind) & WRITES) === 0 || this.#happensBefore(record, goroutine)) continue;
