@@ -91,7 +91,8 @@ export function groupHelp(program: Command): void {
     if (groups === undefined) continue;
     group(command.options, groups);
     // Commander prints the headings in the order of their first options.
-    const rank = (option: Option) => Object.values(groups).flat().indexOf(option.name());
+    const names = Object.values(groups).flat();
+    const rank = (option: Option) => names.indexOf(option.name());
     (command.options as Option[]).sort((a, b) => rank(a) - rank(b));
   }
 }
