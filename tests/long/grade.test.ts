@@ -24,7 +24,8 @@ import {
   misjudged,
   writeClass,
 } from '../class.ts';
-import { folderWith, labs } from '../cli/labs.ts';
+import { labs } from '../cli/in-process.ts';
+import { folderWith } from '../cli/labs.ts';
 import { IS_GATE } from '../gate.ts';
 import { hasGo } from '../go/has-go.ts';
 

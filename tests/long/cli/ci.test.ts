@@ -4,7 +4,8 @@ import { XMLValidator } from 'fast-xml-parser';
 import { describe, expect, it } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { reportSchema } from '../../../src/report/schema.ts';
-import { folderWith, IDLE_RAFT, labs, raftModule } from '../../cli/labs.ts';
+import { labs } from '../../cli/in-process.ts';
+import { folderWith, IDLE_RAFT, raftModule } from '../../cli/labs.ts';
 import { buggyReference, votesTwice } from '../../scenario/search/buggy.ts';
 
 /** Fails every test at once. */

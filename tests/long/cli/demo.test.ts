@@ -2,7 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { folderWith, labs } from '../../cli/labs.ts';
+import { labs } from '../../cli/in-process.ts';
+import { folderWith } from '../../cli/labs.ts';
 
 test('labs demo plants a bug in a program that passes, and the explanation names the planted line', async () => {
   const cwd = folderWith({});
