@@ -31,8 +31,10 @@ describe.skipIf(!HAS_SANDBOX)('files that the grader may not use', () => {
   });
 
   test('a folder in which another grader works is refused', async () => {
-    const { stderr } = await new Desk({ 'busy/lock': String(process.pid) }, desk.folder).labs('grade class --out busy');
-    expect(stderr).toContain(`process ${process.pid} is grading into`);
+    const { stderr } = await new Desk({ 'busy/lock': String(process.ppid) }, desk.folder).labs(
+      'grade class --out busy',
+    );
+    expect(stderr).toContain(`process ${process.ppid} is grading into`);
   });
 
   test('a read-only disk is called so', () => {
