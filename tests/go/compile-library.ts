@@ -7,12 +7,12 @@ import { hasGo } from './has-go.ts';
 const ROOT = join(import.meta.dirname, '..', '..');
 
 /**
- * Compiles Go's library before the workers start, which would otherwise each do that at the same time. Sandboxes have a
- * library of their own. A failure is left for the tests to report.
+ * Compiles Go's library before the workers of the long tests start, which would otherwise each do that at the same time.
+ * Sandboxes have a library of their own. A failure is left for the tests to report.
  */
 export function setup({ vitest }: TestProject): void {
   const files = vitest.state.getPaths().filter((path) => readFileSync(path, 'utf8').includes('has-go.ts'));
-  if (files.length < 2 || !hasGo()) return;
+  if (process.env.LABS_LONG_TESTS === undefined || files.length < 2 || !hasGo()) return;
   for (const host of ['vm', 'process']) {
     const command = ['test', '1/wc', '2A/initial-election', '--course', '2022', '--seeds', '1', '--jobs', '1'];
     spawnSync(process.execPath, [join(ROOT, 'bin', 'labs.js'), ...command, '--host', host], {
