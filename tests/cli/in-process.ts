@@ -8,7 +8,7 @@ import { sharedWorkers } from '../shared-workers.ts';
 import { type CliRun, labs as inOwnProcess } from './labs.ts';
 
 /** Variables that each command reads anew. A process may read any other one only once. */
-const READ_ANEW = ['LABS_COURSE_SECRET', 'LABS_GO_REWRITE'];
+const READ_ANEW = ['LABS_COURSE_SECRET', 'LABS_GO_REWRITE', 'LABS_SEED', 'GREETING'];
 
 let previous: Promise<unknown> = Promise.resolve();
 

@@ -8,7 +8,7 @@ const ROOT = join(import.meta.dirname, '..', '..');
 
 /**
  * Compiles Go's library before the workers of the long tests start, which would otherwise each do that at the same time.
- * Sandboxes have a library of their own. A failure is left for the tests to report.
+ * Sandboxes and the native machine have their own. A failure is left for the tests to report.
  */
 export function setup({ vitest }: TestProject): void {
   const files = vitest.state.getPaths().filter((path) => readFileSync(path, 'utf8').includes('has-go.ts'));
@@ -17,6 +17,11 @@ export function setup({ vitest }: TestProject): void {
     const command = ['test', '1/wc', '2A/initial-election', '--course', '2022', '--seeds', '1', '--jobs', '1'];
     spawnSync(process.execPath, [join(ROOT, 'bin', 'labs.js'), ...command, '--host', host], {
       cwd: join(ROOT, 'reference', 'go'),
+      stdio: 'ignore',
+    });
+    const own = ['test', 'TestPipe', '--course', 'handout', '--seeds', '1', '--host', host];
+    spawnSync(process.execPath, [join(ROOT, 'bin', 'labs.js'), ...own], {
+      cwd: join(ROOT, 'tests', 'go', 'native'),
       stdio: 'ignore',
     });
   }

@@ -5,7 +5,8 @@ import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { minorVersion } from '../../../src/submission/go/go-versions.ts';
 import { findToolchain } from '../../../src/submission/go/toolchain.ts';
-import { folderWith, labs } from '../../cli/labs.ts';
+import { labs } from '../../cli/in-process.ts';
+import { folderWith } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { MACHINES } from '../../go/machines.ts';
 
