@@ -1,4 +1,4 @@
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import {
   constants,
   copyFileSync,
@@ -72,10 +72,9 @@ export class RunFolder {
 
   /** Removes what the last run has left, and makes the folders of the next. */
   prepare({ module, folder }: BinaryRun): void {
-    for (const name of WRITABLE) {
-      remove(join(this.path, name));
-      mkdirSync(join(this.path, name), { recursive: true });
-    }
+    const paths = WRITABLE.map((name) => join(this.path, name));
+    if (paths.some(existsSync)) remove(paths, this.#isSandboxed);
+    for (const path of paths) mkdirSync(path, { recursive: true });
     if (this.hasFiles) copyModule(module, '', join(this.path, 'src'));
     mkdirSync(join(this.path, folder), { recursive: true });
   }
@@ -98,7 +97,7 @@ export class RunFolder {
   }
 
   close(): void {
-    remove(this.path);
+    remove([this.path], this.#isSandboxed);
   }
 }
 
@@ -132,12 +131,15 @@ function copyModule(module: ShownModule, way: string, to: string): void {
   }
 }
 
-function remove(path: string): void {
+/** @param isHostile true if a dying process may still swap a folder for a link. `rm` follows none, and Node might. */
+function remove(paths: readonly string[], isHostile: boolean): void {
+  const rm = () => execFileSync('rm', ['-rf', ...paths], { stdio: 'ignore' });
   try {
-    rmSync(path, { recursive: true, force: true });
+    if (isHostile) rm();
+    else for (const path of paths) rmSync(path, { recursive: true, force: true });
   } catch {
     // A run may have locked its folders, or nested them deeper than a path can be long.
-    spawnSync('chmod', ['-R', 'u+rwx', path]);
-    spawnSync('rm', ['-rf', path]);
+    spawnSync('chmod', ['-R', 'u+rwx', ...paths]);
+    rm();
   }
 }
