@@ -9,7 +9,7 @@ const (
 	labsTurnNs = 1
 	labsTickNs = 8
 	// A lock, a channel, a select or the clock.
-	labsPollNs = 100
+	labsPollNs = 400
 	// A function that another module calls back, and a system call.
 	labsCallbackNs = 1000
 	labsCallNs     = 2000
