@@ -25,11 +25,20 @@ function gobCosts(library: GoLibrary): void {
   hook(library, file, 'NewEncoder', () => 'labs.LabsBeginMessage()');
   library.replace(file, /^type Encoder struct \{/m, 'type Encoder', '$& labsCopied int;');
   const encode = /\benc\.encode\(state\.b, value, ut\)/;
-  library.replace(file, encode, 'call of encode', 'enc.labsCopied = 0; $&; labs.LabsEncoded(state.b.Len(), enc.labsCopied)');
+  library.replace(
+    file,
+    encode,
+    'call of encode',
+    'enc.labsCopied = 0; $&; labs.LabsEncoded(state.b.Len(), enc.labsCopied)',
+  );
   // The flag is set within a slice that gob may remember. Whether it does must not change the run.
   for (const name of ['encString', 'encUint8Array'])
-    library.prepend(`${GOB}/encode.go`, name, ({ parameters: [, state, value] }) =>
-      `if enc := ${state}.enc; !enc.countState.sendZero { enc.labsCopied += ${value}.Len() }`);
+    library.prepend(
+      `${GOB}/encode.go`,
+      name,
+      ({ parameters: [, state, value] }) =>
+        `if enc := ${state}.enc; !enc.countState.sendZero { enc.labsCopied += ${value}.Len() }`,
+    );
 }
 
 function quickGob(library: GoLibrary): void {
