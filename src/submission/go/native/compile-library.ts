@@ -36,8 +36,9 @@ export async function compileLibrary(toolchain: Toolchain, request: LibraryReque
     );
     await runGo(toolchain, ['build', '-v', ...flags, '.', ...internal], { ...options, onLine: () => count.begun++ });
     clearInterval(progress);
+    // The order of these flags is a part of Go's key, so it is that of `requireVetted`.
     if (isVetted)
-      await runGo(toolchain, ['vet', ...flags, ...usualAnalyzers(toolchain).map((name) => `-${name}`)], options);
+      await runGo(toolchain, ['vet', ...usualAnalyzers(toolchain).map((name) => `-${name}`), ...flags], options);
   } finally {
     clearInterval(progress);
     rmSync(work, { recursive: true, force: true });
