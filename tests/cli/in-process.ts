@@ -27,8 +27,9 @@ export function labs(args: readonly string[], options: Parameters<typeof inOwnPr
 
 async function runHere(args: readonly string[], cwd: string, env: Record<string, string>): Promise<CliRun> {
   const output = { stdout: '', stderr: '' };
-  const keep = (stream: keyof typeof output) => (text: unknown) => {
+  const keep = (stream: keyof typeof output) => (text: unknown, onWritten?: unknown) => {
     output[stream] += text;
+    if (typeof onWritten === 'function') onWritten();
     return true;
   };
   const spies = [

@@ -3,8 +3,7 @@ import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../src/base/package-path.ts';
-import { labs } from '../cli/in-process.ts';
-import { folderWith, reportedRuns } from '../cli/labs.ts';
+import { folderWith, labs, reportedRuns } from '../cli/labs.ts';
 import { hasGo } from '../go/has-go.ts';
 import { HAS_SANDBOX } from '../hostile/grade-hostile.ts';
 
