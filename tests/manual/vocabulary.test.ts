@@ -9,6 +9,7 @@ type Retired = readonly (readonly [word: RegExp, replacement: string])[];
 const SYNONYMS: Retired = [
   [/\b(extra|further) (tests?|checks?|failures?)\b/gi, 'stricter test, or stricter check'],
   [/\bjail(s|ed)?\b/gi, 'sandbox'],
+  [/\bsimulated (clocks?|time|(milli)?seconds?)\b/gi, 'virtual clock, or virtual time'],
   [/\bhand-outs?\b/gi, 'handout'],
   [/\bfolder['’]s (own )?(Go )?tests\b/gi, 'the handout’s own tests'],
   [/\b(secret|hidden) seeds?\b/gi, 'held-out seed'],

@@ -39,7 +39,7 @@ export function ruleInWords(rule: ScoringRule): string {
 }
 
 const HOSTS: Readonly<Record<RunIdentity['host'], string>> = {
-  process: 'in one sandboxed process per test',
+  process: 'in sandboxed processes that each serve one submission',
   'process-per-node': 'in one sandboxed process per node',
   vm: 'without a sandbox',
 };

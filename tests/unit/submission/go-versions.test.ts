@@ -40,8 +40,8 @@ it('a patch finds a function whatever its variables are called, and names one th
   expect(() => library.append('b.go', 'var x int')).toThrow('its b.go');
 });
 
-it('the manual lists every patch, and the action pins the newest Go', () => {
-  const rows = readFileSync(packagePath('docs/internals/go-runtime.md'), 'utf8').matchAll(/^\| `([a-z-]+)` \|/gm);
+it('the README of the Go build lists every patch, and the action pins the newest Go', () => {
+  const rows = readFileSync(packagePath('src/submission/go/README.md'), 'utf8').matchAll(/^\| `([a-z-]+)` \|/gm);
   expect([...rows].map(([, name]) => name)).toEqual([
     ...new Set([...PATCHES, ...TEST_PATCHES, ...NETWORK_PATCHES].map(({ name }) => name)),
   ]);
