@@ -74,13 +74,16 @@ function runs({ trials }: PaperClaim, { id }: System): boolean {
 }
 
 function claimLines(claim: TriedClaim): string {
-  const { lecture, what, says, ours, agrees, why, topologies } = claim;
+  const { lecture, what, says, source, ours, agrees, why, topologies } = claim;
   const row = (label: string, text: string) => wrapText(label, text, LINE);
   const verdict = (agrees ? chalk.green : chalk.yellow)((agrees ? 'agrees' : 'differs').padEnd(LABEL_WIDTH));
   const where = topologies.length === 0 ? '' : ` (${topologies.join(', ')})`;
   return [
     row(chalk.bold(`lecture ${lecture}`.padEnd(LABEL_WIDTH)), says),
-    row(verdict, `${what}${where}\n${chalk.bold(countText(ours))} here, expected ${expectedText(claim)}`),
+    row(
+      verdict,
+      `${what}${where}\n${chalk.bold(countText(ours))} here, expected ${expectedText(claim)}; source: ${source}`,
+    ),
     ...(agrees ? [] : [row(''.padEnd(LABEL_WIDTH), why)]),
   ].join('\n');
 }

@@ -12,7 +12,8 @@ function doubleSpend(race: Race, chance: number): PaperClaim {
   return {
     lecture: 19,
     what: `Bitcoin: % of double spends that succeed, q = ${q}, z = ${z}${isPunctual ? '' : ', irregular blocks'}`,
-    says: `With ${100 * q} % of the hash power, an attacker catches up with ${z} block${z === 1 ? '' : 's'} with a chance of ${chance} (section 11).`,
+    says: `With ${100 * q} % of the hash power, an attacker catches up with ${z} block${z === 1 ? '' : 's'} with a chance of ${chance}.`,
+    source: 'paper, section 11',
     trials: {},
     figure: () => 100 * doubleSpendShare(race, Math.round(WINS / chance)),
     paper: 100 * chance,
@@ -30,6 +31,7 @@ export const BITCOIN_CLAIMS: readonly PaperClaim[] = [
     lecture: 19,
     what: 'Bitcoin: confirmed write ÷ block interval',
     says: 'Bitcoin confirms a payment after six blocks, which take about an hour.',
+    source: 'derived',
     trials: trialsOf([bitcoin], { topology: threeRegions, clients: 3, ratePerS: 0.6, isProbed: false }),
     figure: (of) => of('bitcoin').writeMs / BLOCK_INTERVAL_MS,
     paper: 6,

@@ -17,12 +17,13 @@ const SATURATED = {
   isProbed: false,
 } as const;
 
-/** From lecture 17, which quotes Lloyd et al., SOSP 2011. */
+/** From Lloyd et al., SOSP 2011. Our system is the paper's COPS-GT. */
 export const COPS_CLAIMS: readonly PaperClaim[] = [
   {
     lecture: 17,
     what: 'read latency, COPS ÷ eventual consistency',
     says: 'COPS reads locally, just as an eventually consistent store does.',
+    source: 'derived',
     trials: REGIONS,
     figure: (of) => of('cops').readMs / of('eventual').readMs,
     paper: 1,
@@ -33,6 +34,7 @@ export const COPS_CLAIMS: readonly PaperClaim[] = [
     lecture: 17,
     what: 'COPS: write ÷ read latency',
     says: 'COPS answers both reads and writes in the local data centre.',
+    source: 'derived',
     trials: REGIONS,
     figure: (of) => of('cops').writeMs / of('cops').readMs,
     paper: 1,
@@ -43,6 +45,7 @@ export const COPS_CLAIMS: readonly PaperClaim[] = [
     lecture: 17,
     what: 'COPS: dependency checks for a put after a put',
     says: 'Such a put has one nearest dependency, which each of the two other data centres checks.',
+    source: 'derived',
     trials: Object.fromEntries(Object.entries(REGIONS).map(([id, each]) => [`puts of ${id}`, each])),
     // A check is a request and a reply.
     figure: (of) => (of('puts of cops').writeMessages - of('puts of eventual').writeMessages) / 2,
@@ -53,13 +56,14 @@ export const COPS_CLAIMS: readonly PaperClaim[] = [
   {
     lecture: 17,
     what: 'COPS: gets ÷ puts per second of a busy server',
-    says: 'A server answers 52,000 gets or 30,000 puts per second (section 6.2).',
+    says: 'A server of COPS-GT answers 52,000 gets or 24,000 puts per second.',
+    source: 'paper, Table 2',
     trials: {
       gets: trial(copsGt, { ...SATURATED, workload: readOnly }),
       puts: trial(copsGt, { ...SATURATED, workload: writesOf(1) }),
     },
     figure: (of) => of('gets').answeredPerS / of('puts').answeredPerS,
-    paper: 52 / 30,
+    paper: 52 / 24,
     tolerance: 1.5,
     why: 'Our servers also apply the puts of the other data centre, and each check or acknowledgement costs as much CPU time as a get.',
     differs: true,
@@ -68,6 +72,7 @@ export const COPS_CLAIMS: readonly PaperClaim[] = [
     lecture: 17,
     what: 'write latency, Spanner ÷ COPS',
     says: 'A write waits for other regions in Spanner, but not in COPS.',
+    source: 'derived',
     trials: { ...REGIONS, spanner: trial(spanner, { topology: threeRegions, isProbed: false }) },
     figure: (of) => of('spanner').writeMs / of('cops').writeMs,
     paper: 100,

@@ -9,8 +9,10 @@ export interface PaperClaim {
   lecture: number;
   /** The name of the figure. Scripts find a proportion by it, so it never changes. */
   what: string;
-  /** The statement with its source, as a sentence. */
+  /** The statement, as a sentence. */
   says: string;
+  /** Where the expected figure comes from. A `derived` one follows from the design, and no paper has measured it. */
+  source: `paper, ${string}` | 'lecture' | 'derived';
   /** The runs in the paper's setting, by the names under which {@link figure} asks for them. */
   trials: Readonly<Record<string, Trial>>;
   /** NaN when a run is missing. */

@@ -21,7 +21,8 @@ export const SPANNER_CLAIMS: readonly PaperClaim[] = [
   {
     lecture: 13,
     what: 'Spanner: read/write ÷ read-only transaction latency',
-    says: 'In Spanner, a write takes 13.9 ms, and a read-only transaction 1.3 ms (Table 3).',
+    says: 'In Spanner, a write takes 13.9 ms, and a read-only transaction 1.3 ms.',
+    source: 'paper, Table 3',
     trials: { spanner: THREE_REPLICAS },
     figure: (of) => of('spanner').writeMs / of('spanner').readMs,
     paper: 13.9 / 1.3,
@@ -31,7 +32,8 @@ export const SPANNER_CLAIMS: readonly PaperClaim[] = [
   {
     lecture: 13,
     what: 'Spanner: write latency, 5 replicas ÷ 3',
-    says: 'A write takes 13.9 ms with three replicas, and 14.4 ms with five (Table 3).',
+    says: 'A write takes 13.9 ms with three replicas, and 14.4 ms with five.',
+    source: 'paper, Table 3',
     trials: { three: THREE_REPLICAS, five: withReplicas(5) },
     figure: (of) => of('five').writeMs / of('three').writeMs,
     paper: 14.4 / 13.9,
@@ -45,7 +47,8 @@ export const SPANNER_CLAIMS: readonly PaperClaim[] = [
     ({ groups, paperMs }): PaperClaim => ({
       lecture: 13,
       what: `Spanner: commit latency, ${groups} participants ÷ 1`,
-      says: `A commit takes 17.0 ms with one participant, and ${paperMs} ms with ${groups} (Table 4).`,
+      says: `A commit takes 17.0 ms with one participant, and ${paperMs} ms with ${groups}.`,
+      source: 'paper, Table 4',
       trials: { one: ONE_PARTICIPANT, several: withParticipants(groups) },
       figure: (of) => of('several').writeMs / of('one').writeMs,
       paper: paperMs / 17,

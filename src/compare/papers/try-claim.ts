@@ -3,7 +3,7 @@ import { countText } from '../figures.ts';
 import { figuresOf, type PaperClaim, type Trial } from './paper-claim.ts';
 
 /** A claim with our figure. */
-export interface TriedClaim extends Pick<PaperClaim, 'lecture' | 'what' | 'says' | 'paper' | 'tolerance' | 'why'> {
+export interface TriedClaim extends Omit<PaperClaim, 'trials' | 'figure' | 'differs'> {
   ours: number;
   agrees: boolean;
   /** The topologies of its runs. */
@@ -11,13 +11,14 @@ export interface TriedClaim extends Pick<PaperClaim, 'lecture' | 'what' | 'says'
 }
 
 export async function tryClaim(claim: PaperClaim, run: (trial: Trial) => Promise<ComparedSystem>): Promise<TriedClaim> {
-  const { lecture, what, says, trials, paper, tolerance, why } = claim;
+  const { lecture, what, says, source, trials, paper, tolerance, why } = claim;
   const results = new Map<string, ComparedSystem>();
   for (const [name, trial] of Object.entries(trials)) results.set(name, await run(trial));
   const ours = claim.figure((name) => figuresOf(results.get(name)));
   const topologies = [...new Set(Object.values(trials).map(({ plan }) => plan.topology.id))];
   const [least, most] = rangeOf(claim);
-  return { lecture, what, says, paper, tolerance, ours, agrees: ours >= least && ours <= most, why, topologies };
+  const agrees = ours >= least && ours <= most;
+  return { lecture, what, says, source, paper, tolerance, ours, agrees, why, topologies };
 }
 
 function rangeOf({ paper, tolerance }: PaperClaim): readonly [number, number] {

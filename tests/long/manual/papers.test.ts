@@ -8,11 +8,11 @@ import { labs } from '../../cli/in-process.ts';
 import { IS_GATE } from '../../gate.ts';
 
 const PAGE = packagePath('reference', 'systems', 'README.md');
-const HEAD = '| lecture | figure | expected | ours | verdict |\n| ---: | --- | --- | ---: | --- |\n';
+const HEAD = '| lecture | figure | source | expected | ours | verdict |\n| ---: | --- | --- | --- | ---: | --- |\n';
 
 function rowOf(claim: TriedClaim): string {
-  const { lecture, what, ours, agrees, why } = claim;
-  return `| ${lecture} | ${what} | ${expectedText(claim)} | ${countText(ours)} | ${agrees ? 'agrees' : `differs. ${why}`} |\n`;
+  const { lecture, what, source, ours, agrees, why } = claim;
+  return `| ${lecture} | ${what} | ${source} | ${expectedText(claim)} | ${countText(ours)} | ${agrees ? 'agrees' : `differs. ${why}`} |\n`;
 }
 
 /** Tries the claims about some systems. A figure must differ exactly if a reason for that is known. */
