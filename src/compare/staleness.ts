@@ -56,9 +56,10 @@ export function oldValueIn(history: History, finalReads: History): string | null
   if (found === undefined) return null;
   const { client, key, value, replaced } = found;
   const written = `client ${replaced.client} had written ${describeValue(replaced.value)} to ${key}`;
+  const older = value === null ? 'finds no value' : `reads the older ${describeValue(value)}`;
   return lost === undefined
-    ? `${written}, and later reads the older ${describeValue(value)}`
-    : `an acknowledged write was lost: ${written}, and in the end client ${client} reads the older ${describeValue(value)}`;
+    ? `${written}, and later ${older}`
+    : `an acknowledged write was lost: ${written}, and in the end client ${client} ${older}`;
 }
 
 /**

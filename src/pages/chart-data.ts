@@ -13,8 +13,6 @@ export interface Chart {
   /** Labels of the x axis, only for bars. */
   labels?: readonly string[];
   series: readonly ChartSeries[];
-  /** A marked stretch of the x axis, with its name. */
-  band?: { from: number; to: number; name: string };
 }
 
 export interface ChartAxis {
@@ -32,6 +30,8 @@ export interface ChartSeries {
    * connected.
    */
   values: readonly (number | null)[] | readonly ChartPoint[];
+  /** For bars: the text above each bar. */
+  texts?: readonly string[];
 }
 
 export interface ChartPoint {

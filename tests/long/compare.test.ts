@@ -128,13 +128,13 @@ test('an unsolved lab is left out unless it is named, and code that does not bui
   });
 });
 
-test('the page of a majority attack shows the fork, and no chart of the answers', async () => {
+test('the page of a majority attack shows the fork, and no chart', async () => {
   const page = join(folderWith({}), 'attack.html');
   await labs(['compare', 'bitcoin', '--faults', 'attacker-majority', '--html', page]);
   const text = readFileSync(page, 'utf8');
-  expect(text).toContain('<h1>This fault is beyond what bitcoin tolerates, and it loses sequential-consistency.</h1>');
+  expect(text).toContain('<h1>Under this fault, bitcoin loses sequential consistency.</h1>');
   expect(text).toMatch(/abandoned, with \d+ payments/);
-  expect(text).not.toContain('id="answers"');
+  expect(text).not.toContain('<canvas');
 });
 
 test('the same seed is the same comparison', async () => {

@@ -7,11 +7,10 @@ export function comparisonHeadline(results: readonly ComparedSystem[]): string {
   const broken = results.find(({ verdict }) => verdict === 'illegal');
   if (broken !== undefined) return brokenSentence(broken);
   const unpromised = results.find(({ lostUnpromised }) => lostUnpromised !== null);
-  if (unpromised !== undefined) {
-    return `This fault is beyond what ${unpromised.id} tolerates, and it loses ${unpromised.lostUnpromised}.`;
-  }
+  const tolerant = results.filter(({ verdict }) => verdict !== 'none');
   return (
-    spanOf(results, 'Writes succeed again after', ({ recoveredAfterMs }) => recoveredAfterMs) ??
+    spanOf(tolerant, 'Writes succeed again after', ({ recoveredAfterMs }) => recoveredAfterMs) ??
+    (unpromised && `Under this fault, ${unpromised.id} loses ${wordsOf(unpromised.lostUnpromised)}.`) ??
     spanOf(results, 'A write takes', ({ writeMs }) => writeMs?.p50) ??
     spanOf(results, 'A read takes', ({ readMs }) => readMs?.p50) ??
     'No request was answered.'
@@ -32,7 +31,11 @@ export function sweepHeadline(systems: readonly SweptSystem[]): string {
 
 function brokenSentence({ id, broken }: Pick<ComparedSystem, 'id' | 'broken'>): string {
   if (broken === 'progress') return `In this run, ${id} stops answering.`;
-  return `In this run, ${id} breaks its promise${broken === null ? '' : ` of ${broken}`}.`;
+  return `In this run, ${id} breaks its promise${broken === null ? '' : ` of ${wordsOf(broken)}`}.`;
+}
+
+function wordsOf(claim: string | null): string | undefined {
+  return claim?.replaceAll('-', ' ');
 }
 
 /** Names the quickest and the slowest system. Undefined when none has the time. */

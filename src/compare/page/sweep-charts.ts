@@ -34,19 +34,14 @@ export function sweepCharts(sweep: SweepId, systems: readonly SweptSystem[]): Fi
   const offered: Value = ({ steady }) => steady.offeredPerS;
   const latency = (kind: 'read' | 'write'): Figure & { chart: Chart } => ({
     question: `At which load does a ${kind} become slow?`,
-    note: 'median latency',
+    note: 'median latency; a line ends at the highest load that was tried',
     chart: lines(
       { id: `${kind}Ms`, x, y: { title: 'ms', scale: 'logarithmic' } },
       offered,
       (point) => point[`${kind}Ms`]?.p50,
     ),
   });
-  return [
-    {
-      question: 'How many requests does a system sustain?',
-      note: 'a line leaves the diagonal at its limit',
-      chart: lines({ id: 'answered', x, y: ANSWERS }, offered, ({ steady }) => steady.answeredPerS),
-    },
-    ...[latency('read'), latency('write')].filter(({ chart }) => chart.series.some(({ values }) => values.length > 0)),
-  ];
+  return [latency('read'), latency('write')].filter(({ chart }) =>
+    chart.series.some(({ values }) => values.length > 0),
+  );
 }

@@ -24,7 +24,7 @@ export function comparisonTable(results: readonly ComparedSystem[]): Markup {
       latencies(writeMs),
       ...(hasFault
         ? [shareText(availability), timeText(recoveredAfterMs)]
-        : [costs?.read, costs?.write, costs?.idlePerS].map(traffic)),
+        : [traffic(costs?.read)[0], traffic(costs?.write), traffic(costs?.idlePerS)]),
     ],
   );
 }
@@ -61,9 +61,9 @@ ${notes(row).length === 0 ? undefined : html`<tr class="reason ${row.verdict}"><
 </tbody></table></div>`;
 }
 
-function traffic(cost: Traffic | null | undefined): Cell {
-  if (!cost) return '–';
-  return [countText(cost.messages), `${countText(cost.bytes)} bytes, ${countText(cost.diskWrites)} disk writes`];
+function traffic(cost: Traffic | null | undefined): readonly [string, string] {
+  if (!cost) return ['–', ''];
+  return [countText(cost.messages), `${countText(cost.bytes)} bytes\n${countText(cost.diskWrites)} disk writes`];
 }
 
 function latencies(times: Latencies | null): Cell {

@@ -39,22 +39,24 @@ export function drawChart(canvas: HTMLCanvasElement, chart: Chart): void {
   });
 }
 
-function draw(canvas: HTMLCanvasElement, { kind, x, y, labels, series, band }: Chart): ChartJs {
+function draw(canvas: HTMLCanvasElement, { kind, x, y, labels, series }: Chart): ChartJs {
   return new ChartJs(canvas, {
     type: kind === 'bars' ? 'bar' : 'line',
     data: { labels: [...(labels ?? [])], datasets: series.map((each) => datasetOf(each, kind)) },
     options: {
-      scales: { x: scaleOf(x), y: scaleOf(y) } as never,
+      layout: { padding: { top: ChartJs.defaults.font.size } },
+      scales: { x: scaleOf(x, valuesOf(series, 'x')), y: scaleOf(y, valuesOf(series, 'y')) } as never,
       interaction: { mode: kind === 'bars' ? 'index' : 'nearest', intersect: false },
       plugins: {
         legend: {
           display: series.length > 1,
-          labels: { color: colour('--ink'), usePointStyle: kind === 'lines', boxWidth: 12 },
+          position: 'bottom',
+          labels: { color: colour('--ink'), usePointStyle: kind === 'lines', boxWidth: 12, boxHeight: 12 },
         },
         tooltip: { callbacks: { label: ({ dataset, parsed }) => tooltipOf(String(dataset.label), parsed, kind) } },
       },
     },
-    plugins: band === undefined ? [] : [bandPlugin(band)],
+    plugins: kind === 'bars' ? [textsPlugin(series)] : [],
   });
 }
 
@@ -69,7 +71,13 @@ function datasetOf({ name, colour: place, values }: ChartSeries, kind: Chart['ki
   } as ChartDataset;
 }
 
-function scaleOf({ title, scale }: ChartAxis) {
+function valuesOf(series: readonly ChartSeries[], axis: 'x' | 'y'): number[] {
+  return series.flatMap(({ values }) =>
+    values.map((value) => (typeof value === 'number' ? value : (value?.[axis] ?? 0))),
+  );
+}
+
+function scaleOf({ title, scale }: ChartAxis, values: readonly number[]) {
   const grid = { color: colour('--line') };
   const ticks = { color: colour('--faint'), maxRotation: 0, autoSkipPadding: 12 };
   const common = { title: { display: title !== '', text: title, color: colour('--faint') }, grid, ticks };
@@ -80,18 +88,17 @@ function scaleOf({ title, scale }: ChartAxis) {
   const afterBuildTicks = (axis: Scale) => {
     axis.ticks = axis.ticks.filter(({ value }) => Math.abs(Math.log10(value) - Math.round(Math.log10(value))) < 1e-9);
   };
-  const afterDataLimits = (axis: Scale) => {
-    // The lowest bar keeps some height.
-    axis.min = 10 ** Math.floor(Math.log10(axis.min / 1.5));
-    axis.max = 10 ** Math.ceil(Math.log10(axis.max));
-  };
+  // The lowest bar keeps some height.
+  const min = 10 ** Math.floor(Math.log10(Math.min(...values.filter(Boolean)) / 1.5));
+  const max = 10 ** Math.ceil(Math.log10(Math.max(...values)));
   const callback = title === 'ms' ? duration : shortNumber;
   const named = { ...common.title, display: title !== 'ms' };
   return {
     ...common,
     title: named,
     type: 'logarithmic',
-    afterDataLimits,
+    min,
+    max,
     afterBuildTicks,
     ticks: { ...ticks, callback },
   };
@@ -121,18 +128,27 @@ function tooltipOf(name: string, { x, y }: { x: number | null; y: number | null 
     : `${name}: ${shortNumber(y ?? 0)} at ${shortNumber(x ?? 0)}`;
 }
 
-/** Marks a stretch of time behind the lines, in which something was different. */
-function bandPlugin({ from, to, name }: NonNullable<Chart['band']>): Plugin {
+/** Writes its value above each bar, because nobody can point at a projected chart. */
+function textsPlugin(series: readonly ChartSeries[]): Plugin {
   return {
-    id: 'band',
-    beforeDatasetsDraw({ ctx, chartArea, scales }) {
-      const left = scales.x?.getPixelForValue(from) ?? 0;
-      const width = (scales.x?.getPixelForValue(to) ?? 0) - left;
+    id: 'texts',
+    afterDatasetsDraw(chart) {
+      const { ctx, chartArea } = chart;
+      const { size = 16, family } = ChartJs.defaults.font;
+      const bars = series.flatMap(({ texts = [] }, place) =>
+        chart.isDatasetVisible(place)
+          ? chart.getDatasetMeta(place).data.map((bar, i) => ({ bar, text: texts[i] ?? '' }))
+          : [],
+      );
       ctx.save();
-      ctx.fillStyle = colour('--bad-paper');
-      ctx.fillRect(left, chartArea.top, width, chartArea.height);
-      ctx.fillStyle = colour('--bad');
-      ctx.fillText(name, left + 6, chartArea.top + 14);
+      ctx.font = `${0.9 * size}px ${family}`;
+      ctx.fillStyle = colour('--ink');
+      ctx.textAlign = 'center';
+      ctx.textBaseline = 'bottom';
+      const room = chartArea.width / bars.length;
+      if (bars.every(({ text }) => ctx.measureText(text).width < room)) {
+        for (const { bar, text } of bars) ctx.fillText(text, bar.x, Math.min(bar.y || Infinity, chartArea.bottom) - 3);
+      }
       ctx.restore();
     },
   };
