@@ -75,27 +75,20 @@ test('the table fits 80 columns, and says what eventual consistency costs', asyn
     "workload  20 photo albums, each with an access control list and a comment
     topology  three regions: us-east, us-west, eu
     faults    no faults
-    runs      seed 1; 48 clients, 100 requests per second for 20 s
+    runs      seed 1; 48 clients, with requests at random times
 
-    system         promise                           read    write    per s messages
-    cops           causal-plus, convergence kept   483 µs   473 µs      136      6.4
+    system     promise                           read    write    messages      idle
+    cops       causal-plus, convergence kept   483 µs   473 µs      8 / 14         0
+        6 servers and the clients at 3 sites; 2,728 answers in 20 s
         2.63 % of the reads were stale, by up to 314 ms
-    eventual       convergence kept                478 µs   459 µs      136     4.37
+    eventual   convergence kept                478 µs   459 µs      8 / 10         0
+        6 servers and the clients at 3 sites; 2,728 answers in 20 s
         the history is not even causally consistent
         2.44 % of the reads were stale, by up to 349 ms
 
     read, write  median latency, in virtual time
-    per s        requests answered per second
-    messages     RPCs of all clients and servers, per request
-
-    lecture 17   COPS reads locally, just as an eventually consistent store does.
-    this run     A read took 483 µs with COPS, and 478 µs with eventual consistency.
-                 COPS sends dependencies with its messages, and a few reads need a
-                 second round.
-
-    lecture 17   COPS answers both reads and writes in the local data centre.
-    this run     A read took 483 µs, and a write took 473 µs. Other regions receive
-                 a write later.
+    messages     caused by one read / one write; an RPC is two messages
+    idle         messages per second without any request
     "
   `);
 });

@@ -34,7 +34,7 @@ export class Blackboard {
   async accept(n: number, own: string, acceptors: readonly number[]): Promise<void> {
     const chosen = await this.#stage.call<string | null>(this.proposer(n), 'accept', own, this.#ids(acceptors));
     if (typeof chosen === 'string') this.#chosen.add(chosen);
-    this.#stage.note(`P${n} wanted ${own}, and ${chosen ? `a majority has accepted ${chosen}` : 'has no majority'}`);
+    this.#stage.note(`P${n} wanted ${own}, and ${chosen ? `takes ${chosen} as chosen` : 'has no majority'}`);
   }
 
   /** Both phases, with the same acceptors. */

@@ -454,9 +454,9 @@ export const SPANNER_QUESTIONS: readonly Question[] = [
   {
     id: 'clock-interval',
     question:
-      'In one rack, with clocks that are accurate to 1 ms, a Spanner write takes 20 ms. What if Google had no GPS and atomic clocks, so that a clock may be wrong by 100 ms?',
+      'In one rack, with clocks that are accurate to 1 ms, a Spanner write takes 2 ms. What if Google had no GPS and atomic clocks, so that a clock may be wrong by 100 ms?',
     whatIf: true,
-    system: spannerWith({ uncertaintyMs: 1 }),
+    system: spannerWith({ uncertaintyMs: 1, promiseAheadMs: 0 }),
     topology: rack,
     async play(stage) {
       const [client] = stage.system.clients;
@@ -471,13 +471,13 @@ export const SPANNER_QUESTIONS: readonly Question[] = [
       const eachMs = (stage.world.nowMs - beganMs) / WRITES_IN_TURN;
       return `a write takes ${Math.round(eachMs)} ms`;
     },
-    answer: 'a write takes 20 ms',
+    answer: 'a write takes 2 ms',
     ruleOff: {
       rule: 'accurate (small interval) time minimizes the delays of commit wait (lecture 13)',
       bug: 'Clocks are set over the internet, and may be wrong by 100 ms.',
-      playedOn: spannerWith({ uncertaintyMs: 100 }),
+      playedOn: spannerWith({ uncertaintyMs: 100, promiseAheadMs: 0 }),
     },
-    anomaly: 'a write takes 211 ms',
+    anomaly: 'a write takes 200 ms',
     decidedBy: ['commit wait of', 'commit wait of'],
   },
 ];
