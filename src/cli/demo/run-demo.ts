@@ -1,8 +1,9 @@
-import { cpSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import chalk from 'chalk';
+import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { EXIT } from '../../base/exit-code.ts';
 import { makeEmptyFolder } from '../../base/make-folder.ts';
@@ -97,8 +98,10 @@ export async function runDemo(id: string | undefined, { html, open, exercise, go
     '',
   ];
   console.log(head.join('\n'));
-  const status = await runExplain(token, { course, submission, html, head, ...(lines && { lines }) });
+  const last = plantedLine(demo);
+  const status = await runExplain(token, { course, submission, html, head: [...head, last], ...(lines && { lines }) });
   if (status === EXIT.passed) return EXIT.harness;
+  console.log(chalk.bold(last));
   if (open && process.stdout.isTTY) await openBrowser(pathToFileURL(html).href);
   return EXIT.passed;
 }
@@ -129,6 +132,17 @@ function writeExercise(demo: Demo, folder: string): number {
 function plant({ folder: original, bug: { patches } }: Demo, folder: string): void {
   cpSync(original, folder, { recursive: true });
   writePatched(folder, patches);
+}
+
+/** The first line that the bug changes, for comparison with the lines that the explanation quotes. */
+function plantedLine({ folder, bug }: Demo): string {
+  const { file, find, replace } = known(bug.patches[0], 'patch of the bug');
+  const text = readFileSync(join(folder, file), 'utf8');
+  const [before, after] = [find.split('\n'), replace.split('\n')];
+  const common = before.findIndex((line, place) => line !== after[place]);
+  const offset = common < 0 ? before.length : common;
+  const line = text.slice(0, text.indexOf(find)).split('\n').length + offset;
+  return `planted at ${file}:${line}: ${after[offset]?.trim() || 'a line is missing'}`;
 }
 
 function marked(sign: string, code: string, colour: (text: string) => string): string {

@@ -11,7 +11,7 @@ export interface Questions {
 
 /** The options of `labs explain`, as commander delivers them. */
 export interface ExplainOptions extends CodeOptions, Questions, LogOptions {
-  /** Lines that `labs demo` has printed before the explanation, and that must stay on the screen. */
+  /** Lines that `labs demo` prints around the explanation, and that must stay on the screen. */
   head?: readonly string[];
   cachedResults?: boolean;
   background?: boolean;

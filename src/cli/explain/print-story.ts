@@ -47,6 +47,7 @@ export function printStory(
     const hinted = { ...run, failure: { ...failure, hint, ...(rootCause && { rootCause }) } };
     const conditions = failure.conditions ?? describeConditions(conditionsOf({ ...run, failure }, entry));
     verdict.failure = { ...failure, conditions, ...(story.races && { remarks: story.races }) };
+    verdict.isPlanted = options.head !== undefined;
     verdict.hint = hintFor({ plannedRun, run: hinted }, [], workspace.config);
   }
   console.log(formatExplanation(verdict, story, screenAbove(foot, isWhole, options.head)).join('\n'));

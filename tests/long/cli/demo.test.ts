@@ -15,6 +15,11 @@ test('labs demo plants a bug in a program that passes, and the explanation names
   expect(stdout).toMatch(
     /✓ .* write .*\n(.*\n)*✗ .* answers read .*\n(.*\n)*Guesses.*\n {2}lin-kv\.js:\d+: if .*request\.type === 'read'/,
   );
+  const [, guessed] = /Guesses.*\n {2}(lin-kv\.js:\d+)/.exec(stdout);
+  expect(stdout.trimEnd().split('\n').at(-1)).toBe(
+    `planted at ${guessed}: if (self === primary || request.type === 'read')`,
+  );
+  expect(stdout).not.toContain('unknown');
   expect(readFileSync(join(cwd, 'labs-demo.html'), 'utf8')).toContain('are not linearizable');
 });
 
