@@ -45,7 +45,7 @@ describe.skipIf(!hasChromium('a day of a student'))('a day of a student', () => 
       - paragraph: "✗ Our stand-ins for the course’s tests: 0 of 1 pass TestInitialElection2A fails its one run"
       - list:
         - listitem:
-          - 'button "initial-election: failed"': initial-election
+          - 'button "TestInitialElection2A: failed"': TestInitialElection2A
           - 'button "2A/initial-election, seed 1: failed"'
           - text: 2 points"
     `);
