@@ -89,7 +89,7 @@ function section(command: Command, shared: readonly Option[]): string[] {
   return [
     `## ${words}`,
     `${description.charAt(0).toUpperCase()}${description.slice(1)}.`,
-    ['```sh', ...lines, '```'].join('\n'),
+    ['```sh skip=help', ...lines, '```'].join('\n'),
     ...(rows.length > 0 ? [table(['argument', 'meaning'], rows)] : []),
     ...(names.length > 0 ? [`[Shared options](#shared-options): ${names.join(', ')}`] : []),
   ];

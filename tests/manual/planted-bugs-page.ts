@@ -16,7 +16,7 @@ export function plantedBugsPage(): string {
     ].join('\n'),
     'With the [reference solutions](../internals/reference-solutions.md) installed, you can run any of these bugs:',
     [
-      '```sh',
+      '```sh skip=clone',
       'labs demo R21                        # show the failure and its explanation',
       'labs selfcheck R21 --page R21.md     # list the tests that catch the bug',
       '```',

@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
@@ -9,18 +8,10 @@ import { sampled } from '../../gate.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { installation } from '../../installation.ts';
 import { draw } from './draw.ts';
-import { isHandWritten, type Step, stepsOf } from './steps.ts';
+import { isHandWritten, PAGES, type Step, stepsOf } from './steps.ts';
 import { Terminal } from './terminal.ts';
 
 const IN_GATE = ['docs/tutorial.md'];
-const PATTERNS = ['README*.md', 'docs/*.md', 'reference/systems/*.md'];
-const PAGES = execFileSync('git', ['ls-files', '--cached', '--others', ...PATTERNS], {
-  cwd: packagePath(),
-  encoding: 'utf8',
-})
-  .trimEnd()
-  .split('\n')
-  .filter((page) => existsSync(packagePath(page)));
 
 const machine = installation();
 const hasTools = hasGo() && hasChromium('the pages of the manual') && findSandbox().missing.length === 0;

@@ -1,3 +1,17 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { packagePath } from '../../../src/base/package-path.ts';
+
+const PATTERNS = ['README*.md', 'docs/*.md', 'reference/systems/*.md'];
+/** The pages of the manual. */
+export const PAGES = execFileSync('git', ['ls-files', '--cached', '--others', ...PATTERNS], {
+  cwd: packagePath(),
+  encoding: 'utf8',
+})
+  .trimEnd()
+  .split('\n')
+  .filter((page) => existsSync(packagePath(page)));
+
 /** A fenced block of a page, or a comment that directs the test. README.md describes each kind. */
 export interface Step {
   /** The whole text in the page. */
