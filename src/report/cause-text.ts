@@ -1,6 +1,7 @@
 import type { ChalkInstance } from 'chalk';
 import { shownLine } from '../base/shown-text.ts';
 import { wrapText } from '../base/wrap-text.ts';
+import { splitAdvice } from '../testkit/lab-test/failure.ts';
 import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
 import type { QuotedLine, RootCause } from '../testkit/lab-test/root-cause.ts';
 import { TEST_PASSES } from '../testkit/lab-test/test-run.ts';
@@ -14,6 +15,8 @@ import { quotedRow, stallLines } from './stall-lines.ts';
 const ROW_INDENT = 12;
 /** Lines of one row. `labs replay` prints all. */
 const ROW_LINES_MAX = 4;
+/** A run that has used up its CPU time has no source lines, so its traffic and its busiest lines get their room. */
+const BUSY_LINES_MAX = 14;
 
 /** `raft.go:41:2: error: …`, as a compiler writes it. Editors need it on one line, so only a window breaks it. */
 export function causeHeading(cause: Cause, paint: ChalkInstance, columns?: number, aside = ''): string {
@@ -31,10 +34,21 @@ export function causeHeading(cause: Cause, paint: ChalkInstance, columns?: numbe
 /** A cause with its source lines, the rule, and what it costs. */
 export function causeText(cause: Cause, paint: ChalkInstance, columns?: number, linesMax = ROW_LINES_MAX): string {
   const { rootCause, kind } = cause.failure;
-  const rows = causeRows(cause).flatMap(([name, text]) => {
-    const lines = wrapText(`  ${paint.dim(name.padEnd(ROW_INDENT - 2))}`, text, columns, ROW_INDENT).split('\n');
-    const isCut = name === 'actual' && kind !== 'build' && lines.length > linesMax;
-    return isCut ? [...lines.slice(0, linesMax - 1), `${' '.repeat(ROW_INDENT)}…`] : lines;
+  const linesOf = (name: string, text = '') =>
+    text === '' ? [] : wrapText(`  ${paint.dim(name.padEnd(ROW_INDENT - 2))}`, text, columns, ROW_INDENT).split('\n');
+  const facts = new Map(causeRows(cause));
+  const [general, specific] = splitAdvice(facts.get('hint') ?? '');
+  // General advice gives its lines to what was seen, before any of that is cut.
+  const isFull = kind !== 'build' && linesOf('actual', facts.get('actual')).length > linesMax;
+  if (isFull && facts.has('hint')) facts.set('hint', specific);
+  const most = Math.max(
+    linesMax + linesOf('hint', general).length,
+    cause.failure.cause === 'cpu-limit' ? BUSY_LINES_MAX : 0,
+  );
+  const rows = [...facts].flatMap(([name, text]) => {
+    const lines = linesOf(name, text);
+    const isCut = name === 'actual' && isFull && lines.length > most;
+    return isCut ? [...lines.slice(0, most - 1), `${' '.repeat(ROW_INDENT)}…`] : lines;
   });
   const heading = causeHeading(cause, paint, columns);
   // The output of a compiler names all its lines.

@@ -1,5 +1,6 @@
 import { known } from '../base/assert.ts';
 import { compareRanks } from '../base/compare-ranks.ts';
+import { NO_DATA_RACE } from '../testkit/lab-test/data-races.ts';
 import { signatureOf } from '../testkit/lab-test/signature.ts';
 import type { FailureReport, FindingReport, ReportDocument, TestReport } from './document.ts';
 import { findingsOf } from './findings.ts';
@@ -120,6 +121,7 @@ interface Failed {
 
 interface Member {
   failure: FailureReport & { key?: string };
+  run?: TestReport;
 }
 
 /**
@@ -127,7 +129,9 @@ interface Member {
  * alike, but never with one that has a proof: mending that need not mend them.
  */
 function grouped<Each extends Member>(all: readonly Each[]): Each[][] {
-  const keys = all.map(({ failure }) => (keysOf(failure).length > 0 ? keysOf(failure) : [likenessOf(failure)]));
+  const keys = all.map(({ failure, run }) =>
+    keysOf(failure).length > 0 ? keysOf(failure) : [likenessOf(failure, run)],
+  );
   const groupOf = all.map((_, place) => place);
   for (const [place, own] of keys.entries()) {
     const joined = new Set(
@@ -144,8 +148,12 @@ function keysOf({ rootCause, key }: Member['failure']): string[] {
 }
 
 /** The compiler's output is one cause, however many labs it concerns. */
-export function likenessOf(failure: FailureReport): string {
-  return JSON.stringify([failure.kind === 'build' ? failure.actual : signatureOf(failure), failure.layer]);
+export function likenessOf(failure: FailureReport, run?: TestReport): string {
+  // In a run with another schedule, the stack of a broken property only tells where a goroutine happened to be held.
+  const isOfHold =
+    run?.strategy !== undefined && failure.kind !== 'crash' && !failure.cause && failure.property !== NO_DATA_RACE;
+  const signature = signatureOf(isOfHold ? { ...failure, stack: '' } : failure);
+  return JSON.stringify([failure.kind === 'build' ? failure.actual : signature, failure.layer]);
 }
 
 /** The first of those of which most is known. */

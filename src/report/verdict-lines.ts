@@ -1,5 +1,6 @@
 import { firstNames } from '../base/first-names.ts';
 import { shownLine } from '../base/shown-text.ts';
+import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
 import { type Cause, labelOf, lookAlikeOf } from './causes.ts';
 import type { PartReport } from './document.ts';
 import { VERDICTS, type Verdict } from './points.ts';
@@ -49,8 +50,8 @@ export function verdictLines(part: PartReport, causes: readonly Cause[], isRunni
   return [...first, ...(found ? [found] : isPending ? [] : counted('our stricter tests', stricter.map(verdictOf)))];
 }
 
-function verdictOf({ verdict }: TestOutcome): Verdict {
-  return verdict;
+function verdictOf({ verdict, shown }: TestOutcome): Verdict {
+  return wasStopped(shown) ? 'skipped' : verdict;
 }
 
 /** `tests: 8 of 10 pass; 1 skipped`, or no line if there is nothing to say. */

@@ -91,13 +91,15 @@ export async function storyWithLines(
   const story = await tell(explained);
   if (!wantsTwin(explained.subject)) return story;
   const borrowing = await withTwin(explained, story.rootCause, async (twin, { token }): Promise<Story> => {
-    const { quoted, files } = await tell(twin);
-    const hasLines = quoted.guesses.length > 0 || quoted.proved !== undefined;
-    const races = explained.subject.failure?.remarks ? undefined : twin.subject.failure?.remarks;
+    const { quoted, files, stall } = await tell(twin);
+    const hasLines = quoted.guesses.length > 0 || quoted.proved !== undefined || stall !== undefined;
+    const races = racesIn(explained.subject) ? undefined : racesIn(twin.subject);
     if (!hasLines && races === undefined) return story;
-    const borrowed = hasLines ? `the source lines${races ? ' and the data race' : ''} are` : 'the data race is';
+    const borrowed = hasLines
+      ? `the ${stall ? 'waits' : 'source lines'}${races ? ' and the data race' : ''} are`
+      : 'the data race is';
     const note = `${borrowed} from ${describeTwin(explained.subject, token)}`;
-    return { ...story, ...(hasLines && { quoted, files }), races, note };
+    return { ...story, ...(hasLines && { quoted, files, stall }), races, note };
   });
   return borrowing ?? { ...story, note: `${describeAbsence(explained.subject)}; ${searchHint(explained)}` };
 }
@@ -114,6 +116,11 @@ export function describeAbsence({ failure }: RunToExplain): string {
 export function searchHint({ subject, setting }: Native): string {
   const options = sameCodeOptions({ ...setting.options, machine: 'wasm' }).join(' ');
   return `to try more seeds: labs test ${subject.plannedRun.test.id} ${options} --seeds 50`;
+}
+
+function racesIn({ failure }: RunToExplain): Story['races'] {
+  const races = failure?.remarks?.filter(({ isWait }) => !isWait);
+  return races?.length ? races : undefined;
 }
 
 function outcomeOf({ status, failure }: RunToExplain['run']): string {

@@ -9,6 +9,7 @@ import { blamedFirst, raceAdvice } from '../../testkit/lab-test/race-advice.ts';
 import { type RunFailure, type RunStatus, TEST_PASSES } from '../../testkit/lab-test/test-run.ts';
 import { isSubmissionFault } from '../submission-fault.ts';
 import { type BinaryEnd, STEP_CPU_MS } from './messages.ts';
+import { waitingGoroutines } from './waiting-goroutines.ts';
 
 export interface OriginalVerdict {
   /** `skipped`: the test has skipped itself. */
@@ -89,7 +90,14 @@ function testFault({ end, report, goroutines, nowMs }: BinaryEnd, { name, isStud
       .filter((text) => /^testing\.tRunner\(/m.test(text) && !/^main\.main\(/m.test(text));
     const late = `${name} has not ended after ${Math.round(nowMs / 1_000)} s of virtual time`;
     const message = end === 'asleep' ? 'all goroutines are asleep' : late;
-    return { status: 'timeout', kind: 'liveness', message, stack: framesOf(waiting.join('\n')) };
+    const remarks = waitingGoroutines(goroutines);
+    return {
+      status: 'timeout',
+      kind: 'liveness',
+      message,
+      stack: framesOf(waiting.join('\n')),
+      ...(remarks.length > 0 && { remarks }),
+    };
   }
   const skipper = report.skippers?.find(isStudents);
   if (skipper !== undefined) return { status: 'failed', message: `the submission has skipped ${name}`, stack: skipper };
@@ -151,7 +159,7 @@ function withRace({ races }: BinaryEnd, fault: Fault): Fault {
   const race = races[0]?.race;
   if (race === undefined || race === BLIND) return fault;
   const { message, actual, stack = '' } = describeRace(race);
-  return { ...fault, remarks: [{ text: `the code also has ${message}: ${actual}`, stack }] };
+  return { ...fault, remarks: [...(fault.remarks ?? []), { text: `the code also has ${message}: ${actual}`, stack }] };
 }
 
 function raceFault({ races }: BinaryEnd): Fault | undefined {

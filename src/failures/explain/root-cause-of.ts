@@ -31,20 +31,30 @@ export function rootCauseOf(failure: RunFailure, files: SourceFiles, full?: Full
   // A heading at the line of a crash speaks of the crash.
   const isCrash = failure.thrown !== undefined && full?.stepPlace === undefined;
   const broken = full && !isCrash ? brokenRule(full.explanation, full.failure ?? failure) : undefined;
-  const remarked = quote(failure.remarks?.flatMap(({ stack = '' }) => placesIn(stack).slice(0, 1)) ?? []);
+  const { remarks = [] } = failure;
+  const remarked = quote(remarks.flatMap(({ stack = '', isWait }) => (isWait ? [] : placesIn(stack).slice(0, 1))));
   const frames = placesOfStack(failure);
   const isTold = frames.length > 1 && full?.code !== undefined && isAssertion(full.code, frames[0]!);
   const own = broken?.name === 'export-fields' ? remarked : quote(frames.slice(Number(isTold)));
   const [ofStep] = inFolder(full?.stepPlace && broken?.name !== 'export-fields' ? [full.stepPlace] : []);
   const name = ofStep && full?.stepPlace?.function;
   const place = placeOf(ofStep ?? own[0], name);
-  const stall = (full?.stall ?? []).map(({ text, stands }) => ({
+  const recorded = (full?.stall ?? []).map(({ text, stands }) => ({
     text: shownLine(text, FACT_CHARS_MAX),
     lines: stands.flatMap((stand) => inFolder([stand]).map((line) => ({ ...line, role: stand.role }))),
   }));
+  const dumped = remarks
+    .filter(({ isWait }) => isWait && place === undefined && broken === undefined)
+    .map(({ text, stack = '' }) => ({
+      text,
+      lines: quote(placesIn(stack)).map((line, depth) => ({ ...line, role: depth === 0 ? 'waits' : 'from' }) as const),
+    }))
+    .filter(({ lines }) => lines.length > 0);
+  const stall = recorded.length > 0 ? recorded : dumped;
   // A format without a place for a stall gets its lines, which prove no more than guesses do.
-  const unproved = stall.length > 0 ? full?.stall.flatMap(({ stands }) => stands) : full?.suspects;
-  const guesses = failure.race === undefined ? [...inFolder(unproved ?? []), ...remarked] : [];
+  const stood = stall.flatMap(({ lines }) => lines.map(({ role: _, ...line }) => line));
+  const unproved = stall.length > 0 ? stood : inFolder(full?.suspects ?? []);
+  const guesses = failure.race === undefined ? [...unproved, ...remarked] : [];
   const proved = [...(ofStep && name === undefined ? [ofStep] : []), ...own];
   const all = [
     ...proved.map((each) => ({ ...guesses.find((guess) => keyOf(guess) === keyOf(each)), ...each })),

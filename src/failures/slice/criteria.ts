@@ -233,7 +233,8 @@ function ofCall(execution: Execution, path: readonly string[]): Lead[] {
   ];
 }
 
-function ofMissing(trace: Trace, step: RecordedStep, { effect, missing }: Criterion): Lead[] {
+/** The statements that could have had a missing effect. */
+export function missingStmts(trace: Trace, step: RecordedStep, { effect, missing }: Criterion): Stmt[] {
   const { program, run } = trace;
   const all = program.stmts.filter((stmt) => program.effectsOf(stmt).some((each) => each === effect));
   // Only Raft's sends come with examples.
@@ -247,8 +248,12 @@ function ofMissing(trace: Trace, step: RecordedStep, { effect, missing }: Criter
     own.filter((stmt) =>
       like.length > 0 ? hasRun(stmt, like) : !trace.hasRun(stmt.func) || !hasRun(stmt, trace.stepsOf(step.node)),
     );
-  const stmts = alike?.length ? alike : own;
-  const first = trace.stepsOf(step.node).find(({ event }) => event > (missing?.since ?? 0)) ?? step;
+  return alike?.length ? alike : own;
+}
+
+function ofMissing(trace: Trace, step: RecordedStep, criterion: Criterion): Lead[] {
+  const stmts = missingStmts(trace, step, criterion);
+  const first = trace.stepsOf(step.node).find(({ event }) => event > (criterion.missing?.since ?? 0)) ?? step;
   const [since, until] = [{ step: first, position: 0 }, endOf(step)];
   return stmts.map((stmt) => [1 / Math.sqrt(stmts.length), { kind: 'missing', stmt, since, until }]);
 }
@@ -312,8 +317,13 @@ function furthestOfOverlap(trace: Trace, step: RecordedStep): Execution | undefi
     .at(-1);
 }
 
+/** The first statement that is known of the goroutine which a step has started or woken. */
+export function firstOfCall(trace: Trace, step: RecordedStep): Execution | undefined {
+  return furthestOfOverlap(trace, step) ?? trace.executionsIn(step)[0];
+}
+
 function ofBlocked(trace: Trace, step: RecordedStep): Lead[] {
-  const execution = furthestOfOverlap(trace, step) ?? trace.executionsIn(step)[0];
+  const execution = firstOfCall(trace, step);
   const last = trace.stepsOf(step.node).findLast((each) => trace.bootOf(each) === trace.bootOf(step));
   return execution && last ? [[1, { kind: 'wait', execution, until: endOf(last) }]] : [];
 }

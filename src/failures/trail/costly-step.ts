@@ -5,10 +5,13 @@ import type { KeyEvent } from '../obligations/key-event.ts';
 import { cause, msBetween, stepsOf } from '../obligations/obligation.ts';
 import { raftVariables } from '../obligations/raft/raft-variables.ts';
 import { changeOf } from '../obligations/raft/suspicions.ts';
+import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { asValue, fieldsOf } from '../own-code/variable.ts';
 import { raftCalls } from '../record/raft-calls.ts';
 import type { Focus } from '../slice/focus.ts';
+import { fieldsIn } from '../slice/state.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
+import { exprsOf } from '../source/syntax.ts';
 import type { Trail } from './trail.ts';
 
 /** The step that has cost the time or the space which a test has found to be too much. */
@@ -31,7 +34,7 @@ function longestLog(trail: Trail): KeyEvent[] {
   return [cause(run, step.event, what, focus)];
 }
 
-/** The largest of the servers' last snapshots, and the last writer of the largest variable of its service. */
+/** The largest of the servers' last snapshots, and the last writer of the largest variable that its service encodes. */
 function largestSnapshot({ run, code, failure }: Trail): KeyEvent[] {
   const lasts = run.record.nodes.flatMap((_, node) => {
     const saved = stepsOf(run, node).flatMap(({ event, persists = [] }) =>
@@ -47,8 +50,10 @@ function largestSnapshot({ run, code, failure }: Trail): KeyEvent[] {
   const { node, event } = largest;
   if (failure.property === snapshotsOnlyWhenAsked.name)
     return [{ ...cause(run, event, 'saves a snapshot'), effect: 'compact' }];
+  const encoded = new Set(code && encodedFields(code));
   const [biggest] = (code === undefined ? [] : fieldsOf(code.variables.at(node, event)))
     .filter(([[root], { writer }]) => root !== '.rf' && !isOfRaft(code?.statementAt(writer.site)))
+    .filter(([path, { parts }]) => [...fieldsIn(path), ...(parts?.keys() ?? [])].some((field) => encoded.has(field)))
     .map(([path, variable]) => ({ path, variable, size: JSON.stringify(asValue(variable)).length }))
     .sort((a, b) => b.size - a.size);
   const saving: KeyEvent = { ...cause(run, event, 'saves the largest snapshot'), effect: 'encode' };
@@ -58,6 +63,18 @@ function largestSnapshot({ run, code, failure }: Trail): KeyEvent[] {
   const { event: written, site } = variable.writer;
   const writes = { ...cause(run, written, `last changes its largest variable: ${name}`), site };
   return written === event ? [writes] : [writes, saving];
+}
+
+/** The fields that the service reads whole where it encodes something, or in the functions that it calls there. */
+function encodedFields({ program }: ParsedCode): string[] {
+  const encoding = program.stmts.filter((stmt) => !isOfRaft(stmt.func) && program.effectsOf(stmt).includes('encode'));
+  const funcs = new Set(encoding.map(({ func }) => func));
+  for (const stmt of [...funcs].flatMap(({ stmts }) => stmts))
+    for (const callee of program.callsIn(stmt).flatMap((call) => program.calleesOf(stmt, call))) funcs.add(callee);
+  const fields = [...funcs]
+    .flatMap(({ stmts }) => stmts.flatMap(exprsOf))
+    .flatMap((expr) => (expr.kind === 'field' ? expr : []));
+  return fields.filter((expr) => !fields.some(({ of }) => of === expr)).map(({ name }) => `.${name}`);
 }
 
 /** The longest part of a typical operation in which nothing is on its way. */

@@ -10,6 +10,7 @@ import { groupOf } from '../record/raft-calls.ts';
 import { taskAttemptsOf } from '../record/task-attempts.ts';
 import { fieldsIn } from '../slice/state.ts';
 import type { Suspect } from '../slice/suspect.ts';
+import { isOfRaft } from '../source/is-of-raft.ts';
 import { ANY_INDEX } from '../source/syntax.ts';
 import type { History, HistoryRow } from './history.ts';
 import { holdingsOf } from './holdings.ts';
@@ -80,8 +81,7 @@ function ofChanges(
       isLoss: change.isLoss ?? (after === undefined || Number(after) < Number(before)),
     };
   });
-  const { path } = changes[rows.findLastIndex(({ isLoss }) => isLoss)] ?? changes[0] ?? {};
-  return { subject, rows: [...rows, ...others], variable: path && showPath(path) };
+  return { subject, rows: [...rows, ...others] };
 }
 
 function ofIndex(known: Known): History | undefined {
@@ -120,10 +120,14 @@ function ofService(known: Known): History | undefined {
 
 /** The variable that a wrong step names, or from which that step or a crash has its value. Without either it would be a guess. */
 export function historyOfValue(known: Known, suspects: readonly Suspect[]): History | undefined {
-  const { run, code, failure, keyEvents } = known;
+  const { run, code, failure, keyEvents, trail } = known;
   const wrong = keyEvents.find(({ role }) => role === 'mistake');
   const { node, event = 0 } = run.step(wrong?.event ?? (failure.kind === 'crash' ? failure.event : undefined)) ?? {};
-  const writers = suspects.filter((each) => each.variable && run.step(each.event)?.node === node);
+  // Every step of a service follows one of Raft, whose variables say nothing about the service's mistake.
+  const isOfService = trail !== undefined && wrong !== undefined && !wrong.isOfRaft;
+  const writers = suspects.filter(
+    (each) => each.variable && run.step(each.event)?.node === node && !(isOfService && isOfRaft(each)),
+  );
   // Of a list and an index into it, the index has more often gone astray.
   const isIndex = ({ event: at, variable = [] }: Suspect) => {
     const { told, changes = [] } = run.step(at) ?? {};
@@ -131,7 +135,7 @@ export function historyOfValue(known: Known, suspects: readonly Suspect[]): Hist
     return told !== 'boot' && changes.some(([path, value]) => Number(value) > 0 && fieldsIn(path).join() === fields);
   };
   const read = ((wrong ? undefined : writers.find(isIndex)) ?? writers[0])?.variable;
-  const written = run.step(event)?.changes?.find(([, , site]) => site === wrong?.site)?.[0];
+  const written = run.step(event)?.changes?.find(([, , site]) => site !== undefined && site === wrong?.site)?.[0];
   const whole =
     wrong?.variable ?? wrong?.unassigned ?? code.variables.find(wrong?.concerned ?? '')[0] ?? written ?? read;
   if (whole === undefined || node === undefined || failure.cause === 'deadlock' || wrong?.place) return undefined;

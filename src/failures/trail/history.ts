@@ -4,7 +4,7 @@ export interface History {
   subject: string;
   /** In the order of time. */
   rows: readonly HistoryRow[];
-  /** The student's variable that holds the subject, as `--var` takes it. */
+  /** Present if the subject is one of the student's variables: its name, as `--var` takes it. */
   variable?: string | undefined;
   /** Present if the subject is a log index. */
   index?: number;

@@ -69,7 +69,9 @@ function ofResult(trail: Trail): KeyEvent[] {
     answer?.replied,
     isRead && isDone
       ? { effect: 'reply', field: typeof content === 'string' || content ? 'value' : undefined }
-      : { field: 'err' },
+      : field(trail.run.value(answer?.value), 'err') === undefined
+        ? { effect: 'reply' }
+        : { field: 'err' },
   );
   if (answer === undefined || !isPassedOn(trail) || /^(acquire|release)$/.test(operation.method))
     return [...told(trail, operation.end, { effect: 'return' }), ...reply];

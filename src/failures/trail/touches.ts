@@ -77,7 +77,9 @@ function touchesInJob({ run, failure, attempt }: Trail, keyEvents: readonly KeyE
     if (report?.arrived !== undefined) return [{ event: report.arrived }];
     if (report !== undefined) return [{ event: report.sent, text: `calls ${report.method}, and the call is lost` }];
     const hasEnded = run.record.stops.some((stop) => stop.node === node && stop.event >= last.event);
-    return [{ event: last.event, text: `${hasEnded ? 'ends' : 'is still busy'} without having reported its task` }];
+    return [
+      { event: last.event, text: hasEnded ? 'ends without having reported its task' : 'has not reported its task' },
+    ];
   };
   const givingOf = ({ given, node }: TaskAttempt): Touch => {
     const times = attempts.length > 2 && given === attempt.given ? ` (${attempts.length} times in all)` : '';

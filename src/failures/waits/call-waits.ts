@@ -4,7 +4,15 @@ import { showCall } from '../record/describe-step.ts';
 import { groupOf } from '../record/raft-calls.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Criterion } from '../slice/focus.ts';
-import { deposalAfter, describeDeposal, describeSeries, reactionTo, receiverOf, seriesOf } from './exchange.ts';
+import {
+  deposalAfter,
+  describeDeposal,
+  describeSeries,
+  lastEnded,
+  reactionTo,
+  receiverOf,
+  seriesOf,
+} from './exchange.ts';
 import { eventBeforeEnd, lastEventOf, lastFault, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
 
 /** The course allows a second after a partition has healed, and the old leader hears of the new term with a heartbeat. */
@@ -63,7 +71,7 @@ export function callWaits(run: RecordedRun, step: RecordedStep): Wait[] {
   const isInVain = series.every(({ end }) => end === 'lost' || end === 'redirected');
   if (isInVain && groupOf(run, first.last.to).some((server) => series.every(({ last }) => last.to !== server)))
     criteria.unshift({ event: first.last.sent, isMisdirected: true });
-  return [{ node, text: `${text}: ${describeSeries(run, series)}`, criteria }, ...others];
+  return [{ node, text: `${text}: ${describeSeries(run, series)}`, criteria, sends: lastEnded(first) }, ...others];
 }
 
 /** Raft's own methods never wait. A submission does, as long as its server leads. */
@@ -109,7 +117,12 @@ export function serverWaits(run: RecordedRun): Wait[] {
   if (series === undefined) return isPollingIdle ? [] : endedWaits(run);
   const text = `keeps waiting: ${describeSeries(run, [series])}`;
   return [
-    { node: series.last.from, text, criteria: series.end === 'answered' ? [] : reactionTo(run, series) },
+    {
+      node: series.last.from,
+      text,
+      sends: lastEnded(series),
+      criteria: series.end === 'answered' ? [] : reactionTo(run, series),
+    },
     ...receiverOf(run, series),
   ];
 }

@@ -1,10 +1,11 @@
 import { groupBy } from '../../base/group-by.ts';
-import { showNumber } from '../../base/show-number.ts';
+import { showNumber, showTimes } from '../../base/show-number.ts';
 import { MARK } from '../../harness/nodes/variables/line-log.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { nameOf } from '../record/describe-step.ts';
 import { type RaftCall, raftCalls, understands } from '../record/raft-calls.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
-import { describeSeries, reactionTo, receiverOf, seriesOf } from './exchange.ts';
+import { describeSeries, lastEnded, reactionTo, receiverOf, seriesOf } from './exchange.ts';
 import { type Group, liveGroups, notSending, TIMEOUT_MS_MAX } from './group.ts';
 import { eventBeforeEnd, msAt, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
 
@@ -104,7 +105,10 @@ function notWinning({ run }: Group, elections: readonly (readonly RaftCall[])[])
       : `, one every ${showNumber((msAt(run, to) - msAt(run, from)) / (own.length - 1), 0)} ms`;
   const text = `has won none of its elections since ${timeOf(run, from)}${pace}: ${describeSeries(run, series)}`;
   const criteria = first.end === 'refused' ? [] : reactionTo(run, first).map((each) => ({ ...each, ...WINNING }));
-  return [{ node, text, criteria }, ...(first.end === 'answered' ? [] : receiverOf(run, first))];
+  return [
+    { node, text, criteria, sends: lastEnded(first) },
+    ...(first.end === 'answered' ? [] : receiverOf(run, first)),
+  ];
 }
 
 /** In each group, the last election that a follower has started although its leader was there. */
@@ -134,15 +138,18 @@ function interruption({ run, present, calls, since }: Group): Wait[] {
     node,
     text: `starts an election ${showNumber(atMs - msAt(run, heard?.arrived ?? since))} ms after the last RPC from its leader`,
     criteria: heard?.arrived === undefined ? [] : [{ event: heard.arrived, effect: 'clock', isUnchecked: true }],
+    sends: call && unended(call),
     mistake: heard && { event, rule: 'keep-leader', effect: 'send', handledIn: isUnheeded ? arrived : null },
   };
   const last = before.at(-1);
   const silenceMs = atMs - msAt(run, last?.sent ?? since);
   const isMute = calls.every(({ kind }) => kind === 'vote');
-  if (last === undefined || (silenceMs < SILENCE_MS && !isMute)) return [candidate];
-  const awaited = before.findLast(
-    ({ kind, returned = event, failed = event }) => kind !== 'vote' && Math.min(returned, failed) >= event,
-  );
+  if (last === undefined) return [candidate];
+  if (silenceMs < SILENCE_MS && !isMute) {
+    const neglect = silenceTowards(run, before, step);
+    return neglect.length > 0 ? [...neglect, { ...candidate, sends: undefined, mistake: undefined }] : [candidate];
+  }
+  const awaited = before.findLast((each) => isAwaited(each, event));
   const reason = awaited && `, while it waits for ${run.name(awaited.to)} to reply to ${nameOf(awaited)}`;
   // A clock that runs slow makes every leader silent.
   const isOnTime = !run.record.faults.some(({ kind }) => kind === 'clock' || kind === 'pause');
@@ -156,7 +163,41 @@ function interruption({ run, present, calls, since }: Group): Wait[] {
     node: leader,
     text: `sends nothing for ${(silenceMs / 1000).toFixed(1)} s as leader${reason ?? ''}`,
     criteria: [notSending(run, { node: leader, since: last.sent, until: event }, 'append')],
+    sends: awaited && unended(awaited),
     mistake: isOnTime ? found : undefined,
   };
   return [silent, candidate];
+}
+
+/** An RPC as it is when an election begins. What its sender does after that is beside the point. */
+function unended({ returned: _returned, failed: _failed, ...call }: RaftCall): RaftCall {
+  return call;
+}
+
+function isAwaited({ kind, returned, failed }: RaftCall, event: number): boolean {
+  return kind !== 'vote' && (returned ?? failed ?? event) >= event;
+}
+
+/**
+ * The silence of a leader towards the one follower that then stands, and the RPCs that have left this follower out.
+ *
+ * @param calls the leader's, up to the election.
+ */
+function silenceTowards(run: RecordedRun, calls: readonly RaftCall[], { node, event, atMs }: RecordedStep): Wait[] {
+  const last = calls.findLast(({ to }) => to === node);
+  const silenceMs = atMs - msAt(run, last?.sent ?? event);
+  if (last === undefined || silenceMs < SILENCE_MS) return [];
+  const reason = isAwaited(last, event) ? `, while its last ${nameOf(last)} has no reply` : '';
+  const text = `leads, but sends ${run.name(node)} nothing for ${showNumber(silenceMs, 0)} ms after ${timeOf(run, last.sent)}`;
+  const others = calls.filter(({ sent }) => sent > last.sent);
+  const meanwhile = others.slice(-1).map((other) => ({
+    node: last.from,
+    text: `meanwhile sends RPCs to its other followers ${showTimes(others.length)}`,
+    criteria: [],
+    sends: unended(other),
+  }));
+  return [
+    { node: last.from, text: text + reason, criteria: [], sends: reason ? unended(last) : undefined },
+    ...meanwhile,
+  ];
 }

@@ -101,10 +101,15 @@ export function describeDeposal(run: RecordedRun, step: RecordedStep): string {
   return event === undefined ? '' : `, although it steps down at ${timeOf(run, event)}`;
 }
 
+/** The last RPC of a series of whose end the sender has learned, or else its last one. */
+export function lastEnded({ messages, last }: Series): RecordedMessage {
+  return messages.findLast(({ returned, failed }) => (returned ?? failed) !== undefined) ?? last;
+}
+
 /** The sender's side of a series: the step in which it learned of the last end. */
-export function reactionTo(run: RecordedRun, { messages }: Series): Criterion[] {
-  const learned = messages.findLast(({ returned, failed }) => (returned ?? failed) !== undefined);
-  const step = run.step(learned?.returned ?? learned?.failed);
+export function reactionTo(run: RecordedRun, series: Series): Criterion[] {
+  const { returned, failed } = lastEnded(series);
+  const step = run.step(returned ?? failed);
   return step === undefined ? [] : [{ event: step.event, isUnchecked: true }];
 }
 

@@ -5,7 +5,7 @@ import { entriesField, understands } from '../record/raft-calls.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Criterion } from '../slice/focus.ts';
 import { electionWaits } from './election-waits.ts';
-import { describeSeries, reactionTo, receiverOf, seriesOf, showRequest } from './exchange.ts';
+import { describeSeries, lastEnded, reactionTo, receiverOf, seriesOf, showRequest } from './exchange.ts';
 import { type Group, liveGroups, notSending, TIMEOUT_MS_MAX } from './group.ts';
 import { eventBeforeEnd, lastEventOf, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
 
@@ -42,7 +42,14 @@ function logWaits(group: Group, leader: number): Wait[] {
   if (lacking !== undefined && present.filter(has).length * 2 <= group.servers.length)
     return followerWaits(group, { leader, follower: lacking });
   if (isHeldUp(run, leader)) return [];
-  return [wait];
+  return [
+    {
+      ...wait,
+      sends: calls.findLast(
+        (call) => call.from === leader && call.isAccepted && call.lastIndex >= last && call.returned !== undefined,
+      ),
+    },
+  ];
 }
 
 /** Has the test's service not yet taken the server's last message? That wait is the test's doing. */
@@ -96,7 +103,10 @@ function followerWaits(
     const text = `has not brought ${name} up to date since ${timeOf(run, sinceAccepted[0]!.sent)}: ${describeSeries(run, series)}`;
     const unsent = notSending(run, { node: leader, since: sinceAccepted[0]!.sent }, 'snapshot');
     const why = lacksSnapshot(run, sinceAccepted) ? [unsent] : [];
-    return [{ node: leader, text, criteria: [...why, ...reactionTo(run, first)] }, ...receiverOf(run, first)];
+    return [
+      { node: leader, text, criteria: [...why, ...reactionTo(run, first)], sends: lastEnded(first) },
+      ...receiverOf(run, first),
+    ];
   }
   const last = own.findLast(({ replied }) => replied !== undefined);
   if (last === undefined || last.sent < eventBeforeEnd(run, TIMEOUT_MS_MAX)) {
@@ -115,5 +125,5 @@ function followerWaits(
   if (Math.min(last.lastIndex, last.leaderCommit) > run.appliedAt(follower, END))
     return [...waits, { node: leader, text, criteria: [] }];
   const empty: Criterion = { event: last.sent, effect: 'send', field: entriesField(last) };
-  return [{ node: leader, text, criteria: [empty] }, ...waits.map((wait) => ({ ...wait, criteria: [] }))];
+  return [{ node: leader, text, criteria: [empty], sends: last }, ...waits.map((wait) => ({ ...wait, criteria: [] }))];
 }

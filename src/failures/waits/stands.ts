@@ -1,11 +1,14 @@
 import { uniqueBy } from '../../base/group-by.ts';
-import type { RecordedMessage } from '../../testkit/lab-test/observed-run/run-record.ts';
+import type { RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { StandRole } from '../../testkit/lab-test/root-cause.ts';
+import { firstOfCall, missingStmts } from '../slice/criteria.ts';
+import type { Criterion } from '../slice/focus.ts';
 import { replierOf, senderOf } from '../slice/messages.ts';
-import { byTime, type Execution, lastOfEach, type Trace } from '../slice/trace.ts';
+import { isSameField } from '../slice/sources.ts';
+import { byTime, type Execution, endOf, lastOfEach, type Trace } from '../slice/trace.ts';
 import { isHandouts } from '../source/is-handouts.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
-import { lastName, parentsOf, type Stmt } from '../source/syntax.ts';
+import { exprsOf, type Func, isOperation, lastName, parentsOf, type Stmt, subtreeOf } from '../source/syntax.ts';
 import type { Wait } from './wait.ts';
 
 /** A line at which a goroutine of a wait was seen. It may well be correct. */
@@ -14,17 +17,41 @@ export interface Stand {
   /** Its path in the submission. */
   file: string;
   line: number;
-  /** The outcome of a condition. */
+  /** The outcome of a condition, or the thing that the line waits for. */
   note?: string;
 }
 
 const FRAMES_MAX = 4;
 const CONDITIONS_MAX = 2;
+const BACKGROUND_CONDITIONS_MAX = 3;
+/** The goroutine that should act is looked for in so many levels of callers. */
+const CALLS_MAX = 4;
 
 /** Where the code of a wait stands, as the recorded statements show it. Nothing here is ranked or blamed. */
-export function standsOf(trace: Trace, { sends, answers }: Wait): Stand[] {
-  const stands = [...(sends ? ofSender(trace, sends) : []), ...(answers ? ofAnswer(trace, answers) : [])];
+export function standsOf(trace: Trace, { sends, answers, criteria }: Wait): Stand[] {
+  const stands = [
+    ...criteria.flatMap((each) => ofCriterion(trace, each)),
+    ...(sends ? ofSender(trace, sends) : []),
+    ...(answers ? ofAnswer(trace, answers) : []),
+  ];
   return uniqueBy(stands, ({ file, line }) => `${file}:${line}`);
+}
+
+function ofCriterion(trace: Trace, criterion: Criterion): Stand[] {
+  const { event, isBlocked, missing, method, isUnchecked, effect } = criterion;
+  const step = trace.run.step(event);
+  if (step === undefined) return [];
+  if (isBlocked) return ofBlocked(trace, step);
+  // A service sends all its RPCs through one helper, which says nothing about the one that is missing.
+  if (missing && effect === 'send' && missing.like === undefined) return ofBackground(trace, step, missing.since);
+  if (missing) {
+    const wanted = missingStmts(trace, step, criterion).filter(({ func }) => effect !== 'propose' || !isOfRaft(func));
+    return ofIdle(trace, wanted, step, missing.since);
+  }
+  if (effect === 'sleep') return ofSleeper(trace, step);
+  if (method === undefined || isUnchecked) return [];
+  const own = trace.executionsIn(step).filter(({ stmt }) => isSameField(stmt.func.name, method));
+  return own.filter(({ stmt }) => stmt.kind === 'return').map((each) => standAt('returns', each));
 }
 
 /** The goroutine that has sent an RPC, the conditions that it has checked afterwards, and the loop that they have led back to. */
@@ -33,8 +60,10 @@ function ofSender(trace: Trace, message: RecordedMessage): Stand[] {
   const after = turnAfter(trace, message);
   const funcs = frames.flatMap(({ stmt }) => (stmt.kind === 'go' ? [] : stmt.func));
   const own = after.filter(({ stmt }) => funcs.includes(stmt.func));
+  // A function that has returned the reply has left its loops.
+  const left = own.flatMap((each) => (isExit(each) ? each.stmt.func : []));
   const loops = frames.flatMap(({ stmt }) =>
-    stmt.kind === 'go' ? [] : parentsOf(stmt).filter(({ kind }) => kind === 'loop'),
+    stmt.kind === 'go' || left.includes(stmt.func) ? [] : parentsOf(stmt).filter(({ kind }) => kind === 'loop'),
   );
   const loop = loops.findLast(({ func }) => own.some(({ stmt }) => stmt.func === func)) ?? loops[0];
   const conditions = lastConditions(own);
@@ -68,11 +97,14 @@ function ofAnswer(trace: Trace, message: RecordedMessage): Stand[] {
     .slice(0, CONDITIONS_MAX)
     .map((stmt) => own.findLast((each) => each.stmt === stmt) ?? { ...last, stmt, outcome: undefined })
     .reverse();
-  const isExit = (each: Execution) =>
-    each.outcome === true && each.stmt.children.at(-1)?.kind === 'return' && trace.turnAt(each) === trace.turnAt(last);
-  const candidates = [around, lastConditions(own).slice(-1), all.filter(isExit).slice(-1)];
+  const exits = all.filter((each) => isExit(each) && trace.turnAt(each) === trace.turnAt(last));
+  const candidates = [around, lastConditions(own).slice(-1), exits.slice(-1)];
   const branch = candidates.find(({ length }) => length > 0) ?? [last];
   return [...branch.map((each) => standAt('answers', each)), ...predicateOf(trace, branch.at(-1) ?? last)];
+}
+
+function isExit({ stmt, outcome }: Execution): boolean {
+  return outcome === true && stmt.children.at(-1)?.kind === 'return';
 }
 
 /** The `return` of the function that a condition has asked. */
@@ -87,6 +119,93 @@ function predicateOf(trace: Trace, condition: Execution): Stand[] {
     .filter((each) => each.stmt.kind === 'return' && asked.includes(each.stmt.func))
     .slice(0, 1)
     .map((each) => standAt('returns', each));
+}
+
+/** The goroutine that a step has started or woken, where it waits in the end. One that has got on is shown where it had to wait. */
+function ofBlocked(trace: Trace, step: RecordedStep): Stand[] {
+  const begin = firstOfCall(trace, step);
+  const end = trace.stepsOf(step.node).findLast((each) => trace.bootOf(each) === trace.bootOf(step));
+  if (begin === undefined || end === undefined) return [];
+  const stops = [end, step].map((until) => trace.lastOfGoroutine(begin, endOf(until)));
+  const stop = stops.find(({ stmt }) => awaitedBy(trace, stmt) !== undefined);
+  return stop ? ofWaiting(trace, stop) : [];
+}
+
+function ofWaiting(trace: Trace, execution: Execution): Stand[] {
+  const { stmt } = execution;
+  const waiting = stmt.parent?.kind === 'select' ? stmt.parent : stmt;
+  const [guard] = parentsOf(waiting).filter(({ condition }) => condition !== undefined);
+  const checked = guard && trace.lastBefore(execution, [guard], { isOwn: true });
+  const [first, ...callers] = stackOf('waits', framesOf(trace, { ...execution, stmt: waiting }));
+  return [
+    ...(checked ? [standAt('checks', checked)] : []),
+    ...(first ? [{ ...first, note: `for ${awaitedBy(trace, stmt)}` }] : []),
+    ...callers,
+  ];
+}
+
+/**
+ * The goroutine that should run one of some statements. It is in the nearest function on the way to them that waits, or that has
+ * run since an event and has turned back.
+ */
+function ofIdle(trace: Trace, wanted: readonly Stmt[], until: RecordedStep, since: number): Stand[] {
+  let funcs = [...new Set(wanted.map(({ func }) => func))];
+  for (let calls = 0; calls < CALLS_MAX; calls++) {
+    const [stands] = funcs.map((func) => whereIn(trace, func, until, since)).filter(({ length }) => length > 0);
+    if (stands !== undefined) return stands;
+    funcs = [...new Set(funcs.flatMap((func) => trace.program.callSitesOf(func).map(({ stmt }) => stmt.func)))];
+  }
+  return [];
+}
+
+function whereIn(trace: Trace, func: Func, until: RecordedStep, since: number): Stand[] {
+  const last = trace.lastBefore(endOf(until), func.stmts);
+  if (last === undefined) return [];
+  const own = trace.executionsIn(last.step).filter(({ stmt }) => stmt.func === func);
+  const checks = last.step.event > since ? lastConditions(own).map((each) => standAt('checks', each)) : [];
+  const isWaiting = awaitedBy(trace, last.stmt) !== undefined && !trace.goesOn(last);
+  return isWaiting ? [...checks, ...ofWaiting(trace, last)] : checks;
+}
+
+/** The conditions at which the background loops of a service have last turned back. Only timers wake these loops. */
+function ofBackground(trace: Trace, { node, event }: RecordedStep, since: number): Stand[] {
+  const woken = trace
+    .stepsOf(node)
+    .filter((each) => each.event > since && each.event <= event && each.told === 'timer');
+  const own = uniqueBy(woken.toReversed(), ({ ran }) => ran)
+    .toReversed()
+    .map((each) => trace.executionsIn(each).filter(({ stmt }) => !isOfRaft(stmt.func)))
+    .filter((all) => all.every(({ stmt }) => !trace.program.effectsOf(stmt).includes('propose')));
+  const turnsBack = (each: Execution) =>
+    each.outcome === true
+      ? ['return', 'jump'].includes(each.stmt.children.at(-1)?.kind ?? '')
+      : each.stmt.children.flatMap(subtreeOf).some((stmt) => trace.program.callsIn(stmt).length > 0);
+  return lastConditions(own.flat().filter(turnsBack), BACKGROUND_CONDITIONS_MAX).map((each) => standAt('checks', each));
+}
+
+/** The sleep that a step has ended. */
+function ofSleeper(trace: Trace, step: RecordedStep): Stand[] {
+  const isSleep = (stmt: Stmt) => trace.program.effectsOf(stmt).includes('sleep');
+  const [first] = step.told === 'timer' ? trace.executionsIn(step) : [];
+  // Go has one timer for all its goroutines, so the step that has set it says nothing there.
+  const setter = step.goroutines === undefined ? trace.run.step(step.setBy) : undefined;
+  const last = setter
+    ? trace.executionsIn(setter).findLast(({ stmt }) => isSleep(stmt))
+    : trace.lastBefore({ step, position: 0 }, first?.stmt.func.stmts.filter(isSleep) ?? []);
+  return last ? stackOf('waits', framesOf(trace, last)) : [];
+}
+
+/** The thing that a statement waits for; undefined if it cannot wait. */
+function awaitedBy({ program }: Trace, stmt: Stmt): string | undefined {
+  if (stmt.kind === 'select' || stmt.parent?.kind === 'select') return 'one of its cases';
+  const effects = stmt.kind === 'go' || stmt.kind === 'defer' ? [] : program.effectsOf(stmt);
+  if (stmt.assignments.some(({ target }) => isOperation(target, '<-'))) return 'a receiver';
+  if (effects.includes('send')) return 'the reply';
+  if (effects.includes('lock')) return 'the lock';
+  if (exprsOf(stmt).some((each) => isOperation(each, 'await'))) return 'the promise';
+  if (exprsOf(stmt).some((each) => each.kind === 'call' && /\.Sleep$/.test(each.callee.text))) return 'its time';
+  if (!effects.includes('wait')) return undefined;
+  return stmt.kind === 'loop' || exprsOf(stmt).some((each) => isOperation(each, '<-')) ? 'a sender' : 'a signal';
 }
 
 /** An execution and its callers, up to the statement that has started their goroutine. */
@@ -123,10 +242,10 @@ function stackOf(role: StandRole, frames: readonly Execution[]): Stand[] {
 }
 
 /** The last conditions among some executions. A function of a single `if`, such as `DPrintf`, decides nothing for its caller. */
-function lastConditions(executions: readonly Execution[]): Execution[] {
+function lastConditions(executions: readonly Execution[], most = CONDITIONS_MAX): Execution[] {
   const isDeciding = ({ stmt, outcome }: Execution) =>
     stmt.kind === 'if' && outcome !== undefined && !isOnlyGuard(stmt);
-  return lastOfEach(executions.filter(isDeciding)).sort(byTime).slice(-CONDITIONS_MAX);
+  return lastOfEach(executions.filter(isDeciding)).sort(byTime).slice(-most);
 }
 
 function isOnlyGuard({ func, children }: Stmt): boolean {
@@ -136,6 +255,6 @@ function isOnlyGuard({ func, children }: Stmt): boolean {
 }
 
 function standAt(role: StandRole, { stmt, outcome }: Pick<Execution, 'stmt' | 'outcome'>): Stand {
-  const hasOutcome = outcome !== undefined && stmt.kind !== 'loop';
+  const hasOutcome = outcome !== undefined && (stmt.kind !== 'loop' || role === 'checks');
   return { role, file: stmt.func.file, line: stmt.line, ...(hasOutcome && { note: outcome ? 'yes' : 'no' }) };
 }

@@ -4,6 +4,7 @@ import type { World } from '../../harness/world.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
 import { type Evidence, evidence } from '../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { showReturned } from '../../testkit/lab-test/show-returned.ts';
 import type { AnswerLog } from '../../testkit/servers/answer-log.ts';
 import { awaitAnswer } from '../../testkit/servers/await-answer.ts';
 import type { CommitCheck } from '../../testkit/servers/commit-check.ts';
@@ -34,7 +35,7 @@ export class CtrlerClerk {
     const json = await this.#call('query', num);
     const config = parseConfig(json);
     if (config === undefined) {
-      throw new NodeError(this.node, `query(${num}) returned ${json.slice(0, 200)}, not { num, shards, groups }`, '');
+      throw new NodeError(this.node, `query(${num}) returned ${showReturned(json)}, not { num, shards, groups }`, '');
     }
     return config;
   }

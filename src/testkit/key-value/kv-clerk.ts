@@ -3,6 +3,7 @@ import type { KvHistory, KvInput } from '../../checker/kv-history.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import { PropertyViolated } from '../lab-test/failure.ts';
+import { showReturned } from '../lab-test/show-returned.ts';
 import type { AnswerLog } from '../servers/answer-log.ts';
 import type { CommitCheck } from '../servers/commit-check.ts';
 import type { OperationEvents } from './kv-evidence.ts';
@@ -35,7 +36,7 @@ export class KvClerk {
       throw new PropertyViolated(wholeValues, {
         message: `a get by ${this.node.spec.name} did not return a string`,
         expected: `the value of ${JSON.stringify(key)}, or '' if there is none`,
-        actual: `get(${JSON.stringify(key)}) returned ${json.slice(0, 200)}`,
+        actual: `get(${JSON.stringify(key)}) returned ${showReturned(json)}`,
         hint: 'keep values in a Map, since a plain object has inherited keys such as __proto__; the value of a missing key is the empty string',
       });
     }

@@ -18,7 +18,7 @@ export interface ProvedPlace extends Pick<QuotedLine, 'file' | 'line' | 'column'
 }
 
 /** What a goroutine has done at a line. `from` is a caller, and `then` a condition that was checked after an RPC. */
-export const STAND_ROLES = ['sends', 'from', 'then', 'loop', 'answers', 'returns'] as const;
+export const STAND_ROLES = ['sends', 'from', 'then', 'loop', 'answers', 'checks', 'waits', 'returns'] as const;
 export type StandRole = (typeof STAND_ROLES)[number];
 
 /** Something that was seen in a run that got nowhere, and the lines at which its goroutines stood. */
@@ -39,7 +39,7 @@ export interface RootCause {
   isExamined?: true;
   /** The lines that have led to it: the proved ones, and then guesses. */
   lines: QuotedLine[];
-  /** Present for a run that only repeats itself. It takes the place of the guesses. */
+  /** Present for a stall without a wrong step. It takes the place of the guesses. */
   stall?: StallFact[];
   /** Present if something was printed in the run. */
   hasOutput?: true;

@@ -263,7 +263,7 @@ export function hasReachedLimit({ slots }: Row): boolean {
 
 /** The planned run that a slot runs. */
 export function plannedRunOf({ row: { test }, seed, variation, seeksRaces }: Slot): PlannedRun {
-  return { test, seed, ...(variation && { variation }), ...(seeksRaces && { seeksRaces }) };
+  return { test, seed, ...(variation && { variation }), ...(seeksRaces && { seeksRaces }), stopsRepeats: true };
 }
 
 function keyOf({ row, seed }: Slot, { code }: LabBuild): string {

@@ -1,13 +1,16 @@
 // The explanation of every planted bug, as a text file with its faulty lines. `npx vitest -u` stores the files again, and their
 // diff shows what a change has done.
 import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
 import { SINCE_2025, UNTIL_2024 } from '../../../reference/planted-bugs/student/index.ts';
 import { STYLE_BUGS } from '../../../reference/styles/bugs/index.ts';
 import { RAFT_STYLES } from '../../../reference/styles/bugs/style-bug.ts';
+import { filesBelow } from '../../../src/base/files-below.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
+import { STAND_ROLES } from '../../../src/testkit/lab-test/root-cause.ts';
 import { labs } from '../../cli/in-process.ts';
 import { everyNth, sampled } from '../../gate.ts';
 import { hasGo } from '../../go/has-go.ts';
@@ -16,7 +19,7 @@ import { type BuggySolution, explanationIn, planted } from './explain-bug.ts';
 import { renameIdentifiers } from './rename.ts';
 
 /** A row of the screen that quotes a line. */
-const QUOTE = /^ +(?:place +)?(\S+\.(?:go|ts):\d+): .*/gm;
+const QUOTE = new RegExp(`^ +(?:(?:place|${STAND_ROLES.join('|')}) +)?(\\S+\\.(?:go|ts):\\d+): .*`, 'gm');
 /** So many lines are in the report of `labs test`. */
 const REPORTED = 3;
 /** The bugs whose renamed copies get other lines. In R02, only its name tells that a number on the disk is the vote. */
@@ -63,7 +66,7 @@ describe.each([
     const { failure, hint = '', history } = full ?? {};
     const quotes = [...(full ? textOf(full) : '').matchAll(QUOTE)].map(
       ([quote, place]) =>
-        `${faults.some((fault) => `/${fault}`.endsWith(`/${place}`)) ? '>' : ' '} ${quote.trim().replace(/^place +/, 'place ')}`,
+        `${faults.some((fault) => `/${fault}`.endsWith(`/${place}`)) ? '>' : ' '} ${quote.trim().replace(/^([a-z]+) +/, '$1 ')}`,
     );
     const lines = [
       `fault: ${faults.join(' ')}`,
@@ -89,6 +92,12 @@ describe.each([
       else expect(renamed).toEqual(lines);
     },
   );
+});
+
+test('at least 189 of 310 stored explanations show a faulty line', () => {
+  const folder = packagePath('tests', 'fixtures', 'explanations');
+  const texts = filesBelow(folder).map((path) => readFileSync(join(folder, path), 'utf8'));
+  expect(texts.filter((text) => /^> /m.test(text)).length / texts.length).toBeGreaterThanOrEqual(189 / 310);
 });
 
 test.skipIf(!hasGo())('the lines are the same from every folder of the hand-out', async () => {

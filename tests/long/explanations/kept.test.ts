@@ -131,12 +131,12 @@ test.each([
   const type = terminalIn(buggyReference(repliesAfter(ms)));
   const { said, recorded } = await type('explain 3A/speed@1v5');
   expect(said.text).toMatch(
-    new RegExp(`replies only ${ms} ms after.*has made 30 operations.*setTimeout\\(go.*${verdict}.*next heartbeat`, 's'),
+    new RegExp(`replies only ${ms} ms after.*waits .*setTimeout\\(go.*${verdict}.*next heartbeat`, 's'),
   );
   expect(recorded).toHaveLength(1);
   expect(recorded[0].bounds.events).toBeLessThan(2_000);
-  const [, event] = /--at (\d+)/.exec(said.text);
-  expect(await type(`explain 3A/speed@1v5 --at ${event}`)).toMatchObject({ said: { exitCode: 1 }, runs: [] });
+  expect(said.text).toMatch(/^next: .* -v --server \d --from \d+ --to \d+$/m);
+  expect(await type('explain 3A/speed@1v5 --at 100')).toMatchObject({ said: { exitCode: 1 }, runs: [] });
 });
 
 if (!IS_GATE) {

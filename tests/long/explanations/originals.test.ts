@@ -90,6 +90,12 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
     expect([run.failure?.cause, full.hint, blamed]).toEqual(['deadlock', run.failure?.hint, []]);
   });
 
+  test('a test that does not end shows where the student’s goroutines wait, and proves no place', async () => {
+    const { stdout } = await command('explain', tokenOf('TestAwaits'));
+    expect(stdout).toMatch(/ at the end, 2 goroutines wait in time\.Sleep\n +waits +\S*council\.go:\d+: time\.Sleep\(/);
+    expect(stdout).not.toMatch(/Guesses|^ +place +\S+\.go/m);
+  });
+
   test('code that is no Raft has the message, its line, races, output and a replay line', async () => {
     const { stdout } = await command('explain', tokenOf('TestNoRaft'));
     const note =

@@ -1,5 +1,8 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
+import { openProject } from '../../../src/cli/ui/open-project.ts';
+import { studentState } from '../../../src/ui/student/student-state.ts';
+import { Tester } from '../../../src/ui/student/tester.ts';
 import { labs } from '../../cli/in-process.ts';
 import { everyNth, sampled } from '../../gate.ts';
 import { hasGo } from '../../go/has-go.ts';
@@ -24,11 +27,23 @@ test('a run that only repeats itself is stopped, is not called failed, and shows
   expect(stdout).toMatch(/^note: the run only repeats itself/m);
   expect(stdout).toMatch(/^ +answers +append-entries.ts \d+ │ if \(args.prevLogIndex < log.lastIncludedIndex\)/m);
   expect(stdout).toMatch(/^0 passed, 0 failed, 1 skipped /m);
+  expect(stdout).not.toContain('✗');
 
   const explained = await labs(['explain'], { cwd });
   expect(explained.stdout).toMatch(/^ +sends +raft\/leader.ts:\d+: /m);
   expect(explained.stdout).not.toMatch(/Guesses|✗/);
   expect(explained.stdout).toMatch(/^next: .* -v --server \d --from \d+ --to \d+$/m);
+});
+
+test('labs ui stops the same run, and shows its lines in a note', async () => {
+  const tester = new Tester(
+    openProject([STORM.scenario], { submission: storming(), course: '2022', seeds: '1', jobs: '1' }),
+  );
+  onTestFinished(() => tester.close());
+  tester.update();
+  const causes = () => studentState(tester, []).status.causes;
+  await expect.poll(() => causes()[0]?.lines.length ?? 0).toBeGreaterThan(0);
+  expect(causes()).toMatchObject([{ label: 'note', sentence: expect.stringContaining('only repeats itself') }]);
 });
 
 const RUNNING_ON = [[['--seeds', '1']], [['--reporter', 'json']]];
@@ -47,5 +62,6 @@ test.skipIf(!hasGo())('a task that is given out again and again stops two tests,
   expect(exitCode).toBe(4);
   expect(stdout).toMatch(/worker \d has repeated itself.* loop +worker.go \d+ │ for /s);
   expect(stdout).toMatch(/^ +tests +\S+ and 1 more test; no verdict/m);
+  expect(stdout).toMatch(/– our stand-ins for the course’s tests: 0 of (\d+) pass; \1 skipped/);
   expect(stdout).toMatch(/^0 passed, 0 failed, \d+ skipped /m);
 });

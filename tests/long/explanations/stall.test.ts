@@ -28,7 +28,7 @@ async function stallWith(name: string, ...patches: readonly SourcePatch[]) {
   }));
   const [record, failure] = [known(observations.record, 'record'), known(run.failure ?? undefined, 'failure')];
   const sources = { submission, map: submission.sourceMap(lab.entry.name) };
-  const { explanation, waits, suspects } = known(explainRun(record, failure, sources), 'explanation');
+  const { explanation, waits, stall, code, suspects } = known(explainRun(record, failure, sources), 'explanation');
   const waiting = waits.map(({ node, text }) => `${explanation.run.name(node)} ${text}`);
   const guesses = suspects.slice(0, 3).map(({ file, text, note }) => `  ${file}: ${text}${note ? ` → ${note}` : ''}`);
   const lines = waits.length === 0 ? [] : [...waiting, ...guesses];
@@ -36,6 +36,9 @@ async function stallWith(name: string, ...patches: readonly SourcePatch[]) {
     failure,
     quoted: suspects.slice(0, 10).map(({ text }) => text),
     text: lines.join('\n'),
+    stands: stall
+      .flatMap(({ stands }) => stands)
+      .map(({ role, note, ...line }) => `${role} ${code?.textOf(line)}${note ? ` → ${note}` : ''}`),
   };
 }
 
@@ -96,6 +99,21 @@ test('a request that is never answered shows the line at which it waits', async 
       rsm/replicated-state-machine.ts: if (this.waiters.size >= 0) return; → yes
       rsm/replicated-state-machine.ts: if (!isLeader) return Promise.resolve(undefined); → no
       rsm/replicated-state-machine.ts: this.waiters.set(index, { command, term, resolve });"
+  `);
+});
+
+test('silence is measured for each follower, and shows the line that leaves one out', async () => {
+  const { text, stands } = await stallOf('R61');
+  expect(text).toMatch(/^server 0 leads, but sends server 2 nothing for \d+ ms .* has no reply\n.* other followers/);
+  expect(stands).toContainEqual(expect.stringMatching(/^from for .* if \(!server.pacing\[peer\]!.isWaiting\)/));
+});
+
+test('a service that is too slow shows the sleep of a typical operation', async () => {
+  expect((await stallOf('K22')).stands).toMatchInlineSnapshot(`
+    [
+      "waits const r = (await replica.submit(command)) ?? { err: 'ErrWrongLeader' }; await new Promise((f) => setTimeout(f, 40)); return r as never;",
+      "from PutAppend: (write: Write) => (machine.hasApplied(write) ? { err: 'OK' } : execute(write)),",
+    ]
   `);
 });
 

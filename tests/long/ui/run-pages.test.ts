@@ -158,7 +158,7 @@ describe.skipIf(!hasChromium('the pages of runs'))('the page of a run', () => {
           - button "server 0 t2 · cut off" [expanded]
           - button "server 1 t2 · cut off" [expanded]
           - button "server 2 t2 · cut off" [expanded]
-          - button "Show 1 election without a winner · 6 events": +420 ms
+          - button "Show 6 events": +420 ms
           - button "420.8 ms server 2 becomes leader of term 1"
           - button "Show 8 events": +46 ms
           - button "468.0 ms run the clock of server 0 at 2 times its speed"

@@ -42,7 +42,7 @@ test('the explanation of two votes is the votes, what led to them, and the fault
   const explanation = new Explanation(recorded, run.failure as RunFailure);
   expect(explanation.rows().map((row) => tell(recorded, row))).toMatchInlineSnapshot(`
     [
-      "0.0 ms  … 1 election without a winner · 16 events",
+      "0.0 ms  … 16 events",
       "420.8 ms  server 2 becomes leader of term 1",
       "421.1 ms  … 22 events",
       "468.0 ms  disconnect server 2, disconnect server 5, disconnect server 4",

@@ -46,6 +46,16 @@ test('failures without a proof are listed together if they look alike, and join 
   expect(testsOf(part('2A', runs))).toEqual([['2A/a'], ['2A/b'], ['2A/c', '2A/e'], ['2A/d']]);
 });
 
+test('the line at which a goroutine was held does not tell failures apart, but that of a crash does', () => {
+  const runsOf = (kind) =>
+    [1, 2].map((line) => ({
+      ...failed(`2A/${line}`, [], { kind, stack: [`at f (raft.go:${line})`] }),
+      strategy: 'holds.1',
+    }));
+  expect(testsOf(part('2A', runsOf('safety')))).toEqual([['2A/1', '2A/2']]);
+  expect(testsOf(part('2A', runsOf('crash')))).toEqual([['2A/1'], ['2A/2']]);
+});
+
 test('a quoted line joins no failures', () => {
   const told = (id, keys, mistake) => failed(id, keys, { rootCause: { keys, lines: at(99), mistake } });
   expect(testsOf(part('2A', [told('2A/a', ['x'], 'votes twice'), told('2A/b', [])]))).toEqual([['2A/a'], ['2A/b']]);
@@ -148,4 +158,20 @@ test('only an error that nobody has examined is said to resemble another one', (
     );
   const others = [failed('2A/b', []), examined('2A/b', ['y']), failed('2A/b', [], { property: 'p' })];
   expect(others.map(resembles)).toEqual([true, false, false]);
+});
+
+test('general advice leaves a full error before anything that was seen', () => {
+  const hint = 'check and act in one critical section\nUsual causes: one thing\nUsual causes: another';
+  const textWith = (lines, facts = {}) => {
+    const actual = Array.from({ length: lines }, (_, line) => `fact ${line + 1}`).join('\n');
+    return reportText(
+      documentOf([part('2A', [failed('2A/a', [], { actual, hint, ...facts })])]),
+      new Chalk({ level: 0 }),
+    );
+  };
+  expect(textWith(4)).toMatch(/fact 4.*critical section.*Usual causes/s);
+  expect(textWith(6)).toMatch(/fact 6.*critical section/s);
+  expect(textWith(6)).not.toContain('Usual causes');
+  expect(textWith(9)).not.toContain('fact 9');
+  expect(textWith(9, { cause: 'cpu-limit' })).toContain('fact 9');
 });

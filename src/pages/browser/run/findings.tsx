@@ -22,8 +22,16 @@ export function Findings({ page }: { page: PageState }) {
     <div class="all-findings" ref={useOpenWhileRoom(page.locals.value)}>
       {waits.length === 0 ? null : (
         <Finding name="waits" title="Still waiting at the end">
-          {waits.map((text, position) => (
-            <p key={position}>{capital(text)}</p>
+          {waits.map(({ text, lines }, position) => (
+            <p key={position}>
+              {capital(text)}
+              {lines.map((line) => (
+                <code key={line}>
+                  <br />
+                  {line}
+                </code>
+              ))}
+            </p>
           ))}
         </Finding>
       )}

@@ -25,6 +25,12 @@ const WRONG_VERSION: Explanation = {
   expected: 'the version created by the put of this value',
 };
 
+const PHANTOM_PUT: Explanation = {
+  property: wholeValues,
+  message: 'a put was answered as if the key had a version that no put has created',
+  expected: 'OK only if the version matches, and ErrNoKey for a version above 0 if the key does not exist',
+};
+
 const EXPLANATIONS: Partial<Record<NotLinearizable['anomaly'], Explanation>> = {
   'stale-read': {
     property: freshReads,
@@ -89,6 +95,7 @@ function explain(operations: readonly VersionedOperation[], { anomaly, culprits 
   const known = EXPLANATIONS[anomaly === 'order-read' ? 'stale-read' : anomaly] ?? NO_ORDER;
   const isAboutGet = culprits.some((place) => operations[place]?.input.op === 'get');
   if (anomaly === 'same-version' && isAboutGet) return WRONG_VERSION;
+  if (anomaly === 'phantom' && !isAboutGet) return PHANTOM_PUT;
   if (known.property !== freshReads) return known;
   const last = culprits.at(-1) ?? -1;
   if (isLostForGood(operations, last)) return LOST;

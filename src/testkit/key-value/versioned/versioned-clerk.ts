@@ -6,6 +6,7 @@ import type { GetResult } from '../../../sdk/kvsrv.ts';
 import { background } from '../../lab-test/background.ts';
 import { PropertyViolated } from '../../lab-test/failure.ts';
 import { isWhole } from '../../lab-test/is-whole.ts';
+import { showReturned } from '../../lab-test/show-returned.ts';
 import type { AnswerLog } from '../../servers/answer-log.ts';
 import type { CommitCheck } from '../../servers/commit-check.ts';
 import type { OperationEvents } from '../kv-evidence.ts';
@@ -83,7 +84,7 @@ export class VersionedClerk {
           input.op === 'get'
             ? "{ value, version, err: 'OK' } with a version from 1 on, or err: 'ErrNoKey'"
             : `one of ${PUT_ANSWERS.join(', ')}`,
-        actual: `${input.op}(${args.map((arg) => JSON.stringify(arg)).join(', ')}) returned ${json.slice(0, 200)}`,
+        actual: `${input.op}(${args.map((arg) => JSON.stringify(arg)).join(', ')}) returned ${showReturned(json)}`,
       });
     }
     const events: OperationEvents = {

@@ -170,3 +170,16 @@ func (m *Member) pass(number int) {
 		}
 	}
 }
+
+// Await waits until a member has passed a decree.
+func (m *Member) Await() {
+	for !m.hasPassed() {
+		time.Sleep(time.Second)
+	}
+}
+
+func (m *Member) hasPassed() bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.passed > 0
+}

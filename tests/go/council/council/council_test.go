@@ -64,3 +64,9 @@ func TestNoRaft(t *testing.T) {
 	TestRaceAlone(t)
 	t.Error("too few")
 }
+
+func TestAwaits(t *testing.T) {
+	var member Member
+	go member.Await()
+	member.Await()
+}

@@ -52,7 +52,7 @@ export function nobodyWrote(
   return finding('phantom', [shownBy], (label) =>
     isNext
       ? `${label(shownBy)} returned a value that nobody had written as version ${version + 1}`
-      : `${label(shownBy)} found a version behind ${version}, which nobody had replaced`,
+      : `${label(shownBy)} needs a version above ${version}, but no put had created one`,
   );
 }
 

@@ -1,0 +1,95 @@
+import { expect, test } from 'vitest';
+import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
+import { formatExplanation } from '../../../src/cli/explain/format-explanation.ts';
+import { storyOf } from '../../../src/cli/explain/story-of.ts';
+import { labs } from '../../cli/in-process.ts';
+import { folderWith } from '../../cli/labs.ts';
+import { IS_GATE } from '../../gate.ts';
+import { buggyReference, inFile } from '../../scenario/search/buggy.ts';
+import { explained, screenOf } from '../../scenario/search/explained.ts';
+import { explanationIn, planted } from './explain-bug.ts';
+
+function explainedBug(id: string) {
+  const { scenario, patches } = labBug(id);
+  return explained(
+    scenario,
+    patches.map(({ file, find, replace }) => inFile(file)(find, replace)),
+  );
+}
+
+test('the mistake of a service gets no history of a variable of Raft', async () => {
+  const full = await explainedBug('A04');
+  expect(full.hint).toContain('its replicated counter is 0 instead of 1');
+  expect(full.history?.subject ?? '').not.toMatch(/^server\./);
+});
+
+test('a reply without the field err is not asked for it', async () => {
+  const { scenario, patches } = labBug('KA02');
+  const bug = { solution: 'typescript', test: scenario, patches } as const;
+  const { keyEvents = [] } = (await explanationIn(planted(bug).folder, bug))?.explanation ?? {};
+  expect(keyEvents.filter(({ text }) => /^server replies/.test(text)).map(({ field }) => field)).toEqual([undefined]);
+});
+
+test('the variable that happens to hold a key is not offered with --var', async () => {
+  const full = await explainedBug('K29');
+  expect(full.history?.subject).toMatch(/^key /);
+  expect(storyOf(full.failure, full, full).closerLook).toMatch(/^--at /);
+});
+
+if (!IS_GATE) {
+  test('a snapshot that is too large is not put down to a variable that it lacks', async () => {
+    const { scenario, patches } = labBug('K24');
+    const machine = inFile('kvraft/kv-machine.ts');
+    const screen = await screenOf(scenario, [
+      ...patches.map(({ file, find, replace }) => inFile(file)(find, replace)),
+      machine('private store = new KVStore();', 'private store = new KVStore();\nprivate seen: string[] = [];'),
+      machine(
+        'return this.store.apply(command);',
+        'this.seen.push("x".repeat(150));\nreturn this.store.apply(command);',
+      ),
+    ]);
+    expect(screen).toMatch(/its largest variable: \S*sessions/);
+  });
+}
+
+test('the usual causes leave a full screen before anything that was seen', async () => {
+  const full = await explainedBug('K29');
+  const hint = 'Usual causes: one; two\ncheck and act in one critical section';
+  const screen = (rows: number) =>
+    formatExplanation({ failure: full.failure, hint }, storyOf(full.failure, full, full), { rows, columns: 80 }).join(
+      '\n',
+    );
+  expect(screen(100)).toMatch(/critical section.*Usual causes/s);
+  expect(screen(12)).toContain('critical section');
+  expect(screen(12)).not.toContain('Usual causes');
+});
+
+test('a worker that has crashed is not said to be busy', async () => {
+  const crashes = inFile('mapreduce/run-reduce.ts')(
+    "let output = '';",
+    "let output = ''; if (values.size > 0) throw new Error('no');",
+  );
+  const screen = await screenOf('mapreduce/wc', [crashes]);
+  expect(screen).toContain('crashed');
+  expect(screen).not.toContain('busy');
+});
+
+test('a put that lacks an await is not said to return null, and its promise is explained', async () => {
+  const cwd = buggyReference(
+    inFile('kvsrv/clerk.ts')(
+      "const { reply, isRetry } = await ask<PutReply>('Put', { key, value, version });",
+      "const reply = server.call('Put', { key, value, version });\nconst isRetry = reply === undefined;",
+    ),
+  );
+  await labs(['test', 'TestReliablePut', '--course', '2026'], { cwd });
+  const { stdout } = await labs(['explain'], { cwd });
+  expect(stdout).toMatch(/returns nothing from put.*returned nothing \(undefined or null\)/s);
+  expect(stdout).toContain('reply = a promise (its value needs await)');
+});
+
+test('after a build error, labs explain does not claim that labs test has never run', async () => {
+  const cwd = folderWith({ 'raft.ts': 'export function makeRaft( {' });
+  await labs(['test', '2A', '--course', '2022'], { cwd });
+  const { stderr } = await labs(['explain'], { cwd });
+  expect(stderr).toMatch(/^error: no test has run for this folder yet\nhint: .*mend any build errors/m);
+});
