@@ -13,7 +13,10 @@ export interface PaperClaim {
   says: string;
   /** Where the expected figure comes from. A `derived` one follows from the design, and no paper has measured it. */
   source: `paper, ${string}` | 'lecture' | 'derived';
-  /** The runs in the paper's setting, by the names under which {@link figure} asks for them. */
+  /**
+   * The runs in the paper's setting, by the names under which {@link figure} asks for them. If these are the ids of
+   * systems, the JSON of an ordinary comparison has the figure too, as a proportion.
+   */
   trials: Readonly<Record<string, Trial>>;
   /** NaN when a run is missing. */
   figure(of: (trial: string) => Figures): number;
