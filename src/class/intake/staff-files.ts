@@ -3,6 +3,7 @@ import { join, posix } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { firstNames } from '../../base/first-names.ts';
 import { matchesGlobs, nameFitting } from '../../base/globs.ts';
+import { isVendored } from '../../base/is-vendored.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
@@ -63,7 +64,7 @@ export function keepHandout({ files, digest }: StaffFiles, codeFolder: string): 
 
 /** The files of a package with tests, by name: a wildcard would also take those that check the results. */
 function suggestedPattern({ files }: SubmissionFiles): string {
-  const paths = [...files.keys()].filter((path) => !/(^|\/)vendor\//.test(path));
+  const paths = [...files.keys()].filter((path) => !isVendored(path));
   const isOfTester = (path: string) => /test/i.test(posix.basename(path)) || files.get(path)?.includes('"testing"');
   const sources = paths.filter((path) => isSource(path) && !isOfTester(path));
   const tested = paths.filter((path) => path.endsWith('_test.go')).map((path) => posix.dirname(path));
@@ -80,7 +81,7 @@ function readFiles(folder: string): SubmissionFiles & Pick<StaffFiles, 'dropped'
     if (/(^|\/)testdata\//.test(path)) return true;
     if (/(^|\/)mr-tmp[^/]*\//.test(path) || path === CONFIG_NAME) return false;
     if (isDotFile(path)) {
-      if (isOfTools(path) || /(^|\/)vendor\//.test(path)) return false;
+      if (isOfTools(path) || isVendored(path)) return false;
       dotFiles ??= dotFilesOfTests(folder);
       if (!dotFiles.includes(path)) return drop(`${path} (a dot file that no test names)`);
     }

@@ -2,6 +2,7 @@ import { posix } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { matchesGlobs } from '../../base/globs.ts';
 import { groupBy } from '../../base/group-by.ts';
+import { isVendored } from '../../base/is-vendored.ts';
 import { digestOf } from '../../submission/cache.ts';
 import { isSource, mayBeNeeded } from '../../submission/handout/lay-over.ts';
 import { inOrder, type SubmissionFiles } from './submission-files.ts';
@@ -30,7 +31,7 @@ interface Fit extends Shift {
 }
 
 export function layoutOf(files: Files, studentFiles: readonly string[]): HandoutLayout {
-  const sources = [...files].filter(([path]) => path.endsWith('.go') && !/(^|\/)vendor\//.test(path));
+  const sources = [...files].filter(([path]) => path.endsWith('.go') && !isVendored(path));
   return { studentFiles, sources: sources.map(([path, content]) => [path, packageOf(content), textDigest(content)]) };
 }
 

@@ -3,6 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, wri
 import { dirname, join, sep } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { firstNames } from '../../base/first-names.ts';
+import { isVendored } from '../../base/is-vendored.ts';
 
 /** Folders that are no part of what a student wrote. */
 export const IGNORED_FOLDERS = new Set(['node_modules', '.git', '.labs', '__MACOSX']);
@@ -68,7 +69,7 @@ function readFiles(
   }
 
   function add(place: Buffer, name: string): void {
-    const sum = trustsVendor && /(^|\/)vendor\//.test(name) ? vendored : own;
+    const sum = trustsVendor && isVendored(name) ? vendored : own;
     if (++sum.files > sum.max.files) throw tooLarge(`it has more than ${sum.max.files} files${sum.where}`);
     // The size first: a file of many gigabytes must not be read to find that out.
     sum.bytes += read(() => statSync(place)).size;

@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import { matchesGlobs } from '../../base/globs.ts';
+import { isVendored } from '../../base/is-vendored.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
 import type { HandoutLayout } from './student-files.ts';
 
@@ -29,7 +30,7 @@ function takenBy({ studentFiles }: HandoutLayout): IsWanted {
   ]);
   const takesVendor = wanted.some((glob) => glob.includes('vendor'));
   return (path) => {
-    if (OUTPUT.test(path) || (!takesVendor && /(^|\/)vendor\//.test(path))) return false;
+    if (OUTPUT.test(path) || (!takesVendor && isVendored(path))) return false;
     return path.endsWith('.go') || matchesGlobs(anywhere, path);
   };
 }

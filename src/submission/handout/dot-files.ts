@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { filesBelow } from '../../base/files-below.ts';
+import { isVendored } from '../../base/is-vendored.ts';
 
 /** The names of version control, editors, macOS and `labs`. They must not turn a handout into another one. */
 const OF_TOOLS = /^\.(git.*|hg.*|svn|idea|vscode|labs|DS_Store|[_#].*|.*\.sw[a-p]|.*~)$/;
@@ -22,7 +23,7 @@ export function isOfTools(path: string): boolean {
  * string of the Go code. Paths are relative to the top.
  */
 export function dotFilesOfTests(top: string): string[] {
-  const paths = filesBelow(top).filter((path) => !/(^|\/)vendor\//.test(path));
+  const paths = filesBelow(top).filter((path) => !isVendored(path));
   const candidates = paths.filter((path) => isDotFile(path) && !isOfTools(path));
   if (candidates.length === 0) return [];
   const sources = paths.filter((path) => path.endsWith('.go') && !isDotFile(path));
