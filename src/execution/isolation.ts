@@ -1,6 +1,7 @@
 import { LabsError } from '../base/errors.ts';
 import type { Config } from '../config/schema.ts';
 import { findSandbox, type MissingPart } from '../sandbox/find-sandbox.ts';
+import type { Sandbox } from '../sandbox/sandbox.ts';
 import type { ProcessIsolation } from './messages.ts';
 
 export interface IsolationRequest {
@@ -18,8 +19,12 @@ export interface FoundIsolation {
 /** Finds the best sandbox for nodes that this machine has. */
 export function findIsolation({ limits, isStrict }: IsolationRequest): FoundIsolation {
   const { sandbox, missing } = findSandbox();
-  const { memoryMb, cpuS } = limits;
-  return { isolation: { sandbox, limits: { memoryMb, cpuS }, isStrict }, missing };
+  return { isolation: isolationIn(sandbox, { limits, isStrict }), missing };
+}
+
+/** The isolation of nodes in a sandbox that has been found already. */
+export function isolationIn(sandbox: Sandbox, { limits, isStrict }: IsolationRequest): ProcessIsolation {
+  return { sandbox, limits: { memoryMb: limits.memoryMb, cpuS: limits.cpuS }, isStrict };
 }
 
 /**
