@@ -23,6 +23,8 @@ export const CARRIED_MODULES = '.labs/modules';
 
 const DOWNLOAD_MS = 900_000;
 const LINES_MAX = 8;
+/** The words of `go mod verify` for files that differ from their hash. */
+const DAMAGED = /has been modified/;
 
 /** Folder of a module cache → Go's complaint about its download, if there is one. A process tries each only once. */
 const downloads = new Map<string, Promise<string | undefined>>();
@@ -118,7 +120,9 @@ async function download(target: OriginalsTarget, cache: string, carried: string)
       );
     const isNew = !existsSync(join(cache, 'cache'));
     const complaint = await complaintOf('download');
-    if (isNew || complaint !== undefined || (await complaintOf('verify')) === undefined) return complaint;
+    const doubt = isNew ? undefined : await complaintOf('verify');
+    // Where a module is missing, Go may fail before it checks a file. The other modules must then stay.
+    if (doubt === undefined || (complaint !== undefined && !DAMAGED.test(doubt))) return complaint;
     // The files of an earlier command have been damaged.
     rmSync(cache, { recursive: true, force: true });
     mkdirSync(cache);
