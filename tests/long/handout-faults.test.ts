@@ -29,16 +29,23 @@ describe.skipIf(!hasGo())('a build error', () => {
       'subs/helper/kv.go': NEEDS_HELPER,
       'subs/helper/helper.go': HELPER,
       'subs/helper/older.go': NEEDS_HELPER,
+      'subs/mixed/kv/kv.go': `${NEEDS_HELPER}var count int = "one"\n`,
+      'subs/mixed/kv/helper.go': HELPER,
       'subs/renamed/kv/kv.go': SOLUTION.replace('Get', 'Fetch'),
       'subs/typo/kv/kv.go': NEEDS_HELPER.replace('help', 'hlep'),
       'subs/typo/kv/helper.go': HELPER,
     });
     expect(exitCode, stderr).toBe(4);
-    expect(scoresIn(cwd, 'run')).toEqual({ clash: null, helper: null, renamed: 0, typo: 0 });
+    expect(scoresIn(cwd, 'run')).toEqual({ clash: null, helper: null, mixed: 0, renamed: 0, typo: 0 });
+    const mixed = gradesIn(cwd, 'run').submissions.find(({ id }) => id === 'mixed')?.problem;
+    expect(mixed).toMatch(/ kv\/kv.go:\d+:\d+: cannot use "one"/);
+    expect(mixed).not.toContain('undefined: help');
     expect(problemsIn(cwd)).toMatchInlineSnapshot(`
       {
         "clash": "the code compiles only without the hidden tests in kv/hidden_test.go",
         "helper": "the code compiles only with the submitted kv/helper.go, which labs does not take",
+        "mixed": "the submission does not compile
+          kv/kv.go",
         "renamed": "the submission does not compile
           Errors in the staff’s files are not shown, because some tests are hidden. Run \`go vet\` with the handout’s unchanged tests.",
         "typo": "the submission does not compile

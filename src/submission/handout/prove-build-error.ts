@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join, posix, relative, sep } from 'node:path';
 import { type ErrorPlace, LabsError } from '../../base/errors.ts';
 import { firstNames } from '../../base/first-names.ts';
+import { shownPath } from '../../base/shown-path.ts';
 import { headOf } from '../../config/handout/compiled-files.ts';
 import { type Files, type LaidOver, starterOf } from './lay-over.ts';
 
@@ -31,19 +32,29 @@ const OF_CLASH = /redeclared|already declared|other declaration|previous declara
  * Decides whether the error of a build is the student's. It is not if the code compiles without the hidden tests, or with a file
  * that we have left out. An error in the staff's files is the student's only if those files compile with the handout's own code.
  *
- * @returns the same error if it is proved, and else one that gives no verdict.
+ * @returns an error that costs points if it is proved, and else one that gives no verdict.
  */
 export async function proveBuildError(error: LabsError, copy: LaidOver, rebuild: Rebuild): Promise<LabsError> {
   if (!DOUBTFUL.includes(error.code)) return error;
   const ownPlaces = error.places.filter((place) => copy.own.includes(pathOf(place, copy)));
   if (ownPlaces.some(standsOnItsOwn)) return error;
+  let shown = error;
   for (const doubts of error.code === 'build-error' ? triesFor(error, copy) : []) {
-    if (!(await compiles(rebuild, copy.topWith(new Map(doubts.flatMap(({ files }) => [...files])))))) continue;
-    const conditions = doubts.map(({ files, words }) => words(firstNames([...files.keys()], TOLD_MAX).join(', ')));
-    return unproved(`the code compiles only ${conditions.join(', and ')}`, error);
+    const others = new Map(doubts.flatMap(({ files }) => [...files]));
+    const top = copy.topWith(others);
+    const left = await errorOf(rebuild, top);
+    if (left === undefined) {
+      const conditions = doubts.map(({ files, words }) => words(firstNames([...files.keys()], TOLD_MAX).join(', ')));
+      return unproved(`the code compiles only ${conditions.join(', and ')}`, error);
+    }
+    const isApart = (place: ErrorPlace) => !others.has(pathOf(place, { top })) && !OF_CLASH.test(place.text ?? '');
+    const isMended = ({ text }: ErrorPlace) => !left.places.some((place) => place.text === text);
+    // The student needs to see the errors that no file would have mended.
+    if (left.code === error.code && left.places.length > 0 && left.places.every(isApart) && shown.places.some(isMended))
+      shown = movedError(left, top, copy.top);
   }
-  if (ownPlaces.some(({ text = '' }) => !OF_CLASH.test(text))) return error;
-  if (await compiles(rebuild, starterOf(copy.handout).top)) return error;
+  if (ownPlaces.some(({ text = '' }) => !OF_CLASH.test(text))) return shown;
+  if ((await errorOf(rebuild, starterOf(copy.handout).top)) === undefined) return shown;
   const [first] = error.places.map((place) => pathOf(place, copy)).filter((path) => !copy.own.includes(path));
   return unproved(`${first ?? 'the handout'} compiles neither with this code nor with the handout’s own`, error);
 }
@@ -87,14 +98,24 @@ function withoutHiddenTests({ handout: { folder, hiddenFiles = [] } }: LaidOver)
   );
 }
 
-async function compiles(rebuild: Rebuild, top: string): Promise<boolean> {
+/** Undefined if the copy compiles. */
+async function errorOf(rebuild: Rebuild, top: string): Promise<LabsError | undefined> {
   try {
     await rebuild(top);
-    return true;
+    return undefined;
   } catch (error) {
-    if (error instanceof LabsError && [...DOUBTFUL, 'not-simulated'].includes(error.code)) return false;
+    if (error instanceof LabsError && [...DOUBTFUL, 'not-simulated'].includes(error.code)) return error;
     throw error;
   }
+}
+
+/** The error of one copy, as that of another. */
+function movedError({ code, message, hint, places }: LabsError, from: string, to: string): LabsError {
+  const text = message.replaceAll(shownPath(from), () => shownPath(to)).replaceAll(from, () => to);
+  return new LabsError(code, text, {
+    ...(hint !== undefined && { hint }),
+    places: places.map((place) => ({ ...place, file: join(to, relative(from, place.file)) })),
+  });
 }
 
 function unproved(reason: string, { message, places }: LabsError): LabsError {
