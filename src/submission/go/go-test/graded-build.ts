@@ -1,8 +1,9 @@
 /** The steps that a graded build of a hand-out's own tests adds to `compileGo`. They run in its sandbox. */
 
-import { spawnSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { promisify } from 'node:util';
 import { type ErrorPlace, LabsError } from '../../../base/errors.ts';
 import { shownPath } from '../../../base/shown-path.ts';
 import { exhaustedMachine } from '../build-error.ts';
@@ -30,35 +31,43 @@ export function withListedFiles(
   system: 'native' | 'linux' | 'wasm',
 ): OriginalsTarget {
   const { root, main, binary } = target;
-  const { sources, others } = listModule(root, tagsOf(target), system, toolchain);
-  const args = ['-find', tagsOf(target), `./${main}`];
-  const tested = binary === 'tests' ? goList(root, args, systemOf(target), toolchain) : [];
-  const tests = tested.flatMap(({ TestGoFiles = [], XTestGoFiles = [] }) => [...TestGoFiles, ...XTestGoFiles]);
-  if (binary === 'tests' && tests.length === 0 && tested[0]?.Error === undefined)
+  const { sources, others, tests } = listModule(root, tagsOf(target), system, toolchain);
+  const listed = system === 'wasm' ? [] : tests.filter((path) => dirname(path) === join(root, main));
+  const own = binary !== 'tests' ? [] : listed.length > 0 ? listed : testFilesOf(target, toolchain);
+  return { ...target, files: { tags: [], chosen: [...sources, ...own], others } };
+}
+
+/** Asks Go for the tests of one package, which may be one that no pattern matches. */
+function testFilesOf(target: OriginalsTarget, toolchain: Toolchain): string[] {
+  const { root, main } = target;
+  const tested = goList(root, ['-find', tagsOf(target), `./${main}`], systemOf(target), toolchain);
+  const names = tested.flatMap(({ TestGoFiles = [], XTestGoFiles = [] }) => [...TestGoFiles, ...XTestGoFiles]);
+  if (names.length === 0 && tested[0]?.Error === undefined)
     throw new LabsError('no-go-lab', `Go compiles no test file in ${shownPath(join(root, main))}`, {
       hint: 'look at the build constraints of the tests: they are built for Linux, without tags',
     });
-  const chosen = [...sources, ...tests.map((name) => join(root, main, name))];
-  return { ...target, files: { tags: [], chosen, others } };
+  return names.map((name) => join(root, main, name));
 }
 
 /** Tells whether `go test` would compile the code on Linux. */
-export function testsCompileForLinux(build: PlainBuild): boolean {
+export async function testsCompileForLinux(build: PlainBuild): Promise<boolean> {
   const { root } = build.target;
   const command = ['list', '-export', '-test'];
-  if (existsSync(join(root, 'go.mod'))) return complaintOf(build, command) === undefined;
+  if (existsSync(join(root, 'go.mod'))) return (await complaintOf(build, command)) === undefined;
   // Before modules, imports count from a GOPATH. Relative ones work only outside of it.
-  return [dirname(root), join(root, 'none')].some((GOPATH) => {
+  for (const GOPATH of [dirname(root), join(root, 'none')]) {
     const env = { ...build.env, GO111MODULE: 'off', GOPATH };
-    return complaintOf({ ...build, flags: ['-trimpath'], env }, command) === undefined;
-  });
+    if ((await complaintOf({ ...build, flags: ['-trimpath'], env }, command)) === undefined) return true;
+  }
+  return false;
 }
 
 /** @throws LabsError for the findings of `go vet` at which `go test` stops, unless they are all in the staff's files. */
-export function requireVetted(build: PlainBuild): void {
+export async function requireVetted(build: PlainBuild): Promise<void> {
   const { root, binary, studentFiles } = build.target;
   if (binary !== 'tests' || !existsSync(join(root, 'go.mod'))) return;
-  const findings = complaintOf(build, ['vet', ...usualAnalyzers(build.toolchain).map((name) => `-${name}`)]) ?? '';
+  const analyzers = usualAnalyzers(build.toolchain).map((name) => `-${name}`);
+  const findings = (await complaintOf(build, ['vet', ...analyzers])) ?? '';
   const places = [...findings.matchAll(FINDING)]
     .map(([, file = '', line, column, text = '']) => ({
       file: resolve(root, file),
@@ -97,14 +106,17 @@ function tagsOf({ isRace, machine }: OriginalsTarget): string {
 }
 
 /** The error output of a `go` command for Linux; undefined if it succeeds. */
-function complaintOf({ target, flags, env }: PlainBuild, command: readonly string[]): string | undefined {
-  const { status, stderr, error } = spawnSync('go', [...command, ...flags, `./${target.main}`], {
-    cwd: target.root,
-    env: { ...env, ...systemOf(target) },
-    encoding: 'utf8',
-    maxBuffer: Number.POSITIVE_INFINITY,
-  });
-  const trouble = error ?? exhaustedMachine(stderr);
-  if (trouble !== undefined) throw trouble;
-  return status === 0 ? undefined : stderr;
+async function complaintOf(build: PlainBuild, command: readonly string[]): Promise<string | undefined> {
+  const { target, flags, env } = build;
+  const options = { cwd: target.root, env: { ...env, ...systemOf(target) }, maxBuffer: Number.POSITIVE_INFINITY };
+  try {
+    await promisify(execFile)('go', [...command, ...flags, `./${target.main}`], options);
+    return undefined;
+  } catch (error) {
+    const { code, stderr = '' } = error as { code?: string | number | null; stderr?: string };
+    // The code is a name if Go has not started, and else its exit code.
+    const trouble = typeof code === 'string' ? error : exhaustedMachine(stderr);
+    if (trouble !== undefined) throw trouble;
+    return stderr;
+  }
 }
