@@ -15,7 +15,7 @@ import {
   scoresIn,
 } from '../example-class.ts';
 import { hasGo } from '../go/has-go.ts';
-import { freePort, hasRedis } from '../redis.ts';
+import { hasRedis, startRedis } from '../redis.ts';
 
 const QUIETLY = ['--jobs', '1', '--allow-weaker-sandbox'];
 const SCORES = { ann: 10, bob: 7, cleo: 4, dan: 10, eve: 4, fay: 0, gus: 0, hal: 7, ida: 10, jo: 0 };
@@ -72,11 +72,8 @@ describe.skipIf(!hasGo())('a class of ten with the staff’s own tests', () => {
   });
 
   test.skipIf(!hasRedis())('has the same grades through a queue, whose worker has no handout', async () => {
-    const port = await freePort();
-    const redis = spawn('redis-server', ['--port', `${port}`, '--bind', '127.0.0.1', '--save', ''], { cwd });
+    const { redis, queue } = await startRedis(cwd);
     children.push(redis);
-    await new Promise((resolve) => redis.stdout.on('data', (text) => /Ready to accept/.test(text) && resolve(text)));
-    const queue = ['--redis', `redis://127.0.0.1:${port}`];
     children.push(startLabs(['worker', ...queue, ...QUIETLY], { cwd: folderWith({}) }));
     await succeed('grade', 'submissions', '--out', 'queued/run', ...queue);
     expect(textOf('queued/run/grades.json')).toBe(textOf('run/grades.json'));

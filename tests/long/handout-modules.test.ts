@@ -1,13 +1,14 @@
 import { cpSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { cacheHome } from '../../src/base/cache-home.ts';
 import { filesBelow } from '../../src/base/files-below.ts';
-import { folderWith, labs } from '../cli/labs.ts';
+import { folderWith, labs, startLabs } from '../cli/labs.ts';
 import { gradesIn, scoresIn } from '../example-class.ts';
 import { IS_GATE } from '../gate.ts';
 import { hasGo } from '../go/has-go.ts';
 import { configWith, courseWithModules, kvFile, SOLUTION } from '../go/small-handout.ts';
+import { hasRedis, startRedis } from '../redis.ts';
 
 const GRADE = ['grade', 'subs', '--out', 'run', '--jobs', '1'];
 const OFFLINE = { GOPROXY: 'off' };
@@ -96,6 +97,22 @@ describe.skipIf(!hasGo())('the modules of the staff’s go.mod', () => {
     const { stderr } = await labs(GRADE, { cwd, env: { GOPROXY: `${env.GOPROXY},${other.env.GOPROXY}` } });
     expect(scoresIn(cwd, 'run'), stderr).toEqual({ ann: 2, bob: null });
     expect(cachesOf(other.host)).toEqual([]);
+  });
+
+  test.skipIf(!hasRedis())('reach a worker that has neither the handout nor a network', async () => {
+    const { files, env, solution } = courseWithModules();
+    const cwd = folderWith({ ...files, 'subs/ann/kv/kv.go': solution });
+    const { redis, queue } = await startRedis(cwd);
+    const elsewhere = folderWith({});
+    const worker = startLabs(['worker', ...queue, '--jobs', '1'], {
+      cwd: elsewhere,
+      env: { ...OFFLINE, XDG_CACHE_HOME: elsewhere },
+    });
+    onTestFinished(() => {
+      for (const child of [worker, redis]) child.kill('SIGKILL');
+    });
+    const { stderr } = await labs(['grade', 'subs', '--out', 'run', ...queue], { cwd, env });
+    expect(scoresIn(cwd, 'run'), stderr).toEqual({ ann: 2 });
   });
 
   test('work in WebAssembly, too', async () => {
