@@ -13,6 +13,7 @@ import { LOCK_BUGS, lockHandout } from '../../go/lock-handout.ts';
 import { openUi } from '../../ui/start-ui.ts';
 
 const PASSES = 'the course’s tests: 2 of 2 pass, each in 4 of 4 runs';
+const ADDED_TEST = '\nfunc TestAdded(t *testing.T) { t.Fatal("not yet") }\n';
 const FOUND = /labs found \d more bugs?, which the course’s tests/;
 
 beforeAll(() => void vi.stubEnv('LABS_NO_ORIGINALS', undefined));
@@ -71,11 +72,19 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
       expect(runs.filter(({ failure }) => failure !== null)).toHaveLength(1);
     });
 
+    test.runIf(HAS_TERMINAL)('in WebAssembly, our cheaper tests answer first, and both verdicts follow', async () => {
+      const terminal = smallTerminal('labs test --machine wasm --jobs 1', lockHandout(LOCK_BUGS.missesOwnPut));
+      const screen = (await terminal.screen()).join('\n');
+      const shown = stripVTControlCharacters(terminal.raw());
+      expect(screen).toMatch(/✓ the course’s tests: 2 of 2 pass.*\n {2}✗ labs found/);
+      expect(shown.slice(0, shown.indexOf('✓ the course’s tests: 2 of 2 pass'))).toContain('error: ');
+    });
+
     test.runIf(HAS_TERMINAL)('--watch clears the screen, and runs a test that was added', async () => {
       const cwd = lockHandout();
       const terminal = smallTerminal('labs test --suite course --watch --jobs 1', cwd);
       expect(await terminal.sees('q ends')).toContain(PASSES);
-      appendFileSync(join(cwd, 'lock_test.go'), '\nfunc TestAdded(t *testing.T) { t.Fatal("not yet") }\n');
+      appendFileSync(join(cwd, 'lock_test.go'), ADDED_TEST);
       await expect.poll(terminal.raw).toContain('\u001B[2J');
       expect(await terminal.sees('q ends')).toContain('TestAdded fails 4 of 4 runs: not yet');
       terminal.type('q');
@@ -83,7 +92,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
     });
 
     test.runIf(hasChromium('the two verdicts on the page'))(
-      'a browser shows the course’s verdict before the other one, and each test once',
+      'a browser shows the course’s verdict before the other one, each test once, and a test that was added',
       async ({ onTestFinished }) => {
         const cwd = lockHandout(LOCK_BUGS.missesOwnPut);
         const browser = await launchChromium();
@@ -95,6 +104,8 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
         await page.getByText(PASSES).waitFor();
         const names = await page.locator('.test .name span').allInnerTexts();
         expect(names.filter((name) => /many.?clients.?unreliable/i.test(name))).toEqual(['TestManyClientsUnreliable']);
+        appendFileSync(join(cwd, 'lock_test.go'), ADDED_TEST);
+        await page.getByText('The course’s tests: 2 of 3 pass').waitFor();
       },
     );
   }
