@@ -8,14 +8,22 @@ type Frame = SourcePlace & { name: string; note: string | undefined };
 /**
  * The lines that a failure proves by itself, with that of its heading first: those of a panic, a race or a lock that is
  * held. The places of its remarks are not among them, because a warning may be harmless.
+ *
+ * @param isInHelper tells whether an inner frame is left out, so that its caller takes its place.
  */
-export function placesOfStack({ stack, property, cause, thrown, stuck }: FailureValues): Frame[] {
+export function placesOfStack(
+  { stack, property, cause, thrown, stuck }: FailureValues,
+  isInHelper: (frame: SourcePlace) => boolean = () => false,
+): Frame[] {
   const isOriginal = property === TEST_PASSES;
   // The busiest line of a slow run may be innocent.
   if (cause === 'cpu-limit' || (isOriginal && cause !== 'deadlock' && thrown === undefined)) return [];
   const all = framesIn(stack);
   // The tester's own stack comes before the first title.
-  const stacks = all.slice(isOriginal && all.length > 1 ? 1 : 0).filter(({ length }) => length > 0);
+  const stacks = all
+    .slice(isOriginal && all.length > 1 ? 1 : 0)
+    .filter(({ length }) => length > 0)
+    .map((frames) => frames.slice(frames.findIndex((frame) => !isInHelper(frame))));
   const [first = [], second] = stacks;
   if (second === undefined) return first.map((each) => ({ ...each, note: undefined }));
   const innermost = stacks.flatMap((each) => each.slice(0, 1));

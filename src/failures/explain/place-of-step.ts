@@ -10,6 +10,7 @@ import { isSameField, type Sources, valueGiven } from '../slice/sources.ts';
 import { byTime, type Execution, endOf, lastOfEach, type Trace } from '../slice/trace.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 import { packageOf } from '../source/program.ts';
+import { standsForCaller } from '../source/stands-for-caller.ts';
 import {
   type Call,
   type Expr,
@@ -55,7 +56,18 @@ const OF_VALUES: readonly KeyEvent['rule'][] = [
  * The place of a step that is proved wrong: the statement that has made its wrong value, or else the function that has
  * handled it. A step that only shows that something is missing has none, because any function may have been meant to do that.
  */
-export function placeOfStep({ trace, state }: Sources, wrong: KeyEvent): StepPlace | undefined {
+export function placeOfStep(sources: Sources, wrong: KeyEvent): StepPlace | undefined {
+  const { trace } = sources;
+  const place = innermostPlace(sources, wrong);
+  const func = place && trace.program.funcAt(place);
+  if (func === undefined || !standsForCaller(func)) return place;
+  const step = trace.run.step(wrong.handledIn ?? wrong.event);
+  const execution = step && trace.lastBefore(endOf(step), func.stmts);
+  const caller = execution && deciderOf(trace, execution).stmt.func;
+  return caller && standsForCaller(caller) ? undefined : whole(caller);
+}
+
+function innermostPlace({ trace, state }: Sources, wrong: KeyEvent): StepPlace | undefined {
   const { variable, effect, field, method, handledIn = wrong.event } = wrong;
   // A standalone program's wrong answer may come from any earlier step.
   const step = handledIn === null || speaksMaelstrom(trace.run) ? undefined : trace.run.step(handledIn);
@@ -170,8 +182,12 @@ function asksPredicate(trace: Trace, execution: Execution, about?: string): bool
 function deciderOf(trace: Trace, execution: Execution, calls = 0): Execution {
   const { params, stmts, name } = execution.stmt.func;
   const isTold =
-    params.length > 0 && name !== '' && stmts.length <= HELPER_STMTS_MAX && stmts.every(({ kind }) => kind !== 'if');
-  const caller = isTold && calls < CALLS_MAX ? trace.callerOf(execution)?.execution : undefined;
+    params.length > 0 &&
+    name !== '' &&
+    stmts.length <= HELPER_STMTS_MAX &&
+    stmts.every(({ kind }) => kind !== 'if' && kind !== 'loop');
+  const isFollowed = (isTold || standsForCaller(execution.stmt.func)) && calls < CALLS_MAX;
+  const caller = isFollowed ? trace.callerOf(execution)?.execution : undefined;
   return caller === undefined ? execution : deciderOf(trace, caller, calls + 1);
 }
 

@@ -8,7 +8,7 @@ import type { ProvedPlace, QuotedLine, RootCause } from '../../testkit/lab-test/
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { RuleName } from '../obligations/rules.ts';
 import type { SourceFiles } from '../own-code/source-files.ts';
-import { isAssertion } from '../slice/frames.ts';
+import { isInHelper } from '../slice/frames.ts';
 import type { FullExplanation } from './explain-run.ts';
 import { brokenRule } from './hint-from-explanation.ts';
 import { placesOfStack } from './place-of-stack.ts';
@@ -34,8 +34,8 @@ export function rootCauseOf(failure: RunFailure, files: SourceFiles, full?: Full
   const { remarks = [] } = failure;
   const remarked = quote(remarks.flatMap(({ stack = '', isWait }) => (isWait ? [] : placesIn(stack).slice(0, 1))));
   const frames = placesOfStack(failure);
-  const isTold = frames.length > 1 && full?.code !== undefined && isAssertion(full.code, frames[0]!);
-  const own = broken?.name === 'export-fields' ? remarked : quote(frames.slice(Number(isTold)));
+  const callers = placesOfStack(failure, (frame) => full?.code !== undefined && isInHelper(full.code, frame));
+  const own = broken?.name === 'export-fields' ? remarked : quote(callers);
   const [ofStep] = inFolder(full?.stepPlace && broken?.name !== 'export-fields' ? [full.stepPlace] : []);
   const name = ofStep && full?.stepPlace?.function;
   const place = placeOf(ofStep ?? own[0], name);

@@ -1,3 +1,4 @@
+import { uniqueBy } from '../../base/group-by.ts';
 import * as job from '../../labs/mapreduce/properties.ts';
 import {
   commitNeedsMajority,
@@ -17,7 +18,7 @@ import { assignsOnce, callsKnownMethods, tasksEnd } from './mapreduce/assignment
 import { filesStayIntact, onlyOutputLooksLikeOutput, outputAppearsWhole } from './mapreduce/files.ts';
 import { keyReachesOutput, readsEveryFile, reducesKeyOnce } from './mapreduce/keys.ts';
 import { endsWhenDone, reducesAfterMaps, reportsLast, runsGivenTask, workersShareTasks } from './mapreduce/order.ts';
-import { type Facts, firstBroken, type Proof, type ToldFailure } from './obligation.ts';
+import { type Facts, firstBroken, type Obligation, type Proof, type ToldFailure } from './obligation.ts';
 import {
   callsReturn,
   electionsBegin,
@@ -143,7 +144,14 @@ const OUTPUT: Proof<Trail> = [...INPUT, reducesKeyOnce, readsEveryFile, endsWhen
 const COMPLETION: Proof<Trail> = [runsGivenTask, tasksEnd, filesStayIntact, endsWhenDone];
 const JOB: Readonly<Record<string, Proof<Trail>>> = {
   [job.sequentialEquivalence.name]: OUTPUT,
-  [job.oneReducePerKey.name]: [onlyOutputLooksLikeOutput, ...OUTPUT],
+  // A task that is reported or started too early loses values, but writes no key twice.
+  [job.oneReducePerKey.name]: [
+    onlyOutputLooksLikeOutput,
+    runsGivenTask,
+    reducesKeyOnce,
+    filesStayIntact,
+    keyReachesOutput,
+  ],
   [job.reduceAfterMaps.name]: [reducesAfterMaps],
   [job.atomicOutput.name]: [outputAppearsWhole],
   [job.cleanOutput.name]: [onlyOutputLooksLikeOutput],
@@ -155,6 +163,22 @@ const JOB: Readonly<Record<string, Proof<Trail>>> = {
   [job.jobCompletion.name]: COMPLETION,
   [job.reExecution.name]: COMPLETION,
 };
+
+/** Every lemma once, with a property that rests on it. */
+export function allLemmas(): Record<'raft' | 'service' | 'job', [Obligation<Trail>, string][]> {
+  const lemmasOf = (proofs: Readonly<Record<string, Proof<Trail>>>) =>
+    uniqueBy(
+      Object.entries(proofs).flatMap(([property, proof]) =>
+        proof.flat().map((lemma): [Obligation<Trail>, string] => [lemma, property]),
+      ),
+      ([lemma]) => lemma,
+    );
+  return {
+    raft: lemmasOf({ ...RAFT, progress: PROGRESS }),
+    service: lemmasOf({ results: RESULTS, answers: ANSWERS }),
+    job: lemmasOf({ ...JOB, calls: [callsKnownMethods] }),
+  };
+}
 
 /** The lemmas of Raft on which a failure's property rests. A service waits when its Raft does. */
 export function proofInRaft({ kind, property, cause }: ToldFailure): Proof {

@@ -97,7 +97,9 @@ function stretchesOf(run: RecordedRun): Stretch[] {
 function continues(stretch: Stretch, earlier: Stretch): boolean {
   const first = stretch.steps.find(({ requests, observes }) => requests ?? observes);
   if (first === undefined) return false;
-  if (first.told === 'answer' || first.observes?.[0]?.topic.endsWith('-end')) return true;
+  // Go opens a folder without a recorded request. The goroutine that has got the reply was waiting for no other answer.
+  const isWoken = first.goroutines?.some((each) => stretch.steps[0]?.goroutines?.includes(each));
+  if ((first.told === 'answer' && !isWoken) || first.observes?.[0]?.topic.endsWith('-end')) return true;
   if (firstRead(stretch) !== undefined || first.observes !== undefined) return false;
   const [change, last] = [stretch.files.find(({ isChange }) => isChange), earlier.steps.at(-1)?.event ?? 0];
   if (change === undefined) return false;

@@ -2,6 +2,8 @@ import { power } from '../../base/portable-math.ts';
 import type { SourcePlace } from '../../submission/stack-map.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { FailureValues } from '../../testkit/lab-test/test-run.ts';
+import { isHandouts } from '../source/is-handouts.ts';
+import { standsForCaller } from '../source/stands-for-caller.ts';
 import { exprsOf, isOperation, operandsOf, type Stmt, subtreeOf } from '../source/syntax.ts';
 import { holderOf, whyHeld, whyUnlocked } from './locks.ts';
 import { blame, examine, type Lead, scaled } from './question.ts';
@@ -51,9 +53,10 @@ export function leadsOfStacks(sources: Sources, stacks: readonly (readonly Sourc
   });
 }
 
-/** Tells whether a frame is in a helper such as `assert`, which ends the program when its caller tells it to. */
-export function isAssertion(code: Pick<Trace, 'program'>, frame: SourcePlace): boolean {
+/** Tells whether the place for a frame is its caller's. That also holds for `assert`, which ends the program when it is told to. */
+export function isInHelper(code: Pick<Trace, 'program'>, frame: SourcePlace): boolean {
   const stmt = stmtAt(code, frame);
+  if (isHandouts({ name: '', file: frame.file }) || (stmt !== undefined && standsForCaller(stmt.func))) return true;
   if (stmt === undefined || stmt.func.params.length === 0 || stmt.func.stmts.length > 3) return false;
   return stmt.func.receiver === undefined && code.program.effectsOf(stmt).includes('exit');
 }

@@ -15,8 +15,10 @@ export interface Blamed {
 }
 
 /**
- * The factor by which each trait makes a line likelier than others that leads of the same weight end at. They are fitted to
- * faulty lines of known runs; docs/internals/explanations.md has the method.
+ * The factor by which each trait makes a line likelier than others that leads of the same weight end at. They come from a
+ * conditional logit model with an L2 penalty, which picks the faulty line among the 60 lines with the most weight. It was fitted
+ * to planted bugs, public solutions with one small change, and bugs that students fixed, which count twice. The questions' shares
+ * of weight and the factors `forwards` and `hasLogic` were chosen without fitting.
  */
 const FACTORS = {
   /** A condition for which the compiler has made no code. */

@@ -1,4 +1,5 @@
 import { known } from '../../base/assert.ts';
+import { isHandouts } from '../source/is-handouts.ts';
 import type { Stmt } from '../source/syntax.ts';
 import { whyMissing, whyReached } from './control-dependences.ts';
 import { whyValue } from './data-dependences.ts';
@@ -30,6 +31,7 @@ export function findSuspects(
   { most, shareOf = () => 1 }: { most: number; shareOf?: (stmt: Stmt) => number },
 ): Suspect[] {
   return follow(sources, leads, shareOf)
+    .filter(({ blame }) => !isHandouts(blame.execution.stmt.func))
     .map((blamed) => ({ blamed, likelihood: likelihoodOf(sources, blamed) }))
     .sort((a, b) => b.likelihood - a.likelihood)
     .slice(0, most)

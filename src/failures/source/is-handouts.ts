@@ -1,6 +1,10 @@
 import type { Func } from './syntax.ts';
 
-/** Tells whether the course has written a function in one of the student's files. MapReduce's `call` sends every RPC. */
-export function isHandouts({ name, file }: Func): boolean {
-  return name === 'call' && /(^|[/\\])mr[/\\]worker\.go$/.test(file);
+/** The packages that the course supplies whole. */
+const LIBRARY = /(^|[/\\])(labgob|labrpc|shardcfg)[/\\][^/\\]+\.go$/;
+const MAPREDUCE = /(^|[/\\])mr[/\\][^/\\]+\.go$/;
+
+/** Tells whether the course has written a function in the student's folder. MapReduce's `call` sends every RPC. */
+export function isHandouts({ name, file }: Pick<Func, 'name' | 'file'>): boolean {
+  return LIBRARY.test(file) || (name === 'call' && MAPREDUCE.test(file));
 }

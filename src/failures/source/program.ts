@@ -80,6 +80,12 @@ export class Program {
     return this.#trees.get(file)?.funcs ?? [];
   }
 
+  /** The innermost function with a name that holds a line. */
+  funcAt({ file, line }: { file: string; line: number }): Func | undefined {
+    const around = this.funcsIn(file).filter((each) => each.name && each.firstLine <= line && line <= each.lastLine);
+    return around.sort((a, b) => a.firstLine - b.firstLine).at(-1);
+  }
+
   fieldsOf(type: string, near: Func): readonly string[] {
     return this.#treesNear(near).flatMap(({ types }) => types.get(type) ?? []);
   }

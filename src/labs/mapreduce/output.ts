@@ -82,10 +82,14 @@ export class JobOutput {
         const key = keyOf(line);
         const other = seen.get(key);
         if (other !== undefined) {
+          const count = lines.filter((each) => keyOf(each) === key).length;
           throw new PropertyViolated(oneReducePerKey, {
             message: `the key '${key}' was in the output twice ${when}`,
             expected: `one line for '${key}' in one of the output files`,
-            actual: other === name ? `two lines in ${name}` : `a line in ${other} and another in ${name}`,
+            actual:
+              other === name
+                ? `${count === 2 ? 'two' : count} lines in ${name}`
+                : `a line in ${other} and another in ${name}`,
             subject: key,
             evidence: this.#witness(key),
           });

@@ -55,11 +55,22 @@ export const tasksEnd: Obligation<Trail> = (trail) => {
   // The repetitions go on until the end.
   const endless = tasks
     .map((own) => own.filter(isInTime))
-    .find((own) => own.length >= ROUNDS_MIN && msBetween(run, own.at(-1)?.given.sent ?? 0) < 3 * TIMEOUT_MS);
+    .find((own) => roundsIn(own) >= ROUNDS_MIN && msBetween(run, own.at(-1)?.given.sent ?? 0) < 3 * TIMEOUT_MS);
   if (endless !== undefined) return repetition(trail, endless[0]!, endless[1]!);
   const lost = tasks.flatMap((own) => (isReported(run, own[0]!, END) ? [] : own.slice(-1)));
   return firstOf(lost, (attempt) => neverReassigned(trail, attempt)) ?? neverDone(trail, tasks);
 };
+
+/** The number of attempts in a row that were each given out after the report of the one before. Parallel ones count once. */
+function roundsIn(attempts: readonly TaskAttempt[]): number {
+  let [rounds, reported] = [0, 0];
+  for (const { given, report } of attempts) {
+    if ((given.replied ?? 0) < reported) continue;
+    rounds++;
+    reported = report?.arrived ?? END;
+  }
+  return rounds;
+}
 
 /** The step that leads from one attempt at a task to the next. */
 function repetition(trail: Trail, first: TaskAttempt, second: TaskAttempt): KeyEvent[] | undefined {
@@ -154,6 +165,12 @@ function neverReassigned(trail: Trail, attempt: TaskAttempt): KeyEvent[] | undef
   const what = `does not reassign the task of ${run.name(attempt.node)}, which is never reported`;
   // A coordinator that answers nobody may be deadlocked.
   const isProven = overdue.some(({ replies }) => replies !== undefined);
+  // An RPC that has changed the task's state may have been taken for its report. Then no timeout is missing.
+  if (change?.step.told === 'rpc' && !('effect' in timing)) {
+    const message = run.messageOf(change.step);
+    const gets = `gets ${message ? showReport(run, message) : 'an RPC'}, and changes what seems to be the state of that task`;
+    return [cause(run, since, giving), cause(run, step.event, gets, focus)];
+  }
   return [
     cause(run, since, giving),
     { ...(isProven ? mistake(run, step.event, what, 'task-timeout') : cause(run, step.event, what)), ...focus },

@@ -81,8 +81,11 @@ export const readsEveryFile: Obligation<Trail> = (trail) => {
   const reduces = taskAttemptsOf(run).filter(({ kind }) => kind === 'reduce');
   const read = reduces.flatMap((attempt) => sourcesOf(trail, attempt));
   const unread = productsOf(trail, 'map').find(
-    ({ hasKey, maker }) =>
-      hasKey && maker.report && !read.some((each) => each.hasKey && each.maker.task === maker.task),
+    ({ hasKey, maker, naming }) =>
+      hasKey &&
+      !isOutputName(naming.target) &&
+      maker.report &&
+      !read.some((each) => each.hasKey && each.maker.task === maker.task),
   );
   if (unread === undefined) return undefined;
   const { target } = unread.naming;
@@ -94,8 +97,9 @@ export const readsEveryFile: Obligation<Trail> = (trail) => {
     const event = last?.event ?? reducer.given.returned ?? 0;
     const what = last === undefined ? 'starts a reduce task' : showFileOperation(last);
     const effect = 'read';
+    // A task that reduces the key has got its values in some way, if only by RPC.
     const found =
-      read.length > 0
+      read.length > 0 || reducersOf(trail).length > 0
         ? cause(run, event, `${what}, but never reads ${target}`)
         : mistake(run, event, `${what}, and has never read a file that a map task wrote`, 'read-intermediate');
     // A task that finds all the files that it looks for has their names right.
@@ -132,8 +136,15 @@ export const keyReachesOutput: Obligation<Trail> = (trail) => {
     const reader = attempts.find((each) => sourcesOf(trail, each).some(({ hasKey }) => hasKey));
     const source = reader && sourcesOf(trail, reader).find(({ hasKey }) => hasKey);
     if (reader === undefined || source === undefined) return maps[0] && lostInMap(trail, maps[0], key);
+    const { target, event } = source.naming;
+    const read = reader.files.find(({ operation, name }) => operation === 'read' && name === target);
+    // A reader gets only the bytes that a file has at that time.
+    if (read && source.maker.files.some((each) => each.isChange && each.name === target && each.event >= read.event)) {
+      const writes = `writes ${target} in place, and has not finished when the file is read`;
+      return [cause(run, event, writes, { effect: 'create' }), consequence(run, read.event, showFileOperation(read))];
+    }
     const step = reader.steps.findLast(({ observes }) => observes);
-    const what = `has read ${key} in ${source.naming.target}, but never calls the reduce function for it`;
+    const what = `has read ${key} in ${target}, but never calls the reduce function for it`;
     if (step !== undefined) return [asMistake(cause(run, step.event, what, { effect: 'callback' }))];
     const effect = 'decode';
     return [writing(trail, source), cause(run, lastWith(trail, reader, effect), what, { effect })];
@@ -164,7 +175,9 @@ export const keyReachesOutput: Obligation<Trail> = (trail) => {
         effect: 'create',
       },
     ];
-  if (!line.startsWith(`${failure.subject} `) || lines.length === 1)
+  // The last line needs no line break.
+  const keys = attempt.steps.flatMap(({ observes = [] }) => observes.filter(({ topic }) => topic === 'reduce-begin'));
+  if (!line.startsWith(`${failure.subject} `) || (lines.length === 1 && keys.length > 1))
     return [{ ...mistake(run, end.event, `writes ${shorten(line, 48)} for ${key}`, 'line-format'), ...printing }];
   if (product !== undefined && !isOutputName(product.naming.target)) {
     const last = attempt.files.findLast(({ isChange }) => isChange) ?? product.naming;
@@ -229,6 +242,14 @@ function reducersOf(trail: Trail): { attempt: TaskAttempt; step: RecordedStep; t
 
 function calls({ run, failure }: Trail, { observes = [] }: RecordedStep, topic: string): number {
   return observes.filter((each) => each.topic === topic && run.value(each.value) === failure.subject).length;
+}
+
+/** The operations on the way of the failure's key from the map tasks to the output: the reads of its files, and the readers' writes. */
+export function operationsOnKey(trail: Trail): FileOperation[] {
+  return taskAttemptsOf(trail.run).flatMap((attempt) => {
+    const names = sourcesOf(trail, attempt).flatMap(({ hasKey, naming }) => (hasKey ? naming.target : []));
+    return names.length === 0 ? [] : attempt.files.filter(({ isChange, name }) => isChange || names.includes(name));
+  });
 }
 
 /** The files of map tasks that an attempt has read. */

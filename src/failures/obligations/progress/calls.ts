@@ -6,7 +6,7 @@ import { callWaits, isOfServer, pendingCalls } from '../../waits/call-waits.ts';
 import { electionWaits, needlessElections } from '../../waits/election-waits.ts';
 import { liveGroups } from '../../waits/group.ts';
 import { PATIENCE_MS, type Wait } from '../../waits/wait.ts';
-import { asConsequence, firstOf, mistake, type Obligation, stepsOf } from '../obligation.ts';
+import { asCause, asConsequence, firstOf, mistake, type Obligation, stepsOf } from '../obligation.ts';
 
 /** A call of a server’s own API returns. In a deadlock, it only waits for the culprit. */
 export const callsReturn: Obligation = ({ run, failure: { stack } }) => {
@@ -40,8 +40,13 @@ export const electionsBegin: Obligation = ({ run, failure: { stack } }) => {
 export const leaderSendsHeartbeats: Obligation = ({ run }) =>
   firstMistake(run, needlessElections(run).filter(isBeyondTiming));
 
-/** A follower starts no election while its leader is there. */
-export const followersWait: Obligation = ({ run }) => firstMistake(run, needlessElections(run));
+/** A follower starts no election while its leader is there. After a fault, a correct one may. */
+export const followersWait: Obligation = ({ run }) => {
+  const found = firstMistake(run, needlessElections(run));
+  return run.record.faults.length === 0
+    ? found
+    : found?.map((each) => (each.rule === 'keep-leader' ? asCause(each) : each));
+};
 
 /** Lost heartbeats cause elections, too. That is a mistake only in a test without faults. */
 function isBeyondTiming(wait: Wait): boolean {

@@ -10,6 +10,8 @@ import { raftVariables, slotOf, valueAt } from '../raft/raft-variables.ts';
 
 /** The hand-out allows ten heartbeats a second. An entry and its commit may take some more. */
 const HEARTBEATS_PER_SECOND_MAX = 30;
+/** A correct leader may announce each commit at once. */
+const CALLS_PER_ENTRY = 2;
 /** Fewer calls are no pattern. */
 const CALLS_MIN = 20;
 
@@ -46,7 +48,9 @@ function tooManyHeartbeats(run: RecordedRun, link: readonly RaftCall[]): KeyEven
   if (empty.length < Math.max(CALLS_MIN, seconds * HEARTBEATS_PER_SECOND_MAX)) return undefined;
   const { sent, to, name } = typicalOf(run, empty);
   const what = `sends ${run.name(to)} ${showNumber(empty.length)} ${name} without entries in ${showNumber(seconds)} s`;
-  return [{ ...mistake(run, sent, what, 'limit-heartbeats'), effect: 'sleep' }];
+  const entries = (link.at(-1)?.lastIndex ?? 0) - link[0]!.index;
+  const isProved = empty.length >= seconds * HEARTBEATS_PER_SECOND_MAX + CALLS_PER_ENTRY * Math.max(0, entries || 0);
+  return [{ ...(isProved ? mistake(run, sent, what, 'limit-heartbeats') : cause(run, sent, what)), effect: 'sleep' }];
 }
 
 /** Calls with an entry that an earlier call has carried to the same follower. */

@@ -149,7 +149,10 @@ const STORM_MIN = 20;
 export const waitsBetweenElections: Obligation = ({ run }) => {
   // A clock that runs fast shortens every timeout.
   if (run.record.faults.some(({ kind }) => kind === 'clock')) return undefined;
-  const stands = candidaciesIn(raftCalls(run)).map(([call]) => call);
+  // Short timeouts are allowed. Elections explain a hang only if they reach somebody, and go on until the end.
+  const end = endOf(run);
+  const heard = raftCalls(run).filter(({ sent, arrived }) => sent >= end && arrived !== undefined);
+  const stands = candidaciesIn(heard).map(([call]) => call);
   return firstOf(
     groupsOf(stands, ({ from }) => from),
     (own) => {

@@ -1,4 +1,10 @@
+import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
+import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { KeyEvent } from '../key-event.ts';
+import { stepsOf } from '../obligation.ts';
+
+/** A server that applies so many entries after a step reads its log as it has written it. */
+const APPLIES_MIN = 10;
 
 /** A step after which a server's variables or its disk contradict what the run has put there. */
 export interface Damage {
@@ -11,4 +17,8 @@ export interface Damage {
 
 export function damageBy(mistake: KeyEvent, others: readonly KeyEvent[] = [], of: Damage['of'] = 'log'): Damage {
   return { event: mistake.event, of, keyEvents: [...others, mistake] };
+}
+
+export function goesOn(run: RecordedRun, { node, event }: RecordedStep): boolean {
+  return stepsOf(run, node, event).flatMap(({ applies = [] }) => applies).length >= APPLIES_MIN;
 }

@@ -6,7 +6,7 @@ import { entriesField, groupOf, type RaftCall, raftCalls } from '../../record/ra
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { consequence, mistake, seen, stepsOf } from '../obligation.ts';
-import { type Damage, damageBy } from './damage.ts';
+import { type Damage, damageBy, goesOn } from './damage.ts';
 import { numberAt, type Path, raftVariables, withVariables } from './raft-variables.ts';
 
 /** An entry that a step has put at another index than its leader did. */
@@ -18,6 +18,8 @@ interface Misplaced {
   origin: Origin;
   /** True if the step has moved the beginning of the log. */
   isTrim: boolean;
+  /** True if this step or an earlier one has done so. */
+  hasSnapshot: boolean;
 }
 
 interface Origin {
@@ -26,16 +28,13 @@ interface Origin {
   event: number;
 }
 
-/** A server that applies so many entries after a step reads its log as it has written it. */
-const APPLIES_MIN = 10;
-
 /** The first step after which a log variable has an entry at another index than the one at which its leader appended it. */
 export function misplacedEntries(run: RecordedRun): Damage[] {
   const { log } = raftVariables(run);
   if (log === undefined) return [];
   let found = firstMisplaced(run, log, 0);
-  // Some logs lose or gain an unused first element with their first snapshot.
-  if (found?.isTrim && Math.abs(found.origin.index - found.index) === 1 && goesOn(run, found.step))
+  // Some logs lose or gain an unused first element with their first snapshot. If that leaves them empty, it shows only later.
+  if (found?.hasSnapshot && Math.abs(found.origin.index - found.index) === 1 && isHarmless(run, found))
     found = firstMisplaced(run, log, found.origin.index - found.index);
   if (found === undefined || (found.isTrim && goesOn(run, found.step))) return [];
   const { step, entry, index, origin, isTrim } = found;
@@ -56,8 +55,10 @@ export function misplacedEntries(run: RecordedRun): Damage[] {
   return [damageBy({ ...wrong, ...(site !== undefined && site >= 0 && { site }) }, appended)];
 }
 
-function goesOn(run: RecordedRun, { node, event }: RecordedStep): boolean {
-  return stepsOf(run, node, event).flatMap(({ applies = [] }) => applies).length >= APPLIES_MIN;
+/** Has the server gone on correctly? One that applies the entry at its right index, and then more, has not misplaced it. */
+function isHarmless(run: RecordedRun, { step, origin, isTrim }: Misplaced): boolean {
+  const applied = stepsOf(run, step.node, step.event).flatMap(({ applies = [] }) => applies.map(({ index }) => index));
+  return goesOn(run, step) || (!isTrim && applied.includes(origin.index) && applied.includes(origin.index + 1));
 }
 
 /** The follower has put the entry where the request says. */
@@ -105,7 +106,7 @@ function firstMisplaced(run: RecordedRun, log: Path, shift: number): Misplaced |
       if (known.some((each) => each.index === index)) isAnchored = true;
       else if (mayAppend && (isAnchored || origin === undefined)) origins.set(key, [...known, { index, event }]);
       else if (origin !== undefined && known.every((each) => Math.abs(each.index - index) > 0))
-        return told === 'boot' ? undefined : { step, entry, index, origin, isTrim };
+        return told === 'boot' ? undefined : { step, entry, index, origin, isTrim, hasSnapshot: trimmed > 0 };
     }
   }
   return undefined;

@@ -3,6 +3,8 @@ import { termIn } from '../../../testkit/servers/rules/vocabulary.ts';
 import { type Variable, variableAt } from '../../own-code/variable.ts';
 import { type AnsweredCall, answeredCalls, raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
+import { isWorkOfHandler } from '../../slice/is-work-of-handler.ts';
+import { SlicedRun } from '../../slice/sliced-run.ts';
 import { isSameField } from '../../slice/sources.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { mistake } from '../obligation.ts';
@@ -39,10 +41,15 @@ export function* wrongAppends(run: RecordedRun): Generator<Damage> {
     const unstored = isWhole && !isComparable ? notStored(run, answered) : undefined;
     const wrong = staleWrite(run, answered) ?? unstored ?? keptTail(run, answered) ?? (matches > 0 ? kept : undefined);
     matches += Number(call.isAccepted === true && isComparable && kept === undefined);
-    if (wrong === undefined) continue;
+    if (wrong === undefined || isWrittenByAnother(run, answered)) continue;
     const isKnown = modelOf(run, node)?.suspicions.some((each) => each.event === event && each.isSure);
     if (!isKnown) yield damageBy(wrong);
   }
+}
+
+function isWrittenByAnother(run: RecordedRun, { call, list: { writer } }: Answered): boolean {
+  const isInStep = writer.event === call.replied;
+  return isInStep && run instanceof SlicedRun && !isWorkOfHandler(run.sources.trace, call, writer.site);
 }
 
 /** The calls with entries. A run may end with an apply in the step that would have accepted one. */

@@ -1,5 +1,6 @@
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import { durability } from '../../../labs/raft/properties.ts';
+import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { asValue, variableAt } from '../../own-code/variable.ts';
 import { groupOf, raftCalls, raftGroups } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
@@ -8,7 +9,7 @@ import type { KeyEvent } from '../key-event.ts';
 import { asConsequence, type Facts, firstOf, mistake, type Obligation, seen, type ToldFailure } from '../obligation.ts';
 import type { RuleName } from '../rules.ts';
 import { sliceOf } from './causal-past.ts';
-import { type Damage, damageBy } from './damage.ts';
+import { type Damage, damageBy, goesOn } from './damage.ts';
 import { misplacedEntries } from './entry-indices.ts';
 import { wrongAppends } from './log-matching.ts';
 import { hasSnapshots, numberAt, raftVariables, snapshotTakenIn, withVariables } from './raft-variables.ts';
@@ -43,15 +44,18 @@ const SYMPTOMS: Record<Damage['of'], readonly RuleName[]> = {
   ],
 };
 
-/** The variables and the disk of a server hold what the run has put there. Of two damages in one step, the first here causes the other. */
-export const STATE: readonly Obligation[] = [
+/** Of two damages in one step, the first here causes the other. */
+export const DAMAGE_SEARCHES: readonly ((run: RecordedRun) => Iterable<Damage>)[] = [
   wrongRestores,
   misplacedEntries,
   wrongAppends,
   droppedEntries,
   wrongSnapshotTerms,
   wrongSnapshots,
-].map((search) => (facts) => firstDamage(facts, search));
+];
+
+/** The variables and the disk of a server hold what the run has put there. */
+export const STATE: readonly Obligation[] = DAMAGE_SEARCHES.map((search) => (facts) => firstDamage(facts, search));
 
 /** The kinds of damaged state that can cause a failure. */
 function damagesOf({ kind, property, cause }: ToldFailure): readonly Damage['of'][] {
@@ -80,6 +84,7 @@ function firstDamage(
         );
   const isCause = ({ event, of: kind }: Damage) => {
     if (!of.includes(kind)) return false;
+    if (failure.kind === 'liveness' && isBystander(run, run.step(event), shown)) return false;
     // A goroutine may be held between two writes that belong together.
     if (past?.has(event) === false || failure.holds?.some((hold) => hold.event === event)) return false;
     // Nothing shows that a crash comes from another server's state.
@@ -94,6 +99,16 @@ function firstDamage(
   if (first === undefined) return undefined;
   const later = found.filter(({ event, role }) => event > first.event && role !== 'before');
   return [...later.map(asConsequence), ...first.keyEvents];
+}
+
+/** Has the server of a step gone on applying entries, while a hang shows on other servers? Then nothing links the two. */
+function isBystander(run: RecordedRun, step: RecordedStep | undefined, shown: readonly { event: number }[]): boolean {
+  const involved = shown.flatMap(({ event }) => {
+    const own = run.step(event);
+    const message = own && run.messageOf(own);
+    return [own?.node, message?.from, message?.to];
+  });
+  return step !== undefined && shown.length > 0 && !involved.includes(step.node) && goesOn(run, step);
 }
 
 /** The steps that take the last entry out of a server's log, although no leader has asked for it and no snapshot covers it. */

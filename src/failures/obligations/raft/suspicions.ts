@@ -27,6 +27,7 @@ export const modelsOf = oncePerRun((run): readonly GroupModel[] =>
       const shortensLog = changeOf(run, step.event, log)?.[1] === null;
       checkStep(model, shortensLog ? { ...step, shortensLog } : step);
     }
+    model.suspicions = model.wellFounded;
     return model;
   }),
 );
