@@ -56,6 +56,20 @@ test('a handout’s own test replaces the further seeds of its port, and no run 
   ]);
 });
 
+test('the search makes only its first run where a port has repeated the failure of the handout’s test', () => {
+  const plannedRun = { test: { id: '3A/TestInitialElection3A', title: 'TestInitialElection3A' }, seed: 1 };
+  const roles = portRoles(plannedRuns, [{ plannedRun, run: { ...EMPTY_RUN, status: 'failed', failure: {} } }]);
+  const leftOutIfFailing = (failing) => {
+    const budget = new RunBudget(plannedRuns, 1, roles);
+    for (const each of plannedRuns) budget.spend(each, 1_000, each === failing);
+    return plannedRuns.filter((each) => !budget.admits(each));
+  };
+  const later = plannedRuns.filter(({ test }) => isSearch(test)).slice(1);
+  expect(later).not.toEqual([]);
+  expect(leftOutIfFailing(firsts[0])).toEqual(later);
+  expect(leftOutIfFailing(firsts[1])).toEqual([]);
+});
+
 checkProperty(
   'the runs within the budget do not depend on the order in which runs end',
   fc.property(
