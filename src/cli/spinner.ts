@@ -1,5 +1,8 @@
 import type { Ora } from 'ora';
 
+/** For each frame, ora measures all the text above the spinner, which may be a whole error. */
+const FRAME_MS = 250;
+
 /** The spinner that {@link showBusy} has started. */
 let busy: Ora | undefined;
 let stopwatch: NodeJS.Timeout | undefined;
@@ -16,7 +19,7 @@ export async function terminalSpinner(): Promise<Ora | undefined> {
   const { default: ora } = await import('ora');
   // By default ora takes what is typed away, and Ctrl-C with it. To show a hidden cursor again it would catch the
   // signal, which then has to wait until a long computation has ended.
-  return ora({ stream: process.stderr, discardStdin: false, hideCursor: false });
+  return ora({ stream: process.stderr, discardStdin: false, hideCursor: false, interval: FRAME_MS });
 }
 
 /** Shows that a command is at work and for how long, below whatever it prints, until it ends or makes a spinner of its own. */
