@@ -82,7 +82,8 @@ function stretchesOf(run: RecordedRun): Stretch[] {
   for (const step of files.size === 0 ? [] : run.record.steps) {
     const { node, event } = step;
     const given = run.messageOf(step);
-    if (given?.returned === event) {
+    // Workers may also ask each other for their values.
+    if (given?.returned === event && run.name(given.to) === 'coordinator') {
       const next = { node, given, steps: [], files: [] };
       current.set(node, next);
       stretches.push(next);
@@ -96,7 +97,7 @@ function stretchesOf(run: RecordedRun): Stretch[] {
 /** A worker may send a heartbeat in the middle of a task, or its report before it renames a file. */
 function continues(stretch: Stretch, earlier: Stretch): boolean {
   const first = stretch.steps.find(({ requests, observes }) => requests ?? observes);
-  if (first === undefined) return false;
+  if (first === undefined || (calls(stretch, 'reduce-begin') && calls(earlier, 'map-begin'))) return false;
   // Go opens a folder without a recorded request. The goroutine that has got the reply was waiting for no other answer.
   const isWoken = first.goroutines?.some((each) => stretch.steps[0]?.goroutines?.includes(each));
   if ((first.told === 'answer' && !isWoken) || first.observes?.[0]?.topic.endsWith('-end')) return true;

@@ -22,8 +22,13 @@ export const reportsLast: Obligation<Trail> = ({ run }) => {
   const [exit] = idleExitsOf(run);
   const found = attempts.map((attempt) => {
     const { report, files, kind } = attempt;
+    // After the next request for a task, a file may belong to one that reads nothing and has no keys.
+    const asking = run.record.messages.find(
+      ({ from, method, sent }) =>
+        from === attempt.node && method === attempt.given.method && sent > (report?.sent ?? END),
+    );
     const late = files.filter(({ event, isChange, operation }) => {
-      return isChange && operation !== 'remove' && event >= (report?.sent ?? END);
+      return isChange && operation !== 'remove' && event >= (report?.sent ?? END) && event < (asking?.returned ?? END);
     });
     if (report === undefined || late.length === 0 || isReported(run, attempt, report.sent)) return undefined;
     const use = fileOperationsOf(run).find(
