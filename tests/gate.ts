@@ -11,6 +11,7 @@ export const SLOW_FILES = [
   'tests/long/class-of-40.test.ts',
   'tests/long/compare.test.ts',
   'tests/long/cpu-limit.test.ts',
+  'tests/long/explanations/go-stalls.test.ts',
   'tests/long/go/as-at-home.test.ts',
 
   'tests/long/go/originals.test.ts',

@@ -62,8 +62,10 @@ function ofSender(trace: Trace, message: RecordedMessage): Stand[] {
   const own = after.filter(({ stmt }) => funcs.includes(stmt.func));
   // A function that has returned the reply has left its loops.
   const left = own.flatMap((each) => (isExit(each) ? each.stmt.func : []));
+  // A clerk may start a goroutine for each attempt. A server's loop around `go` only walks its peers.
+  const isLeft = ({ kind, func }: Stmt) => (kind === 'go' ? !trace.run.isClient(message.from) : left.includes(func));
   const loops = frames.flatMap(({ stmt }) =>
-    stmt.kind === 'go' || left.includes(stmt.func) ? [] : parentsOf(stmt).filter(({ kind }) => kind === 'loop'),
+    isLeft(stmt) ? [] : parentsOf(stmt).filter(({ kind }) => kind === 'loop'),
   );
   const loop = loops.findLast(({ func }) => own.some(({ stmt }) => stmt.func === func)) ?? loops[0];
   const conditions = lastConditions(own);
