@@ -1,3 +1,4 @@
+import { showNumber } from '../../base/show-number.ts';
 import type { Evidence } from '../../testkit/lab-test/evidence.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { showCall } from '../record/describe-step.ts';
@@ -13,7 +14,7 @@ import {
   receiverOf,
   seriesOf,
 } from './exchange.ts';
-import { eventBeforeEnd, lastEventOf, lastFault, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
+import { eventBeforeEnd, lastEventOf, lastFault, msAt, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
 
 /** The course allows a second after a partition has healed, and the old leader hears of the new term with a heartbeat. */
 const DEPOSED_MS = 750;
@@ -71,7 +72,12 @@ export function callWaits(run: RecordedRun, step: RecordedStep): Wait[] {
   const isInVain = series.every(({ end }) => end === 'lost' || end === 'redirected');
   if (isInVain && groupOf(run, first.last.to).some((server) => series.every(({ last }) => last.to !== server)))
     criteria.unshift({ event: first.last.sent, isMisdirected: true });
-  return [{ node, text: `${text}: ${describeSeries(run, series)}`, criteria, sends: lastEnded(first) }, ...others];
+  const isCut = first.messages.length > 1 && own.some(({ sent }) => sent < since);
+  const window = isCut ? `; in the last ${showNumber((run.record.endMs - msAt(run, since)) / 1_000, 0)} s` : '';
+  return [
+    { node, text: `${text}${window}: ${describeSeries(run, series)}`, criteria, sends: lastEnded(first) },
+    ...others,
+  ];
 }
 
 /** Raft's own methods never wait. A submission does, as long as its server leads. */

@@ -29,6 +29,8 @@ test.skipIf(!hasGo())('a heartbeat that waits for the last reply of its follower
       'next > rf.log.lastIncludedIndex {',
     ],
   });
-  expect(report).toMatch(/leads, but sends server \d nothing.* from +replication\.go \d+ │ rf\.appendEntries\(peer, args/s);
+  expect(report).toMatch(
+    /leads, but sends server \d nothing.* from +replication\.go \d+ │ rf\.appendEntries\(peer, args/s,
+  );
   expect(report).not.toMatch(/^guess/m);
 });
