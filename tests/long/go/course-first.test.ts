@@ -63,6 +63,16 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
   );
 
   if (!IS_GATE) {
+    test('the course’s verdict stays on the screen if only our tests cannot be built', async () => {
+      const cwd = lockHandout();
+      appendFileSync(join(cwd, 'lock.go'), '\nvar _ = onlyInTests\n');
+      appendFileSync(join(cwd, 'lock_test.go'), '\nconst onlyInTests = 1\n');
+      const { stdout, stderr, exitCode } = await labs(['test', '--jobs', '1'], { cwd });
+      expect(stdout).toContain(`✓ ${PASSES}`);
+      expect(stdout).toContain('Our tests count as skipped');
+      expect([exitCode, stderr]).toEqual([2, expect.stringContaining('undefined: onlyInTests')]);
+    });
+
     test('--bail runs the course’s tests before a stricter failure can stop it', async () => {
       const cwd = lockHandout(LOCK_BUGS.missesOwnPut);
       const runs = reportedRuns(await labs(['test', '--bail', '--jobs', '1', '--reporter', 'json'], { cwd }));
