@@ -62,9 +62,10 @@ export function causesOf(document: ReportDocument): Cause[] {
     const failsCourse = ofCourse.length > 0 ? ofCourse : undefined;
     return { severity: 'error', run, failure, outcomes: [outcome, ...new Set(others)], failsCourse };
   });
-  const taken = new Set(failed.flatMap(({ failure }) => keysOf(failure)));
+  const taken = new Set(failed.flatMap(({ failure }) => [...keysOf(failure), ...guessesOf(failure)]));
+  const isTaken = ({ failure }: Member) => [...keysOf(failure), ...guessesOf(failure)].some((key) => taken.has(key));
   const warnings = grouped(findingsOf(runs).map(({ finding, tests }) => ({ failure: finding, tests })))
-    .filter((group) => !group.some(({ failure }) => keysOf(failure).some((key) => taken.has(key))))
+    .filter((group) => !group.some(isTaken))
     .map((group): Cause => {
       const { failure } = clearestOf(group);
       const run = known(
@@ -87,11 +88,12 @@ export function speaksFor(port: TestOutcome, own: TestOutcome): boolean {
 
 /**
  * The failure of a run to fix first. That is the one of the course's tester, unless only the earlier one of a stricter check has a
- * proof: then the tester may have seen no more than its consequence.
+ * proof, or both depend on the same lines: then the tester may have seen no more than its consequence.
  */
 function leadOf({ failure, courseFailure }: TestReport): FailureReport | null {
   if (failure === null || courseFailure === undefined) return failure;
-  return keysOf(courseFailure).length === 0 && keysOf(failure).length > 0 ? failure : courseFailure;
+  const isSame = guessesOf(failure).some((key) => guessesOf(courseFailure).includes(key));
+  return isSame || (keysOf(courseFailure).length === 0 && keysOf(failure).length > 0) ? failure : courseFailure;
 }
 
 /** For an error whose runs nobody has examined: an examined error that ends in the same way. */
@@ -126,11 +128,11 @@ interface Member {
 
 /**
  * Joins what shares a proof, also through others, and keeps the order. Failures without one are listed together if they look
- * alike, but never with one that has a proof: mending that need not mend them.
+ * alike or have the same guesses, but never with one that has a proof: mending that need not mend them.
  */
 function grouped<Each extends Member>(all: readonly Each[]): Each[][] {
   const keys = all.map(({ failure, run }) =>
-    keysOf(failure).length > 0 ? keysOf(failure) : [likenessOf(failure, run)],
+    keysOf(failure).length > 0 ? keysOf(failure) : [likenessOf(failure, run), ...guessesOf(failure)],
   );
   const groupOf = all.map((_, place) => place);
   for (const [place, own] of keys.entries()) {
@@ -145,6 +147,16 @@ function grouped<Each extends Member>(all: readonly Each[]): Each[][] {
 
 function keysOf({ rootCause, key }: Member['failure']): string[] {
   return [rootCause?.keys ?? [], key ?? []].flat();
+}
+
+/**
+ * One key for all the lines on which a failure without a proof depends. One line alone is too little, and so are those of a
+ * stall, because many bugs leave a client in the same loop.
+ */
+function guessesOf({ rootCause }: Member['failure']): string[] {
+  const { keys = [], lines = [], stall } = rootCause ?? {};
+  if (keys.length > 0 || stall !== undefined || lines.length < 2) return [];
+  return [`guesses ${lines.map(({ file, line }) => `${file}:${line}`).sort()}`];
 }
 
 /** The compiler's output is one cause, however many labs it concerns. */

@@ -156,7 +156,7 @@ const JOB: Readonly<Record<string, Proof<Trail>>> = {
   [job.atomicOutput.name]: [outputAppearsWhole],
   [job.cleanOutput.name]: [onlyOutputLooksLikeOutput],
   [job.stableOutput.name]: [filesStayIntact, outputAppearsWhole, ...OUTPUT],
-  [job.exitWhenFinished.name]: [reportsLast, endsWhenDone],
+  [job.exitWhenFinished.name]: [reportsLast, reducesAfterMaps, endsWhenDone],
   [job.runOnce.name]: [assignsOnce],
   [job.parallelMaps.name]: [workersShareTasks],
   [job.parallelReduces.name]: [workersShareTasks],

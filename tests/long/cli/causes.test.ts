@@ -2,11 +2,13 @@ import { once } from 'node:events';
 import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { EXIT } from '../../../src/base/exit-code.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { labsCommand } from '../../../src/cli/labs-command.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith, IDLE_RAFT, raftModule, stable, startLabs } from '../../cli/labs.ts';
+import { IS_GATE } from '../../gate.ts';
 import { buggyReference, commitsOldTermsInline, votesTwice } from '../../scenario/search/buggy.ts';
 
 const TESTS = ['1/wc', '2A/initial-election', '2C/figure-8-commit'];
@@ -47,6 +49,14 @@ test('two mistakes are two entries, and the one to fix first comes last', async 
     1 passed, 2 failed   2 of 5 points   N s"
   `);
 });
+
+if (!IS_GATE) {
+  test('one mistake that breaks three properties is one error, although no line is proved wrong', async () => {
+    const bugs = labBug('M02').patches.map(({ file, find, replace }) => ({ file, from: find, to: replace }));
+    const { stdout } = await labs(['test', '1', '--course', '2022'], { cwd: buggyReference(...bugs) });
+    expect(stdout.match(/error: .*/g)).toEqual([expect.stringContaining('before all files were mapped')]);
+  });
+}
 
 test('explain, replay and shrink take a number or a test of the last report', async () => {
   const cwd = buggyReference(reduceThrows, commitsOldTermsInline);

@@ -1,5 +1,5 @@
 import { Chalk } from 'chalk';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { rootCauseOf } from '../../../src/failures/explain/root-cause-of.ts';
 import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
 import { causesOf } from '../../../src/report/causes.ts';
@@ -54,6 +54,40 @@ test('the line at which a goroutine was held does not tell failures apart, but t
     }));
   expect(testsOf(part('2A', runsOf('safety')))).toEqual([['2A/1', '2A/2']]);
   expect(testsOf(part('2A', runsOf('crash')))).toEqual([['2A/1'], ['2A/2']]);
+});
+
+describe('failures without a proof that have the same guesses', () => {
+  const guessing = (property, numbers, more = {}) => ({
+    property,
+    message: property,
+    rootCause: { keys: [], lines: numbers.flatMap(at), ...more },
+  });
+  const testsWith = (...facts) =>
+    testsOf(
+      part(
+        '1',
+        facts.map((each, place) => failed(`1/${place}`, [], each)),
+      ),
+    );
+
+  test('are one error, whatever their properties', () => {
+    expect(testsWith(guessing('p', [1, 2]), guessing('q', [1, 3]), guessing('r', [2, 1]))).toEqual([
+      ['1/0', '1/2'],
+      ['1/1'],
+    ]);
+  });
+
+  test('stay apart if that is a single line, or the place of a stall', () => {
+    expect(testsWith(guessing('p', [1]), guessing('q', [1]))).toHaveLength(2);
+    expect(testsWith(guessing('p', [1, 2], { stall: [] }), guessing('q', [1, 2], { stall: [] }))).toHaveLength(2);
+  });
+
+  test('have the heading of the earlier one in a run, and no warning repeats them', () => {
+    const both = { ...failed('1/a', [], guessing('early', [1, 2])), courseFailure: failure(guessing('late', [1, 2])) };
+    const findings = [{ ...failure(guessing('early', [1, 2])), reason: 'advice', key: 'k' }];
+    const causes = causesOf(documentOf([part('1', [both, run({ id: '1/b', findings })])]));
+    expect(causes.map(({ failure: { message } }) => message)).toEqual(['early']);
+  });
 });
 
 test('a quoted line joins no failures', () => {

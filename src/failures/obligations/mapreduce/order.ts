@@ -1,6 +1,6 @@
 import { showNumber } from '../../../base/show-number.ts';
 import { OUTCOME } from '../../../harness/nodes/variables/line-log.ts';
-import { exitWhenFinished, parallelMaps } from '../../../labs/mapreduce/properties.ts';
+import { exitWhenFinished, parallelMaps, reduceAfterMaps } from '../../../labs/mapreduce/properties.ts';
 import type { RecordedMessage } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { describeDifference } from '../../own-code/variable-history.ts';
 import { field, nameOf } from '../../record/describe-step.ts';
@@ -74,7 +74,8 @@ export const reducesAfterMaps: Obligation<Trail> = (trail) => {
   const { run, failure } = trail;
   const attempts = taskAttemptsOf(run);
   const maps = attempts.filter(({ kind }) => kind === 'map');
-  const named = failure.evidence.find(({ role }) => role === 'consequence');
+  const isWitnessed = failure.property === reduceAfterMaps.name;
+  const named = failure.evidence.find(({ role }) => isWitnessed && role === 'consequence');
   return firstOf(named ? [attemptAt(run, named.event) ?? []].flat() : attempts, ({ kind, given, files }) => {
     const { replied = 0 } = given;
     const sources = new Set(files.map(({ lastWrite }) => attemptAt(run, lastWrite?.event)?.task));
@@ -82,10 +83,8 @@ export const reducesAfterMaps: Obligation<Trail> = (trail) => {
     if (kind !== 'reduce' || (open === undefined && named === undefined && maps.length > 0)) return undefined;
     const state = open ? `${showTask(run, open)} has not been reported` : 'a file has not been mapped';
     const what = `gives ${run.name(given.from)} ${showReply(run, given)}, although ${state}`;
-    const gives = cause(run, replied, what, partingFrom(trail, 'map', replied));
-    // A coordinator may also learn of a task's end from its files, or in a way that is not understood.
-    const isProved = open?.steps.some(({ event }) => event > replied) && maps.some(({ report }) => report);
-    return [...surplusReport(trail, replied), isProved ? asMistake(gives) : gives];
+    // That proves nothing: a coordinator may learn of a task's end from its files, and a worker may wait for them.
+    return [...surplusReport(trail, replied), cause(run, replied, what, partingFrom(trail, 'map', replied))];
   });
 };
 
