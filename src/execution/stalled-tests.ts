@@ -2,7 +2,7 @@ import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
 import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
 import type { RunResult } from './run-result.ts';
 
-/** One stalled test says little about the others of its part. */
+/** One test that repeats itself says little about the others of its part. An endless loop is certainly a bug, so one is enough. */
 const STALLS_MAX = 2;
 
 /**
@@ -10,17 +10,17 @@ const STALLS_MAX = 2;
  * same. Only positions in the plan decide, so the order in which runs end does not matter.
  */
 export class StalledTests {
-  /** Test → the position of its first stalled run. */
-  readonly #positions = new Map<LabTest, number>();
+  readonly #stalls: { test: LabTest; position: number; isEndless: boolean }[] = [];
 
   note(test: LabTest, position: number, run: RunResult): void {
-    if (wasStopped(run) || run.failure?.stuck?.isEndless)
-      this.#positions.set(test, Math.min(position, this.#positions.get(test) ?? position));
+    const isEndless = run.failure?.stuck?.isEndless === true;
+    if (isEndless || wasStopped(run)) this.#stalls.push({ test, position, isEndless });
   }
 
-  /** Tells whether a run comes after a stall of its own test, or after two in its part. */
+  /** Tells whether a run comes after a stall of its own test, or after enough of them in its part. */
   skips(test: LabTest, position: number): boolean {
-    const earlier = [...this.#positions].flatMap(([each, at]) => (at < position ? each : []));
-    return earlier.includes(test) || earlier.filter(({ id }) => partOf(id) === partOf(test.id)).length >= STALLS_MAX;
+    const earlier = this.#stalls.filter((each) => each.position < position && partOf(each.test.id) === partOf(test.id));
+    const tests = new Set(earlier.map((each) => each.test));
+    return tests.has(test) || tests.size >= STALLS_MAX || earlier.some(({ isEndless }) => isEndless);
   }
 }

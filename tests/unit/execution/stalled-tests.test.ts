@@ -5,18 +5,28 @@ import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
 
 const [first, second, third, ofOtherPart] = ['2A/a', '2A/b', '2A/c', '2B/a'].map((id) => ({ id }) as LabTest);
 
-test.each([[{ cause: 'repeats' }], [{ stuck: { isEndless: true } }]])(
-  'one stall (%j) skips the later runs of its test, and two skip those of their part',
-  (failure) => {
-    const run = { ...EMPTY_RUN, failure } as unknown as RunResult;
-    const stalled = new StalledTests();
-    stalled.note(second, 3, run);
-    expect([stalled.skips(second, 2), stalled.skips(second, 4), stalled.skips(third, 5)]).toEqual([false, true, false]);
-    stalled.note(first, 0, run);
-    expect([stalled.skips(third, 2), stalled.skips(third, 5), stalled.skips(ofOtherPart, 6)]).toEqual([
-      false,
-      true,
-      false,
-    ]);
-  },
-);
+const runWith = (failure) => ({ ...EMPTY_RUN, failure }) as unknown as RunResult;
+
+test('one stopped run skips the later runs of its test, and two skip those of their part', () => {
+  const run = runWith({ cause: 'repeats' });
+  const stalled = new StalledTests();
+  stalled.note(second, 3, run);
+  stalled.note(second, 4, run);
+  expect([stalled.skips(second, 2), stalled.skips(second, 4), stalled.skips(third, 5)]).toEqual([false, true, false]);
+  stalled.note(first, 0, run);
+  expect([stalled.skips(third, 2), stalled.skips(third, 5), stalled.skips(ofOtherPart, 6)]).toEqual([
+    false,
+    true,
+    false,
+  ]);
+});
+
+test('one endless loop skips the later runs of its part', () => {
+  const stalled = new StalledTests();
+  stalled.note(second, 3, runWith({ stuck: { isEndless: true } }));
+  expect([stalled.skips(third, 2), stalled.skips(third, 5), stalled.skips(ofOtherPart, 6)]).toEqual([
+    false,
+    true,
+    false,
+  ]);
+});
