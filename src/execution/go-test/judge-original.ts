@@ -90,7 +90,7 @@ function testFault({ end, report, goroutines, nowMs }: BinaryEnd, { name, isStud
       .filter((text) => /^testing\.tRunner\(/m.test(text) && !/^main\.main\(/m.test(text));
     const late = `${name} has not ended after ${Math.round(nowMs / 1_000)} s of virtual time`;
     const message = end === 'asleep' ? 'all goroutines are asleep' : late;
-    const remarks = waitingGoroutines(goroutines);
+    const remarks = waitingGoroutines(goroutines, isStudents);
     return {
       status: 'timeout',
       kind: 'liveness',

@@ -14,7 +14,7 @@ const WAITS: readonly (readonly [RegExp, string])[] = [
   [/^goroutine \d+ \[chan send/, 'to send on a channel'],
   [/^goroutine \d+ \[chan receive/, 'to receive from a channel'],
   [/^goroutine \d+ \[select/, 'in a select'],
-  [/^goroutine \d+ \[sync\.Cond/, 'for a signal'],
+  [/^goroutine \d+ \[sync\.Cond/, 'on a sync.Cond'],
   [/^goroutine \d+ \[sync\.(?:RW)?Mutex/, 'for a lock'],
   [/^sync\.\(\*WaitGroup\)\.Wait\(/m, 'for a WaitGroup'],
 ];
@@ -24,12 +24,13 @@ const WAITS: readonly (readonly [RegExp, string])[] = [
  * the most goroutines. A server's idle loop is alone at its place, so it comes last.
  *
  * @param dump the stacks of all goroutines, as Go's runtime prints them.
+ * @param isStudents knows the student's files only in a graded run. Elsewhere, their names have to tell.
  */
-export function waitingGoroutines(dump: string): Remark[] {
+export function waitingGoroutines(dump: string, isStudents: (frame: string) => boolean): Remark[] {
   const waiting = dump.split('\n\n').flatMap((goroutine) => {
     const frames = studentStack(goroutine).split('\n');
     const stack = frames
-      .filter((frame) => !OF_TESTER.test(frame))
+      .filter((frame) => isStudents(frame) || !OF_TESTER.test(frame))
       .slice(0, FRAMES_MAX)
       .join('\n');
     const [, reason] = WAITS.find(([pattern]) => pattern.test(goroutine)) ?? [];
