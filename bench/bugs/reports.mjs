@@ -17,7 +17,7 @@ import { placesIn } from '../../dist/submission/places-in.js';
  */
 
 /** A fix may shift the schedule, so that another bug no longer shows with the same seed. */
-const NEXT_SEEDS = [1, 2];
+const NEXT_SEEDS = [1, 2, 3, 4];
 
 /**
  * The reports in a document of the JSON reporter, failures first. A run without a verdict reports nothing. Nor does a

@@ -46,13 +46,13 @@ export async function* whole(students, subject, { parts = subject.parts, mutant 
 }
 
 /** A student has compiled the libraries before the first edit. One test of each package builds all of them. */
-async function warmUp(student, part) {
+export async function warmUp(student, part) {
   const ports = courseGoTests(student.folder, [part]).map(({ port }) => port);
   await student.test([...ports, '--seeds', '1']);
 }
 
 /** A file of the part's own package. @param {Student} student @param {Subject} subject */
-function fileOf(student, { files }, part) {
+export function fileOf(student, { files }, part) {
   const [{ cwd }] = courseGoTests(student.folder, [part]);
   return files.find((file) => join(student.folder, file, '..') === cwd) ?? files[0];
 }

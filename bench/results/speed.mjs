@@ -4,6 +4,7 @@ import { EXIT } from '../../dist/base/exit-code.js';
 import { groupBy } from '../../dist/base/group-by.js';
 import { courseGoTests } from '../course-go-test.mjs';
 import { Student } from '../edit-loop/student.mjs';
+import { fileOf, warmUp } from '../edit-loop/verdict-measures.mjs';
 import { agreements, BUILD_ONLY, verdictsOf } from '../go-test.mjs';
 import { median } from '../median.mjs';
 import { LABS, timeCommand } from '../time-command.mjs';
@@ -12,9 +13,10 @@ import { megabytes, seconds, share, sourceLink, table } from './page.mjs';
 /** @typedef {import('../bugs/read-subjects.mjs').Subject} Subject */
 
 const TITLES = {
-  native: '`go test` after an edit',
-  simulated: '`labs go test` after an edit',
-  edited: '`labs test` after an edit',
+  native: '`go test`',
+  simulated: '`labs go test`',
+  verdict: '`labs test`, until the course’s verdict',
+  edited: '`labs test`, until its end',
   unchanged: '`labs test` again, without an edit',
 };
 
@@ -23,56 +25,64 @@ export async function speed({ solutions }, labs) {
   const all = [];
   for (const subject of solutions.subjects) {
     const student = new Student(labs.clone, subject.folder, join(labs.scratch, 'student'));
-    all.push({ subject, ...(await timeSolution(student, subject).finally(() => student.leave())) });
+    try {
+      for (const part of subject.parts) all.push({ part, ...(await timePart(student, subject, part)) });
+    } finally {
+      student.leave();
+    }
   }
-  const times = [...groupBy(all, ({ subject }) => subject.parts.join(', '))].map(([parts, some]) => {
+  const times = [...groupBy(all, ({ part }) => part)].map(([part, some]) => {
     const middle = (key, time) => seconds(median(some.map((each) => each[key][time])));
     const rows = Object.entries(TITLES).map(([key, title]) => [title, middle(key, 'realS'), middle(key, 'cpuS')]);
-    return table([`${parts}, median of ${some.length} solutions`, 'real time', 'CPU time'], rows);
+    return table([`${part}, median of ${some.length} solutions`, 'real time', 'CPU time'], rows);
   });
   const passing = all.filter(({ native }) => native.exitCode === 0);
   const verdicts = all.flatMap(({ native, simulated }) => agreements(native, simulated));
   const figures = [
-    ['Solutions that pass `go test` and also `labs test`', share(passing, ({ edited }) => edited.exitCode === 0)],
+    ['Parts that pass `go test` and also `labs test`', share(passing, ({ edited }) => edited.exitCode === 0)],
     ['Tests on which `labs go test` agrees with `go test`', share(verdicts, Boolean)],
-    ['Memory of the largest process of `labs test`', megabytes(Math.max(...all.map(({ edited }) => edited.peakBytes)))],
+    [
+      'Memory of the largest worker of `labs test`',
+      megabytes(Math.max(...all.map(({ edited }) => edited.workerBytes))),
+    ],
   ];
-  const sources = all.map(({ subject }) => `- ${sourceLink(subject)}`).join('\n');
+  const sources = solutions.subjects.map((subject) => `- ${sourceLink(subject)}`).join('\n');
   return [...times, table(['figure', 'value'], figures), solutions.description, sources];
 }
 
-/** @param {Student} student @param {Subject} subject */
-async function timeSolution(student, { name, parts, files }) {
-  const [{ goTest, native, cwd, port }, ...others] = courseGoTests(student.folder, parts);
+/** @param {Student} student @param {Subject} subject @param {string} part */
+async function timePart(student, subject, part) {
+  const [{ goTest, native, cwd }, ...others] = courseGoTests(student.folder, [part]);
   if (others.length > 0) {
-    throw new LabsError('bad-subject', `cannot time ${parts.join(', ')} of '${name}' against go test`, {
-      hint: 'choose parts of one Go package',
+    throw new LabsError('bad-subject', `cannot time ${part} of '${subject.name}' against go test`, {
+      hint: 'choose parts that have one Go package each',
     });
   }
-  const commands = {
-    native,
-    simulated: [...LABS, ...goTest],
-    edited: [...LABS, 'test', ...parts],
-    unchanged: [...LABS, 'test', ...parts],
-  };
+  const edit = () => student.edit(fileOf(student, subject, part));
+  // A command that has tested nothing would look fast.
+  const noVerdict = (key, said) =>
+    new LabsError('bad-subject', `${TITLES[key]} has no verdict on ${part} of '${subject.name}': ${said}`, {
+      hint: 'the solution must compile, and its modules must be there: run `go mod download` in it',
+    });
   const options = { cwd, env: { LABS_NO_CACHE: undefined, CI: undefined } };
-  // A student has compiled the libraries before the first edit.
-  for (const words of [commands.native, commands.simulated]) await timeCommand([...words, ...BUILD_ONLY], options);
-  await timeCommand([...LABS, 'test', port, '--seeds', '1'], options);
   const timings = {};
-  for (const [key, words] of Object.entries(commands)) {
-    if (key !== 'unchanged') student.edit(files[0]);
-    const timed = await timeCommand(words, options);
-    const { realS, cpuS, exitCode, lines, stderr } = timed;
-    // A command that has tested nothing would look fast.
-    const hasVerdict = words.includes('-json') ? verdictsOf(timed).size > 0 : [0, EXIT.failed].includes(exitCode);
-    if (!hasVerdict) {
-      throw new LabsError('bad-subject', `${TITLES[key]} has no verdict for '${name}': ${stderr || lines.at(-1)}`, {
-        hint: 'the solution must compile, and its modules must be there: run `go mod download` in it',
-      });
-    }
-    console.log(`${name}, ${TITLES[key]}: ${seconds(realS)}, ${seconds(cpuS)} of CPU time, exit code ${exitCode}`);
-    timings[key] = timed;
+  for (const [key, words] of Object.entries({ native, simulated: [...LABS, ...goTest] })) {
+    // A student has compiled the libraries before the first edit.
+    await timeCommand([...words, ...BUILD_ONLY], options);
+    edit();
+    timings[key] = await timeCommand(words, options);
+    if (verdictsOf(timings[key]).size === 0) throw noVerdict(key, timings[key].stderr || timings[key].lines.at(-1));
   }
+  await warmUp(student, part);
+  edit();
+  for (const key of ['edited', 'unchanged']) {
+    const timing = await student.test([part]);
+    if (![0, EXIT.failed].includes(timing.exitCode)) throw noVerdict(key, `exit code ${timing.exitCode}`);
+    timings[key] = { ...timing, realS: timing.seconds };
+  }
+  timings.verdict = timings.edited.verdict;
+  if (timings.verdict === undefined) throw noVerdict('verdict', 'the handout’s own tests have not run');
+  for (const [key, { realS, cpuS }] of Object.entries(timings))
+    console.log(`${subject.name} ${part}, ${TITLES[key]}: ${seconds(realS)}, ${seconds(cpuS)} of CPU time`);
   return timings;
 }

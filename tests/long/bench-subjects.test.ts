@@ -117,6 +117,12 @@ describe('the page of results', () => {
     });
   });
 
+  it('gives the first count of code that was set aside, and no longer calls it unseen', () => {
+    const pairs = { ...choices.pairs, firstCount: '3 of 5.' };
+    const folder = folderWith({ ...sample, 'sample.json': JSON.stringify({ ...choices, pairs }) });
+    expect(readSample(folder).pairs.description).toMatch(/first count: 3 of 5\. \*\*It has been seen since/);
+  });
+
   it.each([
     [/has no pairs/, solution],
     [/cannot read sample.json/, { ...sample, 'sample.json': '{}' }],

@@ -10,7 +10,7 @@ import { HAS_SANDBOX } from './desk.ts';
 /** Benchmark → the form of its result, and whether this machine has what it needs. */
 const RESULTS: Record<string, [result: RegExp, canRun?: boolean]> = {
   results: [
-    /`labs test` reports \| 1 of 1 .*`go test` after an edit \| [\d.]+ s \| [\d.]+ s .*same verdict \| 1 of 1 .*cas-register/s,
+    /`labs test` reports \| 1 of 1 .*`go test` \| [\d.]+ s \| [\d.]+ s .*verdict \| [\d.]+ s .*same verdict \| 1 of 1 .*cas-register/s,
     hasGo() && process.platform === 'linux',
   ],
   checkers: [/lists, stale +serializability +\d+ ms {2}ok/],

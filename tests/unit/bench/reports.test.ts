@@ -30,6 +30,8 @@ describe('a report', () => {
       '3B/backup@1v4',
       '3B/backup@2v4',
       '3B/backup@3v4',
+      '3B/backup@4v4',
+      '3B/backup@5v4',
     ]);
   });
 
@@ -39,8 +41,13 @@ describe('a report', () => {
       '3B/search@1~holds.1~without.2-9',
       '3B/search@2~holds.1',
       '3B/search@3~holds.1',
+      '3B/search@4~holds.1',
+      '3B/search@5~holds.1',
     ]);
-    expect(tokensOf('without.4')).toEqual(['3B/search@1~without.4', '3B/search@2', '3B/search@3']);
+    expect(tokensOf('without.4')).toEqual([
+      '3B/search@1~without.4',
+      ...[2, 3, 4, 5].map((seed) => `3B/search@${seed}`),
+    ]);
   });
 });
 
