@@ -4,11 +4,12 @@ import type { StudentPage } from './page.ts';
 
 /** The error to fix first, in full. */
 export function FirstCause({ page, cause }: { page: StudentPage; cause: CauseView }) {
-  const isOld = page.test(cause.plannedRun.test)?.failure?.isOld;
+  const test = page.test(cause.plannedRun.test);
+  const isOld = test?.failure?.isOld;
   return (
     <section class={`next ${isOld ? 'old' : ''}`} aria-label="Look at this next">
       <p>
-        Next: <code>{cause.plannedRun.test}</code>
+        Next: <code>{(test && page.courseNameOf(test)) ?? cause.plannedRun.test}</code>
       </p>
       <h2>{capital(cause.sentence)}</h2>
       <Details cause={cause} />

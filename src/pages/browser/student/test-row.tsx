@@ -28,9 +28,7 @@ export function TestRow({ page, test }: { page: StudentPage; test: TestView }) {
   }, [isHere]);
   const state =
     (['failed', 'undecided', 'open'] as const).find((each) => seeds.some((seed) => seed.state === each)) ?? 'passed';
-  // The terminal also calls a port by the course's name. Sections of one test share that name, and keep their ids.
-  const isNamed = goName !== undefined && page.tests.every((each) => each.id === id || each.goName !== goName);
-  const name = own?.title ?? (isNamed ? goName : id.slice(id.indexOf('/') + 1));
+  const name = page.courseNameOf(test) ?? id.slice(id.indexOf('/') + 1);
   return (
     <li ref={row} class={`test ${state} ${isHere ? 'here' : ''} ${seeds.length > SQUARES_MAX ? 'many' : ''}`}>
       <button
