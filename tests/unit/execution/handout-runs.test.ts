@@ -13,7 +13,7 @@ const ports = planRuns({ course: findCourse('2026'), parts: ['3A'], pattern: und
 
 /** The first run of one of the handout's own tests. */
 function ended(title: string, status: RunResult['status'], events: number) {
-  const failure = status === 'failed' ? ({} as RunResult['failure']) : null;
+  const failure = status === 'passed' ? null : ({} as RunResult['failure']);
   const plannedRun: PlannedRun = { test: { id: `3A/${title}`, title } as LabTest, seed: 1 };
   return { plannedRun, run: { ...EMPTY_RUN, status, failure, events } };
 }
@@ -30,6 +30,10 @@ test('cheap tests get all their seeds beside one that is too dear, and a run on 
 
 test('after a failure, only the failing tests get more seeds', () => {
   expect(bought(ended('Good', 'passed', 100), ended('Bad', 'failed', 200))).toEqual(['Bad 2', 'Bad 3', 'Bad 4']);
+});
+
+test('a test that hangs gets no more seeds', () => {
+  expect(bought(ended('Good', 'passed', 100), ended('Hangs', 'timeout', 200))).toEqual([]);
 });
 
 test('the port of a failed test runs first and keeps its seeds, and the port of a passed one runs last', () => {
