@@ -8,6 +8,7 @@ import { SIMULATED_CALLS } from '../../testkit/lab-test/lacking-calls.ts';
 import { blamedFirst, raceAdvice } from '../../testkit/lab-test/race-advice.ts';
 import { type RunFailure, type RunStatus, TEST_PASSES } from '../../testkit/lab-test/test-run.ts';
 import { isSubmissionFault } from '../submission-fault.ts';
+import { headlineOf } from './headline-of.ts';
 import { type BinaryEnd, STEP_CPU_MS } from './messages.ts';
 import { waitingGoroutines } from './waiting-goroutines.ts';
 
@@ -55,7 +56,7 @@ export function judgeOriginal(end: BinaryEnd, test: Judged): OriginalVerdict {
     kind: PROPERTY.kind,
     property: PROPERTY.name,
     statement: PROPERTY.statement,
-    message: shownLine(message.split('\n', 1).join(''), MESSAGE_CHARS_MAX),
+    message: shownLine(headlineOf(message), MESSAGE_CHARS_MAX),
     expected: `${test.name} passes`,
     actual: shownText(actual),
     hint: '',
