@@ -1,26 +1,28 @@
 import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
 import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
+import type { PlannedRun } from './plan.ts';
 import type { RunResult } from './run-result.ts';
 
-/** One test that repeats itself says little about the others of its part. An endless loop is certainly a bug, so one is enough. */
+/** One test that repeats itself says little about the others of its part. */
 const STALLS_MAX = 2;
 
 /**
- * The tests that have only repeated themselves, or have been in an endless loop. Further runs would take as long to say the
+ * The tests that have only repeated themselves, or have never come to an end. Further runs would take as long to say the
  * same. Only positions in the plan decide, so the order in which runs end does not matter.
  */
 export class StalledTests {
-  readonly #stalls: { test: LabTest; position: number; isEndless: boolean }[] = [];
+  readonly #stalls: { test: LabTest; position: number; endsPart: boolean }[] = [];
 
-  note(test: LabTest, position: number, run: RunResult): void {
-    const isEndless = run.failure?.stuck?.isEndless === true;
-    if (isEndless || wasStopped(run)) this.#stalls.push({ test, position, isEndless });
+  note({ test, isBesidePorts }: PlannedRun, position: number, run: RunResult): void {
+    // An endless loop is certainly a bug. `go test` also ends at a test that hangs, and the ports are still to explain that one.
+    const endsPart = run.failure?.stuck?.isEndless === true || (isBesidePorts === true && run.status === 'timeout');
+    if (endsPart || wasStopped(run)) this.#stalls.push({ test, position, endsPart });
   }
 
   /** Tells whether a run comes after a stall of its own test, or after enough of them in its part. */
   skips(test: LabTest, position: number): boolean {
     const earlier = this.#stalls.filter((each) => each.position < position && partOf(each.test.id) === partOf(test.id));
     const tests = new Set(earlier.map((each) => each.test));
-    return tests.has(test) || tests.size >= STALLS_MAX || earlier.some(({ isEndless }) => isEndless);
+    return tests.has(test) || tests.size >= STALLS_MAX || earlier.some(({ endsPart }) => endsPart);
   }
 }

@@ -10,10 +10,10 @@ const runWith = (failure) => ({ ...EMPTY_RUN, failure }) as unknown as RunResult
 test('one stopped run skips the later runs of its test, and two skip those of their part', () => {
   const run = runWith({ cause: 'repeats' });
   const stalled = new StalledTests();
-  stalled.note(second, 3, run);
-  stalled.note(second, 4, run);
+  stalled.note({ test: second }, 3, run);
+  stalled.note({ test: second }, 4, run);
   expect([stalled.skips(second, 2), stalled.skips(second, 4), stalled.skips(third, 5)]).toEqual([false, true, false]);
-  stalled.note(first, 0, run);
+  stalled.note({ test: first }, 0, run);
   expect([stalled.skips(third, 2), stalled.skips(third, 5), stalled.skips(ofOtherPart, 6)]).toEqual([
     false,
     true,
@@ -23,10 +23,22 @@ test('one stopped run skips the later runs of its test, and two skip those of th
 
 test('one endless loop skips the later runs of its part', () => {
   const stalled = new StalledTests();
-  stalled.note(second, 3, runWith({ stuck: { isEndless: true } }));
+  stalled.note({ test: second }, 3, runWith({ stuck: { isEndless: true } }));
   expect([stalled.skips(third, 2), stalled.skips(third, 5), stalled.skips(ofOtherPart, 6)]).toEqual([
     false,
     true,
     false,
   ]);
+});
+
+test('one of the handout’s tests that hangs skips the later ones, but only if ports follow', () => {
+  const skipsAfter = (plannedRun, status) => {
+    const stalled = new StalledTests();
+    stalled.note(plannedRun, 0, { ...EMPTY_RUN, status });
+    return stalled.skips(second, 1);
+  };
+  const beside = { test: first, isBesidePorts: true };
+  expect([skipsAfter(beside, 'timeout'), skipsAfter(beside, 'failed'), skipsAfter({ test: first }, 'timeout')]).toEqual(
+    [true, false, false],
+  );
 });
