@@ -220,7 +220,9 @@ describe.skipIf(!hasGo())('the usual ways to have Go', () => {
         'go1.25.3',
       );
       const env = { ...other, GOENV: join(cwd, 'env'), GOTOOLCHAIN: '' };
-      expect((await labs(['export', 'classroom50', '2A', '--out', 'out'], { cwd, env })).stderr).toBe('');
+      expect(
+        (await labs(['export', 'classroom50', '2A', '--course', '2022', '--out', 'out'], { cwd, env })).stderr,
+      ).toBe('');
       expect(readFileSync(join(cwd, 'out', 'labs.env'), 'utf8')).toContain('\nGO_VERSION=1.25.3\n');
     },
   );
