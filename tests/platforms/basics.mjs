@@ -61,7 +61,9 @@ for (const { reference, init, file, mistake, place } of LANGUAGES) {
 
   const solution = join(home, `solution-${reference}`);
   cpSync(join(project, 'reference', reference), solution, { recursive: true });
-  const report = await labs(solution, 'test 1/wc 2A 3A/unreliable-one-key --seeds 1 --jobs 1 --reporter json');
+  // Without the year, a note would share the file with the JSON.
+  const chosen = '1/wc 2A 3A/unreliable-one-key --course 2022';
+  const report = await labs(solution, `test ${chosen} --seeds 1 --jobs 1 --reporter json`);
   for (const { id, digest } of JSON.parse(report).parts.flatMap(({ tests }) => tests)) {
     appendFileSync(digestsPath, `${reference} ${id} ${digest}\n`);
   }
