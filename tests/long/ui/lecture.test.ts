@@ -77,6 +77,9 @@ test('commit wait costs a write more when clocks are worse, and a write without 
     return runs.map(({ costs }) => costs['A write takes, ms']) as [number, number];
   };
   const [[good, goodWithout], [bad, badWithout]] = [await writesMs(1), await writesMs(100)];
-  expect(bad).toBeGreaterThan(Math.max(good, 2 * 100));
+  // The leader waits twice the error on its own clock, which may gain just as much in the 30 s between two polls.
+  const fastestRate = 1 + (2 * 100) / 30_000;
+  expect(bad).toBeGreaterThan(Math.max(good, (2 * 100) / fastestRate));
+  expect(bad - good).toBeLessThan(2 * 100);
   expect(Math.abs(badWithout - goodWithout)).toBeLessThan(20);
 });
