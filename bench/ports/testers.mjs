@@ -40,7 +40,8 @@ async function* runPorts(labs, folder, pairs, seed) {
   let output = '';
   for await (const line of command.lines()) output += line;
   if (command.isCutOff) return yield* pairs.map((pair) => [pair, { status: 'cut off' }]);
-  if (output === '' || command.exitCode === EXIT.usage) throw new Error(`labs test has no verdict: ${command.stderr}`);
+  if (command.exitCode === EXIT.usage) return yield* pairs.map((pair) => [pair, { status: 'not built' }]);
+  if (output === '') throw new Error(`labs test has no verdict: ${command.stderr}`);
   const tests = JSON.parse(output).parts.flatMap((part) => part.tests);
   for (const pair of pairs) {
     const failed = tests.find(
