@@ -24,8 +24,6 @@ export function affordableRuns(
     // A run without events was not built, has reached a limit of the machine, or has waited for the real clock.
     const candidates = (failed.length > 0 ? failed : own)
       .filter(({ run }) => run.events > 0)
-      // A test that hangs simulates minutes, which take longer than its events suggest.
-      .filter(({ run }) => run.status !== 'timeout')
       .flatMap(({ plannedRun: first, run: { events } }) =>
         spare.filter(({ test }) => test === first.test).map((plannedRun) => ({ plannedRun, events })),
       )

@@ -5,6 +5,8 @@ import type { RunResult } from './run-result.ts';
 
 /** One test that repeats itself says little about the others of its part. */
 const STALLS_MAX = 2;
+/** A test in which everything blocks reaches its timeout after few events. Polling until then takes many times this number. */
+const CHEAP_EVENTS_MAX = 10_000;
 
 /**
  * The tests that have only repeated themselves, or have never come to an end. Further runs would take as long to say the
@@ -14,9 +16,10 @@ export class StalledTests {
   readonly #stalls: { test: LabTest; position: number; endsPart: boolean }[] = [];
 
   note({ test, isBesidePorts }: PlannedRun, position: number, run: RunResult): void {
-    // An endless loop is certainly a bug. `go test` also ends at a test that hangs, and the ports are still to explain that one.
-    const endsPart = run.failure?.stuck?.isEndless === true || (isBesidePorts === true && run.status === 'timeout');
-    if (endsPart || wasStopped(run)) this.#stalls.push({ test, position, endsPart });
+    const isCostly = isBesidePorts === true && isCostlyTimeout(run);
+    // An endless loop is certainly a bug, and `go test` also ends at a test that hangs. Correct code may reach the CPU limit.
+    const endsPart = run.failure?.stuck?.isEndless === true || (isCostly && run.failure?.cause !== 'cpu-limit');
+    if (endsPart || isCostly || wasStopped(run)) this.#stalls.push({ test, position, endsPart });
   }
 
   /** Tells whether a run comes after a stall of its own test, or after enough of them in its part. */
@@ -25,4 +28,9 @@ export class StalledTests {
     const tests = new Set(earlier.map((each) => each.test));
     return tests.has(test) || tests.size >= STALLS_MAX || earlier.some(({ endsPart }) => endsPart);
   }
+}
+
+/** A run without virtual time was cut off at a real limit. */
+function isCostlyTimeout({ status, events, virtualMs, realClock }: RunResult): boolean {
+  return status === 'timeout' && (events > CHEAP_EVENTS_MAX || virtualMs === 0 || realClock !== undefined);
 }

@@ -14,6 +14,7 @@ import { openUi } from '../../ui/start-ui.ts';
 
 const PASSES = 'the course’s tests: 2 of 2 pass, each in 4 of 4 runs';
 const ADDED_TEST = '\nfunc TestAdded(t *testing.T) { t.Fatal("not yet") }\n';
+const POLLS = 'for { time.Sleep(20 * time.Millisecond) }';
 const FOUND = /labs found \d more bugs?, which the course’s tests/;
 
 beforeAll(() => void vi.stubEnv('LABS_NO_ORIGINALS', undefined));
@@ -71,6 +72,17 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
       expect(stdout).toContain(`✓ ${PASSES}`);
       expect(stdout).toContain('Our tests count as skipped');
       expect([exitCode, stderr]).toEqual([2, expect.stringContaining('undefined: onlyInTests')]);
+    });
+
+    test.each([
+      ['native', 'select {}', '0 of 2 pass'],
+      ['native', POLLS, '0 of 2 pass; 1 skipped'],
+      ['wasm', 'select {}', '0 of 2 pass'],
+      ['wasm', POLLS, '0 of 2 pass; 1 skipped'],
+    ])('on the %s machine, a lock that hangs in `%s` gets the verdict "%s"', async (machine, hang, verdict) => {
+      const cwd = lockHandout(['Acquire() {', `Acquire() {\n${hang}`]);
+      const { stdout, exitCode } = await labs(['test', '--suite', 'course', '--machine', machine], { cwd });
+      expect([exitCode, stdout]).toEqual([1, expect.stringContaining(`✗ the course’s tests: ${verdict}\n`)]);
     });
 
     test('--bail runs the course’s tests before a stricter failure can stop it', async () => {

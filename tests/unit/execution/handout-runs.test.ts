@@ -32,8 +32,9 @@ test('after a failure, only the failing tests get more seeds', () => {
   expect(bought(ended('Good', 'passed', 100), ended('Bad', 'failed', 200))).toEqual(['Bad 2', 'Bad 3', 'Bad 4']);
 });
 
-test('a test that hangs gets no more seeds', () => {
-  expect(bought(ended('Good', 'passed', 100), ended('Hangs', 'timeout', 200))).toEqual([]);
+test('a test that hangs gets more seeds only if it is cheap', () => {
+  const firsts = [ended('Good', 'passed', 100), ended('Polls', 'timeout', 1e6), ended('Blocks', 'timeout', 30)];
+  expect(bought(...firsts)).toEqual(['Blocks 2', 'Blocks 3', 'Blocks 4']);
 });
 
 test('the port of a failed test runs first and keeps its seeds, and the port of a passed one runs last', () => {

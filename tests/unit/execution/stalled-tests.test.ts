@@ -34,11 +34,29 @@ test('one endless loop skips the later runs of its part', () => {
 test('one of the handout’s tests that hangs skips the later ones, but only if ports follow', () => {
   const skipsAfter = (plannedRun, status) => {
     const stalled = new StalledTests();
-    stalled.note(plannedRun, 0, { ...EMPTY_RUN, status });
+    stalled.note(plannedRun, 0, { ...EMPTY_RUN, status, events: 100_000, virtualMs: 600_000 });
     return stalled.skips(second, 1);
   };
   const beside = { test: first, isBesidePorts: true };
   expect([skipsAfter(beside, 'timeout'), skipsAfter(beside, 'failed'), skipsAfter({ test: first }, 'timeout')]).toEqual(
     [true, false, false],
   );
+});
+
+test('deadlocks that cost nothing skip nothing, but a timeout on the real clock does', () => {
+  const stalled = new StalledTests();
+  const timeout = (events) => ({ ...EMPTY_RUN, status: 'timeout', events, virtualMs: 600_000 });
+  stalled.note({ test: first, isBesidePorts: true }, 0, timeout(30));
+  stalled.note({ test: second, isBesidePorts: true }, 1, timeout(0));
+  expect([stalled.skips(first, 3), stalled.skips(third, 3)]).toEqual([false, false]);
+  stalled.note({ test: second, isBesidePorts: true }, 2, { ...timeout(0), realClock: 'the test started sh' });
+  expect(stalled.skips(third, 3)).toBe(true);
+});
+
+test('the handout’s tests go on after one reaches the CPU limit, and end after two', () => {
+  const run = { ...runWith({ cause: 'cpu-limit' }), status: 'timeout' };
+  const stalled = new StalledTests();
+  stalled.note({ test: first, isBesidePorts: true }, 0, run);
+  stalled.note({ test: second, isBesidePorts: true }, 1, run);
+  expect([stalled.skips(second, 1), stalled.skips(third, 2)]).toEqual([false, true]);
 });
