@@ -91,7 +91,7 @@ function testersPlaces(stack: readonly string[]): string {
 export function reachOf(cause: Cause): string | undefined {
   if (cause.severity === 'warning') return undefined;
   const tests = testsText(cause.outcomes.length);
-  return labelOf(cause) === 'note' ? `${tests} could not be judged` : `fails ${tests}`;
+  return labelOf(cause) === 'note' ? `${tests} could not be judged` : `fails ${tests}${doubtOf(cause)}`;
 }
 
 /** The lines in the order of their files, with a mark at that of the heading, and at each guess. */
@@ -122,7 +122,8 @@ function sourceLines(
 }
 
 /** `TestBackup3B and 4 more tests; costs 8 points`. A test has the course's name only if it fails by the course's verdict. */
-function failsText({ outcomes, failsCourse = [] }: Extract<Cause, { severity: 'error' }>): string {
+function failsText(cause: Extract<Cause, { severity: 'error' }>): string {
+  const { outcomes, failsCourse = [] } = cause;
   const first = outcomes.find(({ id }) => failsCourse.includes(id)) ?? outcomes[0];
   if (first === undefined) return '';
   const { id, shown, passed, failedSeeds, verdict } = first;
@@ -132,7 +133,13 @@ function failsText({ outcomes, failsCourse = [] }: Extract<Cause, { severity: 'e
   // The course's verdict has counted its runs.
   const some = passed > 0 && !isOfCourse ? ` (${failedSeeds.length} of ${passed + failedSeeds.length} runs)` : '';
   const more = outcomes.length > 1 ? ` and ${testsText(outcomes.length - 1, 'more ')}` : '';
-  return `${name}${some}${more}; ${costText(outcomes)}`;
+  return `${name}${some}${more}${doubtOf(cause)}; ${costText(outcomes)}`;
+}
+
+/** The words after the tests of an error, if one fix may not mend all of them. */
+function doubtOf(cause: Cause): string {
+  const isDoubtful = cause.severity === 'error' && cause.isJoinedByGuess && cause.outcomes.length > 1;
+  return isDoubtful ? ', perhaps for different reasons' : '';
 }
 
 function testsText(count: number, kind = ''): string {

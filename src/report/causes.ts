@@ -19,6 +19,8 @@ export type Cause = {
       outcomes: TestOutcome[];
       /** The ids of those of them that fail by the course's verdict; undefined if none does. */
       failsCourse: string[] | undefined;
+      /** True if its failures look different, and have only their guesses in common. */
+      isJoinedByGuess: boolean;
     }
   /** `tests` are the ids of the tests that have met it. */
   | { severity: 'warning'; failure: FindingReport; tests: string[] }
@@ -60,12 +62,14 @@ export function causesOf(document: ReportDocument): Cause[] {
     const others = group.map((each) => each.outcome).filter((each) => each !== outcome);
     const ofCourse = group.flatMap((each) => (each.failsCourse ? each.outcome.id : []));
     const failsCourse = ofCourse.length > 0 ? ofCourse : undefined;
-    return { severity: 'error', run, failure, outcomes: [outcome, ...new Set(others)], failsCourse };
+    const isJoinedByGuess =
+      keysOf(failure).length === 0 && new Set(group.map((each) => likenessOf(each.failure, each.run))).size > 1;
+    return { severity: 'error', run, failure, outcomes: [outcome, ...new Set(others)], failsCourse, isJoinedByGuess };
   });
-  const taken = new Set(failed.flatMap(({ failure }) => [...keysOf(failure), ...guessesOf(failure)]));
-  const isTaken = ({ failure }: Member) => [...keysOf(failure), ...guessesOf(failure)].some((key) => taken.has(key));
+  const linksOf = ({ failure }: Member) => [...keysOf(failure), ...guessesOf(failure)];
+  const taken = new Set(failed.flatMap(linksOf));
   const warnings = grouped(findingsOf(runs).map(({ finding, tests }) => ({ failure: finding, tests })))
-    .filter((group) => !group.some(isTaken))
+    .filter((group) => !group.flatMap(linksOf).some((link) => taken.has(link)))
     .map((group): Cause => {
       const { failure } = clearestOf(group);
       const run = known(

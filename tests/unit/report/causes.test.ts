@@ -2,6 +2,7 @@ import { Chalk } from 'chalk';
 import { describe, expect, test } from 'vitest';
 import { rootCauseOf } from '../../../src/failures/explain/root-cause-of.ts';
 import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
+import { causeRows, reachOf } from '../../../src/report/cause-text.ts';
 import { causesOf } from '../../../src/report/causes.ts';
 import { github } from '../../../src/report/formats/github.ts';
 import { reportText } from '../../../src/report/formats/text.ts';
@@ -75,6 +76,20 @@ describe('failures without a proof that have the same guesses', () => {
       ['1/0', '1/2'],
       ['1/1'],
     ]);
+  });
+
+  test('may have different reasons, unless they also look alike or share a proof', () => {
+    const wordsWith = (one, other) => {
+      const [cause] = causesOf(documentOf([part('1', [failed('1/a', [], one), failed('1/b', [], other)])]));
+      return [reachOf(cause), new Map(causeRows(cause)).get('fails').split(';')[0]];
+    };
+    expect(wordsWith(guessing('p', [1, 2]), guessing('q', [1, 2]))).toEqual([
+      'fails 2 tests, perhaps for different reasons',
+      '1/a and 1 more test, perhaps for different reasons',
+    ]);
+    const plain = ['fails 2 tests', '1/a and 1 more test'];
+    expect(wordsWith(guessing('p', [1, 2]), guessing('p', [1, 2]))).toEqual(plain);
+    expect(wordsWith(guessing('p', [1, 2], { keys: ['x'] }), guessing('q', [1, 2], { keys: ['x'] }))).toEqual(plain);
   });
 
   test('stay apart if that is a single line, or the place of a stall', () => {
