@@ -96,12 +96,17 @@ export function readSettings(path, schema, hint) {
 
 /** The names of the labs whose code the parts test. */
 function labsOf(folder, parts) {
+  return [...new Set(planFor(parts, {}, workspaceOf(folder)).map(({ test }) => test.entry.name))];
+}
+
+/** @param {string} folder @returns {import('../../dist/cli/code-options.js').Workspace} */
+export function workspaceOf(folder) {
   const submission = isFolder(folder) ? findSubmission(folder) : undefined;
   if (submission?.courseId === undefined)
     throw new LabsError('bad-subject', `'${basename(folder)}' is no handout in Go`);
   // The config of the working directory may be of another year, in which the parts' numbers mean other labs.
   const config = loadConfig(folder, { courseOf: () => submission.courseId });
-  return [...new Set(planFor(parts, {}, { config, submission }).map(({ test }) => test.entry.name))];
+  return { config, submission };
 }
 
 function isFolder(path) {

@@ -2,8 +2,12 @@
 import { join, resolve } from 'node:path';
 import { EXIT } from '../../dist/base/exit-code.js';
 import { packagePath } from '../../dist/base/package-path.js';
+import { loadCode } from '../../dist/cli/code-options.js';
+import { planFor } from '../../dist/cli/run-tests/plan-for.js';
+import { concernsOneLab } from '../../dist/execution/submission-fault.js';
 import { findLabTree, folderOf } from '../../dist/submission/go/lab-tree.js';
 import { LabsProcess } from '../bugs/labs-process.mjs';
+import { workspaceOf } from '../bugs/read-subjects.mjs';
 import { ResultsFile } from '../bugs/results-file.mjs';
 import { hashOfBuild } from './hash-of.mjs';
 import { runRealMapReduce } from './real-mapreduce.mjs';
@@ -36,11 +40,14 @@ function start(labs, folder, pairs, args) {
 
 async function* runPorts(labs, folder, pairs, seed) {
   const options = ['--suite', 'course', '--no-race', '--seed', seed, '--seeds', 1, '--reporter', 'json'];
-  const command = start(labs, folder, pairs, ['test', ...pairs.flatMap(({ ids }) => ids), ...options]);
+  const ids = pairs.flatMap((pair) => pair.ids);
+  const command = start(labs, folder, pairs, ['test', ...ids, ...options]);
   let output = '';
   for await (const line of command.lines()) output += line;
   if (command.isCutOff) return yield* pairs.map((pair) => [pair, { status: 'cut off' }]);
-  if (command.exitCode === EXIT.usage) return yield* pairs.map((pair) => [pair, { status: 'not built' }]);
+  // A wrong option has the same exit code as code that labs refuses, but never a report.
+  if (command.exitCode === EXIT.usage && (output !== '' || (await isRefused(folder, ids))))
+    return yield* pairs.map((pair) => [pair, { status: 'not built' }]);
   if (output === '') throw new Error(`labs test has no verdict: ${command.stderr}`);
   const tests = JSON.parse(output).parts.flatMap((part) => part.tests);
   for (const pair of pairs) {
@@ -50,6 +57,12 @@ async function* runPorts(labs, folder, pairs, seed) {
     const reason = failed && `${failed.id} ${failed.status}: ${failed.failure?.message}`;
     yield [pair, failed ? { status: 'failed', reason } : { status: 'passed' }];
   }
+}
+
+/** Builds the code in this process, because the command does not print its error's code. */
+function isRefused(folder, ids) {
+  const workspace = workspaceOf(folder);
+  return loadCode(planFor(ids, {}, workspace), {}, workspace).then(() => false, concernsOneLab);
 }
 
 async function* runOriginals(labs, folder, pairs, seed) {

@@ -7,9 +7,13 @@ import { ownFiles } from '../../bench/bugs/own-files.mjs';
 import { readSubjects } from '../../bench/bugs/read-subjects.mjs';
 import { ResultsFile } from '../../bench/bugs/results-file.mjs';
 import { changeFiles } from '../../bench/change-files.mjs';
+import { testersOf } from '../../bench/ports/testers.mjs';
 import { bugFigures } from '../../bench/results/bugs.mjs';
 import { withGroup } from '../../bench/results/page.mjs';
 import { readSample } from '../../bench/results/sample.mjs';
+import { packagePath } from '../../src/base/package-path.ts';
+import { changedReference } from '../go/changed-reference.ts';
+import { hasGo } from '../go/has-go.ts';
 
 function folderWith(files: Record<string, string>): string {
   const folder = mkdtempSync(join(tmpdir(), 'subject-'));
@@ -102,6 +106,15 @@ it('a file of results is continued, but only for the same clone', () => {
   new ResultsFile(path, 'new').add({ id: 'a', outcome: 'survived' });
   expect(new ResultsFile(path, 'new').find('a')).toMatchObject({ outcome: 'survived' });
   expect(() => new ResultsFile(path, 'old')).toThrow(/other results than those of old/);
+});
+
+it.skipIf(!hasGo())('the ports count code that labs refuses as not built, but not a wrong option', async () => {
+  const { ours } = testersOf({ clone: packagePath(), cpuLimitS: Number.POSITIVE_INFINITY }, folderWith({}));
+  const verdictOf = async (folder, seed) => (await ours.run(folder, [{ ids: ['lock'] }], seed).next()).value[1];
+  const lockWith = (change) => changedReference({ 'kvsrv1/lock/lock.go': change }, 'since 2025');
+  expect(await verdictOf(lockWith(['const pause', 'const other']), 1)).toEqual({ status: 'not built' });
+  expect(await verdictOf(lockWith(['func MakeLock', 'func newLock']), 1)).toEqual({ status: 'not built' });
+  await expect(verdictOf(changedReference({}, 'since 2025'), 'first')).rejects.toThrow(/is not a seed/);
 });
 
 describe('the page of results', () => {
