@@ -43,7 +43,7 @@ export class StudentPage {
 
   /** The course's name for a test, which the terminal uses, too. Sections of one test would share it, and so have none. */
   courseNameOf({ id, own, goName }: TestView): string | undefined {
-    const isOnly = this.tests.every((each) => each.id === id || each.goName !== goName);
+    const isOnly = goName !== undefined && this.tests.every((each) => each.id === id || each.goName !== goName);
     return this.test(own)?.title ?? (isOnly ? goName : undefined);
   }
 
