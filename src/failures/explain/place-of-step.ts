@@ -181,14 +181,17 @@ function asksPredicate(trace: Trace, execution: Execution, about?: string): bool
 /** A setter or a wrapper does what it is told, so the call stands for its statement. */
 function deciderOf(trace: Trace, execution: Execution, calls = 0): Execution {
   const { params, stmts, name } = execution.stmt.func;
-  const isTold =
-    params.length > 0 &&
-    name !== '' &&
-    stmts.length <= HELPER_STMTS_MAX &&
-    stmts.every(({ kind }) => kind !== 'if' && kind !== 'loop');
+  const isTold = params.length > 0 && name !== '' && stmts.length <= HELPER_STMTS_MAX && !stmts.some(decides);
   const isFollowed = (isTold || standsForCaller(execution.stmt.func)) && calls < CALLS_MAX;
   const caller = isFollowed ? trace.callerOf(execution)?.execution : undefined;
   return caller === undefined ? execution : deciderOf(trace, caller, calls + 1);
+}
+
+/** A loop that takes a field up to a parameter, as in `for rf.commitIndex < index`, leaves the decision to the caller. */
+function decides({ kind, condition, func }: Stmt): boolean {
+  if (kind !== 'loop') return kind === 'if';
+  const sides = condition && isOperation(condition, '<', '>') ? operandsOf(condition) : [];
+  return !(sides.some((side) => side.kind === 'field') && sides.some(({ text }) => func.params.includes(text)));
 }
 
 /**
