@@ -32,6 +32,10 @@ const NEEDS_NAMES = [
 /** Another compiler plays other runs, and makes code for other lines. */
 const STORED_WITH = 'go1.26.8';
 
+/** A stall that fills the screen, and a wrong value that a helper writes in a loop. */
+const ALSO_IN_GATE = ['typescript/S10', 'event-loop/after-a-restart-the-whole-log-counts-as-committed'];
+const isInGate = ([name], index) => everyNth(60)(name, index) || ALSO_IN_GATE.includes(name);
+
 const IN_TYPESCRIPT = LAB_BUGS.filter(
   ({ patches, control }) => !patches[0].file.startsWith('glomers/') && control === undefined,
 ).map(({ id, scenario, patches }): [string, BuggySolution] => [
@@ -60,7 +64,7 @@ describe.each([
     hasGo() && execFileSync('go', ['env', 'GOVERSION'], { encoding: 'utf8' }).trim() === STORED_WITH,
   ],
 ])('planted bugs in %s', (_, bugs, canRun, isStored) => {
-  test.skipIf(!isStored).each(sampled(bugs, everyNth(60)))('%s is explained as stored', async (name, bug) => {
+  test.skipIf(!isStored).each(sampled(bugs, isInGate))('%s is explained as stored', async (name, bug) => {
     const { folder, faults } = planted(bug);
     const full = await explanationIn(folder, bug);
     const { failure, hint = '', history } = full ?? {};
