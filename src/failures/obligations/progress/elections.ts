@@ -52,7 +52,9 @@ export const followsOwnTerm: Obligation = ({ run }) => {
     (calls) => {
       const [{ from, to, term, name, replied, names }] = calls;
       const stand = stands.find((call) => call.from === to && call.term === term + 1);
-      const isUnheeded = (call: AnsweredCall) => call.isAccepted === false && !mayReset(run, call.arrived);
+      // A handler that has to wait does its work in a later step.
+      const isUnheeded = (call: AnsweredCall) =>
+        call.isAccepted === false && call.replied === call.arrived && !mayReset(run, call.arrived);
       // A follower that has lost touch with its leader is right to stand.
       if (
         !stand ||

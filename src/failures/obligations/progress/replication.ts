@@ -254,11 +254,16 @@ function isNotApplied(run: RecordedRun, series: Series): KeyEvent[] | undefined 
   const hasService = run.record.steps.every(({ call }) => call?.method !== 'start');
   const isNothingApplied = !hasService && run.record.steps.every(({ applies }) => applies === undefined);
   const applied = run.appliedAt(series[0]!.to, Number.POSITIVE_INFINITY);
+  // A restart makes a server forget what is committed, and what it has applied.
+  const restart = stepsOf(run, series[0]!.to, 0).findLast(({ isRestart }) => isRestart)?.event ?? 0;
   const call = lasting(
     run,
     series,
-    ({ from, sent, leaderCommit, lastIndex }) =>
-      lastIndex >= leaderCommit && leaderCommit > applied && (isNothingApplied || run.appliedAt(from, sent) > applied),
+    ({ from, sent, replied, leaderCommit, lastIndex }) =>
+      replied > restart &&
+      lastIndex >= leaderCommit &&
+      leaderCommit > applied &&
+      (isNothingApplied || run.appliedAt(from, sent) > applied),
   );
   if (call === undefined || !run.changesOf(call.to).at(-1)?.isUp) return undefined;
   const unchecked = modelOf(run, call.to)?.suspicions.find(

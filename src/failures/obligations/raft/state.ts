@@ -138,9 +138,20 @@ function* droppedEntries(run: RecordedRun): Generator<Damage> {
         ...mistake(run, step.event, `takes a snapshot up to index ${index}, and ${drops}`, 'trim-at-index'),
         site,
       });
-    else if (run.statusAt(step.node, step.event).isLeader && !isTrimmed)
+    else if (!isTrimmed && surelyLeads(run, step))
       yield damageBy({ ...mistake(run, step.event, `${drops} while it is the leader`, 'leader-append-only'), site });
   }
+}
+
+/** A server that is busy does not answer `GetState`, so its last answer may be from before an RPC that has deposed it. */
+function surelyLeads(run: RecordedRun, { node, event }: RecordedStep): boolean {
+  const { isLeader, term } = run.statusAt(node, event);
+  return (
+    isLeader &&
+    !raftCalls(run).some(
+      (call) => call.to === node && call.term > term && call.arrived !== undefined && call.arrived <= event,
+    )
+  );
 }
 
 /** The steps that keep another term for a snapshot than that of its last entry, if their server sends it or rejects the true one. */

@@ -165,9 +165,11 @@ export const valuesNeverGoBack: Obligation<Trail> = (trail) => {
 function changesAlone({ run, key, holdings, entries }: Trail, entry: Entry): boolean {
   const { args = [] } = operationIn(run.value(entry.command)) ?? {};
   const texts = args.flatMap((text) => (typeof text === 'string' && text !== key ? text.slice(-VALUE_END_CHARS) : []));
-  return holdings.some(({ whole, step: { applies = [], installs } }) => {
+  return holdings.some(({ before, whole, step: { applies = [], installs } }) => {
     // Another entry of the step may have moved the key, with its shard.
     if (applies.length > 1 && !texts.some((text) => whole?.includes(text))) return false;
+    const isKnown = (other: Holding) => other.step.event < entry.event && other.whole === whole;
+    if (applies.length > 1 && before === undefined && holdings.some(isKnown)) return false;
     const writes = entries.filter(({ index, command }) =>
       applies.some((each) => each.index === index && each.command === command),
     );
@@ -189,12 +191,11 @@ function writesAlike({ run, code }: Trail, pair: readonly Entry[]): boolean {
 }
 
 /** The same for a server without a log: two copies of a request change the key's variable. */
-function handledTwice({ run, requests, holdings, entries }: Trail): KeyEvent[] | undefined {
+function handledTwice({ run, requests, holdings }: Trail): KeyEvent[] | undefined {
+  // With a log, the step of a reply may apply other requests. The trail has no entries if their commands cannot be read.
+  if (run.record.steps.some(({ applies }) => applies !== undefined)) return undefined;
   const changes = new Set(holdings.map(({ step }) => step.event));
-  const effective =
-    entries.length > 0
-      ? []
-      : requests.filter(({ replied = 0, written }) => written !== undefined && changes.has(replied));
+  const effective = requests.filter(({ replied = 0, written }) => written !== undefined && changes.has(replied));
   return firstOf(groupBy(effective, ({ from, args }) => `${from} ${args}`).values(), ([first, again]) => {
     const isRetry = first !== undefined && again !== undefined && (again.isCopy || first.returned === undefined);
     if (!isRetry) return undefined;
