@@ -18,7 +18,10 @@ import { wasStopped } from '../dist/testkit/lab-test/only-repeats.js';
 async function complaintsAbout(plannedRun, runner, submission) {
   const { run, observations } = await runner.run({ ...plannedRun, seeksRaces: false, stopsRepeats: true }, 'steps');
   if (wasStopped(run)) return (await runner.run(plannedRun)).run.failure ? undefined : ['stopped, although it passes'];
-  if (run.failure !== null) return undefined;
+  if (run.failure !== null) {
+    console.error(`${tokenOf(plannedRun)} does not pass: ${run.failure.message}`);
+    return undefined;
+  }
   const map = submission.sourceMap(plannedRun.test.entry.name);
   const { explanation, code } = explainRun(observations.record, null, { submission, map });
   return accusationsIn(explanation.run, code).map(({ by, text }) => `${by}: ${text}`);
@@ -38,7 +41,9 @@ async function tryRules([folder, ...names], values) {
   const workspace = openForPorts(options);
   const plannedRuns = withHolds(planFor(names, options, workspace), workspace.submission.language === 'Go');
   const submission = await loadCode(plannedRuns, options, workspace);
-  const runner = new TestRunner({ submission, limits: workspace.config.limits, consoleFd: undefined });
+  // The record of a whole run needs more memory than the run itself.
+  const limits = { ...workspace.config.limits, memoryMb: 4 * workspace.config.limits.memoryMb };
+  const runner = new TestRunner({ submission, limits, consoleFd: undefined });
   const counts = { passing: 0, accused: 0 };
   try {
     for (const plannedRun of plannedRuns) {
