@@ -82,8 +82,13 @@ function notStanding({ run, calls, since }: Group, node: number): Wait {
   };
 }
 
+/** True if an RPC has surely not reset its receiver's timer. A handler that has to wait may do that in any later step. */
+export function leavesTimerRunning(run: RecordedRun, { arrived, replied }: RaftCall): boolean {
+  return arrived !== undefined && replied === arrived && !mayReset(run, arrived);
+}
+
 /** False if a step has changed no variable and no timer, and has woken no other goroutine that could. */
-export function mayReset(run: RecordedRun, event: number): boolean {
+function mayReset(run: RecordedRun, event: number): boolean {
   const { ran = -1, changes = [] } = run.step(event) ?? {};
   const path = run.record.code?.paths[ran];
   if (path === undefined) return true;
@@ -133,7 +138,7 @@ function interruption({ run, present, calls, since }: Group): Wait[] {
   const heard = before.findLast(({ to, arrived = event }) => to === node && arrived < event);
   // Otherwise the timeout may be too short, or the heartbeats too rare.
   const { arrived = 0 } = heard ?? {};
-  const isUnheeded = !mayReset(run, arrived);
+  const isUnheeded = heard !== undefined && leavesTimerRunning(run, heard);
   const candidate: Wait = {
     node,
     text: `starts an election ${showNumber(atMs - msAt(run, heard?.arrived ?? since))} ms after the last RPC from its leader`,

@@ -3,7 +3,7 @@ import { showTimes } from '../../../base/show-number.ts';
 import { nameOf } from '../../record/describe-step.ts';
 import { type AnsweredCall, answeredCalls, type RaftCall, raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import { mayReset } from '../../waits/election-waits.ts';
+import { leavesTimerRunning } from '../../waits/election-waits.ts';
 import { liveGroups } from '../../waits/group.ts';
 import type { KeyEvent } from '../key-event.ts';
 import {
@@ -52,9 +52,7 @@ export const followsOwnTerm: Obligation = ({ run }) => {
     (calls) => {
       const [{ from, to, term, name, replied, names }] = calls;
       const stand = stands.find((call) => call.from === to && call.term === term + 1);
-      // A handler that has to wait does its work in a later step.
-      const isUnheeded = (call: AnsweredCall) =>
-        call.isAccepted === false && call.replied === call.arrived && !mayReset(run, call.arrived);
+      const isUnheeded = (call: AnsweredCall) => call.isAccepted === false && leavesTimerRunning(run, call);
       // A follower that has lost touch with its leader is right to stand.
       if (
         !stand ||
