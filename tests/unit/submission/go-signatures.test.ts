@@ -79,3 +79,21 @@ test.each([
   });
   expect(misfitOf(known(findLabTree(root), 'hand-out'), 'shardkv1')?.text).toBe(text);
 });
+
+test('no port that needs Raft fits a handout from before the package raftapi', () => {
+  const make = 'func Make(peers []*labrpc.ClientEnd, me int, p *tester.Persister, ch chan ApplyMsg) *Raft {}';
+  const misfitsWith = (files) => {
+    const root = folderWith({
+      'go.mod': 'module m',
+      'raft1/raft.go': `package raft\n${make}`,
+      'kvraft1/client.go': 'package kvraft',
+      'kvsrv1/client.go': 'package kvsrv',
+      ...files,
+    });
+    return ['raft', 'kvraft1', 'kvsrv'].filter((lab) => misfitOf(findLabTree(root), lab));
+  };
+  const early = { 'raft1/apply.go': 'package raft\ntype ApplyMsg struct {}' };
+  expect(misfitsWith(early)).toEqual(['raft', 'kvraft1']);
+  expect(misfitsWith({ ...early, 'raftapi/raftapi.go': 'package raftapi' })).toEqual([]);
+  expect(misfitsWith({})).toEqual([]);
+});

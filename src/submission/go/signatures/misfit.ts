@@ -1,4 +1,5 @@
-import { basename } from 'node:path';
+import { existsSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import type { LabTree } from '../go-target.ts';
 import { readDeclarations } from './declarations.ts';
 import { type Difference, differencesIn } from './differences.ts';
@@ -14,12 +15,18 @@ export interface Misfit {
 
 /** Compares the functions of a lab's program with those of MIT's handouts. Undefined if the ports fit. */
 export function misfitOf(labTree: LabTree, lab: string): Misfit | undefined {
+  const packages = calledPackages(labTree, lab);
+  if (packages.some(({ folder }) => basename(folder) === 'raft1') && predatesRaftapi(labTree))
+    return { text: 'ApplyMsg is in raft1 and not in raftapi', getsZeros: false };
   // Only the student's own code calls the Raft below a service.
-  const called = calledPackages(labTree, lab).filter(
-    ({ folder }) => lab === 'raft' || basename(folder) !== labTree.raft,
-  );
+  const called = packages.filter(({ folder }) => lab === 'raft' || basename(folder) !== labTree.raft);
   const misfits = differencesIn(called).flatMap((difference) => misfitIn(difference) ?? []);
   return misfits.find(({ getsZeros }) => !getsZeros) ?? misfits[0];
+}
+
+/** True for the first handouts of 2025. A later one that has merely lost the package gets the compiler's error. */
+function predatesRaftapi({ root }: LabTree): boolean {
+  return !existsSync(join(root, 'raftapi')) && readDeclarations(join(root, 'raft1')).structs.has('ApplyMsg');
 }
 
 function misfitIn({ folder, expected, found, part }: Difference): Misfit | undefined {
