@@ -66,7 +66,11 @@ export function causesOf(document: ReportDocument): Cause[] {
       keysOf(failure).length === 0 && new Set(group.map((each) => likenessOf(each.failure, each.run))).size > 1;
     return { severity: 'error', run, failure, outcomes: [outcome, ...new Set(others)], failsCourse, isJoinedByGuess };
   });
-  const linksOf = ({ failure }: Member) => [...keysOf(failure), ...guessesOf(failure)];
+  // Guesses prove nothing, so they hide only a warning about a property that the error has broken too.
+  const linksOf = ({ failure }: Member) => [
+    ...keysOf(failure),
+    ...guessesOf(failure).map((key) => `${key} ${failure.property}`),
+  ];
   const taken = new Set(failed.flatMap(linksOf));
   const warnings = grouped(findingsOf(runs).map(({ finding, tests }) => ({ failure: finding, tests })))
     .filter((group) => !group.flatMap(linksOf).some((link) => taken.has(link)))

@@ -30,8 +30,10 @@ export function findingsOf(runs: readonly TestReport[]): MetFinding[] {
     runs.filter(({ status }) => !['passed', 'inconclusive', 'skipped'].includes(status)).map(({ id }) => partOf(id)),
   );
   let suspicions = 0;
-  for (const { id, findings = [] } of runs) {
+  for (const { id, failure, findings = [] } of runs) {
     for (const finding of findings) {
+      // Our check has only seen sooner what the course's own check has then found.
+      if (finding.reason === 'further check' && finding.property === failure?.property) continue;
       const isNewSuspicion = finding.reason === 'suspicion' && !met.has(finding.key);
       if (isNewSuspicion && (failed.has(partOf(id)) || ++suspicions > SUSPICIONS_MAX)) continue;
       const known = met.get(finding.key);

@@ -103,6 +103,26 @@ describe('failures without a proof that have the same guesses', () => {
     const causes = causesOf(documentOf([part('1', [both, run({ id: '1/b', findings })])]));
     expect(causes.map(({ failure: { message } }) => message)).toEqual(['early']);
   });
+
+  test('hide no warning about another property', () => {
+    const findings = [{ ...failure(guessing('q', [1, 2])), reason: 'advice', key: 'k' }];
+    const runs = [failed('1/a', [], guessing('p', [1, 2])), run({ id: '1/b', findings })];
+    expect(testsOf(part('1', runs))).toEqual([['1/a'], ['1/b']]);
+  });
+
+  test.each([
+    ['p', 'the same'],
+    ['q', 'perhaps the same'],
+  ])('with the properties p and %s are “%s” in an annotation', (property, words) => {
+    const runs = [failed('1/a', [], guessing('p', [1, 2])), failed('1/b', [], guessing(property, [1, 2]))];
+    expect(github.render(documentOf([part('1', runs)]), {})).toContain(`%0A${words}: 1/b\n`);
+  });
+});
+
+test('a further check gives no warning if its run goes on to fail for the same property', () => {
+  const findings = ['p', 'q'].map((key) => ({ ...failure({ property: key }), reason: 'further check', key }));
+  const causes = causesOf(documentOf([part('2', [{ ...failed('2/a', [], { property: 'p' }), findings }])]));
+  expect(causes.map((cause) => `${cause.severity} ${cause.failure.property}`)).toEqual(['error p', 'warning q']);
 });
 
 test('a quoted line joins no failures', () => {
