@@ -40,6 +40,8 @@ const SEARCHING_REQUESTS = 16;
 /** Measures requests one at a time. Under load, a system may share a message among several. */
 export async function probeCosts(quiet: QuietSystem): Promise<Costs> {
   const { world, system, timeScale } = quiet;
+  // The meter would take a late message of the load for idle traffic, and then count no message of that kind.
+  await world.sleep(AFTERMATH_MS);
   const meter = new TrafficMeter(world, system);
   const idleMs = await watch(world, meter, IDLE_MS * timeScale);
   const idlePerS = divided(meter.take(), idleMs / 1_000);

@@ -31,7 +31,7 @@ const run = (id: string, plan: RunPlan): Promise<ComparedSystem> => runOnSeeds(f
 test.each(
   sampled(
     SYSTEMS.map(({ id }) => id),
-    (id) => id === 'kvraft1',
+    (id) => ['kvraft1', 'pbft'].includes(id),
   ),
 )('a request to %s costs about the same at a hundred times the rate', async (id) => {
   const [slow, quick] = [await run(id, planFor(id, 1)), await run(id, planFor(id, 100))];
