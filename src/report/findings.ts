@@ -32,7 +32,7 @@ export function findingsOf(runs: readonly TestReport[]): MetFinding[] {
   let suspicions = 0;
   for (const { id, failure, findings = [] } of runs) {
     for (const finding of findings) {
-      // Our check has only seen sooner what the course's own check has then found.
+      // The run went on to fail for the same property, so this warning would repeat its error.
       if (finding.reason === 'further check' && finding.property === failure?.property) continue;
       const isNewSuspicion = finding.reason === 'suspicion' && !met.has(finding.key);
       if (isNewSuspicion && (failed.has(partOf(id)) || ++suspicions > SUSPICIONS_MAX)) continue;

@@ -137,14 +137,13 @@ function interruption({ run, present, calls, since }: Group): Wait[] {
   const before = calls.filter(({ from, sent }) => from === leader && sent < event);
   const heard = before.findLast(({ to, arrived = event }) => to === node && arrived < event);
   // Otherwise the timeout may be too short, or the heartbeats too rare.
-  const { arrived = 0 } = heard ?? {};
-  const isUnheeded = heard !== undefined && leavesTimerRunning(run, heard);
+  const handledIn = heard?.arrived !== undefined && leavesTimerRunning(run, heard) ? heard.arrived : null;
   const candidate: Wait = {
     node,
     text: `starts an election ${showNumber(atMs - msAt(run, heard?.arrived ?? since))} ms after the last RPC from its leader`,
     criteria: heard?.arrived === undefined ? [] : [{ event: heard.arrived, effect: 'clock', isUnchecked: true }],
     sends: call && unended(call),
-    mistake: heard && { event, rule: 'keep-leader', effect: 'send', handledIn: isUnheeded ? arrived : null },
+    mistake: heard && { event, rule: 'keep-leader', effect: 'send', handledIn },
   };
   const last = before.at(-1);
   const silenceMs = atMs - msAt(run, last?.sent ?? since);
