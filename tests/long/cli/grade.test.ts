@@ -6,7 +6,7 @@ import { buggyMembers, correctMembers, writeClass } from '../../class.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { gradesIn } from '../../hostile/thieves.ts';
 
-// tests/long/grade.test.ts has a larger class, and the options of the command.
+// tests/long/class/grade.test.ts has a larger class, and the options of the command.
 test.skipIf(findSandbox().missing.length > 0)(
   'a correct Raft gets the points, and a bug costs them (needs the sandbox)',
   async () => {

@@ -3,8 +3,8 @@ import { describe, expect, test, vi } from 'vitest';
 import { WorkerProcess } from '../../../src/execution/worker-process.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith, raftModule } from '../../cli/labs.ts';
+import { HAS_SANDBOX } from '../../desk.ts';
 import { hasGo } from '../../go/has-go.ts';
-import { HAS_SANDBOX } from '../desk.ts';
 
 const TOKEN = '2A/initial-election@1';
 

@@ -5,7 +5,7 @@ import { runScenario } from '../../scenario/services/run-scenario.ts';
 /** The planted bugs of the services, which are everything but MapReduce and Raft. */
 const PLANTED = LAB_BUGS.filter(({ part }) => !/^(mapreduce|raft)\b/.test(part));
 
-/** The first bug of each part. `tests/long/selfcheck.test.ts` has them all. */
+/** The first bug of each part. `tests/long/selfcheck/selfcheck.test.ts` has them all. */
 for (const bug of new Map(PLANTED.toReversed().map((each) => [each.part, each])).values()) {
   const { scenario, id, name, expected, control } = bug;
   const title =

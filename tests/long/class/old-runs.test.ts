@@ -1,0 +1,44 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { Desk, GOOD, HAS_SANDBOX } from '../../desk.ts';
+import { oldData } from '../../old-data.ts';
+
+describe.skipIf(!HAS_SANDBOX).each(['ff4e6b4', '40df7da'])('a run of %s', (version) => {
+  const desk = new Desk({ 'late/dora.zip': { ...GOOD, 'remark.md': 'Mine.' } }, join(oldData(), version));
+  const before = desk.scores();
+
+  test('is not called changed, unless a mark has been', async () => {
+    const { exitCode, stdout } = await desk.labs('verify run --student bob');
+    expect(exitCode, stdout).toBe(0);
+    const csv = desk.read('run/grades.csv');
+    writeFileSync(join(desk.folder, 'run', 'grades.csv'), csv.replace('"missing"', '"graded"'));
+    expect((await desk.labs('verify run --cells 0')).stdout).toContain('does not match the journal: grades.csv\n');
+  });
+
+  test('is counted anew with the same marks', async () => {
+    expect((await desk.labs('regrade run --recount --out again')).stderr).toMatch(/ (\d+) runs to grade; \1 are in/);
+    expect(desk.scores('again')).toEqual(before);
+  });
+
+  test('is not joined with a run of today', async () => {
+    const { exitCode, stderr } = await desk.labs('merge-reports run again --out joined');
+    expect([exitCode, stderr]).toEqual([2, expect.stringContaining('0.1.0')]);
+  });
+
+  test('goes on, and says who was graded by which version', async () => {
+    const { stderr } = await desk.labs('grade late --out run');
+    expect(desk.scores(), stderr).toEqual({ ...before, dora: before.alice });
+    for (const text of [stderr, desk.read('run/report/index.html')]) {
+      expect(text).toMatch(/labs 0\.1\.0 \(alice, bob, carl\) and labs [\d.]+ \(dora\)/);
+    }
+    expect(desk.read('run/grades.csv')).toContain('"graded_by"');
+  });
+});
+
+test('an anonymous run of the first release fills a gradebook', async () => {
+  const gradebook = 'Student,ID,SIS Login ID,Lab (9)\nPoints Possible,,,12\n"Ames, Alice",1,alice,';
+  const desk = new Desk({ 'canvas.csv': gradebook }, join(oldData(), 'ff4e6b4'));
+  const { stdout, stderr } = await desk.labs('export canvas anonymous-run --roster canvas.csv --assignment 9');
+  expect(stdout, stderr).toBe(`${gradebook}12`);
+});

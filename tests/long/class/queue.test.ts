@@ -1,0 +1,271 @@
+import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { chmodSync, cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, join } from 'node:path';
+import { afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { labsVersion } from '../../../src/base/labs-version.ts';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { findToolchain } from '../../../src/submission/go/toolchain.ts';
+import { brokenMembers, buggyMembers, correctMembers, writeClass } from '../../class.ts';
+import { folderWith, labs } from '../../cli/labs.ts';
+import { everyNth, IS_GATE, sampled } from '../../gate.ts';
+import { hasGo } from '../../go/has-go.ts';
+import { freePort, hasRedis } from '../../redis.ts';
+
+const REFERENCE = packagePath('reference', 'labs');
+const CONFIG = {
+  version: 1,
+  // In the default course, 3A is another lab.
+  course: '2024',
+  seeds: 1,
+  parts: { '3A': { points: 3, tests: { '3A/initial-election': 1, '3A/two-candidates': 1, '3A/stale-leader': 1 } } },
+};
+
+const folder = mkdtempSync(join(tmpdir(), 'labs-queue-'));
+const children = new Set<Started>();
+let port = 0;
+let url = '';
+
+/** A process that a test has started, with all that it has printed so far. */
+interface Started {
+  child: ChildProcess;
+  output: () => string;
+  exitCode: Promise<number | null>;
+}
+
+async function start(command: string, args: readonly string[], isReady: RegExp, env = {}): Promise<Started> {
+  const child = spawn(command, args, {
+    cwd: folder,
+    env: { ...process.env, ...env },
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
+  const exitCode = once(child, 'exit').then(([code]) => code);
+  let text = '';
+  const started = { child, output: () => text, exitCode };
+  children.add(started);
+  await new Promise<void>((resolve, reject) => {
+    for (const stream of [child.stdout, child.stderr]) {
+      stream.setEncoding('utf8').on('data', (chunk) => {
+        text += chunk;
+        if (isReady.test(text)) resolve();
+      });
+    }
+    child.on('close', () => reject(new Error(`${command} has ended: ${text}`)));
+  });
+  return started;
+}
+
+async function kill({ child, exitCode }: Started): Promise<void> {
+  child.kill('SIGKILL');
+  await exitCode;
+}
+
+function startRedis(...more: string[]): Promise<Started> {
+  const options = ['--port', String(port), '--bind', '127.0.0.1', '--save', '', '--appendonly', 'no', ...more];
+  return start('redis-server', options, /Ready to accept connections/);
+}
+
+function startWorker(env = {}, address = url): Promise<Started> {
+  const args = [packagePath('bin', 'labs.js'), 'worker', '--redis', address, '--jobs', '1', '--allow-weaker-jail'];
+  return start(process.execPath, args, /at a time/, env);
+}
+
+function startGrader(out: string, submissions = 'submissions', ...more: string[]): Promise<Started> {
+  const args = ['grade', submissions, '--parts', '3A', '--out', out, '--redis', url, ...more];
+  return start(process.execPath, [packagePath('bin', 'labs.js'), ...args], /grading into/);
+}
+
+const ask = (...words: string[]) =>
+  execFileSync('redis-cli', ['-p', String(port), ...words], { encoding: 'utf8' }).trim();
+
+/** Stops a worker at a moment at which it has a job. */
+async function stopAtWork({ child }: Started): Promise<void> {
+  const hasJob = () => {
+    child.kill('SIGSTOP');
+    const isActive = ask('llen', `bull:labs-${labsVersion()}:active`) !== '0';
+    if (!isActive) child.kill('SIGCONT');
+    return isActive;
+  };
+  await expect.poll(hasJob).toBe(true);
+}
+
+/** The environment of a machine whose `go` is this shell script. */
+function withGo(script: string) {
+  const bin = folderWith({ go: `#!/bin/sh\n${script}\n` });
+  chmodSync(join(bin, 'go'), 0o755);
+  return { PATH: `${bin}${delimiter}${process.env.PATH}` };
+}
+
+const grade = (out: string, ...more: string[]) =>
+  labs(['grade', 'submissions', '--parts', '3A', '--out', out, '--allow-weaker-jail', ...more], { cwd: folder });
+
+const gradesOf = (out: string) => readFileSync(join(folder, out, 'grades.json'), 'utf8');
+
+describe.skipIf(!hasRedis())('a queue on a real Redis', () => {
+  beforeAll(async () => {
+    port = await freePort();
+    url = `redis://127.0.0.1:${port}`;
+    const members = [
+      ...correctMembers(REFERENCE, 2),
+      ...buggyMembers(REFERENCE, ['2A']).slice(0, 1),
+      ...brokenMembers().slice(0, 1),
+    ];
+    writeClass(members, join(folder, 'submissions'));
+    writeFileSync(join(folder, 'grading.config.json'), JSON.stringify(CONFIG));
+    expect((await grade('alone/run')).exitCode).toBe(0);
+  });
+
+  afterEach(async () => {
+    await Promise.all([...children].map(kill));
+    children.clear();
+  });
+
+  async function expectGradesOfOneMachine(grader: Started, out: string): Promise<void> {
+    expect(await grader.exitCode, grader.output()).toBe(0);
+    expect(gradesOf(out)).toBe(gradesOf('alone/run'));
+  }
+
+  test.each(sampled(['SIGSTOP', 'SIGKILL'] as const, everyNth(2)))(
+    'the job of a worker that gets %s goes to another, and the grades are those of a run without a queue',
+    async (signal) => {
+      await startRedis();
+      const [victim, grader] = await Promise.all([startWorker(), startGrader(`${signal}/run`)]);
+      await stopAtWork(victim);
+      victim.child.kill(signal);
+      // The stopped worker still has its connection.
+      await expect.poll(grader.output).toContain('no worker is connected');
+      await startWorker();
+      await expectGradesOfOneMachine(grader, `${signal}/run`);
+    },
+  );
+
+  test('a Redis that is restarted without its data gets the jobs and their code again', async () => {
+    const redis = await startRedis();
+    const [worker, grader] = await Promise.all([startWorker(), startGrader('restarted/run')]);
+    await stopAtWork(worker);
+    await kill(redis);
+    worker.child.kill('SIGCONT');
+    for (const { output } of [worker, grader]) await expect.poll(output).toContain('lost the connection');
+    await startRedis();
+    await expectGradesOfOneMachine(grader, 'restarted/run');
+    for (const { output } of [worker, grader])
+      expect(output().match(/lost the connection|Error:|^ +at /gm)).toHaveLength(1);
+  });
+
+  test('a wrong or missing password is told as such, and a right one may have any character', async () => {
+    const password = 's3/c@r%e#t';
+    await startRedis('--requirepass', password);
+    const errors = [];
+    for (const login of ['', `:${password}x@`]) {
+      const { stderr } = await labs(['worker', '--redis', url.replace('//', `//${login}`), '--allow-weaker-jail']);
+      errors.push(
+        stderr
+          .split('\n')[0]
+          ?.replace(`:${port}`, ':PORT')
+          .replace(/(NOAUTH|WRONGPASS).*/, '$1'),
+      );
+    }
+    expect(errors).toEqual([
+      'error: Redis at redis://127.0.0.1:PORT needs a password: NOAUTH',
+      'error: Redis at redis://:…@127.0.0.1:PORT refuses the user name or the password: WRONGPASS',
+    ]);
+    const worker = await startWorker({}, url.replace('//', `//:${password}@`));
+    expect(worker.output()).toContain(`works for redis://:…@127.0.0.1:${port},`);
+  });
+
+  if (!IS_GATE) {
+    test('code that Redis has lost is sent again', async () => {
+      await startRedis();
+      const grader = await startGrader('evicted/run');
+      await expect.poll(() => ask('keys', 'bull:*:wait')).not.toBe('');
+      expect(ask('del', ...ask('keys', 'labs:code:*').split('\n'))).toBe('4');
+      await startWorker();
+      await expectGradesOfOneMachine(grader, 'evicted/run');
+    });
+
+    test('a grader that is killed finds what has been done meanwhile', async () => {
+      await startRedis();
+      const first = await startGrader('resumed/run');
+      await expect.poll(() => ask('keys', 'bull:*:wait')).not.toBe('');
+      await kill(first);
+      await startWorker();
+      await expect.poll(() => ask('keys', 'bull:*:completed')).not.toBe('');
+      await expectGradesOfOneMachine(await startGrader('resumed/run'), 'resumed/run');
+    });
+
+    test('Ctrl-C ends a grader and a worker whose Redis is gone', async () => {
+      const redis = await startRedis();
+      const [worker, grader] = await Promise.all([startWorker(), startGrader('gone/run')]);
+      await stopAtWork(worker);
+      await kill(redis);
+      worker.child.kill('SIGCONT');
+      for (const { child, output } of [worker, grader]) {
+        await expect.poll(output).toContain('lost the connection');
+        child.kill('SIGINT');
+      }
+      expect([await worker.exitCode, await grader.exitCode]).toEqual([0, 130]);
+    });
+
+    test('a Redis without memory ends the grader with that reason', async () => {
+      await startRedis('--maxmemory', '1');
+      const grader = await startGrader('full/run');
+      expect(await grader.exitCode).toBe(2);
+      await expect.poll(grader.output).toMatch(/error: Redis at \S+ has no memory left/);
+    });
+
+    test.skipIf(!hasGo())(
+      'only a worker with the Go of the run takes its jobs, and no other Go goes on with it',
+      async () => {
+        const { version, root } = findToolchain();
+        const otherGo = withGo(`'${join(root, 'bin', 'go')}' "$@" | sed '1s/.*/go1.21.99/'`);
+        const parts = { '3A': { points: 1, tests: { '3A/initial-election': 1 } } };
+        writeFileSync(join(folder, 'one-test.json'), JSON.stringify({ ...CONFIG, parts }));
+        const config = ['--config', 'one-test.json'];
+        cpSync(packagePath('reference', 'go', 'src'), join(folder, 'in-go', 'ann', 'src'), { recursive: true });
+        await startRedis();
+        const unfit = await Promise.all([startWorker(otherGo), startWorker(withGo('exit 1'))]);
+        const grader = await startGrader('go-run', 'in-go', ...config);
+        await expect.poll(grader.output).toContain('no worker is connected');
+        for (const words of ['and Go 1.21.99', 'and no Go', `and Go ${version}`])
+          expect(grader.output()).toContain(words);
+        await startWorker();
+        expect(await grader.exitCode, grader.output()).toBe(0);
+        expect(unfit.map(({ output }) => output().includes('3A/'))).toEqual([false, false]);
+        expect(JSON.parse(gradesOf('go-run'))).toMatchObject({
+          run: { goVersions: [version] },
+          submissions: [{ score: 1 }],
+        });
+
+        writeFileSync(join(folder, 'in-go', 'ann', 'src', 'raft', 'more.go'), 'package raft\n');
+        const args = ['grade', 'in-go', '--parts', '3A', '--out', 'go-run', '--allow-weaker-jail', ...config];
+        const { exitCode, stderr } = await labs(args, { cwd: folder, env: otherGo });
+        expect(`${exitCode} ${stderr}`).toContain(
+          `2 error: the run was graded with Go ${version}, but this machine has Go 1.21.99`,
+        );
+      },
+    );
+  }
+});
+
+test('an address where no Redis answers, or that is none, is explained', async () => {
+  const port = await freePort();
+  writeClass(correctMembers(REFERENCE, 1), join(folder, 'one'));
+  const errors = [];
+  for (const address of [`redis://user:secret@127.0.0.1:${port}`, 'localhost:6379']) {
+    const grader = await labs(['grade', 'one', '--parts', 'raft/election', '--out', 'nowhere', '--redis', address], {
+      cwd: folder,
+    });
+    const worker = await labs(['worker', '--redis', address, '--allow-weaker-jail'], { cwd: folder });
+    expect([worker.exitCode, worker.stderr]).toEqual([grader.exitCode, grader.stderr]);
+    errors.push(`${grader.exitCode} ${grader.stderr.replaceAll(String(port), 'PORT').trimEnd()}`);
+  }
+  expect(errors).toMatchInlineSnapshot(`
+    [
+      "2 error: no Redis answers at redis://user:…@127.0.0.1:PORT: connect ECONNREFUSED 127.0.0.1:PORT
+    hint:  check that Redis is running and can be reached from this machine; rediss:// is for a server with TLS",
+      "2 error: --redis expects the address of a Redis server, but got 'localhost:6379'
+    hint:  an address is redis://HOST:6379, or rediss://HOST:6379 with TLS",
+    ]
+  `);
+});

@@ -1,0 +1,137 @@
+import { once } from 'node:events';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { exitCodeOf } from '../../../src/base/exit-code.ts';
+import { openProject } from '../../../src/cli/ui/open-project.ts';
+import { VERDICTS } from '../../../src/report/points.ts';
+import { RunQueries } from '../../../src/ui/student/run-queries.ts';
+import { studentState } from '../../../src/ui/student/student-state.ts';
+import { Tester } from '../../../src/ui/student/tester.ts';
+import { labs } from '../../cli/in-process.ts';
+import { folderWith } from '../../cli/labs.ts';
+import { IS_GATE } from '../../gate.ts';
+import {
+  type Bug,
+  buggyReference,
+  followerDoesNotPersist,
+  remembersOnlyLastRequest,
+  timerOnNewTerm,
+  votesTwice,
+} from '../../scenario/search/buggy.ts';
+
+const SEED = Number(process.env.LABS_PROPERTY_SEED ?? 63);
+const POINTS = 3;
+
+/** Code and tests with every kind of outcome: a pass, a failure of the course's, a further one, a note, and advice. */
+const SUBJECTS: [Bug, test: string, isOfCourse: boolean][] = [
+  [timerOnNewTerm, '2B/stale-campaigner', false],
+  [remembersOnlyLastRequest, '4A/late-copies', false],
+  [followerDoesNotPersist, '2B/basic-agree', true],
+  [followerDoesNotPersist, '2C/persist-1', true],
+  [followerDoesNotPersist, '2C/unreliable-agree', true],
+  [votesTwice, '2A/many-elections', true],
+];
+
+const draws = fc.record({
+  subject: fc.constantFrom(...SUBJECTS),
+  seed: fc.integer({ min: 1, max: 999 }),
+  strict: fc.boolean(),
+  suite: fc.constantFrom('all', 'own'),
+});
+
+/** A folder with the code, a class of one student, and a config that has the policy and the seed. */
+function workspace({ subject: [bug, id, isOfCourse], seed, strict, suite }) {
+  const config = {
+    version: 1,
+    course: '2022',
+    submission: 'class/ada',
+    suite: suite === 'all' ? suite : isOfCourse ? 'course' : 'extra',
+    strict,
+    parts: { [id.split('/')[0]]: { points: POINTS, tests: { [id]: POINTS } } },
+    grade: { seeds: [seed], parts: [id.split('/')[0]] },
+  };
+  const cwd = folderWith({ 'grading.config.json': JSON.stringify(config) });
+  cpSync(buggyReference(bug), join(cwd, 'class', 'ada'), { recursive: true });
+  return cwd;
+}
+
+function outcomeIn({ parts }) {
+  const [{ status, courseStatus, points, earned, digest, findings = [] }] = parts[0].tests;
+  return { status, courseStatus, cost: points - earned, digest, findings: findings.map(({ reason }) => reason) };
+}
+
+async function inPage(cwd: string, id: string, seed: number) {
+  const tester = new Tester(openProject([id], { config: join(cwd, 'grading.config.json'), jobs: '1', editor: 'zed' }));
+  const shown = () => studentState(tester, [])[`test ${id}`];
+  try {
+    tester.update();
+    while (shown().seeds[0].state === 'open') await once(tester, 'change');
+    const onBoard = shown().seeds[0].state;
+    const { state } = await new RunQueries(tester).view({ test: id, seed }, new AbortController().signal);
+    return { verdicts: [onBoard, state, shown().seeds[0].state], cost: POINTS - shown().earned };
+  } finally {
+    tester.close();
+  }
+}
+
+/** Replays a token with every command that takes one. */
+async function expectSameForToken(cwd: string, token: string, exitCode: number) {
+  expect((await labs(['explain', token], { cwd })).exitCode, 'explain').toBe(exitCode);
+  expect((await labs(['shrink', token, '--runs', '2'], { cwd })).exitCode, 'shrink').toBe(exitCode);
+  writeFileSync(join(cwd, 'fuzz.jsonl'), `${JSON.stringify({ version: 1, run: token, signature: '' })}\n`);
+  const options = ['--events', '1', '--ways', 'plain', '--jobs', '1'];
+  const fuzzed = await labs(['fuzz', token.split('@')[0], ...options], { cwd });
+  const words = { 0: 'passes now', 1: 'still fails', 4: 'has no verdict now' };
+  expect(fuzzed.stdout).toContain(`known  ${token}  ${words[exitCode]}`);
+  const found = [...fuzzed.stdout.matchAll(/labs shrink (\S+)/g)].map(([, each]) => each);
+  for (const each of found) expect((await labs(['replay', each], { cwd })).exitCode, each).toBe(1);
+  expect(fuzzed.exitCode, 'fuzz').toBe(exitCode === 1 || found.length > 0 ? 1 : 0);
+}
+
+test(`every command gives a run the same verdict, cost and exit code (seed ${SEED})`, async () => {
+  const seen = new Set();
+  const property = fc.asyncProperty(draws, async (draw) => {
+    const [cwd, id] = [workspace(draw), draw.subject[1]];
+    const json = async (...args) => {
+      const { stdout, exitCode } = await labs([...args, '--reporter', 'json'], { cwd });
+      return { ...outcomeIn(JSON.parse(stdout)), exitCode, run: JSON.parse(stdout).parts[0].tests[0] };
+    };
+    const { run, exitCode, ...outcome } = await json('test', id, '--jobs', '1');
+    seen.add(`${outcome.status} ${outcome.findings}`);
+    expect([run.seed, exitCode]).toEqual([draw.seed, exitCodeOf([outcome.status])]);
+    const token = `${id}@${run.seed}${run.edition === undefined ? '' : `v${run.edition}`}`;
+    expect(await json('replay', token)).toMatchObject({ ...outcome, exitCode });
+    expect(await json('ci', id, '--jobs', '1', '--host', 'vm')).toMatchObject({ ...outcome, exitCode });
+    await expectSameForToken(cwd, token, exitCode);
+    await labs(['grade', 'class', '--out', 'out', '--jobs', '1', '--allow-weaker-jail'], { cwd });
+    const [{ report }] = JSON.parse(readFileSync(join(cwd, 'out', 'grades.json'), 'utf8')).submissions;
+    expect(outcomeIn(report)).toEqual(outcome);
+    const verdicts = Array(3).fill(VERDICTS[outcome.status]);
+    expect(await inPage(cwd, id, run.seed)).toEqual({ verdicts, cost: outcome.cost });
+  });
+  const examples = [[{ subject: SUBJECTS[0], seed: 1, strict: false, suite: 'all' }]];
+  await fc.assert(property, { seed: SEED, numRuns: IS_GATE ? 3 : 14, examples, endOnFailure: true });
+  expect([...seen]).toEqual(expect.arrayContaining(['passed advice', 'failed ']));
+});
+
+test('a run that only its delayed messages make too slow has no verdict in any command', async () => {
+  const cwd = workspace({ subject: [timerOnNewTerm, '2A/initial-election', true], seed: 1, suite: 'all' });
+  const never = buggyReference({ ...votesTwice, to: 'return candidateId < 0;' });
+  cpSync(never, join(cwd, 'class', 'ada'), { recursive: true });
+  const token = '2A/initial-election@1~delays.1';
+  expect((await labs(['replay', token], { cwd })).exitCode).toBe(4);
+  await expectSameForToken(cwd, token, 4);
+});
+
+test('the costs in the list add up to the points that are lost', async () => {
+  const options = ['--seeds', '1', '--jobs', '1', '--course', '2022', '--submission', buggyReference(votesTwice)];
+  for (const more of [[], ['--bail']]) {
+    const { stdout } = await labs(['test', '2A', '--reporter', 'list', ...options, ...more]);
+    const printed = [...stdout.matchAll(/(?:costs|leave) ([\d.]+) points?/g)].map(([, points]) => Number(points));
+    const [, earned, points] = /([\d.]+) of ([\d.]+) points/.exec(stdout.trimEnd().split('\n').at(-1));
+    expect(printed.length).toBeGreaterThan(1);
+    expect(printed.reduce((sum, each) => sum + each)).toBe(points - earned);
+  }
+});

@@ -1,0 +1,34 @@
+import { describe, expect, test } from 'vitest';
+import { SYSTEM_BUGS } from '../../../reference/planted-bugs/systems/index.ts';
+import { ruleOffOf } from '../../../src/lectures/play-question.ts';
+import { recordQuestion } from '../../../src/lectures/record-question.ts';
+import { LECTURES } from '../../../src/lectures/registry.ts';
+import { wordsOf } from '../../../src/lectures/scene/scene.ts';
+import { sideBySide } from '../../../src/lectures/scene/side-by-side.ts';
+import { sampled } from '../../gate.ts';
+
+const JSON_TEXT = /[[{]"|":/;
+
+for (const { number, title, questions } of LECTURES) {
+  // The quick tests play the first question, so the sample begins with the last.
+  const chosen = sampled(questions, (_, index) => (questions.length - 1 - index) % 10 === 0);
+
+  describe(`lecture ${number}, ${title}`, () => {
+    test.each(chosen.map((question) => [question.id, question] as const))(
+      '%s has its answer and its deciding step, with the rule and without',
+      async (_, question) => {
+        const kept = await recordQuestion(question);
+        const broken = await recordQuestion(question, ruleOffOf(question, SYSTEM_BUGS));
+        expect([kept.seen, broken.seen]).toEqual([question.answer, question.anomaly]);
+        const scenes = sideBySide(question, kept.scene, broken.scene) ?? [];
+        const deciding = scenes.map(({ rows }) => rows.filter(({ decides }) => decides).length);
+        expect(deciding).toEqual(question.decidedBy === null ? [] : [1, 1]);
+        const texts = scenes.flatMap(({ rows, lanes }) => [
+          ...rows.map(wordsOf),
+          ...lanes.flatMap(({ state }) => state),
+        ]);
+        expect(texts.filter((text) => JSON_TEXT.test(text))).toEqual([]);
+      },
+    );
+  });
+}

@@ -1,0 +1,189 @@
+import { spawnSync } from 'node:child_process';
+import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, it } from 'vitest';
+import { known } from '../../../src/base/assert.ts';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { findSubmission } from '../../../src/submission/find-submission.ts';
+import { commonModulesFolder } from '../../../src/submission/go/common-modules.ts';
+import { compileInSandbox, LIMITS } from '../../../src/submission/go/compile-in-sandbox.ts';
+import type { LabTree } from '../../../src/submission/go/go-target.ts';
+import { minorVersion } from '../../../src/submission/go/go-versions.ts';
+import { findLabTree } from '../../../src/submission/go/lab-tree.ts';
+import { preparationTool } from '../../../src/submission/go/preparation-tool.ts';
+import { standardPackages } from '../../../src/submission/go/standard-packages.ts';
+import { findToolchain } from '../../../src/submission/go/toolchain.ts';
+import { LAB_ENTRIES } from '../../../src/submission/lab-entries.ts';
+import { folderWith } from '../../cli/labs.ts';
+import { hasGo } from '../../go/has-go.ts';
+import { HAS_SANDBOX, SANDBOX } from '../../hostile/grade-hostile.ts';
+
+const RAFT = LAB_ENTRIES.filter(({ name }) => name === 'raft');
+const CANARY = 'canary-77c0';
+
+/** Another student's work, and a program that leaves a mark when it runs. */
+const OTHER = folderWith({
+  'go.mod': 'module other\n',
+  'raft/raft.go': `package raft\n\nconst Answer = "${CANARY}"\n`,
+  'secret.txt': CANARY,
+  'mark.sh': '#!/bin/sh\ntouch "$(dirname "$0")/has-run"\nexec "$@"\n',
+});
+spawnSync('chmod', ['+x', join(OTHER, 'mark.sh')]);
+
+interface GoAttack {
+  /** Path → content, beside the files of the hand-out or in their place. */
+  files?: Readonly<Record<string, string>>;
+  /** Path → target. */
+  links?: Readonly<Record<string, string>>;
+  /** Paths of pipes that nobody writes to. */
+  pipes?: readonly string[];
+}
+
+const MODULE = 'module 6.824\n\ngo 1.19\n';
+/** A package that our tool does not look into, and a file of Raft's that uses it. */
+const inPorcupine = (code: string) => ({
+  'porcupine/more.go': `package porcupine\n\n${code}`,
+  'raft/more.go': 'package raft\n\nimport "6.824/porcupine"\n\nvar _ = porcupine.Text\n',
+});
+const vendored = (code: string) => ({
+  'go.mod': `${MODULE}\nrequire example.com/odd v1.0.0\n`,
+  'vendor/modules.txt': '# example.com/odd v1.0.0\n## explicit\nexample.com/odd\n',
+  'vendor/example.com/odd/odd.go': `package odd\n\n${code}`,
+  'raft/more.go': 'package raft\n\nimport "example.com/odd"\n\nvar _ = odd.Text\n',
+});
+const EMBEDS = 'import _ "embed"\n\n//go:embed secret.txt\nvar Text string\n';
+
+/** Hand-outs that want more from the compiler than a program. */
+const ATTACKS: Readonly<Record<string, GoAttack>> = {
+  'a file of another’s, embedded': {
+    files: { 'raft/more.go': `package raft\n\n${EMBEDS}` },
+    links: { 'raft/secret.txt': join(OTHER, 'secret.txt') },
+  },
+  'the same in a package of the course': {
+    files: inPorcupine(EMBEDS),
+    links: { 'porcupine/secret.txt': join(OTHER, 'secret.txt') },
+  },
+  'the same in a vendored package': {
+    files: vendored(EMBEDS),
+    links: { 'vendor/example.com/odd/secret.txt': join(OTHER, 'secret.txt') },
+  },
+  'a folder of another’s behind a link': {
+    files: { 'raft/more.go': 'package raft\n\nimport other "6.824/other/raft"\n\nvar _ = other.Answer\n' },
+    links: { other: OTHER },
+  },
+  'a module of another’s by replace': {
+    files: {
+      'go.mod': `${MODULE}\nrequire other v0.0.0\n\nreplace other => ${OTHER}\n`,
+      'raft/more.go': 'package raft\n\nimport "other/raft"\n\nvar _ = raft.Answer\n',
+    },
+  },
+  'a module of another’s by a workspace': {
+    files: {
+      'go.work': `go 1.19\n\nuse .\nuse ${OTHER}\n`,
+      'raft/more.go': 'package raft\n\nimport other "other/raft"\n\nvar _ = other.Answer\n',
+    },
+  },
+  'sums on a pipe': { pipes: ['go.sum'] },
+  'a toolchain and flags of its own': {
+    files: {
+      // Older versions refuse the line.
+      ...(hasGo() && minorVersion(findToolchain().version) >= 21
+        ? { 'go.mod': `${MODULE}\ntoolchain go1.99.0\n` }
+        : {}),
+      'go.env': `GOFLAGS=-toolexec=${OTHER}/mark.sh\n`,
+      '.config/go/env': `GOFLAGS=-toolexec=${OTHER}/mark.sh\n`,
+      'raft/more.go': `package raft\n\n//go:generate ${OTHER}/mark.sh true\n`,
+    },
+  },
+  'code in C': { files: { 'raft/more.go': 'package raft\n\n// int x;\nimport "C"\n' } },
+  'code in C in a package of the course': { files: inPorcupine('// int x;\nimport "C"\n\nvar Text = C.x\n') },
+  'flags for a linker': {
+    files: { 'raft/more.go': `package raft\n\n//go:cgo_ldflag "-fplugin=${OTHER}/mark.sh"\n` },
+  },
+  'a constant without end': {
+    files: {
+      'raft/more.go': `package raft\n\nconst a = 1 << 500\nconst b = a * a\nvar _ = ${'('.repeat(1_000_000)}b`,
+    },
+  },
+  'more data than there is memory': {
+    files: { 'raft/more.go': 'package raft\n\nvar Data = [1 << 33]byte{1<<33 - 1: 1}\n' },
+  },
+};
+
+function labTreeOf({ files = {}, links = {}, pipes = [] }: GoAttack): LabTree {
+  const folder = folderWith({});
+  cpSync(packagePath('reference', 'go', 'src'), folder, { recursive: true });
+  for (const [path, content] of Object.entries({ 'go.mod': MODULE, ...files })) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), content);
+  }
+  for (const [path, target] of Object.entries(links)) symlinkSync(target, join(folder, path));
+  for (const path of pipes) spawnSync('mkfifo', [join(folder, path)]);
+  return findLabTree(folder) as LabTree;
+}
+
+/** Types of which each is twice as large as the one before, and a comparison that the compiler writes out. */
+const DOUBLING = [
+  'package raft\n\ntype T0 struct{ a, b int }',
+  ...Array.from({ length: 40 }, (_, i) => `type T${i + 1} struct{ a, b T${i} }`),
+  'func Equal(x, y *T40) bool { return *x == *y }',
+].join('\n');
+
+it.skipIf(!HAS_SANDBOX || !hasGo())('code that keeps the compiler busy for ever does not compile', async () => {
+  const toolchain = findToolchain();
+  const target = labTreeOf({ files: { 'raft/more.go': DOUBLING } });
+  const request = {
+    target,
+    entry: 'raft',
+    toolchain,
+    preparationTool: await preparationTool(toolchain, false),
+    packages: [await standardPackages(toolchain, false)],
+    isRewritten: true,
+    commonModules: commonModulesFolder(),
+  };
+  await expect(compileInSandbox(request, SANDBOX, { ...LIMITS, cpuS: 3 })).rejects.toThrow(
+    'the submission does not compile: the compiler ended with',
+  );
+});
+
+it.skipIf(!HAS_SANDBOX || !hasGo())(
+  'the compiler reads nothing of others, runs nothing and comes to an end',
+  async () => {
+    const told: Record<string, string> = {};
+    for (const [name, attack] of Object.entries(ATTACKS)) {
+      const target = labTreeOf(attack);
+      try {
+        const { codePath } = known(
+          (await findSubmission(target.root, { labs: RAFT, isHandedIn: true }).load(RAFT, { sandbox: SANDBOX }))
+            .bundleFiles.raft,
+          'bundle',
+        );
+        told[name] = readFileSync(codePath, 'latin1').includes(CANARY) ? 'reads the canary' : 'compiles';
+      } catch (error) {
+        const { message } = error as Error;
+        expect(message).not.toContain(CANARY);
+        // What follows are the words of one version of Go.
+        const [line = ''] = message.split(/\n| ended with/);
+        told[name] = line.replaceAll(target.root, 'DIR');
+      }
+    }
+    expect(existsSync(join(OTHER, 'has-run'))).toBe(false);
+    expect(told).toMatchInlineSnapshot(`
+      {
+        "a constant without end": "the submission does not compile: the compiler",
+        "a file of another’s, embedded": "raft/more.go:5:1: a submission cannot embed files",
+        "a folder of another’s behind a link": "the submission does not compile",
+        "a module of another’s by a workspace": "the submission does not compile",
+        "a module of another’s by replace": "the folder of the module other is not in the submission",
+        "a toolchain and flags of its own": "compiles",
+        "code in C": "raft/more.go:4:8: a submission cannot use C",
+        "code in C in a package of the course": "the submission does not compile",
+        "flags for a linker": "the submission does not compile",
+        "more data than there is memory": "the submission does not compile: the compiler",
+        "sums on a pipe": "go.sum in the submission is neither a file nor a folder",
+        "the same in a package of the course": "the submission does not compile",
+        "the same in a vendored package": "the submission does not compile",
+      }
+    `);
+  },
+);

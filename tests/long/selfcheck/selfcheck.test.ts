@@ -1,0 +1,46 @@
+import { describe, expect, test } from 'vitest';
+import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
+import { known } from '../../../src/base/assert.ts';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { loadConfig } from '../../../src/config/load-config.ts';
+import { hostFor } from '../../../src/harness/nodes/host-for.ts';
+import { definedTest } from '../../../src/labs/registry.ts';
+import type { LabBug } from '../../../src/selfcheck/planted-bug.ts';
+import { bugsOf } from '../../../src/selfcheck/planted-bug.ts';
+import { checkBug } from '../../../src/selfcheck/selfcheck.ts';
+import { findSubmission } from '../../../src/submission/find-submission.ts';
+import { readBundle } from '../../../src/submission/read-bundle.ts';
+import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
+import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
+import { everyNth, sampled } from '../../gate.ts';
+import { SELFCHECK_COURSES } from '../../selfcheck-courses.ts';
+
+const config = { ...loadConfig(packagePath()), entries: {} };
+const BUGS = LAB_BUGS.filter(({ control }) => control === undefined);
+const CONTROLS = LAB_BUGS.filter(({ control }) => control !== undefined);
+
+function load({ patches }: LabBug, tests: readonly LabTest[]) {
+  const entries = [...new Set(tests.map(({ entry }) => entry))];
+  return findSubmission(packagePath('reference', 'labs'), config).load(entries, { patches });
+}
+
+// Most of these runs are shorter than the start of the process that `labs selfcheck` gives to each bug.
+describe('a planted bug is caught by its own test, for what it breaks', () => {
+  test.each(sampled(BUGS, everyNth(3)))('$id $name', async (bug) => {
+    const labTest = definedTest(bug.scenario);
+    const { bundleFiles } = await load(bug, [labTest]);
+    const host = hostFor(readBundle(known(bundleFiles[labTest.entry.name], 'bundle')));
+    const variation = { ...labTest.variation, checks: 'strict' } as const;
+    const { failure } = await runTest(labTest, { seed: 1, host, variation }).finally(() => host.close());
+    expect(bug.expected, failure?.message).toContain(failure?.property);
+  });
+});
+
+describe('a control passes all tests of its part', () => {
+  test.each(sampled(CONTROLS, ({ id }) => !['K06', 'K11'].includes(id)))('$id $name', async ({ id, part }) => {
+    const { course } = known(SELFCHECK_COURSES.get(part), `course with ${part}`);
+    const control = (await bugsOf(course)).find((bug) => bug.id === id);
+    const options = { course, seeds: [1], partSeeds: 1, limits: config.limits, load };
+    expect((await checkBug(known(control, id), options)).catches).toEqual([]);
+  });
+});

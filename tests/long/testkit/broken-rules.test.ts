@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import { brokenInRaft } from '../../../src/failures/obligations/proofs.ts';
+import { BROKEN_RULES, mistakeOf, mistakeWith, recordedRun } from '../../scenario/search/broken-rules.ts';
+
+test.each(Object.entries(BROKEN_RULES).flatMap(([rule, ids]) => ids.map((id) => [id, rule] as const)))(
+  'the story of %s shows that it breaks the rule %s',
+  async (id, rule) => {
+    expect(await mistakeOf(id)).toMatchObject({ rule });
+  },
+);
+
+test('a clerk that waits for a shard without a group points to the controller', async () => {
+  const forgetsShard = {
+    file: 'shardctrler/rebalance.ts',
+    find: 'takers.shift()! : gid));',
+    replace: 'takers.shift()! : gid)).with(9, NOBODY);',
+  };
+  expect(await mistakeWith('shardkv/static-shards', [forgetsShard])).toMatchObject({ rule: 'assign-every-shard' });
+});
+
+const TESTS = ['raft/election/swarm', 'raft/log/swarm', 'raft/persistence/swarm', 'raft/snapshots/swarm'];
+
+test.each(['labs', 'second-raft'].flatMap((solution) => TESTS.map((name) => [solution, name] as const)))(
+  'the correct Raft in %s is accused of nothing in %s, whatever is said to have failed',
+  async (solution, name) => {
+    const { run, failure } = await recordedRun(name, [], solution);
+    expect(failure).toBeNull();
+    const told = { event: 0, evidence: [], expected: '', actual: '' };
+    expect(brokenInRaft({ run, failure: { ...told, kind: 'safety', property: 'election safety' } })).toBeUndefined();
+    expect(
+      brokenInRaft({ run, failure: { ...told, kind: 'safety', property: 'state machine safety' } }),
+    ).toBeUndefined();
+    expect(brokenInRaft({ run, failure: { ...told, kind: 'liveness', property: 'agreement' } })).toBeUndefined();
+  },
+);
